@@ -13,5 +13,6 @@ Command agents_command();
 Command frameworks_command();
 Command tasks_command();
 Command roles_command();
+Command containers_command();
 
 }  // namespace meseta::cli

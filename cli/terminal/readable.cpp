@@ -28,6 +28,14 @@ std::string readable_size(double megabytes) {
   return rounded(megabytes / (1'024 * 1'024), 10) + "TB";
 }
 
+std::string readable_bytes(double bytes) {
+  if (bytes < 1'024) return rounded(bytes, 1) + "B";
+  const double kilobytes = bytes / 1'024;
+  if (kilobytes < 1'024) return rounded(kilobytes, 10) + "KB";
+  const double megabytes = kilobytes / 1'024;
+  return megabytes < 1'024 ? rounded(megabytes, 10) + "MB" : readable_size(megabytes);
+}
+
 std::string readable_age(double seconds) {
   if (seconds < 0) return "-";
   const auto whole = static_cast<std::uint64_t>(seconds);

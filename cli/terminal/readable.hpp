@@ -9,6 +9,8 @@ namespace meseta::cli {
 [[nodiscard]] std::string readable_number(double number);
 // `512MB`, `1.5GB`
 [[nodiscard]] std::string readable_size(double megabytes);
+// `17B`, `1.5KB`, `12.3MB`
+[[nodiscard]] std::string readable_bytes(double bytes);
 // `12s`, `3m`, `5h`, `9d`, rounded down. Negative: `-`, for an unknown age.
 [[nodiscard]] std::string readable_age(double seconds);
 

@@ -1,0 +1,133 @@
+// `meseta containers`: shows what the containers of one agent use.
+#include <chrono>
+#include <thread>
+
+#include "cli/cluster/cluster.hpp"
+#include "cli/cluster/container_table.hpp"
+#include "cli/flags/exit_status.hpp"
+#include "cli/flags/security_flags.hpp"
+#include "cli/terminal/screen.hpp"
+#include "cli/terminal/terminal.hpp"
+#include "engine/base/number_text.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+constexpr const char* kLocalAgent = "127.0.0.1:5051";
+constexpr const char* kSampleInterval = "1s";
+constexpr Duration kSampleIntervalMin = milliseconds(100);
+constexpr Duration kSampleIntervalMax = hours(1);
+
+const CommandLine kContainersLine{
+    .command = "containers",
+    .summary = "Show the CPU, memory and network usage of an agent's containers.",
+    .about =
+        "On a terminal the table is refreshed until Ctrl-C. Otherwise it is printed once, after "
+        "one interval, because rates need two samples.",
+    .flags = {{.name = "agent",
+               .value = "HOST:PORT",
+               .help = "Agent address, or unix://FILE for a socket. The second agent of 'meseta "
+                       "local' is slave(2)@HOST:PORT.",
+               .standard = kLocalAgent},
+              {.name = "interval",
+               .value = std::string(kDuration),
+               .help = "Time between two samples.",
+               .range = "100ms to 1h",
+               .standard = kSampleInterval},
+              {.name = "once", .help = "Print the table once, also on a terminal."},
+              {.name = "json", .help = "Print the answer of the agent as JSON, once."}}};
+
+struct ContainerQuery {
+  HttpClient client;
+  std::string path;
+
+  // Updates the table, and returns the page as text.
+  [[nodiscard]] Result<std::string> read_into(ContainerTable& table) const {
+    auto answer = client.ask({.method = "GET", .path = path});
+    if (!answer) {
+      return refuse("no answer from the agent: " + without_controls(answer.error().message) +
+                    "; check --agent");
+    }
+    const std::string& body = answer->body;
+    if (answer->status == 404) {
+      return refuse("--agent: there is no page " + path + "; expected the address of an agent");
+    }
+    if (answer->status != 200) {
+      return refuse("the agent answers with status " + std::to_string(answer->status) + ": " +
+                    without_controls(body.substr(0, body.find('\n'))));
+    }
+    simdjson::dom::parser parser;
+    simdjson::dom::array page;
+    if (parser.parse(body).get(page) != simdjson::SUCCESS) {
+      return refuse("--agent: " + path + " is not a JSON list; expected the address of an agent");
+    }
+    table.update(page);
+    return body;
+  }
+};
+
+Result<ContainerQuery> container_query(const Flags& flags) {
+  const auto caller = caller_of(flags);
+  if (!caller) return refuse(flags.placed(caller.error().message));
+  std::string address = flags.get("agent").value_or(kLocalAgent);
+  std::string process = "slave(1)";
+  const std::size_t at = address.find('@');
+  if (address.starts_with("slave(") && at != std::string::npos) {
+    process = address.substr(0, at);
+    address.erase(0, at + 1);
+  }
+  auto client = HttpClient::of(address, *caller);
+  if (!client) return refuse("--agent: " + client.error().message);
+  return ContainerQuery{*std::move(client), "/" + process + "/containers"};
+}
+
+Result<std::chrono::nanoseconds> sample_interval(const Flags& flags) {
+  const std::string text = flags.get("interval").value_or(kSampleInterval);
+  const auto ns = parse_duration(text);
+  if (!ns || Duration{*ns} < kSampleIntervalMin || Duration{*ns} > kSampleIntervalMax) {
+    return invalid_value("--interval", text, "a duration from 100ms to 1h");
+  }
+  return std::chrono::nanoseconds(*ns);
+}
+
+// An agent may restart meanwhile, so an error takes the place of the table and does not end this.
+int keep_refreshing(const ContainerQuery& agent, std::chrono::nanoseconds interval,
+                    ContainerTable& table) {
+  std::string screen = redrawn_screen(table.text(), table.notes());
+  while (print_out(screen, Met) == Met) {
+    std::this_thread::sleep_for(interval);
+    const auto page = agent.read_into(table);
+    screen = page ? redrawn_screen(table.text(), table.notes())
+                  : redrawn_screen("", page.error().message + "\n");
+  }
+  return BadInput;
+}
+
+int show_containers(const Flags& flags) {
+  const auto interval = sample_interval(flags);
+  if (!interval) return bad_input(interval.error().message);
+  const auto agent = container_query(flags);
+  if (!agent) return bad_input(agent.error().message);
+  ContainerTable table;
+  const auto first = agent->read_into(table);
+  if (!first) return bad_input(first.error().message);
+  if (flags.has("json")) return print_out(*first + "\n", Met);
+  if (terminal().out && !flags.has("once")) return keep_refreshing(*agent, *interval, table);
+  if (!table.empty()) {
+    std::this_thread::sleep_for(*interval);
+    if (const auto second = agent->read_into(table); !second) {
+      return bad_input(second.error().message);
+    }
+  }
+  return print_out(table.text() + table.notes(), Met);
+}
+
+}  // namespace
+
+Command containers_command() {
+  static const CommandLine kLine = with_client_security(kContainersLine);
+  return {Purpose::Inspect, &kLine, show_containers};
+}
+
+}  // namespace meseta::cli
