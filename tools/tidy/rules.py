@@ -20,8 +20,8 @@ _SIM = _ENGINE + ["workload", "report", "scenarios", "regex", "cast"]
 
 # The rooms of the daemons and of the program, the lowest first: each may include those before it.
 _LINUX = [
-    "os", "reactor", "net", "store", "fetch", "container", "pull", "isolators", "init", "containerizers",
-    "launcher", "log", "election", "pages", "transport", "endpoints", "daemon", "scenario",
+    "os", "reactor", "net", "store", "fetch", "netlink", "container", "pull", "isolators", "init",
+    "containerizers", "launcher", "log", "election", "pages", "transport", "endpoints", "daemon", "scenario",
 ]
 _CLI = ["flags", "terminal", "run", "replay", "check", "cluster", "daemons"]
 
@@ -71,6 +71,8 @@ CONFINED: dict[str, tuple[list[str], str]] = {
     "boost/asio": (_NETWORK, "backends/linux/reactor/reactor.hpp or a header of backends/linux/net"),
     "boost/beast": (_NETWORK, "backends/linux/net/http_server.hpp or http_client.hpp"),
     "backends/linux/net/socket.hpp": (["backends/linux/net"], "backends/linux/net/frame_stream.hpp or http.hpp"),
+    "netlink": (["backends/linux/netlink"], "a header of backends/linux/netlink"),
+    "backends/linux/netlink/libnl.hpp": (["backends/linux/netlink"], "another header of that folder"),
     "spdlog": (["backends/linux/log"], "backends/linux/log/event_log.hpp"),
 }
 

@@ -15,13 +15,18 @@ ContainerConfig config_of(const Resources& resources) {
           .mem_bytes = whole_bytes(amounts.get(KnownName::Mem)),
           .disk_bytes =
               whole_bytes(amounts.get(KnownName::Disk) - resources.persistent_volumes().disk()),
-          .ports = resources.ports()};
+          .ports = resources.ports().list()};
 }
 
 ContainerConfig config_of(const TaskInfo& task, const api::Container& otherwise) {
   ContainerConfig config = task.resources ? config_of(*task.resources) : ContainerConfig();
   config.wants = api::container_of(task, otherwise);
   return config;
+}
+
+void plan_network_resources(const ContainerConfig& container, ContainerPlan::Network& network) {
+  network.ports = to_string(Ranges(container.ports));
+  network.cpus_milli = static_cast<std::uint64_t>(container.cpus_milli);
 }
 
 }  // namespace meseta

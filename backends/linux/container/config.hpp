@@ -4,8 +4,10 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "api/container.hpp"
+#include "backends/linux/container/plan.hpp"
 #include "backends/linux/os/owner.hpp"
 #include "engine/event/info.hpp"
 #include "engine/resources/ranges.hpp"
@@ -21,7 +23,7 @@ struct ContainerConfig {
   std::int64_t cpus_milli = 0;
   std::int64_t mem_bytes = 0;
   std::int64_t disk_bytes = 0;  // Without persistent volumes; 0: no limit.
-  Ranges ports;
+  std::vector<Range> ports;     // Copies of a Ranges must stay in one thread.
   api::Container wants;
 };
 
@@ -29,5 +31,8 @@ struct ContainerConfig {
 [[nodiscard]] ContainerConfig config_of(const Resources& resources);
 // With the task's description of its container, or `otherwise` if it has none.
 [[nodiscard]] ContainerConfig config_of(const TaskInfo& task, const api::Container& otherwise);
+
+// Writes the container's ports and CPUs into the plan.
+void plan_network_resources(const ContainerConfig& container, ContainerPlan::Network& network);
 
 }  // namespace meseta

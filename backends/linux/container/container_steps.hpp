@@ -1,11 +1,12 @@
 // ContainerSteps are the steps in the life of a container, with their times and failures.
 //
 //     prepare    makes the sandbox, and plans the container with the isolators
-//     launch     writes the plan down, and starts the init
+//     launch     writes the plan down, connects the network, and starts the init
 //     isolate    makes cgroups and namespaces
 //     pull       pulls or unpacks the image; left out if none is needed
 //     fetch      brings the task's files
 //     execute    mounts file systems, sets limits, and runs the program
+//     network    adapts the network after an update or a recovery; only if it has its own
 //     wait       from the start of the program to the end of the container
 //     destroy    ends processes that are left
 //     cleanup    removes what was made for the container, in reverse order

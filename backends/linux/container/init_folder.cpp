@@ -85,6 +85,14 @@ std::string InitFolder::address() const {
   return text.substr(std::min(text.find(' '), text.size() - 1) + 1);
 }
 
+std::string InitFolder::network() const {
+  const std::string own = plan().network.folder;
+  if (!own.empty()) return own + protocol::kNamespaceFile;
+  if (address().empty()) return {};
+  const std::string docker = read_file(path_ + protocol::kDockerFile).value_or("");
+  return "/proc/" + docker.substr(0, docker.find(' ')) + "/ns/net";
+}
+
 std::optional<InitStatus> InitFolder::status() const {
   const auto text = read_file(path_ + protocol::kStatusFile);
   return text ? parse_init_status(*text) : std::nullopt;

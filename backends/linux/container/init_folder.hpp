@@ -46,6 +46,8 @@ class InitFolder {
   [[nodiscard]] bool runs() const;
   // Of a Docker container in a network of its own. Empty: it has that of the host.
   [[nodiscard]] std::string address() const;
+  // The path of the container's network namespace; empty: it has no network of its own.
+  [[nodiscard]] std::string network() const;
   [[nodiscard]] std::optional<InitStatus> status() const;
 
  private:

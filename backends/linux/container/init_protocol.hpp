@@ -54,6 +54,9 @@ inline constexpr const char* kImageFile = "/image";
 inline constexpr const char* kDockerFile = "/docker";
 inline constexpr const char* kDraft = ".new";  // Follows the name of a file that is being written.
 
+// In the folder of the container's network (network_folder.hpp).
+inline constexpr const char* kNamespaceFile = "/namespace";
+
 // LIFE and OWNER.
 inline constexpr const char* kEndsWithAgent = "ends";
 inline constexpr char kLifeLock = '@';

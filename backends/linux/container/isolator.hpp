@@ -2,7 +2,7 @@
 //
 // Isolators plan, and the container's init acts: they write into the plan what to make, mount and
 // limit. So preparing a container changes nothing, and after a crash the next agent can remove a
-// container by its plan.
+// container by its plan. Only a network is made by the agent itself, when the plan is stored.
 #pragma once
 
 #include <cstdint>
@@ -12,6 +12,7 @@
 
 #include "backends/linux/container/config.hpp"
 #include "backends/linux/container/plan.hpp"
+#include "backends/linux/container/port_mapping_options.hpp"
 #include "backends/linux/container/usage.hpp"
 #include "engine/base/result.hpp"
 #include "engine/base/time.hpp"
@@ -36,6 +37,11 @@ class Isolator {
   // Refused: the container cannot have what it asks for.
   [[nodiscard]] virtual Result<void> prepare(const ContainerConfig& container,
                                              ContainerPlan& plan) const = 0;
+  // Connects the container's network namespace, which is new. It is called if the plan has a
+  // network folder, after the plan is stored and before the init starts.
+  [[nodiscard]] virtual Result<void> connect(const ContainerPlan& /*plan*/) const { return {}; }
+  // Makes that network follow the plan, after an update of the resources and after a recovery.
+  [[nodiscard]] virtual Result<void> reconnect(const ContainerPlan& /*plan*/) const { return {}; }
   // Changes the resources of a running container. `container` has nothing but resources.
   virtual void resize(const ContainerPlan& /*plan*/, const ContainerConfig& /*container*/) const {}
   // The limit that the container has exceeded. Its cgroups must still be there. `alarmed`: alarm()
@@ -76,6 +82,7 @@ struct IsolationOptions {
   // End containers that use more disk than they asked for. Checked at intervals.
   bool disk_enforced = false;
   Duration disk_interval = seconds(15);
+  PortMappingOptions port_mapping;
 };
 
 }  // namespace meseta

@@ -64,6 +64,32 @@ Mount read_mount(std::size_t kind, Words& words) {
   return mount;
 }
 
+// False: the line is about something else.
+bool read_network(std::string_view name, Words& words, ContainerPlan::Network& network) {
+  if (name == "network") {
+    network.folder = words.text();
+  } else if (name == "port_mapping") {
+    network.port_mapping = true;
+  } else if (name == "network_resources") {
+    network.cpus_milli = words.number();
+    network.ports = words.text();
+  } else {
+    return false;
+  }
+  return true;
+}
+
+std::string network_text(const ContainerPlan::Network& network) {
+  std::string text;
+  if (!network.folder.empty()) text += "network " + percent_encoded(network.folder) + "\n";
+  if (network.port_mapping) text += "port_mapping\n";
+  if (!network.ports.empty()) {
+    text += "network_resources " + std::to_string(network.cpus_milli) + " " +
+            percent_encoded(network.ports) + "\n";
+  }
+  return text;
+}
+
 void read_line(ContainerPlan& plan, Words& words) {
   const std::string_view name = words.word();
   for (std::size_t kind = 0; kind < kMounts.size(); ++kind) {
@@ -127,7 +153,7 @@ void read_line(ContainerPlan& plan, Words& words) {
   } else if (name == "disk") {
     plan.disk_max = words.number();
     plan.disk_folder = words.text();
-  } else {
+  } else if (!read_network(name, words, plan.network)) {
     words.refuse();
   }
 }
@@ -189,7 +215,7 @@ std::string to_text(const ContainerPlan& plan) {
   if (!plan.disk_folder.empty()) {
     line("disk", std::to_string(plan.disk_max) + " " + percent_encoded(plan.disk_folder));
   }
-  return text;
+  return text + network_text(plan.network);
 }
 
 std::optional<ContainerPlan> parse_container_plan(std::string_view text) {

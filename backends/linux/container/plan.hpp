@@ -93,6 +93,16 @@ struct ContainerPlan {
   bool no_new_privileges = false;
   std::string seccomp;  // A BPF program, as the kernel takes it; empty: none.
 
+  struct Network {
+    std::string folder;         // See NetworkFolder. Empty: the container has the host's network.
+    bool port_mapping = false;  // That isolator connects it.
+    // The container's resources. They follow its updates.
+    std::string ports;  // Such as `[31000-31009]` or `[]`. Empty: no isolator needs the resources.
+    std::uint64_t cpus_milli = 0;
+    friend bool operator==(const Network&, const Network&) = default;
+  };
+  Network network;
+
   // A container that the Docker engine runs; no socket: another one.
   struct Docker {
     std::string socket;  // Path of the engine's socket.

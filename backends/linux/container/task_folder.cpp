@@ -72,6 +72,13 @@ bool TaskFolder::exists() const {
   return fs::exists(path_, error);
 }
 
+bool TaskFolder::records(const std::string& path, const std::string& container) {
+  std::error_code error;
+  const std::string sandbox = fs::read_symlink(path + kSandboxLink, error).string();
+  if (error) return error != std::errc::no_such_file_or_directory;
+  return container_name(sandbox) == container;
+}
+
 std::string TaskFolder::sandbox() const {
   std::error_code error;
   return fs::read_symlink(path_ + kSandboxLink, error).string();

@@ -30,6 +30,9 @@ class TaskFolder {
   static void drop_copies(const std::string& work);
   // Paths of the sandboxes that tasks with a folder may still need.
   [[nodiscard]] static std::set<std::string> sandboxes(const std::string& work);
+  // Whether the folder at `path` is that of the container; in doubt, true. A folder is made before
+  // its container and removed after it, and a later task can have the same path.
+  [[nodiscard]] static bool records(const std::string& path, const std::string& container);
 
   [[nodiscard]] const std::string& path() const { return path_; }
   [[nodiscard]] const std::string& work() const { return work_; }

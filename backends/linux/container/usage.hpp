@@ -5,6 +5,8 @@
 #include <cstdint>
 #include <optional>
 
+#include "backends/linux/container/network_usage.hpp"
+
 namespace meseta {
 
 struct ContainerUsage {
@@ -37,6 +39,7 @@ struct ContainerUsage {
   Number blkio_write_bytes;
   Number blkio_reads;
   Number blkio_writes;
+  Result<NetworkUsage> network = refuse("not measured");  // visit_fields() leaves it out.
 
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "backends/linux/container/leftover_processes.hpp"
+#include "backends/linux/containerizers/container_network.hpp"
 #include "backends/linux/os/fault_point.hpp"
 
 namespace meseta {
@@ -33,8 +34,12 @@ ContainerEnd read_end(const InitFolder& folder, const std::string& sandbox, int 
   const auto status = folder.status();
   ContainerEnd end = status ? end_of(*status) : ContainerEnd();
   end.limitation = isolation.limitation(plan, alarmed);
+  if (status) {
+    // Its ports are offered again when the end is known. A failure shows when the rest is removed.
+    static_cast<void>(disconnect_network(plan));
+    return end;
+  }
   // The init was killed, so it could not end the container's other processes.
-  if (status) return end;
   end.steps = remove_container(plan);
   if (plan.cgroups.empty()) kill_leftover_processes(sandbox, init);
   return end;

@@ -49,6 +49,7 @@ struct ContainerLaunch {
 struct ContainerStatus {
   std::optional<int> pid;  // Of a process that lives as long as the container, on the host.
   std::string ip;          // Empty: it has the address of the agent.
+  std::string network;     // The path of its network namespace; empty: it has none of its own.
 };
 
 struct ContainerEnd {

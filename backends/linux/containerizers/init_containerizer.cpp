@@ -11,7 +11,7 @@
 
 #include "backends/linux/container/leftover_processes.hpp"
 #include "backends/linux/containerizers/container_end.hpp"
-#include "backends/linux/containerizers/process_usage.hpp"
+#include "backends/linux/containerizers/measure_containers.hpp"
 #include "backends/linux/os/fault_point.hpp"
 #include "backends/linux/os/processes.hpp"
 #include "backends/linux/os/read_file.hpp"
@@ -71,8 +71,9 @@ void InitContainerizer::launch(ContainerLaunch launch, std::any plan, Callbacks 
                       .steps = steps};
   const auto start = std::make_shared<InitStart>(
       InitStart{init_, std::move(launch), std::any_cast<ContainerPlan>(std::move(plan))});
-  begin(id, std::move(container),
-        [start, steps] { return steps->take("launch", [&] { return start->run(); }); });
+  begin(id, std::move(container), [start, steps, isolation = isolation_] {
+    return steps->take("launch", [&] { return start->run(*isolation); });
+  });
 }
 
 void InitContainerizer::recover(const TaskFolder& folder, Callbacks callbacks) {
@@ -110,6 +111,7 @@ void InitContainerizer::begun(const std::string& id) {
   if (its.reporting) {
     read_report(id, init->report);
   } else {
+    reconnect(id, its.pid, its.folder.plan());
     await_program(id, init->pid);
   }
   watch(id, init->pid);
@@ -139,6 +141,7 @@ void InitContainerizer::read_report(const std::string& id, int report) {
 void InitContainerizer::started(const std::string& id, Container& its) {
   watch_limits(id, its);
   its.ip = its.folder.address();
+  its.network = its.folder.network();
   its.callbacks.started();
 }
 
@@ -239,11 +242,13 @@ void InitContainerizer::update(const std::string& id, const ContainerConfig& res
   if (found == containers_.end()) return;
   // Its folder is read and written at once, as another container may soon have the path.
   const InitFolder& folder = found->second.folder;
-  ContainerPlan plan = folder.plan();
-  if (!plan.disk_folder.empty()) {
-    plan.disk_max = static_cast<std::uint64_t>(resources.disk_bytes);
-    static_cast<void>(folder.write_plan(plan));  // If the disk is full, the limit stays as it was.
-  }
+  const ContainerPlan before = folder.plan();
+  ContainerPlan plan = before;
+  if (!plan.disk_folder.empty()) plan.disk_max = static_cast<std::uint64_t>(resources.disk_bytes);
+  if (!plan.network.ports.empty()) plan_network_resources(resources, plan.network);
+  // If the disk is full, the limit of the sandbox stays as it was.
+  if (plan != before) static_cast<void>(folder.write_plan(plan));
+  reconnect(id, found->second.pid, plan);
   reactor_.run_in_background(
       Reactor::BackgroundQueue::Ordered,
       [isolation = isolation_, plan = std::move(plan), resources] {
@@ -252,34 +257,28 @@ void InitContainerizer::update(const std::string& id, const ContainerConfig& res
       [] {});
 }
 
+void InitContainerizer::reconnect(const std::string& id, int pid, const ContainerPlan& plan) {
+  if (pid == 0 || plan.network.folder.empty()) return;
+  const auto steps = std::make_shared<ContainerSteps>();
+  reactor_.run_in_background(
+      Reactor::BackgroundQueue::Ordered,
+      [isolation = isolation_, plan, steps] {
+        static_cast<void>(steps->take("network", [&] { return isolation->reconnect(plan); }));
+      },
+      [this, id, pid, steps] {
+        if (const Container* const its = find(id, pid)) its->callbacks.progress(*steps);
+      });
+}
+
 void InitContainerizer::usage(const Ids& ids,
                               Callback<std::vector<std::optional<ContainerUsage>>> done) {
-  struct Running {
-    InitFolder folder;
-    int pid;
-  };
-  std::vector<std::optional<Running>> running;
-  for (const std::string& id : ids) {
-    const auto found = containers_.find(id);
-    const bool runs = found != containers_.end() && found->second.pid != 0;
-    running.push_back(runs ? std::optional(Running{found->second.folder, found->second.pid})
-                           : std::nullopt);
+  std::vector<std::optional<MeasuredContainer>> running(ids.size());
+  for (std::size_t i = 0; i < ids.size(); ++i) {
+    const auto found = containers_.find(ids[i]);
+    if (found == containers_.end() || found->second.pid == 0) continue;
+    running[i] = {found->second.folder, found->second.pid, found->second.network};
   }
-  const auto all = std::make_shared<std::vector<std::optional<ContainerUsage>>>(ids.size());
-  reactor_.run_in_background(
-      Reactor::BackgroundQueue::General,
-      [isolation = isolation_, running = std::move(running), all] {
-        std::optional<ProcessUsage> processes;
-        for (std::size_t i = 0; i < running.size(); ++i) {
-          if (!running[i]) continue;
-          ContainerUsage& usage = (*all)[i].emplace();
-          isolation->measure(running[i]->folder.plan(), usage);
-          if (usage.cpus_user_time_secs && usage.mem_rss_bytes) continue;
-          if (!processes) processes = ProcessUsage::read();
-          processes->measure(running[i]->pid, usage);
-        }
-      },
-      [all, done = std::move(done)] { done(std::move(*all)); });
+  measure_containers(reactor_, isolation_, std::move(running), std::move(done));
 }
 
 void InitContainerizer::status(const Ids& ids,
@@ -292,7 +291,7 @@ void InitContainerizer::status(const Ids& ids,
 std::optional<ContainerStatus> InitContainerizer::known_status(const std::string& id) const {
   const auto found = containers_.find(id);
   if (found == containers_.end() || found->second.pid == 0) return std::nullopt;
-  return ContainerStatus{found->second.pid, found->second.ip};
+  return ContainerStatus{found->second.pid, found->second.ip, found->second.network};
 }
 
 void InitContainerizer::check(const std::string& id, const api::Check& check, Duration timeout,

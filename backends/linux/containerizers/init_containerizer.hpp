@@ -57,6 +57,7 @@ class InitContainerizer : public Containerizer {
     std::future<Found> init;                // Valid until the reactor's thread has its result.
     int pid = 0;                            // Of the init; 0: not known yet, or ended.
     std::string ip;                         // Empty: that of the agent.
+    std::string network;                    // See ContainerStatus.
     bool reporting = false;                 // The report pipe has not been read yet.
     bool over = false;                      // The init has ended.
     std::optional<Duration> grace;          // Of a kill that came before the pid was known.
@@ -72,6 +73,7 @@ class InitContainerizer : public Containerizer {
   void read_report(const std::string& id, int report);
   void await_program(const std::string& id, int pid);
   void started(const std::string& id, Container& its);
+  void reconnect(const std::string& id, int pid, const ContainerPlan& plan);
   void watch(const std::string& id, int pid);
   void watch_limits(const std::string& id, Container& its);
   void inspect(const std::string& id, int pid, Duration interval);

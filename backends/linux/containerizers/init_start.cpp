@@ -17,6 +17,7 @@
 #include "backends/linux/os/descriptor.hpp"
 #include "backends/linux/os/fault_point.hpp"
 #include "backends/linux/os/spawn.hpp"
+#include "backends/linux/os/try.hpp"
 
 namespace meseta {
 
@@ -123,7 +124,7 @@ std::vector<std::string> environment_of(const ContainerLaunch& launch, const std
   return without_repetitions(std::move(all));
 }
 
-Result<InitStart::Process> InitStart::run() {
+Result<InitStart::Process> InitStart::run(const Isolation& isolation) {
   if (!plan.pull.empty()) {  // The image's own path counts before that of the agent.
     std::erase_if(launch.variables, [](const auto& each) { return each.starts_with("PATH="); });
   }
@@ -143,6 +144,7 @@ Result<InitStart::Process> InitStart::run() {
                         .report = moved_up(Descriptor(pipe[1])),
                         .lock = std::move(lock)};
   if (!files.complete()) return refuse("too many open files");
+  TRY(isolation.connect(plan, launch.folder.path()));
   Spawn spawn;
   hand_over(launch.container.sandbox, files, spawn);
   const Result<int> pid = spawn.run(

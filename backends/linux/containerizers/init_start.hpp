@@ -6,6 +6,7 @@
 
 #include "backends/linux/container/plan.hpp"
 #include "backends/linux/containerizers/container_launch.hpp"
+#include "backends/linux/containerizers/isolation.hpp"
 
 namespace meseta {
 
@@ -24,7 +25,7 @@ struct InitStart {
   ContainerPlan plan;
 
   // Returns when the init has been started. What fails later, it reports itself.
-  [[nodiscard]] Result<Process> run();
+  [[nodiscard]] Result<Process> run(const Isolation& isolation);
 
  private:
   [[nodiscard]] Result<void> write_plan();

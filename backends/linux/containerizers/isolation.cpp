@@ -13,6 +13,7 @@
 
 #include "backends/linux/container/image_reference.hpp"
 #include "backends/linux/container/kill_cgroup.hpp"
+#include "backends/linux/containerizers/container_network.hpp"
 #include "backends/linux/containerizers/docker/engine_isolator.hpp"
 #include "backends/linux/isolators/blkio_cgroup.hpp"
 #include "backends/linux/isolators/capabilities.hpp"
@@ -21,6 +22,7 @@
 #include "backends/linux/isolators/disk_quota.hpp"
 #include "backends/linux/isolators/ipc_namespace.hpp"
 #include "backends/linux/isolators/memory_cgroup.hpp"
+#include "backends/linux/isolators/network/port_mapping/port_mapping.hpp"
 #include "backends/linux/isolators/no_new_privileges.hpp"
 #include "backends/linux/isolators/own_file_system.hpp"
 #include "backends/linux/isolators/pid_namespace.hpp"
@@ -108,6 +110,10 @@ Made make_seccomp(const Tools& tools) {
   return std::make_unique<Seccomp>(tools.options.seccomp_folder, tools.options.seccomp_profile);
 }
 
+Made make_port_mapping(const Tools& tools) {
+  return port_mapping::PortMapping::make(tools.options.port_mapping);
+}
+
 // Root can mount, but mostly not if the agent itself runs in a container.
 enum class Needs : std::uint8_t { Nothing, Root, Mounting };
 
@@ -122,6 +128,7 @@ constexpr KnownIsolator kIsolators[]{
     {"namespaces/ipc", simply<IpcNamespace>, Needs::Mounting},
     {"filesystem/shared", simply<SharedFileSystem>, Needs::Mounting},
     {"filesystem/linux", make_own_file_system, Needs::Mounting},
+    {"network/port_mapping", make_port_mapping, Needs::Mounting},
     {"cgroups/cpu", make_cpu},
     {"cgroups/mem", make_memory},
     {"cgroups/pids", make_pids},
@@ -258,6 +265,23 @@ Result<ContainerPlan> Isolation::prepare(const ContainerConfig& container) const
   return plan;
 }
 
+Result<void> Isolation::connect(const ContainerPlan& plan, const std::string& task) const {
+  if (plan.network.folder.empty()) return {};
+  TRY(NetworkFolder(plan.network.folder).make(task));
+  for (const Named& each : isolators_) {
+    if (auto connected = each.isolator->connect(plan); !connected) {
+      static_cast<void>(disconnect_network(plan));
+      return refuse(each.name + ": " + connected.error().message);
+    }
+  }
+  return {};
+}
+
+Result<void> Isolation::reconnect(const ContainerPlan& plan) const {
+  for (const Named& each : isolators_) TRY(each.isolator->reconnect(plan));
+  return {};
+}
+
 void Isolation::resize(const ContainerPlan& plan, const ContainerConfig& container) const {
   for (const Named& each : isolators_) each.isolator->resize(plan, container);
 }
@@ -302,6 +326,7 @@ ContainerSteps remove_container(const ContainerPlan& plan) {
   }));
   static_cast<void>(steps.take("cleanup", [&]() -> Result<void> {
     Result<void> result = remove_docker_container(plan.docker);
+    if (auto removed = disconnect_network(plan); !removed) result = removed;
     for (auto cgroup = plan.cgroups.rbegin(); cgroup != plan.cgroups.rend(); ++cgroup) {
       if (auto removed = remove_cgroup(cgroup->folder); !removed) result = removed;
     }

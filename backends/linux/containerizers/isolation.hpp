@@ -28,7 +28,10 @@ class Isolation {
   // Refused: as check(), or an isolator refuses what the container asks for.
   [[nodiscard]] Result<ContainerPlan> prepare(const ContainerConfig& container) const;
   [[nodiscard]] std::optional<Limitation> limitation(const ContainerPlan& plan, bool alarmed) const;
+  // Makes the network of the plan, if it has one. `task`: the path of the task's folder.
+  [[nodiscard]] Result<void> connect(const ContainerPlan& plan, const std::string& task) const;
   // See Isolator.
+  [[nodiscard]] Result<void> reconnect(const ContainerPlan& plan) const;
   void resize(const ContainerPlan& plan, const ContainerConfig& container) const;
   [[nodiscard]] int alarm(const ContainerPlan& plan) const;
   [[nodiscard]] std::shared_ptr<const void> count(const ContainerPlan& plan) const;

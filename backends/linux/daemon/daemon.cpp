@@ -43,6 +43,20 @@ std::size_t connections_max(const DaemonOptions& options) {
   return std::clamp<std::size_t>(file_limit() / 2, 1, options.connections_max);
 }
 
+// With port mapping the agent hands out its ephemeral ports itself, so they are not offered.
+void set_mapped_ports(DaemonOptions& options) {
+  if (options.isolation.find("network/port_mapping") == std::string::npos) return;
+  Resources offered;
+  Ranges ephemeral;
+  options.resources.for_each([&](const Resource& resource) {
+    if (resource.name == KnownName::EphemeralPorts) return ephemeral.add(resource.ranges);
+    offered.add(resource);
+  });
+  options.containers.port_mapping.ports = offered.ports().list();
+  options.containers.port_mapping.ephemeral_ports = ephemeral.list();
+  options.resources = offered;
+}
+
 }  // namespace
 
 Daemon::Daemon(Options options, const Containerizers::Factory& containerizers)
@@ -75,6 +89,7 @@ Daemon::Daemon(Options options, const Containerizers::Factory& containerizers)
 
 Result<std::unique_ptr<Daemon>> Daemon::start(Options options) {
   raise_file_limit();  // Each task and each client needs some.
+  set_mapped_ports(options);
   auto containerizers = Containerizers::make(options.containerizers, options.isolation,
                                              options.containers, options.docker);
   if (!containerizers) return tl::unexpected(containerizers.error());

@@ -20,6 +20,7 @@
 #include "backends/linux/init/file_system.hpp"
 #include "backends/linux/init/image.hpp"
 #include "backends/linux/init/membership.hpp"
+#include "backends/linux/init/network.hpp"
 #include "backends/linux/init/program.hpp"
 
 namespace meseta::init {
@@ -109,6 +110,7 @@ int exec_in_container(char** arguments, const std::string& file, char** program_
   const pid_t program = Membership(*plan, errors).fork(errors);
   if (program == 0) {
     setpgid(0, 0);
+    enter_network(*plan, errors);
     errors.check(others == 0 || setns(inside, others) == 0, "container");
     if (plan->folder.empty()) errors.check(chdir(folder.c_str()) == 0, folder);
     enter_working_folder(*plan, owner, errors);

@@ -37,6 +37,7 @@
 #include "backends/linux/init/file_system.hpp"
 #include "backends/linux/init/image.hpp"
 #include "backends/linux/init/membership.hpp"
+#include "backends/linux/init/network.hpp"
 #include "backends/linux/init/output.hpp"
 #include "backends/linux/init/privileges.hpp"
 #include "backends/linux/init/program.hpp"
@@ -143,6 +144,7 @@ void fetch(const Task& task, const Membership& cgroups, const ErrorPipe& errors)
   task.progress.enter(Progress::Step::Fetch);
   fetch(task, cgroups, errors);
   task.progress.enter(Progress::Step::Execute);
+  enter_network(task.plan, errors);  // Image and files have come over that of the host.
   const std::string& name = task.plan.hostname;
   if (!name.empty()) errors.check(sethostname(name.data(), name.size()) == 0, "hostname");
   if ((task.plan.namespaces & CLONE_NEWNS) != 0) {

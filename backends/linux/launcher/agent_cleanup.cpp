@@ -3,6 +3,7 @@
 #include <filesystem>
 #include <system_error>
 
+#include "backends/linux/containerizers/container_network.hpp"
 #include "backends/linux/containerizers/containerizers.hpp"
 #include "backends/linux/os/file_lock.hpp"
 
@@ -24,6 +25,7 @@ Result<std::size_t> clean_up_agents(const std::string& work) {
       containerizers->of(task).destroy_now(task);
       ++ended;
     }
+    disconnect_orphans(fs::absolute(agent.path(), error).string());
     // With the files that SQLite has beside the database.
     for (const char* const suffix : {"", "-wal", "-shm"}) {
       fs::remove(agent.path() / (std::string("checkpoint.db") + suffix), error);

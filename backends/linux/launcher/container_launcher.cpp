@@ -8,6 +8,7 @@
 #include "api/command.hpp"
 #include "api/framework_file.hpp"
 #include "backends/linux/container/unused_layers.hpp"
+#include "backends/linux/containerizers/container_network.hpp"
 #include "backends/linux/launcher/task_report.hpp"
 #include "backends/linux/launcher/task_variables.hpp"
 #include "backends/linux/os/fault_point.hpp"
@@ -39,6 +40,7 @@ Result<void> ContainerLauncher::join(NodeId agent, std::string work, std::option
   for (const TaskFolder& folder : TaskFolder::leftovers(work)) {
     containerizers_->of(folder).destroy_now(folder);
   }
+  disconnect_orphans(work);
   agents_.insert_or_assign(agent, Agent{std::move(work), std::move(access), *lock, {}});
   sweep(agent);
   return {};
@@ -307,6 +309,16 @@ std::string ContainerLauncher::container_of(NodeId agent, FrameworkId framework,
   return runs ? found->second.container : "";
 }
 
+std::map<std::string, std::string> ContainerLauncher::networks(NodeId agent) const {
+  std::map<std::string, std::string> all;
+  for (const auto& [key, task] : tasks_) {
+    if (key.agent != agent || task.containerizer == nullptr) continue;
+    const auto status = task.containerizer->known_status(task.container);
+    if (status && !status->network.empty()) all.emplace(task.container, status->network);
+  }
+  return all;
+}
+
 namespace {
 
 // Containers of several containerizers, which answer one after the other.
@@ -321,10 +333,10 @@ void add_containers(Containerizer& containerizer, const Containerizer::Ids& ids,
                     const std::vector<std::size_t>& places,
                     const std::shared_ptr<Description>& to) {
   containerizer.status(ids, [&containerizer, ids, places, to](const auto& statuses) {
-    containerizer.usage(ids, [ids, places, to, statuses](const auto& usages) {
+    containerizer.usage(ids, [ids, places, to, statuses](auto usages) {
       for (std::size_t i = 0; i < ids.size(); ++i) {
         if (!statuses[i] || !usages[i]) continue;
-        to->containers[places[i]] = {ids[i], *statuses[i], *usages[i]};
+        to->containers[places[i]] = {ids[i], *statuses[i], *std::move(usages[i])};
       }
       if (--to->awaited == 0) to->done(std::move(to->containers));
     });

@@ -48,6 +48,7 @@ class ContainerLauncher final : public HostLauncher {
               const Resources& resources) override;
   [[nodiscard]] std::string container_of(NodeId agent, FrameworkId framework,
                                          const Text& executor) const override;
+  [[nodiscard]] std::map<std::string, std::string> networks(NodeId agent) const override;
   void describe(NodeId agent, const std::vector<TaskId>& tasks,
                 std::function<void(RunningContainers)> done) override;
   [[nodiscard]] std::optional<api::ContainerFacts> find_container(

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -50,6 +51,10 @@ class HostLauncher : public Launcher {
   virtual void describe(NodeId /*agent*/, const std::vector<TaskId>& tasks,
                         std::function<void(RunningContainers)> done) {
     done(RunningContainers(tasks.size()));
+  }
+  // The paths of the network namespaces of containers that have their own, by container id.
+  [[nodiscard]] virtual std::map<std::string, std::string> networks(NodeId /*agent*/) const {
+    return {};
   }
   // The container in which the task runs, as far as it is known at once: its own, or that of
   // `executor`, a custom executor. The address is not set, nor the executor of a recovered task.

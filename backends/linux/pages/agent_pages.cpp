@@ -6,6 +6,7 @@
 #include "api/version.hpp"
 #include "backends/linux/pages/agent_state_page.hpp"
 #include "backends/linux/pages/container_page.hpp"
+#include "backends/linux/pages/network_statistics.hpp"
 #include "backends/linux/pages/page.hpp"
 
 namespace meseta {
@@ -75,15 +76,23 @@ DiskPage AgentPages::state(std::size_t agent, const DaemonInfo& info, const Subj
   };
 }
 
-HttpResponse AgentPages::metrics(std::size_t agent) const {
-  std::string body;
-  JsonWriter json(body);
-  json.open_object();
-  write_time("slave/uptime_secs", Time{(clock_.now() - since_).ns}, json);
-  write_agent_metrics(*agents_[agent], json);
-  write_machine(json);
-  json.close();
-  return json_response(std::move(body));
+AnyPage AgentPages::metrics(std::size_t agent) const {
+  struct Draft {
+    std::string body;
+    JsonWriter json{body};
+  };
+  const auto draft = std::make_shared<Draft>();
+  draft->json.open_object();
+  write_time("slave/uptime_secs", Time{(clock_.now() - since_).ns}, draft->json);
+  write_agent_metrics(*agents_[agent], draft->json);
+  write_machine(draft->json);
+  const auto networks = launcher_.networks(nodes_[agent]);
+  const DiskPage finish = [draft, networks] {
+    write_network_metrics(networks, draft->json);
+    draft->json.close();
+    return json_response(std::move(draft->body));
+  };
+  return networks.empty() ? AnyPage(finish()) : AnyPage(finish);
 }
 
 PendingPage AgentPages::containers(std::size_t agent, const Subject* viewer) const {

@@ -1,9 +1,9 @@
 // AgentPages are the pages of the agents in a process, as JSON.
 //
 //     /state                  the agent, its executors and their tasks; see agent_state_page.hpp
-//     /metrics/snapshot       total and used resources, with the names of Mesos
-//     /monitor/statistics     the resource usage of its containers
-//     /containers             the same, with the process of each container
+//     /metrics/snapshot       total and used resources, with the names of Mesos; traffic of
+//     containers /monitor/statistics     the resource usage of its containers /containers the same,
+//     with the process of each container
 //
 // Objects that the reader may not see are left out. Only /monitor/statistics shows all containers
 // to every reader who may get the page.
@@ -50,7 +50,7 @@ class AgentPages {
  private:
   [[nodiscard]] DiskPage state(std::size_t agent, const DaemonInfo& info,
                                const Subject& reader) const;
-  [[nodiscard]] HttpResponse metrics(std::size_t agent) const;
+  [[nodiscard]] AnyPage metrics(std::size_t agent) const;
   // The containers that `viewer` may see, with their status; null: all, without status.
   [[nodiscard]] PendingPage containers(std::size_t agent, const Subject* viewer) const;
 

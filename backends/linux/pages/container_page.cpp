@@ -9,6 +9,7 @@
 #include "api/command.hpp"
 #include "api/container.hpp"
 #include "backends/linux/container/sandbox.hpp"
+#include "backends/linux/pages/network_statistics.hpp"
 #include "backends/linux/pages/page.hpp"
 
 namespace meseta {
@@ -51,6 +52,7 @@ void write_usage(const ContainerUsage& usage, Time now, JsonWriter& json) {
   json.open_object();
   write_time("timestamp", now, json);
   ContainerUsage::visit_fields(usage, UsageWriter{json});
+  if (usage.network) write_network_statistics(*usage.network, json);
   json.close();
 }
 
@@ -77,6 +79,9 @@ void ContainerPage::write(const RunTask& run, const HostLauncher::RunningContain
   json.key("source").text(title.source);
   json.key("statistics");
   write_usage(with_limits(container.usage, *run.task), now, json);
+  if (const auto& network = container.usage.network; !network) {
+    json.key("network_unavailable").text(network.error().message);
+  }
   if (with_status) {
     json.key("status").open_object();
     json.key("container_id").open_object(JsonWriter::Shape::Flat);

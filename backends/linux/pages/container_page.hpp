@@ -4,7 +4,8 @@
 //                              "statistics": {"timestamp": 1766075820.5, "mem_rss_bytes": ...}}]
 //     /containers            the same, each with its `status`
 //
-// The names are those of Mesos. Values that are not measured are left out.
+// The names are those of Mesos. Values that are not measured are left out. A container without
+// network statistics has the reason in `network_unavailable`.
 #pragma once
 
 #include <vector>

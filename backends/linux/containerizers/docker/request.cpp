@@ -61,7 +61,7 @@ Result<void> set_network(const ContainerConfig& container, DockerBody& body) {
   if (!container.wants.hostname.empty()) body.top.set_text("Hostname", container.wants.hostname);
   std::map<std::string, std::string> bindings;  // By the port in the container.
   for (const api::Container::Docker::Port& port : docker.ports) {
-    if (!container.ports.contains(port.host)) {
+    if (!Ranges(container.ports).contains(port.host)) {
       return refuse("port_mappings: the task does not own port " + std::to_string(port.host));
     }
     const std::string inside = std::to_string(port.container) + "/" + port.protocol;

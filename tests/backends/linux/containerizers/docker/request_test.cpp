@@ -21,7 +21,7 @@ ContainerConfig config_with(Container wants = {}) {
           .sandbox = "/srv/s:1",
           .cpus_milli = 500,
           .mem_bytes = 64 << 20,
-          .ports = Ranges({{31'000, 31'005}}),
+          .ports = {{31'000, 31'005}},
           .wants = std::move(wants)};
 }
 

@@ -1,0 +1,18 @@
+// disconnect_network() removes the network of a container, if it has its own.
+#pragma once
+
+#include <string>
+
+#include "backends/linux/container/plan.hpp"
+#include "engine/base/result.hpp"
+
+namespace meseta {
+
+// It needs no isolator, as the agent may have other flags by now. It also removes a network that is
+// half made or half removed. Refused: the network's folder stays, so that it is found as an orphan.
+[[nodiscard]] Result<void> disconnect_network(const ContainerPlan& plan);
+
+// Removes the networks that the agent in `work` has made and has no record of.
+void disconnect_orphans(const std::string& work);
+
+}  // namespace meseta
