@@ -115,29 +115,34 @@ class Image:
                 **{f"/v2/{name}/blobs/{key}": (200, {}, data)
                    for key, data in self.blobs().items()}}
 
-    def push(self, address, name, tag="latest", **headers):
-        """To a registry, by its protocol."""
+    def push(self, address, name, tag="latest", tls=None, **headers):
+        """To a registry, by its protocol. `tls`: an ssl.SSLContext."""
+        base = f"{'https' if tls else 'http'}://{address}/v2/{name}"
+
         def send(method, url, data, **more):
             request = urllib.request.Request(url, data, {**headers, **more}, method=method)
-            with urllib.request.urlopen(request, timeout=30) as answer:
+            with urllib.request.urlopen(request, timeout=30, context=tls) as answer:
                 return answer.headers.get("Location", "")
 
         for key, data in self.blobs().items():
-            place = send("POST", f"http://{address}/v2/{name}/blobs/uploads/", b"")
+            place = send("POST", f"{base}/blobs/uploads/", b"")
             place += ("&" if "?" in place else "?") + f"digest={key}"
             send("PUT", place, data, **{"Content-Type": "application/octet-stream"})
-        send("PUT", f"http://{address}/v2/{name}/manifests/{tag}", self.manifest,
+        send("PUT", f"{base}/manifests/{tag}", self.manifest,
              **{"Content-Type": MANIFEST})
 
 
 class DockerRegistry:
     """Debian's docker-registry at a port of 127.0.0.1 that it chooses itself."""
 
-    def __init__(self, auth=None):
+    def __init__(self, auth=None, tls=None):
+        """`tls`: the files `certificate` and `key`."""
         self.folder = tempfile.TemporaryDirectory(prefix="meseta-")
         config = {"version": 0.1, "log": {"level": "info"},
                   "storage": {"filesystem": {"rootdirectory": self.folder.name + "/data"}},
                   "http": {"addr": "127.0.0.1:0", "secret": "x"}, **({"auth": auth} if auth else {})}
+        if tls:
+            config["http"]["tls"] = tls
         path = self.folder.name + "/config.yml"
         with open(path, "w", encoding="utf-8") as file:
             json.dump(config, file)  # JSON is YAML, too.

@@ -4,11 +4,13 @@
 import base64
 import json
 import os
+import ssl
 import subprocess
 import sys
 import tempfile
 import time
 import unittest
+import unittest.mock
 
 sys.path.insert(0, os.path.dirname(__file__))
 
@@ -168,18 +170,29 @@ class Pulls(ContainerTest):
                 users.write("me:" + SECRET)
             plain = started(self, DockerRegistry())
             closed = started(self, DockerRegistry({"htpasswd": {"realm": "r", "path": folder + "/users"}}))
-            with_token, token_login = token_registry(self, folder)
             Image(shell()).push(plain.address, "team/app", "1.2")
             Image(shell()).push(closed.address, "app", Authorization="Basic " + login)
-            Image(shell()).push(with_token.address, "app", Authorization=token_login("push,pull"))
             config = json.dumps({"auths": {closed.address: {"auth": login}}})
             cluster = self.cluster("--docker-config", config)
-            for name in (plain.address + "/team/app:1.2", closed.address + "/app", with_token.address + "/app"):
+            for name in (plain.address + "/team/app:1.2", closed.address + "/app"):
                 self.assertEqual(self.run_task(cluster, name, "echo ran"), "ran\n")
             another = self.cluster()
             with self.assertRaisesRegex(AssertionError, "access denied"):
                 self.run_task(another, closed.address + "/app", "true")
             self.assertEqual(self.run_task(another, closed.address + "/app", "echo ran", logins=config), "ran\n")
+
+    def test_over_https_with_a_token(self):
+        reason = missing("docker-registry")
+        if reason:
+            self.skipTest(reason)
+        folder = self.enterContext(tempfile.TemporaryDirectory(prefix="meseta-"))
+        registry, login = token_registry(self, folder)
+        trusting = ssl.create_default_context(cafile=folder + "/certificate")
+        Image(shell()).push(registry.address, "app", tls=trusting, Authorization=login("push,pull"))
+        self.refused("certificate", registry.address + "/app")
+        with unittest.mock.patch.dict(os.environ, SSL_CERT_FILE=folder + "/certificate"):
+            cluster = self.cluster()
+        self.assertEqual(self.run_task(cluster, registry.address + "/app", "echo ran"), "ran\n")
 
     def test_an_image_that_must_be_new_is_asked_for_again(self):
         server = Server()
@@ -192,18 +205,21 @@ class Pulls(ContainerTest):
 
 
 def token_registry(test, folder):
-    """A registry that wants tokens, and what makes them. A server gives one for pulls to anybody."""
+    """A registry with TLS that wants tokens, and what makes them. A server gives one for pulls to anybody."""
     def openssl(*arguments, data=None):
         return subprocess.run(["openssl", *arguments], input=data, check=True, capture_output=True).stdout
 
     key, certificate = folder + "/key", folder + "/certificate"
-    openssl("req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", "/CN=test", "-keyout", key, "-out", certificate)
+    openssl("req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", "/CN=test", "-keyout", key, "-out", certificate,
+            "-addext", "subjectAltName=IP:127.0.0.1")
     chain = base64.b64encode(openssl("x509", "-in", certificate, "-outform", "DER")).decode()
-    server = Server()
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+    context.load_cert_chain(certificate, key)
+    server = Server(context)
     test.addCleanup(server.close)
     registry = started(test, DockerRegistry({"token": {
-        "realm": f"http://127.0.0.1:{server.server_port}/token", "service": "registry", "issuer": "test",
-        "rootcertbundle": certificate}}))
+        "realm": f"https://127.0.0.1:{server.server_port}/token", "service": "registry", "issuer": "test",
+        "rootcertbundle": certificate}}, {"certificate": certificate, "key": key}))
 
     def encoded(data):
         return base64.urlsafe_b64encode(data).decode().rstrip("=")
