@@ -94,6 +94,9 @@ void read_docker(const mesos::v1::ContainerInfo& from, Container& to) {
   its.force_pull = docker.force_pull_image();
   its.network = Docker::Network_Name(docker.network());
   std::transform(its.network.begin(), its.network.end(), its.network.begin(), to_lower);
+  if (docker.network() == Docker::USER) {
+    its.network = from.network_infos_size() == 1 ? from.network_infos(0).name() : "";
+  }
   const auto add_port = [&](const auto& port) {
     std::string protocol = port.has_protocol() ? port.protocol() : "tcp";
     std::transform(protocol.begin(), protocol.end(), protocol.begin(), to_lower);
@@ -101,11 +104,22 @@ void read_docker(const mesos::v1::ContainerInfo& from, Container& to) {
   };
   for (const auto& port : docker.port_mappings()) add_port(port);
   for (const auto& network : from.network_infos()) {
-    if (docker.network() == Docker::USER) its.network = network.name();
     for (const auto& port : network.port_mappings()) add_port(port);
   }
   for (const auto& parameter : docker.parameters()) {
     its.parameters.emplace_back(parameter.key(), parameter.value());
+  }
+}
+
+// With the deprecated `volume_driver`, a relative `host_path` is the name of a volume.
+void read_volume_driver(const mesos::v1::ContainerInfo& from, Container& to) {
+  const std::string& driver = from.docker().volume_driver();
+  if (driver.empty()) return;
+  using From = Container::Volume::From;
+  for (int i = 0; i < from.volumes_size(); ++i) {
+    Container::Volume& volume = to.volumes[static_cast<std::size_t>(i)];
+    if (volume.from == From::Sandbox && !from.volumes(i).has_source()) volume.from = From::Docker;
+    if (volume.driver.empty()) volume.driver = driver;
   }
 }
 
@@ -123,6 +137,7 @@ Container container_in(const mesos::v1::ContainerInfo& from) {
   }
   if (container.type == Container::Type::Docker) read_docker(from, container);
   for (const auto& volume : from.volumes()) container.volumes.push_back(volume_of(volume));
+  if (container.type == Container::Type::Docker) read_volume_driver(from, container);
   for (const auto& limit : from.rlimit_info().rlimits()) {
     container.limits.push_back(limit_of(limit));
   }

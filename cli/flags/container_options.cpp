@@ -20,6 +20,7 @@ std::string& docker_registry(Options& o) { return o.containers.registry; }
 std::string& image_store(Options& o) { return o.sandboxes.image_store; }
 std::string& seccomp_folder(Options& o) { return o.containers.seccomp_folder; }
 std::string& seccomp_profile(Options& o) { return o.containers.seccomp_profile; }
+Duration& docker_timeout(Options& o) { return o.docker.timeout; }
 bool& docker_kill_orphans(Options& o) { return o.docker.kill_orphans; }
 bool& cfs_quota(Options& o) { return o.containers.cfs_quota; }
 bool& swap_limited(Options& o) { return o.containers.swap_limited; }
@@ -93,6 +94,8 @@ OptionFlags image_flags() {
                    .help = "Docker's config.json with the logins for private registries.",
                    .standard = "none"},
                   read_docker_config, show_nothing),
+      duration_flag("docker-timeout", "Time to wait for an answer of the Docker engine.",
+                    docker_timeout, {seconds(1), days(1)}),
       bool_flag("docker-kill-orphans",
                 "Remove this agent's Docker containers of which it has no record.",
                 docker_kill_orphans),

@@ -4,6 +4,7 @@
 
 #include "backends/linux/container/leftover_processes.hpp"
 #include "backends/linux/containerizers/container_network.hpp"
+#include "backends/linux/containerizers/docker/container_processes.hpp"
 #include "backends/linux/os/fault_point.hpp"
 
 namespace meseta {
@@ -40,6 +41,7 @@ ContainerEnd read_end(const InitFolder& folder, const std::string& sandbox, int 
     return end;
   }
   // The init was killed, so it could not end the container's other processes.
+  docker::kill_processes(folder.path());
   end.steps = remove_container(plan);
   if (plan.cgroups.empty()) kill_leftover_processes(sandbox, init);
   return end;

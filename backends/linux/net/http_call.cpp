@@ -68,7 +68,8 @@ Result<void> HttpCall::go_on() {
     unsent_.erase(0, static_cast<std::size_t>(sent));
   }
   std::array<char, 65'536> part{};
-  while (!done()) {
+  constexpr int kReadsMax = 16;  // A server can send faster than this reads, and without end.
+  for (int reads = 0; reads < kReadsMax && !done(); ++reads) {
     const ssize_t size = read(socket_.get(), part.data(), part.size());
     if (size < 0 && errno == EAGAIN) return {};
     if (size < 0) return refuse(strerror(errno));

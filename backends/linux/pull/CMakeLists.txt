@@ -8,7 +8,8 @@ file(GLOB sources CONFIGURE_DEPENDS *.cpp)
 set(linux "${PROJECT_SOURCE_DIR}/backends/linux")
 set(resources "${PROJECT_SOURCE_DIR}/engine/resources")
 add_executable(meseta_pull ${sources} "${linux}/container/image_reference.cpp"
-               "${linux}/container/layer_lock.cpp"
+               "${linux}/container/layer_lock.cpp" "${linux}/container/registry_login.cpp"
+               "${PROJECT_SOURCE_DIR}/api/json/base64.cpp"
                "${linux}/container/unused_layers.cpp" "${linux}/container/plan.cpp" "${linux}/os/folder_tree.cpp" "${linux}/os/percent.cpp"
                "${linux}/os/read_file.cpp" "${resources}/json_value.cpp"
                "${resources}/text_cursor.cpp")
@@ -18,6 +19,8 @@ set_source_files_properties("${linux}/container/unused_layers.cpp" PROPERTIES
 meseta_compile_options(meseta_pull)
 target_compile_features(meseta_pull PRIVATE cxx_std_20)
 target_include_directories(meseta_pull PRIVATE "${PROJECT_SOURCE_DIR}")
-target_link_libraries(meseta_pull PRIVATE PkgConfig::libarchive PkgConfig::libcurl OpenSSL::Crypto)
+find_library(protobuf_lite libprotobuf-lite.a REQUIRED)  # For base64.
+target_link_libraries(meseta_pull PRIVATE PkgConfig::libarchive PkgConfig::libcurl OpenSSL::Crypto
+                                          "${protobuf_lite}")
 set_target_properties(meseta_pull PROPERTIES OUTPUT_NAME meseta-pull
                       RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}")

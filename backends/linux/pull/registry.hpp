@@ -9,10 +9,10 @@
 #include <string>
 
 #include "backends/linux/container/image_reference.hpp"
+#include "backends/linux/container/registry_login.hpp"
 #include "backends/linux/pull/found_image.hpp"
 #include "backends/linux/pull/http_client.hpp"
 #include "backends/linux/pull/layer_store.hpp"
-#include "backends/linux/pull/logins.hpp"
 #include "engine/base/result.hpp"
 
 namespace meseta {

@@ -117,6 +117,7 @@ const std::vector<Bounds> kBounds{
      {kLongestSocketPath.c_str(), "unix:///run/docker.sock"},
      {"", "docker.sock", kTooLongSocketPath.c_str()}},
     {"docker-config", {R"({"auths": {}})"}, {"", "{", "none.json"}},
+    {"docker-timeout", {"1secs", "1days"}, {"999ms", "25hrs"}},
     {"docker-kill-orphans", {"true", "false"}, {"yes", ""}},
     {"sandbox-directory", {"/sandbox"}, {"", "/", "sandbox", "/a:b"}},
     {"seccomp-config-dir", {"a b"}, {""}},

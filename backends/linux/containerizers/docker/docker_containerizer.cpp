@@ -1,33 +1,15 @@
 #include "backends/linux/containerizers/docker/docker_containerizer.hpp"
 
-#include <algorithm>
-#include <filesystem>
 #include <memory>
-#include <system_error>
 #include <utility>
 
 #include "backends/linux/container/init_protocol.hpp"
-#include "backends/linux/containerizers/docker/engine.hpp"
+#include "backends/linux/containerizers/docker/container_processes.hpp"
 #include "backends/linux/containerizers/docker/engine_isolator.hpp"
-#include "backends/linux/os/percent.hpp"
-#include "engine/resources/json_value.hpp"
+#include "backends/linux/containerizers/docker/keeper_protocol.hpp"
+#include "backends/linux/os/read_file.hpp"
 
 namespace meseta {
-
-namespace {
-
-// Whether there is a record of a container. The label says `ID FOLDER`. A folder is made before its
-// container and removed after it; a later task can have the same one.
-bool is_known(const std::string& label) {
-  const std::size_t space = std::min(label.find(' '), label.size() - 1);
-  std::error_code error;
-  const auto sandbox =
-      std::filesystem::read_symlink(label.substr(space + 1) + "/sandbox", error).string();
-  if (error) return error != std::errc::no_such_file_or_directory;
-  return container_name(sandbox) == label.substr(0, space);
-}
-
-}  // namespace
 
 DockerContainerizer::DockerContainerizer(Reactor& reactor, std::string keeper,
                                          const DockerOptions& options)
@@ -51,29 +33,51 @@ void DockerContainerizer::launch(ContainerLaunch launch, std::any plan, Callback
   auto its = std::any_cast<ContainerPlan>(std::move(plan));
   // The image has its own.
   std::erase_if(launch.variables, [](const auto& each) { return each.starts_with("PATH="); });
-  std::vector<std::string> environment = environment_of(launch, its.folder);
-  environment.push_back("MESOS_CONTAINER_NAME=" + its.docker.name);
+  ContainerLaunch inside = launch;
+  inside.variables.push_back("MESOS_CONTAINER_NAME=" + its.docker.name);
+  // As in Mesos, the agent's variables override those of the command.
+  std::swap(inside.variables, inside.command.environment);
+  const std::vector<std::string> environment = environment_of(inside, its.folder);
   auto request = docker_request(launch.container, launch.command, environment,
                                 {launch.folder.work(), launch.folder.path()}, options_);
   its.docker.record = launch.folder.path() + init_protocol::kDockerFile;
   its.docker.request = request.value_or("");  // It was possible in prepare().
+  launch.command.argv = {std::to_string(options_.timeout / milliseconds(1))};
   InitContainerizer::launch(std::move(launch), std::move(its), std::move(callbacks));
 }
 
+void DockerContainerizer::update(const std::string& id, const ContainerConfig& resources) {
+  worker_.update(docker_name(id), resources);
+}
+
+void DockerContainerizer::destroy(const TaskFolder& folder, Callback<const ContainerSteps&> done) {
+  ContainerSteps own;
+  own.read(read_file(folder.path() + init_protocol::kDockerFile + keeper_protocol::kDestroyFile)
+               .value_or(""));
+  auto destroyed = [this, own, name = docker_name(folder.container()), socket = socket_of(folder),
+                    done = std::move(done)](const ContainerSteps& steps) {
+    worker_.remove(name, socket);
+    done(own.list.empty() ? steps : own);
+  };
+  InitContainerizer::destroy(folder, std::move(destroyed));
+}
+
+void DockerContainerizer::destroy_now(const TaskFolder& folder) const {
+  const InitFolder its(folder.path());
+  const ContainerPlan::Docker container = its.plan().docker;
+  if (!its.attended() && !its.status()) docker::kill_processes(its.path());
+  InitContainerizer::destroy_now(folder);
+  if (!container.socket.empty()) worker_.remove(container.name, container.socket);
+}
+
+// The process that launched the container may have had another --docker-socket.
+std::string DockerContainerizer::socket_of(const TaskFolder& folder) const {
+  const std::string socket = InitFolder(folder.path()).plan().docker.socket;
+  return socket.empty() ? options_.socket : socket;
+}
+
 void DockerContainerizer::sweep(const std::string& work) const {
-  if (!options_.kill_orphans) return;
-  const std::string filter = R"({"label":[)" + json_quoted(agent_label(work)) + "]}";
-  const auto answer = DockerEngine(options_.socket)
-                          .ask("GET", "/containers/json?all=1&filters=" + percent_encoded(filter));
-  const auto all = answer && answer->good() ? parse_json(answer->body) : Result<JsonValue>();
-  if (!all) return;
-  for (const JsonValue& container : all->items) {
-    const JsonValue* const labels = container.find("Labels");
-    const JsonValue* const folder = labels == nullptr ? nullptr : labels->find(kFolderLabel);
-    const JsonValue* const id = container.find("Id");
-    if (id == nullptr || (folder != nullptr && is_known(folder->text))) continue;
-    static_cast<void>(remove_docker_container({.socket = options_.socket, .name = id->text}));
-  }
+  if (options_.kill_orphans) worker_.remove_orphans(agent_label(work));
 }
 
 }  // namespace meseta

@@ -1,11 +1,13 @@
 // DockerContainerizer runs containers by the Docker engine, each with a meseta-docker beside it.
 //
 // That one speaks for the container as a meseta-init does, so that all else is the same: recovery,
-// the end with the agent, limits of the output.
+// the end with the agent, limits of the output. It also removes the container. EngineWorker does
+// that if it could not.
 #pragma once
 
 #include <string>
 
+#include "backends/linux/containerizers/docker/engine_worker.hpp"
 #include "backends/linux/containerizers/docker/request.hpp"
 #include "backends/linux/containerizers/init_containerizer.hpp"
 
@@ -18,10 +20,16 @@ class DockerContainerizer final : public InitContainerizer {
 
   [[nodiscard]] Preparation prepare(const ContainerConfig& container) const override;
   void launch(ContainerLaunch launch, std::any plan, Callbacks callbacks) override;
+  void update(const std::string& id, const ContainerConfig& resources) override;
+  void destroy(const TaskFolder& folder, Callback<const ContainerSteps&> done) override;
+  void destroy_now(const TaskFolder& folder) const override;
   void sweep(const std::string& work) const override;
 
  private:
+  [[nodiscard]] std::string socket_of(const TaskFolder& folder) const;
+
   DockerOptions options_;
+  mutable EngineWorker worker_{options_};
 };
 
 }  // namespace meseta

@@ -3,8 +3,9 @@
 #include <poll.h>
 
 #include <algorithm>
+#include <array>
+#include <cerrno>
 #include <charconv>
-#include <chrono>
 
 namespace meseta {
 
@@ -22,21 +23,34 @@ int minor_of(const std::string& version) {
   return minor;
 }
 
-Result<DockerEngine::Answer> finish(HttpCall call, Duration timeout) {
-  const auto end = std::chrono::steady_clock::now() + std::chrono::nanoseconds(timeout.ns);
-  for (;;) {
-    if (auto went = call.go_on(); !went) return tl::unexpected(went.error());
-    if (call.done()) return DockerEngine::Answer{call.status(), call.take()};
-    const auto left =
-        std::chrono::ceil<std::chrono::milliseconds>(end - std::chrono::steady_clock::now())
-            .count();
-    if (left <= 0) return refuse("no answer within " + std::to_string(timeout / seconds(1)) + " s");
-    pollfd ready{.fd = call.descriptor(), .events = call.events(), .revents = 0};
-    poll(&ready, 1, static_cast<int>(left));
-  }
+}  // namespace
+
+Result<void> Patience::await(int descriptor, short events) const {
+  std::array<pollfd, 2> both{{{descriptor, events, 0}, {cancel, POLLIN, 0}}};
+  const auto span_ms = static_cast<int>(timeout / milliseconds(1));
+  while (poll(both.data(), both.size(), span_ms) < 0 && errno == EINTR) continue;
+  if (both[1].revents != 0) return refuse("the request was cancelled");
+  if (both[0].revents != 0) return {};
+  return refuse("no answer within " + std::to_string(timeout / seconds(1)) + " s");
 }
 
-}  // namespace
+bool Patience::cancelled() const {
+  pollfd asked{.fd = cancel, .events = POLLIN, .revents = 0};
+  return poll(&asked, 1, 0) > 0;
+}
+
+std::vector<JsonValue> JsonLines::read(std::string_view part) {
+  unread_.append(part);
+  std::vector<JsonValue> values;
+  std::size_t begin = 0;
+  for (std::size_t end = 0; (end = unread_.find('\n', begin)) != std::string::npos;
+       begin = end + 1) {
+    auto value = parse_json(std::string_view(unread_).substr(begin, end - begin));
+    if (value) values.push_back(*std::move(value));
+  }
+  unread_.erase(0, begin);
+  return values;
+}
 
 std::string value_at(const JsonValue& from, std::string_view path) {
   const JsonValue* value = &from;
@@ -59,12 +73,34 @@ std::string DockerEngine::Answer::message() const {
 }
 
 Result<DockerEngine::Answer> DockerEngine::ask(const std::string& method, const std::string& target,
-                                               const std::string& body, Duration timeout) {
+                                               const std::string& body) {
   auto call = begin(method, target, body);
   if (!call) return tl::unexpected(call.error());
-  auto answer = finish(*std::move(call), timeout);
-  if (!answer) return about(answer.error());
-  return answer;
+  return finish(*call);
+}
+
+Result<DockerEngine::Answer> DockerEngine::remove(const std::string& container) {
+  return ask("DELETE", "/containers/" + container + "?force=1&v=1");
+}
+
+DockerEngine DockerEngine::with(Patience patience) const {
+  DockerEngine same = *this;
+  same.patience_ = patience;
+  return same;
+}
+
+Result<void> DockerEngine::advance(HttpCall& call) const {
+  auto went = patience_.await(call.descriptor(), call.events());
+  if (went) went = call.go_on();
+  if (!went) return about(went.error());
+  return {};
+}
+
+Result<DockerEngine::Answer> DockerEngine::finish(HttpCall& call) const {
+  while (!call.done()) {
+    if (auto went = advance(call); !went) return tl::unexpected(went.error());
+  }
+  return Answer{call.status(), call.take()};
 }
 
 tl::unexpected<Refusal> DockerEngine::about(const Refusal& error) const {
@@ -84,8 +120,8 @@ Result<void> DockerEngine::negotiate() {
   if (!version_.empty()) return {};
   auto call = HttpCall::begin(socket_, "GET", "/version");
   if (!call) return about(call.error());
-  const auto answer = finish(*std::move(call), seconds(10));
-  if (!answer) return about(answer.error());
+  const auto answer = finish(*call);
+  if (!answer) return tl::unexpected(answer.error());
   const int newest = minor_of(answer->value("ApiVersion"));
   if (newest == 0) return about({answer->message()});
   const int oldest = std::min(minor_of(answer->value("MinAPIVersion")), newest);

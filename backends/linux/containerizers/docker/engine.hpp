@@ -4,7 +4,9 @@
 #pragma once
 
 #include <string>
+#include <string_view>
 #include <utility>
+#include <vector>
 
 #include "backends/linux/net/http_call.hpp"
 #include "engine/base/result.hpp"
@@ -13,9 +15,24 @@
 
 namespace meseta {
 
+// How long an answer is waited for.
+struct Patience {
+  Duration timeout = seconds(30);
+  int cancel = -1;  // The wait ends when this descriptor is readable; -1: none.
+
+  // Blocks until the descriptor is ready for the `events` of poll(2).
+  [[nodiscard]] Result<void> await(int descriptor, short events) const;
+  [[nodiscard]] bool cancelled() const;
+};
+
 class DockerEngine {
  public:
-  explicit DockerEngine(std::string socket) : socket_(std::move(socket)) {}
+  explicit DockerEngine(std::string socket, Patience patience = {})
+      : socket_(std::move(socket)), patience_(patience) {}
+
+  [[nodiscard]] Patience patience() const { return patience_; }
+  // The same engine, with the version that was negotiated.
+  [[nodiscard]] DockerEngine with(Patience patience) const;
 
   struct Answer {
     unsigned status = 0;
@@ -29,11 +46,19 @@ class DockerEngine {
 
   // Blocks until the answer is complete. Refused: the engine does not answer in time.
   [[nodiscard]] Result<Answer> ask(const std::string& method, const std::string& target,
-                                   const std::string& body = "", Duration timeout = seconds(30));
-  // Begins a request whose answer takes long or never ends, such as a pull or a log.
+                                   const std::string& body = "");
+  // Asks to remove a container with its anonymous volumes, even if it runs.
+  [[nodiscard]] Result<Answer> remove(const std::string& container);
+
+  // Begins a request whose answer takes long or never ends, such as a pull or a log. Only the first
+  // request blocks, to negotiate the version.
   [[nodiscard]] Result<HttpCall> begin(const std::string& method, const std::string& target,
                                        const std::string& body = "",
                                        const std::string& headers = "");
+  // Blocks until the call has gone on.
+  [[nodiscard]] Result<void> advance(HttpCall& call) const;
+  // Blocks until its answer is complete.
+  [[nodiscard]] Result<Answer> finish(HttpCall& call) const;
 
  private:
   [[nodiscard]] Result<void> negotiate();
@@ -42,7 +67,18 @@ class DockerEngine {
   [[nodiscard]] tl::unexpected<Refusal> about(const Refusal& error) const;
 
   std::string socket_;
+  Patience patience_;
   std::string version_;  // `/v1.41`; empty: not negotiated yet.
+};
+
+// Reads a stream with one JSON value a line, such as events or the progress of a pull.
+class JsonLines {
+ public:
+  // The values that are complete with this part of the stream.
+  [[nodiscard]] std::vector<JsonValue> read(std::string_view part);
+
+ private:
+  std::string unread_;
 };
 
 // The value at a path such as `State.Pid`, as text.

@@ -1,4 +1,4 @@
-// EngineIsolator measures and resizes containers of the Docker engine, which isolates them itself.
+// EngineIsolator plans and measures containers of the Docker engine, which isolates them itself.
 #pragma once
 
 #include <optional>
@@ -15,7 +15,6 @@ class EngineIsolator final : public Isolator {
 
   [[nodiscard]] Result<void> prepare(const ContainerConfig& container,
                                      ContainerPlan& plan) const override;
-  void resize(const ContainerPlan& plan, const ContainerConfig& container) const override;
   [[nodiscard]] std::optional<Limitation> limitation(const ContainerPlan& plan,
                                                      bool alarmed) const override;
   void measure(const ContainerPlan& plan, ContainerUsage& usage) const override;

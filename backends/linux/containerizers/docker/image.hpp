@@ -1,20 +1,20 @@
-// Where an image comes from, and how to log in there.
+// How the Engine API names an image to pull, and the login for its registry.
 #pragma once
 
 #include <string>
 
+#include "backends/linux/container/image_reference.hpp"
+#include "backends/linux/container/registry_login.hpp"
+
 namespace meseta::docker {
 
-// `registry.example:5000/team/app:1.2`
-struct ImageName {
-  std::string registry;    // Empty: that of Docker.
-  std::string repository;  // With the registry.
-  std::string tag;         // Or a digest, `sha256:...`.
-};
-[[nodiscard]] ImageName parse_image(const std::string& name);
+// The path and the query of the request that pulls the image.
+[[nodiscard]] std::string pull_target(const ImageReference& image);
 
-// The header line with the login for a registry, from Docker's configuration in `json`. Empty:
-// there is no login.
-[[nodiscard]] std::string login_header(const std::string& json, const std::string& registry);
+// The name of a registry in logins. `registry`: as in ImageReference.
+[[nodiscard]] std::string login_server(const std::string& registry);
+
+// The header line of a pull. Empty: there is no login.
+[[nodiscard]] std::string login_header(const RegistryLogin& login, const std::string& registry);
 
 }  // namespace meseta::docker

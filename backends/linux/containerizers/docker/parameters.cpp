@@ -60,8 +60,6 @@ constexpr Parameter kParameters[]{
     {"memory-reservation", "MemoryReservation", Form::Bytes},
     {"memory-swap", "MemorySwap", Form::Bytes},
     {"memory-swappiness", "MemorySwappiness", Form::Number},
-    {"net", "NetworkMode"},
-    {"network", "NetworkMode"},
     {"oom-kill-disable", "OomKillDisable", Form::Bool},
     {"oom-score-adj", "OomScoreAdj", Form::Number},
     {"pid", "PidMode"},
@@ -73,6 +71,7 @@ constexpr Parameter kParameters[]{
     {"security-opt", "SecurityOpt", Form::Texts},
     {"shm-size", "ShmSize", Form::Bytes},
     {"stop-signal", "StopSignal", Form::Text, true},
+    {"stop-timeout", "StopTimeout", Form::Number, true},
     {"storage-opt", "StorageOpt", Form::Pairs},
     {"sysctl", "Sysctls", Form::Pairs},
     {"user", "User", Form::Text, true},
@@ -185,6 +184,11 @@ Result<void> add_device(const std::string& value, JsonObject& host) {
 Result<void> apply_other(const std::string& name, const std::string& value, DockerBody& body) {
   if (name == "ulimit") return add_limit(value, body.host);
   if (name == "device") return add_device(value, body.host);
+  if (name == "log-opt") return add_pair("Config", value, body.log);
+  if (name == "log-driver") {
+    body.log.set_text("Type", value);
+    return {};
+  }
   if (name == "entrypoint") {
     body.top.set_texts("Entrypoint", {value});
     return {};
@@ -216,7 +220,9 @@ Result<void> apply_other(const std::string& name, const std::string& value, Dock
 
 std::string DockerBody::text() const {
   JsonObject all = top;
-  all.set("HostConfig", host.text());
+  JsonObject config = host;
+  if (log.has("Type") || log.has("Config")) config.set("LogConfig", log.text());
+  all.set("HostConfig", config.text());
   return all.text();
 }
 

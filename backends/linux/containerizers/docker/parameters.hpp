@@ -14,6 +14,7 @@ namespace meseta {
 struct DockerBody {
   JsonObject top;
   JsonObject host;  // HostConfig.
+  JsonObject log;   // HostConfig.LogConfig.
 
   [[nodiscard]] std::string text() const;
 };

@@ -17,7 +17,6 @@ using Volume = api::Container::Volume;
 
 constexpr const char* kImageLetters =
     "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-/:@";
-constexpr char kAgentLabel[] = "meseta.agent";
 constexpr std::int64_t kNoLimit = std::numeric_limits<std::int64_t>::max();
 constexpr std::int64_t kSharesPerCpu = 1'024;
 constexpr std::int64_t kSharesMin = 2;
@@ -46,18 +45,30 @@ void set_resources(const ContainerConfig& container, const DockerOptions& option
   if (most > least) host.set_number("OomScoreAdj", kOomScore);
 }
 
+bool names_network(const std::string& parameter) {
+  return parameter == "net" || parameter == "network";
+}
+
+// The first parameter that names a network overrides the field.
+std::string network_of(const api::Container::Docker& docker) {
+  for (const auto& [name, value] : docker.parameters) {
+    if (names_network(name)) return value;
+  }
+  return docker.network;
+}
+
 Result<void> set_network(const ContainerConfig& container, DockerBody& body) {
   const api::Container::Docker& docker = container.wants.docker;
-  if (docker.network.empty()) return refuse("network USER: expected one NetworkInfo with a name");
-  const bool host = docker.network == "host";
+  const std::string network = network_of(docker);
+  if (network.empty()) return refuse("network USER: expected one NetworkInfo with a name");
+  const bool host = network == "host";
   if (host && !container.wants.hostname.empty()) {
     return refuse("hostname: a container in the host's network cannot have its own");
   }
-  if (!docker.ports.empty() && (host || docker.network == "none")) {
-    return refuse("port_mappings: expected a network of its own, such as BRIDGE, not " +
-                  docker.network);
+  if (!docker.ports.empty() && (host || network == "none")) {
+    return refuse("port_mappings: expected a network of its own, such as BRIDGE, not " + network);
   }
-  body.host.set_text("NetworkMode", docker.network);
+  body.host.set_text("NetworkMode", network);
   if (!container.wants.hostname.empty()) body.top.set_text("Hostname", container.wants.hostname);
   std::map<std::string, std::string> bindings;  // By the port in the container.
   for (const api::Container::Docker::Port& port : docker.ports) {
@@ -97,6 +108,7 @@ Result<void> add_volume(const Volume& volume, const ContainerConfig& container,
   if (relative) target = options.sandbox_folder + "/" + target;
   switch (volume.from) {
     case Volume::From::Host:
+    case Volume::From::Docker:
       break;
     case Volume::From::Sandbox:
       if (relative) return refuse("volumes: host_path and container_path cannot both be relative");
@@ -105,13 +117,27 @@ Result<void> add_volume(const Volume& volume, const ContainerConfig& container,
     case Volume::From::Parent:
       source = (container.parent.empty() ? container.sandbox : container.parent) + "/" + source;
       break;
-    case Volume::From::Docker:
-      if (!volume.driver.empty()) host.set_text("VolumeDriver", volume.driver);
-      break;
     case Volume::From::Other:
       return refuse("volumes: expected a host_path, a sandbox_path or a docker_volume");
   }
+  if (source.find(':') != std::string::npos) return check_path(source);  // In --work-dir.
   host.add_text("Binds", source + ":" + target + (volume.read_only ? ":ro" : ":rw"));
+  return {};
+}
+
+Result<void> add_volumes(const ContainerConfig& container, const DockerOptions& options,
+                         JsonObject& host) {
+  std::string driver;
+  for (const Volume& volume : container.wants.volumes) {
+    if (auto added = add_volume(volume, container, options, host); !added) return added;
+    if (volume.driver.empty()) continue;
+    if (!driver.empty() && driver != volume.driver) {
+      return refuse("volumes: drivers '" + driver + "' and '" + volume.driver +
+                    "': expected one driver for all volumes");
+    }
+    driver = volume.driver;
+    host.set_text("VolumeDriver", driver);
+  }
   return {};
 }
 
@@ -129,7 +155,7 @@ void mount_sandbox(const ContainerConfig& container, const DockerOptions& option
 
 std::string agent_label(const std::string& work) {
   std::error_code error;
-  return std::string(kAgentLabel) + "=" + std::filesystem::weakly_canonical(work, error).string();
+  return std::filesystem::weakly_canonical(work, error).string();
 }
 
 std::string docker_name(const std::string& container) { return "mesos-" + container; }
@@ -143,8 +169,7 @@ Result<std::string> docker_request(const ContainerConfig& container, const api::
   }
   DockerBody body;
   body.top.set_text("Image", wants.image);
-  body.top.put("Labels", kAgentLabel,
-               json_quoted(agent_label(folders.work).substr(sizeof kAgentLabel)));
+  body.top.put("Labels", kAgentLabel, json_quoted(agent_label(folders.work)));
   body.top.put("Labels", kFolderLabel, json_quoted(container.id + " " + folders.task));
   if (command.shell) body.top.set_texts("Entrypoint", {"/bin/sh", "-c"});
   if (!command.words.empty()) body.top.set_texts("Cmd", command.words);
@@ -153,14 +178,12 @@ Result<std::string> docker_request(const ContainerConfig& container, const api::
   if (wants.docker.privileged) body.host.set("Privileged", "true");
   if (auto set = set_network(container, body); !set) return tl::unexpected(set.error());
   mount_sandbox(container, options, body.host);
-  for (const Volume& volume : wants.volumes) {
-    if (auto added = add_volume(volume, container, options, body.host); !added) {
-      return tl::unexpected(added.error());
-    }
+  if (auto added = add_volumes(container, options, body.host); !added) {
+    return tl::unexpected(added.error());
   }
   for (const bool memory : {true, false}) {  // `memory-swap` changes what `memory` has set.
     for (const auto& [name, value] : wants.docker.parameters) {
-      if ((name == "memory") != memory) continue;
+      if ((name == "memory") != memory || names_network(name)) continue;
       if (auto applied = apply_parameter(name, value, body); !applied) {
         return tl::unexpected(applied.error());
       }

@@ -14,6 +14,7 @@
 
 #include "api/command.hpp"
 #include "backends/linux/container/config.hpp"
+#include "engine/base/time.hpp"
 
 namespace meseta {
 
@@ -22,7 +23,8 @@ struct DockerOptions {
   std::string config;        // See ContainerPlan::Docker.
   bool kill_orphans = true;  // Remove containers of the agent that have no folder any more.
   std::string sandbox_folder = "/mnt/mesos/sandbox";  // The sandbox as containers see it.
-  bool cfs_quota = false;  // Limit containers to their `cpus`, even if processors are idle.
+  bool cfs_quota = false;         // Limit containers to their `cpus`, even if processors are idle.
+  Duration timeout = minutes(2);  // For each answer of the engine.
 };
 
 // What a container's labels say, so that its agent finds it again.
@@ -32,12 +34,14 @@ struct DockerFolders {
 };
 // Its value is the id of the container and the path of its folder (TaskFolder).
 inline constexpr const char* kFolderLabel = "meseta.folder";
-// The label by which an agent finds its own containers. `work`: its folder.
+// The label by which an agent finds its own containers.
+inline constexpr const char* kAgentLabel = "meseta.agent";
+// Its value. `work`: the folder of the agent.
 [[nodiscard]] std::string agent_label(const std::string& work);
 [[nodiscard]] std::string docker_name(const std::string& container);
 
-// Returns the body of POST /containers/create. `environment`: `NAME=value`. Refused: the names what
-// the task may not have.
+// Returns the body of POST /containers/create. `environment`: `NAME=value`. Refused: the task asks
+// for something that it may not have.
 [[nodiscard]] Result<std::string> docker_request(const ContainerConfig& container,
                                                  const api::Command& command,
                                                  const std::vector<std::string>& environment,

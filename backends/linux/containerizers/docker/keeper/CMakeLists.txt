@@ -2,7 +2,9 @@
 file(GLOB sources CONFIGURE_DEPENDS *.cpp)
 set(linux "${PROJECT_SOURCE_DIR}/backends/linux")
 set(engine "${PROJECT_SOURCE_DIR}/engine")
-add_executable(meseta_docker ${sources} ../engine.cpp ../image.cpp ../json_object.cpp "${linux}/net/http_call.cpp"
+add_executable(meseta_docker ${sources} ../container_processes.cpp ../engine.cpp ../image.cpp ../json_object.cpp
+               "${linux}/net/http_call.cpp" "${linux}/os/processes.cpp" "${linux}/os/read_file.cpp"
+               "${linux}/container/image_reference.cpp" "${linux}/container/registry_login.cpp"
                "${linux}/container/kill_cgroup.cpp" "${linux}/container/plan.cpp"
                "${linux}/init/agent_watch.cpp" "${linux}/init/duty.cpp" "${linux}/init/ending.cpp"
                "${linux}/init/error_pipe.cpp" "${linux}/init/grace.cpp" "${linux}/init/output.cpp"

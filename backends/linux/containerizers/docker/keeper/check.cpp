@@ -13,6 +13,7 @@
 #include <csignal>
 #include <cstdlib>
 
+#include "backends/linux/containerizers/docker/container_processes.hpp"
 #include "backends/linux/containerizers/docker/engine.hpp"
 #include "backends/linux/containerizers/docker/json_object.hpp"
 #include "backends/linux/containerizers/docker/keeper/streams.hpp"
@@ -90,7 +91,7 @@ int check(const char* keeper, const char* timeout, const std::vector<std::string
   const std::string code = state && state->good() ? state->value("ExitCode") : "";
   if (!ended || code.empty()) {
     const int program = state ? std::atoi(state->value("Pid").c_str()) : 0;
-    if (program > 0) kill(program, SIGKILL);
+    if (program > 0) signal_process(open_process(program, state->value("ContainerID")), SIGKILL);
     end_without_answer();
   }
   return std::atoi(code.c_str());

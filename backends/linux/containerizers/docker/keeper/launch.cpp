@@ -1,23 +1,23 @@
 #include "backends/linux/containerizers/docker/keeper/launch.hpp"
 
 #include <fcntl.h>
-#include <poll.h>
-#include <sys/signalfd.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <array>
-#include <cstdio>
-#include <thread>
+#include <chrono>
+#include <cstdlib>
+#include <fstream>
 #include <utility>
 #include <vector>
 
 #include "backends/linux/containerizers/docker/image.hpp"
+#include "backends/linux/containerizers/docker/keeper/login.hpp"
+#include "backends/linux/containerizers/docker/keeper_protocol.hpp"
+#include "backends/linux/init/duty.hpp"
 #include "backends/linux/init/error_pipe.hpp"
 #include "backends/linux/init/program.hpp"
-#include "backends/linux/os/descriptor.hpp"
-#include "backends/linux/os/percent.hpp"
 
 namespace meseta::docker {
 
@@ -25,55 +25,59 @@ namespace {
 
 constexpr std::size_t kFailureMax = 400;  // Bytes. The agent reads the report at once.
 // The agent waits a bit longer before it ends this process.
-constexpr auto kAnswerAfterSignal = std::chrono::seconds(3);
+constexpr Duration kAnswerAfterSignal = seconds(2);
 constexpr const char* kEnded = "killed before the program ran";
 
-// What a program has written to the file; empty: there is none.
-std::string text_at(const std::string& path) {
-  const int file = open(path.c_str(), O_RDONLY | O_CLOEXEC);
-  return file < 0 ? "" : init::rest_of(file);
-}
-
-// A file of logins that was fetched into the sandbox counts before that of the agent.
-std::string login_for(const std::string& registry, const std::string& config) {
-  for (const std::string& path :
-       {std::string(".docker/config.json"), std::string(".dockercfg"), config}) {
-    const std::string json = path.starts_with('{') ? path : text_at(path);
-    std::string header = login_header(json, registry);
-    if (!header.empty()) return header;
+// The address of the container in its first network; empty: it has that of the host.
+std::string address_of(const DockerEngine::Answer& state) {
+  const auto parsed = parse_json(state.body);
+  const JsonValue* const settings = parsed ? parsed->find("NetworkSettings") : nullptr;
+  const JsonValue* const networks = settings == nullptr ? nullptr : settings->find("Networks");
+  if (networks == nullptr) return {};
+  for (const JsonValue& network : networks->items) {
+    if (std::string address = value_at(network, "IPAddress"); !address.empty()) return address;
   }
   return {};
 }
 
-// The error in the last complete lines of a pull's progress.
-std::string error_in(const std::string& lines) {
-  for (std::size_t begin = 0; begin < lines.size();) {
-    const std::size_t end = std::min(lines.find('\n', begin), lines.size());
-    if (const auto line = parse_json(lines.substr(begin, end - begin))) {
-      if (std::string error = value_at(*line, "error"); !error.empty()) return error;
-    }
-    begin = end + 1;
-  }
-  return {};
+// Why a request has failed.
+tl::unexpected<Refusal> failure_of(const Result<DockerEngine::Answer>& answer) {
+  return refuse(answer ? answer->message() : answer.error().message);
 }
 
 }  // namespace
 
-Result<void> Launch::take(const char* step, Result<void> (Launch::*work)()) {
+Result<void> take_step(const char* step, const std::function<Result<void>()>& work,
+                       std::string& report) {
   const auto begun = std::chrono::steady_clock::now();
-  auto done = (this->*work)();
+  auto done = work();
   const auto took = std::chrono::duration_cast<std::chrono::microseconds>(
       std::chrono::steady_clock::now() - begun);
-  report_ += std::string(step) + " " + std::to_string(took.count());
+  report += std::string(step) + " " + std::to_string(took.count());
   if (!done) {
     const std::string& why = done.error().message;
-    report_ += " " + why.substr(0, std::min(why.find('\n'), kFailureMax));
+    report += " " + why.substr(0, std::min(why.find('\n'), kFailureMax));
   }
-  report_ += "\n";
+  report += "\n";
   return done;
 }
 
-Result<void> Launch::run() {
+Result<void> Launch::take(const char* step, Result<void> (Launch::*work)()) {
+  const auto unless_ended = [&]() -> Result<void> {
+    auto done = (this->*work)();
+    ended_ = ended_ || (!done && engine_.patience().cancelled());
+    if (ended_) return refuse(kEnded);
+    return done;
+  };
+  return take_step(step, unless_ended, report_);
+}
+
+Result<Launched> Launch::run() {
+  if (auto done = take_steps(); !done) return tl::unexpected(done.error());
+  return std::move(container_);
+}
+
+Result<void> Launch::take_steps() {
   if (auto done = take("fetch", &Launch::fetch); !done) return done;
   if (plan_.docker.force_pull) {
     if (auto done = take("pull", &Launch::pull); !done) return done;
@@ -94,6 +98,7 @@ Result<void> Launch::fetch() {
   std::array<int, 2> pipe{};
   if (pipe2(pipe.data(), O_CLOEXEC) != 0) return refuse("too many open files");
   const pid_t fetcher = fork();
+  if (fetcher < 0) return refuse("too many processes");
   if (fetcher == 0) {
     setpgid(0, 0);
     std::vector<std::string> texts = plan_.fetch;
@@ -108,83 +113,86 @@ Result<void> Launch::fetch() {
     ended_ = true;
     kill(-fetcher, SIGKILL);
   }
-  if (ended_) return refuse(kEnded);
   if (status != 0) return refuse("some files could not be fetched; see `stderr`");
   return {};
 }
 
-Result<void> Launch::await(const HttpCall& call) {
-  sigset_t ends;
-  sigemptyset(&ends);
-  for (const int signal : {SIGTERM, SIGQUIT}) sigaddset(&ends, signal);
-  const Descriptor asked(signalfd(-1, &ends, SFD_CLOEXEC));
-  std::array<pollfd, 2> both{{{call.descriptor(), call.events(), 0}, {asked.get(), POLLIN, 0}}};
-  while (poll(both.data(), both.size(), -1) < 0) continue;
-  if (both[1].revents == 0) return {};
-  ended_ = true;
-  return refuse(kEnded);
-}
-
+// The engine stops a pull when its connection is closed.
 Result<void> Launch::pull() {
-  const ContainerPlan::Docker& docker = plan_.docker;
-  const ImageName image = parse_image(docker.image);
-  auto call = engine_.begin("POST",
-                            "/images/create?fromImage=" + percent_encoded(image.repository) +
-                                "&tag=" + percent_encoded(image.tag),
-                            "", login_for(image.registry, docker.config));
+  const auto image = parse_image_reference(plan_.docker.image, kDockerHub);
+  if (!image) return tl::unexpected(image.error());
+  const auto login = login_for(image->registry, plan_, engine_.patience());
+  if (!login) return tl::unexpected(login.error());
+  auto call = engine_.begin("POST", pull_target(*image), "", login_header(*login, image->registry));
   if (!call) return tl::unexpected(call.error());
-  std::string progress;
+  JsonLines progress;
   while (!call->done()) {
-    if (auto waited = await(*call); !waited) return waited;  // The engine then stops the pull.
-    if (auto went = call->go_on(); !went) return went;
-    progress += call->take();
+    // A pull can wait long for other pulls. So it has no time limit while the engine responds.
+    while (!engine_.patience().await(call->descriptor(), call->events())) {
+      if (const auto alive = engine_.ask("GET", "/_ping"); !alive) return failure_of(alive);
+    }
+    if (auto went = engine_.advance(*call); !went) return went;
     if (call->status() != 200) continue;  // The engine says why, all at once.
-    if (const std::string error = error_in(progress); !error.empty()) return refuse(error);
-    progress.erase(0, progress.rfind('\n') + 1);
+    for (const JsonValue& line : progress.read(call->take())) {
+      if (const std::string error = value_at(line, "error"); !error.empty()) return refuse(error);
+    }
   }
   if (call->status() / 100 == 2) return {};
-  return refuse(DockerEngine::Answer{call->status(), progress}.message());
+  return failure_of(engine_.finish(*call));
 }
 
-// Short requests are not cancelled, as the engine would go on with them.
-Result<DockerEngine::Answer> Launch::ask(const std::string& target, const std::string& body) {
-  auto call = engine_.begin("POST", target, body);
-  if (!call) return tl::unexpected(call.error());
-  auto end = std::chrono::steady_clock::time_point::max();
-  while (!call->done()) {
-    if (!ended_ && !await(*call)) end = std::chrono::steady_clock::now() + kAnswerAfterSignal;
-    if (ended_) std::this_thread::sleep_for(std::chrono::milliseconds(1));
-    if (auto went = call->go_on(); !went) return tl::unexpected(went.error());
-    if (std::chrono::steady_clock::now() > end) break;
+// The engine goes on with a short request that is cancelled. The removal should come after it.
+Result<DockerEngine::Answer> Launch::complete(HttpCall& call) {
+  if (engine_.patience().cancelled()) return refuse(kEnded);  // Nothing has been sent.
+  auto answer = engine_.finish(call);
+  if (!answer && engine_.patience().cancelled()) {
+    static_cast<void>(engine_.with({.timeout = kAnswerAfterSignal}).finish(call));
   }
-  if (ended_) return refuse(kEnded);
-  return DockerEngine::Answer{call->status(), call->take()};
+  return answer;
 }
 
 Result<void> Launch::create() {
-  const auto made = ask("/containers/create?name=" + plan_.docker.name, plan_.docker.request);
-  if (!made) return tl::unexpected(made.error());
+  const ContainerPlan::Docker& docker = plan_.docker;
+  auto call = engine_.begin("POST", "/containers/create?name=" + docker.name, docker.request);
+  if (!call) return tl::unexpected(call.error());
+  const auto made = complete(*call);
+  created_ = !made || made->good();
   // The first attempt is also the question whether the engine has the image.
   const bool missing =
-      made->status == 404 && made->message().find("o such image") != std::string::npos;
+      made && made->status == 404 && made->message().find("o such image") != std::string::npos;
   if (missing && !std::exchange(missing_, true)) return {};
-  if (!made->good()) return refuse(made->message());
+  if (!made || !made->good()) return failure_of(made);
+  container_.id = made->value("Id");
+  // It is not synced: no process survives a crash of the computer.
+  std::ofstream(docker.record + keeper_protocol::kIdFile) << container_.id;
   return {};
 }
 
 Result<void> Launch::start() {
-  const std::string container = "/containers/" + plan_.docker.name;
-  auto output = engine_.begin("POST", container + "/attach?stream=1&stdout=1&stderr=1");
+  const std::string path = "/containers/" + container_.id;
+  auto output = engine_.begin("POST", path + "/attach?stream=1&stdout=1&stderr=1");
   if (!output) return tl::unexpected(output.error());
-  output_ = *std::move(output);
-  while (output_->status() == 0) {  // Otherwise the first output could be lost.
-    if (auto waited = await(*output_); !waited) return waited;
-    if (auto went = output_->go_on(); !went) return went;
+  while (output->status() == 0) {  // Otherwise the first output could be lost.
+    if (auto went = engine_.advance(*output); !went) return went;
   }
-  const auto started = ask(container + "/start", "");
-  if (!started) return tl::unexpected(started.error());
-  if (!started->good()) return refuse(started->message());
-  return {};
+  if (output->status() / 100 != 2) return failure_of(engine_.finish(*output));
+  container_.output = *std::move(output);
+  auto call = engine_.begin("POST", path + "/start");
+  if (!call) return tl::unexpected(call.error());
+  const auto started = complete(*call);
+  if (!started || !started->good()) return failure_of(started);
+  return inspect();
+}
+
+// Without its process and its address, a container can be neither watched nor checked.
+Result<void> Launch::inspect() {
+  const auto state = engine_.ask("GET", "/containers/" + container_.id + "/json");
+  if (!state || !state->good()) return failure_of(state);
+  container_.pid = std::atoi(state->value("State.Pid").c_str());
+  const std::string record = std::to_string(container_.pid) + " " + address_of(*state);
+  // The next process of the agent would wait for this file.
+  if (init::write_file(plan_.docker.record, record)) return {};
+  return refuse(plan_.docker.record + ": cannot be written");
 }
 
 }  // namespace meseta::docker

@@ -8,8 +8,8 @@
 //     run      starts the program
 #pragma once
 
-#include <chrono>
 #include <csignal>
+#include <functional>
 #include <optional>
 #include <string>
 
@@ -19,31 +19,42 @@
 
 namespace meseta::docker {
 
+// Does the work of a step, and adds its line to the report.
+Result<void> take_step(const char* step, const std::function<Result<void>()>& work,
+                       std::string& report);
+
+struct Launched {
+  std::string id;  // That of the engine.
+  int pid = 0;     // Of the first process; 0: it has ended already.
+  std::optional<HttpCall> output;
+};
+
 class Launch {
  public:
-  // `signals`: SIGCHLD, and those that ask the container to end. All of them are blocked.
+  // `signals`: SIGCHLD, and those that ask the container to end. All of them are blocked. The
+  // latter cancel the requests of `engine`.
   Launch(const ContainerPlan& plan, const init::Ids& owner, const sigset_t& signals,
          DockerEngine& engine)
       : plan_(plan), owner_(owner), signals_(signals), engine_(engine) {}
 
   // Refused: why the program does not run.
-  [[nodiscard]] Result<void> run();
+  [[nodiscard]] Result<Launched> run();
   // Steps that were taken, for the agent.
   [[nodiscard]] const std::string& report() const { return report_; }
   // Whether a signal asked for the end before the program ran.
   [[nodiscard]] bool ended() const { return ended_; }
-  // The output of the container.
-  [[nodiscard]] HttpCall take_output() { return *std::move(output_); }
+  // Whether the engine may have the container.
+  [[nodiscard]] bool created() const { return created_; }
 
  private:
   Result<void> take(const char* step, Result<void> (Launch::*work)());
+  Result<void> take_steps();
   Result<void> fetch();
   Result<void> pull();
   Result<void> create();
   Result<void> start();
-  Result<DockerEngine::Answer> ask(const std::string& target, const std::string& body);
-  // Waits until the call can go on. Refused: a signal asked for the end.
-  Result<void> await(const HttpCall& call);
+  Result<void> inspect();
+  Result<DockerEngine::Answer> complete(HttpCall& call);
 
   const ContainerPlan& plan_;
   const init::Ids& owner_;
@@ -51,8 +62,9 @@ class Launch {
   DockerEngine& engine_;
   std::string report_;
   bool ended_ = false;
+  bool created_ = false;
   bool missing_ = false;  // The engine did not have the image.
-  std::optional<HttpCall> output_;
+  Launched container_;
 };
 
 }  // namespace meseta::docker

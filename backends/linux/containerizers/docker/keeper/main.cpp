@@ -1,21 +1,26 @@
 // meseta-docker stays with a container of the Docker engine from its first to its last process,
 // whatever happens to the agent. It is started like meseta-init, and tells the agent the same: see
-// container/init_protocol.hpp.
-#include <sys/syscall.h>
+// container/init_protocol.hpp and keeper_protocol.hpp.
+#include <sys/signalfd.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <cerrno>
 #include <cstdio>
 #include <cstdlib>
 #include <cstring>
+#include <fstream>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "backends/linux/container/init_protocol.hpp"
+#include "backends/linux/containerizers/docker/container_processes.hpp"
 #include "backends/linux/containerizers/docker/keeper/check.hpp"
 #include "backends/linux/containerizers/docker/keeper/launch.hpp"
 #include "backends/linux/containerizers/docker/keeper/watch.hpp"
+#include "backends/linux/containerizers/docker/keeper_protocol.hpp"
 #include "backends/linux/init/duty.hpp"
 #include "backends/linux/init/program.hpp"
 
@@ -24,44 +29,66 @@ namespace {
 
 namespace protocol = init_protocol;
 
-// The address of the container in its first network; empty: it has that of the host.
-std::string address_of(const DockerEngine::Answer& state) {
-  const auto parsed = parse_json(state.body);
-  const JsonValue* const settings = parsed ? parsed->find("NetworkSettings") : nullptr;
-  const JsonValue* const networks = settings == nullptr ? nullptr : settings->find("Networks");
-  if (networks == nullptr) return {};
-  for (const JsonValue& network : networks->items) {
-    if (std::string address = value_at(network, "IPAddress"); !address.empty()) return address;
-  }
-  return {};
+// The task's last update waits for these requests. The agent repeats a removal that has failed.
+constexpr Duration kLastRequests = seconds(10);
+
+void note_oom(DockerEngine engine, const ContainerPlan::Docker& container) {
+  const auto state = engine.ask("GET", "/containers/" + container.name + "/json");
+  if (!state || state->value("State.OOMKilled") != "true") return;
+  std::ofstream(container.record + keeper_protocol::kOomFile) << state->value("HostConfig.Memory");
 }
 
-// Returns the status of the container, when it has ended.
-std::string keep(const ContainerPlan& plan, char** arguments, const sigset_t& signals) {
-  DockerEngine engine(plan.docker.socket);
+void destroy(DockerEngine engine, const ContainerPlan::Docker& container) {
+  const auto remove = [&]() -> Result<void> {
+    const auto answer = engine.remove(container.name);
+    if (!answer) return tl::unexpected(answer.error());
+    // Another client has removed it, or is doing so.
+    if (answer->good() || answer->status == 404 || answer->status == 409) return {};
+    return refuse(answer->message());
+  };
+  std::string report;
+  static_cast<void>(take_step("destroy", remove, report));
+  std::ofstream(container.record + keeper_protocol::kDestroyFile) << report;
+}
+
+// None: it is not known how the container ended.
+std::optional<std::string> status_of(const Watch::End& end) {
+  if (!end.code && !end.killed) return std::nullopt;
+  const std::string how = end.code ? init::status_text(protocol::kExited, std::to_string(*end.code))
+                                   : init::end_text(SIGKILL);
+  return end.killed ? init::status_text(protocol::kKilled, how) : how;
+}
+
+// False: no status was written.
+bool keep(const ContainerPlan& plan, char** arguments, const sigset_t& signals) {
+  const std::string folder = arguments[1];
+  sigset_t ends = signals;
+  sigdelset(&ends, SIGCHLD);
+  const Descriptor asked(signalfd(-1, &ends, SFD_CLOEXEC));
+  const Duration timeout = milliseconds(std::atoll(arguments[5]));
+  const Patience brief{.timeout = std::min(timeout, kLastRequests)};
+  DockerEngine engine(plan.docker.socket, {.timeout = timeout, .cancel = asked.get()});
   const init::Ids owner = init::parse_ids(arguments[2]);
   Launch launch(plan, owner, signals, engine);
-  if (const auto launched = launch.run(); !launched) {
-    init::report(launch.report());
-    // The container may be there, or even run.
-    static_cast<void>(
-        engine.ask("DELETE", "/containers/" + plan.docker.name + "?force=1&v=1", "", seconds(1)));
-    if (!launch.ended())
-      return init::status_text(protocol::kUnlaunchable, launched.error().message);
-    return init::status_text(protocol::kKilled, init::end_text(SIGKILL));
-  }
-  const auto state = engine.ask("GET", "/containers/" + plan.docker.name + "/json");
-  const int process = state ? std::atoi(state->value("State.Pid").c_str()) : 0;
-  const std::string address = state ? address_of(*state) : "";
-  static_cast<void>(init::write_file(plan.docker.record, std::to_string(process) + " " + address));
-  init::report(launch.report() + protocol::kStarted);
+  auto launched = launch.run();
+  init::report(launch.report() + (launched ? protocol::kStarted : ""));
   close(protocol::kReportPipe);
-  Watch watch(plan.docker, engine, launch.take_output(),
-              Descriptor(static_cast<int>(syscall(SYS_pidfd_open, process, 0))));
-  const auto code = watch.run(signals, init::AgentWatch(arguments[3]), init::Output(arguments[4]));
-  const std::string end =
-      code ? init::status_text(protocol::kExited, std::to_string(*code)) : init::end_text(SIGKILL);
-  return watch.killed() ? init::status_text(protocol::kKilled, end) : end;
+  Watch::End end{.killed = launch.ended()};
+  std::optional<std::string> status;
+  if (launched) {
+    end = Watch(engine, *std::move(launched))
+              .run(signals, init::AgentWatch(arguments[3]), init::Output(arguments[4]));
+  } else if (!end.killed) {
+    status = init::status_text(protocol::kUnlaunchable, launched.error().message);
+  }
+  if (!status) status = status_of(end);
+  if (!end.code) kill_processes(folder);  // Even if its start got no answer, the container may run.
+  // A container that succeeds did not need the process that the kernel has killed.
+  if (end.code.value_or(0) != 0 && !end.killed) note_oom(engine.with(brief), plan.docker);
+  // First the status: after a kill the agent does not wait long for this process.
+  const bool written = status && init::write_file(folder + protocol::kStatusFile, *status);
+  if (launch.created()) destroy(engine.with(brief), plan.docker);
+  return written;
 }
 
 int main(char** arguments) {
@@ -80,7 +107,7 @@ int main(char** arguments) {
     return end(init::status_text(protocol::kUnlaunchable,
                                  folder + protocol::kPidFile + ": " + strerror(errno)));
   }
-  return end(keep(*plan, arguments, signals));
+  return keep(*plan, arguments, signals) ? 0 : 1;
 }
 
 }  // namespace

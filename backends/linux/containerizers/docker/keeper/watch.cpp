@@ -2,21 +2,20 @@
 
 #include <poll.h>
 #include <sys/signalfd.h>
-#include <sys/syscall.h>
-#include <unistd.h>
 
 #include <algorithm>
 #include <cstdlib>
 #include <ctime>
-#include <thread>
 
-#include "backends/linux/os/descriptor.hpp"
+#include "backends/linux/containerizers/docker/container_processes.hpp"
 
 namespace meseta::docker {
 
 namespace {
 
-constexpr int kOutputMs = 5'000;  // The output may come so much later than the end.
+constexpr std::chrono::milliseconds kRetry{200};
+// For the last output after SIGKILL. The agent waits a bit longer before it ends this process.
+constexpr std::chrono::seconds kAfterKill{2};
 
 // Seconds since 1970, as the engine compares them with the times of lines.
 std::string now() {
@@ -26,61 +25,134 @@ std::string now() {
   return std::to_string(time.tv_sec) + "." + std::string(9 - nanos.size(), '0') + nanos;
 }
 
-int number_in(const std::string& text) { return std::atoi(text.c_str()); }
+// None: the engine does not know it.
+std::optional<int> code_in(const std::string& text) {
+  if (text.empty() || text.starts_with('-')) return std::nullopt;
+  return std::atoi(text.c_str());
+}
+
+// The answer, once it is complete. The call is reset then, and when its connection breaks.
+std::optional<DockerEngine::Answer> answer_of(std::optional<HttpCall>& call) {
+  if (call && !call->go_on()) call.reset();
+  if (!call || !call->done()) return std::nullopt;
+  DockerEngine::Answer answer{call->status(), call->take()};
+  call.reset();
+  return answer;
+}
 
 }  // namespace
 
-std::optional<int> Watch::run(const sigset_t& signals, init::AgentWatch agent,
-                              const init::Output& files) {
+Watch::Watch(DockerEngine& engine, Launched container)
+    : engine_(engine),
+      id_(std::move(container.id)),
+      process_(open_process(container.pid, id_)),
+      output_(std::move(container.output)),
+      hidden_(process_.get() < 0) {}
+
+Watch::End Watch::run(const sigset_t& signals, init::AgentWatch agent, const init::Output& files) {
   const Descriptor asked(signalfd(-1, &signals, SFD_CLOEXEC));
-  wait_for_end();
-  while (!ended_) {
+  wait_for_exit();
+  while ((!ended_ || output_) && Clock::now() < deadline_) {
+    limit_wait();
     const timespec pause = grace_.pause(std::min(agent.pause(), files.pause()));
-    serve_calls(static_cast<int>(pause.tv_sec * 1'000 + pause.tv_nsec / 1'000'000 + 1),
-                asked.get());
+    const auto span = std::chrono::seconds(pause.tv_sec) + std::chrono::nanoseconds(pause.tv_nsec);
+    serve_calls(std::min(Clock::now() + span, deadline_), asked.get());
     siginfo_t signal{};
     const timespec at_once{};
     while (sigtimedwait(&signals, &signal, &at_once) > 0) hear(signal);
     if (grace_.expired() || (!forced_ && agent.expired())) kill(true);
     files.shorten();
   }
-  const auto end = std::chrono::steady_clock::now() + std::chrono::milliseconds(kOutputMs);
-  while (output_ && std::chrono::steady_clock::now() < end) serve_calls(kOutputMs, asked.get());
-  files.shorten();
-  return code_;
+  return end_;
 }
 
-void Watch::wait_for_end() {
-  auto call = engine_.begin("POST", path() + "/wait");
-  if (call) end_ = *std::move(call);
+void Watch::limit_wait() {
+  const bool gone = dead_ || ended_;
+  if (!gone && !forced_ && !hidden_) return;
+  deadline_ = std::min(deadline_, Clock::now() + (gone && forced_ ? kAfterKill : timeout()));
 }
 
-// Waits until a signal came, or one of the calls has gone on.
-void Watch::serve_calls(int timeout_ms, int signals) {
-  if (!end_ && !ended_) return find_again();
-  std::vector<pollfd> all{{signals, POLLIN, 0}};
+std::chrono::nanoseconds Watch::timeout() const {
+  return std::chrono::nanoseconds(engine_.patience().timeout.ns);
+}
+
+void Watch::wait_for_exit() {
+  exit_ = begin("POST", "/wait");
+  if (hidden_) retry_ = Clock::now() + timeout() / 4;
+}
+
+// None: the engine is away.
+std::optional<HttpCall> Watch::begin(const char* method, const std::string& what) {
+  auto call = engine_.begin(method, "/containers/" + id_ + what);
+  if (!call) return std::nullopt;
+  return *std::move(call);
+}
+
+// Waits until a signal came, the process has ended, or one of the calls has gone on.
+void Watch::serve_calls(Clock::time_point until, int signals) {
+  std::vector<pollfd> all{{process_.get(), POLLIN, 0}, {signals, POLLIN, 0}};
   const auto add = [&all](const HttpCall& call) {
     all.push_back({call.descriptor(), call.events(), 0});
   };
-  if (end_) add(*end_);
-  if (output_) add(*output_);
-  for (const HttpCall& call : kills_) add(call);
-  poll(all.data(), all.size(), timeout_ms);
-  std::erase_if(kills_, [](HttpCall& call) { return !call.go_on() || call.done(); });
-  if (output_) {
-    const bool open = output_->go_on().has_value() && !output_->done();
-    const std::string part = output_->take();
-    if (output_->status() / 100 == 2) streams_.write(part);  // Otherwise it is an error.
-    if (!open) output_.reset();
+  for (const auto* const call : {&output_, &exit_, &state_}) {
+    if (*call) add(**call);
   }
-  if (!end_) return;
-  const bool open = end_->go_on().has_value();
-  if (!open) return end_.reset();
-  if (!end_->done()) return;
-  const DockerEngine::Answer answer{end_->status(), end_->take()};
-  end_.reset();
-  ended_ = answer.good() || answer.status == 404;
-  if (answer.good()) code_ = number_in(answer.value("StatusCode"));
+  for (const HttpCall& call : kills_) add(call);
+  if (!ended_ && (!exit_ || hidden_) && !state_) until = std::min(until, retry_);
+  const auto left = std::max(until - Clock::now(), Clock::duration());
+  poll(all.data(), all.size(),
+       static_cast<int>(std::chrono::ceil<std::chrono::milliseconds>(left).count()));
+  if (all.front().revents != 0) {
+    dead_ = true;
+    process_ = Descriptor();
+  }
+  std::erase_if(kills_, [](HttpCall& call) { return !call.go_on() || call.done(); });
+  copy_output();
+  read_exit();
+  if (hidden_ && Clock::now() >= retry_) exit_.reset();
+  if (!ended_ && !exit_) find_again();
+}
+
+void Watch::copy_output() {
+  if (!output_) return;
+  const bool open = output_->go_on().has_value() && !output_->done();
+  const std::string part = output_->take();
+  if (output_->status() / 100 == 2) streams_.write(part);  // Otherwise it is an error.
+  if (!open) output_.reset();
+}
+
+void Watch::read_exit() {
+  const auto answer = answer_of(exit_);
+  if (!answer || !answer->value("Error.Message").empty()) return;
+  end_.code = code_in(answer->value("StatusCode"));
+  ended_ = end_.code.has_value();
+}
+
+// The engine has closed the connection, has answered without an exit code, or has to confirm.
+void Watch::find_again() {
+  if (lost_.empty()) lost_ = now();
+  if (!state_ && Clock::now() >= retry_) {
+    retry_ = Clock::now() + kRetry;
+    state_ = begin("GET", "/json");
+  }
+  const auto state = answer_of(state_);
+  if (!state) return;
+  const std::string running = state->value("State.Running");
+  ended_ = state->status == 404 || running == "false";
+  if (running.empty()) return;
+  if (!output_) {
+    const std::string follow = ended_ ? "" : "follow=1&";
+    output_ = begin("GET", "/logs?" + follow + "stdout=1&stderr=1&since=" + lost_);
+    streams_ = {};  // A part of a frame is lost.
+  }
+  if (ended_) {
+    end_.code = code_in(state->value("State.ExitCode"));
+    return;
+  }
+  lost_.clear();
+  if (hidden_ && !forced_) deadline_ = Clock::time_point::max();
+  wait_for_exit();
+  if (end_.killed) kill(forced_);  // The engine may not have heard it.
 }
 
 void Watch::hear(const siginfo_t& asked) {
@@ -90,39 +162,14 @@ void Watch::hear(const siginfo_t& asked) {
 
 // Asks the container to end with the signal that its image wants, or ends it.
 void Watch::kill(bool now) {
-  killed_ = true;
   forced_ = forced_ || now;
-  // The engine waits longer than the agent does, which ends it in time.
-  constexpr const char* kAsk = "/stop?t=2147483";
-  auto call = engine_.begin("POST", path() + (now ? "/kill" : kAsk));
-  if (call) return kills_.push_back(*std::move(call));
-  // The engine is away. If this is the first process of a namespace, the kernel kills the others.
-  if (process_.get() < 0) return;
-  syscall(SYS_pidfd_send_signal, process_.get(), now ? SIGKILL : SIGTERM, nullptr, 0);
-}
-
-// The engine has closed the connection.
-void Watch::find_again() {
-  constexpr auto kPause = std::chrono::milliseconds(200);
-  if (lost_.empty()) lost_ = now();
-  std::this_thread::sleep_for(kPause);
-  const auto state = engine_.ask("GET", path() + "/json");
-  if (!state) return;
-  const std::string running = state->value("State.Running");
-  ended_ = state->status == 404 || running == "false";
-  if (running.empty()) return;
-  const std::string follow = ended_ ? "" : "follow=1&";
-  auto output =
-      engine_.begin("GET", path() + "/logs?" + follow + "stdout=1&stderr=1&since=" + lost_);
-  if (output) output_ = *std::move(output);
-  streams_ = {};  // A part of a frame is lost.
-  if (ended_) {
-    code_ = number_in(state->value("State.ExitCode"));
-    return;
-  }
-  lost_.clear();
-  wait_for_end();
-  if (killed_) kill(forced_);  // The engine may not have heard it.
+  if (ended_) return;
+  end_.killed = true;
+  // The engine waits longer than the grace, after which this process ends the container.
+  auto call = begin("POST", now ? "/kill" : "/stop?t=2147483");
+  // The engine may hang, or be away. With the first process of a container all others end.
+  if (now || !call) signal_process(process_, now ? SIGKILL : SIGTERM);
+  if (call) kills_.push_back(*std::move(call));
 }
 
 }  // namespace meseta::docker

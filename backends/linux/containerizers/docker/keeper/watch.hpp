@@ -2,17 +2,22 @@
 // files.
 //
 // If the engine restarts meanwhile, it looks for the container again: engines can keep containers
-// running (`live-restore`).
+// running (`live-restore`). It also watches the container's first process, so that the task ends
+// and can be killed while the engine is away, hangs, or has missed the end.
+//
+// That process may be hidden: it has just ended, or is in another PID namespace. Then the engine
+// has to confirm at intervals that the container runs.
 #pragma once
 
 #include <chrono>
 #include <csignal>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
-#include "backends/linux/container/plan.hpp"
 #include "backends/linux/containerizers/docker/engine.hpp"
+#include "backends/linux/containerizers/docker/keeper/launch.hpp"
 #include "backends/linux/containerizers/docker/keeper/streams.hpp"
 #include "backends/linux/init/agent_watch.hpp"
 #include "backends/linux/init/grace.hpp"
@@ -23,40 +28,45 @@ namespace meseta::docker {
 
 class Watch {
  public:
-  // `process`: a pidfd of the container's first process; negative: it is not known.
-  Watch(const ContainerPlan::Docker& container, DockerEngine& engine, HttpCall output,
-        Descriptor process)
-      : container_(container),
-        engine_(engine),
-        output_(std::move(output)),
-        process_(std::move(process)) {}
+  Watch(DockerEngine& engine, Launched container);
 
-  // The exit code, when the container has ended. None: it was removed.
-  [[nodiscard]] std::optional<int> run(const sigset_t& signals, init::AgentWatch agent,
-                                       const init::Output& files);
-  [[nodiscard]] bool killed() const { return killed_; }  // The end was asked for.
+  struct End {
+    std::optional<int> code;  // The exit code. None: the engine has not told it.
+    bool killed = false;      // The end was asked for.
+  };
+  [[nodiscard]] End run(const sigset_t& signals, init::AgentWatch agent, const init::Output& files);
 
  private:
-  void wait_for_end();
-  void serve_calls(int timeout_ms, int signals);
+  using Clock = std::chrono::steady_clock;
+
+  [[nodiscard]] std::optional<HttpCall> begin(const char* method, const std::string& what);
+  void serve_calls(Clock::time_point until, int signals);
+  void copy_output();
+  void read_exit();
+  void find_again();
   void hear(const siginfo_t& asked);
   void kill(bool now);
-  void find_again();
-  [[nodiscard]] std::string path() const { return "/containers/" + container_.name; }
+  void limit_wait();
+  void wait_for_exit();
+  [[nodiscard]] std::chrono::nanoseconds timeout() const;
 
-  const ContainerPlan::Docker& container_;
   DockerEngine& engine_;
+  std::string id_;
+  Descriptor process_;              // A pidfd of the first process; negative: not known, or ended.
   std::optional<HttpCall> output_;  // None: the container has closed it.
-  std::optional<HttpCall> end_;     // Answered when the container has ended.
+  std::optional<HttpCall> exit_;    // Answered when the container has ended.
+  std::optional<HttpCall> state_;   // Asked instead, after the engine was away.
   std::vector<HttpCall> kills_;
-  std::string lost_;  // When the engine went away; empty: it is there.
-  Descriptor process_;
+  std::string lost_;         // When the engine went away; empty: it is there.
+  Clock::time_point retry_;  // When to ask for the state again.
+  Clock::time_point deadline_ = Clock::time_point::max();  // For the engine to tell the end.
   Streams streams_;
   init::Grace grace_;
-  bool killed_ = false;
   bool forced_ = false;  // It gets no more time to end.
-  bool ended_ = false;
-  std::optional<int> code_;
+  bool dead_ = false;    // Its first process has ended.
+  bool hidden_ = false;  // Its first process was not found.
+  bool ended_ = false;   // The engine has told the end.
+  End end_;
 };
 
 }  // namespace meseta::docker

@@ -7,23 +7,22 @@
 namespace meseta::docker {
 namespace {
 
-TEST(DockerImage, ANameHasARegistryARepositoryAndATag) {
-  const auto parts = [](const std::string& name) {
-    const ImageName image = parse_image(name);
-    return image.registry + "|" + image.repository + "|" + image.tag;
+TEST(DockerImage, APullNamesTheRegistryAndOneTag) {
+  const auto target = [](const std::string& name) {
+    return pull_target(*parse_image_reference(name, kDockerHub));
   };
-  EXPECT_EQ(parts("debian"), "|debian|latest");
-  EXPECT_EQ(parts("debian:12"), "|debian|12");
-  EXPECT_EQ(parts("docker.io/team/app"), "|docker.io/team/app|latest");
-  EXPECT_EQ(parts("team/app:1"), "|team/app|1");
-  EXPECT_EQ(parts("localhost/app"), "localhost|localhost/app|latest");
-  EXPECT_EQ(parts("a.example:5000/team/app"), "a.example:5000|a.example:5000/team/app|latest");
-  EXPECT_EQ(parts("a.example:5000/app:1"), "a.example:5000|a.example:5000/app|1");
-  EXPECT_EQ(parts("app@sha256:12"), "|app|sha256:12");
+  const std::string path = "/images/create?fromImage=";
+  const std::string digits(64, '1');
+  EXPECT_EQ(target("debian"), path + "docker.io%2Flibrary%2Fdebian&tag=latest");
+  EXPECT_EQ(target("docker.io/team/app:1"), path + "docker.io%2Fteam%2Fapp&tag=1");
+  EXPECT_EQ(target("a.example:5000/app"), path + "a.example%3A5000%2Fapp&tag=latest");
+  EXPECT_EQ(target("localhost/app:1@sha256:" + digits),
+            path + "localhost%2Fapp&tag=sha256%3A" + digits);
 }
 
 std::string login(const std::string& json, const std::string& registry) {
-  const std::string header = login_header(json, registry);
+  const std::string header =
+      login_header(find_login(json, registry).value_or(RegistryLogin()), registry);
   const std::string name = "X-Registry-Auth: ";
   if (!header.starts_with(name) || !header.ends_with("\r\n")) return header;
   return api::from_base64(header.substr(name.size(), header.size() - name.size() - 2)).value_or("");
@@ -39,12 +38,19 @@ TEST(DockerImage, LoginsAreFoundByTheHost) {
               known);
   }
   EXPECT_EQ(login(R"({"a.example": )" + auth + "}", "a.example"), known);
-  EXPECT_EQ(login(R"({"auths": {"https://index.docker.io/v1/": {"identitytoken": "t"}}})", ""),
-            R"({"identitytoken":"t","serveraddress":"https://index.docker.io/v1/"})");
+  EXPECT_EQ(
+      login(R"({"auths": {"https://index.docker.io/v1/": {"identitytoken": "t"}}})", kDockerHub),
+      R"({"identitytoken":"t","serveraddress":"https://index.docker.io/v1/"})");
   for (const char* const other : {"", "{}", "no JSON", R"({"auths": {"b.example": {}}})",
                                   R"({"auths": {"a.example": {}}, "credsStore": "x"})"}) {
     EXPECT_EQ(login(other, "a.example"), "");
   }
+}
+
+TEST(DockerImage, TheHelperOfARegistryCountsBeforeThatOfAll) {
+  const char* const config = R"({"credsStore": "all", "credHelpers": {"a.example": "own"}})";
+  EXPECT_EQ(find_login(config, "a.example")->helper, "own");
+  EXPECT_EQ(find_login(config, "b.example")->helper, "all");
 }
 
 }  // namespace

@@ -114,6 +114,7 @@ TEST(DockerRequest, RelativePathsAreInTheSandbox) {
   EXPECT_THAT(volume(From::Sandbox, "a", "b"), HasSubstr("cannot both be relative"));
   EXPECT_THAT(volume(From::Other, "", "/b"), HasSubstr("expected a host_path"));
   EXPECT_THAT(volume(From::Host, "/a:b", "/b"), HasSubstr("has a colon"));
+  EXPECT_THAT(volume(From::Sandbox, "a", "/b"), HasSubstr("'/srv/s:1/a' has a colon"));
   EXPECT_THAT(volume(From::Sandbox, "../../x", "/b"), HasSubstr("expected no '..'"));
   EXPECT_THAT(volume(From::Host, "/a", ""), HasSubstr("expected a container_path"));
 }
@@ -127,6 +128,7 @@ TEST(DockerRequest, ParametersAreFlagsOfDockerRun) {
   EXPECT_THAT(with("shm-size", "1.5gb"), HasSubstr(R"("ShmSize":1610612736)"));
   EXPECT_THAT(with("memory-swap", "-1"), HasSubstr(R"("MemorySwap":-1)"));
   EXPECT_THAT(with("net", "none"), HasSubstr(R"("NetworkMode":"none")"));
+  EXPECT_THAT(with("stop-timeout", "7"), HasSubstr(R"("StopTimeout":7)"));
   EXPECT_THAT(with("init", ""), HasSubstr(R"("Init":true)"));
   EXPECT_THAT(with("sysctl", "a.b=1"), HasSubstr(R"("Sysctls":{"a.b":"1"})"));
   EXPECT_THAT(with("label", "a"), HasSubstr(R"("a":"")"));
@@ -154,7 +156,7 @@ TEST(DockerRequest, AnImageHasAName) {
 }
 
 TEST(DockerRequest, TheAgentFindsItsContainersByALabel) {
-  EXPECT_EQ(agent_label("/srv/a/../agent"), "meseta.agent=/srv/agent");
+  EXPECT_EQ(agent_label("/srv/a/../agent"), "/srv/agent");
   EXPECT_THAT(request_of({}),
               HasSubstr(R"("Labels":{"meseta.agent":"/srv/agent","meseta.folder":"c /srv/t"})"));
 }

@@ -1,0 +1,176 @@
+#include "backends/linux/containerizers/docker/engine_worker.hpp"
+
+#include <poll.h>
+#include <sys/eventfd.h>
+
+#include <algorithm>
+#include <array>
+#include <cstdlib>
+#include <filesystem>
+#include <iterator>
+#include <system_error>
+
+#include "backends/linux/container/sandbox.hpp"
+#include "backends/linux/os/percent.hpp"
+
+namespace meseta {
+
+namespace {
+
+constexpr int kEngineRetryMs = 1'000;
+constexpr Duration kLastRemoval = seconds(2);  // The agent's process ends meanwhile.
+constexpr std::size_t kRemovalsMax = 10'000;   // Further containers are found as orphans.
+
+// Whether there is a record of a container. The label says `ID FOLDER`. A folder is made before its
+// container and removed after it; a later task can have the same one.
+bool has_folder(const std::string& label) {
+  const std::size_t space = std::min(label.find(' '), label.size() - 1);
+  std::error_code error;
+  const auto sandbox =
+      std::filesystem::read_symlink(label.substr(space + 1) + "/sandbox", error).string();
+  if (error) return error != std::errc::no_such_file_or_directory;
+  return container_name(sandbox) == label.substr(0, space);
+}
+
+// The query for containers of agents. `more`: further fields of the filter, after a comma.
+std::string agents_filter(const std::string& more = "") {
+  return "filters=" +
+         percent_encoded(R"({"label":[)" + json_quoted(kAgentLabel) + "]" + more + "}");
+}
+
+}  // namespace
+
+EngineWorker::EngineWorker(DockerOptions options)
+    : options_(std::move(options)),
+      woken_(eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK)),
+      stopped_(eventfd(0, EFD_CLOEXEC)) {}
+
+EngineWorker::~EngineWorker() {
+  eventfd_write(stopped_.get(), 1);
+  if (thread_.joinable()) thread_.join();
+}
+
+void EngineWorker::update(const std::string& name, const ContainerConfig& resources) {
+  const std::lock_guard lock(mutex_);
+  incoming_.updates.insert_or_assign(name, resources);
+  wake();
+}
+
+void EngineWorker::remove(const std::string& name, const std::string& socket) {
+  const std::lock_guard lock(mutex_);
+  incoming_.removals.insert_or_assign(name, socket);
+  wake();
+}
+
+void EngineWorker::remove_orphans(const std::string& label) {
+  const std::lock_guard lock(mutex_);
+  incoming_.labels.insert(label);
+  incoming_.sweep = true;
+  wake();
+}
+
+void EngineWorker::wake() {
+  eventfd_write(woken_.get(), 1);
+  if (!thread_.joinable()) thread_ = std::thread([this] { run(); });
+}
+
+void EngineWorker::run() {
+  const Patience patience{.timeout = options_.timeout, .cancel = stopped_.get()};
+  while (await_work()) {
+    take_jobs();
+    DockerEngine engine(options_.socket, patience);  // After a restart it can have another version.
+    send_updates(engine);
+    if (!jobs_.labels.empty()) follow_events(engine);
+    if (jobs_.sweep) sweep(engine);
+    send_removals(patience);
+  }
+  take_jobs();
+  send_removals({.timeout = kLastRemoval});
+}
+
+bool EngineWorker::await_work() {
+  std::array<pollfd, 3> all{{{stopped_.get(), POLLIN, 0}, {woken_.get(), POLLIN, 0}, {-1, 0, 0}}};
+  if (events_) all[2] = {events_->descriptor(), events_->events(), 0};
+  const bool done = jobs_.updates.empty() && jobs_.removals.empty() && !jobs_.sweep &&
+                    (events_ || jobs_.labels.empty());
+  poll(all.data(), all.size(), done ? -1 : kEngineRetryMs);
+  return all[0].revents == 0;
+}
+
+void EngineWorker::take_jobs() {
+  eventfd_t count = 0;
+  eventfd_read(woken_.get(), &count);
+  const std::lock_guard lock(mutex_);
+  for (auto& [name, resources] : incoming_.updates) jobs_.updates[name] = std::move(resources);
+  for (const auto& [name, socket] : incoming_.removals) {
+    jobs_.updates.erase(name);
+    if (jobs_.removals.size() < kRemovalsMax) jobs_.removals[name] = socket;
+  }
+  jobs_.labels.merge(incoming_.labels);
+  jobs_.sweep = jobs_.sweep || incoming_.sweep;
+  incoming_ = {};
+}
+
+void EngineWorker::follow_events(DockerEngine& engine) {
+  if (!events_) {
+    auto call = engine.begin(
+        "GET", "/events?" + agents_filter(R"(,"type":["container"],"event":["create"])"));
+    if (!call) return;
+    events_ = *std::move(call);
+    lines_ = {};
+  }
+  const bool subscribed = events_->status() == 200;
+  const bool open = events_->go_on() && !events_->done();
+  // No event tells of the containers that were created before.
+  if (!subscribed && events_->status() == 200) jobs_.sweep = true;
+  for (const JsonValue& event : lines_.read(events_->take())) {
+    const JsonValue* const actor = event.find("Actor");
+    if (actor != nullptr) note_if_orphan(value_at(*actor, "ID"), actor->find("Attributes"));
+  }
+  if (!open) events_.reset();
+}
+
+void EngineWorker::sweep(DockerEngine& engine) {
+  const auto answer = engine.ask("GET", "/containers/json?all=1&" + agents_filter());
+  if (!answer) return;
+  jobs_.sweep = false;
+  const auto all = parse_json(answer->body);
+  if (!all) return;
+  for (const JsonValue& each : all->items)
+    note_if_orphan(value_at(each, "Id"), each.find("Labels"));
+}
+
+void EngineWorker::note_if_orphan(const std::string& id, const JsonValue* labels) {
+  const JsonValue* const agent = labels == nullptr ? nullptr : labels->find(kAgentLabel);
+  if (agent == nullptr || !jobs_.labels.contains(agent->text)) return;
+  const JsonValue* const folder = labels->find(kFolderLabel);
+  if (folder == nullptr || !has_folder(folder->text)) jobs_.removals[id] = options_.socket;
+}
+
+void EngineWorker::send_updates(DockerEngine& engine) {
+  for (auto next = jobs_.updates.begin(); next != jobs_.updates.end();) {
+    const auto update = next++;
+    const std::string path = "/containers/" + update->first;
+    const auto state = engine.ask("GET", path + "/json");
+    if (!state) return;
+    if (!state->good()) continue;  // Its image is still being pulled.
+    const std::int64_t limit = std::atoll(state->value("HostConfig.Memory").c_str());
+    if (!engine.ask("POST", path + "/update", docker_update(update->second, limit, options_)))
+      return;
+    jobs_.updates.erase(update);
+  }
+}
+
+void EngineWorker::send_removals(Patience patience) {
+  std::set<std::string> away;  // Sockets.
+  std::erase_if(jobs_.removals, [&](const auto& removal) {
+    const auto& [name, socket] = removal;
+    if (away.contains(socket)) return false;
+    // If the engine refuses, the next sweep finds the container.
+    const bool answered = DockerEngine(socket, patience).remove(name).has_value();
+    if (!answered) away.insert(socket);
+    return answered;
+  });
+}
+
+}  // namespace meseta
