@@ -14,7 +14,6 @@
 #include "backends/linux/container/image_reference.hpp"
 #include "backends/linux/container/kill_cgroup.hpp"
 #include "backends/linux/containerizers/container_network.hpp"
-#include "backends/linux/containerizers/docker/engine_isolator.hpp"
 #include "backends/linux/isolators/blkio_cgroup.hpp"
 #include "backends/linux/isolators/capabilities.hpp"
 #include "backends/linux/isolators/cpu_cgroup.hpp"
@@ -325,8 +324,7 @@ ContainerSteps remove_container(const ContainerPlan& plan) {
     return {};
   }));
   static_cast<void>(steps.take("cleanup", [&]() -> Result<void> {
-    Result<void> result = remove_docker_container(plan.docker);
-    if (auto removed = disconnect_network(plan); !removed) result = removed;
+    Result<void> result = disconnect_network(plan);
     for (auto cgroup = plan.cgroups.rbegin(); cgroup != plan.cgroups.rend(); ++cgroup) {
       if (auto removed = remove_cgroup(cgroup->folder); !removed) result = removed;
     }

@@ -3,7 +3,6 @@
 #include <cstdlib>
 
 #include "backends/linux/container/cgroups.hpp"
-#include "backends/linux/containerizers/docker/engine.hpp"
 #include "backends/linux/containerizers/docker/keeper_protocol.hpp"
 #include "backends/linux/isolators/blkio_cgroup.hpp"
 #include "backends/linux/isolators/cpu_cgroup.hpp"
@@ -71,13 +70,6 @@ void EngineIsolator::measure(const ContainerPlan& plan, ContainerUsage& usage) c
   if (const auto blkio = place(cpu && cpu->version == 1 ? "blkio" : "io", its)) {
     BlkioCgroup(*blkio).measure(its, usage);
   }
-}
-
-Result<void> remove_docker_container(const ContainerPlan::Docker& container) {
-  if (container.socket.empty()) return {};
-  const auto removed = DockerEngine(container.socket).remove(container.name);
-  if (!removed) return tl::unexpected(removed.error());
-  return {};
 }
 
 }  // namespace meseta

@@ -23,7 +23,4 @@ class EngineIsolator final : public Isolator {
   DockerOptions options_;
 };
 
-// Ends it if it still runs. Does nothing if it is none, or is gone. Refused: the engine is away.
-[[nodiscard]] Result<void> remove_docker_container(const ContainerPlan::Docker& container);
-
 }  // namespace meseta
