@@ -8,6 +8,7 @@ import http.client
 import io
 import json
 import os
+import pathlib
 import shutil
 import signal
 import socket
@@ -21,19 +22,19 @@ BUSYBOX = "/bin/busybox"  # Of busybox-static.
 NEW_NETWORK = 0x40000000  # CLONE_NEWNET.
 
 
-def missing():
+def missing(engine):
     """Why there can be no engine on this computer; None if there can be one."""
     if os.geteuid() != 0:
         return "needs root"
-    for program in ("dockerd", "docker-registry", "iptables", "ip", BUSYBOX):
+    for program in (engine, "docker-registry", "iptables", "ip", BUSYBOX):
         if not shutil.which(program):
             return f"needs {program}"
     return None
 
 
-def need_engine():
+def need_engine(engine="dockerd"):
     """Skips all tests of the module without an engine. If REQUIRE_LINUX is set, they fail instead."""
-    why = missing()
+    why = missing(engine)
     if why and "REQUIRE_LINUX" in os.environ:
         raise RuntimeError(why)
     if why:
@@ -66,17 +67,19 @@ class Engine:
         self.process = None
         self.start()
 
-    def start(self):
+    def start(self, live_restore=True):
         for file in ("pid", "exec/containerd/containerd.pid"):  # After a kill they name other processes.
             with contextlib.suppress(FileNotFoundError):
                 os.remove(os.path.join(self.folder, file))
+        self.serve(["dockerd", "--host", "unix://" + self.socket, "--data-root", self.folder + "/data",
+                    "--exec-root", self.folder + "/exec", "--pidfile", self.folder + "/pid",
+                    "--exec-opt", "native.cgroupdriver=cgroupfs", "--cgroup-parent", "/" + self.cgroups,
+                    f"--live-restore={live_restore}", "--shutdown-timeout", "2"])
+
+    def serve(self, command, **variables):
         with open(os.path.join(self.folder, "log"), "ab") as log:
-            self.process = subprocess.Popen(
-                ["dockerd", "--host", "unix://" + self.socket, "--data-root", self.folder + "/data",
-                 "--exec-root", self.folder + "/exec", "--pidfile", self.folder + "/pid",
-                 "--exec-opt", "native.cgroupdriver=cgroupfs", "--cgroup-parent", "/" + self.cgroups,
-                 "--live-restore", "--shutdown-timeout", "2"],
-                stdin=subprocess.DEVNULL, stdout=log, stderr=log, start_new_session=True)
+            self.process = subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=log, stderr=log, cwd=self.folder,
+                                            start_new_session=True, env={**os.environ, **variables})
         for _ in range(600):
             with contextlib.suppress(OSError):
                 if self.ask("GET", "/_ping")[0] == 200:
@@ -85,24 +88,30 @@ class Engine:
                 break
             time.sleep(0.1)
         with open(os.path.join(self.folder, "log"), encoding="utf-8") as log:
-            raise RuntimeError("dockerd does not start: " + log.read()[-2000:])
+            raise RuntimeError(command[0] + " does not start: " + log.read()[-2000:])
 
     def stop(self, signal_number=signal.SIGTERM):
         self.process.send_signal(signal_number)
         self.process.wait(timeout=60)
 
-    def close(self):
+    def reset(self):
+        """Whatever a test has done to it, it runs and has no containers."""
+        if self.process.poll() is not None:
+            self.start()
+        self.process.send_signal(signal.SIGCONT)
         for container in self.containers():
             self.ask("DELETE", f"/containers/{container}?force=1&v=1")
+
+    def close(self):
+        self.reset()
         self.stop()
         with open("/proc/mounts", encoding="utf-8") as mounts:
             paths = [line.split()[1] for line in mounts]
         for path in reversed([path for path in paths if path.startswith(self.folder)]):
             subprocess.run(["umount", path], check=False)
-        for hierarchy in os.listdir("/sys/fs/cgroup"):
-            for folder, _, _ in os.walk(f"/sys/fs/cgroup/{hierarchy}/{self.cgroups}", topdown=False):
-                with contextlib.suppress(OSError):
-                    os.rmdir(folder)
+        for folder in self.cgroup_folders():
+            with contextlib.suppress(OSError):
+                os.rmdir(folder)
         shutil.rmtree(self.folder, ignore_errors=True)
 
     def ask(self, method, path, body=None, **headers):
@@ -117,11 +126,31 @@ class Engine:
         """The names of all containers, also of those that have ended."""
         return [container["Names"][0][1:] for container in json.loads(self.ask("GET", "/containers/json?all=1")[1])]
 
+    def inspect(self, container):
+        return json.loads(self.ask("GET", f"/containers/{container}/json")[1])
+
+    def mounts_left(self):
+        """Those of containers."""
+        with open("/proc/mounts", encoding="utf-8") as mounts:
+            return [line for line in mounts if self.folder + "/data/" in line]
+
+    def cgroups_in_use(self):
+        """The ids of containers that have processes."""
+        found = set()
+        for folder in self.cgroups_left():
+            with contextlib.suppress(OSError):
+                if pathlib.Path(folder, "cgroup.procs").read_bytes():
+                    found.add(os.path.basename(folder))
+        return found
+
+    def cgroup_folders(self):
+        """With either version of cgroups, the deepest first."""
+        return [folder for hierarchy in (".", *os.listdir("/sys/fs/cgroup"))
+                for folder, _, _ in os.walk(f"/sys/fs/cgroup/{hierarchy}/{self.cgroups}", topdown=False)]
+
     def cgroups_left(self):
         """Those of containers."""
-        return [folder for hierarchy in os.listdir("/sys/fs/cgroup")
-                for folder, _, _ in os.walk(f"/sys/fs/cgroup/{hierarchy}/{self.cgroups}")
-                if os.path.basename(folder) != self.cgroups]
+        return [folder for folder in self.cgroup_folders() if os.path.basename(folder) != self.cgroups]
 
     def add_image(self, name, links=(), files=(), changes=()):
         """`links` and `files`: pairs of a path and where it leads, or of a path and a file of this computer."""
@@ -160,6 +189,19 @@ class Engine:
         """An image that runs this computer's programs, if /usr is a volume."""
         folders = ("bin", "sbin", "lib", "lib64")
         self.add_image(name, [(folder, "usr/" + folder) for folder in folders], [], ("ENV PATH=/bin",))
+
+
+class Podman(Engine):
+    def start(self):
+        settings = pathlib.Path(self.folder, "containers.conf")
+        settings.write_text('[engine]\nruntime="runc"\ncgroup_manager="cgroupfs"\nevents_logger="file"\nlock_type="file"\n'
+                            'exit_command_delay=1\n[containers]\nlog_driver="k8s-file"\n', encoding="utf-8")
+        registries = pathlib.Path(self.folder, "registries.conf")
+        registries.write_text(f'[[registry]]\nlocation="127.0.0.1:{Registry.PORT}"\ninsecure=true\n', encoding="utf-8")
+        self.serve(["podman", "--root", self.folder + "/data", "--runroot", self.folder + "/exec",
+                    "--tmpdir", self.folder + "/tmp", "--network-config-dir", self.folder + "/networks",
+                    "system", "service", "--time", "0", "unix://" + self.socket],
+                   CONTAINERS_CONF=str(settings), CONTAINERS_REGISTRIES_CONF=str(registries))
 
 
 class Registry:

@@ -3,9 +3,7 @@
 
 import base64
 import contextlib
-import json
 import os
-import shutil
 import signal
 import socket
 import sys
@@ -15,68 +13,16 @@ import unittest
 
 sys.path.insert(0, os.path.dirname(__file__))
 
-import docs_test
-from cluster import RESOURCES, Daemon, meseta, wait_until
-from docker_engine import Engine, Registry, enter_own_network, need_engine
+from cluster import meseta, wait_until
+from docker_case import Docker, start_engine
+from docker_tasks import docker, grace, parameters
 from framework import scalar
 
-ENGINE = None
-
-
-def setUpModule():
-    global ENGINE
-    need_engine()
-    enter_own_network()
-    ENGINE = Engine()
-    unittest.addModuleCleanup(ENGINE.close)
-    ENGINE.add_busybox()
-    ENGINE.add_busybox("talker", ("ENV PATH=/bin", 'ENTRYPOINT ["/bin/echo", "said"]', 'CMD ["nothing"]'))
-    ENGINE.add_host()
-
-
-def docker(image="busybox", **more):
-    """A ContainerInfo. `volumes` and others that are not of DockerInfo are put where they belong."""
-    outside = {name: more.pop(name) for name in ("volumes", "hostname", "network_infos") if name in more}
-    return {"type": "DOCKER", "docker": {"image": image, **more}, **outside}
+setUpModule = start_engine
 
 
 def ports(begin, end):
     return {"name": "ports", "type": "RANGES", "ranges": {"range": [{"begin": begin, "end": end}]}}
-
-
-class Docker(unittest.TestCase):
-    @classmethod
-    def setUpClass(cls):
-        cls.cluster = Daemon("local", *RESOURCES, "--containerizers", "docker,mesos", "--docker-socket", ENGINE.socket)
-        cls.addClassCleanup(cls.cluster.close)
-        cls.addClassCleanup(wait_until, lambda: not ENGINE.containers())
-
-    def setUp(self):
-        self.framework = self.cluster.framework(failover_timeout=60, checkpoint=True)
-        self.framework.subscribe()
-        self.addCleanup(self.framework.disconnect)
-        self.framework.next("SUBSCRIBED")
-        self.addCleanup(self.framework.call, "TEARDOWN")  # Its containers end.
-        self.name = self.id().rsplit(".", maxsplit=1)[-1][5:]
-
-    def launch(self, command="true", container=None, **more):
-        offer = self.framework.next("OFFERS")["offers"]["offers"][0]
-        self.framework.launch(offer, self.name, command, container=container or docker(), **more)
-
-    def end(self):
-        ended = self.framework.state_of(self.name, "TASK_FINISHED", "TASK_FAILED", "TASK_KILLED", "TASK_ERROR")
-        return ended["state"], ended.get("message", ""), ended.get("reason")
-
-    def run_task(self, *arguments, **more):
-        """Its output, if it finishes."""
-        self.launch(*arguments, **more)
-        state, message, _ = self.end()
-        self.assertEqual(state, "TASK_FINISHED", message)
-        return self.cluster.output(self.name)
-
-    def started(self, *arguments, **more):
-        self.launch(*arguments, **more)
-        return self.framework.state_of(self.name, "TASK_RUNNING")
 
 
 class Commands(Docker):
@@ -91,6 +37,33 @@ class Commands(Docker):
 
     def test_an_image_has_a_command_of_its_own(self):
         self.assertEqual(self.run_task({"shell": False}, docker("talker")), "said nothing\n")
+
+    def test_a_shell_needs_a_line(self):
+        self.refused("command.value: missing", {"shell": True})
+
+    def test_variables_of_the_agent_override_those_of_the_command(self):
+        variables = {"variables": [{"name": "MESOS_SANDBOX", "value": "/other"}]}
+        output = self.run_task({"value": 'echo $MESOS_SANDBOX "$MESOS_ALLOCATION_ROLE" $MESOS_CONTAINER_NAME',
+                                "environment": variables})
+        self.assertRegex(output, r"^/mnt/mesos/sandbox \* mesos-\S+\n$")
+
+    def test_privileged(self):
+        mount = "mount -t tmpfs none /tmp"
+        self.launch(mount, docker(privileged=True))
+        # Docker 20.10 asks for all capabilities, even where root lacks some.
+        self.assertRegex(self.end()[1], "exited with status 0|unable to apply caps")
+        self.refused("exited with status 1", mount)
+
+    def test_volumes_of_the_engine(self):
+        def volume(driver):
+            return {"container_path": "/" + driver, "mode": "RW",
+                    "source": {"type": "DOCKER_VOLUME", "docker_volume": {"name": "kept", "driver": driver}}}
+
+        self.run_task("echo x > /local/a", docker(volumes=[volume("local")]))
+        self.name = "reader"
+        by_name = {"container_path": "data", "host_path": "kept", "mode": "RO"}
+        self.assertEqual(self.run_task("cat $MESOS_SANDBOX/data/a", docker(volume_driver="local", volumes=[by_name])), "x\n")
+        self.refused("expected one driver", container=docker(volumes=[volume("local"), volume("other")]))
 
     def test_the_sandbox_is_shared(self):
         self.assertEqual(self.run_task("echo $MESOS_SANDBOX; pwd > $MESOS_SANDBOX/made; hostname",
@@ -109,11 +82,29 @@ class Commands(Docker):
     def test_parameters(self):
         self.assertEqual(self.run_task("id -u; cat /proc/sys/kernel/shmmni", docker(
             parameters=[{"key": "user", "value": "7"}, {"key": "sysctl", "value": "kernel.shmmni=99"}])), "7\n99\n")
+        self.refused("parameter 'nonesuch'", container=docker(parameters=parameters(("nonesuch", ""))))
+
+    def test_the_log_of_the_engine_can_be_configured(self):
+        self.started("sleep 1000", docker(parameters=parameters(("log-driver", "local"), ("log-opt", "max-size=1m"))))
+        self.assertEqual(self.inspect()["HostConfig"]["LogConfig"], {"Type": "local", "Config": {"max-size": "1m"}})
+
+
+class Limits(Docker):
+    FLAGS = ("--cgroups-enable-cfs", "--max-stdout-size", "1MB", "--sandbox-directory", "/box")
+
+    def test_limits_above_the_resources(self):
+        self.started("sleep 1000", cpus=0.5, mem=64, limits={"cpus": {"value": 1.5}, "mem": {"value": 128}})
+        self.assertEqual(self.limits(), (512, 150_000, 64, 128))
+
+    def test_the_output_is_kept_short(self):
+        output = self.run_task("seq 600000; ls /box/stdout", cpus=1).lstrip("\0")
+        self.assertTrue(output.endswith("\n600000\n/box/stdout\n"))
+        self.assertLessEqual(len(output), 1 << 20)
 
     def test_resources_are_limits(self):
-        status = self.started("sleep 1000")
-        self.assertTrue(status["container_status"]["container_id"]["value"])
-        page = self.cluster.page("/slave(1)/containers")[0]
+        self.started("sleep 1000", cpus=0.5)
+        self.assertEqual(self.limits(), (512, 50_000, 32, 32))
+        page, = (each for each in self.cluster.page("/slave(1)/containers") if each["executor_id"] == self.name)
         self.assertEqual(page["statistics"]["mem_limit_bytes"], 32 << 20)
         self.assertGreater(page["statistics"]["mem_total_bytes"], 0)
 
@@ -144,6 +135,25 @@ class Networks(Docker):
             "grace_period_seconds": 30})
         self.assertTrue(self.framework.next("UPDATE")["update"]["status"]["healthy"])
 
+    def test_a_network_of_the_user(self):
+        self.engine.ask("POST", "/networks/create", {"Name": "own", "IPAM": {"Config": [{"Subnet": "10.77.0.0/24"}]}})
+        own = {"name": "own", "port_mappings": [{"host_port": 31_006, "container_port": 80, "protocol": "TCP"}]}
+        status = self.started("echo there | nc -l -p 80", docker(network="USER", network_infos=[own]),
+                              resources=[ports(31_006, 31_006), scalar("cpus", 0.1)])
+        self.assertEqual(status["container_status"]["network_infos"][0]["ip_addresses"][0]["ip_address"], "10.77.0.2")
+        with contextlib.closing(self.connected(31_006)) as stream:
+            self.assertEqual(stream.recv(100), b"there\n")
+        for networks in ([], [{}], [{"name": "own"}, {"name": "bridge"}]):
+            self.refused("one NetworkInfo with a name", container=docker(network="USER", network_infos=networks))
+        self.refused("nonesuch not found", container=docker(network="USER", network_infos=[{"name": "nonesuch"}]))
+
+    def test_that_of_the_host_is_the_default(self):
+        self.assertEqual(self.run_task("readlink /proc/self/ns/net"), os.readlink("/proc/self/ns/net") + "\n")
+
+    def test_the_first_parameter_overrides_the_network(self):
+        container = docker(hostname="own", parameters=parameters(("net", "none"), ("network", "bridge")))
+        self.assertEqual(self.run_task("hostname; ip route", container), "own\n")
+
     def test_others_ports_are_refused(self):
         self.launch(container=docker(network="BRIDGE", port_mappings=[{"host_port": 80, "container_port": 80}]))
         self.assertIn("the task does not own port 80", self.end()[1])
@@ -163,17 +173,25 @@ class Ends(Docker):
 
     def test_a_kill_leaves_time_to_clean_up(self):
         self.started("trap 'echo cleaned; exit' TERM; echo ready; while :; do sleep 0.1; done")
-        while self.cluster.output(self.name) != "ready\n":
-            time.sleep(0.01)
-        self.framework.call("KILL", kill={"task_id": {"value": self.name}})
+        self.cluster.first_line(self.name)
+        self.framework.kill(self.name, kill_policy=grace(60))
         self.assertEqual(self.end()[0], "TASK_KILLED")
         self.assertEqual(self.cluster.output(self.name), "ready\ncleaned\n")
 
-    def test_no_such_image(self):
-        self.launch(container=docker("nowhere.invalid/none:1"))
-        state, message, reason = self.end()
-        self.assertEqual((state, reason), ("TASK_FAILED", "REASON_CONTAINER_LAUNCH_FAILED"))
-        self.assertIn("nowhere.invalid", message)
+    def test_the_stop_signal_comes_first_and_sigkill_after_the_grace(self):
+        self.started("trap 'echo asked' USR1; echo ready; while :; do sleep 0.1; done",
+                     docker(parameters=parameters(("stop-signal", "SIGUSR1"))), kill_policy=grace(4))
+        self.cluster.first_line(self.name)
+        begun = time.monotonic()
+        self.framework.kill(self.name)
+        self.assertEqual(self.end()[0], "TASK_KILLED")
+        self.assertGreaterEqual(time.monotonic() - begun, 4)
+        self.assertEqual(self.cluster.output(self.name), "ready\nasked\n")
+
+    def test_a_signal_is_an_exit_code(self):
+        self.started("sleep 1000")
+        os.kill(self.inspect()["State"]["Pid"], signal.SIGKILL)
+        self.assertEqual(self.end()[:2], ("TASK_FAILED", "Command exited with status 137"))
 
     def test_no_such_program(self):
         self.launch({"shell": False, "value": "nonesuch"})
@@ -183,8 +201,8 @@ class Ends(Docker):
 
     def test_a_container_that_somebody_removes(self):
         self.started("sleep 1000")
-        for container in ENGINE.containers():
-            ENGINE.ask("DELETE", f"/containers/{container}?force=1")
+        for container in self.engine.containers():
+            self.engine.ask("DELETE", f"/containers/{container}?force=1")
         self.assertEqual(self.end()[0], "TASK_FAILED")
 
     def test_checks_run_in_the_container(self):
@@ -213,151 +231,32 @@ class Many(Docker):
                 if status["state"] == "TASK_FINISHED":
                     finished.add(status["task_id"]["value"])
             self.framework.call("REVIVE")
-        wait_until(lambda: not ENGINE.containers())
-        with open("/proc/mounts", encoding="utf-8") as mounts:
-            self.assertNotIn(ENGINE.folder + "/data/overlay2/", mounts.read())
-        self.assertEqual(ENGINE.cgroups_left(), [])
+        wait_until(lambda: not self.engine.containers())
+        self.assertEqual(self.engine.mounts_left(), [])
+        self.assertEqual(self.engine.cgroups_left(), [])
         wait_until(lambda: not os.listdir(self.cluster.folder.name + "/agents/0/meta/aside"))
 
 
-class Images(Docker):
-    @classmethod
-    def setUpClass(cls):
-        super().setUpClass()
-        registry = Registry("ann", "secret")
-        cls.addClassCleanup(registry.close)
-        cls.address = f"127.0.0.1:{registry.PORT}"
-        ENGINE.push("busybox", cls.address + "/team/app", "1", {
-            "username": "ann", "password": "secret", "serveraddress": cls.address})
-
-    def setUp(self):
-        super().setUp()
-        self.image = docker(self.address + "/team/app:1", force_pull_image=True)
-
-    def test_a_private_registry_wants_a_login(self):
-        self.launch(container=self.image)
-        self.assertIn("no basic auth credentials", self.end()[1])
-
-    def test_a_login_can_be_fetched_into_the_sandbox(self):
-        login = base64.b64encode(b"ann:secret").decode()
-        with tempfile.TemporaryDirectory() as folder:
-            os.chmod(folder, 0o755)
-            for name, content in ((".dockercfg", {self.address: {"auth": login}}),
-                                  ("config.json", {"auths": {"http://" + self.address: {"auth": login}}})):
-                path = os.path.join(folder, name)
-                with open(path, "w", encoding="utf-8") as file:
-                    json.dump(content, file)
-                target = {".dockercfg": ".dockercfg", "config.json": ".docker/config.json"}[name]
-                with self.subTest(name):
-                    self.name = name
-                    self.run_task({"value": "true", "uris": [{"value": path, "output_file": target}]}, self.image)
-
-    def test_the_agent_can_have_logins(self):
-        login = base64.b64encode(b"ann:secret").decode()
-        ran = meseta("execute", "--docker-socket", ENGINE.socket, "--docker-image", self.address + "/team/app:1",
-                     "--docker-config", json.dumps({"auths": {self.address: {"auth": login}}}), "--command", "echo in")
-        self.assertEqual(ran.stdout, "in\n", ran.stderr)
-
-    def test_the_page_about_docker(self):
-        with tempfile.TemporaryDirectory() as folder:
-            shutil.copytree(os.path.dirname(__file__), folder + "/executor", ignore=shutil.ignore_patterns("*_test.py"))
-            os.mkdir(folder + "/data")
-            with open(folder + "/data/greeting", "w", encoding="utf-8") as file:
-                file.write("hello\n")
-            here = {"/srv/": folder + "/", "meseta execute": "meseta execute --docker-socket=" + ENGINE.socket,
-                    '"image": "with-python"': '"image": "host", "parameters": [{"key": "volume", "value": "/usr:/usr:ro"}]'}
-
-            def adapted(text):
-                for written, meant in here.items():
-                    text = text.replace(written, meant)
-                return text
-
-            docs_test.check_page(self, "docs/docker.md", folder, 9, adapted)
-
-
 class Executors(Docker):
-    def test_an_image_can_be_an_executor(self):
+    def test_an_image_is_an_executor_with_the_resources_of_its_tasks(self):
         clients = os.path.abspath(os.path.dirname(__file__))
         volumes = [{"container_path": path, "host_path": path, "mode": "RO"} for path in ("/usr", sys.prefix, clients)]
         executor = {"executor_id": {"value": "e"}, "type": "CUSTOM",
                     "command": {"value": f"exec {sys.executable} {clients}/plain_executor.py"},
                     "container": docker("host", volumes=volumes)}
-        offer = self.framework.next("OFFERS")["offers"]["offers"][0]
-        task = {"name": self.name, "task_id": {"value": self.name}, "agent_id": offer["agent_id"],
-                "executor": executor, "data": "aGk=", "resources": [scalar("cpus", 0.1)]}
-        self.framework.call("ACCEPT", accept={"offer_ids": [offer["id"]], "operations": [
-            {"type": "LAUNCH", "launch": {"task_infos": [task]}}]})
-        self.assertEqual(self.end()[0], "TASK_FINISHED")
-
-
-class Recovery(unittest.TestCase):
-    def setUp(self):
-        self.master = Daemon("master")
-        self.addCleanup(self.master.close)
-        self.agent = Daemon("agent", "--master", f"127.0.0.1:{self.master.port}", *RESOURCES,
-                            "--containerizers", "mesos,docker", "--docker-socket", ENGINE.socket)
-        self.addCleanup(self.agent.close)
-        self.framework = self.master.framework(failover_timeout=600, checkpoint=True)
-        self.framework.subscribe()
-        self.addCleanup(self.framework.disconnect)
-        self.framework.next("SUBSCRIBED")
-        self.addCleanup(self.framework.call, "TEARDOWN")  # Its containers end.
-
-    def run_until_told(self):
-        """A task that ends with 3 when the file `end` is in its sandbox."""
-        offer = self.framework.next("OFFERS")["offers"]["offers"][0]
-        self.framework.launch(offer, "t", "cd /mnt/mesos/sandbox; echo 1; until [ -e end ]; do sleep 0.1; done; "
-                              "echo 2; exit 3", container=docker())
-        self.framework.state_of("t", "TASK_RUNNING")
-
-    def finish(self):
-        for folder, _, files in os.walk(self.agent.folder.name):
-            if "stdout" in files:
-                with open(folder + "/end", "w", encoding="utf-8"):
-                    pass
-        self.assertEqual(self.framework.state_of("t", "TASK_FAILED", "TASK_LOST")["message"],
-                         "Command exited with status 3")
-        self.assertEqual(self.agent.output("t"), "1\n2\n")
-        wait_until(lambda: not ENGINE.containers())
-
-    def test_a_container_survives_its_agent(self):
-        self.run_until_told()
-        self.agent.stop(signal.SIGKILL)
-        self.agent.start()
-        self.finish()
-
-    def test_a_container_that_ends_without_its_agent(self):
-        self.run_until_told()
-        self.agent.stop(signal.SIGKILL)
-        for folder, _, files in os.walk(self.agent.folder.name):
-            if "stdout" in files:
-                with open(folder + "/end", "w", encoding="utf-8"):
-                    pass
-        wait_until(lambda: self.agent.output("t") == "1\n2\n")
-        self.agent.start()
-        self.finish()
-
-    def test_a_container_survives_the_engine(self):
-        self.run_until_told()
-        ENGINE.stop(signal.SIGKILL)
-        ENGINE.start()
-        self.finish()
-
-    def test_containers_without_a_record_are_removed(self):
-        folder = os.path.realpath(os.path.join(self.agent.folder.name, "agents", "0"))
-        for name, label in (("mesos-lost", folder), ("mesos-others", "elsewhere")):
-            status, text = ENGINE.ask("POST", "/containers/create?name=" + name, {
-                "Image": "busybox", "Cmd": ["true"], "Labels": {"meseta.agent": label}})
-            self.assertEqual(status, 201, text)
-        self.agent.stop()
-        self.agent.start()
-        wait_until(lambda: ENGINE.containers() == ["mesos-others"])
-        ENGINE.ask("DELETE", "/containers/mesos-others")
+        stay = {"executor": executor, "data": base64.b64encode(b"stay").decode()}
+        self.framework.start(self.name, cpus=0.5, mem=64, **stay)
+        wait_until(lambda: self.limits() == (512, 0, 64, 64))
+        self.framework.start("second", cpus=1, mem=128, **stay)
+        wait_until(lambda: self.limits() == (1536, 0, 192, 192))
+        self.framework.kill("second")
+        self.assertEqual(self.framework.end("second")[0], "TASK_KILLED")
+        wait_until(lambda: self.limits() == (512, 0, 64, 192))
 
 
 class CommandLine(unittest.TestCase):
     def execute(self, *flags):
-        return meseta("execute", "--docker-socket", ENGINE.socket, "--docker-image", *flags)
+        return meseta("execute", "--docker-socket", Docker.engine.socket, "--docker-image", *flags)
 
     def test_runs_an_image(self):
         self.assertEqual(self.execute("talker").stdout, "said nothing\n")

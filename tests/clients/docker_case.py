@@ -1,0 +1,65 @@
+"""A test case with a cluster and a real Docker engine."""
+
+import tempfile
+import unittest
+
+from cluster import RESOURCES, Daemon, wait_until
+from docker_engine import Engine, enter_own_network, need_engine
+from docker_tasks import Tasks, docker
+
+
+def start_engine():
+    """For all tests of a module."""
+    need_engine()
+    enter_own_network()
+    engine = Docker.engine = Engine()
+    unittest.addModuleCleanup(engine.close)
+    engine.add_busybox()
+    engine.add_busybox("talker", ("ENV PATH=/bin", 'ENTRYPOINT ["/bin/echo", "said"]', 'CMD ["nothing"]'))
+    engine.add_host()
+
+
+class Docker(unittest.TestCase):
+    FLAGS = ()
+    engine = None
+
+    @classmethod
+    def setUpClass(cls):
+        cls.log = cls.enterClassContext(tempfile.NamedTemporaryFile())
+        cls.cluster = Daemon("local", *RESOURCES, "--containerizers", "docker,mesos", "--docker-socket", cls.engine.socket,
+                             "--allocation-interval", "50ms", "--log-level", "debug", *cls.FLAGS, log=cls.log)
+        cls.addClassCleanup(cls.cluster.close)
+        cls.addClassCleanup(wait_until, lambda: not cls.engine.containers())
+
+    def setUp(self):
+        self.framework = Tasks(self, self.cluster)
+        self.name = self.id().rsplit(".", maxsplit=1)[-1][5:]
+
+    def launch(self, command="true", container=None, **more):
+        self.framework.start(self.name, command, container=container or docker(), **more)
+
+    def end(self):
+        return self.framework.end(self.name)
+
+    def refused(self, why, *arguments, **more):
+        self.name += "_"
+        self.launch(*arguments, **more)
+        self.assertIn(why, self.end()[1])
+
+    def inspect(self):
+        return self.engine.inspect(self.framework.container(self.name))
+
+    def limits(self):
+        host = self.inspect()["HostConfig"]
+        return host["CpuShares"], host["CpuQuota"], host["MemoryReservation"] >> 20, host["Memory"] >> 20
+
+    def run_task(self, *arguments, **more):
+        """Its output, if it finishes."""
+        self.launch(*arguments, **more)
+        state, message, _ = self.end()
+        self.assertEqual(state, "TASK_FINISHED", message)
+        return self.cluster.output(self.name)
+
+    def started(self, *arguments, **more):
+        self.launch(*arguments, **more)
+        return self.framework.running(self.name)
