@@ -199,7 +199,7 @@ class Podman(Engine):
         registries = pathlib.Path(self.folder, "registries.conf")
         registries.write_text(f'[[registry]]\nlocation="127.0.0.1:{Registry.PORT}"\ninsecure=true\n', encoding="utf-8")
         self.serve(["podman", "--root", self.folder + "/data", "--runroot", self.folder + "/exec",
-                    "--tmpdir", self.folder + "/tmp", "--network-config-dir", self.folder + "/networks",
+                    "--tmpdir", self.folder + "/state", "--network-config-dir", self.folder + "/networks",
                     "system", "service", "--time", "0", "unix://" + self.socket],
                    CONTAINERS_CONF=str(settings), CONTAINERS_REGISTRIES_CONF=str(registries))
 

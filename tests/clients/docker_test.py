@@ -48,7 +48,7 @@ class Commands(Docker):
         self.assertRegex(output, r"^/mnt/mesos/sandbox \* mesos-\S+\n$")
 
     def test_privileged(self):
-        mount = "mount -t tmpfs none /tmp"
+        mount = "mount -t tmpfs none /mnt"
         self.launch(mount, docker(privileged=True))
         # Docker 20.10 asks for all capabilities, even where root lacks some.
         self.assertRegex(self.end()[1], "exited with status 0|unable to apply caps")
@@ -78,6 +78,11 @@ class Commands(Docker):
             self.assertEqual(self.run_task("echo x > /rw/a; cat /ro/a; echo y > /ro/b || echo no; echo z > /own/c",
                                            docker(volumes=volumes)), "x\nno\n")
         self.assertEqual(self.cluster.output(self.name, "data/c"), "z\n")
+
+    def test_the_sandbox_can_have_colons_in_its_path(self):
+        self.name = "ct:1:job"
+        self.run_task("echo z > /own/c", docker(volumes=[{"container_path": "/own", "host_path": "a/b", "mode": "RW"}]))
+        self.assertEqual(self.cluster.output(self.name, "a/b/c"), "z\n")
 
     def test_parameters(self):
         self.assertEqual(self.run_task("id -u; cat /proc/sys/kernel/shmmni", docker(

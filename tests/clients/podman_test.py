@@ -57,7 +57,7 @@ class WithPodman(unittest.TestCase):
         self.assertEqual(self.cluster.output("t"), "cleaned\n")
 
     def test_privileged(self):
-        self.launch("mount -t tmpfs none /tmp", privileged=True)
+        self.launch("mount -t tmpfs none /mnt", privileged=True)
         self.assertEqual(self.tasks.end("t")[0], "TASK_FINISHED")
 
     def test_an_orphan_is_removed(self):

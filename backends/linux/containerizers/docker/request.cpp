@@ -96,6 +96,17 @@ Result<void> check_path(const std::string& path) {
   return {};
 }
 
+// The path of a sandbox has the id of its task, so it may have colons.
+void add_mount(const std::string& source, const std::string& target, bool read_only,
+               JsonObject& host) {
+  JsonObject mount;
+  mount.set_text("Type", "bind");
+  mount.set_text("Source", source);
+  mount.set_text("Target", target);
+  if (read_only) mount.set("ReadOnly", "true");
+  host.add("Mounts", mount.text());
+}
+
 Result<void> add_volume(const Volume& volume, const ContainerConfig& container,
                         const DockerOptions& options, JsonObject& host) {
   std::string source = volume.path;
@@ -120,8 +131,11 @@ Result<void> add_volume(const Volume& volume, const ContainerConfig& container,
     case Volume::From::Other:
       return refuse("volumes: expected a host_path, a sandbox_path or a docker_volume");
   }
-  if (source.find(':') != std::string::npos) return check_path(source);  // In --work-dir.
-  host.add_text("Binds", source + ":" + target + (volume.read_only ? ":ro" : ":rw"));
+  if (source.find(':') == std::string::npos) {
+    host.add_text("Binds", source + ":" + target + (volume.read_only ? ":ro" : ":rw"));
+  } else {
+    add_mount(source, target, volume.read_only, host);
+  }
   return {};
 }
 
@@ -139,16 +153,6 @@ Result<void> add_volumes(const ContainerConfig& container, const DockerOptions& 
     host.set_text("VolumeDriver", driver);
   }
   return {};
-}
-
-// As a mount, since its path may have colons.
-void mount_sandbox(const ContainerConfig& container, const DockerOptions& options,
-                   JsonObject& host) {
-  JsonObject sandbox;
-  sandbox.set_text("Type", "bind");
-  sandbox.set_text("Source", container.sandbox);
-  sandbox.set_text("Target", options.sandbox_folder);
-  host.add("Mounts", sandbox.text());
 }
 
 }  // namespace
@@ -177,7 +181,7 @@ Result<std::string> docker_request(const ContainerConfig& container, const api::
   set_resources(container, options, body.host);
   if (wants.docker.privileged) body.host.set("Privileged", "true");
   if (auto set = set_network(container, body); !set) return tl::unexpected(set.error());
-  mount_sandbox(container, options, body.host);
+  add_mount(container.sandbox, options.sandbox_folder, false, body.host);
   if (auto added = add_volumes(container, options, body.host); !added) {
     return tl::unexpected(added.error());
   }

@@ -8,7 +8,9 @@
 #include <array>
 #include <chrono>
 #include <cstdlib>
+#include <filesystem>
 #include <fstream>
+#include <system_error>
 #include <utility>
 #include <vector>
 
@@ -38,6 +40,18 @@ std::string address_of(const DockerEngine::Answer& state) {
     if (std::string address = value_at(network, "IPAddress"); !address.empty()) return address;
   }
   return {};
+}
+
+// The engine makes missing folders for `Binds`, but not for `Mounts`. If this fails, it says so.
+void make_mounted_folders(const std::string& request) {
+  const auto parsed = parse_json(request);
+  const JsonValue* const host = parsed ? parsed->find("HostConfig") : nullptr;
+  const JsonValue* const mounts = host == nullptr ? nullptr : host->find("Mounts");
+  if (mounts == nullptr) return;
+  for (const JsonValue& mount : mounts->items) {
+    std::error_code error;
+    std::filesystem::create_directories(value_at(mount, "Source"), error);
+  }
 }
 
 // Why a request has failed.
@@ -153,6 +167,7 @@ Result<DockerEngine::Answer> Launch::complete(HttpCall& call) {
 
 Result<void> Launch::create() {
   const ContainerPlan::Docker& docker = plan_.docker;
+  make_mounted_folders(docker.request);
   auto call = engine_.begin("POST", "/containers/create?name=" + docker.name, docker.request);
   if (!call) return tl::unexpected(call.error());
   const auto made = complete(*call);

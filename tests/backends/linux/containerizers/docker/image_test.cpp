@@ -15,9 +15,9 @@ TEST(DockerImage, APullNamesTheRegistryAndOneTag) {
   const std::string digits(64, '1');
   EXPECT_EQ(target("debian"), path + "docker.io%2Flibrary%2Fdebian&tag=latest");
   EXPECT_EQ(target("docker.io/team/app:1"), path + "docker.io%2Fteam%2Fapp&tag=1");
-  EXPECT_EQ(target("a.example:5000/app"), path + "a.example%3A5000%2Fapp&tag=latest");
+  EXPECT_EQ(target("a.example:5000/app"), path + "a.example:5000%2Fapp&tag=latest");
   EXPECT_EQ(target("localhost/app:1@sha256:" + digits),
-            path + "localhost%2Fapp&tag=sha256%3A" + digits);
+            path + "localhost%2Fapp&tag=sha256:" + digits);
 }
 
 std::string login(const std::string& json, const std::string& registry) {

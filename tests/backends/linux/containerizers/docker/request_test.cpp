@@ -114,7 +114,8 @@ TEST(DockerRequest, RelativePathsAreInTheSandbox) {
   EXPECT_THAT(volume(From::Sandbox, "a", "b"), HasSubstr("cannot both be relative"));
   EXPECT_THAT(volume(From::Other, "", "/b"), HasSubstr("expected a host_path"));
   EXPECT_THAT(volume(From::Host, "/a:b", "/b"), HasSubstr("has a colon"));
-  EXPECT_THAT(volume(From::Sandbox, "a", "/b"), HasSubstr("'/srv/s:1/a' has a colon"));
+  EXPECT_THAT(volume(From::Sandbox, "a", "/b", true),
+              HasSubstr(R"({"ReadOnly":true,"Source":"/srv/s:1/a","Target":"/b",)"));
   EXPECT_THAT(volume(From::Sandbox, "../../x", "/b"), HasSubstr("expected no '..'"));
   EXPECT_THAT(volume(From::Host, "/a", ""), HasSubstr("expected a container_path"));
 }
