@@ -43,6 +43,7 @@ class ContainerHost {
     std::string containerizer = "mesos";
     std::string isolation;
     DockerOptions docker;
+    PortMappingOptions port_mapping;
   };
 
   // `task`: a TaskInfo in JSON.
@@ -50,8 +51,9 @@ class ContainerHost {
       : work_(root + "/" + way.containerizer + std::to_string(way.isolation.size())),
         description_(task),
         launcher_(reactor_, init(), minutes(15),
-                  *Containerizers::make(way.containerizer, way.isolation,
-                                        {.images = root + "/images"}, way.docker)) {
+                  *Containerizers::make(
+                      way.containerizer, way.isolation,
+                      {.images = root + "/images", .port_mapping = way.port_mapping}, way.docker)) {
     fs::create_directories(work_);
     agent_ = reactor_.loop().add(counter_);
     CHECK(launcher_.join(agent_, work_, {}).has_value());
@@ -65,12 +67,12 @@ class ContainerHost {
       const Text name("t" + std::to_string(launched_++));
       const auto task = api::read_task(description_, {.name = name.str()});
       CHECK(task.has_value());
-      launcher_.launch(
-          agent_,
+      runs_.push_back(
           {.framework = kFramework,
            .task = make_ref(TaskInfo{.name = name,
                                      .resources = make_ref(*parse_resources("cpus:1;mem:64")),
                                      .payload = Text(task->info)})});
+      launcher_.launch(agent_, runs_.back());
     }
     run_until([&] { return counter_.started == launched_; });
   }
@@ -79,6 +81,15 @@ class ContainerHost {
       launcher_.kill(agent_, kFramework, Text("t" + std::to_string(killed_)), {});
     }
     run_until([&] { return counter_.ended == launched_; });
+  }
+  [[nodiscard]] const std::vector<RunTask>& runs() const { return runs_; }
+  HostLauncher::RunningContainers describe() {
+    std::vector<TaskId> tasks;
+    for (const RunTask& run : runs_) tasks.push_back({run.framework, run.task->name});
+    std::optional<HostLauncher::RunningContainers> all;
+    launcher_.describe(agent_, tasks, [&](auto found) { all = std::move(found); });
+    while (!all) reactor_.run_for(milliseconds(1));
+    return *std::move(all);
   }
   void rest(Duration span) { reactor_.run_for(span); }
 
@@ -119,6 +130,7 @@ class ContainerHost {
   Counter counter_;
   ContainerLauncher launcher_;
   NodeId agent_;
+  std::vector<RunTask> runs_;
   std::uint32_t launched_ = 0;
   std::uint32_t killed_ = 0;
 };

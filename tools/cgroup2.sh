@@ -15,7 +15,10 @@ seconds_max=900
 boot() { # SHARED FOLDER COMMAND...
   export PATH=/usr/sbin:/usr/bin:/sbin:/bin TERM=dumb
   mount -t proc proc /proc
-  insmod "/usr/lib/uml/modules/$(uname -r)/kernel/fs/overlayfs/overlay.ko"
+  local module
+  for module in fs/overlayfs/overlay drivers/net/veth net/sched/{sch_ingress,sch_htb,sch_fq_codel,cls_u32,act_mirred}; do
+    insmod "/usr/lib/uml/modules/$(uname -r)/kernel/$module.ko"
+  done
   mount /dev/ubda /mnt
   mkdir /mnt/{changes,work,root,tmp}
   mount -t overlay -o lowerdir=/,upperdir=/mnt/changes,workdir=/mnt/work overlay /mnt/root
@@ -32,6 +35,7 @@ boot() { # SHARED FOLDER COMMAND...
   mkdir /dev/pts /dev/shm
   mount -t devpts devpts /dev/pts
   mount -t tmpfs tmpfs /dev/shm
+  mount -t tmpfs tmpfs /run
   mount -t hostfs -o "$1" hostfs "$1"
 
   exec &>/dev/tty1

@@ -11,6 +11,7 @@
 #include "backends/linux/container/init_protocol.hpp"
 #include "backends/linux/container/task_folder.hpp"
 #include "backends/linux/os/folder_tree.hpp"
+#include "backends/linux/os/network_settings.hpp"
 
 namespace meseta {
 
@@ -24,23 +25,20 @@ Result<NetworkNamespace> make_container_namespace() {
   static const auto kParent = NetworkNamespace::make();
   if (!kParent) return NetworkNamespace::make();
   return kParent->run([] {
-    static_cast<void>(set_network_setting("ipv4/tcp_child_ehash_entries", "8192"));
+    static_cast<void>(NetworkSettings().set("tcp_child_ehash_entries", "8192"));
     return NetworkNamespace::make();
   });
 }
 
 // A new namespace has the kernel's defaults, but tasks expect what the operator has set.
-Result<void> inherit_settings(const NetworkNamespace& inside) {
-  std::vector<std::pair<const char*, std::string>> settings;
-  for (const char* const name :
-       {"core/somaxconn", "ipv4/ip_unprivileged_port_start", "ipv4/ping_group_range",
-        "ipv4/tcp_fin_timeout", "ipv4/tcp_keepalive_intvl", "ipv4/tcp_keepalive_probes",
-        "ipv4/tcp_keepalive_time", "ipv4/tcp_max_syn_backlog", "ipv4/tcp_max_tw_buckets",
-        "ipv4/tcp_retries2", "ipv4/tcp_synack_retries", "ipv4/tcp_tw_reuse"}) {
-    if (auto value = network_setting(name)) settings.emplace_back(name, *std::move(value));
-  }
+Result<void> inherit_settings(const NetworkNamespace& inside, const char* folder,
+                              std::initializer_list<const char*> names) {
+  const NetworkSettings host(folder);
   return inside.run([&]() -> Result<void> {
-    for (const auto& [name, value] : settings) TRY(set_network_setting(name, value));
+    const NetworkSettings own(folder);
+    for (const char* const name : names) {
+      if (const auto value = host.get(name)) TRY(own.set(name, *value));
+    }
     return {};
   });
 }
@@ -83,7 +81,12 @@ Result<void> NetworkFolder::make(const std::string& task) const {
   }
   const auto made = make_container_namespace();
   TRY(made);
-  TRY(inherit_settings(*made));
+  TRY(inherit_settings(*made, "core", {"somaxconn"}));
+  TRY(inherit_settings(
+      *made, "ipv4",
+      {"ip_unprivileged_port_start", "ping_group_range", "tcp_fin_timeout", "tcp_keepalive_intvl",
+       "tcp_keepalive_probes", "tcp_keepalive_time", "tcp_max_syn_backlog", "tcp_max_tw_buckets",
+       "tcp_retries2", "tcp_synack_retries", "tcp_tw_reuse"}));
   return made->keep_at(namespace_path());
 }
 

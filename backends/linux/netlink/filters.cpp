@@ -12,6 +12,7 @@
 #include <cstdio>
 
 #include "backends/linux/netlink/libnl.hpp"
+#include "backends/linux/os/try.hpp"
 
 namespace meseta::netlink {
 
@@ -35,12 +36,25 @@ std::string place_text(const FilterPlace& place) {
   return text.data();
 }
 
-tcmsg header_of(const Link& link, const FilterPlace& place) {
+// The header of a request about the filter in that place.
+Result<tcmsg> header_of(Socket& socket, const Link& link, const FilterPlace& place) {
   const auto protocol = static_cast<std::uint16_t>(place.table.protocol);
-  return {.tcm_ifindex = link.index,
-          .tcm_handle = handle_of(place) | (place.table.id == 0 ? TC_U32_ROOT : 0),
-          .tcm_parent = kReceived,
-          .tcm_info = std::uint32_t{place.table.priority} << 16U | htons(protocol)};
+  tcmsg header{.tcm_ifindex = link.index,
+               .tcm_handle = handle_of(place),
+               .tcm_parent = kReceived,
+               .tcm_info = std::uint32_t{place.table.priority} << 16U | htons(protocol)};
+  if (place.table.id != 0) return header;
+  // The kernel chooses the id of a root table.
+  tcmsg root = header;
+  root.tcm_handle = TC_U32_ROOT;
+  const auto add_id = [&](nl_msg* message) {
+    header.tcm_handle |= static_cast<const tcmsg*>(nlmsg_data(nlmsg_hdr(message)))->tcm_handle;
+  };
+  TRY(socket.send({.what = "find the table of " + place_text(place) + " on " + link.name,
+                   .build = query(RTM_GETTFILTER, 0, root),
+                   .read = add_id,
+                   .harmless = {ENOENT, EINVAL}}));
+  return header;
 }
 
 Owned<rtnl_cls> new_u32(const Link& link, const FilterPlace& place) {
@@ -146,17 +160,21 @@ Result<void> add_filter(Socket& socket, const Link& link, const Filter& filter) 
 }
 
 Result<void> remove_filter(Socket& socket, const Link& link, const FilterPlace& place) {
+  const auto header = header_of(socket, link, place);
+  TRY(header);
   return socket.send({.what = "remove " + place_text(place) + " from " + link.name,
-                      .build = query(RTM_DELTFILTER, 0, header_of(link, place)),
+                      .build = query(RTM_DELTFILTER, 0, *header),
                       .harmless = {ENOENT}});
 }
 
 Result<std::optional<Filter>> find_filter(Socket& socket, const Link& link,
                                           const FilterPlace& place) {
+  const auto header = header_of(socket, link, place);
+  TRY(header);
   std::optional<Filter> found;
   return socket
       .send({.what = "find " + place_text(place) + " on " + link.name,
-             .build = query(RTM_GETTFILTER, 0, header_of(link, place)),
+             .build = query(RTM_GETTFILTER, 0, *header),
              .read = [&](nl_msg* message) { found = filter_in(message); },
              .harmless = {ENOENT, EINVAL}})  // EINVAL: the link has no filters at all.
       .map([&] { return std::move(found); });

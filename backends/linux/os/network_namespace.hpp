@@ -4,7 +4,6 @@
 // kernel removes a namespace when no thread, socket, descriptor or mount refers to it.
 #pragma once
 
-#include <optional>
 #include <string>
 #include <utility>
 
@@ -43,9 +42,5 @@ class NetworkNamespace {
 
   Descriptor file_;
 };
-
-// Settings of this thread's namespace. `name` is below /proc/sys/net, as `ipv4/ip_forward`.
-[[nodiscard]] std::optional<std::string> network_setting(const std::string& name);
-[[nodiscard]] Result<void> set_network_setting(const std::string& name, const std::string& value);
 
 }  // namespace meseta

@@ -40,6 +40,7 @@ TEST(ContainerPlan, IsReadAsItWasWritten) {
       .bounding = 5,
       .no_new_privileges = true,
       .seccomp = std::string("\0\1\xff", 3),
+      .network = {.folder = "/n w", .port_mapping = true, .ports = "[1-2, 4-4]", .cpus_milli = 5},
       .inspection_ms = 1,
       .disk_folder = "/b x",
       .disk_max = 2};

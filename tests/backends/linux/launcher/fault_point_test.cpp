@@ -10,6 +10,7 @@
 
 #include "backends/linux/container/init_folder.hpp"
 #include "backends/linux/os/read_file.hpp"
+#include "bench/private_network.hpp"
 #include "tests/backends/linux/container_host.hpp"
 #include "tests/backends/linux/container_props.hpp"
 
@@ -19,14 +20,20 @@ namespace {
 using testing::HasSubstr;
 using testing::Not;
 
+IsolationOptions fault_options(const TempFolder& images) {
+  return {.images = images.path(), .port_mapping = {.ephemeral_ports = {{1'024, 2'047}}}};
+}
+
 // The steps of an agent process for one task.
 class OneTask {
  public:
   OneTask(const TempFolder& work, const TempFolder& images,
-          const std::string& isolation = "filesystem/linux,namespaces/pid,cgroups/mem,cgroups/pids")
-      : isolation_(*Isolation::make(isolation, {.images = images.path()})),
+          const std::string& isolation =
+              "filesystem/linux,namespaces/pid,cgroups/mem,cgroups/pids,"
+              "network/port_mapping")
+      : isolation_(*Isolation::make(isolation, fault_options(images))),
         launcher_(reactor_, MESETA_INIT, minutes(15),
-                  *Containerizers::make("mesos", isolation, {.images = images.path()})),
+                  *Containerizers::make("mesos", isolation, fault_options(images))),
         work_(work.path()) {
     EXPECT_TRUE(launcher_.join(agent_, work_, {}).has_value());
   }
@@ -82,6 +89,7 @@ class OneTask {
       if (path.parent_path().filename() != "runs" || entry.is_symlink()) continue;
       if (path.extension() == ".root") found += path.string() + "\n";
       const auto plan = isolation_->prepare({.id = path.filename()});
+      if (std::filesystem::exists(plan->network.folder)) found += plan->network.folder + "\n";
       for (const ContainerPlan::Cgroup& cgroup : plan->cgroups) {
         if (std::filesystem::exists(cgroup.folder)) found += cgroup.folder + "\n";
       }
@@ -105,6 +113,7 @@ class FaultPoints : public testing::Test {
  protected:
   void SetUp() override {
     NEEDS_ROOT();
+    network_.emplace();
     make_image(images_.path("base"));
   }
 
@@ -167,6 +176,8 @@ class FaultPoints : public testing::Test {
     EXPECT_EQ(next.ends(ends.size()), ends);
   }
 
+  // It has one block of ports, so a launch shows that the last container has freed it.
+  std::optional<bench::PrivateNetwork> network_;
   const TempFolder images_;
   const std::string seconds_ = std::to_string(10'000'000 + getpid());  // Identifies its process.
   const std::string endless_ = "sleep " + seconds_;

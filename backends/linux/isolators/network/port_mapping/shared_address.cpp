@@ -1,6 +1,7 @@
 #include "backends/linux/isolators/network/port_mapping/shared_address.hpp"
 
 #include "backends/linux/isolators/network/port_mapping/port_switch.hpp"
+#include "backends/linux/os/network_settings.hpp"
 
 namespace meseta::port_mapping {
 
@@ -11,22 +12,23 @@ constexpr std::uint32_t kVethMtu = 65'535;
 
 // Only IPv4 is mapped. A kernel without IPv6 does not have the setting.
 void disable_ipv6(const std::string& link) {
-  static_cast<void>(set_network_setting("ipv6/conf/" + link + "/disable_ipv6", "1"));
+  static_cast<void>(NetworkSettings("ipv6").set("conf/" + link + "/disable_ipv6", "1"));
 }
 
 // The packets of another namespace come from this one's own address, or from 127.0.0.1.
-Result<void> accept_local_packets(const std::string& link) {
-  TRY(set_network_setting("ipv4/conf/" + link + "/accept_local", "1"));
-  return set_network_setting("ipv4/conf/" + link + "/route_localnet", "1");
+Result<void> accept_local_packets(const NetworkSettings& settings, const std::string& link) {
+  TRY(settings.set("conf/" + link + "/accept_local", "1"));
+  return settings.set("conf/" + link + "/route_localnet", "1");
 }
 
 // This thread is in the container's namespace.
 Result<void> imitate(const HostNetwork& host) {
   disable_ipv6(kInnerLink);
-  TRY(accept_local_packets(kInnerLink));
-  TRY(set_network_setting("ipv4/conf/all/rp_filter", "0"));
-  TRY(set_network_setting("ipv4/conf/eth0/rp_filter", "0"));
-  TRY(set_network_setting("ipv4/conf/eth0/arp_ignore", "8"));  // Only the host answers.
+  const NetworkSettings settings;
+  TRY(accept_local_packets(settings, kInnerLink));
+  TRY(settings.set("conf/all/rp_filter", "0"));
+  TRY(settings.set("conf/eth0/rp_filter", "0"));
+  TRY(settings.set("conf/eth0/arp_ignore", "8"));  // Only the host answers.
   auto socket = netlink::Socket::open();
   TRY(socket);
   const auto eth0 = get_link(*socket, kInnerLink);
@@ -59,7 +61,7 @@ Result<void> prepare_host(netlink::Socket& socket, const HostNetwork& host) {
   TRY(install(socket, host.link, public_link_filters(host)));
   TRY(install(socket, loopback(), host_loopback_filters(host)));
   TRY(change_link(socket, loopback(), {.mac = host.link.mac}));
-  TRY(accept_local_packets(loopback().name));
+  TRY(accept_local_packets(NetworkSettings(), loopback().name));
   return ports->remove_dead_filters();
 }
 
@@ -69,7 +71,7 @@ Result<void> share_address(netlink::Socket& socket, const HostNetwork& host,
   TRY(add_veth(socket, {.name = name, .peer = kInnerLink, .peer_namespace = inside.descriptor()}));
   disable_ipv6(name);
   // No route leads to the veth, so the host drops what the filters let pass.
-  TRY(set_network_setting("ipv4/conf/" + name + "/rp_filter", "1"));
+  TRY(NetworkSettings().set("conf/" + name + "/rp_filter", "1"));
   const auto veth = get_link(socket, name);
   TRY(veth);
   TRY(install(socket, *veth, veth_filters(host)));
