@@ -18,6 +18,8 @@ struct Check {
   std::string host;     // Address of the container. Empty: that of the computer itself, 127.0.0.1.
   std::string path;     // Of an HTTP check.
   bool secure = false;  // The check uses HTTPS.
+  // Path of the network namespace from which to connect. Empty: that of the agent.
+  std::string network;
 };
 
 // Returns nothing if the task has no such check, or an invalid one.

@@ -84,6 +84,22 @@ std::optional<std::int64_t> limit_on(const mesos::v1::TaskInfo& task, const char
   return std::llround(std::max(milli, 0.0));
 }
 
+template <class PortMapping>
+Container::Docker::Port mapped_port(const PortMapping& from) {
+  std::string protocol = from.has_protocol() ? from.protocol() : "tcp";
+  std::transform(protocol.begin(), protocol.end(), protocol.begin(), to_lower);
+  return {from.host_port(), from.container_port(), std::move(protocol)};
+}
+
+void read_networks(const mesos::v1::ContainerInfo& from, Container& to) {
+  for (const auto& info : from.network_infos()) {
+    if (info.name().empty()) continue;
+    Container::Network network{.name = info.name(), .info = to_standard_json(info)};
+    for (const auto& port : info.port_mappings()) network.ports.push_back(mapped_port(port));
+    to.networks.push_back(std::move(network));
+  }
+}
+
 // Later versions of Mesos have the ports and the name of a network in NetworkInfo.
 void read_docker(const mesos::v1::ContainerInfo& from, Container& to) {
   using Docker = mesos::v1::ContainerInfo::DockerInfo;
@@ -97,14 +113,9 @@ void read_docker(const mesos::v1::ContainerInfo& from, Container& to) {
   if (docker.network() == Docker::USER) {
     its.network = from.network_infos_size() == 1 ? from.network_infos(0).name() : "";
   }
-  const auto add_port = [&](const auto& port) {
-    std::string protocol = port.has_protocol() ? port.protocol() : "tcp";
-    std::transform(protocol.begin(), protocol.end(), protocol.begin(), to_lower);
-    its.ports.push_back({port.host_port(), port.container_port(), std::move(protocol)});
-  };
-  for (const auto& port : docker.port_mappings()) add_port(port);
+  for (const auto& port : docker.port_mappings()) its.ports.push_back(mapped_port(port));
   for (const auto& network : from.network_infos()) {
-    for (const auto& port : network.port_mappings()) add_port(port);
+    for (const auto& port : network.port_mappings()) its.ports.push_back(mapped_port(port));
   }
   for (const auto& parameter : docker.parameters()) {
     its.parameters.emplace_back(parameter.key(), parameter.value());
@@ -141,6 +152,7 @@ Container container_in(const mesos::v1::ContainerInfo& from) {
   for (const auto& limit : from.rlimit_info().rlimits()) {
     container.limits.push_back(limit_of(limit));
   }
+  read_networks(from, container);
   read_linux(from.linux_info(), container);
   return container;
 }
@@ -163,6 +175,10 @@ Container container_of(const TaskInfo& task, const Container& defaults) {
   mesos::v1::TaskInfo info;
   if (!info.ParsePartialFromString(task.payload.str())) return defaults;
   Container container = info.has_container() ? container_in(info.container()) : defaults;
+  mesos::v1::ExecutorInfo executor;
+  if (task.executor && executor.ParsePartialFromString(task.executor->payload.str())) {
+    read_networks(executor.container(), container);
+  }
   container.cpus_max = limit_on(info, "cpus");
   container.mem_max = limit_on(info, "mem");
   return container;

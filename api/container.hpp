@@ -50,6 +50,13 @@ struct Container {
     std::vector<std::pair<std::string, std::string>> parameters;  // Flags of `docker run`.
   };
 
+  // A network that is named in `network_infos`.
+  struct Network {
+    std::string name;
+    std::vector<Docker::Port> ports;
+    std::string info;  // Its whole NetworkInfo, as JSON.
+  };
+
   Type type = Type::Any;
   std::string hostname;
   std::string image;  // Its name. Empty: no image.
@@ -65,6 +72,7 @@ struct Container {
   std::string seccomp;               // Name of a profile. Empty: the default of the agent.
   bool seccomp_unconfined = false;
   Docker docker;
+  std::vector<Network> networks;  // For a task of a group, also those of its executor.
   // Limits above the requested resources, in thousandths. INT64_MAX: no limit.
   std::optional<std::int64_t> cpus_max;
   std::optional<std::int64_t> mem_max;

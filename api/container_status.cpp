@@ -1,8 +1,30 @@
 #include "api/container_status.hpp"
 
+#include "api/json/json.hpp"
 #include "mesos/v1/mesos.pb.h"
 
 namespace meseta::api {
+
+namespace {
+
+mesos::v1::NetworkInfo network_info_of(const NetworkStatus& network) {
+  using Info = mesos::v1::NetworkInfo;
+  Info info;
+  static_cast<void>(from_partial_json(network.info, info));
+  info.clear_ip_addresses();
+  for (const std::string& address : network.addresses) {
+    auto& added = *info.add_ip_addresses();
+    added.set_protocol(address.find(':') == std::string::npos ? Info::IPv4 : Info::IPv6);
+    added.set_ip_address(address);
+  }
+  return info;
+}
+
+}  // namespace
+
+std::string network_json(const NetworkStatus& network) {
+  return to_standard_json(network_info_of(network));
+}
 
 Text with_container(const Text& known, const ContainerFacts& facts) {
   mesos::v1::TaskStatus status;
@@ -16,6 +38,11 @@ Text with_container(const Text& known, const ContainerFacts& facts) {
     }
   }
   if (facts.pid && !container.has_executor_pid()) container.set_executor_pid(*facts.pid);
+  if (container.network_infos().empty()) {
+    for (const NetworkStatus& network : facts.networks) {
+      *container.add_network_infos() = network_info_of(network);
+    }
+  }
   if (!facts.ip.empty() && container.network_infos().empty()) {
     container.add_network_infos()->add_ip_addresses()->set_ip_address(facts.ip);
   }

@@ -5,17 +5,28 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "engine/base/text.hpp"
 
 namespace meseta::api {
+
+// A named network that a container has joined.
+struct NetworkStatus {
+  std::string info;  // The NetworkInfo that asked for it, as JSON.
+  std::vector<std::string> addresses;
+};
+
+// The NetworkInfo with the addresses, as JSON.
+[[nodiscard]] std::string network_json(const NetworkStatus& network);
 
 struct ContainerFacts {
   std::string executor;   // Id of the executor. A command is its own executor.
   std::string container;  // Id of the container.
   std::string parent;     // Of the executor's container, if the task has another one. Or empty.
   std::optional<std::uint32_t> pid;
-  std::string ip;  // Address of the container, or empty.
+  std::string ip;                       // Address of the container, or empty.
+  std::vector<NetworkStatus> networks;  // If there are any, they are reported instead of `ip`.
 };
 
 // Adds what is missing to `known`, see StatusDetails. Custom executors may have set some of it.

@@ -156,7 +156,8 @@ OptionFlags container_flags() {
 }  // namespace
 
 OptionFlags container_options() {
-  return in_group("Containers", joined({container_flags(), image_flags()}));
+  return in_group("Containers",
+                  joined({container_flags(), image_flags(), container_network_options()}));
 }
 
 }  // namespace meseta::cli

@@ -20,6 +20,8 @@ ContainerConfig config_of(const Resources& resources) {
 
 ContainerConfig config_of(const TaskInfo& task, const api::Container& otherwise) {
   ContainerConfig config = task.resources ? config_of(*task.resources) : ContainerConfig();
+  if (task.command && task.executor)
+    config.executor_ports = task.executor->resources.ports().list();
   config.wants = api::container_of(task, otherwise);
   return config;
 }

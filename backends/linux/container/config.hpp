@@ -24,6 +24,8 @@ struct ContainerConfig {
   std::int64_t mem_bytes = 0;
   std::int64_t disk_bytes = 0;  // Without persistent volumes; 0: no limit.
   std::vector<Range> ports;     // Copies of a Ranges must stay in one thread.
+  // Of the executor, if the task is in a group.
+  std::vector<Range> executor_ports;
   api::Container wants;
 };
 

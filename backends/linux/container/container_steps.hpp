@@ -7,6 +7,7 @@
 //     fetch      brings the task's files
 //     execute    mounts file systems, sets limits, and runs the program
 //     network    adapts the network after an update or a recovery; only if it has its own
+//     ports      only as a failure: it listens on ports of others, and is not killed for that
 //     wait       from the start of the program to the end of the container
 //     destroy    ends processes that are left
 //     cleanup    removes what was made for the container, in reverse order

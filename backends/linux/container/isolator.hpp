@@ -11,6 +11,7 @@
 #include <string>
 
 #include "backends/linux/container/config.hpp"
+#include "backends/linux/container/network_options.hpp"
 #include "backends/linux/container/plan.hpp"
 #include "backends/linux/container/port_mapping_options.hpp"
 #include "backends/linux/container/usage.hpp"
@@ -83,6 +84,8 @@ struct IsolationOptions {
   bool disk_enforced = false;
   Duration disk_interval = seconds(15);
   PortMappingOptions port_mapping;
+  CniOptions cni;
+  PortWatchOptions port_watch;
 };
 
 }  // namespace meseta

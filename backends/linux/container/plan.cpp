@@ -13,8 +13,8 @@ namespace {
 
 using Mount = ContainerPlan::Mount;
 
-constexpr std::array<std::string_view, 7> kMounts{"host",    "sandbox", "proc",  "sys",
-                                                  "devices", "memory",  "shared"};
+constexpr std::array<std::string_view, 8> kMounts{"host",    "sandbox", "proc",   "sys",
+                                                  "devices", "memory",  "shared", "agent"};
 
 // Lists of texts, with a line for each text.
 constexpr std::array<std::string_view, 7> kLists{
@@ -90,6 +90,29 @@ std::string network_text(const ContainerPlan::Network& network) {
   return text;
 }
 
+// False: the line is about something else.
+bool read_cni(std::string_view name, Words& words, ContainerPlan::Cni& cni) {
+  if (name == "cni") {
+    cni.timeout_ms = words.number();
+    cni.plugins = words.text();
+  } else if (name == "cni_network") {
+    cni.networks.push_back({.config = words.text(), .info = words.text()});
+  } else {
+    return false;
+  }
+  return true;
+}
+
+std::string cni_text(const ContainerPlan::Cni& cni) {
+  if (cni.networks.empty()) return {};
+  std::string text =
+      "cni " + std::to_string(cni.timeout_ms) + " " + percent_encoded(cni.plugins) + "\n";
+  for (const auto& [config, info] : cni.networks) {
+    text += "cni_network " + percent_encoded(config) + " " + percent_encoded(info) + "\n";
+  }
+  return text;
+}
+
 void read_line(ContainerPlan& plan, Words& words) {
   const std::string_view name = words.word();
   for (std::size_t kind = 0; kind < kMounts.size(); ++kind) {
@@ -153,7 +176,7 @@ void read_line(ContainerPlan& plan, Words& words) {
   } else if (name == "disk") {
     plan.disk_max = words.number();
     plan.disk_folder = words.text();
-  } else if (!read_network(name, words, plan.network)) {
+  } else if (!read_network(name, words, plan.network) && !read_cni(name, words, plan.cni)) {
     words.refuse();
   }
 }
@@ -215,7 +238,7 @@ std::string to_text(const ContainerPlan& plan) {
   if (!plan.disk_folder.empty()) {
     line("disk", std::to_string(plan.disk_max) + " " + percent_encoded(plan.disk_folder));
   }
-  return text + network_text(plan.network);
+  return text + network_text(plan.network) + cni_text(plan.cni);
 }
 
 std::optional<ContainerPlan> parse_container_plan(std::string_view text) {

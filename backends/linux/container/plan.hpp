@@ -31,6 +31,7 @@ struct ContainerPlan {
       Devices,  // /dev, with a few harmless devices.
       Memory,   // An empty tmpfs for all users, of `size` bytes; 0: half of the memory.
       Parent,   // `source` in the folder `parent`. Made for all tasks of the group if missing.
+      Agent,    // `source`, a file of the agent, which the task's user need not reach.
     };
     Kind kind = Kind::Host;
     bool read_only = false;
@@ -102,6 +103,20 @@ struct ContainerPlan {
     friend bool operator==(const Network&, const Network&) = default;
   };
   Network network;
+
+  // The networks of `network/cni`, with all that is needed to leave them.
+  struct Cni {
+    struct Joined {
+      std::string config;  // A list of plugins, as JSON.
+      std::string info;    // The task's NetworkInfo, as JSON.
+      friend bool operator==(const Joined&, const Joined&) = default;
+    };
+    std::vector<Joined> networks;
+    std::string plugins;  // Their folders, separated by colons.
+    std::uint64_t timeout_ms = 0;
+    friend bool operator==(const Cni&, const Cni&) = default;
+  };
+  Cni cni;
 
   // A container that the Docker engine runs; no socket: another one.
   struct Docker {

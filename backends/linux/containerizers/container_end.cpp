@@ -31,13 +31,16 @@ ContainerEnd end_of(const InitStatus& status) {
 
 ContainerEnd read_end(const InitFolder& folder, const std::string& sandbox, int init,
                       const Isolation& isolation, bool alarmed) {
-  const ContainerPlan plan = folder.plan();
+  ContainerPlan plan = folder.plan();
   const auto status = folder.status();
   ContainerEnd end = status ? end_of(*status) : ContainerEnd();
   end.limitation = isolation.limitation(plan, alarmed);
   if (status) {
     // Its ports are offered again when the end is known. A failure shows when the rest is removed.
-    static_cast<void>(disconnect_network(plan));
+    if (disconnect_network(plan) && !plan.cni.networks.empty()) {
+      plan.cni = {};  // So the plugins do not run again.
+      static_cast<void>(folder.write_plan(plan));
+    }
     return end;
   }
   // The init was killed, so it could not end the container's other processes.

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "api/command.hpp"
+#include "api/container_status.hpp"
 #include "backends/linux/container/config.hpp"
 #include "backends/linux/container/container_steps.hpp"
 #include "backends/linux/container/isolator.hpp"
@@ -50,6 +51,7 @@ struct ContainerStatus {
   std::optional<int> pid;  // Of a process that lives as long as the container, on the host.
   std::string ip;          // Empty: it has the address of the agent.
   std::string network;     // The path of its network namespace; empty: it has none of its own.
+  std::vector<api::NetworkStatus> cni;
 };
 
 struct ContainerEnd {

@@ -1,12 +1,14 @@
 #include "backends/linux/containerizers/container_network.hpp"
 
 #include "backends/linux/container/network_folder.hpp"
+#include "backends/linux/isolators/network/cni/cni_networks.hpp"
 #include "backends/linux/isolators/network/port_mapping/port_mapping.hpp"
 
 namespace meseta {
 
 Result<void> disconnect_network(const ContainerPlan& plan) {
   const NetworkFolder folder(plan.network.folder);
+  TRY(CniNetworks(plan).remove());  // Its addresses can outlast the folder.
   if (!folder.exists()) return {};
   TRY(port_mapping::PortMapping::disconnect(folder));
   folder.remove();

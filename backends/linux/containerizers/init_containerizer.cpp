@@ -12,6 +12,7 @@
 #include "backends/linux/container/leftover_processes.hpp"
 #include "backends/linux/containerizers/container_end.hpp"
 #include "backends/linux/containerizers/measure_containers.hpp"
+#include "backends/linux/isolators/network/cni/cni_networks.hpp"
 #include "backends/linux/os/fault_point.hpp"
 #include "backends/linux/os/processes.hpp"
 #include "backends/linux/os/read_file.hpp"
@@ -140,8 +141,10 @@ void InitContainerizer::read_report(const std::string& id, int report) {
 
 void InitContainerizer::started(const std::string& id, Container& its) {
   watch_limits(id, its);
+  watch_ports(id, its);
   its.ip = its.folder.address();
   its.network = its.folder.network();
+  if (!its.network.empty()) its.cni = CniNetworks(its.folder.plan()).status();
   its.callbacks.started();
 }
 
@@ -190,6 +193,16 @@ void InitContainerizer::inspect(const std::string& id, int pid, Duration interva
   });
 }
 
+void InitContainerizer::watch_ports(const std::string& id, const Container& its) {
+  ports_.add(its.pid, its.folder, [this, id, pid = its.pid](const Limitation& why, bool enforced) {
+    Container* const still = find(id, pid);
+    if (still == nullptr) return;
+    if (!enforced) return still->callbacks.progress({.list = {{"ports", {}, why.message}}});
+    still->limitation = why;
+    ::kill(pid, SIGQUIT);
+  });
+}
+
 void InitContainerizer::watch(const std::string& id, int pid) {
   // Its checks are part of the container. The pid stays taken until they have ended, too.
   reactor_.when_exited(pid, [this, id, pid] {
@@ -207,6 +220,7 @@ void InitContainerizer::watch(const std::string& id, int pid) {
 void InitContainerizer::ended(const std::string& id, bool seen) {
   Container& its = containers_.at(id);
   const int init = std::exchange(its.pid, 0);  // The number may soon be that of another process.
+  ports_.remove(init);
   const auto end = std::make_shared<ContainerEnd>();
   reactor_.run_in_background(
       Reactor::BackgroundQueue::General,
@@ -291,7 +305,8 @@ void InitContainerizer::status(const Ids& ids,
 std::optional<ContainerStatus> InitContainerizer::known_status(const std::string& id) const {
   const auto found = containers_.find(id);
   if (found == containers_.end() || found->second.pid == 0) return std::nullopt;
-  return ContainerStatus{found->second.pid, found->second.ip, found->second.network};
+  const Container& its = found->second;
+  return ContainerStatus{its.pid, its.ip, its.network, its.cni};
 }
 
 void InitContainerizer::check(const std::string& id, const api::Check& check, Duration timeout,
@@ -304,6 +319,7 @@ void InitContainerizer::check(const std::string& id, const api::Check& check, Du
   // The ports of a container that has ended are closed, which must not make it unhealthy.
   api::Check its = check;
   its.host = found->second.ip;
+  if (!found->second.cni.empty()) its.network = found->second.network;
   checks_.begin(pid, its, timeout,
                 [this, id, pid, answer = std::move(answer)](std::optional<std::int32_t> value) {
                   if (find(id, pid) != nullptr) answer(value);
@@ -367,6 +383,7 @@ void InitContainerizer::forget(const std::string& id) {
       if (container.grace) ask_to_end(init->pid, *container.grace);
     }
   }
+  ports_.remove(container.pid);
   if (container.pid != 0) checks_.end_now(container.pid);
 }
 

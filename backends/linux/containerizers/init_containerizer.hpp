@@ -16,6 +16,7 @@
 #include "backends/linux/containerizers/containerizer.hpp"
 #include "backends/linux/containerizers/init_start.hpp"
 #include "backends/linux/containerizers/isolation.hpp"
+#include "backends/linux/containerizers/port_watch.hpp"
 #include "backends/linux/reactor/reactor.hpp"
 
 namespace meseta {
@@ -58,6 +59,7 @@ class InitContainerizer : public Containerizer {
     int pid = 0;                            // Of the init; 0: not known yet, or ended.
     std::string ip;                         // Empty: that of the agent.
     std::string network;                    // See ContainerStatus.
+    std::vector<api::NetworkStatus> cni;    // The networks that it has joined.
     bool reporting = false;                 // The report pipe has not been read yet.
     bool over = false;                      // The init has ended.
     std::optional<Duration> grace;          // Of a kill that came before the pid was known.
@@ -76,6 +78,7 @@ class InitContainerizer : public Containerizer {
   void reconnect(const std::string& id, int pid, const ContainerPlan& plan);
   void watch(const std::string& id, int pid);
   void watch_limits(const std::string& id, Container& its);
+  void watch_ports(const std::string& id, const Container& its);
   void inspect(const std::string& id, int pid, Duration interval);
   void ended(const std::string& id, bool seen);
   void finish(const std::string& id, const ContainerEnd& end);
@@ -90,6 +93,7 @@ class InitContainerizer : public Containerizer {
   // Callbacks of destroy(), by id.
   std::map<std::string, std::vector<Callback<const ContainerSteps&>>> removing_;
   Checks checks_{reactor_, init_};
+  PortWatch ports_{reactor_, isolation_->listening_ports()};
 };
 
 }  // namespace meseta

@@ -21,6 +21,8 @@
 #include "backends/linux/isolators/disk_quota.hpp"
 #include "backends/linux/isolators/ipc_namespace.hpp"
 #include "backends/linux/isolators/memory_cgroup.hpp"
+#include "backends/linux/isolators/network/cni/cni.hpp"
+#include "backends/linux/isolators/network/listening_ports.hpp"
 #include "backends/linux/isolators/network/port_mapping/port_mapping.hpp"
 #include "backends/linux/isolators/no_new_privileges.hpp"
 #include "backends/linux/isolators/own_file_system.hpp"
@@ -113,6 +115,10 @@ Made make_port_mapping(const Tools& tools) {
   return port_mapping::PortMapping::make(tools.options.port_mapping);
 }
 
+Made make_cni(const Tools& tools) { return Cni::make(tools.options.cni); }
+
+Made make_ports(const Tools& tools) { return ListeningPorts::make(tools.options.port_watch); }
+
 // Root can mount, but mostly not if the agent itself runs in a container.
 enum class Needs : std::uint8_t { Nothing, Root, Mounting };
 
@@ -127,7 +133,9 @@ constexpr KnownIsolator kIsolators[]{
     {"namespaces/ipc", simply<IpcNamespace>, Needs::Mounting},
     {"filesystem/shared", simply<SharedFileSystem>, Needs::Mounting},
     {"filesystem/linux", make_own_file_system, Needs::Mounting},
+    {"network/cni", make_cni, Needs::Mounting},
     {"network/port_mapping", make_port_mapping, Needs::Mounting},
+    {"network/ports", make_ports},
     {"cgroups/cpu", make_cpu},
     {"cgroups/mem", make_memory},
     {"cgroups/pids", make_pids},
@@ -188,6 +196,7 @@ Result<std::shared_ptr<const Isolation>> Isolation::make(std::string_view names,
   const Tools tools{options,
                     Cgroups(read_file("/proc/self/mountinfo").value_or(""), options.cgroups_root)};
   const auto isolation = std::make_shared<Isolation>();
+  isolation->networks_defined_ = !options.cni.config_folder.empty();
   while (!names.empty()) {
     const std::size_t end = std::min(names.find(','), names.size());
     const std::string_view name = names.substr(0, end);
@@ -229,6 +238,8 @@ Result<void> Isolation::check(const api::Container& wants) const {
   if (!wants.volumes.empty() && !files) return need("volumes", "filesystem/shared");
   if (!wants.image.empty() && !has("filesystem/linux")) return need("images", "filesystem/linux");
   if (!wants.limits.empty() && !has("posix/rlimits")) return need("limits", "posix/rlimits");
+  const bool networks = networks_defined_ && !wants.networks.empty();
+  if (networks && !has("network/cni")) return need("networks", "network/cni");
   const bool capabilities = wants.capabilities || wants.bounding;
   if (capabilities && !has("linux/capabilities")) return need("capabilities", "linux/capabilities");
   if (!wants.seccomp.empty() && !has("linux/seccomp")) {
@@ -315,6 +326,14 @@ std::optional<Limitation> Isolation::inspect(const ContainerPlan& plan) const {
 
 void Isolation::measure(const ContainerPlan& plan, ContainerUsage& usage) const {
   for (const Named& each : isolators_) each.isolator->measure(plan, usage);
+}
+
+std::shared_ptr<const ListeningPorts> Isolation::listening_ports() const {
+  for (const Named& each : isolators_) {
+    if (each.name == "network/ports")
+      return std::static_pointer_cast<const ListeningPorts>(each.isolator);
+  }
+  return nullptr;
 }
 
 ContainerSteps remove_container(const ContainerPlan& plan) {

@@ -12,6 +12,8 @@
 
 namespace meseta {
 
+class ListeningPorts;
+
 class Isolation {
  public:
   // `names` as in `namespaces/pid,cgroups/mem`. Refused: unknown name, or this computer lacks what
@@ -37,6 +39,8 @@ class Isolation {
   [[nodiscard]] std::shared_ptr<const void> count(const ContainerPlan& plan) const;
   [[nodiscard]] std::optional<Limitation> inspect(const ContainerPlan& plan) const;
   void measure(const ContainerPlan& plan, ContainerUsage& usage) const;
+  // The isolator `network/ports`, or null.
+  [[nodiscard]] std::shared_ptr<const ListeningPorts> listening_ports() const;
 
  private:
   [[nodiscard]] Result<void> check_group(const ContainerConfig& container) const;
@@ -44,11 +48,12 @@ class Isolation {
 
   struct Named {
     std::string name;
-    std::unique_ptr<const Isolator> isolator;
+    std::shared_ptr<const Isolator> isolator;
   };
   std::vector<Named> isolators_;
   // Finds all processes of a container that has no namespace of processes.
   std::optional<Cgroups::Controller> freezer_;
+  bool networks_defined_ = false;  // An agent without CNI networks ignores the names of networks.
 };
 
 // Removes what was made by the plan, in reverse order, after ending processes that are left: an

@@ -57,6 +57,13 @@ void set_mapped_ports(DaemonOptions& options) {
   options.resources = offered;
 }
 
+void set_watched_ports(DaemonOptions& options) {
+  PortWatchOptions& watch = options.containers.port_watch;
+  if (!watch.agent_ports_only) return;
+  const Resources& given = options.resources;
+  watch.agent_ports = (given.empty() ? machine_resources(options.work, 1) : given).ports().list();
+}
+
 }  // namespace
 
 Daemon::Daemon(Options options, const Containerizers::Factory& containerizers)
@@ -90,6 +97,7 @@ Daemon::Daemon(Options options, const Containerizers::Factory& containerizers)
 Result<std::unique_ptr<Daemon>> Daemon::start(Options options) {
   raise_file_limit();  // Each task and each client needs some.
   set_mapped_ports(options);
+  set_watched_ports(options);
   auto containerizers = Containerizers::make(options.containerizers, options.isolation,
                                              options.containers, options.docker);
   if (!containerizers) return tl::unexpected(containerizers.error());

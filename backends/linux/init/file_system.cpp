@@ -137,6 +137,7 @@ int open_in_parent(const std::string& parent, const std::string& path, const Ids
 int open_source(const ContainerPlan& plan, const Mount& mount, const Ids& owner) {
   if (mount.kind == Mount::Kind::Sandbox) return open_in_sandbox(mount);
   if (mount.kind == Mount::Kind::Parent) return open_in_parent(plan.parent, mount.source, owner);
+  if (mount.kind == Mount::Kind::Agent) return open(mount.source.c_str(), O_PATH | O_CLOEXEC);
   return open_as(owner, mount.source.c_str());
 }
 
@@ -160,6 +161,7 @@ int tree_of(const ContainerPlan& plan, const Mount& mount, const Ids& owner) {
     case Mount::Kind::Host:
     case Mount::Kind::Sandbox:
     case Mount::Kind::Parent:
+    case Mount::Kind::Agent:
       return copy_of(plan, mount, owner);
     case Mount::Kind::Proc:
       return new_file_system("proc", {}, kHarmless | MOUNT_ATTR_NOEXEC);

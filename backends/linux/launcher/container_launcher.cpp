@@ -298,6 +298,7 @@ std::optional<api::ContainerFacts> ContainerLauncher::find_container(
   if (const auto status = its.containerizer->known_status(its.container)) {
     if (status->pid) facts.pid = static_cast<std::uint32_t>(*status->pid);
     facts.ip = status->ip;
+    facts.networks = status->cni;
   }
   return facts;
 }

@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "backends/linux/net/socket.hpp"
+#include "backends/linux/os/network_namespace.hpp"
 
 namespace meseta {
 
@@ -43,12 +44,20 @@ class PortCheck : public std::enable_shared_from_this<PortCheck> {
     request_.set(http::field::host,
                  (colons ? "[" + host + "]:" : host + ":") + std::to_string(check.port));
     request_.set(http::field::connection, "close");
-    socket_->connect(address, [self = shared_from_this(), tcp_only](const Result<void>& ready) {
+    const auto connected = [self = shared_from_this(), tcp_only](const Result<void>& ready) {
       if (tcp_only) return self->finish(ready ? 1 : 0);
       if (!ready) return self->finish(std::nullopt);
       self->socket_->expires_never();
       self->ask();
-    });
+    };
+    if (check.network.empty()) return socket_->connect(address, connected);
+    const auto connect = [&]() -> Result<void> {
+      socket_->connect_to_loopback(check.ipv6, check.port, connected);
+      return {};
+    };
+    const auto inside = NetworkNamespace::open(check.network);
+    if (inside && inside->run(connect)) return;
+    asio::post(timer_.get_executor(), [self = shared_from_this()] { self->finish(std::nullopt); });
   }
 
  private:

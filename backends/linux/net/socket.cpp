@@ -94,6 +94,13 @@ void Socket::connect(const std::string& address, Ready ready) {
                           });
 }
 
+void Socket::connect_to_loopback(bool ipv6, std::uint16_t port, Ready ready) {
+  const tcp::endpoint end = ipv6 ? tcp::endpoint(asio::ip::address_v6::loopback(), port)
+                                 : tcp::endpoint(asio::ip::address_v4::loopback(), port);
+  host_ = end.address().to_string();
+  connect_to({end}, std::move(ready));
+}
+
 void Socket::connect_to(const std::vector<Protocol::endpoint>& endpoints, Ready ready) {
   expires_after(kConnectMax);
   asio::async_connect(socket_, endpoints,

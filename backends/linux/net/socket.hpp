@@ -43,6 +43,8 @@ class Socket : public std::enable_shared_from_this<Socket> {
   // connected to `address` (address.hpp), and accept() as the server. A socket file has no TLS.
   void connect(const std::string& address, Ready ready);
   void accept(Ready ready);
+  // As connect(), but the socket is opened at once, and so in the caller's network namespace.
+  void connect_to_loopback(bool ipv6, std::uint16_t port, Ready ready);
 
   // Sets the deadline of all operations; then the socket is closed. This is cheap: the timer is not
   // set again for a later deadline, but checks it when it goes off.

@@ -25,6 +25,16 @@ Spawn::~Spawn() {
   posix_spawnattr_destroy(&attributes_);
 }
 
+void Spawn::use_default_signals() {
+  sigset_t signals;
+  sigemptyset(&signals);
+  posix_spawnattr_setsigmask(&attributes_, &signals);
+  sigfillset(&signals);
+  posix_spawnattr_setsigdefault(&attributes_, &signals);
+  posix_spawnattr_setflags(&attributes_,
+                           POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF | POSIX_SPAWN_SETSID);
+}
+
 Result<int> Spawn::run(std::vector<std::string> arguments, std::vector<std::string> variables) {
   pid_t pid = 0;
   const int error = posix_spawn(&pid, arguments.front().c_str(), &actions_, &attributes_,

@@ -20,6 +20,8 @@ class Spawn {
   Spawn& operator=(const Spawn&) = delete;
 
   [[nodiscard]] posix_spawn_file_actions_t* actions() { return &actions_; }
+  // For other programs than an init: no signal is blocked or ignored.
+  void use_default_signals();
 
   // The first argument is the path of the program. Returns the process id.
   [[nodiscard]] Result<int> run(std::vector<std::string> arguments,

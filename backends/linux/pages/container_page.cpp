@@ -90,6 +90,11 @@ void ContainerPage::write(const RunTask& run, const HostLauncher::RunningContain
     if (const auto& pid = container.status.pid) {
       json.key("executor_pid").number(static_cast<std::uint64_t>(*pid));
     }
+    if (!container.status.cni.empty()) {
+      json.key("network_infos").open_array();
+      for (const auto& network : container.status.cni) json.raw(api::network_json(network));
+      json.close();
+    }
     json.close();
   }
   json.close();

@@ -1,0 +1,26 @@
+// CniOptions and PortWatchOptions are the options of `network/cni` and `network/ports`.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "engine/base/time.hpp"
+#include "engine/resources/ranges.hpp"
+
+namespace meseta {
+
+struct CniOptions {
+  std::string config_folder;
+  std::string plugin_folders = "/opt/cni/bin:/usr/lib/cni";
+  Duration plugin_timeout = seconds(30);
+};
+
+struct PortWatchOptions {
+  Duration interval = seconds(30);
+  bool enforced = false;        // Otherwise a container is only reported.
+  std::vector<Range> isolated;  // The ports that are checked; empty: all.
+  bool agent_ports_only = false;
+  std::vector<Range> agent_ports;
+};
+
+}  // namespace meseta

@@ -1,0 +1,90 @@
+#include "backends/linux/isolators/network/cni/cni_names.hpp"
+
+#include <sched.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <cctype>
+#include <cerrno>
+#include <climits>
+#include <cstring>
+#include <fstream>
+
+#include "backends/linux/os/read_file.hpp"
+#include "backends/linux/os/try.hpp"
+
+namespace meseta {
+
+namespace {
+
+bool is_container_hostname(const std::string& name) {
+  const auto allowed = [](unsigned char c) {
+    return std::isalnum(c) != 0 || c == '-' || c == '.' || c == '_';
+  };
+  return name.size() <= HOST_NAME_MAX && std::all_of(name.begin(), name.end(), allowed);
+}
+
+void mount_name_file(const std::string& name, const api::Container& wants, ContainerPlan& plan) {
+  const std::string target = "/etc/" + name;
+  const auto covers = [&](const auto& volume) {
+    return volume.target == target || volume.target == "/etc";
+  };
+  if (std::any_of(wants.volumes.begin(), wants.volumes.end(), covers)) return;
+  // A mount needs a file to cover, and none is made in the host's /etc.
+  if (wants.image.empty() && access(target.c_str(), F_OK) != 0) return;
+  std::erase_if(plan.mounts, [&](const auto& mount) { return mount.target == target; });
+  plan.mounts.push_back({.kind = ContainerPlan::Mount::Kind::Agent,
+                         .read_only = true,
+                         .source = plan.network.folder + "/" + name,
+                         .target = target});
+}
+
+// A container cannot reach systemd-resolved on the host's loopback link, but the servers behind it.
+std::string host_resolver() {
+  std::string text = read_file("/etc/resolv.conf").value_or("");
+  if (text.find("nameserver 127.0.0.53") == std::string::npos) return text;
+  return read_file("/run/systemd/resolve/resolv.conf").value_or(text);
+}
+
+Result<void> write_for_all_users(const std::string& path, const std::string& text) {
+  std::ofstream file(path);
+  file << text << std::flush;
+  if (file && chmod(path.c_str(), 0644) == 0) return {};
+  return refuse("write " + path + ": " + strerror(errno));
+}
+
+}  // namespace
+
+Result<void> plan_names(const ContainerConfig& container, ContainerPlan& plan) {
+  const std::string& chosen = container.wants.hostname;
+  if (!is_container_hostname(chosen)) {
+    return refuse("hostname: expected at most 64 letters, digits, '-', '.' and '_'");
+  }
+  plan.hostname = chosen.empty() ? container.id : chosen;
+  plan.namespaces |= CLONE_NEWUTS | CLONE_NEWNS;
+  // A set-uid program such as sudo must not trust a hostname that its caller has chosen.
+  if (!chosen.empty() && container.owner && container.owner->uid != 0)
+    plan.no_new_privileges = true;
+  for (const char* const name : {"hostname", "hosts", "resolv.conf"}) {
+    mount_name_file(name, container.wants, plan);
+  }
+  return {};
+}
+
+Result<void> write_names(const ContainerPlan& plan, const std::vector<CniResult>& results) {
+  std::string hosts = "127.0.0.1 localhost\n::1 localhost\n";
+  std::string resolver;
+  for (const CniResult& result : results) {
+    for (const std::string& address : result.addresses)
+      hosts += address + " " + plan.hostname + "\n";
+    if (resolver.empty()) resolver = result.resolver;
+  }
+  const std::string& folder = plan.network.folder;
+  TRY(write_for_all_users(folder + "/hostname", plan.hostname + "\n"));
+  TRY(write_for_all_users(folder + "/hosts", hosts));
+  return write_for_all_users(folder + "/resolv.conf",
+                             resolver.empty() ? host_resolver() : resolver);
+}
+
+}  // namespace meseta
