@@ -9,7 +9,7 @@
 #include <map>
 #include <utility>
 
-#include "api/codec/resources.hpp"
+#include "api/codec/descriptions.hpp"
 #include "api/json/json.hpp"
 #include "engine/resources/json_value.hpp"
 
@@ -114,16 +114,6 @@ std::string capabilities_json(const wire::FrameworkInfo& info) {
   return text += ']';
 }
 
-// Readers of pages may see the task, but not log in at the registry of its image.
-wire::ContainerInfo without_logins(wire::ContainerInfo container) {
-  const auto clear = [](auto& holder) {
-    if (holder.image().has_docker()) holder.mutable_image()->mutable_docker()->clear_config();
-  };
-  if (container.has_mesos()) clear(*container.mutable_mesos());
-  for (auto& volume : *container.mutable_volumes()) clear(volume);
-  return container;
-}
-
 }  // namespace
 
 JsonFields task_fields(const TaskInfo& task) {
@@ -178,21 +168,7 @@ JsonFields executor_fields(const ExecutorInfo& executor) {
 
 std::string resources_json(const Resources& resources) {
   Repeated<wire::Resource> list;
-  write(resources, {.refined = true}, list);
-  for (wire::Resource& one : list) {
-    if (one.reservations_size() > 1) continue;  // The old form has no refined reservations.
-    if (one.reservations().empty()) {
-      one.set_role("*");
-      continue;
-    }
-    const wire::Resource::ReservationInfo& reservation = one.reservations(0);
-    one.set_role(reservation.role());
-    if (reservation.type() != wire::Resource::ReservationInfo::DYNAMIC) continue;
-    wire::Resource::ReservationInfo& old = *one.mutable_reservation();
-    old = reservation;
-    old.clear_type();
-    old.clear_role();
-  }
+  describe(resources, {}, list);
   return list_json(list);
 }
 

@@ -1,13 +1,10 @@
-#include <arpa/inet.h>
-
-#include <array>
 #include <utility>
 
+#include "api/codec/descriptions.hpp"
 #include "api/codec/ids.hpp"
 #include "api/codec/message.hpp"
 #include "api/codec/tasks.hpp"
 #include "api/scheduler.hpp"
-#include "api/version.hpp"
 #include "mesos/v1/scheduler/scheduler.pb.h"
 
 namespace meseta::api {
@@ -17,38 +14,6 @@ namespace {
 namespace wire = mesos::v1;
 using wire::scheduler::Event;
 
-// A domain is `region/zone/rack`. The API has no racks.
-void write_domain(std::string_view domain, wire::DomainInfo& to) {
-  const std::size_t region = domain.find('/');
-  if (region == std::string_view::npos) return;
-  auto& fault_domain = *to.mutable_fault_domain();
-  fault_domain.mutable_region()->set_name(std::string(domain.substr(0, region)));
-  domain.remove_prefix(region + 1);
-  fault_domain.mutable_zone()->set_name(std::string(domain.substr(0, domain.find('/'))));
-}
-
-// `ip`: in network byte order.
-std::string ip_text(std::uint32_t ip) {
-  std::array<char, INET_ADDRSTRLEN> text{};
-  inet_ntop(AF_INET, &ip, text.data(), text.size());
-  return text.data();
-}
-
-void write_master(const MasterAddress& master, wire::MasterInfo& to) {
-  const std::string ip = ip_text(master.ip);
-  to.set_id(master.id);
-  to.set_ip(master.ip);
-  to.set_port(master.port);
-  to.set_pid("master@" + ip + ":" + std::to_string(master.port));
-  to.set_hostname(master.hostname);
-  to.set_version(kMesosVersion);
-  to.mutable_address()->set_hostname(master.hostname);
-  to.mutable_address()->set_ip(ip);
-  to.mutable_address()->set_port(master.port);
-  if (!master.domain.empty()) write_domain(master.domain, *to.mutable_domain());
-  to.add_capabilities()->set_type(wire::MasterInfo::Capability::AGENT_UPDATE);
-}
-
 // Where the agent's pages are. Clients take the address of an agent from here.
 void write_url(const AgentInfo& agent, std::uint32_t number, wire::URL& to) {
   to.set_scheme("http");
@@ -57,11 +22,6 @@ void write_url(const AgentInfo& agent, std::uint32_t number, wire::URL& to) {
   const auto port = parse_quantity(agent.port.view());
   to.mutable_address()->set_port(port ? static_cast<std::int32_t>(port->milli / 1'000) : 0);
   to.set_path("/slave(" + std::to_string(number) + ")");
-}
-
-void write_unavailability(const Unavailability& from, wire::Unavailability& to) {
-  to.mutable_start()->set_nanoseconds(from.start.ns);
-  if (from.duration > Duration{}) to.mutable_duration()->set_nanoseconds(from.duration.ns);
 }
 
 class EventWriter {

@@ -16,6 +16,8 @@ inline constexpr Duration kDurationMax = days(36'525);  // Longer durations are 
 // Refuses a negative number, and NaN.
 [[nodiscard]] Result<Duration> duration(double seconds);
 
+[[nodiscard]] inline double seconds_of(Time time) { return static_cast<double>(time.ns) / 1e9; }
+
 // Rounded to thousandths as in Mesos. Refuses a negative number, NaN, and more than kQuantityMax.
 [[nodiscard]] Result<Quantity> quantity(double value);
 

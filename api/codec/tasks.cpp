@@ -157,8 +157,6 @@ Text user_of(const wire::TaskInfo& task, const Text& user) {
   return task.executor().command().user().empty() ? user : Text();  // That of the executor.
 }
 
-double seconds_of(Time time) { return static_cast<double>(time.ns) / 1e9; }
-
 }  // namespace
 
 Result<Ref<TaskInfo>> task_info(const wire::TaskInfo& task, const TaskDefaults& defaults) {

@@ -9,6 +9,8 @@
 
 #include <string>
 #include <string_view>
+#include <utility>
+#include <vector>
 
 #include "engine/base/result.hpp"
 
@@ -34,5 +36,8 @@ namespace meseta::api {
 [[nodiscard]] Result<void> from_partial_json(std::string_view text,
                                              google::protobuf::Message& message);
 [[nodiscard]] Result<void> check_required(const google::protobuf::Message& message);
+
+// The members of a JSON object that are numbers. Empty for any other text.
+[[nodiscard]] std::vector<std::pair<std::string, double>> numbers_in(std::string_view text);
 
 }  // namespace meseta::api

@@ -266,4 +266,16 @@ Result<void> from_json(std::string_view text, Message& message) {
   return done ? check_required(message) : done;
 }
 
+std::vector<std::pair<std::string, double>> numbers_in(std::string_view text) {
+  std::vector<std::pair<std::string, double>> numbers;
+  simdjson::dom::parser parser;
+  simdjson::dom::object object;
+  if (parser.parse(text.data(), text.size()).get(object) != simdjson::SUCCESS) return numbers;
+  for (const auto [name, value] : object) {
+    if (double number = 0; value.get(number) == simdjson::SUCCESS)
+      numbers.emplace_back(name, number);
+  }
+  return numbers;
+}
+
 }  // namespace meseta::api

@@ -38,6 +38,12 @@ std::string_view route(std::string_view path) {
   return path;
 }
 
+// To change the cluster must not be easier than to launch a task.
+Login operator_login(const DaemonOptions& options) {
+  return {.realm = options.master.empty() ? "mesos-master-readwrite" : "mesos-agent-readwrite",
+          .required = options.security.writers || options.security.frameworks};
+}
+
 // Tasks need the other half of the files.
 std::size_t connections_max(const DaemonOptions& options) {
   return std::clamp<std::size_t>(file_limit() / 2, 1, options.connections_max);
@@ -78,6 +84,7 @@ Daemon::Daemon(Options options, const Containerizers::Factory& containerizers)
              {options_.master.empty() ? "mesos-master-readwrite" : "mesos-agent-readwrite",
               options_.security.writers},
              master_, agents_.agents(), agents_.launcher()),
+      daemon_calls_(reactor_, pages_, master_.authorizer(), {readers_, operator_login(options_)}),
       http_(
           reactor_,
           [this](const HttpRequest& request, const std::shared_ptr<HttpExchange>& exchange) {

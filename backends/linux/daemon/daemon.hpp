@@ -16,6 +16,7 @@
 #include "backends/linux/daemon/daemon_options.hpp"
 #include "backends/linux/daemon/local_agents.hpp"
 #include "backends/linux/daemon/local_master.hpp"
+#include "backends/linux/endpoints/daemon_calls.hpp"
 #include "backends/linux/log/engine_observer.hpp"
 #include "backends/linux/net/authenticator.hpp"
 #include "backends/linux/net/http_server.hpp"
@@ -80,6 +81,7 @@ class Daemon {
   Authenticator authenticator_;
   Login readers_;
   DaemonPages pages_;
+  DaemonCalls daemon_calls_;
   HttpServer http_;
 };
 

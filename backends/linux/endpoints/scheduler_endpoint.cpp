@@ -182,12 +182,7 @@ void SchedulerEndpoint::handle(const HttpRequest& request,
 // Status 200: the exchange has become a stream or is answered later, so this answer is not sent.
 HttpResponse SchedulerEndpoint::respond(const HttpRequest& request,
                                         const std::shared_ptr<HttpExchange>& exchange) {
-  if (request.method != "POST") {
-    HttpResponse response =
-        refused(405, "Method " + request.method + " is not allowed: expected POST");
-    response.headers.emplace_back("Allow", "POST");
-    return response;
-  }
+  if (request.method != "POST") return wrong_method(request, "POST");
   const Login::Identity identity = login_.authenticate(request);
   if (!identity) return identity.error();
   const std::optional<std::string>& principal = *identity;

@@ -23,14 +23,26 @@ HttpResponse LogToggle::handle(const HttpRequest& request) {
   }
   const auto ns = parse_duration(span);
   if (!ns) return refused(400, "duration: '" + span + "': expected a duration, as in 10mins");
-  if (Duration{*ns} > days(365)) {
+  if (Duration{*ns} > kSpanMax) {
     return refused(400, "duration: '" + span + "': expected at most 365days");
   }
-  log_.set_level(*level);
-  reactor_.after(Duration{*ns}, [this, change = ++changes_] {
-    if (change == changes_) log_.set_level(configured_);
-  });
+  set_level(*level, Duration{*ns});
   return {};
+}
+
+void LogToggle::set_verbosity(std::uint32_t verbosity, Duration span) {
+  set_level(verbosity == 0 ? configured_ : LogLevel::Debug, span);
+  verbosity_ = verbosity;
+}
+
+void LogToggle::set_level(LogLevel level, Duration span) {
+  log_.set_level(level);
+  verbosity_ = level == LogLevel::Debug ? 1 : 0;
+  reactor_.after(span, [this, change = ++changes_] {
+    if (change != changes_) return;
+    log_.set_level(configured_);
+    verbosity_ = 0;
+  });
 }
 
 }  // namespace meseta

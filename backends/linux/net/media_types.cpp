@@ -74,4 +74,26 @@ std::optional<api::Encoding> accepted(std::string_view accept) {
   return std::nullopt;
 }
 
+tl::expected<CallEncodings, HttpResponse> call_encodings(const HttpRequest& request) {
+  if (request.method != "POST") return tl::unexpected(wrong_method(request, "POST"));
+  const auto call = encoding_of(request);
+  if (!call) return tl::unexpected(call.error());
+  const auto answer = accepted(request.header("Accept"));
+  if (answer) return CallEncodings{*call, *answer};
+  return tl::unexpected(
+      refused(406, "The Accept header allows neither application/json nor application/x-protobuf"));
+}
+
+HttpResponse encoded_response(std::string body, api::Encoding encoding) {
+  return {.headers = {{"Content-Type", std::string(media_type(encoding))}},
+          .body = std::move(body)};
+}
+
+HttpResponse wrong_method(const HttpRequest& request, const std::string& allowed) {
+  HttpResponse response =
+      refused(405, "Method " + request.method + " is not allowed: expected " + allowed);
+  response.headers.emplace_back("Allow", allowed);
+  return response;
+}
+
 }  // namespace meseta

@@ -18,4 +18,15 @@ namespace meseta {
 // The encoding for an Accept header; JSON if it accepts both, nothing if it accepts neither.
 [[nodiscard]] std::optional<api::Encoding> accepted(std::string_view accept);
 
+struct CallEncodings {
+  api::Encoding call;
+  api::Encoding answer;
+};
+// Of a call of the operator API, which must be a POST. An error is the answer to the client.
+[[nodiscard]] tl::expected<CallEncodings, HttpResponse> call_encodings(const HttpRequest& request);
+
+[[nodiscard]] HttpResponse encoded_response(std::string body, api::Encoding encoding);
+// Status 405. `allowed`: as in `GET, PUT`.
+[[nodiscard]] HttpResponse wrong_method(const HttpRequest& request, const std::string& allowed);
+
 }  // namespace meseta

@@ -42,6 +42,8 @@ class DaemonPages {
 
   void set_info(DaemonInfo info) { info_ = std::move(info); }
   [[nodiscard]] const DaemonInfo& info() const { return info_; }
+  [[nodiscard]] LogToggle& log_toggle() { return log_toggle_; }
+  [[nodiscard]] const SandboxFiles& sandbox_files() const { return files_; }
   // Shows the master, which is in this process. The returned observer must be attached to the loop.
   // It passes all that it observes on to `next`.
   [[nodiscard]] Observer& add_master(Observer& next);

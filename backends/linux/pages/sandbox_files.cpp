@@ -250,15 +250,15 @@ std::string mode_text(mode_t mode) {
   return text;
 }
 
-void write_entry(const std::string& path, const struct stat& about, JsonWriter& json) {
+void write_entry(const api::FileEntry& file, JsonWriter& json) {
   json.open_object(JsonWriter::Shape::Flat);
-  json.key("path").text(path);
-  json.key("size").number(static_cast<std::uint64_t>(about.st_size));
-  json.key("nlink").number(about.st_nlink);
-  json.key("mode").text(mode_text(about.st_mode));
-  json.key("uid").text(user_name(about.st_uid));
-  json.key("gid").text(std::to_string(about.st_gid));
-  json.key("mtime").fixed(about.st_mtim.tv_sec, 0);
+  json.key("path").text(file.path);
+  json.key("size").number(file.size);
+  json.key("nlink").number(file.links);
+  json.key("mode").text(mode_text(file.mode));
+  json.key("uid").text(file.user);
+  json.key("gid").text(file.group);
+  json.key("mtime").fixed(file.modified_seconds, 0);
   json.close();
 }
 
@@ -270,18 +270,27 @@ HttpResponse SandboxFiles::read(const HttpRequest& request, const Approver& read
   if (!wanted) return wanted.error();
   const auto length = bytes_in(request, "length", -1);
   if (!length) return length.error();
+  const auto read = part(path, {.offset = *wanted, .length = *length}, reader);
+  if (!read) return read.error();
+  return json_response("{\"data\":" + json_quoted(read->data) +
+                       ",\"offset\":" + std::to_string(read->offset) + "}");
+}
+
+tl::expected<SandboxFiles::Part, HttpResponse> SandboxFiles::part(const std::string& path,
+                                                                  Range range,
+                                                                  const Approver& reader) const {
   const auto found = find_file(works_, path, S_IFREG, reader);
-  if (!found) return found.error();
+  if (!found) return tl::unexpected(found.error());
   const int file = found->file.get();
   const OutputStart start = output_start(file);
-  std::int64_t offset = *wanted;
+  std::int64_t offset = range.offset;
   std::string data;
   if (offset < 0) {  // Asks for the end of the file.
     offset = start.offset + lseek(file, 0, SEEK_END);
   } else {
     offset = std::max(offset, start.offset);
-    const bool limited = 0 <= *length && *length < kLengthMax;
-    data.resize(static_cast<std::size_t>(limited ? *length : kLengthMax));
+    const bool limited = 0 <= range.length && range.length < kLengthMax;
+    data.resize(static_cast<std::size_t>(limited ? range.length : kLengthMax));
     data.resize(static_cast<std::size_t>(
         std::max<ssize_t>(0, pread(file, data.data(), data.size(), offset - start.offset))));
     const std::int64_t end = start.offset + lseek(file, 0, SEEK_END);
@@ -291,14 +300,24 @@ HttpResponse SandboxFiles::read(const HttpRequest& request, const Approver& read
       offset = std::min(offset, end);  // So clients notice that the file was emptied.
     }
   }
-  return json_response("{\"data\":" + json_quoted(data) + ",\"offset\":" + std::to_string(offset) +
-                       "}");
+  return Part{std::move(data), offset, start.offset + lseek(file, 0, SEEK_END)};
 }
 
 HttpResponse SandboxFiles::browse(const HttpRequest& request, const Approver& reader) const {
-  std::string path = request.parameter("path");
+  const auto files = entries(request.parameter("path"), reader);
+  if (!files) return files.error();
+  std::string body;
+  JsonWriter json(body);
+  json.open_array();
+  for (const api::FileEntry& file : *files) write_entry(file, json);
+  json.close();
+  return json_response(std::move(body));
+}
+
+tl::expected<std::vector<api::FileEntry>, HttpResponse> SandboxFiles::entries(
+    std::string path, const Approver& reader) const {
   auto found = find_file(works_, path, S_IFDIR, reader);
-  if (!found) return found.error();
+  if (!found) return tl::unexpected(found.error());
   while (path.ends_with('/')) path.pop_back();
   path += '/';
   const std::unique_ptr<DIR, int (*)(DIR*)> folder(fdopendir(found->file.release()), closedir);
@@ -307,16 +326,19 @@ HttpResponse SandboxFiles::browse(const HttpRequest& request, const Approver& re
     if (is_entry(entry->d_name) && names.size() < kEntriesMax) names.emplace_back(entry->d_name);
   }
   std::sort(names.begin(), names.end());
-  std::string body;
-  JsonWriter json(body);
-  json.open_array();
+  std::vector<api::FileEntry> files;
   for (const std::string& name : names) {
     struct stat about {};
     if (fstatat(dirfd(folder.get()), name.c_str(), &about, AT_SYMLINK_NOFOLLOW) != 0) continue;
-    write_entry(path + name, about, json);
+    files.push_back({.path = path + name,
+                     .size = static_cast<std::uint64_t>(about.st_size),
+                     .links = about.st_nlink,
+                     .mode = about.st_mode,
+                     .user = user_name(about.st_uid),
+                     .group = std::to_string(about.st_gid),
+                     .modified_seconds = about.st_mtim.tv_sec});
   }
-  json.close();
-  return json_response(std::move(body));
+  return files;
 }
 
 HttpResponse SandboxFiles::download(const HttpRequest& request, const Approver& reader) const {

@@ -22,6 +22,7 @@
 #include <utility>
 #include <vector>
 
+#include "api/daemon_call.hpp"
 #include "backends/linux/net/http_message.hpp"
 #include "engine/authorizer/approver.hpp"
 
@@ -41,6 +42,21 @@ class SandboxFiles {
   [[nodiscard]] HttpResponse read(const HttpRequest& request, const Approver& reader) const;
   [[nodiscard]] HttpResponse browse(const HttpRequest& request, const Approver& reader) const;
   [[nodiscard]] HttpResponse download(const HttpRequest& request, const Approver& reader) const;
+
+  // What read() and browse() show. An error is the answer to the client.
+  struct Range {
+    std::int64_t offset = 0;   // Negative: the end of the file.
+    std::int64_t length = -1;  // Negative: as many bytes as an answer can have.
+  };
+  struct Part {
+    std::string data;
+    std::int64_t offset = 0;
+    std::int64_t size = 0;  // Of the whole file.
+  };
+  [[nodiscard]] tl::expected<Part, HttpResponse> part(const std::string& path, Range range,
+                                                      const Approver& reader) const;
+  [[nodiscard]] tl::expected<std::vector<api::FileEntry>, HttpResponse> entries(
+      std::string path, const Approver& reader) const;
 
   // The latest sandbox of each executor of an agent, at most kEntriesMax.
   struct Sandbox {
