@@ -207,7 +207,7 @@ class AgentRestarts(Faults):
         self.assertEqual(self.tasks.end("removed")[:2], ("TASK_FAILED", "Command exited with status 137"))
         self.expect_nothing_left()
 
-    def restart_with_orphans(self):
+    def restart_with_orphans(self, newer=0):
         self.agent.stop()
         folder = os.path.realpath(os.path.join(self.agent.folder.name, "agents", "0"))
         for name, label in (("mesos-lost", folder), ("mesos-others", "elsewhere")):
@@ -215,12 +215,14 @@ class AgentRestarts(Faults):
                 "Image": "busybox", "Cmd": ["sleep", "1000"], "Labels": {"meseta.agent": label},
                 "HostConfig": {"NetworkMode": "host"}})
             self.assertEqual(ENGINE.ask("POST", f"/containers/{name}/start")[0], 204)
+        for _ in range(newer):
+            ENGINE.ask("POST", "/containers/create", {"Image": "busybox", "Cmd": ["true"], "Labels": {"meseta.agent": folder}})
         self.agent.start()
 
     def test_only_its_own_orphans_are_removed(self):
         self.begin()
         own = self.run_gated()
-        self.restart_with_orphans()
+        self.restart_with_orphans(newer=50)  # They fill the first page of the list.
         wait_until(lambda: set(ENGINE.containers()) == {own, "mesos-others"})
         self.expect_own_end()
 

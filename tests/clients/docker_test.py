@@ -121,6 +121,8 @@ class Networks(Docker):
                 ports(31_005, 31_005), scalar("cpus", 0.1)])
         address = status["container_status"]["network_infos"][0]["ip_addresses"][0]["ip_address"]
         self.assertTrue(address.startswith("172."), address)
+        self.assertIn("net_rx_bytes", next(each["statistics"] for each in self.cluster.page("/slave(1)/containers")
+                                           if each["executor_id"] == self.name))
         with contextlib.closing(self.connected(31_005)) as stream:
             self.assertEqual(stream.recv(100), b"there\n")
         self.assertEqual(self.end()[0], "TASK_FINISHED")

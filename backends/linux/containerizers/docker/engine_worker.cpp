@@ -6,11 +6,9 @@
 #include <algorithm>
 #include <array>
 #include <cstdlib>
-#include <filesystem>
 #include <iterator>
-#include <system_error>
 
-#include "backends/linux/container/sandbox.hpp"
+#include "backends/linux/container/task_folder.hpp"
 #include "backends/linux/os/percent.hpp"
 
 namespace meseta {
@@ -21,15 +19,10 @@ constexpr int kEngineRetryMs = 1'000;
 constexpr Duration kLastRemoval = seconds(2);  // The agent's process ends meanwhile.
 constexpr std::size_t kRemovalsMax = 10'000;   // Further containers are found as orphans.
 
-// Whether there is a record of a container. The label says `ID FOLDER`. A folder is made before its
-// container and removed after it; a later task can have the same one.
+// Whether there is a record of a container. The label says `ID FOLDER`.
 bool has_folder(const std::string& label) {
   const std::size_t space = std::min(label.find(' '), label.size() - 1);
-  std::error_code error;
-  const auto sandbox =
-      std::filesystem::read_symlink(label.substr(space + 1) + "/sandbox", error).string();
-  if (error) return error != std::errc::no_such_file_or_directory;
-  return container_name(sandbox) == label.substr(0, space);
+  return TaskFolder::records(label.substr(space + 1), label.substr(0, space));
 }
 
 // The query for containers of agents. `more`: further fields of the filter, after a comma.
@@ -130,14 +123,20 @@ void EngineWorker::follow_events(DockerEngine& engine) {
   if (!open) events_.reset();
 }
 
+// Page by page, the newest containers first, as an answer can have only kJsonSizeMax bytes.
 void EngineWorker::sweep(DockerEngine& engine) {
-  const auto answer = engine.ask("GET", "/containers/json?all=1&" + agents_filter());
-  if (!answer) return;
+  constexpr std::size_t kPage = 50;
+  const std::string list = "/containers/json?all=1&limit=" + std::to_string(kPage) + "&";
+  for (std::string older;;) {
+    const auto answer = engine.ask("GET", list + agents_filter(older));
+    if (!answer || !answer->good()) return;
+    const auto page = parse_json(answer->body).value_or(JsonValue());
+    for (const JsonValue& each : page.items)
+      note_if_orphan(value_at(each, "Id"), each.find("Labels"));
+    if (page.items.size() != kPage) break;
+    older = R"(,"before":[)" + json_quoted(value_at(page.items.back(), "Id")) + "]";
+  }
   jobs_.sweep = false;
-  const auto all = parse_json(answer->body);
-  if (!all) return;
-  for (const JsonValue& each : all->items)
-    note_if_orphan(value_at(each, "Id"), each.find("Labels"));
 }
 
 void EngineWorker::note_if_orphan(const std::string& id, const JsonValue* labels) {
