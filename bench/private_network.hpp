@@ -13,7 +13,6 @@
 
 #include "backends/linux/netlink/routing.hpp"
 #include "backends/linux/os/network_namespace.hpp"
-#include "backends/linux/os/network_settings.hpp"
 
 namespace meseta::bench {
 
@@ -69,7 +68,7 @@ class PrivateNetwork {
     configure(kOutsideIp);
     must(host_.enter());
     configure(kHostIp);
-    must(NetworkSettings().set("ip_local_port_range", "57344 60999"));
+    must(set_network_setting("ipv4/ip_local_port_range", "57344 60999"));
   }
   ~PrivateNetwork() { must(home_.enter()); }
   PrivateNetwork(const PrivateNetwork&) = delete;

@@ -122,6 +122,12 @@ void JsonWriter::raw(std::string_view json) {
 void JsonWriter::quote(std::string_view value) {
   constexpr char kDigits[] = "0123456789abcdef";
   text_ += '"';
+  // Most texts need no escape at all.
+  const auto plain = [](char c) { return ' ' <= c && c <= '~' && c != '"' && c != '\\'; };
+  std::size_t count = 0;
+  while (count < value.size() && plain(value[count])) ++count;
+  text_ += value.substr(0, count);
+  value.remove_prefix(count);
   while (!value.empty()) {
     const std::size_t size = utf8_size(value);
     const char c = value.front();

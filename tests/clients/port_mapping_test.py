@@ -26,6 +26,7 @@ class Connectivity(MappedAgent):
     def setUp(self) -> None:
         super().setUp()
         self.a = self.start("a", ports(2001, 2300))
+        self.a.run("sysctl -q net.ipv4.conf.all.rp_filter=1")  # As it is inherited on some computers.
         self.b = self.start("b", ports(2301, 2301))
 
     def paths(self) -> list[tuple[str, Network, Network, str, int]]:

@@ -8,40 +8,16 @@
 #include <filesystem>
 #include <system_error>
 
+#include "backends/linux/container/container_namespace.hpp"
 #include "backends/linux/container/init_protocol.hpp"
 #include "backends/linux/container/task_folder.hpp"
 #include "backends/linux/os/folder_tree.hpp"
-#include "backends/linux/os/network_settings.hpp"
 
 namespace meseta {
 
 namespace {
 
 constexpr const char* kTaskLink = "/task";
-
-// With a table of TCP sockets of its own, which Linux has since 6.1. Otherwise the statistics of
-// each container walk through the sockets of all. The namespace in which it is made decides that.
-Result<NetworkNamespace> make_container_namespace() {
-  static const auto kParent = NetworkNamespace::make();
-  if (!kParent) return NetworkNamespace::make();
-  return kParent->run([] {
-    static_cast<void>(NetworkSettings().set("tcp_child_ehash_entries", "8192"));
-    return NetworkNamespace::make();
-  });
-}
-
-// A new namespace has the kernel's defaults, but tasks expect what the operator has set.
-Result<void> inherit_settings(const NetworkNamespace& inside, const char* folder,
-                              std::initializer_list<const char*> names) {
-  const NetworkSettings host(folder);
-  return inside.run([&]() -> Result<void> {
-    const NetworkSettings own(folder);
-    for (const char* const name : names) {
-      if (const auto value = host.get(name)) TRY(own.set(name, *value));
-    }
-    return {};
-  });
-}
 
 }  // namespace
 
@@ -81,12 +57,6 @@ Result<void> NetworkFolder::make(const std::string& task) const {
   }
   const auto made = make_container_namespace();
   TRY(made);
-  TRY(inherit_settings(*made, "core", {"somaxconn"}));
-  TRY(inherit_settings(
-      *made, "ipv4",
-      {"ip_unprivileged_port_start", "ping_group_range", "tcp_fin_timeout", "tcp_keepalive_intvl",
-       "tcp_keepalive_probes", "tcp_keepalive_time", "tcp_max_syn_backlog", "tcp_max_tw_buckets",
-       "tcp_retries2", "tcp_synack_retries", "tcp_tw_reuse"}));
   return made->keep_at(namespace_path());
 }
 

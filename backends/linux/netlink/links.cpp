@@ -1,7 +1,9 @@
 #include "backends/linux/netlink/links.hpp"
 
+#include <linux/ip.h>
 #include <net/if.h>
 #include <netlink/route/link.h>
+#include <netlink/route/link/inet.h>
 #include <netlink/route/link/veth.h>
 
 #include <cerrno>
@@ -91,6 +93,12 @@ Result<void> change_link(Socket& socket, const Link& link, const LinkChange& cha
   }
   if (change.mtu) rtnl_link_set_mtu(wanted.get(), *change.mtu);
   if (change.up) (*change.up ? rtnl_link_set_flags : rtnl_link_unset_flags)(wanted.get(), IFF_UP);
+  for (const auto& [id, value] : {std::pair(IPV4_DEVCONF_ACCEPT_LOCAL, change.accept_local),
+                                  {IPV4_DEVCONF_ROUTE_LOCALNET, change.route_localnet},
+                                  {IPV4_DEVCONF_RP_FILTER, change.rp_filter},
+                                  {IPV4_DEVCONF_ARP_IGNORE, change.arp_ignore}}) {
+    if (value) rtnl_link_inet_set_conf(wanted.get(), id, *value);
+  }
   const auto build = [&](nl_msg** to) { return rtnl_link_build_add_request(wanted.get(), 0, to); };
   return socket.send({.what = "change link " + link.name, .build = build});
 }

@@ -52,6 +52,11 @@ struct LinkChange {
   std::optional<Mac> mac;
   std::optional<std::uint32_t> mtu;
   std::optional<bool> up;
+  // As the sysctls in net.ipv4.conf.
+  std::optional<std::uint32_t> accept_local;
+  std::optional<std::uint32_t> route_localnet;
+  std::optional<std::uint32_t> rp_filter;
+  std::optional<std::uint32_t> arp_ignore;
 };
 [[nodiscard]] Result<void> change_link(Socket& socket, const Link& link, const LinkChange& change);
 

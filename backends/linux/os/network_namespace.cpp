@@ -7,7 +7,15 @@
 #include <cerrno>
 #include <cstring>
 
+#include "backends/linux/os/read_file.hpp"
+
 namespace meseta {
+
+namespace {
+
+constexpr const char* kNetworkSettings = "/proc/sys/net/";
+
+}  // namespace
 
 Result<NetworkNamespace> NetworkNamespace::open(const std::string& path) {
   Descriptor file(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
@@ -38,6 +46,19 @@ Result<void> NetworkNamespace::keep_at(const std::string& path) const {
     return {};
   }
   return refuse("mount a network namespace on " + path + ": " + strerror(errno));
+}
+
+std::optional<std::string> network_setting(const std::string& name) {
+  auto text = read_file(kNetworkSettings + name);
+  if (text && text->ends_with('\n')) text->pop_back();
+  return text;
+}
+
+Result<void> set_network_setting(const std::string& name, const std::string& value) {
+  const std::string path = kNetworkSettings + name;
+  const Descriptor file(open(path.c_str(), O_WRONLY | O_CLOEXEC));
+  if (file.get() >= 0 && write(file.get(), value.data(), value.size()) >= 0) return {};
+  return refuse("set " + path + " to " + value + ": " + strerror(errno));
 }
 
 }  // namespace meseta

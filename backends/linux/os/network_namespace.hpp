@@ -4,6 +4,7 @@
 // kernel removes a namespace when no thread, socket, descriptor or mount refers to it.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <utility>
 
@@ -42,5 +43,10 @@ class NetworkNamespace {
 
   Descriptor file_;
 };
+
+// Settings of this thread's namespace. `name` is below /proc/sys/net, as `ipv4/ip_forward`. To
+// find one, the kernel looks at that of every namespace, so a container should need few of them.
+[[nodiscard]] std::optional<std::string> network_setting(const std::string& name);
+[[nodiscard]] Result<void> set_network_setting(const std::string& name, const std::string& value);
 
 }  // namespace meseta

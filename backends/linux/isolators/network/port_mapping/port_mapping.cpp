@@ -6,7 +6,6 @@
 
 #include "backends/linux/isolators/network/port_mapping/requirements.hpp"
 #include "backends/linux/isolators/network/port_mapping/shared_address.hpp"
-#include "backends/linux/os/network_settings.hpp"
 
 namespace meseta::port_mapping {
 
@@ -86,7 +85,7 @@ Result<void> PortMapping::connect(const ContainerPlan& plan) const {
   const auto block = ephemeral_.take(*ports);
   TRY(block);
   const std::string range = std::to_string(block->first) + " " + std::to_string(block->range().end);
-  TRY(inside->run([&] { return NetworkSettings().set("ip_local_port_range", range); }));
+  TRY(inside->run([&] { return set_network_setting("ipv4/ip_local_port_range", range); }));
   const PortSwitch::Container container{*veth, &*inner};
   TRY(ports->attach(container, *block));
   return apply(plan.network, *socket, *ports, container);

@@ -12,7 +12,6 @@
 
 #include "backends/linux/isolators/network/port_mapping/filter_layout.hpp"
 #include "backends/linux/os/network_namespace.hpp"
-#include "backends/linux/os/network_settings.hpp"
 
 namespace meseta::port_mapping {
 
@@ -32,10 +31,10 @@ Result<void> check_apart(const Ranges& a, const Ranges& b, const std::string& wh
 // The ports from which the host's own connections come.
 Ranges local_ports_of_host() {
   Range range;
-  std::istringstream(NetworkSettings().get("ip_local_port_range").value_or("")) >> range.begin >>
+  std::istringstream(network_setting("ipv4/ip_local_port_range").value_or("")) >> range.begin >>
       range.end;
   Ranges ports({range});
-  const std::string reserved = NetworkSettings().get("ip_local_reserved_ports").value_or("");
+  const std::string reserved = network_setting("ipv4/ip_local_reserved_ports").value_or("");
   ports.subtract(parse_ranges("[" + reserved + "]").value_or(Ranges()));
   return ports;
 }

@@ -1,7 +1,6 @@
 #include "backends/linux/isolators/network/port_mapping/shared_address.hpp"
 
 #include "backends/linux/isolators/network/port_mapping/port_switch.hpp"
-#include "backends/linux/os/network_settings.hpp"
 
 namespace meseta::port_mapping {
 
@@ -12,30 +11,26 @@ constexpr std::uint32_t kVethMtu = 65'535;
 
 // Only IPv4 is mapped. A kernel without IPv6 does not have the setting.
 void disable_ipv6(const std::string& link) {
-  static_cast<void>(NetworkSettings("ipv6").set("conf/" + link + "/disable_ipv6", "1"));
-}
-
-// The packets of another namespace come from this one's own address, or from 127.0.0.1.
-Result<void> accept_local_packets(const NetworkSettings& settings, const std::string& link) {
-  TRY(settings.set("conf/" + link + "/accept_local", "1"));
-  return settings.set("conf/" + link + "/route_localnet", "1");
+  static_cast<void>(set_network_setting("ipv6/conf/" + link + "/disable_ipv6", "1"));
 }
 
 // This thread is in the container's namespace.
 Result<void> imitate(const HostNetwork& host) {
   disable_ipv6(kInnerLink);
-  const NetworkSettings settings;
-  TRY(accept_local_packets(settings, kInnerLink));
-  TRY(settings.set("conf/all/rp_filter", "0"));
-  TRY(settings.set("conf/eth0/rp_filter", "0"));
-  TRY(settings.set("conf/eth0/arp_ignore", "8"));  // Only the host answers.
   auto socket = netlink::Socket::open();
   TRY(socket);
   const auto eth0 = get_link(*socket, kInnerLink);
   TRY(eth0);
   TRY(install(*socket, loopback(), container_loopback_filters(eth0->index)));
   TRY(change_link(*socket, loopback(), {.mac = host.link.mac, .up = true}));
-  TRY(change_link(*socket, *eth0, {.mac = host.link.mac, .mtu = kVethMtu, .up = true}));
+  TRY(change_link(*socket, *eth0,
+                  {.mac = host.link.mac,
+                   .mtu = kVethMtu,
+                   .up = true,
+                   .accept_local = 1,
+                   .route_localnet = 1,
+                   .rp_filter = 2,      // Loose. Unlike 0, it overrides a strict one for all links.
+                   .arp_ignore = 8}));  // Only the host answers.
   TRY(add_address(*socket, *eth0, host.address));
   for (netlink::Route route : host.routes) {
     route.link = eth0->index;
@@ -60,8 +55,8 @@ Result<void> prepare_host(netlink::Socket& socket, const HostNetwork& host) {
   TRY(ports);
   TRY(install(socket, host.link, public_link_filters(host)));
   TRY(install(socket, loopback(), host_loopback_filters(host)));
-  TRY(change_link(socket, loopback(), {.mac = host.link.mac}));
-  TRY(accept_local_packets(NetworkSettings(), loopback().name));
+  TRY(change_link(socket, loopback(),
+                  {.mac = host.link.mac, .accept_local = 1, .route_localnet = 1}));
   return ports->remove_dead_filters();
 }
 
@@ -70,13 +65,13 @@ Result<void> share_address(netlink::Socket& socket, const HostNetwork& host,
   const std::string name = veth_name(container);
   TRY(add_veth(socket, {.name = name, .peer = kInnerLink, .peer_namespace = inside.descriptor()}));
   disable_ipv6(name);
-  // No route leads to the veth, so the host drops what the filters let pass.
-  TRY(NetworkSettings().set("conf/" + name + "/rp_filter", "1"));
   const auto veth = get_link(socket, name);
   TRY(veth);
   TRY(install(socket, *veth, veth_filters(host)));
-  TRY(change_link(socket, *veth,
-                  {.alias = container, .mac = host.link.mac, .mtu = kVethMtu, .up = true}));
+  // No route leads to the veth, so with rp_filter the host drops what the filters let pass.
+  TRY(change_link(
+      socket, *veth,
+      {.alias = container, .mac = host.link.mac, .mtu = kVethMtu, .up = true, .rp_filter = 1}));
   return inside.run([&] { return imitate(host); });
 }
 

@@ -2,7 +2,8 @@
 // address and routes, behind a veth pair.
 //
 // Filters move packets between links and do not change them. A link ignores packets for another MAC
-// address, so all links on the way have that of the public link, even the host's lo.
+// address, so all links on the way have that of the public link, even the host's lo. They must
+// also accept packets that come from their own address, or from 127.0.0.1.
 #pragma once
 
 #include <string>

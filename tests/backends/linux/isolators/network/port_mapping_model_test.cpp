@@ -5,7 +5,6 @@
 #include <sstream>
 
 #include "backends/linux/isolators/network/port_mapping/bandwidth.hpp"
-#include "backends/linux/os/network_settings.hpp"
 #include "tests/backends/linux/container_props.hpp"
 #include "tests/backends/linux/isolators/network/mapped_host.hpp"
 
@@ -101,7 +100,7 @@ class Model {
     RC_ASSERT(host_.connect(plan).has_value() == !blocks.empty());
     if (blocks.empty()) return free_.add(ports);
     const auto read = [] {
-      return Result<std::string>(*NetworkSettings().get("ip_local_port_range"));
+      return Result<std::string>(*network_setting("ipv4/ip_local_port_range"));
     };
     Range block;
     std::istringstream(must(host_.inside(plan).run(read))) >> block.begin >> block.end;
