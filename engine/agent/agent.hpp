@@ -45,6 +45,12 @@ class Agent : public Component {
   // The tasks that the agent has, with their states, and the latest ones that are completed.
   [[nodiscard]] std::vector<CompletedTask> running() const;
   [[nodiscard]] std::vector<CompletedTask> completed() const { return state_.completed.list(); }
+  // How many tasks have completed in this state since the process started.
+  [[nodiscard]] std::uint64_t ends(TaskState state) const {
+    return state_.ends[static_cast<std::size_t>(state)];
+  }
+  [[nodiscard]] const CustomExecutors& custom_executors() const { return state_.custom_executors; }
+  [[nodiscard]] const std::optional<DrainTerms>& drain() const { return state_.drain; }
 
  private:
   agent::State state_;

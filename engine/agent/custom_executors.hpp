@@ -99,10 +99,10 @@ class CustomExecutors {
 
   [[nodiscard]] std::vector<Report> take_reports() { return std::exchange(reports_, {}); }
   [[nodiscard]] std::vector<Exit> take_exits() { return std::exchange(exits_, {}); }
-
   // The executor of this session. Its name is empty if there is none.
   [[nodiscard]] std::pair<FrameworkId, Text> identify(SessionId session) const;
   [[nodiscard]] std::size_t size() const { return executors_.size(); }
+  [[nodiscard]] const std::vector<CustomExecutor>& all() const { return executors_; }
   // The processes, as the launcher of this agent was asked to run them.
   [[nodiscard]] std::vector<RunTask> launched(AgentId agent) const;
 

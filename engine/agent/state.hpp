@@ -9,6 +9,7 @@
 //   3. A task with a stream has an update that the master has not acknowledged.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <optional>
 #include <vector>
@@ -89,6 +90,7 @@ struct State {
   Owners owners;
   Supervisor supervisor;
   Recent<CompletedTask> completed;
+  std::array<std::uint64_t, kTaskStates> ends{};  // How many tasks have completed in each state.
   StatusUpdates updates;
   Time retry_armed = kTimeMax;  // When the Retry alarm goes off.
 };

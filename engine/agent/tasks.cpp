@@ -147,6 +147,7 @@ void forget_task(State& a, Slot slot, const Turn& turn) {
   if (!task.muted || a.cluster.valid()) {
     const TaskState end = is_terminal(task.state) ? task.state : TaskState::Killed;
     a.completed.add({task.framework, task.info, end}, a.options.completed_tasks_max);
+    ++a.ends[static_cast<std::size_t>(end)];
   }
   if (task.checkpoint) {
     a.journal.note(TaskForgotten{task.framework, task.name}, turn.out);

@@ -19,6 +19,18 @@ Quantities used_by(const State& state, std::span<const ClientSlot> clients) {
   return sum;
 }
 
+template <class State>
+Quantities offered_to(const State& state, std::span<const ClientSlot> clients) {
+  Quantities sum = state.volumes.sum(clients, SharedVolumes::Part::Offered);
+  for (const ClientSlot client : clients) sum += state.clients[client].offered;
+  return sum;
+}
+
+template <class State>
+auto client_in_role(const State& state, FrameworkId framework, const Text& role) {
+  return state.find_client(state.frameworks[state.framework_slot(framework)], role);
+}
+
 }  // namespace
 
 AllocatorBooks::AllocatorBooks() = default;
@@ -45,17 +57,16 @@ AllocatorBooks::Share AllocatorBooks::dominant_share(FrameworkId framework) cons
   for (const ClientSlot client : clients) {
     held += state.order->held(client) - state.volumes.sum({&client, 1});
   }
-  const DominantShare share = state.order->dominant(held);
+  return share_of(held);
+}
+
+AllocatorBooks::Share AllocatorBooks::share_of(const Quantities& held) const {
+  const DominantShare share = state_->order->dominant(held);
   return {Quantity{share.part}, Quantity{share.whole}};
 }
 
 Quantities AllocatorBooks::offered(FrameworkId framework) const {
-  const State& state = *state_;
-  const std::span<const ClientSlot> clients =
-      state.frameworks[state.framework_slot(framework)].clients;
-  Quantities sum = state.volumes.sum(clients, SharedVolumes::Part::Offered);
-  for (const ClientSlot client : clients) sum += state.clients[client].offered;
-  return sum;
+  return offered_to(*state_, state_->frameworks[state_->framework_slot(framework)].clients);
 }
 
 Quantities AllocatorBooks::used(FrameworkId framework) const {
@@ -63,10 +74,26 @@ Quantities AllocatorBooks::used(FrameworkId framework) const {
 }
 
 Quantities AllocatorBooks::used(FrameworkId framework, const Text& role) const {
-  const auto client =
-      state_->find_client(state_->frameworks[state_->framework_slot(framework)], role);
+  const auto client = client_in_role(*state_, framework, role);
   return client ? used_by(*state_, {&*client, 1}) : Quantities();
 }
+
+Quantities AllocatorBooks::offered(FrameworkId framework, const Text& role) const {
+  const auto client = client_in_role(*state_, framework, role);
+  return client ? offered_to(*state_, {&*client, 1}) : Quantities();
+}
+
+std::uint64_t AllocatorBooks::filters(FrameworkId framework, const Text& role) const {
+  const auto client = client_in_role(*state_, framework, role);
+  return client ? state_->filters.count(*client) : 0;
+}
+
+bool AllocatorBooks::suppressed(FrameworkId framework, const Text& role) const {
+  const auto client = client_in_role(*state_, framework, role);
+  return client && state_->clients[*client].suppressed;
+}
+
+Quantities AllocatorBooks::revocable() const { return state_->totals - state_->capacity; }
 
 const Quotas& AllocatorBooks::quotas() const { return state_->quotas; }
 

@@ -35,11 +35,17 @@ class AllocatorBooks {
   [[nodiscard]] Share dominant_share(FrameworkId framework) const;
   [[nodiscard]] Quantities offered(FrameworkId framework) const;  // Scalars.
   [[nodiscard]] Quantities used(FrameworkId framework) const;     // Scalars.
-  // The figure for a single role, whether the framework is subscribed in it or not.
+  // The figures for a single role, whether the framework is subscribed in it or not.
   [[nodiscard]] Quantities used(FrameworkId framework, const Text& role) const;
+  [[nodiscard]] Quantities offered(FrameworkId framework, const Text& role) const;
+  [[nodiscard]] std::uint64_t filters(FrameworkId framework, const Text& role) const;
+  [[nodiscard]] bool suppressed(FrameworkId framework, const Text& role) const;
+  // The dominant share of a client that holds this much.
+  [[nodiscard]] Share share_of(const Quantities& held) const;
 
   [[nodiscard]] const Quotas& quotas() const;
   [[nodiscard]] const Quantities& capacity() const;  // The total of all agents.
+  [[nodiscard]] Quantities revocable() const;        // What agents lend in addition to that.
   // Whether an agent with this total can be added without a sum above kQuantityMax.
   [[nodiscard]] bool admits(const Resources& total) const;
 

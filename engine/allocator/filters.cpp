@@ -74,6 +74,13 @@ Filters::Index Filters::enlist(ClientSlot client, Time end) {
   return index;
 }
 
+std::uint64_t Filters::count(ClientSlot client) const {
+  if (client >= newest_.size()) return 0;
+  std::uint64_t count = 0;
+  for (Index index = newest_[client]; index != kNone; index = filters_[index].older) ++count;
+  return count;
+}
+
 void Filters::remove(Index index) {
   leave_client(index);
   leave_agent(index);

@@ -54,6 +54,7 @@ class Filters {
   // The end of the filter that ends first.
   [[nodiscard]] std::optional<Time> next_end() const;
   [[nodiscard]] std::uint64_t count() const { return count_; }
+  [[nodiscard]] std::uint64_t count(ClientSlot client) const;  // Reads each of them.
 
   // The clients that have refused the offer they would get if `free` were free. Valid until the
   // next call. `offer(client)` returns {resources, number}, where equal numbers mean equal

@@ -30,4 +30,10 @@ bool Approver::permits_all(const std::vector<Text>& values) const {
   });
 }
 
+bool Approver::same_as(const Approver& other) const {
+  return permissive_ == other.permissive_ && scope_ == other.scope_ &&
+         std::equal(rules_.begin(), rules_.end(), other.rules_.begin(), other.rules_.end(),
+                    [](const Ref<Rule>& a, const Ref<Rule>& b) { return &*a == &*b; });
+}
+
 }  // namespace meseta

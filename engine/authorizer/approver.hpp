@@ -29,6 +29,9 @@ class Approver {
   // matching ACL.
   [[nodiscard]] bool permits_all(const std::vector<Text>& values) const;
 
+  // Whether the very same ACLs decide for both. Other approvers may permit the same nevertheless.
+  [[nodiscard]] bool same_as(const Approver& other) const;
+
  private:
   friend class Authorizer;
 

@@ -23,6 +23,8 @@ class ClaimScope {
 
   [[nodiscard]] bool contains(const Object& object) const;
 
+  friend bool operator==(const ClaimScope&, const ClaimScope&) = default;
+
  private:
   enum class Kind : std::uint8_t { Nothing, Container, Prefix };
 

@@ -62,6 +62,8 @@ class Master : public Component {
   [[nodiscard]] const FrameworkTable& frameworks() const { return state_.frameworks; }
   // The number of agents in the registry that have not reregistered since the election.
   [[nodiscard]] std::uint32_t agents_awaited() const { return state_.agents_awaited; }
+  // The number of agents that wait for their turn to be marked unreachable.
+  [[nodiscard]] std::size_t agents_lost() const { return state_.lost.queue.size(); }
   [[nodiscard]] std::size_t offers() const { return state_.offers.size(); }
   [[nodiscard]] std::size_t inverse_offers() const { return state_.inverse_offers.size(); }
   [[nodiscard]] std::size_t tasks() const { return state_.tasks.size(); }

@@ -53,6 +53,13 @@ std::vector<MaintenanceWindow> View::maintenance_schedule() const {
   return schedule_ ? master_.registry().maintenance().schedule() : std::vector<MaintenanceWindow>();
 }
 
+bool View::same_as(const View& other) const {
+  return frameworks_.same_as(other.frameworks_) && tasks_.same_as(other.tasks_) &&
+         executors_.same_as(other.executors_) && roles_.same_as(other.roles_) &&
+         quotas_.same_as(other.quotas_) && schedule_ == other.schedule_ &&
+         statuses_ == other.statuses_;
+}
+
 std::vector<Machine> View::machines_down() const {
   if (!statuses_) return {};
   const auto& down = master_.registry().maintenance().down();

@@ -43,6 +43,9 @@ class View {
   [[nodiscard]] std::vector<MaintenanceWindow> maintenance_schedule() const;
   [[nodiscard]] std::vector<Machine> machines_down() const;
 
+  // Whether the same ACLs decide for both, so that they see the same. Either may be out of date.
+  [[nodiscard]] bool same_as(const View& other) const;
+
  private:
   const Master& master_;
   Approver frameworks_;
