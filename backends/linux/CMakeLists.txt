@@ -8,7 +8,7 @@ pkg_check_modules(libjwt REQUIRED IMPORTED_TARGET libjwt)
 find_package(spdlog REQUIRED)
 
 add_subdirectory(netlink)
-meseta_library(backends_linux DEPS netlink api engine_loop engine_master engine_agent regex report scenario cast PkgConfig::sqlite3
+meseta_library(backends_linux DEPS netlink api engine_loop engine_master engine_agent regex report scenarios cast PkgConfig::sqlite3
                                    PkgConfig::libcrypt PkgConfig::libjwt PkgConfig::libseccomp OpenSSL::SSL ZLIB::ZLIB spdlog::spdlog)
 target_compile_definitions(backends_linux PRIVATE "MESETA_VERSION=\"${PROJECT_VERSION}\"")
 

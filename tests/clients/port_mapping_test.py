@@ -82,6 +82,16 @@ class Connectivity(MappedAgent):
                 near.sendto(b"", (OUTSIDE_IP, 53))
         self.assertEqual(far.recvfrom(1)[1], (HOST_IP, 2300))
 
+    def test_the_outside_cannot_pass_for_localhost(self) -> None:
+        self.outside.run("sysctl -q net.ipv4.conf.wire.route_localnet=1 net.ipv4.conf.wire.arp_announce=2")
+        far = self.enterContext(self.a.socket(socket.SOCK_DGRAM))
+        far.bind(("", 2300))
+        for ip in (LOCALHOST, OUTSIDE_IP):
+            with self.outside.socket(socket.SOCK_DGRAM) as near:
+                near.bind((ip, 53))
+                near.sendto(b"", (HOST_IP, 2300))
+        self.assertEqual(far.recvfrom(1)[1], (OUTSIDE_IP, 53))
+
     def test_data_in_a_fragment_is_not_taken_for_a_port(self) -> None:
         text = struct.pack("!H", 2301) * 4000
         with self.outside.socket(socket.SOCK_DGRAM) as near, self.host.socket(socket.SOCK_DGRAM) as far:

@@ -94,19 +94,20 @@ FixedFilters host_loopback_filters(const HostNetwork& host) {
 FixedFilters veth_filters(const HostNetwork& host) {
   const Key from_host = host_at(kSourceAt, host);
   const int outside = host.link.index;
-  return {
-      {{kPortTable, kBuckets}, {kSourceTable, 1}},
-      in_order(
-          {
-              redirect({host_at(kDestinationAt, host)}, loopback().index),
-              redirect({localhost_at(kDestinationAt)}, loopback().index),
-              jump({kTcp, from_host, kNoOptions, kFirstFragment}, kSourceTable),
-              jump({kUdp, from_host, kNoOptions, kFirstFragment}, kSourceTable),
-              redirect({kIcmp, from_host}, outside), pass({kFirstFragment}),  // The host drops it.
-              redirect({kUdp, from_host}, outside),                           // Later fragments.
-          },
-          {at({kSourceTable, 0, 2}, jump({}, kPortTable, kBySourcePort)),
-           at({kArpRoot}, redirect({}, outside))})};
+  return {{{kPortTable, kBuckets}, {kSourceTable, 1}},
+          in_order(
+              {
+                  redirect({host_at(kDestinationAt, host)}, loopback().index),
+                  redirect({localhost_at(kDestinationAt)}, loopback().index),
+                  jump({kTcp, from_host, kNoOptions, kFirstFragment}, kSourceTable),
+                  jump({kUdp, from_host, kNoOptions, kFirstFragment}, kSourceTable),
+                  redirect({kIcmp, from_host}, outside),
+                  // The host drops all else, but the later fragments of UDP.
+                  pass({kFirstFragment}),
+                  redirect({kUdp, from_host}, outside),
+              },
+              {at({kSourceTable, 0, 2}, jump({}, kPortTable, kBySourcePort)),
+               at({kArpRoot}, redirect({}, outside))})};
 }
 
 FixedFilters container_loopback_filters(int eth0) {
