@@ -289,10 +289,14 @@ class Recovery(CniTest):
         status = self.run_and_crash(joining("blue", **MAPPED))
         (self.folder / "blue.conflist").unlink()
         self.agent.command = [word for word in self.agent.command if word not in self.flags]
+        # Without this file the agent reregisters before it has found the container's init.
+        pid = next(Path(self.agent.folder.name).glob("**/meta/*/web/pid"))
+        hidden = pid.rename(pid.with_name("hidden"))
         self.agent.start()
+        wait_until(lambda: "reregistered_time" in self.master.page("/slaves")["slaves"][0])
+        hidden.rename(pid)
         wait_until(lambda: self.agent.page("/containers"))
         self.assertEqual(addresses(self.agent.page("/containers")[0]["status"]), addresses(status))
-        wait_until(lambda: "reregistered_time" in self.master.page("/slaves")["slaves"][0])
         self.framework.call("RECONCILE", reconcile={"tasks": []})
         known = self.update("web", "TASK_RUNNING", reason="REASON_RECONCILIATION")
         self.assertEqual(addresses(known["container_status"]), addresses(status))

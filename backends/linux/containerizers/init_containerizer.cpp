@@ -83,6 +83,8 @@ void InitContainerizer::recover(const TaskFolder& folder, Callbacks callbacks) {
                       .sandbox = folder.sandbox(),
                       .callbacks = std::move(callbacks),
                       .steps = std::make_shared<ContainerSteps>()};
+  // The agent may tell the master about the task before the init is found.
+  container.cni = CniNetworks(its.plan()).status();
   begin(folder.container(), std::move(container),
         [its]() -> Found { return InitStart::Process{.pid = await_pid(its).value_or(0)}; });
 }
@@ -304,8 +306,10 @@ void InitContainerizer::status(const Ids& ids,
 
 std::optional<ContainerStatus> InitContainerizer::known_status(const std::string& id) const {
   const auto found = containers_.find(id);
-  if (found == containers_.end() || found->second.pid == 0) return std::nullopt;
+  if (found == containers_.end()) return std::nullopt;
   const Container& its = found->second;
+  if (its.pid == 0 && its.cni.empty()) return std::nullopt;
+  if (its.pid == 0) return ContainerStatus{.cni = its.cni};
   return ContainerStatus{its.pid, its.ip, its.network, its.cni};
 }
 
