@@ -68,21 +68,13 @@ class EventWriter {
   }
 
   void write_offer(const Offer& from, wire::Offer& to) const {
-    to.mutable_id()->set_value(to_string(from.id));
-    to.mutable_framework_id()->set_value(known_as(subscriber_.framework, subscriber_.info));
-    to.mutable_agent_id()->set_value(to_string(from.agent));
-    to.set_hostname(from.info->hostname.str());
+    write_offer_terms(known_as(subscriber_.framework, subscriber_.info), from, to);
     const OfferedAgent agent = subscriber_.describe == nullptr
                                    ? OfferedAgent()
                                    : (*subscriber_.describe)(subscriber_.framework, from.agent);
     write_url(*from.info, agent.number, *to.mutable_url());
     for (const Text& executor : agent.executors) to.add_executor_ids()->set_value(executor.str());
     api::write(from.resources, form(from.role), *to.mutable_resources());
-    api::write(from.info->attributes, *to.mutable_attributes());
-    if (!from.info->domain.empty()) write_domain(from.info->domain.view(), *to.mutable_domain());
-    if (!from.unavailability.empty()) {
-      write_unavailability(from.unavailability, *to.mutable_unavailability());
-    }
     if (subscriber_.format.multi_role) to.mutable_allocation_info()->set_role(from.role.str());
   }
 
@@ -98,10 +90,7 @@ class EventWriter {
     add(Event::INVERSE_OFFERS, [&](Event& event) {
       for (const InverseOffer& from : message.offers) {
         auto& to = *event.mutable_inverse_offers()->add_inverse_offers();
-        to.mutable_id()->set_value(to_string(from.id));
-        to.mutable_framework_id()->set_value(known_as(subscriber_.framework, subscriber_.info));
-        to.mutable_agent_id()->set_value(to_string(from.agent));
-        write_unavailability(from.unavailability, *to.mutable_unavailability());
+        write_inverse_offer(known_as(subscriber_.framework, subscriber_.info), from, to);
       }
     });
   }

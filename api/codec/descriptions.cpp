@@ -116,6 +116,37 @@ void describe(const Resources& resources, const Text& role, Repeated<wire::Resou
   }
 }
 
+void describe_scalars(const Quantities& scalars, const Text& role, Repeated<wire::Resource>& list) {
+  scalars.for_each([&](const ResourceName& name, Quantity amount) {
+    wire::Resource& to = *list.Add();
+    to.set_name(std::string(name.view()));
+    to.set_type(wire::Value::SCALAR);
+    to.mutable_scalar()->set_value(number_of(amount));
+    to.set_role("*");
+    if (!role.empty()) to.mutable_allocation_info()->set_role(role.str());
+  });
+}
+
+void write_offer_terms(const std::string& framework, const Offer& from, wire::Offer& to) {
+  to.mutable_id()->set_value(to_string(from.id));
+  to.mutable_framework_id()->set_value(framework);
+  to.mutable_agent_id()->set_value(to_string(from.agent));
+  to.set_hostname(from.info->hostname.str());
+  write(from.info->attributes, *to.mutable_attributes());
+  if (!from.info->domain.empty()) write_domain(from.info->domain.view(), *to.mutable_domain());
+  if (!from.unavailability.empty()) {
+    write_unavailability(from.unavailability, *to.mutable_unavailability());
+  }
+}
+
+void write_inverse_offer(const std::string& framework, const InverseOffer& from,
+                         wire::InverseOffer& to) {
+  to.mutable_id()->set_value(to_string(from.id));
+  to.mutable_framework_id()->set_value(framework);
+  to.mutable_agent_id()->set_value(to_string(from.agent));
+  write_unavailability(from.unavailability, *to.mutable_unavailability());
+}
+
 void write_master(const MasterAddress& master, wire::MasterInfo& to) {
   const std::string ip = ip_text(master.ip);
   to.set_id(master.id);

@@ -25,7 +25,13 @@ void describe(AgentId agent, const AgentInfo& info, const Resources& visible,
 void describe(const DrainTerms& terms, mesos::v1::DrainConfig& to);
 // A resource with one reservation has it in the old form, too. `role`: see ResourceForm.
 void describe(const Resources& resources, const Text& role, Repeated<mesos::v1::Resource>& list);
+void describe_scalars(const Quantities& scalars, const Text& role,
+                      Repeated<mesos::v1::Resource>& list);
 
+// The fields of an offer that are the same for each client.
+void write_offer_terms(const std::string& framework, const Offer& from, mesos::v1::Offer& to);
+void write_inverse_offer(const std::string& framework, const InverseOffer& from,
+                         mesos::v1::InverseOffer& to);
 void write_master(const MasterAddress& master, mesos::v1::MasterInfo& to);
 void write_domain(std::string_view domain, mesos::v1::DomainInfo& to);
 void write_unavailability(const Unavailability& from, mesos::v1::Unavailability& to);

@@ -16,4 +16,9 @@ std::string serialize(const google::protobuf::Message& message, Encoding encodin
   return encoding == Encoding::Json ? to_json(message) : message.SerializeAsString();
 }
 
+std::string serialize_for_readers(const google::protobuf::Message& message, Encoding encoding) {
+  return encoding == Encoding::Json ? to_standard_json(message)
+                                    : message.SerializePartialAsString();
+}
+
 }  // namespace meseta::api

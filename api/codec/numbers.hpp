@@ -21,6 +21,10 @@ inline constexpr Duration kDurationMax = days(36'525);  // Longer durations are 
 // Rounded to thousandths as in Mesos. Refuses a negative number, NaN, and more than kQuantityMax.
 [[nodiscard]] Result<Quantity> quantity(double value);
 
+[[nodiscard]] inline double number_of(Quantity amount) {
+  return static_cast<double>(amount.milli) / 1e3;
+}
+
 // The shortest text that reads back as the same number.
 [[nodiscard]] std::string to_string(double value);
 

@@ -210,6 +210,10 @@ Result<ReadOperations> read_operations(const Repeated<wire::Offer::Operation>& f
   return operations;
 }
 
+Result<Operation::Content> read_operation(const wire::Offer::Operation& from) {
+  return content(from, {});
+}
+
 void write(const StatusUpdate& status, wire::TaskStatus& to) {
   if (status.details) {
     static_cast<void>(to.ParsePartialFromString(status.details->known.str()));

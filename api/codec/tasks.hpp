@@ -24,6 +24,7 @@ struct ReadOperations {
 };
 [[nodiscard]] Result<ReadOperations> read_operations(
     const Repeated<mesos::v1::Offer::Operation>& wire, const TaskDefaults& defaults);
+[[nodiscard]] Result<Operation::Content> read_operation(const mesos::v1::Offer::Operation& from);
 
 void write(const StatusUpdate& status, mesos::v1::TaskStatus& wire);
 void write(const OperationStatus& status, const ResourceForm& form,

@@ -3,6 +3,7 @@
 #include <sys/stat.h>
 
 #include <initializer_list>
+#include <sstream>
 #include <utility>
 
 #include "cli/flags/exit_status.hpp"
@@ -75,6 +76,20 @@ CommandLine with(CommandLine line, std::initializer_list<List> lists) {
   return line;
 }
 
+Result<void> read_acl_admins(const Flags& flags, Security& security) {
+  const auto names = flags.get("acl-admins");
+  if (!names) return {};
+  if (security.credentials.empty()) {
+    return refuse("--acl-admins: no client could authenticate; add --credentials");
+  }
+  std::istringstream list(*names + ",");
+  for (std::string name; std::getline(list, name, ',');) {
+    if (name.empty()) return invalid_value("--acl-admins", *names, "principals, as in 'ann,bob'");
+    security.acl_admins.insert(name);
+  }
+  return {};
+}
+
 // Refuses a daemon that other computers can reach if it would not authenticate all clients that can
 // change something or read sandboxes.
 Result<void> check_exposure(const Flags& flags, const Daemon::Options& options) {
@@ -129,6 +144,10 @@ CommandLine with_master_security(CommandLine line) {
   const List required{
       {.name = "authenticate-frameworks", .help = "Require frameworks to authenticate."},
       {.name = "authenticate-agents", .help = "Require agents to authenticate."},
+      {.name = "acl-admins",
+       .value = "NAMES",
+       .help = "Principals that may replace the ACLs at run time, separated by commas.",
+       .standard = "none"},
   };
   return with(std::move(line),
               {authentication_flags("credentials", required, "the cluster or the log level"),
@@ -193,6 +212,7 @@ Result<void> read_security(const Flags& flags, Daemon::Options& options) {
                     "--http-credentials");
     }
   }
+  if (auto read = read_acl_admins(flags, security); !read) return read;
   auto caller = caller_of(flags);
   if (!caller) return tl::unexpected(caller.error());
   if (caller->tls && caller->tls->options().certificate.empty()) {

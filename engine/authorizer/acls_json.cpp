@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <initializer_list>
 #include <iterator>
+#include <map>
 #include <optional>
 #include <string>
 #include <utility>
@@ -140,7 +141,32 @@ Entity::Type AclsReader::read_type(const JsonValue& json, const std::string& fie
   return static_cast<Entity::Type>(found - std::begin(kTypes));
 }
 
+std::string entity_json(const Entity& entity) {
+  if (entity.type == Entity::Type::Any) return R"({"type":"ANY"})";
+  if (entity.type == Entity::Type::None) return R"({"type":"NONE"})";
+  std::string values;
+  for (const Text& value : entity.values) {
+    values += (values.empty() ? "" : ",") + json_quoted(value.view());
+  }
+  return R"({"values":[)" + values + "]}";
+}
+
 }  // namespace
+
+std::string acls_json(const Acls& acls) {
+  std::map<Action, std::string> lists;
+  for (const Acl& acl : acls.list) {
+    std::string& list = lists[acl.action];
+    if (!list.empty()) list += ',';
+    list += R"({"principals":)" + entity_json(acl.principals) + "," +
+            json_quoted(object_field(acl.action)) + ":" + entity_json(acl.objects) + "}";
+  }
+  std::string json = acls.permissive ? R"({"permissive":true)" : R"({"permissive":false)";
+  for (const auto& [action, list] : lists) {
+    json += "," + json_quoted(name_of(action)) + ":[" + list + "]";
+  }
+  return json + "}";
+}
 
 Result<Acls> parse_acls_json(std::string_view text) {
   const auto json = parse_json(text);

@@ -18,4 +18,7 @@ namespace meseta {
 // acls.run_tasks[0].users.type: ...`. The list has the order of the text.
 [[nodiscard]] Result<Acls> parse_acls_json(std::string_view text);
 
+// One line that parse_acls_json() reads as ACLs with the same meaning.
+[[nodiscard]] std::string acls_json(const Acls& acls);
+
 }  // namespace meseta

@@ -9,6 +9,7 @@
 #include "engine/master/agent_calls.hpp"
 #include "engine/master/agents.hpp"
 #include "engine/master/allocator_input.hpp"
+#include "engine/master/announce.hpp"
 #include "engine/master/executors.hpp"
 #include "engine/master/lost_agents.hpp"
 #include "engine/master/maintenance.hpp"
@@ -125,6 +126,7 @@ void compare(State& m, Slot agent, const RegisterAgent& message, bool was_given_
     }
     if (std::exchange(m.tasks[task].seen, true)) continue;
     note_waiting(m.tasks[task], running);
+    announce_state(m, task, running.state, StatusReason::AgentReregistered, turn.now);
     set_state(m, task, running.state, turn.now);
     if (m.tasks[task].kill_wanted && !is_terminal(running.state)) {
       send_kill(m, agent, running.framework, running.task->name, turn);
@@ -166,6 +168,7 @@ void complete_registration(State& m, Slot slot, const RegisterAgent& message, co
   if (!agent.accounted) {
     m.allocator->add_agent(agent.id, reported.total, turn.now, facts_of(*agent.info));
     count_back(m, agent, turn);
+    announce_agent(m, MasterNews::Kind::AgentAdded, slot);
     if (deactivated) m.allocator->deactivate_agent(agent.id);
   } else if (!deactivated) {
     m.allocator->activate_agent(agent.id, turn.now);

@@ -5,6 +5,7 @@
 #include "engine/base/probe.hpp"
 #include "engine/event/calls.hpp"
 #include "engine/event/registration_messages.hpp"
+#include "engine/master/announce.hpp"
 #include "engine/master/executors.hpp"
 #include "engine/master/inverse_offers.hpp"
 #include "engine/master/leadership.hpp"
@@ -41,6 +42,7 @@ void remove_work(State& m, Slot agent, const Fate& fate, const Turn& turn) {
     if (!is_terminal(m.tasks[task].state)) {
       tell_of(m, task, fate.state, fate.reason, message, turn);
     }
+    announce_state(m, task, fate.state, fate.reason, turn.now);
     remove_task(m, task, turn.now);
   });
   remove_executors_of_agent(m, agent, turn.now);
@@ -56,6 +58,8 @@ void remove_agent(State& m, Slot slot, const Fate& fate, const Turn& turn) {
   if (agent.accounted) m.allocator->remove_agent(agent.id, turn.now);
   agent.accounted = false;
   agent.unavailability = {};
+  m.maintenance.answers.erase(agent.id);
+  announce_agent(m, MasterNews::Kind::AgentRemoved, slot);
   for (const Slot framework : m.frameworks.ordered()) {
     const FrameworkRecord& listener = m.frameworks[framework];
     if (listener.state != FrameworkState::Connected) continue;

@@ -82,7 +82,8 @@ void apply_operation(State& m, Bundle& bundle, const Operation& operation, const
                   .from = std::move(from),
                   .to = std::move(to),
                   .agent = bundle.agent,
-                  .framework = named ? bundle.framework : kNoSlot},
+                  .framework = named ? bundle.framework : kNoSlot,
+                  .operation = make_ref(Operation(operation))},
                  turn);
 }
 

@@ -143,7 +143,9 @@ Result<void> authorize(const State& m, const ReactivateAgent& call) {
 }
 
 Result<void> authorize(const State& m, const DrainAgent& call) {
-  return authorize(m, call.principal, Action::DrainAgents, "drain agents");
+  auto allowed = authorize(m, call.principal, Action::DrainAgents, "drain agents");
+  if (!allowed || !call.terms.mark_gone) return allowed;
+  return authorize(m, MarkAgentGone{.principal = call.principal});
 }
 
 Result<void> authorize(const State& m, const MarkAgentGone& call) {

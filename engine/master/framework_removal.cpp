@@ -7,6 +7,7 @@
 
 #include "engine/event/messages.hpp"
 #include "engine/master/agent_calls.hpp"
+#include "engine/master/announce.hpp"
 #include "engine/master/call_limits.hpp"
 #include "engine/master/executors.hpp"
 #include "engine/master/frameworks.hpp"
@@ -80,7 +81,11 @@ void on_durable(State& m, const FrameworkRemoved& record, const Turn& turn) {
       turn.out.send(agent.session, ShutdownFramework{framework.id});
     }
   }
-  m.tasks.for_each(framework.tasks, [&](Slot task) { remove_task(m, task, turn.now); });
+  m.tasks.for_each(framework.tasks, [&](Slot task) {
+    announce_state(m, task, TaskState::Killed, StatusReason::FrameworkRemoved, turn.now);
+    remove_task(m, task, turn.now);
+  });
+  announce_framework(m, MasterNews::Kind::FrameworkRemoved, slot);
   remove_executors_of_framework(m, slot, turn.now);
   disown_operations(m, slot);
   for (const AgentId id : agents) check_drained(m, m.agents.find(id), turn);

@@ -6,6 +6,7 @@
 
 #include "engine/base/probe.hpp"
 #include "engine/master/allocator_input.hpp"
+#include "engine/master/announce.hpp"
 #include "engine/master/authorization.hpp"
 #include "engine/master/call_limits.hpp"
 #include "engine/master/framework_removal.hpp"
@@ -98,6 +99,8 @@ void adopt(State& m, Slot slot, std::span<const Text> suppressed, Time now) {
   } else {
     m.allocator->update_framework(terms(framework, suppressed));
   }
+  announce_framework(
+      m, fresh ? MasterNews::Kind::FrameworkAdded : MasterNews::Kind::FrameworkUpdated, slot);
   if (guessed) correct_roles(m, slot, now);
 }
 
@@ -153,6 +156,7 @@ void complete_update(State& m, Slot slot, const Turn& turn) {
   rescind_offers_of_left_roles(m, slot, turn);
   replace_info(m, framework);
   m.allocator->update_framework(terms(framework, subscription.as<Subscribe>().suppressed_roles));
+  announce_framework(m, MasterNews::Kind::FrameworkUpdated, slot);
   if (framework.session.valid()) turn.out.send(framework.session, Subscribed{framework.id});
 }
 
@@ -337,6 +341,7 @@ void disconnect_framework(State& m, Slot slot, const Turn& turn) {
     return;
   }
   deactivate_framework(m, slot, turn);
+  announce_framework(m, MasterNews::Kind::FrameworkUpdated, slot);
   if (framework.info->failover_timeout == Duration{}) return remove_framework(m, slot, turn);
   arm(m, slot, framework.info->failover_timeout, turn);
 }

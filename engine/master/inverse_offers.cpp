@@ -34,8 +34,16 @@ void answer(State& m, const Call& call, Slot framework, std::uint64_t& counter, 
     ++counter;
     const AgentId agent = m.agents[m.inverse_offers[offer].agent].id;
     m.allocator->answer_inverse(m.frameworks[framework].id, agent, turn.now, call.refuse);
+    m.maintenance.answers[agent][m.frameworks[framework].id] = {std::is_same_v<Call, AcceptInverse>,
+                                                                turn.now};
     release(m, offer);
   }
+}
+
+void await_answer(State& m, const InverseGrant& grant, Time now) {
+  auto& answers = m.maintenance.answers[grant.agent];
+  if (!answers.try_emplace(grant.framework, InverseAnswer{std::nullopt, now}).second) return;
+  std::erase_if(answers, [&](const auto& one) { return m.frameworks.find(one.first) == kNoSlot; });
 }
 
 }  // namespace
@@ -48,6 +56,7 @@ void make_inverse_offers(State& m, const Turn& turn) {
     const Slot agent = m.agents.find(grant.agent);
     const Slot framework = m.frameworks.find(grant.framework);
     const Slot offer = m.inverse_offers.make(agent, framework);
+    await_answer(m, grant, turn.now);
     append<&InverseOfferRecord::of_agent>(m.inverse_offers, m.agents[agent].inverse_offers, offer);
     append<&InverseOfferRecord::of_framework>(m.inverse_offers,
                                               m.frameworks[framework].inverse_offers, offer);

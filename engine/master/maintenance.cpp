@@ -123,6 +123,7 @@ void schedule_agent(State& m, Slot agent) {
   const Unavailability planned = planned_for(m, agent);
   if (record.unavailability == planned) return;
   record.unavailability = planned;
+  m.maintenance.answers.erase(record.id);
   if (planned.empty()) return m.allocator->end_maintenance(record.id);
   m.allocator->begin_maintenance(record.id, uses_of(m, agent));
 }

@@ -34,6 +34,12 @@ void Master::handle(const Event& event, Time now, Outbox& out) {
   if (state_.leading) master::arm_alarms(state_, turn);
 }
 
+Result<void> Master::set_acls(Acls acls) {
+  auto done = state_.authorizer.set(acls);
+  if (done) state_.options.acls = std::move(acls);
+  return done;
+}
+
 bool Master::holds_back(SessionId session, Time now) const {
   const master::Peer* const peer = state_.sessions.find(session);
   if (peer == nullptr || peer->side != master::Peer::Side::Framework) return false;

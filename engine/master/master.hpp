@@ -71,6 +71,19 @@ class Master : public Component {
   [[nodiscard]] const OfferTable& offer_table() const { return state_.offers; }
   [[nodiscard]] const TaskTable& task_table() const { return state_.tasks; }
   [[nodiscard]] const ExecutorTable& executor_table() const { return state_.executors; }
+  [[nodiscard]] const OperationTable& operation_table() const { return state_.operations; }
+  [[nodiscard]] const InverseOfferTable& inverse_offer_table() const {
+    return state_.inverse_offers;
+  }
+  [[nodiscard]] const MaintenanceTable& maintenance_table() const { return state_.maintenance; }
+
+  // The caller must take the news regularly while they are kept. That ends with the leadership.
+  void keep_news(bool wanted) { state_.keeps_news = wanted; }
+  [[nodiscard]] std::vector<MasterNews> take_news() { return std::exchange(state_.news, {}); }
+
+  // Replaces the ACLs of the options, or refuses and changes nothing. This is no event, so a
+  // history does not have it.
+  [[nodiscard]] Result<void> set_acls(Acls acls);
 
  private:
   master::State state_;

@@ -86,7 +86,8 @@ void on(State& m, const OperateOnAgent& call, const Turn& turn) {
                   .from = std::move(from),
                   .to = std::move(to),
                   .agent = agent,
-                  .caller = await_outcome(m, call.call, turn)},
+                  .caller = await_outcome(m, call.call, turn),
+                  .operation = make_ref(Operation(call.operation))},
                  turn);
 }
 

@@ -24,6 +24,7 @@
 #include "engine/event/outbox.hpp"
 #include "engine/event/records.hpp"
 #include "engine/limiter/call_limiter.hpp"
+#include "engine/master/news.hpp"
 #include "engine/master/options.hpp"
 #include "engine/master/stats.hpp"
 #include "engine/master/tables/agent_table.hpp"
@@ -139,6 +140,8 @@ struct State {
   Time calls_armed = kTimeMax;
   Kind taken = 0;  // The kind of the latest call taken from the queue.
 
+  bool keeps_news = false;
+  std::vector<MasterNews> news;
   std::vector<Grant> grants;  // Reused by each allocation run.
 };
 

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "engine/event/messages.hpp"
+#include "engine/master/announce.hpp"
 #include "engine/master/operator_calls.hpp"
 #include "engine/master/reconcile.hpp"
 
@@ -45,6 +46,7 @@ Slot add_task(State& m, TaskRecord record) {
   const Slot task = m.tasks.make(std::move(record));
   m.tasks.enroll(m.agents[agent].tasks, task);
   m.tasks.enroll(m.frameworks[framework].tasks, task);
+  announce_task(m, task);
   return task;
 }
 

@@ -4,6 +4,7 @@
 
 #include "engine/base/probe.hpp"
 #include "engine/master/agent_calls.hpp"
+#include "engine/master/announce.hpp"
 #include "engine/master/tasks.hpp"
 
 namespace meseta::master {
@@ -27,10 +28,13 @@ TaskState without_partitions(TaskState state) {
 // update later.
 void note(State& m, Slot task, const StatusUpdate& status, Time now) {
   TaskRecord& record = m.tasks[task];
+  const bool repeated = status.uuid.valid() && status.uuid == record.status_uuid &&
+                        status.latest_state == record.state;
   record.status_state = status.state;
   record.status_uuid = status.uuid;
   record.has_status = true;
   set_state(m, task, status.latest_state, now);
+  if (!repeated) announce_update(m, task, status);
   if (Ref<StatusDetails> details = lasting(status.details)) {
     m.details[task] = std::move(details);
   } else if (!m.details.empty()) {

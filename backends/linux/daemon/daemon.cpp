@@ -169,10 +169,11 @@ Result<void> Daemon::listen() {
 
 Result<void> Daemon::add_master() {
   if (election_) {
-    local_master_ = std::make_unique<LocalMaster>(DaemonServices{reactor_, router_, store_, log_},
-                                                  options_, master_, *election_, pages_.info());
-    master_node_ = local_master_->node();
     reactor_.loop().dispatcher().observe(&pages_.add_master(engine_observer_));
+    local_master_ =
+        std::make_unique<LocalMaster>(DaemonServices{reactor_, router_, store_, log_}, options_,
+                                      master_, *election_, pages_, daemon_calls_);
+    master_node_ = local_master_->node();
     return {};
   }
   auto addresses = parse_addresses(options_.master);
@@ -248,6 +249,9 @@ HttpServer::Admission Daemon::admission(const HttpRequest& head) {
   if (is_executor) return {};
   if (local_master_ && path == "/api/v1/scheduler")
     return {.refusal = local_master_->refusal(head)};
+  if (local_master_ && local_master_->operators().takes_long_body(path, head)) {
+    return {.refusal = {}, .body = OperatorEndpoint::kBodyMax};
+  }
   return {.refusal = {}, .body = kOtherBodyMax};
 }
 

@@ -26,18 +26,24 @@ api::MasterAddress api_address(const DaemonInfo& info) {
 }  // namespace
 
 LocalMaster::LocalMaster(const DaemonServices& services, const DaemonOptions& options,
-                         Master& master, Election& election, const DaemonInfo& info)
+                         Master& master, Election& election, DaemonPages& pages,
+                         DaemonCalls& daemon_calls)
     : services_(services),
       options_(options),
       master_(master),
       election_(election),
-      address_(info.hostname + ":" + std::to_string(info.port)),
+      address_(pages.info().hostname + ":" + std::to_string(pages.info().port)),
       node_(services.reactor.loop().add(master)),
-      schedulers_(services.reactor, services.router, master, node_, api_address(info),
+      schedulers_(services.reactor, services.router, master, node_, api_address(pages.info()),
                   {.realm = "mesos-master-scheduler", .required = options.security.frameworks},
-                  info.agent_number),
-      operators_(services.reactor, services.router, node_,
-                 {.realm = "mesos-master-readwrite", .required = options.security.writers}),
+                  pages.info().agent_number),
+      changes_(services.reactor, services.router, services.log, master, node_),
+      settings_(services.reactor, master, node_, changes_,
+                {.folder = options.work, .acl_admins = options.security.acl_admins}),
+      operators_({services.reactor, master, changes_, settings_, daemon_calls,
+                  Login{"mesos-master-readwrite", options.security.writers}},
+                 {master, pages.chronicle(), pages.info(), api_address(pages.info()),
+                  services.reactor.clock().now()}),
       agents_(services.reactor, services.router, master, node_,
               {.realm = "mesos-master-agent", .required = options.security.agents}) {
   services_.store.on_step_down([this](NodeId) { election_.resign(); });
@@ -48,7 +54,8 @@ LocalMaster::LocalMaster(const DaemonServices& services, const DaemonOptions& op
                                 services_.reactor.clock().now());
   if (!options.whitelist) return;
   whitelist_ = std::make_unique<WhitelistWatch>(
-      services_.reactor, services_.log, node_,
+      services_.reactor, services_.log,
+      [this](const std::vector<Text>& hostnames) { settings_.configure_whitelist(hostnames); },
       WhitelistWatch::Options{
           .read = options.whitelist,
           .known = options.policy.allocator.whitelist.value_or(std::vector<Text>())});
@@ -65,6 +72,7 @@ Result<void> LocalMaster::run(std::function<void(Epoch)> elected) {
 Result<Election::Tenure> LocalMaster::lead(std::uint32_t replaced) {
   const auto file = registry_file(options_.work, replaced);
   if (!file) return tl::unexpected(file.error());
+  if (auto saved = settings_.recover(); !saved) return tl::unexpected(saved.error());
   const std::string& path = *file;
   const bool convert = !options_.standby || options_.upgrade_registry;
   auto registry = RecordLog::open(path, {.alone = options_.standby, .convert = convert});
@@ -99,7 +107,7 @@ Result<Election::Tenure> LocalMaster::lead(std::uint32_t replaced) {
   services_.store.elect(node_, epoch, [this] { return election_.holds(); });
   services_.reactor.loop().post(node_, Elected{epoch, *std::move(records), identity->id, plain_ids},
                                 now);
-  if (whitelist_) whitelist_->send();
+  settings_.send_whitelist();
   elected_(epoch);
   // A master of an earlier release knows only the first registry and no leases.
   return plain_ids ? Election::Tenure::UntilItEnds : Election::Tenure::Lease;

@@ -15,7 +15,7 @@
 #include "backends/linux/daemon/daemon_services.hpp"
 #include "backends/linux/daemon/whitelist_watch.hpp"
 #include "backends/linux/election/election.hpp"
-#include "backends/linux/endpoints/operator_endpoint.hpp"
+#include "backends/linux/endpoints/operators/operator_endpoint.hpp"
 #include "backends/linux/endpoints/scheduler_endpoint.hpp"
 #include "backends/linux/net/http_exchange.hpp"
 #include "backends/linux/pages/daemon_info.hpp"
@@ -25,9 +25,9 @@ namespace meseta {
 
 class LocalMaster {
  public:
-  // All arguments but `info` must outlive it.
+  // All arguments must outlive it.
   LocalMaster(const DaemonServices& services, const DaemonOptions& options, Master& master,
-              Election& election, const DaemonInfo& info);
+              Election& election, DaemonPages& pages, DaemonCalls& daemon_calls);
 
   [[nodiscard]] NodeId node() const { return node_; }
 
@@ -36,6 +36,7 @@ class LocalMaster {
 
   // The answer to a framework that must authenticate and has not, before its call is read.
   [[nodiscard]] std::optional<HttpResponse> refusal(const HttpRequest& head) const;
+  [[nodiscard]] const OperatorEndpoint& operators() const { return operators_; }
   // False if the path is not one of the master's endpoints.
   [[nodiscard]] bool handle(std::string_view path, const HttpRequest& request,
                             const std::shared_ptr<HttpExchange>& exchange);
@@ -54,6 +55,8 @@ class LocalMaster {
   std::string address_;  // HOST:PORT, where clients are redirected to.
   NodeId node_;
   SchedulerEndpoint schedulers_;
+  OperatorSession changes_;
+  MasterSettings settings_;
   OperatorEndpoint operators_;
   AgentEndpoint agents_;
   std::unique_ptr<WhitelistWatch> whitelist_;  // Null if the whitelist never changes.

@@ -3,19 +3,11 @@
 #include <memory>
 #include <utility>
 
-#include "engine/event/policy_calls.hpp"
-
 namespace meseta {
 
-WhitelistWatch::WhitelistWatch(Reactor& reactor, EventLog& log, NodeId master, Options options)
-    : reactor_(reactor), log_(log), master_(master), options_(std::move(options)) {
+WhitelistWatch::WhitelistWatch(Reactor& reactor, EventLog& log, Changed changed, Options options)
+    : reactor_(reactor), log_(log), changed_(std::move(changed)), options_(std::move(options)) {
   read_later();
-}
-
-void WhitelistWatch::send() {
-  reactor_.loop().post(master_, UpdateWhitelist{.hostnames = options_.known},
-                       reactor_.clock().now());
-  reactor_.turn();
 }
 
 void WhitelistWatch::read_later() {
@@ -39,7 +31,7 @@ void WhitelistWatch::update(Result<std::vector<Text>> read) {
   options_.known = *std::move(read);
   log_.write(LogLevel::Info, "whitelist_changed",
              {{"hostnames", std::to_string(options_.known.size())}});
-  send();
+  changed_(options_.known);
 }
 
 }  // namespace meseta

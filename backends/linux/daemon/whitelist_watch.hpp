@@ -1,4 +1,4 @@
-// WhitelistWatch sends the whitelist of agents to the master when operators have changed it.
+// WhitelistWatch reports the whitelist of agents when operators have changed it.
 //
 // It reads the whitelist every few seconds in the background. While that fails, the previous one
 // stays in use.
@@ -17,6 +17,7 @@ using ReadWhitelist = std::function<Result<std::vector<Text>>()>;
 
 class WhitelistWatch {
  public:
+  using Changed = std::function<void(const std::vector<Text>&)>;
   struct Options {
     ReadWhitelist read;
     std::vector<Text> known;  // The whitelist with which the master begins.
@@ -24,10 +25,7 @@ class WhitelistWatch {
   };
 
   // All arguments must outlive it. It must outlive the reactor's last turn.
-  WhitelistWatch(Reactor& reactor, EventLog& log, NodeId master, Options options);
-
-  // Sends the present whitelist, which a newly elected master needs.
-  void send();
+  WhitelistWatch(Reactor& reactor, EventLog& log, Changed changed, Options options);
 
  private:
   void read_later();
@@ -35,7 +33,7 @@ class WhitelistWatch {
 
   Reactor& reactor_;
   EventLog& log_;
-  NodeId master_;
+  Changed changed_;
   Options options_;
   std::string latest_error_;  // Empty if the latest read succeeded.
 };

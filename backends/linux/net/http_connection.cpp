@@ -137,11 +137,18 @@ class Connection final : public HttpExchange,
     asio::post(socket_->get_executor(), [self = shared_from_this()] { self->write_next(); });
   }
 
+  void when_sent(std::function<void()> sent) override {
+    sent_.push_back(std::move(sent));
+    if (!writing_ || closing_) tell_sent();
+  }
+
   void close() override {
     if (closing_) return;
     closing_ = true;
     if (!writing_) write_next();
   }
+
+  void cut() override { shut(); }
 
   void on_closed(std::function<void()> closed) override { closed_ = std::move(closed); }
 
@@ -289,7 +296,13 @@ class Connection final : public HttpExchange,
   void written(error_code error) {
     writing_ = false;
     if (error) return shut();
+    if (unsent_.empty()) tell_sent();
     write_next();
+  }
+
+  void tell_sent() {
+    for (auto& sent : std::exchange(sent_, {}))
+      asio::post(socket_->get_executor(), std::move(sent));
   }
 
   // Ignores what the client sends, until it disconnects.
@@ -304,6 +317,7 @@ class Connection final : public HttpExchange,
   void shut() {
     closing_ = true;
     socket_->close();
+    tell_sent();
     if (!closed_) return;
     asio::post(socket_->get_executor(), std::exchange(closed_, nullptr));
   }
@@ -320,6 +334,7 @@ class Connection final : public HttpExchange,
   std::string unsent_;  // Chunks of a stream.
   std::string sending_;
   std::function<void()> closed_;
+  std::vector<std::function<void()>> sent_;
   bool local_ = false;
   bool writing_ = false;
   bool closing_ = false;

@@ -21,10 +21,14 @@ class HttpStream {
   virtual ~HttpStream() = default;
 
   virtual void write(std::string text) = 0;
+  // Calls `sent` once, when all texts are sent or the stream is closed; never from within this
+  // call.
+  virtual void when_sent(std::function<void()> sent) = 0;
   virtual void close() = 0;  // After all texts are sent.
   // `closed` is called once, whichever side closes the stream, and never from within write() or
   // close().
   virtual void on_closed(std::function<void()> closed) = 0;
+  virtual void cut() = 0;  // Closes it at once, for a client that does not read.
 };
 
 class HttpExchange {

@@ -1,6 +1,9 @@
 // Security is which clients a daemon authenticates, and how it authenticates as a client.
 #pragma once
 
+#include <set>
+#include <string>
+
 #include "backends/linux/net/caller.hpp"
 #include "backends/linux/net/credentials.hpp"
 
@@ -11,10 +14,11 @@ struct Security {
   // Which clients must authenticate:
   bool frameworks = false;
   bool agents = false;
-  bool readers = false;    // Clients of pages that change nothing.
-  bool writers = false;    // Clients of calls that change something.
-  bool executors = false;  // Without this, executors on this computer need no token.
-  Caller caller;           // The daemon's server uses the same TLS.
+  bool readers = false;              // Clients of pages that change nothing.
+  bool writers = false;              // Clients of calls that change something.
+  bool executors = false;            // Without this, executors on this computer need no token.
+  Caller caller;                     // The daemon's server uses the same TLS.
+  std::set<std::string> acl_admins;  // The principals that may replace the ACLs of a master.
 };
 
 }  // namespace meseta

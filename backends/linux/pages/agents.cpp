@@ -8,10 +8,6 @@ namespace meseta {
 
 namespace {
 
-// What agents can do, in the words of Mesos.
-constexpr std::array kCapabilities{"MULTI_ROLE", "HIERARCHICAL_ROLE", "RESERVATION_REFINEMENT",
-                                   "RESIZE_VOLUME", "TASK_RESOURCE_LIMITS"};
-
 void write_identity(const Page& page, AgentId id, const AgentInfo& info) {
   JsonWriter& json = page.json;
   json.key("id").text(to_string(id));
@@ -23,7 +19,7 @@ void write_identity(const Page& page, AgentId id, const AgentInfo& info) {
   json.key("pid").text(page.info.agent_pid(id, info.ip.str() + port));
   json.key("version").text(api::kMesosVersion);
   json.key("capabilities").open_array(JsonWriter::Shape::Flat);
-  for (const char* const capability : kCapabilities) json.text(capability);
+  for (const char* const capability : api::kAgentCapabilities) json.text(capability);
   json.close();
   json.key("attributes");
   write_attributes(info.attributes, json);

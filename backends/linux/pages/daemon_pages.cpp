@@ -33,7 +33,12 @@ bool is_callback(std::string_view name) {
          });
 }
 
-// For web pages of other origins, which may load scripts but not data.
+HttpResponse version_page() {
+  return json_response("{\"version\":\"1.11.0\",\"meseta_version\":\"" MESETA_VERSION "\"}");
+}
+
+}  // namespace
+
 HttpResponse with_callback(HttpResponse response, const std::string& callback) {
   const auto type = std::find(response.headers.begin(), response.headers.end(),
                               HttpHeaders::value_type("Content-Type", "application/json"));
@@ -53,12 +58,6 @@ HttpResponse with_callback(HttpResponse response, const std::string& callback) {
   };
   return response;
 }
-
-HttpResponse version_page() {
-  return json_response("{\"version\":\"1.11.0\",\"meseta_version\":\"" MESETA_VERSION "\"}");
-}
-
-}  // namespace
 
 Observer& DaemonPages::add_master(Observer& next) {
   return master_.emplace(observed_, reactor_.clock(), info_, next).chronicle();

@@ -30,6 +30,9 @@
 
 namespace meseta {
 
+// For web pages of other origins, which may load scripts but not data.
+[[nodiscard]] HttpResponse with_callback(HttpResponse response, const std::string& callback);
+
 class DaemonPages {
  public:
   // All references must outlive it.
@@ -51,6 +54,10 @@ class DaemonPages {
     files_.add(std::move(folder));
     agents_.add_agent(node);
   }
+
+  [[nodiscard]] const Chronicle& chronicle() {
+    return master_->chronicle();
+  }  // After add_master().
 
   void show(const HttpRequest& request, const Subject& reader,
             const std::shared_ptr<HttpExchange>& exchange);

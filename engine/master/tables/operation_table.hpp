@@ -24,6 +24,7 @@ struct OperationRecord {
   Slot framework = kNoSlot;  // The framework to tell the outcome. kNoSlot if there is none.
   std::uint64_t caller = 0;  // The key in State::calls of an operator's call. 0 if there is none.
   Link of_agent;
+  Ref<Operation> operation = nullptr;  // Null if an earlier master has accepted it.
 };
 
 class OperationTable {

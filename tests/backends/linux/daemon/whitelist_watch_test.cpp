@@ -5,21 +5,10 @@
 
 #include <mutex>
 
-#include "engine/event/policy_calls.hpp"
-
 namespace meseta::whitelist_watch_test {
 namespace {
 
 using Names = std::vector<Text>;
-
-// Takes the place of a master and remembers the whitelists.
-class WhitelistRecorder final : public Component {
- public:
-  void handle(const Event& event, Time, Outbox&) override {
-    whitelists.push_back(*event.as<UpdateWhitelist>().hostnames);
-  }
-  std::vector<Names> whitelists;
-};
 
 class WhitelistWatchTest : public testing::Test {
  protected:
@@ -27,21 +16,21 @@ class WhitelistWatchTest : public testing::Test {
     const std::scoped_lock lock(mutex_);
     whitelist_ = std::move(hostname);
   }
-  // What the master receives during several reads.
+  // What is reported during several reads.
   std::vector<Names> received() {
-    master_.whitelists.clear();
+    reported_.clear();
     reactor_.run_for(milliseconds(100));
-    return master_.whitelists;
+    return reported_;
   }
 
   std::mutex mutex_;
   Result<std::string> whitelist_ = "a";
   Reactor reactor_;
-  WhitelistRecorder master_;
+  std::vector<Names> reported_;
   EventLog log_{LogLevel::Off};
   WhitelistWatch watch_{reactor_,
                         log_,
-                        reactor_.loop().add(master_),
+                        [this](const Names& hostnames) { reported_.push_back(hostnames); },
                         {.read = [this]() -> Result<Names> {
                            const std::scoped_lock lock(mutex_);
                            if (!whitelist_) return tl::unexpected(whitelist_.error());
@@ -51,7 +40,7 @@ class WhitelistWatchTest : public testing::Test {
                          .interval = milliseconds(5)}};
 };
 
-TEST_F(WhitelistWatchTest, SendsOnlyChanges) {
+TEST_F(WhitelistWatchTest, ReportsOnlyChanges) {
   EXPECT_THAT(received(), testing::IsEmpty());
   set("b");
   EXPECT_THAT(received(), testing::ElementsAre(Names{Text("b")}));
@@ -59,13 +48,6 @@ TEST_F(WhitelistWatchTest, SendsOnlyChanges) {
   EXPECT_THAT(received(), testing::IsEmpty());
   set("a");
   EXPECT_THAT(received(), testing::ElementsAre(Names{Text("a")}));
-}
-
-TEST_F(WhitelistWatchTest, SendsThePresentListOnRequest) {
-  set("b");
-  EXPECT_EQ(received().size(), 1U);
-  watch_.send();
-  EXPECT_THAT(received(), testing::ElementsAre(Names{Text("b")}));
 }
 
 }  // namespace

@@ -1,0 +1,124 @@
+#include "backends/linux/endpoints/operators/master_settings.hpp"
+
+#include <utility>
+
+#include "engine/authorizer/acls_json.hpp"
+
+namespace meseta {
+
+namespace {
+
+// To go on with the flag could bring back permissions that an operator has revoked.
+tl::unexpected<Refusal> damaged_setting(const SavedSetting& setting, const Refusal& why) {
+  return refuse(setting.path + ": " + why.message + "; remove the file to use the flag instead");
+}
+
+}  // namespace
+
+MasterSettings::MasterSettings(Reactor& reactor, Master& master, NodeId node,
+                               OperatorSession& session, Options options)
+    : reactor_(reactor),
+      master_(master),
+      node_(node),
+      session_(session),
+      options_(std::move(options)),
+      configured_acls_(master.options().acls),
+      configured_whitelist_(master.options().allocator.whitelist) {}
+
+SavedSetting MasterSettings::saved_acls() const {
+  return {options_.folder + "/acls.saved", acls_json(configured_acls_)};
+}
+
+SavedSetting MasterSettings::saved_whitelist() const {
+  return {options_.folder + "/whitelist.saved", whitelist_json(configured_whitelist_)};
+}
+
+Result<void> MasterSettings::set_acls(const std::string& json) {
+  return parse_acls_json(json).and_then([&](const Acls& acls) { return master_.set_acls(acls); });
+}
+
+Result<void> MasterSettings::recover() {
+  const auto acls = saved_acls().load().and_then([&](const std::optional<std::string>& json) {
+    return json ? set_acls(*json) : master_.set_acls(configured_acls_);
+  });
+  if (!acls) return damaged_setting(saved_acls(), acls.error());
+  auto whitelist = saved_whitelist().load().and_then([&](const std::optional<std::string>& json) {
+    return json ? parse_whitelist_json(*json) : Result<Whitelist>(configured_whitelist_);
+  });
+  if (!whitelist) return damaged_setting(saved_whitelist(), whitelist.error());
+  whitelist_ = *std::move(whitelist);
+  return {};
+}
+
+void MasterSettings::send_whitelist() {
+  if (!whitelist_ && !configured_whitelist_) return;
+  reactor_.loop().post(node_, UpdateWhitelist{.hostnames = whitelist_}, reactor_.clock().now());
+  reactor_.turn();
+}
+
+void MasterSettings::configure_whitelist(const std::vector<Text>& hostnames) {
+  whitelist_ = configured_whitelist_ = hostnames;
+  send_whitelist();
+  if (!master_.leading()) return;
+  reactor_.run_in_background(
+      Reactor::BackgroundQueue::Ordered, [setting = saved_whitelist()] { setting.remove(); },
+      [] {});
+}
+
+bool MasterSettings::is_admin(const Subject& client) const {
+  return client.principal && options_.acl_admins.contains(client.principal->str());
+}
+
+HttpResponse MasterSettings::get(std::string_view path, const Subject& client) const {
+  if (!is_admin(client) && !master_.authorizer().permits(client, Action::ViewFlags, {})) {
+    return refused(403, "Not authorized to view the flags");
+  }
+  if (path == "/acls") return json_response(acls_json(master_.options().acls));
+  if (path == "/whitelist") return json_response(whitelist_json(whitelist_));
+  return json_response(
+      rate_limits_json(master_.registry().rate_limits().value_or(master_.options().rate_limits)));
+}
+
+void MasterSettings::put(std::string_view path, const std::string& json, const Subject& client,
+                         const OperatorSession::Answer& answer) {
+  if (path == "/acls") {
+    if (!is_admin(client)) {
+      return answer(refused(
+          403,
+          "Not authorized to replace the ACLs: expected a principal of the master's --acl-admins"));
+    }
+    if (auto done = set_acls(json); !done) return answer(refused(400, done.error().message));
+    session_.log_change("update_acls", client, {});
+    reactor_.turn();  // Ends the streams of subscribers.
+    return save(saved_acls(), json, answer);
+  }
+  if (path == "/rate-limits") {
+    auto limits = parse_rate_limits_json(json);
+    if (!limits) return answer(refused(400, limits.error().message));
+    return session_.submit({.message = UpdateRateLimits{.limits = *std::move(limits)}}, client,
+                           answer);
+  }
+  const auto hostnames = parse_whitelist_json(json);
+  if (!hostnames) return answer(refused(400, hostnames.error().message));
+  session_.submit({.message = UpdateWhitelist{.hostnames = *hostnames}}, client,
+                  [this, hostnames, json, answer](HttpResponse response) {
+                    if (response.status != 200) return answer(std::move(response));
+                    whitelist_ = *hostnames;
+                    save(saved_whitelist(), json, answer);
+                  });
+}
+
+void MasterSettings::save(const SavedSetting& setting, const std::string& value,
+                          const OperatorSession::Answer& answer) {
+  const auto saved = std::make_shared<Result<void>>();
+  reactor_.run_in_background(
+      Reactor::BackgroundQueue::Ordered, [saved, setting, value] { *saved = setting.save(value); },
+      [this, saved, answer] {
+        if (!master_.leading()) return answer(refused(503, "This master is no longer the leader"));
+        if (*saved) return answer({});
+        answer(refused(500, "The change holds only until the next election, as it was not saved: " +
+                                saved->error().message));
+      });
+}
+
+}  // namespace meseta

@@ -1,0 +1,64 @@
+// MasterSettings are the flags of a master that operators can replace at run time.
+//
+//     GET, PUT /acls  /rate-limits  /whitelist
+//
+// Rate limits are a fact of the registry. The other two are saved in the folder that all masters
+// share (saved_setting.hpp), so they survive a failover, too.
+//
+// A client that can replace the ACLs can do everything. So no ACL grants that, but only a list of
+// principals in the master's options, which no call can change.
+#pragma once
+
+#include <memory>
+#include <set>
+#include <string>
+
+#include "backends/linux/endpoints/operators/operator_session.hpp"
+#include "backends/linux/endpoints/operators/saved_setting.hpp"
+#include "backends/linux/endpoints/operators/settings_json.hpp"
+#include "backends/linux/net/http_exchange.hpp"
+
+namespace meseta {
+
+class MasterSettings {
+ public:
+  struct Options {
+    std::string folder;
+    std::set<std::string> acl_admins;
+  };
+
+  // All references must outlive it. It must outlive the run of the reactor.
+  MasterSettings(Reactor& reactor, Master& master, NodeId node, OperatorSession& session,
+                 Options options);
+
+  // Reads what earlier leaders have saved. Call it before the master is told of its election, and
+  // send_whitelist() after that.
+  [[nodiscard]] Result<void> recover();
+  void send_whitelist();
+  // The file of the flag --whitelist has changed.
+  void configure_whitelist(const std::vector<Text>& hostnames);
+
+  // `path` is one of the three above. The master must be the leader.
+  [[nodiscard]] HttpResponse get(std::string_view path, const Subject& client) const;
+  void put(std::string_view path, const std::string& json, const Subject& client,
+           const OperatorSession::Answer& answer);
+
+ private:
+  [[nodiscard]] bool is_admin(const Subject& client) const;
+  [[nodiscard]] SavedSetting saved_acls() const;
+  [[nodiscard]] SavedSetting saved_whitelist() const;
+  [[nodiscard]] Result<void> set_acls(const std::string& json);
+  void save(const SavedSetting& setting, const std::string& value,
+            const OperatorSession::Answer& answer);
+
+  Reactor& reactor_;
+  Master& master_;
+  NodeId node_;
+  OperatorSession& session_;
+  Options options_;
+  Acls configured_acls_;
+  Whitelist configured_whitelist_;
+  Whitelist whitelist_;
+};
+
+}  // namespace meseta

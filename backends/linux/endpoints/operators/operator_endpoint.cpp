@@ -1,0 +1,194 @@
+#include "backends/linux/endpoints/operators/operator_endpoint.hpp"
+
+#include <algorithm>
+#include <array>
+#include <optional>
+#include <utility>
+
+#include "api/codec/ids.hpp"
+#include "backends/linux/endpoints/operators/why_page.hpp"
+#include "backends/linux/os/percent.hpp"
+
+namespace meseta {
+
+struct OperatorRoute {
+  std::string_view path;
+  std::string_view methods;
+  std::optional<api::PolicyQuery> query;  // What GET answers, if that is a call of the API.
+  std::string_view call;  // The call of the API that the other method makes, if any.
+  std::string_view id;    // If the body is a form: its parameter with the id,
+  std::string_view list;  // and that with the JSON.
+};
+
+namespace {
+
+constexpr std::string_view kQuotaOfRole = "/quota/";
+
+constexpr auto kOperatorRoutes = std::to_array<OperatorRoute>({
+    {"/api/v1", "POST"},
+    {"/api/v1/operator", "POST"},
+    {"/quota", "GET, POST", api::PolicyQuery::Quota, "SET_QUOTA"},
+    {kQuotaOfRole, "DELETE", {}, "REMOVE_QUOTA"},
+    {"/weights", "GET, PUT", api::PolicyQuery::Weights, "UPDATE_WEIGHTS"},
+    {"/reserve", "POST", {}, "RESERVE_RESOURCES", "slaveId", "resources"},
+    {"/unreserve", "POST", {}, "UNRESERVE_RESOURCES", "slaveId", "resources"},
+    {"/create-volumes", "POST", {}, "CREATE_VOLUMES", "slaveId", "volumes"},
+    {"/destroy-volumes", "POST", {}, "DESTROY_VOLUMES", "slaveId", "volumes"},
+    {"/maintenance/schedule", "GET, POST", api::PolicyQuery::MaintenanceSchedule,
+     "UPDATE_MAINTENANCE_SCHEDULE"},
+    {"/maintenance/status", "GET", api::PolicyQuery::MaintenanceStatus},
+    {"/machine/down", "POST", {}, "START_MAINTENANCE"},
+    {"/machine/up", "POST", {}, "STOP_MAINTENANCE"},
+    {"/teardown", "POST", {}, "TEARDOWN", "frameworkId"},
+    {"/shutdown", "POST", {}, "TEARDOWN", "frameworkId"},
+    {"/tasks/kill", "POST"},
+    {"/why", "GET"},
+    {"/acls", "GET, PUT"},
+    {"/rate-limits", "GET, PUT"},
+    {"/whitelist", "GET, PUT"},
+});
+
+const OperatorRoute* find_operator_route(std::string_view path, const HttpRequest& request) {
+  if (request.path.starts_with("/slave(")) return nullptr;
+  if (path.starts_with(kQuotaOfRole)) path = kQuotaOfRole;
+  if (path.ends_with(".json")) path.remove_suffix(5);
+  const auto* const found = std::find_if(kOperatorRoutes.begin(), kOperatorRoutes.end(),
+                                         [&](const auto& route) { return route.path == path; });
+  return found == kOperatorRoutes.end() ? nullptr : found;
+}
+
+bool allows_method(const OperatorRoute& route, const std::string& method) {
+  return route.methods == method || route.methods.starts_with(method + ",") ||
+         route.methods.ends_with(" " + method);
+}
+
+// A browser posts the form of any web page, even to localhost and with a remembered credential.
+bool is_from_other_site(const HttpRequest& request) {
+  const std::string_view origin = request.header("Origin");
+  return !origin.empty() && !origin.ends_with("://" + std::string(request.header("Host")));
+}
+
+Result<api::MasterChange> kill_in(const HttpRequest& request) {
+  const std::string id = request.parameter("framework_id");
+  const KillFrameworkTask call{.framework = api::framework_id(id),
+                               .task = Text(request.parameter("task_id"))};
+  if (!call.framework.valid() || call.task.empty())
+    return refuse("Expected the parameters framework_id and task_id");
+  return api::MasterChange{.message = call, .id = id};
+}
+
+Result<api::MasterChange> change_in(const OperatorRoute& route, std::string_view path,
+                                    const HttpRequest& request) {
+  if (route.path == kQuotaOfRole) {
+    std::string role;  // Unlike in a query, `+` is no space in a path.
+    for (const char c : path.substr(kQuotaOfRole.size()))
+      role += c == '+' ? "%2B" : std::string(1, c);
+    return api::read_endpoint_call({.type = route.call, .id = percent_decoded(role)});
+  }
+  if (route.id.empty()) return api::read_endpoint_call({.type = route.call, .json = request.body});
+  const HttpRequest form{.query = request.body};
+  for (const std::string_view name : {route.id, route.list}) {
+    if (name.empty() || !form.parameter(name).empty()) continue;
+    return refuse("Expected the parameter " + std::string(name) + " in the body of the request");
+  }
+  return api::read_endpoint_call({.type = route.call,
+                                  .id = form.parameter(route.id),
+                                  .json = form.parameter(route.list),
+                                  .source = form.parameter("source")});
+}
+
+OperatorSession::Answer answer_to(const std::shared_ptr<HttpExchange>& exchange) {
+  return [exchange](HttpResponse response) { exchange->answer(std::move(response)); };
+}
+
+}  // namespace
+
+OperatorEndpoint::OperatorEndpoint(const Parts& parts, MasterSources sources)
+    : parts_(parts),
+      sources_(std::move(sources)),
+      answers_(parts.reactor, sources_),
+      streams_(parts.reactor, parts.master, sources_, answers_) {}
+
+bool OperatorEndpoint::takes_long_body(std::string_view path, const HttpRequest& head) const {
+  const OperatorRoute* const route = find_operator_route(path, head);
+  return route != nullptr && route->path != "/tasks/kill" &&
+         parts_.daemon_calls.logins().writers.authenticate(head);
+}
+
+bool OperatorEndpoint::handle(std::string_view path, const HttpRequest& request,
+                              const std::shared_ptr<HttpExchange>& exchange) {
+  const OperatorRoute* const route = find_operator_route(path, request);
+  if (route == nullptr) return false;
+  if (!parts_.master.leading()) {
+    exchange->answer(refused(503, "This master is not the leader"));
+  } else if (!allows_method(*route, request.method)) {
+    exchange->answer(wrong_method(request, std::string(route->methods)));
+  } else if (route->path.starts_with("/api/v1")) {
+    call(request, exchange);
+  } else if (request.method == "GET") {
+    exchange->answer(get(*route, request));
+  } else {
+    change(*route, path, request, answer_to(exchange));
+  }
+  return true;
+}
+
+void OperatorEndpoint::call(const HttpRequest& request,
+                            const std::shared_ptr<HttpExchange>& exchange) {
+  const auto encodings = call_encodings(request);
+  if (!encodings) return exchange->answer(encodings.error());
+  if (parts_.daemon_calls.handle(request, *encodings, exchange)) return;
+  auto read = api::read_master_call(request.body, encodings->call);
+  if (!read) return exchange->answer(refused(400, read.error().message));
+  auto* const wanted = std::get_if<api::MasterChange>(&*read);
+  const DaemonCalls::Logins& logins = parts_.daemon_calls.logins();
+  const auto identity = (wanted != nullptr ? logins.writers : logins.readers).authenticate(request);
+  if (!identity) return exchange->answer(identity.error());
+  const Subject client = subject_of(request);
+  const api::Encoding encoding = encodings->answer;
+  if (wanted != nullptr)
+    return parts_.session.submit(std::move(*wanted), client, answer_to(exchange));
+  if (const auto* const query = std::get_if<api::PolicyQuery>(&*read)) {
+    return exchange->answer(
+        encoded_response(MasterReader(sources_, client).answer(*query, encoding), encoding));
+  }
+  if (const auto* const query = std::get_if<api::StateQuery>(&*read)) {
+    const StateAnswers::Request waiting{*query, encoding, client, exchange};
+    return *query == api::StateQuery::Subscribe ? streams_.subscribe(waiting)
+                                                : answers_.add(waiting);
+  }
+  exchange->answer(refused(
+      501, "type: '" + std::get<api::UnknownCall>(*read).type +
+               "' is not a call of a master; calls about containers go to the agent's /api/v1"));
+}
+
+HttpResponse OperatorEndpoint::get(const OperatorRoute& route, const HttpRequest& request) const {
+  const auto identity = parts_.daemon_calls.logins().readers.authenticate(request);
+  if (!identity) return identity.error();
+  const Subject client = subject_of(request);
+  if (route.query) {
+    return with_callback(json_response(MasterReader(sources_, client).answer(*route.query, {})),
+                         request.parameter("jsonp"));
+  }
+  if (route.path == "/why")
+    return why_page(sources_, request, client, parts_.reactor.clock().now());
+  return parts_.settings.get(route.path, client);
+}
+
+void OperatorEndpoint::change(const OperatorRoute& route, std::string_view path,
+                              const HttpRequest& request, const OperatorSession::Answer& answer) {
+  const bool kills = route.path == "/tasks/kill";
+  const Login& login = kills ? parts_.killers : parts_.daemon_calls.logins().writers;
+  if (const auto identity = login.authenticate(request); !identity) return answer(identity.error());
+  if (!kills && is_from_other_site(request)) {
+    return answer(refused(403, "Web pages of other sites may not change the cluster"));
+  }
+  const Subject client = subject_of(request);
+  if (!kills && route.call.empty())
+    return parts_.settings.put(route.path, request.body, client, answer);
+  auto read = kills ? kill_in(request) : change_in(route, path, request);
+  if (!read) return answer(refused(400, read.error().message));
+  parts_.session.submit(*std::move(read), client, answer);
+}
+
+}  // namespace meseta

@@ -1,0 +1,74 @@
+#!/usr/bin/env python3
+"""Tests SUBSCRIBE of the master's operator API."""
+
+import os
+import sys
+import threading
+import unittest
+
+sys.path.insert(0, os.path.dirname(__file__))
+
+from cluster import RESOURCES, Cluster, Daemon, started, wait_until
+from master_client import MasterClient, Subscription, stage_tasks, subscribed, with_task
+
+
+class Events(unittest.TestCase):
+    def test_the_state_comes_first_then_a_heartbeat_and_more_of_them(self) -> None:
+        cluster = started(self, Cluster())
+        with_task(self, cluster)
+        api = MasterClient(cluster)
+        stream = Subscription(self, api)
+        self.assertEqual(stream.record(), {"type": "SUBSCRIBED", "subscribed": {
+            "get_state": api.get("GET_STATE"), "heartbeat_interval_seconds": 15}})
+        self.assertEqual([stream.record(), stream.record()], [{"type": "HEARTBEAT"}] * 2)
+
+    def test_each_change_is_an_event_even_while_the_framework_is_disconnected(self) -> None:
+        master = started(self, Daemon("master"))
+        api = MasterClient(master)
+        stream = Subscription(self, api)
+        started(self, Daemon("agent", "--master", f"127.0.0.1:{master.port}", *RESOURCES))
+        agent = stream.next("AGENT_ADDED")["agent"]["agent_info"]["id"]
+        framework = with_task(self, master)
+        self.assertTrue(stream.next("FRAMEWORK_ADDED")["framework"]["connected"])
+        self.assertEqual(stream.next("TASK_ADDED")["task"]["state"], "TASK_STAGING")
+        framework.disconnect()
+        *_, running, left = stream.until("FRAMEWORK_UPDATED")
+        self.assertEqual(running["task_updated"]["status"]["state"], "TASK_RUNNING")
+        self.assertFalse(left["framework_updated"]["framework"]["connected"])
+        api.change("MARK_AGENT_GONE", agent_id=agent)
+        api.change("TEARDOWN", framework_id=framework.info["id"])
+        task, gone, removed = stream.until("FRAMEWORK_REMOVED")
+        self.assertEqual(task["task_updated"]["state"], "TASK_GONE_BY_OPERATOR")
+        self.assertEqual(gone["agent_removed"]["agent_id"], agent)
+        self.assertEqual(removed["framework_removed"]["framework_info"]["id"], framework.info["id"])
+
+    def test_a_task_is_in_the_state_or_in_an_event_but_never_in_both(self) -> None:
+        cluster = started(self, Cluster("--allocation-interval", "10ms"))
+        api = MasterClient(cluster)
+        framework = subscribed(self, cluster)
+        stage_tasks(framework, range(3000))
+        launches = threading.Thread(
+            target=lambda: [stage_tasks(framework, range(first, first + 20)) for first in range(3000, 4000, 20)])
+        launches.start()
+        streams = [Subscription(self, api) for _ in range(6)]
+        launches.join()
+        wait_until(lambda: len(api.get("GET_TASKS")["tasks"]) == 4000)
+        api.change("TEARDOWN", framework_id=framework.info["id"])
+        for stream in streams:  # None has read anything yet.
+            tasks = stream.next("SUBSCRIBED")["get_state"]["get_tasks"]["tasks"]
+            events = stream.until("FRAMEWORK_REMOVED")
+            tasks += [event["task_added"]["task"] for event in events if "task_added" in event]
+            self.assertTrue([task["task_id"]["value"] for task in tasks] == [f"t{n}" for n in range(4000)])
+            self.assertEqual(sum(event.get("task_updated", {}).get("state") == "TASK_KILLED" for event in events), 4000)
+
+    def test_subscribers_are_limited_and_counted(self) -> None:
+        api = MasterClient(started(self, Daemon("master")))
+        streams = [Subscription(self, api) for _ in range(257)]
+        self.assertEqual([stream.response.status for stream in streams], [200] * 256 + [503])
+        streams[0].connection.close()
+        wait_until(lambda: api.page("/metrics/snapshot")["master/operator_event_stream_subscribers"] == 255)
+        self.assertEqual(Subscription(self, api).response.status, 200)
+
+
+if __name__ == "__main__":
+    unittest.main()
