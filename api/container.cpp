@@ -139,6 +139,7 @@ Container container_in(const mesos::v1::ContainerInfo& from) {
                                   ? Container::Type::Docker
                                   : Container::Type::Mesos,
                       .hostname = from.hostname()};
+  if (from.has_tty_info()) container.terminal = window_of(from.tty_info());
   if (from.mesos().has_image()) {
     const mesos::v1::Image& image = from.mesos().image();
     container.image = image.has_docker() ? image.docker().name() : image.appc().name();
@@ -164,6 +165,11 @@ Result<Container> parse_container(std::string_view json) {
   if (auto done = from_partial_json(json, info); !done) return tl::unexpected(done.error());
   if (!info.has_type()) return refuse("type: expected MESOS or DOCKER");
   return container_in(info);
+}
+
+WindowSize window_of(const mesos::v1::TTYInfo& terminal) {
+  return {.rows = static_cast<std::uint16_t>(terminal.window_size().rows()),
+          .columns = static_cast<std::uint16_t>(terminal.window_size().columns())};
 }
 
 Container container_of(const TaskInfo& task, const Container& defaults) {

@@ -11,7 +11,17 @@
 #include "engine/base/result.hpp"
 #include "engine/event/info.hpp"
 
+namespace mesos::v1 {
+class TTYInfo;
+}
+
 namespace meseta::api {
+
+struct WindowSize {
+  std::uint16_t rows = 0;
+  std::uint16_t columns = 0;
+};
+[[nodiscard]] WindowSize window_of(const mesos::v1::TTYInfo& terminal);
 
 struct Container {
   enum class Type : std::uint8_t { Any, Mesos, Docker };
@@ -76,6 +86,7 @@ struct Container {
   // Limits above the requested resources, in thousandths. INT64_MAX: no limit.
   std::optional<std::int64_t> cpus_max;
   std::optional<std::int64_t> mem_max;
+  std::optional<WindowSize> terminal;  // Its first size. None: the task has no terminal.
 };
 
 // Reads a ContainerInfo in JSON. Errors name the field.

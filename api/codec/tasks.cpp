@@ -5,6 +5,7 @@
 
 #include "api/codec/ids.hpp"
 #include "api/codec/numbers.hpp"
+#include "api/codec/process_io.hpp"
 #include "api/codec/supervision.hpp"
 
 namespace meseta::api {
@@ -28,7 +29,7 @@ Text role_of(const Repeated<wire::Resource>& resources, const Text& standard) {
 }
 
 Refusal no_terminal() {
-  return {"container.tty_info: tasks cannot have a terminal; expected it unset"};
+  return {"container.tty_info: only a command in a container of type MESOS can have a terminal"};
 }
 
 // Without a line the shell ends at once, as if the task had done its work. Without the shell the
@@ -162,7 +163,12 @@ Text user_of(const wire::TaskInfo& task, const Text& user) {
 Result<Ref<TaskInfo>> task_info(const wire::TaskInfo& task, const TaskDefaults& defaults) {
   auto taken = resources(task.resources());
   if (!taken) return tl::unexpected(taken.error());
-  if (task.container().has_tty_info()) return tl::unexpected(no_terminal());
+  if (const wire::ContainerInfo& container = task.container(); container.has_tty_info()) {
+    if (container.type() != wire::ContainerInfo::MESOS || !task.has_command())
+      return tl::unexpected(no_terminal());
+    if (auto valid = check_window(container.tty_info()); !valid)
+      return refuse("container." + valid.error().message);
+  }
   if (task.has_command()) {
     if (auto valid = check_command(task.command()); !valid) return tl::unexpected(valid.error());
   }

@@ -6,6 +6,7 @@
 namespace meseta::cli {
 
 Command execute_command();
+Command exec_command();
 Command logs_command();
 Command kill_command();
 Command state_command();

@@ -5,6 +5,21 @@
 
 namespace meseta::cli {
 
+namespace {
+
+std::vector<std::string> container_of_task(Json task) {
+  std::vector<std::string> path;
+  for (const Json status : list_in(task, "statuses")) {
+    auto id = status["container_status"]["container_id"];
+    for (Json one; id.get(one) == simdjson::SUCCESS; id = one["parent"])
+      path.insert(path.begin(), text_in(one, "value"));
+    if (!path.empty()) break;
+  }
+  return path;
+}
+
+}  // namespace
+
 Result<KnownTask> find_task(MasterQuery& master, const std::string& name,
                             const std::string& framework) {
   const auto page = master.get("/tasks", "limit=1&task_id=" + percent_encoded(name) +
@@ -18,6 +33,7 @@ Result<KnownTask> find_task(MasterQuery& master, const std::string& name,
                    .executor = executor.empty() ? name : executor,
                    .member = executor.empty() ? "" : name,
                    .agent = text_in(task, "slave_id"),
+                   .container = container_of_task(task),
                    .ended = api::ClientStatus{.state = text_in(task, "state")}.terminal()};
 }
 

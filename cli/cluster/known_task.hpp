@@ -2,6 +2,7 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
 #include "cli/cluster/master_query.hpp"
 
@@ -12,6 +13,7 @@ struct KnownTask {
   std::string executor;
   std::string member;  // The id of the task, if its executor may run several. Else empty.
   std::string agent;
+  std::vector<std::string> container;  // Its id, after those of its parents. Empty: not known yet.
   bool ended = false;
 };
 

@@ -180,7 +180,8 @@ Result<Flags> parse_flags(const CommandLine& line, std::span<const std::string> 
             .options(options)
             .positional(positional)
             .style(style::allow_long | style::long_allow_adjacent | style::long_allow_next |
-                   style::allow_short | style::allow_dash_for_short | style::short_allow_next)
+                   style::allow_short | style::allow_dash_for_short | style::short_allow_next |
+                   (line.takes_command ? style::allow_sticky : 0))
             .run();
     po::variables_map checked;  // Refuses flags that are given twice.
     po::store(parsed, checked);
@@ -205,7 +206,14 @@ Result<Flags> parse_flags(const CommandLine& line, std::span<const std::string> 
   flags.given_.erase(kArgument);
   if (flags.has("help")) return flags;
   const std::size_t most = line.argument.empty() ? 0 : 1;
-  if (positionals.size() > most) {
+  if (line.takes_command) {
+    if (positionals.size() <= most) {
+      return refuse("missing COMMAND; expected `meseta " + line.command + " " + line.argument +
+                    " -- COMMAND`");
+    }
+    flags.command_.assign(positionals.begin() + static_cast<std::ptrdiff_t>(most),
+                          positionals.end());
+  } else if (positionals.size() > most) {
     return refuse("unexpected argument '" + positionals[most] + "'; expected " +
                   (most == 0 ? "only flags" : "one " + line.argument));
   }

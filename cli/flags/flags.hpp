@@ -43,7 +43,8 @@ struct CommandLine {
   std::string summary;  // One sentence, also shown in `meseta help`.
   std::string about;    // What else a user has to know. May be empty.
   std::vector<Flag> flags;
-  bool configurable = false;  // The environment and a file can set flags; see flag_sources.hpp.
+  bool configurable = false;   // The environment and a file can set flags; see flag_sources.hpp.
+  bool takes_command = false;  // A program and its arguments follow the positional argument.
 
   // The known name that is most like this one. Empty: none is similar.
   [[nodiscard]] std::string nearest(std::string name) const;
@@ -59,6 +60,7 @@ class Flags {
   [[nodiscard]] std::vector<std::string> all(const std::string& name) const;
   // The positional argument. Empty: not given.
   [[nodiscard]] const std::string& argument() const { return argument_; }
+  [[nodiscard]] const std::vector<std::string>& command() const { return command_; }
 
   // Sets a flag to a value found at `place`, unless the flag is set already. The value of a flag
   // that takes none is `true` or `false`.
@@ -80,6 +82,7 @@ class Flags {
 
   std::map<std::string, Given> given_;
   std::string argument_;
+  std::vector<std::string> command_;
 };
 
 // `arguments` are those after the subcommand. Each subcommand has the flag `--help`.

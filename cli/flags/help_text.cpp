@@ -112,7 +112,8 @@ std::string help_text(const CommandLine& line, std::size_t width) {
   if (!line.argument.empty()) {
     usage += line.argument_optional ? " [" + line.argument + "]" : " " + line.argument;
   }
-  std::string text = usage + " [FLAGS]\n\n" + wrapped(line.summary, {.width = width});
+  usage += line.takes_command ? " [FLAGS] -- COMMAND [ARGUMENT...]" : " [FLAGS]";
+  std::string text = usage + "\n\n" + wrapped(line.summary, {.width = width});
   if (!line.about.empty()) text += "\n" + wrapped(line.about, {.width = width});
 
   std::vector<Flag> flags = line.flags;

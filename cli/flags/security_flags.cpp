@@ -134,10 +134,11 @@ CommandLine with_client_security(CommandLine line) {
 }
 
 CommandLine with_agent_security(CommandLine line) {
-  return with(std::move(line), {{credential_flag()},
-                                tls_flags(),
-                                authentication_flags("http-credentials", {}, "the log level"),
-                                {client_certificate_flag()}});
+  return with(std::move(line),
+              {{credential_flag()},
+               tls_flags(),
+               authentication_flags("http-credentials", {}, "containers or the log level"),
+               {client_certificate_flag()}});
 }
 
 CommandLine with_master_security(CommandLine line) {

@@ -40,6 +40,11 @@ class Agent : public Component {
   [[nodiscard]] const Attributes& attributes() const { return state_.options.info->attributes; }
   [[nodiscard]] std::size_t tasks() const { return state_.tasks.size(); }
   [[nodiscard]] const Owners& owners() const { return state_.owners; }
+  [[nodiscard]] const Ref<AgentInfo>& info() const { return state_.options.info; }
+  // Those whose results are not acknowledged.
+  [[nodiscard]] std::vector<OperationStatus> operations() const {
+    return state_.outcomes.statuses();
+  }
   // What the launcher was asked to run, custom executors included.
   [[nodiscard]] std::vector<RunTask> launched() const;
   // The tasks that the agent has, with their states, and the latest ones that are completed.

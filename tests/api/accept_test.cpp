@@ -49,7 +49,7 @@ TEST(Accepts, AnInvalidTaskHasTheReasonAndNoResources) {
        "resource 'ports': "},
       {R"("health_check": {"type": "HTTP", "http": {"port": 1, "path": "health"}})",
        "health_check.http.path: expected a path that begins with '/', not 'health'"},
-      {R"("container": {"type": "MESOS", "tty_info": {}})", "container.tty_info: "},
+      {R"("container": {"type": "DOCKER", "tty_info": {}})", "container.tty_info: "},
       {R"("command": {})", "command.value: missing; expected a line for the shell"},
       {R"("command": {"arguments": ["a"]})", "command.value: missing; expected a line"},
       {R"("executor": {"executor_id": {"value": "e"}, "command": {}})",

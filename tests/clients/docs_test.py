@@ -63,6 +63,9 @@ class Docs(unittest.TestCase):
             with self.subTest(page):
                 self.check(f"docs/frameworks/{page}.md", commands=commands)
 
+    def test_commands_in_containers(self):
+        self.check("docs/operators/agent_api.md", commands=10)
+
     def test_a_daemon_at_a_socket_file(self):
         self.check("docs/operators/security.md", commands=19)
 

@@ -108,7 +108,7 @@ class Calls(ClusterTest):
         ports = {"name": "ports", "type": "RANGES", "ranges": {"range": [{"begin": 31005, "end": 31001}]}}
         invalid = {"cpus": {"resources": [scalar("cpus", -1)]}, "ports": {"resources": [ports]},
                    "check": {"health_check": {"type": "HTTP", "http": {"port": 1, "path": "health"}}},
-                   "tty": {"container": {"type": "MESOS", "tty_info": {}}}}
+                   "tty": {"container": {"type": "DOCKER", "tty_info": {}}}}
         self.accept(framework, *({"task_id": {"value": name}, **true, **fields}
                                  for name, fields in invalid.items()),
                     {"task_id": {"value": "valid"}, **true})

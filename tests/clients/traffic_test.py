@@ -14,6 +14,7 @@ import unittest
 sys.path.insert(0, os.path.dirname(__file__))
 
 import docs_test
+from agent_api import AgentApi
 from cluster import Cluster, launched, started, wait_until
 from executor_test import PROGRAM, encoded, executor
 from framework import scalar
@@ -52,6 +53,9 @@ class Statistics(MappedAgent):
                         for what in ("bytes", "packets", "errors", "dropped")}
             metrics = {key.removeprefix(prefix): value for key, value in self.agent.page("/metrics/snapshot").items()}
             pages = [self.statistics("a", page) for page in ("/monitor/statistics", "/monitor/statistics.json", "/containers")]
+            pages += [one["resource_statistics"] for one in AgentApi(self, self.agent.port).call("GET_CONTAINERS")["containers"]
+                      if one["executor_id"]["value"] == "a"]
+            self.assertEqual(len(pages), 4)
             return all({key: page[key] for key in expected} == expected for page in (metrics, *pages))
 
         wait_until(agree, 20)  # The last acknowledgement may be on its way.

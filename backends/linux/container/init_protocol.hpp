@@ -20,6 +20,8 @@
 //   image    what was pulled for the container: `layer` and `image_...` lines of a plan
 //   docker   `PROCESS ADDRESS` of a Docker container that runs: the id of its first process on the
 //            host, and its address, if it has one of its own. Written by meseta-docker only
+//   input    a named pipe to the container's terminal, if it has one
+//   window   a named pipe for changes of that terminal's size, each a `winsize` of ioctl_tty(2)
 //
 // The agent reads the report pipe: a line for each step that has begun, with its microseconds, and
 // after the last one why it failed, if it did. `started` follows when the program runs:
@@ -33,6 +35,7 @@
 //
 //     meseta-init exec INIT TIMEOUT PROGRAM ARGUMENT...     see init/exec_in_container.hpp
 //     meseta-init exec-file INIT TIMEOUT FILE NAME ARGUMENT...     runs FILE, which is told NAME
+//     meseta-init nested INIT OWNER TERMINAL FILE NAME ARGUMENT...     a nested container
 //
 // An agent takes over containers whose init is older, so what is here can only grow.
 //
@@ -44,6 +47,7 @@ namespace meseta::init_protocol {
 // Descriptors that the agent opens for the init.
 inline constexpr int kReportPipe = 3;
 inline constexpr int kLock = 4;
+inline constexpr int kWindowPipe = 3;  // Of a nested container, instead of those and `window`.
 
 // Files in FOLDER.
 inline constexpr const char* kPlanFile = "/plan";
@@ -52,6 +56,8 @@ inline constexpr const char* kPidFile = "/pid";
 inline constexpr const char* kStatusFile = "/status";
 inline constexpr const char* kImageFile = "/image";
 inline constexpr const char* kDockerFile = "/docker";
+inline constexpr const char* kInputFile = "/input";
+inline constexpr const char* kWindowFile = "/window";
 inline constexpr const char* kDraft = ".new";  // Follows the name of a file that is being written.
 
 // In the folder of the container's network (network_folder.hpp).
@@ -76,5 +82,6 @@ inline constexpr const char* kStarted = "started";
 inline constexpr const char* kExec = "exec";
 inline constexpr const char* kExecOlder = "beside";
 inline constexpr const char* kExecFile = "exec-file";
+inline constexpr const char* kNested = "nested";
 
 }  // namespace meseta::init_protocol

@@ -147,6 +147,8 @@ void read_line(ContainerPlan& plan, Words& words) {
     plan.program = words.text();
   } else if (name == "parent") {
     plan.parent = words.text();
+  } else if (name == "terminal") {
+    plan.terminal = words.text();
   } else if (name == "hostname") {
     plan.hostname = words.text();
   } else if (name == "folder") {
@@ -217,6 +219,7 @@ std::string to_text(const ContainerPlan& plan) {
   word("program", plan.program);
   word("parent", plan.parent);
   word("hostname", plan.hostname);
+  word("terminal", plan.terminal);
   word("folder", plan.folder);
   for (const ContainerPlan::Limit& limit : plan.limits) {
     line("limit", std::to_string(limit.resource) + " " + std::to_string(limit.soft) + " " +

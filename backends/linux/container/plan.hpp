@@ -86,6 +86,7 @@ struct ContainerPlan {
   std::vector<Mount> mounts;     // In this order.
   std::string parent;            // The executor's sandbox, on the host; empty: nothing is shared.
   std::string hostname;          // Empty: the host's.
+  std::string terminal;          // Its first size, `ROWS,COLUMNS`; empty: the task has none.
   std::string folder;  // Working folder of the task, in the container; empty: the sandbox.
   std::vector<Limit> limits;
   // Capabilities of the task, a bit each, and those that it could ever get. Nullopt: as its user.

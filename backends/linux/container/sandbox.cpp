@@ -29,6 +29,9 @@ std::mutex& members_mutex() {
 }
 
 fs::path runs_at(const SandboxPlace& place) {
+  if (place.framework.empty()) {
+    return fs::path(place.work) / kStandaloneSandboxes / encoded_file_name(place.executor) / "runs";
+  }
   return fs::path(place.work) / "slaves" / place.agent / "frameworks" /
          encoded_file_name(place.framework) / "executors" / encoded_file_name(place.executor) /
          "runs";
@@ -68,7 +71,7 @@ SandboxPlace sandbox_place(const std::string& work, const RunTask& run) {
   const Text& executor = task.executor ? task.executor->name : task.name;
   return {.work = work,
           .agent = to_string(task.agent),
-          .framework = known_as(run.framework, run.owner),
+          .framework = run.framework.valid() ? known_as(run.framework, run.owner) : "",
           .executor = executor.str()};
 }
 

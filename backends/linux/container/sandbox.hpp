@@ -9,6 +9,8 @@
 //     .../runs/RUN/containers/RUN
 //                 /tasks/TASK               a link to it
 //
+// That of a standalone container, which has no framework, is WORK/containers/ID/runs/RUN.
+//
 // Names come from outside and are percent-encoded. RUN is the id of the container, which is unique
 // on all computers.
 #pragma once
@@ -22,6 +24,8 @@
 #include "engine/event/messages.hpp"
 
 namespace meseta {
+
+inline constexpr const char* kStandaloneSandboxes = "containers";
 
 struct SandboxPlace {
   std::string work;

@@ -55,6 +55,8 @@ class Containerizer {
 
   // As in --containerizers, and in the folders of its containers.
   [[nodiscard]] virtual std::string_view name() const = 0;
+  // The path of the program that stays with each container, and runs commands in it.
+  [[nodiscard]] virtual const std::string& init_program() const = 0;
 
   // Decides whether the container can be run, and how. Changes nothing. Any thread may call it.
   [[nodiscard]] virtual Preparation prepare(const ContainerConfig& container) const = 0;

@@ -32,6 +32,7 @@ class InitContainerizer : public Containerizer {
         isolation_(std::move(isolation)) {}
 
   [[nodiscard]] std::string_view name() const override { return name_; }
+  [[nodiscard]] const std::string& init_program() const override { return init_; }
   [[nodiscard]] Preparation prepare(const ContainerConfig& container) const override;
   void launch(ContainerLaunch launch, std::any plan, Callbacks callbacks) override;
   void recover(const TaskFolder& folder, Callbacks callbacks) override;

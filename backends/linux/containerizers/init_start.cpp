@@ -18,6 +18,7 @@
 #include "backends/linux/os/fault_point.hpp"
 #include "backends/linux/os/spawn.hpp"
 #include "backends/linux/os/try.hpp"
+#include "backends/linux/os/window_size.hpp"
 
 namespace meseta {
 
@@ -86,6 +87,9 @@ Result<void> InitStart::write_plan() {
   plan.fetch =
       fetch_command(programs, launch.command.files, launch.sandboxes, launch.container.owner);
   plan.program = launch.command.program;
+  if (const auto& size = launch.container.wants.terminal) {
+    plan.terminal = window_size_text(size->rows, size->columns);
+  }
   if (!plan.pull.empty()) {
     plan.pull.front().insert(0, programs);
     const std::string store = std::filesystem::absolute(launch.sandboxes.image_store).string();

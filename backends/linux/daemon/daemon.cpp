@@ -85,6 +85,8 @@ Daemon::Daemon(Options options, const Containerizers::Factory& containerizers)
               options_.security.writers},
              master_, agents_.agents(), agents_.launcher()),
       daemon_calls_(reactor_, pages_, master_.authorizer(), {readers_, operator_login(options_)}),
+      agent_api_({reactor_, log_, agents_.launcher(), agents_.executors(), master_.authorizer(),
+                  daemon_calls_, options_.security, options_.master.empty()}),
       http_(
           reactor_,
           [this](const HttpRequest& request, const std::shared_ptr<HttpExchange>& exchange) {
@@ -197,6 +199,7 @@ Result<void> Daemon::add_agents() {
     const auto folder = agents_.add(pages_.info());
     if (!folder) return tl::unexpected(folder.error());
     pages_.add_agent(*folder, agents_.nodes().back());
+    agent_api_.add(agents_.nodes().back(), *agents_.agents().back(), *folder);
   }
   return {};
 }
@@ -247,6 +250,9 @@ HttpServer::Admission Daemon::admission(const HttpRequest& head) {
   const bool is_executor =
       path == "/api/v1/executor" && (head.local || agents_.executors().knows(head));
   if (is_executor) return {};
+  if (path == "/api/v1") {
+    if (auto of_agent = agent_api_.admission(head)) return *std::move(of_agent);
+  }
   if (local_master_ && path == "/api/v1/scheduler")
     return {.refusal = local_master_->refusal(head)};
   if (local_master_ && local_master_->operators().takes_long_body(path, head)) {
@@ -259,6 +265,7 @@ void Daemon::serve(const HttpRequest& request, const std::shared_ptr<HttpExchang
   if (local_master_ && local_master_->redirect(request, exchange)) return;
   const std::string_view path = route(request.path);
   if (path == "/api/v1/executor") return agents_.executors().handle(request, exchange);
+  if (path == "/api/v1" && agent_api_.handle(request, exchange)) return;
   if (local_master_ && local_master_->handle(path, request, exchange)) return;
   show(path, request, exchange);
 }

@@ -16,6 +16,7 @@
 #include "backends/linux/daemon/daemon_options.hpp"
 #include "backends/linux/daemon/local_agents.hpp"
 #include "backends/linux/daemon/local_master.hpp"
+#include "backends/linux/endpoints/agent/agent_api.hpp"
 #include "backends/linux/endpoints/daemon_calls.hpp"
 #include "backends/linux/log/engine_observer.hpp"
 #include "backends/linux/net/authenticator.hpp"
@@ -82,6 +83,7 @@ class Daemon {
   Login readers_;
   DaemonPages pages_;
   DaemonCalls daemon_calls_;
+  AgentApi agent_api_;
   HttpServer http_;
 };
 

@@ -33,6 +33,11 @@ class ExecutorEndpoint {
   [[nodiscard]] bool knows(const HttpRequest& head) const {
     return caller(head.header("Authorization")).has_value();
   }
+  // The id of the container whose executor has the token of the request.
+  [[nodiscard]] std::optional<std::string> container_of(const HttpRequest& head) const {
+    const auto executor = caller(head.header("Authorization"));
+    return executor ? std::optional(executor->claims.container) : std::nullopt;
+  }
   void handle(const HttpRequest& request, const std::shared_ptr<HttpExchange>& exchange);
 
  private:

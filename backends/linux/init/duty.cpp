@@ -32,13 +32,17 @@ bool has_parent(std::string_view life) {
   return space == std::string_view::npos || std::atoi(life.data() + space + 1) == getppid();
 }
 
-}  // namespace
-
-bool begin_duty(const char* life, sigset_t& signals) {
+void set_signals(sigset_t& signals) {
   sigemptyset(&signals);
   for (const int signal : {SIGCHLD, SIGTERM, SIGQUIT}) sigaddset(&signals, signal);
   sigprocmask(SIG_BLOCK, &signals, nullptr);
   signal(SIGPIPE, SIG_IGN);
+}
+
+}  // namespace
+
+bool begin_duty(const char* life, sigset_t& signals) {
+  set_signals(signals);
   // A socket of the agent would stay open with the task.
   close_range(protocol::kLock + 1, UINT_MAX, 0);
   fcntl(protocol::kReportPipe, F_SETFD, FD_CLOEXEC);
@@ -49,6 +53,26 @@ bool begin_duty(const char* life, sigset_t& signals) {
   // If the agent ended before the line above, there is no signal. The kernel gives this process
   // another parent when the agent's last thread ends, but may close its files somewhat later.
   return has_parent(life) && has_agent();
+}
+
+bool begin_command(int last, sigset_t& signals) {
+  const pid_t agent = getppid();
+  close_range(static_cast<unsigned>(last) + 1, UINT_MAX, 0);
+  set_signals(signals);
+  prctl(PR_SET_CHILD_SUBREAPER, 1);
+  prctl(PR_SET_PDEATHSIG, SIGQUIT);
+  return getppid() == agent;
+}
+
+void end_by_signal(int number) {
+  prctl(PR_SET_DUMPABLE, 0);
+  signal(number, SIG_DFL);
+  sigset_t others;
+  sigfillset(&others);
+  sigdelset(&others, number);
+  sigprocmask(SIG_SETMASK, &others, nullptr);
+  raise(number);
+  _exit(1);
 }
 
 void report(const std::string& text) {

@@ -21,4 +21,11 @@ void report(const std::string& text);
 // `status`: as from waitpid(2).
 [[nodiscard]] std::string end_text(int status);
 
+// As begin_duty(), for a command in a container that runs already. It ends with the agent, and
+// keeps the descriptors up to `last`. False: the agent has ended.
+[[nodiscard]] bool begin_command(int last, sigset_t& signals);
+
+// Ends this process with the signal that has ended its program, but without a core dump.
+[[noreturn]] void end_by_signal(int number);
+
 }  // namespace meseta::init

@@ -14,6 +14,7 @@ void ErrorPipe::check(bool done, std::string_view what) const {
 
 void ErrorPipe::fail(std::string_view error) const {
   static_cast<void>(write(pipe_, error.data(), error.size()));
+  if (pipe_ == STDERR_FILENO) static_cast<void>(write(pipe_, "\n", 1));
   _exit(127);
 }
 

@@ -9,6 +9,12 @@
 //
 // This process ends as the command does: with its exit code, or killed if the command was killed.
 // SIGQUIT ends both, as do the timeout and the end of the process that started this one.
+//
+//     meseta-init nested INIT OWNER TERMINAL FILE NAME ARGUMENT...
+//
+// A nested container is the same, but it has the input and output of this process, and no timeout.
+// OWNER is as in init_protocol.hpp; empty: the task's user. TERMINAL is `ROWS,COLUMNS`; empty:
+// none. This process ends with the exit code or the signal of the command.
 #pragma once
 
 #include <string>
@@ -17,5 +23,8 @@ namespace meseta::init {
 
 // `arguments`: from INIT on. `program_arguments`: of the program `file`, with its name.
 int exec_in_container(char** arguments, const std::string& file, char** program_arguments);
+
+// `arguments`: from INIT on.
+int run_nested(char** arguments);
 
 }  // namespace meseta::init

@@ -42,6 +42,7 @@
 #include "backends/linux/init/privileges.hpp"
 #include "backends/linux/init/program.hpp"
 #include "backends/linux/init/progress.hpp"
+#include "backends/linux/init/terminal.hpp"
 
 namespace meseta::init {
 namespace {
@@ -58,6 +59,7 @@ struct Task {
   ContainerPlan plan;
   Progress progress;
   sigset_t signals;  // That this process waits for.
+  Terminal* terminal = nullptr;
 };
 
 // Why the container's cgroups could not be made; empty if they are there.
@@ -80,9 +82,9 @@ std::string make_cgroups(const ContainerPlan& plan) {
 }
 
 [[noreturn]] void run_task(const Task& task, const ErrorPipe& errors) {
-  setpgid(0, 0);
   const ContainerPlan& plan = task.plan;
   add_image_variables(plan);
+  task.terminal->enter(task.user.uid, errors);
   if (plan.by_image) {
     std::vector<std::string> words = image_program(plan, task.program, errors);
     exec_program(plan, task.user, words.front(), pointers(words).data(), errors);
@@ -172,7 +174,12 @@ std::optional<std::string> await_launch(int errors) {
 }
 
 // Returns the status of the container, when none of its processes is left.
-std::string run_container(const Task& task) {
+std::string run_container(Task task) {
+  Terminal terminal;
+  task.terminal = &terminal;
+  if (!task.plan.terminal.empty() && !terminal.open_in(task.folder, task.plan.terminal)) {
+    return status_text(protocol::kUnlaunchable, std::string("terminal: ") + strerror(errno));
+  }
   std::array<int, 2> errors{};
   std::array<int, 2> end_pipe{};
   if (pipe2(errors.data(), O_CLOEXEC) != 0 || pipe2(end_pipe.data(), O_CLOEXEC) != 0) {
@@ -193,6 +200,7 @@ std::string run_container(const Task& task) {
                  : status_text(protocol::kKilled, end_text(SIGKILL));
   }
   task.progress.enter(Progress::Step::Done);
+  terminal.start();
   setpgid(first, first);  // The child does so, too, as either may be first.
   report(task.progress.text() + protocol::kStarted);
   close(protocol::kReportPipe);
@@ -232,7 +240,7 @@ int main(char** arguments) {
     report(task.progress.text(why));
     return end(status_text(protocol::kUnlaunchable, why));
   }
-  return end(run_container(task));
+  return end(run_container(std::move(task)));
 }
 
 }  // namespace
@@ -247,6 +255,7 @@ int main(int argc, char** argv) {
   if (first == protocol::kExecFile && argc > 5) {
     return meseta::init::exec_in_container(argv + 2, argv[4], argv + 5);
   }
+  if (first == protocol::kNested && argc > 6) return meseta::init::run_nested(argv + 2);
   if (argc < 6) {
     std::fprintf(stderr, "meseta-init: started by agents only; run `meseta agent`\n");
     return 2;

@@ -69,7 +69,8 @@ void exec_program(const ContainerPlan& plan, const Ids& owner, const std::string
   sigset_t none;
   sigemptyset(&none);
   sigprocmask(SIG_SETMASK, &none, nullptr);
-  signal(SIGPIPE, SIG_DFL);
+  // A shell ignores the last two for an agent that it starts in the background, and nohup SIGHUP.
+  for (const int number : {SIGPIPE, SIGHUP, SIGINT, SIGQUIT}) signal(number, SIG_DFL);
   lower_file_limit();
   drop_privileges(plan, owner, errors);
   const std::string here = "./" + file;

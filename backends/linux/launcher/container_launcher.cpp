@@ -186,6 +186,7 @@ void ContainerLauncher::started(const Key& key, const std::string& container) {
   if (its == nullptr) return;
   its->started = true;
   its->since = reactor_.clock().now();
+  if (listener_.started && listener_.started(key.agent, {key.framework, key.task})) return;
   reactor_.loop().post(key.agent, TaskStarted{key.framework, key.task}, its->since);
   reactor_.turn();
   fault_point("start: told");
@@ -217,8 +218,9 @@ void ContainerLauncher::ended(const Key& key, const std::string& container,
 
 void ContainerLauncher::report(const Key& key, const ContainerEnd& end) {
   agents_.at(key.agent).parents.ended({key.framework, key.task});
-  reactor_.loop().post(key.agent, task_report(key.framework, key.task, end),
-                       reactor_.clock().now());
+  TaskEnded told = task_report(key.framework, key.task, end);
+  if (listener_.ended && listener_.ended(key.agent, told)) return;
+  reactor_.loop().post(key.agent, std::move(told), reactor_.clock().now());
   reactor_.turn();
 }
 
@@ -301,6 +303,17 @@ std::optional<api::ContainerFacts> ContainerLauncher::find_container(
     facts.networks = status->cni;
   }
   return facts;
+}
+
+std::optional<HostLauncher::StartedContainer> ContainerLauncher::find_started(
+    NodeId agent, const TaskId& task) const {
+  const auto found = tasks_.find({agent, task.framework, task.name});
+  if (found == tasks_.end() || !found->second.started) return std::nullopt;
+  const Task& its = found->second;
+  const auto status = its.containerizer->known_status(its.container);
+  if (!status || !status->pid) return std::nullopt;
+  return StartedContainer{*status->pid, its.containerizer->init_program(), its.folder.path(),
+                          its.folder.sandbox()};
 }
 
 std::string ContainerLauncher::container_of(NodeId agent, FrameworkId framework,

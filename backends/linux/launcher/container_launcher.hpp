@@ -53,6 +53,9 @@ class ContainerLauncher final : public HostLauncher {
                 std::function<void(RunningContainers)> done) override;
   [[nodiscard]] std::optional<api::ContainerFacts> find_container(
       NodeId agent, const TaskId& task, const std::string& executor) const override;
+  [[nodiscard]] std::optional<StartedContainer> find_started(NodeId agent,
+                                                             const TaskId& task) const override;
+  void listen(const Listener& listener) override { listener_ = listener; }
 
  private:
   void sweep(NodeId agent);
@@ -100,6 +103,7 @@ class ContainerLauncher final : public HostLauncher {
   std::shared_ptr<Containerizers> containerizers_;
   SandboxOptions sandboxes_;
   ContainerObserver observer_;
+  Listener listener_;
   std::map<NodeId, Agent> agents_;
   std::map<Key, Task> tasks_;
   std::uint64_t launches_ = 0;

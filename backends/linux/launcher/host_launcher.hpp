@@ -62,6 +62,25 @@ class HostLauncher : public Launcher {
       NodeId /*agent*/, const TaskId& /*task*/, const std::string& /*executor*/) const {
     return std::nullopt;
   }
+
+  // A container whose program runs.
+  struct StartedContainer {
+    int init = 0;         // The process id of its init,
+    std::string program;  // and the path of that program.
+    std::string folder;   // See TaskFolder.
+    std::string sandbox;
+  };
+  [[nodiscard]] virtual std::optional<StartedContainer> find_started(NodeId /*agent*/,
+                                                                     const TaskId& /*task*/) const {
+    return std::nullopt;
+  }
+
+  // Hears of each task before its agent does. True: the agent is not told.
+  struct Listener {
+    std::function<bool(NodeId, const TaskId&)> started;
+    std::function<bool(NodeId, const TaskEnded&)> ended;
+  };
+  virtual void listen(const Listener& /*listener*/) {}
 };
 
 using MakeLauncher = std::function<std::unique_ptr<HostLauncher>(Reactor&)>;

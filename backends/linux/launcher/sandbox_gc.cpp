@@ -60,6 +60,21 @@ std::size_t remove_runs(const fs::path& runs, const Look& look) {
   return removed;
 }
 
+std::size_t remove_executors(const fs::path& all, const Look& look) {
+  std::size_t removed = 0;
+  std::error_code error;
+  for (const fs::path& executor : entries(all)) {
+    const fs::path runs = executor / "runs";
+    removed += remove_runs(runs, look);
+    // A new run may have begun meanwhile.
+    if (!fs::exists(runs / "latest", error)) fs::remove(runs / "latest", error);
+    fs::remove(runs, error);
+    fs::remove(executor, error);
+  }
+  fs::remove(all, error);
+  return removed;
+}
+
 // The sandboxes of a group's tasks, while their executor is still needed.
 std::size_t remove_members(const Look& look) {
   std::size_t removed = 0;
@@ -94,18 +109,11 @@ std::size_t SandboxGc::remove(const std::string& work, Duration age_max,
       fs::file_time_type::clock::now() - std::chrono::nanoseconds(std::max(age_max, kDelayMin).ns);
   const Look look{oldest, TaskFolder::sandboxes(work), stopped};
   std::size_t removed = remove_members(look);
+  removed += remove_executors(fs::path(work) / kStandaloneSandboxes, look);
   std::error_code error;
   for (const fs::path& agent : entries(fs::path(work) / "slaves")) {
     for (const fs::path& framework : entries(agent / "frameworks")) {
-      for (const fs::path& executor : entries(framework / "executors")) {
-        const fs::path runs = executor / "runs";
-        removed += remove_runs(runs, look);
-        // A new run may have begun meanwhile.
-        if (!fs::exists(runs / "latest", error)) fs::remove(runs / "latest", error);
-        fs::remove(runs, error);
-        fs::remove(executor, error);
-      }
-      fs::remove(framework / "executors", error);
+      removed += remove_executors(framework / "executors", look);
       if (!fs::exists(framework / "executors", error))
         fs::remove(framework / kFrameworkFile, error);
       fs::remove(framework, error);

@@ -16,9 +16,11 @@ std::string duration_text(Duration span) {
 std::vector<std::string> task_variables(const SandboxPlace& place, const TaskInfo& task,
                                         const std::optional<HostLauncher::Access>& access) {
   std::vector<std::string> variables{
-      "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin",
-      "MESOS_FRAMEWORK_ID=" + place.framework, "MESOS_SLAVE_ID=" + place.agent,
-      "MESOS_EXECUTOR_ID=" + place.executor};
+      "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"};
+  if (place.framework.empty()) return variables;  // A standalone container.
+  variables.insert(variables.end(),
+                   {"MESOS_FRAMEWORK_ID=" + place.framework, "MESOS_SLAVE_ID=" + place.agent,
+                    "MESOS_EXECUTOR_ID=" + place.executor});
   if (task.command) variables.push_back("MESOS_TASK_ID=" + task.name.str());
   if (!task.role.empty()) variables.push_back("MESOS_ALLOCATION_ROLE=" + task.role.str());
   if (access) {

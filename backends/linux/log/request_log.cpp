@@ -37,6 +37,9 @@ class LoggedExchange final : public HttpExchange {
     log_answer(log_, head.status, method_, path_, {});
     return exchange_->stream(std::move(head));
   }
+  void receive(std::optional<Duration> timeout, const Received& received) override {
+    exchange_->receive(timeout, received);
+  }
   bool disconnected() override { return exchange_->disconnected(); }
   void upgrade(std::function<void(std::shared_ptr<FrameStream>)> upgraded) override {
     exchange_->upgrade(std::move(upgraded));

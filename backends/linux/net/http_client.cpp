@@ -3,12 +3,13 @@
 #include <algorithm>
 #include <array>
 #include <boost/asio/io_context.hpp>
+#include <boost/asio/write.hpp>
 #include <boost/beast/core.hpp>
 #include <boost/beast/http.hpp>
-#include <charconv>
 #include <optional>
 
 #include "backends/linux/net/address.hpp"
+#include "backends/linux/net/record_io.hpp"
 #include "backends/linux/net/socket.hpp"
 
 namespace meseta {
@@ -32,7 +33,8 @@ class Wire {
         authorization_(caller.authorization),
         timeout_(timeout) {}
 
-  Result<void> ask(const std::string& address, const HttpRequest& from) {
+  Result<void> ask(const std::string& address, const HttpRequest& from,
+                   const HttpClient::NextPart& next) {
     std::optional<Result<void>> ready;
     socket_->connect(address, [&ready](const Result<void>& result) { ready = result; });
     run_until(ready);
@@ -43,6 +45,7 @@ class Wire {
     request.set(http::field::host, host_header(address));
     if (!authorization_.empty()) request.set(http::field::authorization, authorization_);
     for (const auto& [name, value] : from.headers) request.set(name, value);
+    if (next) return send_parts(request, next);
     request.body() = from.body;
     request.prepare_payload();
     const error_code error = done([&](auto&& end) { http::async_write(*socket_, request, end); });
@@ -67,6 +70,25 @@ class Wire {
   }
 
  private:
+  Result<void> send_parts(http::request<http::string_body>& request,
+                          const HttpClient::NextPart& next) {
+    request.chunked(true);
+    error_code ignored;  // A socket file has no delay.
+    socket_->native().set_option(asio::ip::tcp::no_delay(true), ignored);
+    http::request_serializer<http::string_body> head(request);
+    error_code error = done([&](auto&& end) { http::async_write_header(*socket_, head, end); });
+    for (bool last = false; !last && !error;) {
+      const std::string part = next();
+      last = part.empty();
+      const std::string chunk =
+          last ? beast::buffers_to_string(http::make_chunk_last())
+               : beast::buffers_to_string(http::make_chunk(asio::buffer(part)));
+      error = done([&](auto&& end) { asio::async_write(*socket_, asio::buffer(chunk), end); });
+    }
+    if (error) return refuse(reason_of(error));
+    return {};
+  }
+
   template <class Start>
   error_code done(Start&& start) {
     socket_->expires_after(timeout_);
@@ -103,8 +125,9 @@ class Records final : public RecordStream {
 
   void set_timeout(Duration timeout) { wire_.set_timeout(timeout); }
 
-  Result<void> ask(const std::string& address, const HttpRequest& request) {
-    if (auto asked = wire_.ask(address, request); !asked) return asked;
+  Result<void> ask(const std::string& address, const HttpRequest& request,
+                   const HttpClient::NextPart& next = {}) {
+    if (auto asked = wire_.ask(address, request, next); !asked) return asked;
     parser_.body_limit(boost::none);
     if (const error_code error = wire_.read_head(parser_)) return refuse(wire_.reason_of(error));
     head_ = {.status = parser_.get().result_int(), .headers = headers_of(parser_.get())};
@@ -114,18 +137,9 @@ class Records final : public RecordStream {
 
   Result<std::string> next() override {
     for (;;) {
-      const std::size_t line = unread_.find('\n');
-      if (line != std::string::npos) {
-        std::size_t size = 0;
-        const auto end = std::from_chars(unread_.data(), unread_.data() + line, size).ptr;
-        if (end != unread_.data() + line || size > kRecordMax)
-          return refuse("invalid record in the answer");
-        if (unread_.size() >= line + 1 + size) {
-          std::string record = unread_.substr(line + 1, size);
-          unread_.erase(0, line + 1 + size);
-          return record;
-        }
-      }
+      auto record = take_record(unread_, kRecordMax);
+      if (!record) return refuse("invalid record in the answer");
+      if (*record) return **std::move(record);
       if (auto more = read_some(); !more) return tl::unexpected(more.error());
     }
   }
@@ -135,7 +149,7 @@ class Records final : public RecordStream {
     while (unread_.size() < kRecordMax && read_some()) continue;
     return std::move(unread_);
   }
-  [[nodiscard]] bool whole() const { return parser_.is_done(); }
+  [[nodiscard]] bool whole() const override { return parser_.is_done(); }
 
  private:
   Result<void> read_some() {
@@ -216,6 +230,16 @@ Result<HttpResponse> HttpClient::ask(const HttpRequest& request) const {
   response.body = (*answer)->rest();
   if (!(*answer)->whole())
     return refuse(addresses_.front() + ": the connection was lost before the end of the answer");
+  return response;
+}
+
+Result<HttpResponse> HttpClient::upload(const HttpRequest& request, const NextPart& next) const {
+  Records answer(caller_, days(365));
+  if (auto asked = answer.ask(addresses_.front(), request, next); !asked) {
+    return refuse(addresses_.front() + ": " + asked.error().message);
+  }
+  HttpResponse response = answer.head();
+  response.body = answer.rest();
   return response;
 }
 

@@ -5,6 +5,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <string>
 #include <utility>
@@ -28,6 +29,8 @@ class RecordStream {
   [[nodiscard]] virtual const HttpResponse& head() const = 0;
   // Waits for the next record. An error if the stream has ended.
   [[nodiscard]] virtual Result<std::string> next() = 0;
+  // Whether the server has ended the stream, and nothing of it was lost.
+  [[nodiscard]] virtual bool whole() const = 0;
 };
 
 class HttpClient {
@@ -50,6 +53,10 @@ class HttpClient {
   [[nodiscard]] Result<HttpResponse> ask(const HttpRequest& request) const;
   // With any status but 200 an error, which is the body of the response.
   [[nodiscard]] Result<std::unique_ptr<RecordStream>> listen(const HttpRequest& request) const;
+  // Sends a body in parts, until `next` returns an empty one. The server can take any time to read
+  // them. Only the first address is tried, and redirects are not followed.
+  using NextPart = std::function<std::string()>;
+  [[nodiscard]] Result<HttpResponse> upload(const HttpRequest& request, const NextPart& next) const;
 
  private:
   std::vector<std::string> addresses_;

@@ -79,6 +79,8 @@ class Connection final : public HttpExchange,
   void answer(HttpResponse from) override {
     const auto& request = reader_.message();
     auto answer = std::make_shared<Answer>();
+    received_ = nullptr;
+    drains_ = !reader_.complete();
     answer->message.result(from.status);
     answer->message.keep_alive(request.keep_alive() && !drains_);
     if (from.status < 300 && request.method() == http::verb::post) place_.set_useful();
@@ -110,6 +112,20 @@ class Connection final : public HttpExchange,
                                  error_code error, std::size_t) { self->written(error); });
     await_disconnect();
     return shared_from_this();
+  }
+
+  void receive(std::optional<Duration> timeout, const Received& received) override {
+    received_ = received;
+    receiving_ = true;
+    if (timeout) socket_->expires_after(*timeout);
+    reader_.read_part([self = shared_from_this()](const std::optional<HttpResponse>& failure) {
+      self->receiving_ = false;
+      if (!self->received_) return self->await_disconnect();
+      self->socket_->expires_never();
+      const HttpPart part = self->reader_.complete() ? HttpPart::Last : HttpPart::More;
+      const std::string text = std::exchange(self->reader_.message().body(), {});
+      std::exchange(self->received_, nullptr)(text, failure ? HttpPart::Broken : part);
+    });
   }
 
   bool disconnected() override { return socket_->disconnected(); }
@@ -162,6 +178,7 @@ class Connection final : public HttpExchange,
     if (admission.refusal) return refuse(*admission.refusal);
     if (request_.principal) place_.leave();
     const bool fits = reader_.body_length() <= admission.body;
+    streamed_ = admission.streamed && fits;
     if (!fits || !reader_.awaits_continue()) return read_body(admission.body);
     static constexpr std::string_view kContinue = "HTTP/1.1 100 Continue\r\n\r\n";
     asio::async_write(
@@ -172,15 +189,21 @@ class Connection final : public HttpExchange,
         });
   }
 
+  void handle() {
+    place_.leave();
+    socket_->expires_never();  // The handler may take its time.
+    if (streamed_) socket_->probe_peer();
+    HttpRequest request = std::exchange(request_, {});
+    request.body = std::exchange(reader_.message().body(), {});
+    service_.handler(request, shared_from_this());
+  }
+
   void read_body(std::size_t bytes_max) {
+    if (streamed_) return handle();
     reader_.read_body(bytes_max,
                       [self = shared_from_this()](const std::optional<HttpResponse>& failure) {
                         if (failure) return self->refuse_rest(*failure);
-                        self->place_.leave();
-                        self->socket_->expires_never();  // The handler may take its time.
-                        HttpRequest request = std::exchange(self->request_, {});
-                        request.body = std::move(self->reader_.message().body());
-                        self->service_.handler(request, self);
+                        self->handle();
                       });
   }
 
@@ -196,7 +219,6 @@ class Connection final : public HttpExchange,
   // Answers a request that may not have been read to its end. Then the connection is closed.
   void refuse_rest(const HttpResponse& response) {
     if (response.status == 0) return shut();
-    drains_ = !reader_.complete();
     answer(response);
   }
 
@@ -273,8 +295,8 @@ class Connection final : public HttpExchange,
     // If data arrives at a closed connection, the client can lose the answer (RFC 9112, 9.6).
     place_.wait();
     socket_->end_sending();
-    socket_->expires_after(limits_.part);
-    await_disconnect();
+    socket_->expires_after(streamed_ ? limits_.whole : limits_.part);
+    if (!receiving_) await_disconnect();
   }
 
   void write_next() {
@@ -307,6 +329,7 @@ class Connection final : public HttpExchange,
 
   // Ignores what the client sends, until it disconnects.
   void await_disconnect() {
+    receiving_ = true;
     socket_->async_read_some(asio::buffer(ignored_),
                              [self = shared_from_this()](error_code error, std::size_t) {
                                if (error) return self->shut();
@@ -335,6 +358,9 @@ class Connection final : public HttpExchange,
   std::string sending_;
   std::function<void()> closed_;
   std::vector<std::function<void()>> sent_;
+  Received received_;
+  bool streamed_ = false;   // The handler receives the body in parts.
+  bool receiving_ = false;  // A read of such a part, or of what is ignored, is under way.
   bool local_ = false;
   bool writing_ = false;
   bool closing_ = false;

@@ -4,9 +4,11 @@
 
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 
 #include "backends/linux/net/http_message.hpp"
+#include "engine/base/time.hpp"
 
 namespace meseta {
 
@@ -41,6 +43,12 @@ class HttpExchange {
   // Exactly one of answer, stream and upgrade must be called.
   virtual void answer(HttpResponse response) = 0;
   virtual std::shared_ptr<HttpStream> stream(HttpResponse head) = 0;
+  // For a body that was admitted as `streamed`: calls `received` with its next part, unless the
+  // request is answered before. If that takes longer than `timeout`, the body is broken.
+  using Received = std::function<void(const std::string& text, HttpPart part)>;
+  virtual void receive(std::optional<Duration> /*timeout*/, const Received& received) {
+    received({}, HttpPart::Last);
+  }
   // Whether the client has closed the connection.
   [[nodiscard]] virtual bool disconnected() = 0;
   // Turns the connection into a stream of frames.

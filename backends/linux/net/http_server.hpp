@@ -29,6 +29,9 @@ class HttpServer {
   struct Admission {
     std::optional<HttpResponse> refusal;  // The answer, if it is not.
     std::size_t body = 64U << 20U;        // Bytes that it can have.
+    // The handler is called without the body, and receives it in parts. A body in chunks then has
+    // no limit.
+    bool streamed = false;
   };
   // Calls `decided` once, now or later. `head` has no body yet. It exists until then, and its
   // principal can be set.

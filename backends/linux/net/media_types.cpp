@@ -56,15 +56,16 @@ std::string_view media_type(api::Encoding encoding) {
   return encoding == api::Encoding::Json ? kJson : kProtobuf;
 }
 
-tl::expected<api::Encoding, HttpResponse> encoding_of(const HttpRequest& request) {
-  std::string_view rest = request.header("Content-Type");
+tl::expected<api::Encoding, HttpResponse> encoding_of(const HttpRequest& request,
+                                                      const std::string& header) {
+  std::string_view rest = request.header(header);
   const std::string_view type = take_until(';', rest);  // Both types have no parameters.
   if (same_name(type, kJson)) return api::Encoding::Json;
   if (same_name(type, kProtobuf)) return api::Encoding::Protobuf;
   if (type.empty())
     return tl::unexpected(refused(
-        400, "The Content-Type is missing: expected application/json or application/x-protobuf"));
-  return tl::unexpected(refused(415, "Content-Type: '" + std::string(type) +
+        400, "The " + header + " is missing: expected application/json or application/x-protobuf"));
+  return tl::unexpected(refused(415, header + ": '" + std::string(type) +
                                          "': expected application/json or application/x-protobuf"));
 }
 

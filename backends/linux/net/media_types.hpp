@@ -13,7 +13,8 @@ namespace meseta {
 [[nodiscard]] std::string_view media_type(api::Encoding encoding);
 
 // The encoding of the request's body. An error is the answer to the client.
-[[nodiscard]] tl::expected<api::Encoding, HttpResponse> encoding_of(const HttpRequest& request);
+[[nodiscard]] tl::expected<api::Encoding, HttpResponse> encoding_of(
+    const HttpRequest& request, const std::string& header = "Content-Type");
 
 // The encoding for an Accept header; JSON if it accepts both, nothing if it accepts neither.
 [[nodiscard]] std::optional<api::Encoding> accepted(std::string_view accept);

@@ -36,6 +36,7 @@ void RequestReader::read_head(Done done) {
   parser_->header_limit(static_cast<std::uint32_t>(limits_.header));
   parser_->body_limit(boost::none);  // read_body() sets it.
   body_max_.reset();
+  in_parts_ = false;
   share_.drop();
   if (buffer_.size() == 0 && buffer_.capacity() > kHeadPart) buffer_ = {};
   socket_->expires_never();
@@ -46,6 +47,12 @@ void RequestReader::read_body(std::size_t bytes_max, Done done) {
   body_max_ = bytes_max;
   if (body_length() > bytes_max) return done(too_long(bytes_max));
   parser_->body_limit(bytes_max);
+  parse(std::move(done));
+}
+
+void RequestReader::read_part(Done done) {
+  body_max_ = SIZE_MAX;
+  in_parts_ = true;
   parse(std::move(done));
 }
 
@@ -93,6 +100,7 @@ void RequestReader::parse(Done done) {
   if (error && error != http::error::need_more) {
     return done(refused(400, "The request is malformed: " + error.message()));
   }
+  if (in_parts_ && !message().body().empty()) return done({});
   if (!count_bytes()) {
     return done(refused(503, "Too many requests are being received; try again later"));
   }
@@ -106,7 +114,8 @@ bool RequestReader::count_bytes() {
 
 void RequestReader::read(Done done) {
   // Between requests the client can take its time.
-  if (parser_->got_some() || buffer_.size() > 0) socket_->expires_after(limits_.part);
+  if (!in_parts_ && (parser_->got_some() || buffer_.size() > 0))
+    socket_->expires_after(limits_.part);
   const std::size_t free = buffer_.capacity() - buffer_.size();
   socket_->async_read_some(buffer_.prepare(std::max(free, body_max_ ? kBodyPart : kHeadPart)),
                            [this, done = std::move(done)](error_code error, std::size_t size) {

@@ -44,6 +44,8 @@ class RequestReader {
   // `done` keeps the reader alive. It may be called at once.
   void read_head(Done done);
   void read_body(std::size_t bytes_max, Done done);
+  // Reads until message() has a part of the body, or is complete. The caller sets the deadline.
+  void read_part(Done done);
 
   // What has been read of the request.
   [[nodiscard]] Message& message() { return parser_->get(); }
@@ -69,6 +71,7 @@ class RequestReader {
       std::in_place};
   ByteBudget::Share share_;
   std::optional<std::size_t> body_max_;  // Set while the body is being read.
+  bool in_parts_ = false;
 };
 
 }  // namespace meseta

@@ -183,6 +183,16 @@ void Socket::close() {
       [self = shared_from_this()](error_code) { self->shutdown_timer_.cancel(); });
 }
 
+void Socket::probe_peer() {
+  const auto set = [this](int level, int name, int value) {
+    setsockopt(socket_.native_handle(), level, name, &value, sizeof value);
+  };
+  set(SOL_SOCKET, SO_KEEPALIVE, 1);
+  set(IPPROTO_TCP, TCP_KEEPIDLE, 60);
+  set(IPPROTO_TCP, TCP_KEEPINTVL, 10);
+  set(IPPROTO_TCP, TCP_KEEPCNT, 6);
+}
+
 void Socket::end_sending() {
   error_code ignored;
   if (!secure()) socket_.shutdown(asio::socket_base::shutdown_send, ignored);

@@ -50,6 +50,8 @@ class Socket : public std::enable_shared_from_this<Socket> {
   // set again for a later deadline, but checks it when it goes off.
   void expires_after(Duration span);
   void expires_never() { deadline_ = Clock::time_point::max(); }
+  // Operations fail when the peer's computer has not answered for two minutes.
+  void probe_peer();
   // The text for the error of an operation, which may be due to the deadline.
   [[nodiscard]] std::string reason_of(boost::system::error_code error) const;
   void close();  // Data that was written is still sent. Pending operations fail.

@@ -14,9 +14,6 @@
 
 namespace meseta {
 
-namespace {
-
-// The limits that the framework asked for, where the isolators of the agent have none.
 ContainerUsage with_limits(ContainerUsage usage, const TaskInfo& task) {
   constexpr std::int64_t kNone = std::numeric_limits<std::int64_t>::max();
   constexpr std::int64_t kThousandths = 1'000;
@@ -33,6 +30,8 @@ ContainerUsage with_limits(ContainerUsage usage, const TaskInfo& task) {
   }
   return usage;
 }
+
+namespace {
 
 // Writes the fields that have a value.
 struct UsageWriter {

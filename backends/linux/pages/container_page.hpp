@@ -32,6 +32,8 @@ struct ContainerPage {
              JsonWriter& json) const;
 };
 
+// Adds the limits that the framework asked for, where the isolators of the agent have none.
+[[nodiscard]] ContainerUsage with_limits(ContainerUsage usage, const TaskInfo& task);
 // In the format of ResourceStatistics.
 void write_usage(const ContainerUsage& usage, Time now, JsonWriter& json);
 

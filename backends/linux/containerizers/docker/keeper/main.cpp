@@ -17,7 +17,7 @@
 
 #include "backends/linux/container/init_protocol.hpp"
 #include "backends/linux/containerizers/docker/container_processes.hpp"
-#include "backends/linux/containerizers/docker/keeper/check.hpp"
+#include "backends/linux/containerizers/docker/keeper/exec.hpp"
 #include "backends/linux/containerizers/docker/keeper/launch.hpp"
 #include "backends/linux/containerizers/docker/keeper/watch.hpp"
 #include "backends/linux/containerizers/docker/keeper_protocol.hpp"
@@ -123,6 +123,11 @@ int main(int argc, char** argv) {
     std::vector<std::string> command(argv + 5, argv + argc);
     command.front() = argv[4];
     return meseta::docker::check(argv[2], argv[3], command);
+  }
+  if (first == protocol::kNested && argc > 6) {
+    std::vector<std::string> command(argv + 6, argv + argc);
+    command.front() = argv[5];
+    return meseta::docker::run_nested(argv + 2, command);
   }
   if (argc < 6) {
     std::fprintf(stderr, "meseta-docker: started by agents only; run `meseta agent`\n");

@@ -29,6 +29,7 @@ void write_all(int file, std::string_view data) {
 }  // namespace
 
 void Streams::write(std::string_view part) {
+  if (terminal_) return write_all(STDOUT_FILENO, part);
   unread_.append(part);
   std::string_view left = unread_;
   while (left.size() >= kHeadBytes && left.size() - kHeadBytes >= size_in(left)) {

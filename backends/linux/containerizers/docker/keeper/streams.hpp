@@ -10,9 +10,13 @@ namespace meseta::docker {
 
 class Streams {
  public:
+  // The output of a terminal has no frames.
+  explicit Streams(bool terminal = false) : terminal_(terminal) {}
+
   void write(std::string_view part);
 
  private:
+  bool terminal_;
   std::string unread_;
 };
 

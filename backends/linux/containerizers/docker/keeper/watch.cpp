@@ -143,7 +143,7 @@ void Watch::find_again() {
   if (!output_) {
     const std::string follow = ended_ ? "" : "follow=1&";
     output_ = begin("GET", "/logs?" + follow + "stdout=1&stderr=1&since=" + lost_);
-    streams_ = {};  // A part of a frame is lost.
+    streams_ = Streams();  // A part of a frame is lost.
   }
   if (ended_) {
     end_.code = code_in(state->value("State.ExitCode"));

@@ -11,4 +11,7 @@ namespace meseta::docker {
 // its exit code. If there is none, this process is killed.
 int check(const char* keeper, const char* timeout, const std::vector<std::string>& command);
 
+// The same with the input and output of this process. `arguments`: INIT, OWNER and TERMINAL.
+int run_nested(char** arguments, const std::vector<std::string>& command);
+
 }  // namespace meseta::docker

@@ -1,0 +1,243 @@
+#include "api/agent_call.hpp"
+
+#include <algorithm>
+#include <cctype>
+
+#include "api/codec/message.hpp"
+#include "api/codec/process_io.hpp"
+#include "api/codec/tasks.hpp"
+#include "mesos/v1/master/master.pb.h"
+
+namespace meseta::api {
+
+namespace {
+
+using ToAgent = mesos::v1::agent::Call;
+using AgentCallType = AgentCall::Type;
+
+constexpr int kSignalMax = 64;
+
+// The name of the field that belongs to the type of the call.
+std::string own_part(const ToAgent& call) {
+  std::string name = ToAgent::Type_Name(call.type());
+  for (char& c : name) c = static_cast<char>(std::tolower(c));
+  return name;
+}
+
+template <class Part>
+Result<AgentCall> container_call(AgentCallType type, const Part& part) {
+  if (!part.has_container_id()) return refuse("container_id: missing");
+  return container_path(part.container_id()).map([&](ContainerPath path) {
+    return AgentCall{.type = type, .container = std::move(path)};
+  });
+}
+
+// The first field that asks for more than a process in the parent's container. Empty: none does.
+std::string beyond_nested(const mesos::v1::TaskInfo& task) {
+  const mesos::v1::ContainerInfo& container = task.container();
+  mesos::v1::LinuxInfo wishes = container.linux_info();
+  if (wishes.share_cgroups()) wishes.clear_share_cgroups();
+  if (wishes.share_pid_namespace()) wishes.clear_share_pid_namespace();
+  if (container.has_docker() || container.mesos().has_image()) return "image";
+  if (!container.volumes().empty()) return "volumes";
+  if (!container.network_infos().empty()) return "network_infos";
+  if (container.has_hostname()) return "hostname";
+  if (wishes.ByteSizeLong() > 0) return "linux_info";
+  if (container.has_rlimit_info()) return "rlimit_info";
+  if (!task.limits().empty()) return "limits";
+  return task.command().uris().empty() ? "" : "uris";
+}
+
+template <class Part>
+Result<AgentCall> launch_call(AgentCallType type, const Part& part) {
+  auto call = container_call(type, part);
+  if (!call) return call;
+  const bool nested = call->container.size() > 1;
+  mesos::v1::TaskInfo task;
+  task.set_name(call->container.back());
+  task.mutable_task_id()->set_value(task.name());
+  task.mutable_agent_id()->set_value("");
+  *task.mutable_command() = part.command();
+  if (part.has_container()) *task.mutable_container() = part.container();
+  if constexpr (std::is_same_v<Part, ToAgent::LaunchContainer>) {
+    if (!nested && part.resources().empty())
+      return refuse("resources: missing; a standalone container needs some");
+    *task.mutable_resources() = part.resources();
+    *task.mutable_limits() = part.limits();
+  }
+  // The user database would see another name than the ACLs.
+  if (task.command().user().find('\0') != std::string::npos) {
+    return refuse("command.user: expected a name without zero bytes");
+  }
+  if (nested && task.command().value().empty()) return refuse("command.value: missing");
+  auto info = task_info(task, {});
+  if (!info) return tl::unexpected(info.error());
+  call->launch = *std::move(info);
+  if (!call->launch->resources->persistent_volumes().empty()) {
+    return refuse("resources: only tasks can use persistent volumes");
+  }
+  if (const std::string field = beyond_nested(task); nested && !field.empty()) {
+    call->unsupported =
+        "A nested container runs in the container of its parent, and cannot have its own " + field;
+  }
+  return call;
+}
+
+template <class Part>
+Result<AgentCall> kill_call(const Part& part) {
+  auto call = container_call(AgentCallType::Kill, part);
+  if (!call || !part.has_signal()) return call;
+  if (part.signal() < 1 || part.signal() > kSignalMax) {
+    return refuse("signal: expected 1 to 64, not " + std::to_string(part.signal()));
+  }
+  call->signal = part.signal();
+  return call;
+}
+
+Result<AgentCall> only_nested(Result<AgentCall> call) {
+  if (!call) return call;
+  if (call->container.size() == 1) return refuse("container_id.parent: missing");
+  call->older_form = true;
+  return call;
+}
+
+// The fields of errors are those of the call's own part.
+Result<AgentCall> call_on_container(const ToAgent& from) {
+  switch (from.type()) {
+    case ToAgent::LAUNCH_CONTAINER:
+      return launch_call(AgentCallType::Launch, from.launch_container());
+    case ToAgent::LAUNCH_NESTED_CONTAINER:
+      return only_nested(launch_call(AgentCallType::Launch, from.launch_nested_container()));
+    case ToAgent::LAUNCH_NESTED_CONTAINER_SESSION:
+      return only_nested(
+          launch_call(AgentCallType::LaunchSession, from.launch_nested_container_session()));
+    case ToAgent::WAIT_CONTAINER:
+      return container_call(AgentCallType::Wait, from.wait_container());
+    case ToAgent::WAIT_NESTED_CONTAINER:
+      return only_nested(container_call(AgentCallType::Wait, from.wait_nested_container()));
+    case ToAgent::KILL_CONTAINER:
+      return kill_call(from.kill_container());
+    case ToAgent::KILL_NESTED_CONTAINER:
+      return only_nested(kill_call(from.kill_nested_container()));
+    case ToAgent::REMOVE_CONTAINER:
+      return container_call(AgentCallType::Remove, from.remove_container());
+    case ToAgent::REMOVE_NESTED_CONTAINER:
+      return only_nested(container_call(AgentCallType::Remove, from.remove_nested_container()));
+    case ToAgent::ATTACH_CONTAINER_OUTPUT:
+      return container_call(AgentCallType::AttachOutput, from.attach_container_output());
+    case ToAgent::ATTACH_CONTAINER_INPUT:
+      if (from.attach_container_input().type() != ToAgent::AttachContainerInput::CONTAINER_ID) {
+        return refuse("type: expected CONTAINER_ID in the first record");
+      }
+      return container_call(AgentCallType::AttachInput, from.attach_container_input());
+    default:
+      return AgentCall();
+  }
+}
+
+template <class Waited>
+void write_container_end(const TaskEnded& end, Waited& to) {
+  const bool has_status = end.state != TaskState::Gone &&
+                          end.reason != StatusReason::ContainerLaunchFailed &&
+                          end.reason != StatusReason::ExecutorTerminated;
+  if (has_status) to.set_exit_status(end.status);
+  to.set_state(static_cast<mesos::v1::TaskState>(end.state));
+  if (end.reason != StatusReason::None)
+    to.set_reason(static_cast<mesos::v1::TaskStatus::Reason>(end.reason));
+  if (!end.message.empty()) to.set_message(end.message.str());
+}
+
+}  // namespace
+
+std::string path_text(const ContainerPath& path) {
+  std::string text;
+  for (const std::string& id : path) text += (text.empty() ? "" : ".") + id;
+  return text;
+}
+
+Result<AgentCall> read_agent_call(std::string_view body, Encoding encoding) {
+  ToAgent from;
+  if (auto parsed = parse(body, encoding, from); !parsed) return tl::unexpected(parsed.error());
+  switch (from.type()) {
+    case ToAgent::UNKNOWN:
+      return refuse("type: missing or unknown; expected a call of an agent, such as GET_STATE");
+    case ToAgent::GET_STATE:
+      return AgentCall{.type = AgentCallType::GetState};
+    case ToAgent::GET_FRAMEWORKS:
+      return AgentCall{.type = AgentCallType::GetFrameworks};
+    case ToAgent::GET_EXECUTORS:
+      return AgentCall{.type = AgentCallType::GetExecutors};
+    case ToAgent::GET_TASKS:
+      return AgentCall{.type = AgentCallType::GetTasks};
+    case ToAgent::GET_OPERATIONS:
+      return AgentCall{.type = AgentCallType::GetOperations};
+    case ToAgent::GET_AGENT:
+      return AgentCall{.type = AgentCallType::GetAgent};
+    case ToAgent::GET_RESOURCE_PROVIDERS:
+      return AgentCall{.type = AgentCallType::GetResourceProviders};
+    case ToAgent::GET_CONTAINERS:
+      return AgentCall{.type = AgentCallType::GetContainers,
+                       .show_nested = from.get_containers().show_nested(),
+                       .show_standalone = from.get_containers().show_standalone()};
+    case ToAgent::ADD_RESOURCE_PROVIDER_CONFIG:
+    case ToAgent::UPDATE_RESOURCE_PROVIDER_CONFIG:
+    case ToAgent::REMOVE_RESOURCE_PROVIDER_CONFIG:
+    case ToAgent::MARK_RESOURCE_PROVIDER_GONE:
+      return AgentCall{.unsupported = "Meseta has no resource providers"};
+    case ToAgent::PRUNE_IMAGES:
+      return AgentCall{.unsupported =
+                           "The agent removes unused layers of images itself when its disk fills; "
+                           "see --gc-disk-headroom"};
+    default:
+      break;
+  }
+  auto call = call_on_container(from);
+  if (call) return call;
+  return refuse(own_part(from) + "." + call.error().message);
+}
+
+// In protobuf the number of a type is also one of a master's, but never with the same field.
+bool is_only_for_agents(std::string_view body, Encoding encoding) {
+  ToAgent from;
+  static_cast<void>(parse(body, encoding, from));
+  if (mesos::v1::master::Call::Type_descriptor()->FindValueByName(
+          ToAgent::Type_Name(from.type())) != nullptr)
+    return false;
+  if (encoding == Encoding::Json) return true;
+  const auto* const part = ToAgent::descriptor()->FindFieldByName(own_part(from));
+  return part != nullptr && ToAgent::GetReflection()->HasField(from, part);
+}
+
+Result<ProcessIo> read_input_record(std::string_view record, Encoding encoding) {
+  ToAgent from;
+  if (auto parsed = parse(record, encoding, from); !parsed) return tl::unexpected(parsed.error());
+  if (from.type() != ToAgent::ATTACH_CONTAINER_INPUT ||
+      from.attach_container_input().type() != ToAgent::AttachContainerInput::PROCESS_IO) {
+    return refuse("type: expected ATTACH_CONTAINER_INPUT with PROCESS_IO after the first record");
+  }
+  auto io = process_io(from.attach_container_input().process_io());
+  if (io && (io->type == ProcessIo::Type::Stdout || io->type == ProcessIo::Type::Stderr)) {
+    return refuse("process_io.data.type: expected STDIN");
+  }
+  return io;
+}
+
+std::string output_record(const ProcessIo& io, Encoding encoding) {
+  mesos::v1::agent::ProcessIO record;
+  write(io, record);
+  return serialize(record, encoding);
+}
+
+std::string wait_response(const TaskEnded& end, bool older_form, Encoding encoding) {
+  using Response = mesos::v1::agent::Response;
+  Response response;
+  response.set_type(older_form ? Response::WAIT_NESTED_CONTAINER : Response::WAIT_CONTAINER);
+  if (older_form) {
+    write_container_end(end, *response.mutable_wait_nested_container());
+  } else {
+    write_container_end(end, *response.mutable_wait_container());
+  }
+  return serialize(response, encoding);
+}
+
+}  // namespace meseta::api

@@ -1,0 +1,23 @@
+// RecordIO is a stream of records, each after a line with its size in bytes: `5\nhello`.
+#pragma once
+
+#include <cstddef>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "engine/base/result.hpp"
+
+namespace meseta {
+
+inline constexpr const char* kRecordIoType = "application/recordio";
+
+[[nodiscard]] inline std::string with_size_line(const std::string& record) {
+  return std::to_string(record.size()) + "\n" + record;
+}
+
+// Removes the first record from `text`. None: it is not complete yet.
+[[nodiscard]] Result<std::optional<std::string>> take_record(std::string& text,
+                                                             std::size_t bytes_max);
+
+}  // namespace meseta
