@@ -13,7 +13,7 @@ import urllib.parse
 
 sys.path.insert(0, os.path.dirname(__file__))
 
-from cluster import Cluster, meseta, started
+from cluster import RESOURCES, Cluster, Daemon, meseta, started
 from framework import scalar
 from framework_test import DONE, ClusterTest
 
@@ -72,6 +72,11 @@ class CustomExecutors(ExecutorTest):
         framework.call("SHUTDOWN", shutdown=whom)
         self.assertEqual(framework.state_of("a", *DONE)["reason"], "REASON_EXECUTOR_TERMINATED")
         self.assertEqual(framework.next("FAILURE")["failure"]["executor_id"], {"value": "worker"})
+
+    def test_it_also_does_so_on_an_agent_in_another_process(self) -> None:
+        self.cluster = started(self, Daemon("master"))
+        started(self, Daemon("agent", "--master", f"127.0.0.1:{self.cluster.port}", *RESOURCES))
+        self.test_it_talks_with_its_framework_until_that_wants_it_ended()
 
     def test_its_agent_shows_the_container_that_it_runs_in(self):
         framework = self.subscribed()

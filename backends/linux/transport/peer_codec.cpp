@@ -7,11 +7,11 @@ namespace meseta {
 
 namespace {
 
-using FromMaster =
-    TypeList<AgentRegistered, ShutdownAgent, RunTask, RunTaskGroup, KillTask, ShutdownFramework,
-             AckForward, ApplyOperation, OperationAckForward, MissedTasks, Drain, AgentRefused>;
-using FromAgent =
-    TypeList<RegisterAgent, Update, OperationUpdate, ExitedExecutor, AgentTotal, UnregisterAgent>;
+using FromMaster = TypeList<AgentRegistered, ShutdownAgent, RunTask, RunTaskGroup, KillTask,
+                            ShutdownFramework, AckForward, ApplyOperation, OperationAckForward,
+                            MissedTasks, Drain, AgentRefused, ShutdownExecutor, MessageToExecutor>;
+using FromAgent = TypeList<RegisterAgent, Update, OperationUpdate, ExitedExecutor, AgentTotal,
+                           UnregisterAgent, MessageToFramework>;
 
 template <class... Messages>
 Body decode_one_of(Kind kind, Decoder& decoder, Bodies& bodies, TypeList<Messages...>) {
