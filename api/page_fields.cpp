@@ -160,8 +160,18 @@ JsonFields status_fields(const Text& known) {
 JsonFields executor_fields(const ExecutorInfo& executor) {
   using Executor = wire::ExecutorInfo;
   const auto info = read_fields<Executor>(
-      executor.payload, {Executor::kNameFieldNumber, Executor::kLabelsFieldNumber});
-  JsonFields fields{{"name", json_quoted(info.name())}};
+      executor.payload,
+      {Executor::kNameFieldNumber, Executor::kLabelsFieldNumber, Executor::kCommandFieldNumber});
+  std::string arguments;
+  for (const std::string& one : info.command().arguments()) {
+    arguments.append(arguments.empty() ? "" : ",").append(json_quoted(one));
+  }
+  JsonFields fields{
+      {"name", json_quoted(info.name())},
+      {"type", json_quoted(executor.custom ? "CUSTOM" : "DEFAULT")},
+      {"command", "{\"shell\":" + std::string(info.command().shell() ? "true" : "false") +
+                      ",\"value\":" + json_quoted(info.command().value()) + ",\"argv\":[" +
+                      arguments + "]}"}};
   add_labels(info, fields);
   return fields;
 }

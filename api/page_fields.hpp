@@ -29,7 +29,8 @@ using JsonFields = std::vector<JsonField>;
 // `labels` and `container_status`. `known`: see StatusDetails.
 [[nodiscard]] JsonFields status_fields(const Text& known);
 
-// Always the `name`, and `labels`.
+// Always the `name`, `type` and `command`, and `labels`. The command is without its environment and
+// its URIs, which can have secrets.
 [[nodiscard]] JsonFields executor_fields(const ExecutorInfo& executor);
 
 // A list of objects in the format of `Resource`. A resource with one reservation has it in the old

@@ -133,6 +133,7 @@ class Waits {
 // The same response, made as a whole.
 HttpResponse in_one_go(HttpResponse response) {
   if (!response.rest) return response;
+  response.shared_part = nullptr;
   response.rest = [rest = response.rest](std::string& text) {
     while (rest(text) == HttpPart::More) continue;
     return HttpPart::Last;
@@ -154,11 +155,12 @@ void measure(const Size& size) {
   std::printf("%-34s %10s %9s %12s %12s\n", "", "bytes", "ms", "waited, ms", "computed, ms");
   for (const std::string_view page :
        {"/state", "/state gzip", "/tasks", "/tasks?limit=-1", "/frameworks", "/slaves",
-        "/state-summary", "/roles", "/metrics/snapshot"}) {
+        "/state-summary", "/roles", "/metrics/snapshot", "/metrics"}) {
     for (whole = false;; whole = true) {
       HttpRequest request{.method = "GET",
                           .path = std::string(page.substr(0, page.find_first_of(" ?")))};
-      if (page.ends_with("gzip")) request.headers = {{"Accept-Encoding", "gzip"}};
+      request.headers = {{"Cache-Control", "no-cache"}};
+      if (page.ends_with("gzip")) request.headers.emplace_back("Accept-Encoding", "gzip");
       if (page.find('?') != std::string_view::npos) request.query = page.substr(page.find('?') + 1);
       std::size_t bytes = 0;
       const auto begun = std::chrono::steady_clock::now();

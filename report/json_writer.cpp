@@ -109,7 +109,8 @@ void JsonWriter::raw(std::string_view json) {
   while (!json.empty()) {
     std::size_t valid = 0;
     while (valid < json.size()) {
-      const std::size_t size = utf8_size(json.substr(valid));
+      const bool ascii = static_cast<unsigned char>(json[valid]) < 0x80;
+      const std::size_t size = ascii ? 1 : utf8_size(json.substr(valid));
       if (size == 0) break;
       valid += size;
     }

@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "backends/linux/daemon/agent_transport.hpp"
 #include "backends/linux/log/event_log.hpp"
 #include "backends/linux/transport/remote_master.hpp"
 #include "bench/daemon/idle_launcher.hpp"
@@ -37,7 +38,8 @@ struct FarPair {
         agent({.info = make_ref(AgentInfo{.hostname = Text("agent-" + std::to_string(index)),
                                           .resources = *parse_resources("cpus:40;mem:1024"),
                                           .ip = Text("127.0.0.1"),
-                                          .port = Text("5051")})}) {
+                                          .port = Text("5051")}),
+               .reports_transitions = true}) {
     const NodeId node = reactor.loop().add(agent);
     const Time now = reactor.clock().now();
     reactor.loop().post(node, Boot{Boot::Role::Agent, index, 0, {}}, now);
@@ -57,7 +59,8 @@ void run_agents(std::uint16_t master, std::uint32_t number,
   NoStore store(reactor);
   IdleLauncher launcher(reactor);
   EventLog log(LogLevel::Off);
-  reactor.loop().attach(router, store, launcher);
+  AgentTransport transport(router, reactor.loop().dispatcher().bodies(), launcher);
+  reactor.loop().attach(transport, store, launcher);
   const std::string address = "127.0.0.1:" + std::to_string(master);
   std::vector<std::unique_ptr<FarPair>> pairs;
   for (std::uint32_t i = 0; i < number; ++i) {

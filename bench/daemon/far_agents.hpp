@@ -1,5 +1,5 @@
 // run_agents() is the simulation of many remote agents in one process. Each has a connection of its
-// own, registers and answers pings. They run no tasks.
+// own, registers and answers pings. Their tasks have no processes.
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,5 @@
-// IdleLauncher is a launcher without processes. Every task starts and finishes at once.
+// IdleLauncher is a launcher without processes. Every task starts at once. It also finishes at
+// once, unless its name begins with kLasting.
 #pragma once
 
 #include "backends/linux/launcher/host_launcher.hpp"
@@ -7,6 +8,8 @@ namespace meseta::bench {
 
 class IdleLauncher final : public HostLauncher {
  public:
+  static constexpr std::string_view kLasting = "a-service-that-lasts.";
+
   explicit IdleLauncher(Reactor& reactor) : reactor_(reactor) {}
 
   Result<void> join(NodeId, std::string, std::optional<Access>) override { return {}; }
@@ -15,6 +18,7 @@ class IdleLauncher final : public HostLauncher {
   void launch(NodeId agent, const RunTask& run) override {
     const Time now = reactor_.clock().now();
     reactor_.loop().post(agent, TaskStarted{run.framework, run.task->name}, now);
+    if (run.task->name.view().starts_with(kLasting)) return;
     reactor_.loop().post(agent, TaskEnded{.framework = run.framework, .task = run.task->name}, now);
   }
   void check(NodeId, const RunTask&, CheckPurpose) override {}
@@ -22,6 +26,16 @@ class IdleLauncher final : public HostLauncher {
   void recover(NodeId, FrameworkId, const Text&) override {}
   void reap(NodeId, FrameworkId, const Text&) override {}
   void resize(NodeId, FrameworkId, const Text&, const Resources&) override {}
+
+  // So that pages are as long as with real tasks.
+  [[nodiscard]] std::optional<api::ContainerFacts> find_container(
+      NodeId, const TaskId& task, const std::string&) const override {
+    if (!task.name.view().starts_with(kLasting)) return std::nullopt;
+    return api::ContainerFacts{.executor = task.name.str(),
+                               .container = std::string(32, 'c'),
+                               .pid = 12'345,
+                               .ip = "127.0.0.1"};
+  }
 
  private:
   Reactor& reactor_;

@@ -14,11 +14,21 @@
 // frameworks have suppressed their offers, the others decline each offer for an hour. Until all of
 // them have declined all agents, the master makes offers every second.
 //
-//     daemon --tiny      both with small numbers
+//     daemon --readers N [--gzip] [--agents N] [--rounds N]
+//
+// Measures the launch latency with and without N clients that each get /state once a second. The
+// cluster has 2,000 simulated agents with 25 tasks each, and 8 real agents. The master's engine has
+// a processor of its own. Each round takes 14 s.
+//
+//     daemon --tiny      all with small numbers
+#include <sched.h>
+
+#include <algorithm>
 #include <charconv>
 #include <cstdio>
 #include <cstdlib>
 #include <cstring>
+#include <deque>
 #include <filesystem>
 #include <optional>
 #include <string>
@@ -30,6 +40,8 @@
 #include "bench/daemon/framework.hpp"
 #include "bench/daemon/idle_frameworks.hpp"
 #include "bench/daemon/idle_launcher.hpp"
+#include "bench/daemon/launch_probe.hpp"
+#include "bench/daemon/page_readers.hpp"
 #include "bench/daemon/slow_disk.hpp"
 #include "engine/base/check.hpp"
 #include "engine/resources/text_form.hpp"
@@ -46,6 +58,9 @@ struct Options {
   bool processes = false;
   std::uint32_t frameworks = 1'000;
   std::uint32_t seconds = 300;
+  std::uint32_t readers = 0;
+  bool gzip = false;
+  std::uint32_t rounds = 3;
 };
 
 class WorkFolder {
@@ -60,6 +75,12 @@ class WorkFolder {
  private:
   std::string path_ = (std::filesystem::temp_directory_path() / "meseta-XXXXXX").string();
 };
+
+double percentile(std::vector<double> all, std::size_t percent) {
+  if (all.empty()) return 0;
+  std::sort(all.begin(), all.end());
+  return all[(all.size() - 1) * percent / 100];
+}
 
 void serve(Daemon::Options options, const Child::Ready& ready) {
   const std::filesystem::path self = std::filesystem::read_symlink("/proc/self/exe");
@@ -89,12 +110,9 @@ void measure_launches(const Options& options, api::Encoding encoding) {
       Framework(server.port(), encoding, options.tasks, "/bin/true").run();
   const double cpu = server.end();
 
-  const auto at = [&](std::size_t percent) {
-    return result.latencies[(result.latencies.size() - 1) * percent / 100];
-  };
   std::printf("%-9s %9.0f tasks/s   launch to RUNNING p50 %7.1f ms  p99 %7.1f ms   cpu %5.1f s",
               encoding == api::Encoding::Json ? "json" : "protobuf", options.tasks / result.seconds,
-              at(50), at(99), cpu);
+              percentile(result.latencies, 50), percentile(result.latencies, 99), cpu);
   std::printf("   %zu started, %d calls refused\n", result.latencies.size(), result.refused);
 }
 
@@ -124,6 +142,81 @@ void measure_idleness(const Options& options) {
               options.seconds, frameworks.declined(), frameworks.heartbeats());
 }
 
+// Leaves one processor to another thread, if there are several. Returns it.
+cpu_set_t spare_a_processor() {
+  cpu_set_t others;
+  CHECK(sched_getaffinity(0, sizeof others, &others) == 0);
+  const auto spared = static_cast<std::size_t>(sched_getcpu());
+  if (CPU_COUNT(&others) > 1) CPU_CLR(spared, &others);
+  CHECK(sched_setaffinity(0, sizeof others, &others) == 0);
+  cpu_set_t one{};
+  CPU_SET(spared, &one);
+  return one;
+}
+
+void compare_launches(const Options& options, std::uint16_t port, LaunchProbe& probe) {
+  const std::chrono::milliseconds span(options.tiny ? 100 : 3'000);
+  constexpr std::array kKindsOfAgents{LaunchProbe::Agents::Real, LaunchProbe::Agents::Simulated};
+  std::map<LaunchProbe::Agents, std::vector<double>> alone;
+  std::map<LaunchProbe::Agents, std::vector<double>> read;
+  PageReadings pages;
+  for (std::uint32_t round = 0; round < options.rounds; ++round) {
+    for (const auto agents : kKindsOfAgents) probe.measure(agents, span, alone[agents]);
+    const PageReaders readers({port, options.readers, options.gzip}, pages);
+    for (const auto agents : kKindsOfAgents) probe.measure(agents, span, read[agents]);
+  }
+  std::printf("%-21s %24s %24s\n", "launch to RUNNING, ms", "no readers: n, p50, p99",
+              "readers: n, p50, p99");
+  for (const auto agents : kKindsOfAgents) {
+    std::printf("%-21s", agents == LaunchProbe::Agents::Real ? "real agents" : "simulated agents");
+    for (const auto& all : {alone[agents], read[agents]}) {
+      std::printf(" %10zu %6.2f %6.2f", all.size(), percentile(all, 50), percentile(all, 99));
+    }
+    std::printf("   p99 x %.2f\n", percentile(read[agents], 99) / percentile(alone[agents], 99));
+  }
+  std::printf("%zu pages of at least %.1f MB: first byte within %.1f ms, last within %.0f ms\n",
+              pages.whole_ms.size(), percentile(pages.megabytes, 0),
+              percentile(pages.first_byte_ms, 100), percentile(pages.whole_ms, 100));
+}
+
+void measure_readers(const Options& options) {
+  constexpr std::uint32_t kTasksOnEach = 25;
+  constexpr std::size_t kRealAgents = 8;
+  raise_file_limit();
+  const std::uint32_t number = options.agents.value_or(2'000);
+  std::printf("%u readers of /state, %u agents, %u tasks\n", options.readers, number,
+              number * kTasksOnEach);
+  std::fflush(stdout);
+
+  const cpu_set_t spared = spare_a_processor();
+  const WorkFolder work;
+  const Child master([&](const Child::Ready& ready) {
+    serve({.work = work.path() + "/master", .agents = 0}, [&](std::uint16_t port) {
+      CHECK(sched_setaffinity(0, sizeof spared, &spared) == 0);
+      ready(port);
+    });
+  });
+  std::deque<Child> real;
+  while (real.size() < kRealAgents) {
+    const std::string folder = work.path() + "/agent" + std::to_string(real.size());
+    real.emplace_back([&](const Child::Ready& ready) {
+      serve({.work = folder,
+             .master = "127.0.0.1:" + std::to_string(master.port()),
+
+             .resources = *parse_resources("cpus:40;mem:1024;disk:1024"),
+             .agent = {.reports_transitions = true}},
+            ready);
+    });
+  }
+  const Child simulated(
+      [&](const Child::Ready& ready) { run_agents(master.port(), number, [&] { ready(0); }); });
+  LaunchProbe probe(master.port());
+  probe.fill(number, kTasksOnEach);
+  const double before = master.resident_mib();
+  compare_launches(options, master.port(), probe);
+  std::printf("master: %.0f MiB before, %.0f MiB after\n", before, master.resident_mib());
+}
+
 std::uint32_t number(const char* text) {
   std::uint32_t number = 0;
   const char* const end = text + std::strlen(text);
@@ -136,9 +229,17 @@ Options parse(int argc, char** argv) {
   for (int i = 1; i < argc; ++i) {
     const std::string_view name = argv[i];
     if (name == "--tiny") {
-      options = {.tiny = true, .tasks = 200, .agents = 2, .frameworks = 6, .seconds = 2};
+      options = {.tiny = true,
+                 .tasks = 200,
+                 .agents = 2,
+                 .frameworks = 6,
+                 .seconds = 2,
+                 .readers = 2,
+                 .rounds = 1};
     } else if (name == "--processes") {
       options.processes = true;
+    } else if (name == "--gzip") {
+      options.gzip = true;
     } else if (name == "--idle") {
       options.idle = true;
     } else {
@@ -149,6 +250,8 @@ Options parse(int argc, char** argv) {
       if (name == "--sync-ms") options.sync = milliseconds(value);
       if (name == "--frameworks") options.frameworks = value;
       if (name == "--seconds") options.seconds = value;
+      if (name == "--readers") options.readers = value;
+      if (name == "--rounds") options.rounds = value;
     }
   }
   return options;
@@ -159,10 +262,12 @@ Options parse(int argc, char** argv) {
 
 int main(int argc, char** argv) {
   auto options = meseta::bench::parse(argc, argv);
-  if (!options.idle) meseta::bench::measure_launches(options);
+  if (options.tiny || (!options.idle && options.readers == 0))
+    meseta::bench::measure_launches(options);
   if (options.tiny) {
     options.processes = true;
     meseta::bench::measure_launches(options);
   }
   if (options.idle || options.tiny) meseta::bench::measure_idleness(options);
+  if (options.readers > 0) meseta::bench::measure_readers(options);
 }

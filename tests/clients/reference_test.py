@@ -17,11 +17,12 @@ from collections.abc import Iterator
 sys.path.insert(0, os.path.dirname(__file__))
 
 import docs_test
-from cluster import MESETA, RESOURCES, Cluster, Daemon, leads, meseta, run_task, started, wait_until
+from busy_cluster import BusyCluster
+from cluster import MESETA, RESOURCES, Daemon, leads, meseta, run_task, started, wait_until
+from tools import expanded
 
 METRICS = "docs/operators/metrics.md"
 EVENTS = "docs/operators/log_events.md"
-QUOTAS = "allocator/mesos/quota/"  # A master has them only in scenarios.
 
 LINE = re.compile(r"^\d{4}-\d\d-\d\dT[\d:.]+Z (?P<level>\w+) (?P<event>\w+)(?P<fields>.*)$")
 FIELD = re.compile(r' (\w+)=(?:"(?:[^"\\]|\\.)*"|\S*)')
@@ -42,7 +43,7 @@ def names(cell: str) -> list[str]:
 
 
 def metrics(*sections: str) -> list[str]:
-    return [name for section in sections for row in rows(METRICS, section) for name in names(row[0])]
+    return [name for section in sections for row in rows(METRICS, section) for name in expanded(" ".join(names(row[0])))]
 
 
 def pattern(metric: str) -> str:
@@ -112,7 +113,7 @@ class Commands(unittest.TestCase):
     check = docs_test.Docs.check
 
     def test_each_prints_what_its_page_says(self) -> None:
-        for page, commands in {"run_tasks": 10, "cluster": 1, "http_api": 4}.items():
+        for page, commands in {"run_tasks": 10, "cluster": 1, "http_api": 4, "metrics": 1}.items():
             with self.subTest(page):
                 self.check(f"docs/operators/{page}.md", commands=commands)
 
@@ -124,22 +125,11 @@ class Metrics(unittest.TestCase):
         missing = [m for m in listed if not any(re.fullmatch(pattern(m), key) for key in page)]
         self.assertEqual(missing, [], f"in {METRICS} only")
 
-    def test_a_leader_and_its_agent_have_those_that_are_listed(self) -> None:
-        cluster = started(self, Cluster())
-        framework = cluster.framework(principal="alice")
-        framework.subscribe()
-        self.addCleanup(framework.disconnect)
-        framework.next("SUBSCRIBED")
-        of_leaders = [m for m in metrics("The leading master") if not m.startswith(QUOTAS)]
-        self.assert_listed(cluster.page("/metrics/snapshot"),
-                           metrics("Every master", "Computer") + of_leaders)
-        self.assert_listed(cluster.page("/slave(1)/metrics/snapshot"),
-                           metrics("Agent", "Computer"))
-
-    def test_a_standby_master_has_fewer(self) -> None:
-        leader = started(self, Daemon("master"))
-        standby = started(self, Daemon("master", "--standby", beside=leader))
-        self.assert_listed(standby.page("/metrics/snapshot"), metrics("Every master", "Computer"))
+    def test_leader_standby_and_agent_have_those_that_are_listed(self) -> None:
+        cluster = BusyCluster(self)
+        for daemon, sections in ((cluster.master, ["Every master", "The leading master"]), (cluster.standby, ["Every master"]),
+                                 (cluster.agent, ["Agent"])):
+            self.assert_listed(daemon.page("/metrics/snapshot"), metrics("Computer", *sections))
 
 
 class Log(unittest.TestCase):

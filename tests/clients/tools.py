@@ -3,8 +3,30 @@
 They ask for fields without a default, so a missing one is an error.
 """
 
+import itertools
 import json
+import re
 import urllib.request
+
+
+def expanded(patterns: str) -> set[str]:
+    """`a_{b,c}` is a_b and a_c."""
+    return {"".join(parts) for pattern in patterns.split()
+            for parts in itertools.product(*(part.split(",") for part in re.split("[{}]", pattern)))}
+
+
+# The keys for whose absence mesos_exporter counts an error, on the leader and on a standby.
+MASTER_METRICS = expanded("""
+    master/{cpus,mem,disk}_{,revocable_}{total,used} master/{elected,uptime_secs,outstanding_offers}
+    master/slave_{registrations,reregistrations,removals} master/slave_shutdowns_{scheduled,canceled,completed}
+    master/{slaves,frameworks}_{active,inactive,disconnected} master/tasks_{error,failed,finished,killed,lost,running,staging,starting}
+    master/{valid,invalid}_{framework_to_executor_messages,executor_to_framework_messages,status_updates,status_update_acknowledgements}
+    master/event_queue_{dispatches,http_requests,messages} allocator/mesos/resources/{cpus,mem,disk}/{total,offered_or_allocated}
+    allocator/mesos/allocation_run_{,latency_}ms{,/min,/max,/p50,/p90,/p95,/p99,/p999,/p9999}""")
+AGENT_METRICS = expanded("""
+    slave/{cpus,gpus,mem,disk}_{,revocable_}{total,used} slave/{registered,uptime_secs,frameworks_active}
+    slave/executors_{registering,running,terminating,terminated,preempted}
+    slave/tasks_{error,failed,finished,killed,lost,running,staging,starting} slave/{valid,invalid}_{framework_messages,status_updates}""")
 
 
 def page(address, path):
@@ -59,3 +81,35 @@ def addresses_of(master):
                       for address in network["ip_addresses"]]
             found[f"{name}.{framework['name']}"] = (inside, hosts[task["slave_id"]])
     return found
+
+
+def ports_in(text):
+    """The ports of `[31000-31499, 31600-31600]`."""
+    ports = set()
+    for part in text.strip("[]").split(", "):
+        begin, end = part.split("-")
+        ports.update(range(int(begin), int(end) + 1))
+    return ports
+
+
+def services_of(master: str) -> tuple[str, dict[str, tuple[list[int], list[tuple[int, str]]]]]:
+    """The leader, and the ports of running tasks in their resources and their discovery, for the SRV records of mesos-dns."""
+    state = page(master, "/master/state.json")
+    return state["leader"].split("@")[1], {
+        task["name"]: (sorted(ports_in(task["resources"]["ports"])),
+                       [(port["number"], port["protocol"]) for port in task["discovery"]["ports"]["ports"]])
+        for framework in state["frameworks"] for task in framework["tasks"] if task["state"] == "TASK_RUNNING"}
+
+
+def container_of(master: str, task_id: str) -> tuple[str, dict[str, str]]:
+    """The address of a task's agent and the id of its container, as `task exec` finds them: in the first status."""
+    task, = page(master, f"/tasks?order=asc&limit=-1&task_id={task_id}")["tasks"]
+    agent, = (agent for agent in page(master, "/slaves")["slaves"] if agent["id"] == task["slave_id"])
+    return agent["pid"].split("@")[1], task["statuses"][0]["container_status"]["container_id"]
+
+
+def task_labels_of(agent: str) -> dict[tuple[str, str, str], list[dict[str, str]]]:
+    """By source, framework and executor, as mesos_exporter reads them."""
+    return {(executor["source"], framework["id"], executor["id"]): task.get("labels", [])
+            for framework in page(agent, "/slave(1)/state")["frameworks"]
+            for executor in framework["executors"] for task in executor["tasks"]}

@@ -16,15 +16,6 @@ from framework_test import DONE, ClusterTest
 LABELS = {"labels": [{"key": "tier", "value": "\u00e4 \"1\""}]}
 
 
-def ports_in(text):
-    """The ports of `[31000-31499, 31600-31600]`."""
-    ports = set()
-    for part in text.strip("[]").split(", "):
-        begin, end = part.split("-")
-        ports.update(range(int(begin), int(end) + 1))
-    return ports
-
-
 def offer_and_status(framework, *states):
     """The next offer, and the first update with one of these states, in any order."""
     offer = found = None
@@ -66,7 +57,7 @@ class Agents(unittest.TestCase):
     def test_no_two_offer_the_same_port(self):
         for flags in ((), ("--resources", "cpus:1;mem:64;ports:[31000-31003,31010-31012]")):
             agents = self.started(*flags).page("/slaves")["slaves"]
-            ports = [ports_in(agent["resources"]["ports"]) for agent in agents]
+            ports = [tools.ports_in(agent["resources"]["ports"]) for agent in agents]
             self.assertEqual(len(set().union(*ports)), sum(map(len, ports)))
             self.assertEqual(len(set().union(*ports)), 7 if flags else 1_001)
 

@@ -15,10 +15,12 @@ sys.path.insert(0, os.path.dirname(__file__))
 
 import docs_test
 from agent_api import AgentApi
+from busy_cluster import get
 from cluster import Cluster, launched, started, wait_until
 from executor_test import PROGRAM, encoded, executor
 from framework import scalar
 from mapped_agent import MappedAgent, ports
+from prometheus_test import promtool
 from two_computers import HOST_IP, OUTSIDE_IP, Network, make_computers, need
 
 MB = 1 << 20
@@ -61,6 +63,9 @@ class Statistics(MappedAgent):
         wait_until(agree, 20)  # The last acknowledgement may be on its way.
         self.assertGreater(self.statistics("a")["net_rx_bytes"], 3 * MB)
         self.assertLess(self.statistics("idle")["net_rx_bytes"], 1000)
+        page = get(self.agent, "/metrics").body
+        self.assertRegex(page, rb'meseta_container_network_bytes_total{container_id="[^"]+",direction="rx"} \d{7}')
+        promtool("check", "metrics", page=page)
 
     def test_sockets_and_snmp(self) -> None:
         inside = self.start("a")

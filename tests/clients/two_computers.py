@@ -21,9 +21,9 @@ def checked(result: int) -> None:
         raise OSError(ctypes.get_errno(), os.strerror(ctypes.get_errno()))
 
 
-def need(*programs: str) -> None:
+def need(*programs: str, root: bool = True) -> None:
     """Skips the tests without root or one of the programs. If REQUIRE_LINUX is set, they fail instead."""
-    missing = ["root"] * (os.geteuid() != 0) + [program for program in programs if not shutil.which(program)]
+    missing = ["root"] * (root and os.geteuid() != 0) + [program for program in programs if not shutil.which(program)]
     if missing:
         raise (RuntimeError if "REQUIRE_LINUX" in os.environ else unittest.SkipTest)("needs " + ", ".join(missing))
 

@@ -21,7 +21,8 @@ _SIM = _ENGINE + ["workload", "report", "scenarios", "regex", "cast"]
 # The rooms of the daemons and of the program, the lowest first: each may include those before it.
 _LINUX = [
     "os", "reactor", "net", "store", "fetch", "netlink", "container", "pull", "isolators", "init",
-    "containerizers", "launcher", "log", "election", "pages", "transport", "endpoints", "daemon", "scenario",
+    "containerizers", "launcher", "log", "election", "metrics", "pages", "transport", "endpoints", "daemon",
+    "scenario",
 ]
 _CLI = ["flags", "terminal", "run", "replay", "check", "cluster", "daemons"]
 

@@ -32,6 +32,7 @@ class AgentTransport final : public Transport {
 
   // The address of the containers, which use the network of this computer.
   void set_ip(std::string ip) { ip_ = std::move(ip); }
+  [[nodiscard]] const TaskChanges& changes() const { return changes_; }
 
   void open(NodeId from, NodeId peer) override { next_.open(from, peer); }
   void send(NodeId from, SessionId session, Body message) override;

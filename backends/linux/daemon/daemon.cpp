@@ -97,7 +97,6 @@ Daemon::Daemon(Options options, const Containerizers::Factory& containerizers)
             authenticate(head, decided);
           }) {
   reactor_.loop().attach(agents_.transport(), store_, agents_.launcher());
-  reactor_.loop().dispatcher().observe(&engine_observer_);
   store_.on_failure([this](const std::string& path, const std::string& why) {
     log_.write(LogLevel::Error, "records_not_stored", {{"file", path}, {"why", why}});
   });
@@ -165,13 +164,19 @@ Result<void> Daemon::listen() {
        .master = options_.master,
        .flags = options_.flags,
        .domain = options_.domain.str(),
-       .agent_number = [this](AgentId id) { return agents_.number_of(id); }});
+       .agent_number = [this](AgentId id) { return agents_.number_of(id); },
+       .master_status = [this] { return local_master_->status(); },
+       .task_changes = [this](
+                           NodeId agent,
+                           const TaskId& task) { return agents_.task_changes().of(agent, task); }});
   return {};
 }
 
 Result<void> Daemon::add_master() {
+  Observer& observer = pages_.agent_observer(engine_observer_);
+  reactor_.loop().dispatcher().observe(&observer);
   if (election_) {
-    reactor_.loop().dispatcher().observe(&pages_.add_master(engine_observer_));
+    reactor_.loop().dispatcher().observe(&pages_.add_master(observer));
     local_master_ =
         std::make_unique<LocalMaster>(DaemonServices{reactor_, router_, store_, log_}, options_,
                                       master_, *election_, pages_, daemon_calls_);
@@ -273,7 +278,7 @@ void Daemon::serve(const HttpRequest& request, const std::shared_ptr<HttpExchang
 void Daemon::show(std::string_view path, const HttpRequest& request,
                   const std::shared_ptr<HttpExchange>& exchange) {
   Subject subject;
-  if (path != "/health" && path != "/version") {
+  if (path != "/health" && path != "/healthz" && path != "/readyz" && path != "/version") {
     const Login::Identity reader = readers_.authenticate(request);
     if (!reader) return exchange->answer(reader.error());
     if (*reader) subject.principal = Text(**reader);

@@ -39,6 +39,7 @@ class LocalAgents {
   [[nodiscard]] HostLauncher& launcher() { return *launcher_; }
   // Of the whole process.
   [[nodiscard]] Transport& transport() { return transport_; }
+  [[nodiscard]] const TaskChanges& task_changes() const { return transport_.changes(); }
   // The N of its `slave(N)`. 1 if the agent is in another process, where it is alone.
   [[nodiscard]] std::uint32_t number_of(AgentId agent) const;
   [[nodiscard]] ExecutorEndpoint& executors() { return executors_; }

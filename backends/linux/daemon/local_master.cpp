@@ -61,6 +61,12 @@ LocalMaster::LocalMaster(const DaemonServices& services, const DaemonOptions& op
           .known = options.policy.allocator.whitelist.value_or(std::vector<Text>())});
 }
 
+MasterStatus LocalMaster::status() const {
+  return {.knows_leader = master_.leading() || !leader_.empty(),
+          .registry_read = registry_read_,
+          .subscribers = operators_.subscribers()};
+}
+
 Result<void> LocalMaster::run(std::function<void(Epoch)> elected) {
   elected_ = std::move(elected);
   return election_.run(address_,
@@ -70,6 +76,7 @@ Result<void> LocalMaster::run(std::function<void(Epoch)> elected) {
 }
 
 Result<Election::Tenure> LocalMaster::lead(std::uint32_t replaced) {
+  const Time begun = services_.reactor.clock().now();
   const auto file = registry_file(options_.work, replaced);
   if (!file) return tl::unexpected(file.error());
   if (auto saved = settings_.recover(); !saved) return tl::unexpected(saved.error());
@@ -80,6 +87,7 @@ Result<Election::Tenure> LocalMaster::lead(std::uint32_t replaced) {
   auto records = (*registry)->read();
   if (!records) return refuse(path + ": " + records.error().message);
   const Time now = services_.reactor.clock().now();
+  registry_read_ = now - begun;
   const auto identity =
       begin_epoch(options_.work, **registry, records->empty(), options_.cluster_id, now);
   if (!identity) return tl::unexpected(identity.error());

@@ -30,6 +30,7 @@ class LocalMaster {
               Election& election, DaemonPages& pages, DaemonCalls& daemon_calls);
 
   [[nodiscard]] NodeId node() const { return node_; }
+  [[nodiscard]] MasterStatus status() const;
 
   // Takes part in the election. `elected` is called with each epoch in which this master leads.
   [[nodiscard]] Result<void> run(std::function<void(Epoch)> elected);
@@ -61,6 +62,7 @@ class LocalMaster {
   AgentEndpoint agents_;
   std::unique_ptr<WhitelistWatch> whitelist_;  // Null if the whitelist never changes.
   std::function<void(Epoch)> elected_;
+  Duration registry_read_;
   std::string leader_;  // HOST:PORT of another master that leads; else empty.
 };
 

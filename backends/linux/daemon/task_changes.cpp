@@ -35,6 +35,11 @@ void TaskChanges::note(NodeId agent, const StatusUpdate& status) {
   }
 }
 
+std::span<const api::StateChange> TaskChanges::of(NodeId agent, const TaskId& task) const {
+  const auto known = tasks_.find({agent, task});
+  return known == tasks_.end() ? std::span<const api::StateChange>() : known->second;
+}
+
 void TaskChanges::add_to(NodeId agent, std::vector<CompletedTask>& completed) const {
   std::set<TaskId> added;  // Of several tasks with one name, the changes are those of the latest.
   for (auto task = completed.rbegin(); task != completed.rend(); ++task) {

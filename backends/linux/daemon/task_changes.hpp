@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <deque>
 #include <map>
+#include <span>
 #include <utility>
 #include <vector>
 
@@ -20,6 +21,8 @@ class TaskChanges {
 
   // The agent sends this update.
   void note(NodeId agent, const StatusUpdate& status);
+  // Those of the latest task with this id. Valid until the next update.
+  [[nodiscard]] std::span<const api::StateChange> of(NodeId agent, const TaskId& task) const;
   // Adds the changes to the tasks of a registration, the oldest first.
   void add_to(NodeId agent, std::vector<CompletedTask>& completed) const;
 

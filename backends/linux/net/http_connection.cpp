@@ -33,6 +33,7 @@ struct Answer {
   http::response_serializer<http::buffer_body> serializer{message};
   std::string part;  // The one that is being made or sent.
   std::function<HttpPart(std::string&)> rest;
+  std::function<std::shared_ptr<GzipPart>()> shared_part;
   std::shared_ptr<Gzip> gzip;  // Null: not compressed.
   bool begun = false;
   bool last = true;
@@ -88,6 +89,7 @@ class Connection final : public HttpExchange,
     answer->serializer.limit(kWriteMax);
     answer->part = std::move(from.body);
     answer->rest = std::move(from.rest);
+    answer->shared_part = std::move(from.shared_part);
     if (request.method() == http::verb::head) return send_head(answer);
     if ((answer->rest || answer->part.size() > kPlainMax) &&
         answer->message.count(http::field::content_encoding) == 0 &&
@@ -172,6 +174,7 @@ class Connection final : public HttpExchange,
   template <class Message>
   static void set(const HttpHeaders& headers, Message& message) {
     for (const auto& [name, value] : headers) message.set(name, value);
+    message.set("X-Content-Type-Options", "nosniff");  // Text of users is never taken for HTML.
   }
 
   void admitted(const HttpServer::Admission& admission) {
@@ -240,8 +243,8 @@ class Connection final : public HttpExchange,
       const HttpPart made = answer->rest(answer->part);
       if (made == HttpPart::Broken) {
         if (answer->begun) return self->shut();
-        return self->answer(
-            refused(503, "This master stopped leading before it had written the answer"));
+        return self->answer(refused(
+            503, "The leader or its ACLs changed before the answer was written; try again"));
       }
       answer->last = made == HttpPart::Last;
       self->compress(answer);
@@ -251,11 +254,17 @@ class Connection final : public HttpExchange,
   // Compressing takes as long as making a part, so another thread does it. That thread must not
   // hold the answer: its last reference may free objects of the engine.
   void compress(const std::shared_ptr<Answer>& answer) {
-    if (!answer->gzip) return send(answer);
+    if (!answer->gzip || (answer->part.empty() && !answer->last)) return send(answer);
+    const auto part =
+        answer->shared_part ? answer->shared_part() : std::make_shared<GzipPart>(answer->gzip);
+    if (part->ready()) {
+      answer->part = part->compressed(answer->part, answer->last);
+      return send(answer);
+    }
     auto text = std::make_shared<std::string>(std::move(answer->part));
     reactor_.run_in_background(
         Reactor::BackgroundQueue::General,
-        [gzip = answer->gzip, text, last = answer->last] { *text = gzip->add(*text, last); },
+        [part, text, last = answer->last] { *text = part->compressed(*text, last); },
         [self = shared_from_this(), answer, text] {
           answer->part = std::move(*text);
           self->send(answer);

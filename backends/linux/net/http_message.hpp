@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -10,6 +11,8 @@
 #include <vector>
 
 namespace meseta {
+
+class GzipPart;
 
 using HttpHeaders = std::vector<std::pair<std::string, std::string>>;
 
@@ -46,6 +49,8 @@ struct HttpResponse {
   // Appends the next part after `body`, for answers that are too long to be made at once. It is
   // called between turns of the reactor, as fast as the client reads, until it has made the last.
   std::function<HttpPart(std::string& text)> rest;
+  // Set if other clients get the same parts: returns the one that `rest` has just appended.
+  std::function<std::shared_ptr<GzipPart>()> shared_part;
 };
 
 [[nodiscard]] HttpResponse json_response(std::string body);

@@ -7,9 +7,9 @@ namespace meseta {
 
 namespace {
 
-constexpr std::array<std::string_view, 8> kOwnPages{
-    "/health",         "/version", "/flags",  "/metrics/snapshot",
-    "/logging/toggle", "/files/",  "/slave(", "/api/v1/executor"};
+constexpr std::array<std::string_view, 9> kOwnPages{"/health",  "/version", "/flags",
+                                                    "/metrics", "/readyz",  "/logging/toggle",
+                                                    "/files/",  "/slave(",  "/api/v1/executor"};
 
 std::string_view without_master(std::string_view path) {
   constexpr std::string_view kMaster = "/master/";
@@ -32,7 +32,7 @@ HttpResponse redirect_to_leader(const HttpRequest& request, const std::string& l
   if (leader.empty()) return response;
   std::string place = "//" + leader;
   // Text that is not a path would change the host.
-  if (request.path.starts_with('/') && without_master(request.path) != "/redirect") {
+  if (request.path.starts_with('/') && !without_master(request.path).starts_with("/redirect")) {
     place += request.path;
     if (!request.query.empty()) place += "?" + request.query;
   }

@@ -81,8 +81,9 @@ class Socket : public std::enable_shared_from_this<Socket> {
   }
 
  private:
+  // The operation uses the first ones of more. Each header is one, and a short answer must fit.
   template <class Buffer>
-  using Parts = std::array<Buffer, 8>;  // The operation uses the first ones of more.
+  using Parts = std::array<Buffer, 16>;
 
   template <class Buffer, class Buffers>
   static Parts<Buffer> parts_of(const Buffers& buffers) {

@@ -50,4 +50,14 @@ std::string Gzip::add(const std::string& part, bool last) {
   return compressed;
 }
 
+const std::string& GzipPart::compressed(const std::string& part, bool last) {
+  if (ready_) return bytes_;
+  const std::lock_guard lock(mutex_);
+  if (ready_) return bytes_;
+  bytes_ = whole_->add(part, last);
+  bytes_.shrink_to_fit();
+  ready_ = true;
+  return bytes_;
+}
+
 }  // namespace meseta

@@ -3,9 +3,9 @@
 #include <string>
 #include <utility>
 
-#include "api/version.hpp"
 #include "backends/linux/pages/agent_state_page.hpp"
 #include "backends/linux/pages/container_page.hpp"
+#include "backends/linux/pages/metrics_page.hpp"
 #include "backends/linux/pages/network_statistics.hpp"
 #include "backends/linux/pages/page.hpp"
 
@@ -15,12 +15,19 @@ namespace {
 
 void write_agent(const Agent& agent, std::size_t index, const DaemonInfo& info, Time since,
                  JsonWriter& json) {
-  json.key("version").text(api::kMesosVersion);
+  write_version(json);
   if (agent.id().valid()) json.key("id").text(to_string(agent.id()));
   json.key("hostname").text(info.agent_hostname);
   json.key("pid").text("slave(" + std::to_string(index + 1) + ")@" + info.ip + ":" +
                        std::to_string(info.port));
   if (!info.master.empty()) json.key("master").text(info.master);
+  // Any master will do for tools, as a standby redirects them.
+  const std::string master = info.master.substr(0, info.master.find(','));
+  json.key("master_hostname")
+      .text(master.empty() ? info.hostname : master.substr(0, master.rfind(':')));
+  write_agent_capabilities(json);
+  if (agent.drain()) write_drain_config(*agent.drain(), json.key("drain_config"));
+  json.key("resource_providers").raw("[]");
   json.key("registered").boolean(agent.registered());
   write_time("start_time", since, json);
   json.key("resources");
@@ -33,19 +40,15 @@ void write_agent(const Agent& agent, std::size_t index, const DaemonInfo& info, 
   json.close();
 }
 
-void write_agent_metrics(const Agent& agent, JsonWriter& json) {
-  constexpr unsigned kDecimals = 3;
-  json.key("slave/registered").number(agent.registered() ? 1 : 0);
-  const Quantities total = agent.total().scalars();
-  const Quantities free = agent.free().scalars();
-  for (const KnownName name : {KnownName::Cpus, KnownName::Gpus, KnownName::Mem, KnownName::Disk}) {
-    const std::string key = "slave/" + std::string(ResourceName(name).view());
-    const std::int64_t all = total.get(name).milli;
-    const std::int64_t used = total.get(name).without(free.get(name)).milli;
-    json.key(key + "_total").fixed(all, kDecimals);
-    json.key(key + "_used").fixed(used, kDecimals);
-    json.key(key + "_percent").fixed(all == 0 ? 0 : used * 1'000 / all, kDecimals);
-  }
+// Reservations name their roles, so `roles` decides which of them the reader sees.
+void write_agent_reservations(const Agent& agent, const Approver& roles, JsonWriter& json) {
+  Resources resources = agent.total().filter([&](const Resource& resource) {
+    return !resource.reserved() || roles.permits({.value = resource.reservations->back().role});
+  });
+  write_reservations(resources, "", json);
+  write_reservations(resources, "_full", json);
+  resources.subtract_saturating(agent.free());
+  write_reservations(resources, "_allocated", json);
 }
 
 }  // namespace
@@ -54,7 +57,9 @@ std::optional<AnyPage> AgentPages::get(std::string_view path, std::size_t agent,
                                        const DaemonInfo& info, const Subject& reader) const {
   if (agent >= agents_.size()) return std::nullopt;
   if (path == "/state") return state(agent, info, reader);
-  if (path == "/metrics/snapshot") return metrics(agent);
+  if (const auto format = metric_format_of(path)) return metrics(agent, *format);
+  if (path == "/readyz")
+    return readiness(agents_[agent]->registered(), "The agent is not registered with a master");
   if (path == "/containers") return containers(agent, &reader);
   if (path == "/monitor/statistics") return containers(agent, nullptr);
   return std::nullopt;
@@ -66,8 +71,13 @@ DiskPage AgentPages::state(std::size_t agent, const DaemonInfo& info, const Subj
       AgentStatePage::Reader{.frameworks = authorizer_.approver(reader, Action::ViewFrameworks),
                              .executors = authorizer_.approver(reader, Action::ViewExecutors),
                              .tasks = authorizer_.approver(reader, Action::ViewTasks)},
+      [this, agent, changes = info.task_changes](const TaskId& task) {
+        return changes(nodes_[agent], task);
+      },
       clock_);
   write_agent(*agents_[agent], agent, info, since_, page->json());
+  write_agent_reservations(*agents_[agent], authorizer_.approver(reader, Action::ViewRoles),
+                           page->json());
   return [page, files = files_, agent] {
     page->set_sandboxes(files.list(agent));
     HttpResponse response = json_response({});
@@ -76,21 +86,15 @@ DiskPage AgentPages::state(std::size_t agent, const DaemonInfo& info, const Subj
   };
 }
 
-AnyPage AgentPages::metrics(std::size_t agent) const {
-  struct Draft {
-    std::string body;
-    JsonWriter json{body};
-  };
-  const auto draft = std::make_shared<Draft>();
-  draft->json.open_object();
-  write_time("slave/uptime_secs", Time{(clock_.now() - since_).ns}, draft->json);
-  write_agent_metrics(*agents_[agent], draft->json);
-  write_machine(draft->json);
+AnyPage AgentPages::metrics(std::size_t agent, MetricFormat format) const {
+  const auto out = std::make_shared<MetricWriter>(format);
+  metrics_->write(*agents_[agent], nodes_[agent], clock_.now() - since_, *out);
   const auto networks = launcher_.networks(nodes_[agent]);
-  const DiskPage finish = [draft, networks] {
-    write_network_metrics(networks, draft->json);
-    draft->json.close();
-    return json_response(std::move(draft->body));
+  const DiskPage finish = [out, networks] {
+    write_network_metrics(networks, *out);
+    HttpResponse response{.headers = {{"Content-Type", media_type_of(out->format())}}};
+    out->finish(response.body);
+    return response;
   };
   return networks.empty() ? AnyPage(finish()) : AnyPage(finish);
 }

@@ -1,9 +1,11 @@
 // AgentPages are the pages of the agents in a process, as JSON.
 //
 //     /state                  the agent, its executors and their tasks; see agent_state_page.hpp
-//     /metrics/snapshot       total and used resources, with the names of Mesos; traffic of
-//     containers /monitor/statistics     the resource usage of its containers /containers the same,
-//     with the process of each container
+//     /metrics/snapshot       counters and gauges, with the names of Mesos
+//     /metrics                the same for Prometheus
+//     /readyz                 whether the agent is registered
+//     /monitor/statistics     the resource usage of its containers
+//     /containers             the same, with the process of each container
 //
 // Objects that the reader may not see are left out. Only /monitor/statistics shows all containers
 // to every reader who may get the page.
@@ -19,6 +21,7 @@
 #include <vector>
 
 #include "backends/linux/launcher/host_launcher.hpp"
+#include "backends/linux/metrics/agent_metrics.hpp"
 #include "backends/linux/pages/daemon_info.hpp"
 #include "backends/linux/pages/disk_page.hpp"
 #include "backends/linux/pages/sandbox_files.hpp"
@@ -40,6 +43,9 @@ class AgentPages {
         clock_(clock),
         since_(clock.now()) {}
 
+  // The returned observer must be attached to the loop before metrics are read. It passes all that
+  // it observes on to `next`.
+  [[nodiscard]] Observer& observer(Observer& next) { return metrics_.emplace(next); }
   // `node`: of the next agent.
   void add_agent(NodeId node) { nodes_.push_back(node); }
 
@@ -50,7 +56,7 @@ class AgentPages {
  private:
   [[nodiscard]] DiskPage state(std::size_t agent, const DaemonInfo& info,
                                const Subject& reader) const;
-  [[nodiscard]] AnyPage metrics(std::size_t agent) const;
+  [[nodiscard]] AnyPage metrics(std::size_t agent, MetricFormat format) const;
   // The containers that `viewer` may see, with their status; null: all, without status.
   [[nodiscard]] PendingPage containers(std::size_t agent, const Subject* viewer) const;
 
@@ -61,6 +67,7 @@ class AgentPages {
   const Authorizer& authorizer_;
   const Clock& clock_;
   Time since_;
+  std::optional<AgentMetrics> metrics_;
 };
 
 }  // namespace meseta

@@ -13,14 +13,10 @@
 
 namespace meseta {
 
-namespace {
-
-constexpr Duration kPart = microseconds(500);
-
-}  // namespace
-
-AgentStatePage::AgentStatePage(const Agent& agent, Reader reader, const Clock& clock)
+AgentStatePage::AgentStatePage(const Agent& agent, Reader reader, Changes changes,
+                               const Clock& clock)
     : reader_(std::move(reader)),
+      changes_(std::move(changes)),
       clock_(clock),
       runs_(agent.launched()),
       tasks_(agent.running()),
@@ -75,10 +71,7 @@ AgentStatePage::Key AgentStatePage::key_of(const SandboxFiles::Sandbox& sandbox)
 
 HttpPart AgentStatePage::write(std::string& text) {
   if (!std::exchange(begun_, true)) add_steps();
-  steps_.run_for(kPart, clock_);
-  if (steps_.done()) json_.close();
-  text += std::exchange(text_, {});
-  return steps_.done() ? HttpPart::Last : HttpPart::More;
+  return steps_.write_part(clock_, text_, text);
 }
 
 // The framework may be unknown by now, so both ACLs are checked for the users of the sandbox.
@@ -118,6 +111,7 @@ void AgentStatePage::add_steps() {
     });
     steps_.once([this] { json_.close(); });
   }
+  steps_.once([this] { json_.close(); });
 }
 
 void AgentStatePage::add_framework(const Executors& its) {
@@ -147,10 +141,14 @@ void AgentStatePage::write_owner(const SandboxFiles::Sandbox& sandbox) {
   json_.key("name").text(info ? info->name.view() : "");
   json_.key("user").text(info ? info->user.view() : user);
   if (!info) return;
-  json_.key("principal").text(info->principal.view());
-  write_roles_of(*info, json_);
-  json_.key("checkpoint").boolean(info->checkpoint);
+  write_framework_settings(*info, json_);
   write_fields(api::framework_fields(*info), json_);
+}
+
+std::string_view AgentStatePage::role_of(const std::string& folder, const TaskInfo& task) const {
+  if (!task.role.empty()) return task.role.view();
+  const Ref<FrameworkInfo>& owner = owners_.at(folder).info;
+  return !owner || owner->roles.empty() ? kEverybody : owner->roles.front().view();
 }
 
 void AgentStatePage::write_executor(const SandboxFiles::Sandbox& sandbox) {
@@ -164,15 +162,17 @@ void AgentStatePage::write_executor(const SandboxFiles::Sandbox& sandbox) {
   const TaskInfo* task = executor.run == nullptr ? nullptr : &*executor.run->task;
   if (task == nullptr && !executor.completed.empty()) task = &*executor.completed.back()->task;
   if (task != nullptr) {
+    const api::ExecutorTitle title = api::executor_title(*task);
     if (task->executor) {
       write_fields(api::executor_fields(*task->executor), json_);
     } else {
-      const api::ExecutorTitle title = api::executor_title(*task);
       json_.key("name").text(title.name);
-      json_.key("source").text(title.source);
     }
+    json_.key("source").text(title.source);
+    json_.key("role").text(role_of(key_of(sandbox).first, *task));
   } else {
     json_.key("name").text("");
+    json_.key("source").text("");
   }
   json_.key("resources");
   write_resources(executor.resources, json_);
@@ -200,7 +200,15 @@ void AgentStatePage::write_task(const CompletedTask& task) {
   if (!reader_.tasks.permits({.value = info.user, .container = {}})) return;
   json_.open_object(JsonWriter::Shape::Flat);
   write_task_fields(ids_[task.framework], info, task.state, json_);
+  json_.key("role").text(role_of(encoded_file_name(ids_[task.framework]), info));
   json_.key("user").text(info.user.view());
+  std::span<const api::StateChange> changes = changes_({task.framework, info.name});
+  // They may be those of a later task with the same name.
+  if (!changes.empty() && is_terminal(task.state) && changes.back().state != task.state)
+    changes = {};
+  std::vector<TaskState> states;
+  for (const api::StateChange& change : changes) states.push_back(change.state);
+  write_statuses(states, changes, json_);
   json_.close();
 }
 

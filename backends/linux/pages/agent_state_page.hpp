@@ -11,11 +11,14 @@
 // of a master are.
 #pragma once
 
+#include <functional>
 #include <map>
+#include <span>
 #include <string>
 #include <utility>
 #include <vector>
 
+#include "api/state_changes.hpp"
 #include "backends/linux/net/http_message.hpp"
 #include "backends/linux/pages/sandbox_files.hpp"
 #include "backends/linux/pages/steps.hpp"
@@ -35,8 +38,11 @@ class AgentStatePage {
     Approver tasks;
   };
 
+  // When a task reached its states, as far as that is known.
+  using Changes = std::function<std::span<const api::StateChange>(const TaskId&)>;
+
   // `clock` must outlive it.
-  AgentStatePage(const Agent& agent, Reader reader, const Clock& clock);
+  AgentStatePage(const Agent& agent, Reader reader, Changes changes, const Clock& clock);
   AgentStatePage(const AgentStatePage&) = delete;
   AgentStatePage& operator=(const AgentStatePage&) = delete;
 
@@ -76,12 +82,15 @@ class AgentStatePage {
   void add_executors(const char* key, const std::vector<const SandboxFiles::Sandbox*>& all);
   [[nodiscard]] bool sees(const SandboxFiles::Sandbox& sandbox) const;
   [[nodiscard]] static Key key_of(const SandboxFiles::Sandbox& sandbox);
+  // `folder`: that of the task's framework.
+  [[nodiscard]] std::string_view role_of(const std::string& folder, const TaskInfo& task) const;
   void write_owner(const SandboxFiles::Sandbox& sandbox);
   void write_executor(const SandboxFiles::Sandbox& sandbox);
   void write_tasks(const char* key, const Executor& executor, bool ended);
   void write_task(const CompletedTask& task);
 
   Reader reader_;
+  Changes changes_;
   const Clock& clock_;
   std::vector<RunTask> runs_;
   std::vector<CompletedTask> tasks_;

@@ -18,87 +18,90 @@ void write_identity(const Page& page, AgentId id, const AgentInfo& info) {
   const std::string port = info.port.empty() ? "" : ":" + info.port.str();
   json.key("pid").text(page.info.agent_pid(id, info.ip.str() + port));
   json.key("version").text(api::kMesosVersion);
-  json.key("capabilities").open_array(JsonWriter::Shape::Flat);
-  for (const char* const capability : api::kAgentCapabilities) json.text(capability);
-  json.close();
+  write_agent_capabilities(json);
   json.key("attributes");
   write_attributes(info.attributes, json);
 }
 
-std::map<Text, Resources> reserved_by_role(const Resources& total) {
-  std::map<Text, Resources> by_role;
-  total.reserved().for_each(
-      [&](const Resource& resource) { by_role[resource.reservations->back().role].add(resource); });
-  return by_role;
-}
-
-void write_reserved(const Resources& total, JsonWriter& json) {
-  json.key("reserved_resources").open_object(JsonWriter::Shape::Flat);
-  for (const auto& [role, resources] : reserved_by_role(total)) {
-    json.key(role.view());
-    write_resources(resources, json);
-  }
-  json.close();
-}
-
-// What operators have requested for the agent.
-void write_plans(const Page& page, AgentId id) {
-  const Registry::Agent* const known = page.master.registry().agent(id);
-  page.json.key("deactivated").boolean(known != nullptr && known->deactivated);
-  if (known == nullptr || !known->drain) return;
-  page.json.key("drain_info").open_object(JsonWriter::Shape::Flat);
-  page.json.key("state").text(known->drained ? "DRAINED" : "DRAINING");
-  page.json.close();
-}
-
-// The resources as the API has them, for tools that must know their reservations.
-void write_full(const Page& page, const Resources& total, const AgentUsage& usage) {
+// With what operators have requested for the agent.
+void write_standing(const Page& page, const AgentRecord& agent) {
   JsonWriter& json = page.json;
-  json.key("reserved_resources_full").open_object(JsonWriter::Shape::Flat);
-  for (const auto& [role, resources] : reserved_by_role(total)) {
-    json.key(role.view()).raw(api::resources_json(resources));
+  const Registry::Agent* const known = page.master.registry().agent(agent.id);
+  const bool deactivated = known != nullptr && known->deactivated;
+  json.key("active").boolean(agent.session.valid() && !deactivated);
+  json.key("connected").boolean(agent.session.valid());
+  json.key("deactivated").boolean(deactivated);
+  const Chronicle::Registration* const times = page.chronicle.agent(agent.id);
+  if (times != nullptr) {
+    write_time("registered_time", times->first, json);
+    if (times->latest > times->first) write_time("reregistered_time", times->latest, json);
   }
+  if (known == nullptr || !known->drain) return;
+  json.key("drain_info").open_object(JsonWriter::Shape::Flat);
+  json.key("state").text(known->drained ? "DRAINED" : "DRAINING");
+  write_drain_config(*known->drain, json.key("config"));
   json.close();
-  json.key("unreserved_resources_full").raw(api::resources_json(total.unreserved()));
-  json.key("used_resources_full").raw(api::resources_json(page.view.visible(usage.used)));
-  json.key("offered_resources_full").raw(api::resources_json(page.view.visible(usage.offered)));
+  if (times == nullptr) return;
+  write_time("estimated_drain_start_time_seconds", std::max(times->first, times->draining), json);
 }
 
-void write_slave(const Page& page, const AgentRecord& agent, bool full) {
+}  // namespace
+
+void write_agent_capabilities(JsonWriter& json) {
+  json.key("capabilities").open_array(JsonWriter::Shape::Flat);
+  for (const char* const capability : api::kAgentCapabilities) json.text(capability);
+  json.close();
+}
+
+void write_reservations(const Resources& all, const std::string& suffix, JsonWriter& json) {
+  const auto write = [&](std::string_view key, const Resources& resources) {
+    if (suffix == "_full") return json.key(key).raw(api::resources_json(resources));
+    write_resources(resources, json.key(key));
+  };
+  std::map<Text, Resources> by_role;
+  all.reserved().for_each(
+      [&](const Resource& resource) { by_role[resource.reservations->back().role].add(resource); });
+  json.key("reserved_resources" + suffix).open_object(JsonWriter::Shape::Flat);
+  for (const auto& [role, resources] : by_role) write(role.view(), resources);
+  json.close();
+  write("unreserved_resources" + suffix, all.unreserved());
+}
+
+void write_drain_config(const DrainTerms& terms, JsonWriter& json) {
+  json.open_object(JsonWriter::Shape::Flat);
+  json.key("mark_gone").boolean(terms.mark_gone);
+  if (terms.grace_max) {
+    json.key("max_grace_period").open_object();
+    json.key("nanoseconds").fixed(terms.grace_max->ns, 0);
+    json.close();
+  }
+  json.close();
+}
+
+void write_slave_fields(const Page& page, const AgentRecord& agent, bool full) {
   JsonWriter& json = page.json;
   const Resources total = page.view.visible(
       agent.accounted ? page.master.allocator()->total(agent.id) : agent.info->resources);
   const AgentUsage usage = usage_of(page.master, agent);
-  json.open_object();
+  const Resources used = page.view.visible(usage.used);
+  const Resources offered = page.view.visible(usage.offered);
   write_identity(page, agent.id, *agent.info);
   write_domain(agent.info->domain.view(), json);
-  json.key("active").boolean(agent.session.valid());
-  write_plans(page, agent.id);
-  if (const auto* const registration = page.chronicle.agent(agent.id)) {
-    write_time("registered_time", registration->first, json);
-    if (registration->latest > registration->first) {
-      write_time("reregistered_time", registration->latest, json);
-    }
-  }
-  json.key("resources");
-  write_resources(total, json);
-  json.key("used_resources");
-  write_resources(page.view.visible(usage.used), json);
-  json.key("offered_resources");
-  write_resources(page.view.visible(usage.offered), json);
-  write_reserved(total, json);
-  json.key("unreserved_resources");
-  write_resources(total.unreserved(), json);
-  if (full) write_full(page, total, usage);
-  json.close();
+  write_standing(page, agent);
+  write_resources(total, json.key("resources"));
+  write_resources(used, json.key("used_resources"));
+  write_resources(offered, json.key("offered_resources"));
+  write_reservations(total, "", json);
+  if (!full) return;
+  write_reservations(total, "_full", json);
+  json.key("used_resources_full").raw(api::resources_json(used));
+  json.key("offered_resources_full").raw(api::resources_json(offered));
 }
 
-bool is_known(const AgentRecord& agent) {
+bool is_listed(const AgentRecord& agent) {
   return agent.state != AgentState::Admitting && agent.state != AgentState::Awaited &&
          agent.state != AgentState::Unreachable;
 }
-
-}  // namespace
 
 AgentUsage usage_of(const Master& master, const AgentRecord& agent) {
   if (!agent.accounted) return {};
@@ -119,8 +122,10 @@ AgentUsage usage_of(const Master& master, const AgentRecord& agent) {
 void write_slaves(const Page& page, bool full) {
   begin_list(page, "slaves");
   walk_agents(page, [&page, full](const AgentRecord& agent) {
-    if (!is_known(agent) || !page.wants("slave_id", to_string(agent.id))) return;
-    write_slave(page, agent, full);
+    if (!is_listed(agent) || !page.wants("slave_id", to_string(agent.id))) return;
+    page.json.open_object();
+    write_slave_fields(page, agent, full);
+    page.json.close();
   });
   end(page);
 }

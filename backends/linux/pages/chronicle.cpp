@@ -76,8 +76,7 @@ void Chronicle::handled(const Handled& what, std::span<const Want> wants) {
   if (what.event.kind() == kind_of<Elected>) elected_ = what.now;
   if (what.event.kind() == kind_of<Update>) {
     const StatusUpdate& status = what.event.as<Update>().status;
-    note_state({status.framework, status.task},
-               change_of(status.state, status.timestamp, status.details));
+    note_update(status, status.timestamp);
   }
   if (what.event.kind() == kind_of<RegisterAgent>) {
     note_reported(what.event.as<RegisterAgent>());
@@ -91,6 +90,8 @@ void Chronicle::handled(const Handled& what, std::span<const Want> wants) {
       agents_.erase(gone->agent);
     } else if (const auto* const forgotten = std::get_if<AgentForgotten>(&*want.record)) {
       agents_.erase(forgotten->agent);
+    } else if (const auto* const drain = std::get_if<AgentDraining>(&*want.record)) {
+      if (agents_.contains(drain->agent)) agents_[drain->agent].draining = what.now;
     }
   }
   next_.handled(what, wants);
@@ -104,7 +105,8 @@ void Chronicle::note_sent(const Body& message, Time now) {
       return note_registration(frameworks_, message.as<Subscribed>().framework, now);
     case kind_of<RunTask>: {
       const auto& run = message.as<RunTask>();
-      return note_state({run.framework, run.task->name}, change_of(TaskState::Staging, now, {}));
+      note_state({run.framework, run.task->name}, change_of(TaskState::Staging, now, {}));
+      return;
     }
     case kind_of<RunTaskGroup>: {
       const auto& run = message.as<RunTaskGroup>();
@@ -118,8 +120,7 @@ void Chronicle::note_sent(const Body& message, Time now) {
       // The time of this answer is not that of the state.
       if (status.reason == StatusReason::Reconciliation && !is_terminal(status.state)) return;
       if (reached_at(status.framework, status.task, status.state) != nullptr) return;
-      return note_state({status.framework, status.task},
-                        change_of(status.state, now, status.details));
+      return note_update(status, now);
     }
     default:
       return;
@@ -136,7 +137,16 @@ void Chronicle::note_reported(const RegisterAgent& message) {
   }
 }
 
-void Chronicle::note_state(const TaskId& task, const StateChange& change) {
+void Chronicle::note_update(const StatusUpdate& status, Time at) {
+  const bool ended =
+      note_state({status.framework, status.task}, change_of(status.state, at, status.details));
+  // A framework that asks for an unknown task can be told that it is lost.
+  const bool answer =
+      status.source == StatusSource::Master && status.reason == StatusReason::Reconciliation;
+  if (ended && !answer) ended_(status);
+}
+
+bool Chronicle::note_state(const TaskId& task, const StateChange& change) {
   const TaskState state = change.state;
   Known& its = tasks_[task];
   std::vector<StateChange>& states = its.changes;
@@ -146,12 +156,11 @@ void Chronicle::note_state(const TaskId& task, const StateChange& change) {
                                    [&](const StateChange& one) { return one.state == state; });
   if (before != states.end()) {
     *before = change;
-    return;
+    return false;
   }
   states.push_back(change);
-  if (!is_terminal(state)) return;
-  ++ends_[static_cast<std::size_t>(state)];
-  forget_later(task);
+  if (is_terminal(state)) forget_later(task);
+  return is_terminal(state);
 }
 
 void Chronicle::forget_later(const TaskId& task) {
@@ -175,7 +184,12 @@ void Chronicle::note_completed(FrameworkId id, Time now) {
     const TaskRecord& task = master_.task_table()[task_slot];
     const TaskState state = is_terminal(task.state) ? task.state : TaskState::Killed;
     completed.framework.completed.add({id, task.info, state}, tasks_max);
-    note_state({id, task.name}, change_of(state, now, {}));
+    note_update(
+        {.framework = id,
+         .task = task.name,
+         .state = state,
+         .reason = is_terminal(task.state) ? StatusReason::None : StatusReason::FrameworkRemoved},
+        now);
   });
   if (const Registration* const found = registration_of(frameworks_, id)) {
     completed.registration = *found;

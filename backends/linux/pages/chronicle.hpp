@@ -5,12 +5,13 @@
 // process: for an agent that reregisters with a new master it has the time of that registration.
 #pragma once
 
-#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <deque>
+#include <functional>
 #include <map>
 #include <span>
+#include <utility>
 #include <vector>
 
 #include "api/state_changes.hpp"
@@ -25,8 +26,10 @@ class Chronicle final : public Observer {
  public:
   static constexpr std::size_t kEndedTasksMax = 100'000;  // Of all frameworks.
 
-  // It passes all that it observes on to `next`.
-  Chronicle(const Master& master, Observer& next) : master_(master), next_(next) {}
+  // It passes all that it observes on to `next`, and calls `ended` once for each task that ends.
+  using Ended = std::function<void(const StatusUpdate&)>;
+  Chronicle(const Master& master, Observer& next, Ended ended)
+      : master_(master), next_(next), ended_(std::move(ended)) {}
 
   void handled(const Handled& what, std::span<const Want> wants) override;
 
@@ -34,7 +37,8 @@ class Chronicle final : public Observer {
 
   struct Registration {
     Time first;
-    Time latest;  // The same if it has not reregistered.
+    Time latest;    // The same if it has not reregistered.
+    Time draining;  // When an operator last asked this master to drain the agent. Zero: never.
   };
   // Null if it has not registered.
   [[nodiscard]] const Registration* agent(AgentId id) const;
@@ -54,11 +58,6 @@ class Chronicle final : public Observer {
   // The states of a task that has ended in the state `end`.
   [[nodiscard]] TaskHistory history(FrameworkId framework, const Text& task, TaskState end) const;
 
-  // How many tasks have ended in that state.
-  [[nodiscard]] std::uint64_t ends(TaskState state) const {
-    return ends_[static_cast<std::size_t>(state)];
-  }
-
   // The latest frameworks that have completed, the newest last. The master's options limit their
   // number. All their tasks are in `completed`, with the same numbers as before.
   struct CompletedFramework {
@@ -76,21 +75,23 @@ class Chronicle final : public Observer {
     std::uint32_t launch = 0;
   };
 
+  void note_update(const StatusUpdate& status, Time at);
   void note_sent(const Body& message, Time now);
   void note_reported(const RegisterAgent& message);
-  void note_state(const TaskId& task, const StateChange& change);
+  // True: the task has ended with this change.
+  bool note_state(const TaskId& task, const StateChange& change);
   void note_completed(FrameworkId id, Time now);
   void forget_later(const TaskId& task);
 
   const Master& master_;
   Observer& next_;
+  Ended ended_;
   Time elected_;
   std::map<AgentId, Registration> agents_;
   std::map<FrameworkId, Registration> frameworks_;
   Lookup<TaskId, Known> tasks_;
   std::deque<TaskId> ended_tasks_;  // In the order in which `tasks_` forgets them.
   Recent<CompletedFramework> completed_frameworks_;
-  std::array<std::uint64_t, kTaskStates> ends_{};
 };
 
 }  // namespace meseta

@@ -4,11 +4,20 @@
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <span>
 #include <string>
 
+#include "api/state_changes.hpp"
 #include "engine/base/id.hpp"
 
 namespace meseta {
+
+// What the engine does not know of its master.
+struct MasterStatus {
+  bool knows_leader = false;      // It is the leader, or can redirect clients to the leader.
+  Duration registry_read;         // How long it took at the latest election.
+  std::uint64_t subscribers = 0;  // Of the operator API's events.
+};
 
 struct DaemonInfo {
   std::string id;
@@ -22,6 +31,10 @@ struct DaemonInfo {
   std::string domain;                        // `region/zone`. Empty if unknown.
   // The number of an agent in its process, as in `slave(1)`. Null: it is 1 for each agent.
   std::function<std::uint32_t(AgentId)> agent_number;
+  std::function<MasterStatus()> master_status = [] { return MasterStatus(); };
+  // When a task of an agent here reached its states. Valid until the agent's next event.
+  using Changes = std::span<const api::StateChange>;
+  std::function<Changes(NodeId, const TaskId&)> task_changes = [](auto&&...) { return Changes(); };
 
   // The process of an agent, as tools address it: `slave(1)@10.0.0.1:5051`.
   [[nodiscard]] std::string agent_pid(AgentId agent, const std::string& address) const {

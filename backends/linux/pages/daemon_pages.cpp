@@ -34,7 +34,35 @@ bool is_callback(std::string_view name) {
 }
 
 HttpResponse version_page() {
-  return json_response("{\"version\":\"1.11.0\",\"meseta_version\":\"" MESETA_VERSION "\"}");
+  std::string body;
+  JsonWriter json(body);
+  json.open_object(JsonWriter::Shape::Flat);
+  write_version(json);
+  json.close();
+  return json_response(std::move(body));
+}
+
+// Maps the path of each sandbox that the reader may access to its folder.
+HttpResponse sandbox_paths_page(const SandboxFiles& files, const Approver& reader) {
+  std::map<std::string, std::string> folders;
+  for (std::size_t agent = 0; agent < files.agents(); ++agent) {
+    for (const SandboxFiles::Sandbox& sandbox : files.list(agent)) {
+      const auto permitted = [&](const std::string& user) {
+        return reader.permits({.value = Text(user)});
+      };
+      if (!std::all_of(sandbox.users.begin(), sandbox.users.end(), permitted)) continue;
+      folders.emplace(sandbox.directory, sandbox.directory);
+      folders.emplace(
+          "/frameworks/" + sandbox.framework + "/executors/" + sandbox.executor + "/runs/latest",
+          sandbox.directory);
+    }
+  }
+  std::string body;
+  JsonWriter json(body);
+  json.open_object();
+  for (const auto& [path, folder] : folders) json.key(path).text(folder);
+  json.close();
+  return json_response(std::move(body));
 }
 
 }  // namespace
@@ -46,6 +74,7 @@ HttpResponse with_callback(HttpResponse response, const std::string& callback) {
   if (!is_callback(callback))
     return refused(400, "jsonp: '" + callback + "': expected the name of a function");
   type->second = "text/javascript";
+  response.shared_part = nullptr;
   response.body = callback + "(" + response.body;
   if (!response.rest) {
     response.body += ");";
@@ -100,11 +129,13 @@ std::optional<AnyPage> DaemonPages::find(std::string_view path, std::optional<st
                                          const HttpRequest& request, const Subject& reader) {
   if (path.ends_with(".json")) path.remove_suffix(5);  // Their former names.
   const Authorizer& authorizer = observed_.authorizer();
-  if (is_endpoint(path) &&
-      !authorizer.permits(reader, Action::GetEndpoints, {.value = Text(path), .container = {}})) {
+  const std::string_view endpoint = path == "/metrics" ? "/metrics/snapshot" : path;
+  if (is_endpoint(endpoint) && !authorizer.permits(reader, Action::GetEndpoints,
+                                                   {.value = Text(endpoint), .container = {}})) {
     return refused(403, "Not authorized to get " + std::string(path));
   }
   if (path == "/health") return HttpResponse();
+  if (path == "/healthz") return readiness(true, {});
   if (path == "/version") return version_page();
   if (path == "/logging/toggle") return log_toggle_.handle(request);
   if (path.starts_with("/files/")) return files(path, request, reader);
@@ -125,9 +156,11 @@ std::optional<AnyPage> DaemonPages::files(std::string_view path, const HttpReque
   if (path == "/files/read") page = &SandboxFiles::read;
   if (path == "/files/browse") page = &SandboxFiles::browse;
   if (path == "/files/download") page = &SandboxFiles::download;
-  if (page == nullptr) return std::nullopt;
+  if (page == nullptr && path != "/files/debug") return std::nullopt;
   const auto approver = std::make_shared<const Approver>(
       observed_.authorizer().approver(reader, Action::AccessSandboxes));
+  if (page == nullptr)
+    return [approver, files = files_] { return sandbox_paths_page(files, *approver); };
   return [page, approver, files = files_, request] { return (files.*page)(request, *approver); };
 }
 

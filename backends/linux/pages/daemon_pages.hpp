@@ -1,7 +1,9 @@
 // DaemonPages are all pages of a daemon that show data, and the one that sets its log level.
 //
-//     /health  /version  /flags  /logging/toggle     of every daemon; see log_toggle.hpp
+//     /health  /healthz  /version  /flags            of every daemon
+//     /logging/toggle                                see log_toggle.hpp
 //     /files/browse  /files/read  /files/download    of sandboxes; see sandbox_files.hpp
+//     /files/debug                                   the paths that these three know
 //     /state  /tasks  /metrics/snapshot  ...         of the master in this process, or else of the
 //                                                    agent; see master_pages.hpp, agent_pages.hpp
 //
@@ -50,6 +52,8 @@ class DaemonPages {
   // Shows the master, which is in this process. The returned observer must be attached to the loop.
   // It passes all that it observes on to `next`.
   [[nodiscard]] Observer& add_master(Observer& next);
+  // Likewise for the agents of this process.
+  [[nodiscard]] Observer& agent_observer(Observer& next) { return agents_.observer(next); }
   void add_agent(std::string folder, NodeId node) {
     files_.add(std::move(folder));
     agents_.add_agent(node);

@@ -6,21 +6,60 @@ namespace meseta {
 
 namespace {
 
-constexpr unsigned kMilliseconds = 3;  // Decimals of a second.
+void write_constraint(const AttributeConstraint& constraint, JsonWriter& json) {
+  using Selector = AttributeSelector::Kind;
+  constexpr std::array kPseudoAttributes{std::pair(Selector::Hostname, "HOSTNAME"),
+                                         std::pair(Selector::Region, "REGION"),
+                                         std::pair(Selector::Zone, "ZONE")};
+  json.open_object();
+  json.key("selector").open_object();
+  if (constraint.selector.kind == Selector::AttributeName) {
+    json.key("attribute_name").text(constraint.selector.attribute_name.view());
+  }
+  for (const auto& [kind, name] : kPseudoAttributes) {
+    if (constraint.selector.kind == kind) json.key("pseudoattribute_type").text(name);
+  }
+  json.close();
+  const std::string_view predicate = field_name(constraint.predicate.kind);
+  json.key("predicate").open_object();
+  json.key(predicate).open_object();
+  if (predicate.starts_with("text_")) {
+    json.key(predicate.ends_with("matches") ? "regex" : "value")
+        .text(constraint.predicate.text.view());
+  }
+  json.close();
+  json.close();
+  json.close();
+}
+
+void write_offer_constraints(const OfferConstraints& constraints, JsonWriter& json) {
+  json.key("offer_constraints").open_object(JsonWriter::Shape::Flat);
+  json.key("role_constraints").open_object();
+  for (const RoleConstraints& of_role : constraints.roles) {
+    json.key(of_role.role.view()).open_object();
+    json.key("groups").open_array();
+    for (const ConstraintGroup& group : of_role.groups) {
+      json.open_object();
+      json.key("attribute_constraints").open_array();
+      for (const AttributeConstraint& one : group.constraints) write_constraint(one, json);
+      json.close();
+      json.close();
+    }
+    json.close();
+    json.close();
+  }
+  json.close();
+  json.close();
+}
 
 void write_info(const Page& page, const FrameworkRecord& framework,
                 const Chronicle::Registration* const registration) {
   JsonWriter& json = page.json;
-  const FrameworkInfo& info = *framework.info;
-  json.key("id").text(known_as(framework.id, framework.info));
-  json.key("name").text(info.name.view());
-  json.key("user").text(info.user.view());
-  json.key("principal").text(info.principal.view());
-  write_roles_of(info, json);
-  write_fields(api::framework_fields(info), json);
-  json.key("checkpoint").boolean(info.checkpoint);
-  json.key("failover_timeout").fixed(info.failover_timeout / milliseconds(1), kMilliseconds);
-  if (registration == nullptr) return;
+  write_framework_summary(page, framework);
+  json.key("user").text(framework.info->user.view());
+  write_framework_settings(*framework.info, json);
+  write_offer_constraints(framework.info->constraints, json);
+  if (registration == nullptr) return write_time("registered_time", {}, json);
   write_time("registered_time", registration->first, json);
   if (registration->latest > registration->first) {
     write_time("reregistered_time", registration->latest, json);
@@ -76,6 +115,8 @@ void write_executors(const Page& page, FrameworkId framework) {
     JsonWriter& json = page.json;
     json.open_object(JsonWriter::Shape::Flat);
     json.key("executor_id").text(executor.info->name.view());
+    write_fields(api::executor_fields(*executor.info), json);
+    json.key("role").text(page.master.frameworks()[executor.framework].roles[executor.role].view());
     json.key("framework_id").text(name_of(page, framework));
     json.key("slave_id").text(to_string(page.master.agents()[executor.agent].id));
     json.key("resources");
@@ -87,19 +128,9 @@ void write_executors(const Page& page, FrameworkId framework) {
 
 void write_framework(const Page& page, const FrameworkRecord& framework) {
   JsonWriter& json = page.json;
-  const Quantities used = page.master.allocator()->used(framework.id);
-  const Quantities offered = page.master.allocator()->offered(framework.id);
   json.open_object();
   write_info(page, framework, page.chronicle.framework(framework.id));
-  json.key("active").boolean(framework.served());
-  json.key("connected").boolean(framework.session.valid());
-  json.key("recovered").boolean(page.chronicle.framework(framework.id) == nullptr);
-  json.key("resources");
-  write_resources(used + offered, json);
-  json.key("used_resources");
-  write_resources(used, json);
-  json.key("offered_resources");
-  write_resources(offered, json);
+  write_time("unregistered_time", {}, json);
   // A task that ends meanwhile is shown in the list of completed tasks.
   write_live_tasks(page, framework.id);
   write_completed_tasks(page, framework.id);
@@ -109,6 +140,27 @@ void write_framework(const Page& page, const FrameworkRecord& framework) {
 }
 
 }  // namespace
+
+void write_framework_summary(const Page& page, const FrameworkRecord& framework) {
+  JsonWriter& json = page.json;
+  const Slot slot = page.master.frameworks().find(framework.id);
+  // A completed framework is a copy, and the allocator does not know it.
+  const bool present = slot != kNoSlot && &page.master.frameworks()[slot] == &framework;
+  const Quantities used = present ? page.master.allocator()->used(framework.id) : Quantities();
+  const Quantities offered =
+      present ? page.master.allocator()->offered(framework.id) : Quantities();
+  json.key("id").text(known_as(framework.id, framework.info));
+  json.key("name").text(framework.info->name.view());
+  write_fields(api::framework_fields(*framework.info), json);
+  json.key("active").boolean(framework.served());
+  json.key("connected").boolean(framework.session.valid());
+  json.key("recovered")
+      .boolean(framework.state == FrameworkState::Disconnected &&
+               page.chronicle.framework(framework.id) == nullptr);
+  write_resources(used + offered, json.key("resources"));
+  write_resources(used, json.key("used_resources"));
+  write_resources(offered, json.key("offered_resources"));
+}
 
 void write_frameworks(const Page& page) {
   begin_list(page, "frameworks");
@@ -126,11 +178,10 @@ void write_completed_frameworks(const Page& page) {
     if (!page.wants("framework_id", id)) return;
     page.json.open_object();
     write_info(page, ended.framework, &ended.registration);
-    page.json.key("active").boolean(false);
-    page.json.key("connected").boolean(false);
     write_time("unregistered_time", ended.at, page.json);
-    page.json.key("tasks").open_array();
-    page.json.close();
+    for (const char* const list : {"tasks", "unreachable_tasks", "offers", "executors"}) {
+      page.json.key(list).raw("[]");
+    }
     write_completed_tasks(page, ended.framework.id);
     end(page);
   });

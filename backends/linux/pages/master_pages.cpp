@@ -4,6 +4,8 @@
 #include <array>
 
 #include "api/version.hpp"
+#include "backends/linux/os/percent.hpp"
+#include "backends/linux/pages/metrics_page.hpp"
 #include "backends/linux/pages/walks.hpp"
 
 namespace meseta {
@@ -12,6 +14,10 @@ namespace {
 
 constexpr std::array<std::string_view, 6> kPages{"/state", "/slaves", "/frameworks",
                                                  "/tasks", "/roles",  "/state-summary"};
+
+// All that these pages depend on. Browsers add others, which differ in each request.
+constexpr std::array kPageParameters{"slave_id", "framework_id", "task_id",
+                                     "limit",    "offset",       "order"};
 
 // As in the event SUBSCRIBED.
 void write_capabilities(JsonWriter& json) {
@@ -29,7 +35,18 @@ void write_empty_list(const char* key, const Page& page) {
 
 std::optional<HttpResponse> MasterPages::get(std::string_view path, const HttpRequest& request,
                                              const Subject& reader) {
-  if (path == "/metrics/snapshot") return metrics();
+  if (const auto format = metric_format_of(path)) {
+    const MasterStatus status = info_.master_status();
+    return metrics_page({.master = master_,
+                         .counters = counters_,
+                         .uptime = clock_.now() - since_,
+                         .registry_read = status.registry_read,
+                         .subscribers = status.subscribers,
+                         .pages_shared = shared_.joined()},
+                        *format, reader, clock_);
+  }
+  if (path == "/readyz")
+    return readiness(info_.master_status().knows_leader, "No master is the leader at the moment");
   if (path == "/redirect") {
     if (!master_.leading()) return refused(503, "This master is not the leader");
     const std::string place = "//" + info_.hostname + ":" + std::to_string(info_.port);
@@ -37,6 +54,12 @@ std::optional<HttpResponse> MasterPages::get(std::string_view path, const HttpRe
   }
   if (std::find(kPages.begin(), kPages.end(), path) == kPages.end()) return std::nullopt;
   if (!master_.leading()) return refused(503, "This master is not the leader");
+  const bool large = master_.tasks() + master_.registry().agents().size() >= kSharedFrom;
+  return large ? shared_page(path, request, reader) : own_page(path, request, reader);
+}
+
+HttpResponse MasterPages::own_page(std::string_view path, const HttpRequest& request,
+                                   const Subject& reader) {
   std::erase_if(writers_, [](const auto& writer) { return writer.expired(); });
   if (writers_.size() >= kPagesMax)
     return refused(503, "Too many pages are being written: at most " + std::to_string(kPagesMax) +
@@ -50,15 +73,29 @@ std::optional<HttpResponse> MasterPages::get(std::string_view path, const HttpRe
   return response;
 }
 
-HttpResponse MasterPages::metrics() const {
-  std::string body;
-  JsonWriter json(body);
-  json.open_object();
-  write_time("master/uptime_secs", Time{(clock_.now() - since_).ns}, json);
-  write_metrics(master_, chronicle_, json);
-  write_machine(json);
-  json.close();
-  return json_response(std::move(body));
+HttpResponse MasterPages::shared_page(std::string_view path, const HttpRequest& request,
+                                      const Subject& reader) {
+  std::string key(path);
+  for (const char* const name : kPageParameters)
+    key += "&" + percent_encoded(request.parameter(name));
+  if (request.header("Cache-Control").find("no-cache") == std::string_view::npos) {
+    if (auto joined = shared_.join(key, reader)) return *std::move(joined);
+  }
+  HttpResponse response = own_page(path, request, reader);
+  if (!response.rest) return response;
+  // With other ACLs the first reader may see more than those that have joined it.
+  const auto current = [this, epoch = master_.epoch(), acls = master_.authorizer().version()] {
+    return master_.epoch() == epoch && master_.authorizer().version() == acls;
+  };
+  response.rest = [current, rest = std::move(response.rest)](std::string& text) {
+    return current() ? rest(text) : HttpPart::Broken;
+  };
+  const auto fits = [this, current, first = reader](const Subject& other) {
+    const Authorizer& acls = master_.authorizer();
+    return current() && View(master_, first).same_as(View(master_, other)) &&
+           acls.permits(first, Action::ViewFlags, {}) == acls.permits(other, Action::ViewFlags, {});
+  };
+  return shared_.share(std::move(key), fits, std::move(response));
 }
 
 void MasterPages::add_steps(std::string_view path, const Page& page) const {
@@ -86,7 +123,7 @@ void MasterPages::add_steps(std::string_view path, const Page& page) const {
 
 void MasterPages::write_master(const Page& page) const {
   JsonWriter& json = page.json;
-  json.key("version").text(api::kMesosVersion);
+  write_version(json);
   json.key("id").text(info_.id);
   json.key("hostname").text(info_.hostname);
   if (!info_.cluster.empty()) json.key("cluster").text(info_.cluster);
@@ -95,18 +132,9 @@ void MasterPages::write_master(const Page& page) const {
   write_leader(json);
   write_capabilities(json);
   write_domain(info_.domain, json);
-  std::uint64_t active = 0;
-  std::uint64_t inactive = 0;
-  for (const Slot slot : master_.agents().ordered()) {
-    const AgentRecord& agent = master_.agents()[slot];
-    if (agent.session.valid()) {
-      ++active;
-    } else if (agent.state != AgentState::Unreachable) {
-      ++inactive;
-    }
-  }
-  json.key("activated_slaves").number(active);
-  json.key("deactivated_slaves").number(inactive);
+  const PeerCounts agents = count_agents(master_);
+  json.key("activated_slaves").number(agents.active);
+  json.key("deactivated_slaves").number(agents.inactive());
   json.key("unreachable_slaves").number(master_.registry().unreachable().size());
   if (!master_.authorizer().permits(page.reader, Action::ViewFlags, {})) return;
   json.key("flags").open_object();

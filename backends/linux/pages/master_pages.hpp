@@ -7,13 +7,16 @@
 //     /roles              with their weights, quotas and frameworks
 //     /state-summary      agents and frameworks, with the number of tasks in each state
 //     /metrics/snapshot   counters and gauges, with the names of Mesos
+//     /metrics            the same for Prometheus
+//     /readyz             whether it is the leader or knows the leader
 //     /redirect           redirects to the leading master
 //
 // Pages and fields have the names that the tools of Mesos read. Objects that the reader may not see
 // are left out.
 //
-// All but the last two are written in parts, as fast as the client reads, while the engine runs;
-// see page_writer.hpp. At most kPagesMax of them can be written at the same time.
+// They are written in parts, as fast as the client reads, while the engine runs; see
+// page_writer.hpp. At most kPagesMax of the first six can be written at the same time. In a large
+// cluster readers with the same permissions share them; see shared_answers.hpp.
 #pragma once
 
 #include <cstddef>
@@ -23,16 +26,20 @@
 #include <utility>
 #include <vector>
 
+#include "backends/linux/metrics/master_counters.hpp"
 #include "backends/linux/net/http_message.hpp"
 #include "backends/linux/pages/chronicle.hpp"
 #include "backends/linux/pages/daemon_info.hpp"
 #include "backends/linux/pages/page_writer.hpp"
+#include "backends/linux/pages/shared_answers.hpp"
 
 namespace meseta {
 
 class MasterPages {
  public:
   static constexpr std::size_t kPagesMax = 64;
+  // Agents and tasks. With fewer a page is cheap, so each reader gets the very latest state.
+  static constexpr std::size_t kSharedFrom = 1'000;
 
   // chronicle() must observe the master. It passes all that it observes on to `next`.
   MasterPages(const Master& master, const Clock& clock, DaemonInfo info, Observer& next)
@@ -40,7 +47,9 @@ class MasterPages {
         clock_(clock),
         since_(clock.now()),
         info_(std::move(info)),
-        chronicle_(master, next) {}
+        counters_(master, clock, next),
+        chronicle_(master, counters_,
+                   [this](const StatusUpdate& end) { counters_.task_ended(end); }) {}
 
   // None if the page is unknown.
   [[nodiscard]] std::optional<HttpResponse> get(std::string_view path, const HttpRequest& request,
@@ -49,7 +58,10 @@ class MasterPages {
   [[nodiscard]] Chronicle& chronicle() { return chronicle_; }
 
  private:
-  [[nodiscard]] HttpResponse metrics() const;
+  [[nodiscard]] HttpResponse own_page(std::string_view path, const HttpRequest& request,
+                                      const Subject& reader);
+  [[nodiscard]] HttpResponse shared_page(std::string_view path, const HttpRequest& request,
+                                         const Subject& reader);
   void add_steps(std::string_view path, const Page& page) const;
   void write_master(const Page& page) const;
   void write_leader(JsonWriter& json) const;
@@ -58,7 +70,9 @@ class MasterPages {
   const Clock& clock_;
   Time since_;
   DaemonInfo info_;
+  MasterCounters counters_;
   Chronicle chronicle_;
+  SharedAnswers shared_{clock_, {}};
   std::vector<std::weak_ptr<PageWriter>> writers_;
 };
 

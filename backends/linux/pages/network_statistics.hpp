@@ -5,6 +5,7 @@
 #include <string>
 
 #include "backends/linux/container/network_usage.hpp"
+#include "backends/linux/metrics/metric_writer.hpp"
 #include "report/json_writer.hpp"
 
 namespace meseta {
@@ -12,8 +13,8 @@ namespace meseta {
 // The `net_` fields of Mesos' ResourceStatistics, into an open object.
 void write_network_statistics(const NetworkUsage& usage, JsonWriter& json);
 
-// Measures networks, and writes their numbers as `containers/ID/net_...` into an open object.
+// Measures networks, and adds their numbers as `containers/ID/net_...`.
 // `networks`: paths of namespaces by the id of their container.
-void write_network_metrics(const std::map<std::string, std::string>& networks, JsonWriter& json);
+void write_network_metrics(const std::map<std::string, std::string>& networks, MetricWriter& out);
 
 }  // namespace meseta

@@ -6,7 +6,9 @@
 
 #include <array>
 #include <cstdint>
+#include <span>
 #include <string_view>
+#include <vector>
 
 #include "api/page_fields.hpp"
 #include "backends/linux/net/http_message.hpp"
@@ -43,9 +45,12 @@ void write_completed_frameworks(const Page& page);
 void write_tasks(const Page& page);  // Uses the parameters `limit`, `offset` and `order`.
 void write_roles(const Page& page);
 void write_summary(const Page& page);
-// These two write at once, also for a master that is not the leader.
-void write_metrics(const Master& master, const Chronicle& chronicle, JsonWriter& json);
-void write_machine(JsonWriter& json);
+
+// These write members of an open object at once.
+void write_slave_fields(const Page& page, const AgentRecord& agent, bool full);
+void write_framework_summary(const Page& page, const FrameworkRecord& framework);
+// Whether the agent has registered with this master, and is not unreachable.
+[[nodiscard]] bool is_listed(const AgentRecord& agent);
 
 struct ShownTask {
   const FrameworkRecord& framework;
@@ -59,16 +64,27 @@ void write_task(const Page& page, const ShownTask& task);
 // What the pages of masters and agents have in common. `framework`: its id.
 void write_task_fields(const std::string& framework, const TaskInfo& info, TaskState state,
                        JsonWriter& json);
+void write_statuses(const std::vector<TaskState>& states, std::span<const api::StateChange> changes,
+                    JsonWriter& json);
 
 // Known scalars are always written. Ranges and sets are texts, such as `[31000-32000]`.
 void write_resources(const Resources& resources, JsonWriter& json);
 void write_resources(const Quantities& scalars, JsonWriter& json);
 // Written in seconds with three decimals.
 void write_time(std::string_view key, Time at, JsonWriter& json);
-void write_roles_of(const FrameworkInfo& info, JsonWriter& json);
+void write_version(JsonWriter& json);
+void write_framework_settings(const FrameworkInfo& info, JsonWriter& json);
+void write_agent_capabilities(JsonWriter& json);
+// `reserved_resources` by role and `unreserved_resources`, both with this suffix. With `_full` they
+// are as the API has them.
+void write_reservations(const Resources& all, const std::string& suffix, JsonWriter& json);
+void write_drain_config(const DrainTerms& terms, JsonWriter& json);
 void write_fields(const api::JsonFields& fields, JsonWriter& json);
 void write_attributes(const Attributes& attributes, JsonWriter& json);
 void write_domain(std::string_view domain, JsonWriter& json);  // Nothing if it is unknown.
+
+// The page /readyz.
+[[nodiscard]] HttpResponse readiness(bool ready, const std::string& why_not);
 
 // The resources of an agent that are in use, as the master accounts for them.
 struct AgentUsage {

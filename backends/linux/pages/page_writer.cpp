@@ -4,12 +4,6 @@
 
 namespace meseta {
 
-namespace {
-
-constexpr Duration kPart = microseconds(500);
-
-}  // namespace
-
 PageWriter::PageWriter(const Master& master, const Chronicle& chronicle, const Clock& clock,
                        const DaemonInfo& info, HttpRequest request, Subject reader)
     : clock_(clock),
@@ -25,10 +19,8 @@ HttpPart PageWriter::write(std::string& text) {
   const Master& master = page_.master;
   if (!master.leading() || master.epoch() != epoch_) return HttpPart::Broken;
   view_.emplace(master, reader_);  // The ACLs may have changed.
-  steps_.run_for(kPart, clock_);
-  if (steps_.done()) json_.close();
-  text += std::exchange(text_, {});
-  return steps_.done() ? HttpPart::Last : HttpPart::More;
+  if (!std::exchange(begun_, true)) steps_.once([this] { json_.close(); });
+  return steps_.write_part(clock_, text_, text);
 }
 
 }  // namespace meseta

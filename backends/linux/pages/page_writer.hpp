@@ -3,7 +3,7 @@
 //     engine    --event--event--          --event--event--event--          --event--
 //     page                      --part 1--                       --part 2--
 //
-// A part takes half a millisecond, for any size of cluster. So a long page does not show one
+// A part takes 30 microseconds, for any size of cluster. So a long page does not show one
 // moment, but each line was true when it was written.
 #pragma once
 
@@ -26,7 +26,7 @@ class PageWriter {
   // For adding its steps, before the first part.
   [[nodiscard]] const Page& page() const { return page_; }
 
-  // Appends the next part. It is Broken if the master is no longer the leader.
+  // Appends the next part, which may be empty. It is Broken if the master is no longer the leader.
   HttpPart write(std::string& text);
 
  private:
@@ -39,6 +39,7 @@ class PageWriter {
   Steps steps_;
   std::optional<View> view_;
   Page page_;
+  bool begun_ = false;
 };
 
 }  // namespace meseta

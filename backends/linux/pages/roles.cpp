@@ -14,6 +14,7 @@ struct ShownRole {
   std::vector<FrameworkId> frameworks;  // Subscribed to the role, and visible to the reader.
   bool configured = false;              // Has a weight or a quota.
   Quantities allocated;                 // To the role itself, without its child roles.
+  Quantities offered;                   // Likewise.
   Quantities reserved;                  // For the role itself, without its child roles.
 };
 using Roles = std::map<Text, ShownRole>;
@@ -53,12 +54,17 @@ void write_role(const Page& page, const Text& name, const ShownRole& role) {
   for (const FrameworkId framework : role.frameworks) json.text(name_of(page, framework));
   json.close();
   json.key("resources");
-  write_resources(role.allocated, json);
+  write_resources(role.allocated + role.offered, json);
+  json.key("offered");
+  write_resources(role.offered, json);
   json.key("allocated");
   write_resources(role.allocated, json);
   json.key("reserved");
   write_resources(role.reserved, json);
-  if (const Quota* const quota = page.view.quota(name)) write_quota(page, name, *quota);
+  if (page.master.authorizer().permits(page.reader, Action::GetQuotas, {.value = name})) {
+    const Quota* const quota = page.view.quota(name);
+    write_quota(page, name, quota == nullptr ? Quota() : *quota);
+  }
   json.close();
 }
 
@@ -79,6 +85,7 @@ void add_framework(const Page& page, const FrameworkRecord& framework, Roles& ro
   if (!framework.info) return;
   for (const Text& role : framework.roles) {
     roles[role].allocated += page.master.allocator()->used(framework.id, role);
+    roles[role].offered += page.master.allocator()->offered(framework.id, role);
   }
   if (!page.view.sees(framework)) return;
   for (const Text& role : framework.info->roles) roles[role].frameworks.push_back(framework.id);
@@ -108,7 +115,7 @@ void write_roles(const Page& page) {
     if (roles->empty()) return false;
     const auto next = roles->extract(roles->begin());
     const ShownRole& role = next.mapped();
-    const bool known = role.configured || !role.frameworks.empty();
+    const bool known = role.configured || !role.frameworks.empty() || !role.reserved.empty();
     if (known && page.view.sees_role(next.key())) write_role(page, next.key(), role);
     return true;
   });

@@ -35,6 +35,7 @@ class SandboxFiles {
 
   // Adds the work folder of an agent; see TaskFolder.
   void add(std::string work) { works_.push_back(std::move(work)); }
+  [[nodiscard]] std::size_t agents() const { return works_.size(); }
   // The work folder that was added with this index.
   [[nodiscard]] const std::string& work(std::size_t agent) const { return works_.at(agent); }
 

@@ -6,9 +6,11 @@
 
 #include <functional>
 #include <iterator>
+#include <string>
 #include <utility>
 #include <vector>
 
+#include "backends/linux/net/http_message.hpp"
 #include "engine/ports/clock.hpp"
 
 namespace meseta {
@@ -41,6 +43,17 @@ class Steps {
       run_next();
       if (clock.now() >= end) break;
     }
+  }
+
+  // For steps that append to `written`: runs them for so short a time that it delays no call
+  // noticeably. Moves what they have written to `part` when that is worth a system call, or all.
+  HttpPart write_part(const Clock& clock, std::string& written, std::string& part) {
+    constexpr std::size_t kPartMin = 60U << 10U;  // Bytes.
+    run_for(microseconds(30), clock);
+    if (written.size() < kPartMin && !done()) return HttpPart::More;
+    part += written;
+    written.clear();
+    return done() ? HttpPart::Last : HttpPart::More;
   }
 
  private:

@@ -48,19 +48,8 @@ void write_ids(const Page& page, std::string_view key, const std::vector<AgentId
 
 void write_agent(const Page& page, const AgentRecord& agent, const AgentSummary& summary) {
   JsonWriter& json = page.json;
-  const AgentUsage usage = usage_of(page.master, agent);
   json.open_object();
-  json.key("id").text(to_string(agent.id));
-  json.key("hostname").text(agent.info->hostname.view());
-  json.key("active").boolean(agent.session.valid());
-  json.key("resources");
-  write_resources(page.view.visible(agent.info->resources), json);
-  json.key("used_resources");
-  write_resources(page.view.visible(usage.used), json);
-  json.key("offered_resources");
-  write_resources(page.view.visible(usage.offered), json);
-  json.key("attributes");
-  write_attributes(agent.info->attributes, json);
+  write_slave_fields(page, agent, false);
   summary.tasks.write(json);
   write_ids(page, "framework_ids", summary.frameworks);
   json.close();
@@ -70,15 +59,7 @@ void write_owner(const Page& page, const FrameworkRecord& framework,
                  const FrameworkSummary& summary) {
   JsonWriter& json = page.json;
   json.open_object();
-  json.key("id").text(known_as(framework.id, framework.info));
-  json.key("name").text(framework.info->name.view());
-  write_fields(api::framework_fields(*framework.info), json);
-  json.key("active").boolean(framework.served());
-  json.key("connected").boolean(framework.session.valid());
-  json.key("used_resources");
-  write_resources(page.master.allocator()->used(framework.id), json);
-  json.key("offered_resources");
-  write_resources(page.master.allocator()->offered(framework.id), json);
+  write_framework_summary(page, framework);
   summary.tasks.write(json);
   write_ids(page, "slave_ids", summary.agents);
   json.close();
@@ -95,7 +76,7 @@ void write_summary(const Page& page) {
   });
   begin_list(page, "slaves");
   walk_agents(page, [&page, summary](const AgentRecord& agent) {
-    if (agent.info) write_agent(page, agent, summary->agents[agent.id]);
+    if (is_listed(agent)) write_agent(page, agent, summary->agents[agent.id]);
   });
   end(page);
   begin_list(page, "frameworks");

@@ -35,25 +35,30 @@ Past past_of(const Page& page, const ShownTask& task) {
   return past;
 }
 
-void write_statuses(const std::vector<TaskState>& states,
-                    std::span<const Chronicle::StateChange> changes, JsonWriter& json) {
+}  // namespace
+
+void write_statuses(const std::vector<TaskState>& states, std::span<const api::StateChange> changes,
+                    JsonWriter& json) {
   json.key("statuses").open_array();
+  Text known;
+  api::JsonFields fields;  // Of `known`, which is mostly the same in all states.
   for (const TaskState state : states) {
     json.open_object();
     json.key("state").text(to_string(state));
-    const auto found = std::find_if(changes.begin(), changes.end(),
-                                    [&](const auto& one) { return one.state == state; });
+    auto found = std::find_if(changes.begin(), changes.end(),
+                              [&](const auto& one) { return one.state == state; });
     if (found != changes.end()) {
       if (found->at != Time{}) write_time("timestamp", found->at, json);
       if (found->healthy) json.key("healthy").boolean(*found->healthy);
-      write_fields(api::status_fields(found->known), json);
+      // Tools look for the container in the first status, which in Mesos is the next one.
+      if (state == TaskState::Staging && found + 1 != changes.end()) ++found;
+      if (std::exchange(known, found->known) != found->known) fields = api::status_fields(known);
+      write_fields(fields, json);
     }
     json.close();
   }
   json.close();
 }
-
-}  // namespace
 
 void write_task_fields(const std::string& framework, const TaskInfo& info, TaskState state,
                        JsonWriter& json) {

@@ -1,5 +1,7 @@
 #include <algorithm>
+#include <map>
 
+#include "api/version.hpp"
 #include "backends/linux/pages/page.hpp"
 
 namespace meseta {
@@ -39,9 +41,14 @@ void write_resources(const Resources& resources, JsonWriter& json) {
   resources.revocable().scalars().for_each([&](const ResourceName& name, Quantity amount) {
     json.key(std::string(name.view()) + "_revocable").fixed(amount.milli, kMilli);
   });
-  if (const Ranges ports = resources.ports(); !ports.empty()) {
-    json.key("ports").text(to_string(ports));
-  }
+  std::map<ResourceName, Ranges> ranges;
+  std::map<ResourceName, StringSet> sets;
+  resources.for_each([&](const Resource& resource) {
+    if (resource.kind == ValueKind::Ranges) ranges[resource.name].add(resource.ranges);
+    if (resource.kind == ValueKind::Set) sets[resource.name].add(resource.set);
+  });
+  for (const auto& [name, all] : ranges) json.key(name.view()).text(to_string(all));
+  for (const auto& [name, all] : sets) json.key(name.view()).text(to_string(all));
   json.close();
 }
 
@@ -81,7 +88,19 @@ void write_attributes(const Attributes& attributes, JsonWriter& json) {
   json.close();
 }
 
-void write_roles_of(const FrameworkInfo& info, JsonWriter& json) {
+// A build does not depend on its time or user, but tools expect the keys.
+void write_version(JsonWriter& json) {
+  json.key("version").text(api::kMesosVersion);
+  json.key("meseta_version").text(MESETA_VERSION);
+  json.key("build_date").text("");
+  json.key("build_time").number(0);
+  json.key("build_user").text("");
+}
+
+void write_framework_settings(const FrameworkInfo& info, JsonWriter& json) {
+  json.key("principal").text(info.principal.view());
+  json.key("checkpoint").boolean(info.checkpoint);
+  json.key("failover_timeout").fixed(info.failover_timeout / milliseconds(1), kMilli);
   if (info.roles.size() == 1) json.key("role").text(info.roles.front().view());
   json.key("roles").open_array(JsonWriter::Shape::Flat);
   for (const Text& role : info.roles) json.text(role.view());
@@ -90,6 +109,11 @@ void write_roles_of(const FrameworkInfo& info, JsonWriter& json) {
 
 void write_fields(const api::JsonFields& fields, JsonWriter& json) {
   for (const api::JsonField& field : fields) json.key(field.name).raw(field.json);
+}
+
+HttpResponse readiness(bool ready, const std::string& why_not) {
+  if (!ready) return refused(503, why_not);
+  return {.headers = {{"Content-Type", "text/plain"}}, .body = "ok\n"};
 }
 
 void StateCounts::write(JsonWriter& json) const {

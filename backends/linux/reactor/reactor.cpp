@@ -27,6 +27,9 @@ constexpr int kEventsMax = 10'000;  // Of one turn; then sockets are served.
 
 constexpr std::size_t kThreads = 8;  // Of a queue without order. They wait for disks.
 
+constexpr Duration kStepsWaitMax = milliseconds(1);  // Then steps run although more is due.
+constexpr Duration kBusyMax = milliseconds(8);       // A longer wait earns them no more time.
+
 constexpr Duration kDescriptorPause = milliseconds(100);
 
 using Pollable = asio::posix::stream_descriptor;
@@ -116,17 +119,23 @@ void Reactor::wake(Time at) {
   });
 }
 
-void Reactor::between_turns(std::function<void()> step) {
-  steps_.push_back(std::move(step));
-  if (steps_.size() == 1) run_steps();
-}
+void Reactor::between_turns(std::function<void()> step) { steps_.push_back(std::move(step)); }
 
+// A call passes through several handlers until it is answered. All of them come first, so that it
+// waits for one step at most.
 void Reactor::run_steps() {
-  asio::post(asio_->io, [this] {
-    std::exchange(steps_.front(), nullptr)();  // Keeps its place, so that a new step only waits.
+  const Time overdue = clock_.now() + kStepsWaitMax;
+  bool busy = false;
+  while (!busy && asio_->io.poll_one() > 0) busy = clock_.now() >= overdue;
+  const Time now = clock_.now();
+  const Time end =
+      busy ? now + nanoseconds(std::min(now - overdue + kStepsWaitMax, kBusyMax).ns / 4) : now;
+  while (!steps_.empty() && !asio_->io.stopped()) {
+    const std::function<void()> step = std::move(steps_.front());
     steps_.pop_front();
-    if (!steps_.empty()) run_steps();
-  });
+    step();
+    if (clock_.now() >= end) break;
+  }
 }
 
 void Reactor::run_in_background(BackgroundQueue queue, std::function<void()> work,
@@ -178,19 +187,22 @@ void Reactor::when_signaled(std::function<void()> stop) {
       });
 }
 
-void Reactor::run() {
-  asio_->io.restart();
-  const auto work = asio::make_work_guard(asio_->io);
-  turn();
-  asio_->io.run();
-}
+void Reactor::run() { run_until(kTimeMax); }
 
-void Reactor::run_for(Duration span) {
+void Reactor::run_for(Duration span) { run_until(clock_.now() + span); }
+
+void Reactor::run_until(Time end) {
   asio_->io.restart();
   const auto work = asio::make_work_guard(asio_->io);
   turn();
-  for (const Time end = clock_.now() + span; clock_.now() < end && !asio_->io.stopped();) {
-    asio_->io.run_for(chrono(end - clock_.now()));
+  while (clock_.now() < end && !asio_->io.stopped()) {
+    if (!steps_.empty()) {
+      run_steps();
+    } else if (end == kTimeMax) {
+      asio_->io.run_one();
+    } else {
+      asio_->io.run_one_for(chrono(end - clock_.now()));
+    }
   }
 }
 

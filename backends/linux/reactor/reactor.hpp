@@ -42,8 +42,8 @@ class Reactor {
   // Calls `work` after each turn. It may post to the loop, and calls turn() then.
   void after_turns(std::function<void()> work) { after_turns_.push_back(std::move(work)); }
 
-  // For one step of a long job that needs this thread. Steps run one at a time, in order, and
-  // whatever else is due runs between them.
+  // For one step of a long job that needs this thread. Steps run one at a time, in order, when
+  // nothing else is due. If something is always due, they get a fifth of the time.
   void between_turns(std::function<void()> step);
 
   // Each queue has threads of its own, so that no queue waits for another: writes of the store do
@@ -76,6 +76,7 @@ class Reactor {
   struct Asio;
 
   void spin();
+  void run_until(Time end);
   void run_steps();
   void wake(Time at);
 

@@ -58,7 +58,8 @@ class AgentPagesTest : public testing::Test {
     std::filesystem::create_symlink("r1", work_.path(runs + "latest"));
   }
   std::string state() {
-    const AgentPages pages(agents_, files_, launcher_, anybody_, clock_);
+    AgentPages pages(agents_, files_, launcher_, anybody_, clock_);
+    pages.add_agent({});
     const HttpResponse page = std::get<DiskPage>(*pages.get("/state", 0, {}, {}))();
     std::string text = page.body;
     while (page.rest(text) == HttpPart::More) {

@@ -31,7 +31,9 @@ class ChronicleTest : public testing::Test {
   Bodies bodies_;
   Master master_{MasterOptions{}};
   Nobody next_;
-  Chronicle chronicle_{master_, next_};
+  std::vector<TaskState> ends_;
+  Chronicle chronicle_{master_, next_,
+                       [this](const StatusUpdate& end) { ends_.push_back(end.state); }};
 };
 
 TEST_F(ChronicleTest, KnowsWhenATaskReachedAState) {
@@ -47,7 +49,7 @@ TEST_F(ChronicleTest, KnowsWhenATaskReachedAState) {
 
 TEST_F(ChronicleTest, CountsARepeatedUpdateOnce) {
   for (int i = 0; i < 3; ++i) hear("a", TaskState::Finished, Time{1});
-  EXPECT_EQ(chronicle_.ends(TaskState::Finished), 1U);
+  EXPECT_EQ(ends_, std::vector{TaskState::Finished});
 }
 
 TEST_F(ChronicleTest, ForgetsTheOldestEndedTasks) {

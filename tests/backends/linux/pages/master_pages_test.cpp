@@ -43,6 +43,7 @@ TEST_F(MasterPagesTest, OnlyTheLeaderShowsItsState) {
   EXPECT_EQ(status("/state"), 503U);
   EXPECT_EQ(status("/redirect"), 503U);
   EXPECT_EQ(status("/metrics/snapshot"), 200U);
+  EXPECT_EQ(status("/readyz"), 503U);
   lead();
   EXPECT_EQ(status("/state"), 200U);
   EXPECT_EQ(status("/redirect"), 307U);

@@ -14,6 +14,22 @@
 namespace meseta {
 namespace {
 
+TEST(Reactor, StepsComeAfterTurnsButDoNotStarve) {
+  Reactor reactor;
+  int turns = 0;
+  int turns_before_the_step = 0;
+  reactor.after_turns([&] {
+    ++turns;
+    reactor.turn();
+  });
+  reactor.between_turns([&] {
+    turns_before_the_step = turns;
+    reactor.stop();
+  });
+  reactor.run_for(seconds(30));
+  EXPECT_GT(turns_before_the_step, 0);
+}
+
 TEST(Reactor, EventsOfAnotherDescriptorDoNotEndAProcess) {
   Reactor reactor;
   std::array<int, 2> pipe{};

@@ -1,0 +1,33 @@
+// MasterMetrics are the metrics of a master, but for those of single frameworks and their roles.
+//
+// A standby has the same ones as the leader, as exporters expect. Its gauges of the cluster are 0.
+#pragma once
+
+#include <cstdint>
+
+#include "backends/linux/metrics/master_counters.hpp"
+
+namespace meseta {
+
+struct MasterMetrics {
+  const Master& master;
+  const MasterCounters& counters;
+  Duration uptime;
+  Duration registry_read;          // How long it took at the latest election.
+  std::uint64_t subscribers = 0;   // Of the operator API's events.
+  std::uint64_t pages_shared = 0;  // Requests that got the answer to an earlier one.
+
+  void write(MetricWriter& out) const;
+};
+
+// Agents or frameworks by their connection. Active ones are connected, too.
+struct PeerCounts {
+  std::uint64_t active = 0;
+  std::uint64_t connected = 0;
+  std::uint64_t disconnected = 0;
+
+  [[nodiscard]] std::uint64_t inactive() const { return connected + disconnected - active; }
+};
+[[nodiscard]] PeerCounts count_agents(const Master& master);  // Without unreachable ones.
+
+}  // namespace meseta

@@ -1,0 +1,31 @@
+// Timings are how long something has taken: the latest times, and the number and sum of all.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <vector>
+
+#include "engine/base/recent.hpp"
+#include "engine/base/time.hpp"
+
+namespace meseta {
+
+class Timings {
+ public:
+  static constexpr std::size_t kLatestMax = 1'000;
+
+  void add(Duration took) {
+    latest_.add(took, kLatestMax);
+    sum_ = sum_ + took;
+  }
+
+  [[nodiscard]] std::vector<Duration> latest() const { return latest_.list(); }  // Oldest first.
+  [[nodiscard]] std::uint64_t count() const { return latest_.added(); }
+  [[nodiscard]] Duration sum() const { return sum_; }
+
+ private:
+  Recent<Duration> latest_;
+  Duration sum_;
+};
+
+}  // namespace meseta

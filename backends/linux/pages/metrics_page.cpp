@@ -1,0 +1,82 @@
+#include "backends/linux/pages/metrics_page.hpp"
+
+#include <functional>
+#include <memory>
+#include <utility>
+#include <vector>
+
+#include "backends/linux/metrics/framework_metrics.hpp"
+#include "backends/linux/pages/steps.hpp"
+
+namespace meseta {
+
+namespace {
+
+class MetricsPageWriter {
+ public:
+  MetricsPageWriter(const MasterMetrics& metrics, MetricFormat format, const Subject& reader)
+      : master_(metrics.master), counters_(metrics.counters.frameworks()), out_(format) {
+    metrics.write(out_);
+    out_.flush(text_);
+    if (master_.leading()) add_frameworks(view_.emplace(master_, reader));
+    steps_.once([this] { out_.finish(text_); });
+  }
+
+  HttpPart write(const Clock& clock, std::string& text) {
+    return steps_.write_part(clock, text_, text);
+  }
+
+ private:
+  void add_frameworks(const View& view) {
+    for (const Slot slot : master_.frameworks().ordered())
+      frameworks_.push_back(master_.frameworks()[slot].id);
+    for (const FrameworkMetrics::Part part : FrameworkMetrics::kParts) {
+      for_each_framework([this, part, &view](const FrameworkRecord& framework) {
+        if (!view.sees(framework)) return;
+        std::invoke(part, FrameworkMetrics(master_, framework, counters_.of(framework.id), out_));
+        out_.flush(text_);
+      });
+    }
+    for_each_framework(
+        [this](const FrameworkRecord& framework) { roles_.add(*master_.allocator(), framework); });
+    steps_.once([this, &view] {
+      if (master_.leading()) roles_.write(*master_.allocator(), view, out_);
+    });
+  }
+
+  // Each in a step of its own, if it still exists.
+  void for_each_framework(std::function<void(const FrameworkRecord&)> visit) {
+    steps_.add([this, visit = std::move(visit), next = frameworks_.begin()]() mutable {
+      if (next == frameworks_.end() || !master_.leading()) return false;
+      const Slot slot = master_.frameworks().find(*next++);
+      if (slot != kNoSlot && master_.frameworks()[slot].info) visit(master_.frameworks()[slot]);
+      return true;
+    });
+  }
+
+  const Master& master_;
+  const FrameworkCounters& counters_;
+  MetricWriter out_;
+  std::optional<View> view_;  // With the ACLs at the time of the request.
+  std::vector<FrameworkId> frameworks_;
+  RoleMetrics roles_;
+  Steps steps_;
+  std::string text_;
+};
+
+}  // namespace
+
+std::optional<MetricFormat> metric_format_of(std::string_view path) {
+  if (path == "/metrics/snapshot") return MetricFormat::Snapshot;
+  if (path == "/metrics") return MetricFormat::Prometheus;
+  return std::nullopt;
+}
+
+HttpResponse metrics_page(const MasterMetrics& metrics, MetricFormat format, const Subject& reader,
+                          const Clock& clock) {
+  const auto writer = std::make_shared<MetricsPageWriter>(metrics, format, reader);
+  return {.headers = {{"Content-Type", media_type_of(format)}},
+          .rest = [writer, &clock](std::string& text) { return writer->write(clock, text); }};
+}
+
+}  // namespace meseta

@@ -1,0 +1,104 @@
+# Alert rules of Prometheus for one cluster.
+groups:
+  - name: meseta
+    rules:
+      - alert: MesetaNoLeader
+        expr: absent(meseta_master_elected == 1)
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "No master is the leader"
+          description: "Tasks run on, but none can start. Read the logs of the masters."
+
+      - alert: MesetaSeveralLeaders
+        expr: sum(meseta_master_elected) > 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "Several masters are leaders"
+          description: "Check that all masters use the same work folder."
+
+      - alert: MesetaLeaderChangesOften
+        expr: sum(changes(meseta_master_elected[15m])) > 4
+        labels: {severity: warning}
+        annotations:
+          summary: "The leader changes often"
+          description: "Check the file system of the work folder."
+
+      - alert: MesetaProcessDown
+        expr: up{job=~"meseta-(master|agent)"} == 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} does not answer"
+          description: "Check the process, and the credentials of Prometheus."
+
+      - alert: MesetaAgentsUnreachable
+        expr: increase(meseta_master_agent_removals_total{reason="unhealthy"}[15m]) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "Agents were marked unreachable"
+          description: "`meseta agents` lists them."
+
+      - alert: MesetaAgentNotRegistered
+        expr: meseta_agent_registered == 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} is not registered with a master"
+          description: "The log of the agent has the reason."
+
+      - alert: MesetaFrameworkDisconnected
+        expr: meseta_framework_subscribed == 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "The framework {{ $labels.framework }} is disconnected"
+          description: "Its tasks are killed when its failover timeout ends."
+
+      - alert: MesetaTasksFailing
+        expr: sum(rate(meseta_master_tasks_ended_total{state=~"failed|error|dropped|lost"}[10m])) / sum(rate(meseta_master_tasks_ended_total[10m])) > 0.25
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "More than a quarter of the ending tasks fail"
+          description: "meseta_master_task_end_reasons_total has the reasons."
+
+      - alert: MesetaLaunchesFailing
+        expr: increase(meseta_agent_launch_errors_total[10m]) > 5
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} cannot start containers"
+          description: "Look for container_failed in the log of the agent."
+
+      - alert: MesetaClusterFull
+        expr: meseta_master_resources_used / meseta_master_resources > 0.95
+        for: 30m
+        labels: {severity: info}
+        annotations:
+          summary: "More than 95 % of {{ $labels.resource }} is in use"
+          description: "Add agents if tasks wait."
+
+      - alert: MesetaQuotaReached
+        expr: meseta_quota_consumed / meseta_quota_limit > 0.95
+        for: 30m
+        labels: {severity: info}
+        annotations:
+          summary: "The role {{ $labels.role }} is at its limit of {{ $labels.resource }}"
+          description: "Raise its quota if tasks wait."
+
+      - alert: MesetaCallsQueued
+        expr: rate(meseta_principal_calls_received_total[5m]) - rate(meseta_principal_calls_processed_total[5m]) > 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.principal }} calls faster than its rate limit"
+          description: "Its frameworks are disconnected when the queue is full."
+
+      - alert: MesetaRegistrySlow
+        expr: rate(meseta_registry_write_seconds_sum[10m]) / rate(meseta_registry_write_seconds_count[10m]) > 0.5
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "Writes of the registry take more than half a second"
+          description: "Check the disk of the work folder."

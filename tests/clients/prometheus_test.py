@@ -1,0 +1,126 @@
+#!/usr/bin/env python3
+"""Prometheus accepts /metrics, and the files in monitoring/ work with what it scrapes."""
+
+import contextlib
+import json
+import os
+import pathlib
+import re
+import shutil
+import subprocess
+import sys
+import tempfile
+import unittest
+import urllib.parse
+from typing import Any
+
+sys.path.insert(0, os.path.dirname(__file__))
+
+import tools
+from busy_cluster import ODD, BusyCluster, get
+from cluster import Daemon, free_port, started, wait_until
+from two_computers import need
+
+MONITORING = pathlib.Path("monitoring")
+# For each alert the series with which it fires within an hour: a first value, and what is added each minute.
+TROUBLE = {
+    "NoLeader": {"meseta_master_elected": "0+0x60"},
+    "SeveralLeaders": {'meseta_master_elected{instance="b"}': "1+0x60"},
+    "LeaderChangesOften": {"meseta_master_elected": "1 0 " * 30 + "1"},
+    "ProcessDown": {'up{job="meseta-agent"}': "0+0x60"},
+    "AgentsUnreachable": {'meseta_master_agent_removals_total{reason="unhealthy"}': "0+1x60"},
+    "AgentNotRegistered": {"meseta_agent_registered": "0+0x60"},
+    "FrameworkDisconnected": {"meseta_framework_subscribed": "0+0x60"},
+    "TasksFailing": {'meseta_master_tasks_ended_total{state="failed"}': "0+1x60"},
+    "LaunchesFailing": {"meseta_agent_launch_errors_total": "0+1x60"},
+    "ClusterFull": {"meseta_master_resources_used": "99+0x60", "meseta_master_resources": "100+0x60"},
+    "QuotaReached": {"meseta_quota_consumed": "8+0x60", "meseta_quota_limit": "8+0x60"},
+    "CallsQueued": {"meseta_principal_calls_received_total": "0+600x60", "meseta_principal_calls_processed_total": "0+60x60"},
+    "RegistrySlow": {"meseta_registry_write_seconds_sum": "0+1x60", "meseta_registry_write_seconds_count": "0+1x60"},
+}
+
+
+def promtool(*arguments: str, page: bytes = b"") -> None:
+    need("promtool", root=False)
+    ran = subprocess.run(["promtool", *arguments], input=page, capture_output=True, timeout=120, check=False)
+    assert ran.returncode == 0, (ran.stdout + ran.stderr).decode()
+
+
+class Prometheus:
+    """It runs with the files of monitoring/, but for the ports and the intervals."""
+
+    def __init__(self, test: unittest.TestCase, cluster: BusyCluster) -> None:
+        folder = test.enterContext(tempfile.TemporaryDirectory())
+        shutil.copy(MONITORING / "alerts.yml", folder)
+        ports = {"5050": f'{cluster.master.port}", "127.0.0.1:{cluster.standby.port}', "5051": str(cluster.agent.port)}
+        config = re.sub("505[01]", lambda port: ports[port[0]], (MONITORING / "prometheus.yml").read_text())
+        pathlib.Path(folder, "prometheus.yml").write_text(config.replace("15s", "1s"))
+        self.address = f"127.0.0.1:{free_port()}"
+        process = test.enterContext(subprocess.Popen([
+            "prometheus", f"--config.file={folder}/prometheus.yml", f"--storage.tsdb.path={folder}/data",
+            f"--web.listen-address={self.address}", "--log.level=error"]))
+        test.addCleanup(process.kill)
+        wait_until(self.has_scraped, 120)
+
+    def has_scraped(self) -> bool:
+        with contextlib.suppress(OSError):
+            return len(self.query("sum_over_time(up[5m]) >= 3")) == 3
+        return False
+
+    def query(self, expression: str) -> list[dict[str, Any]]:
+        return tools.page(self.address, "/api/v1/query?" + urllib.parse.urlencode({"query": expression}))["data"]["result"]
+
+    def rules(self) -> list[dict[str, Any]]:
+        return tools.page(self.address, "/api/v1/rules")["data"]["groups"][0]["rules"]
+
+
+class Monitoring(unittest.TestCase):
+    def test_prometheus_scrapes_a_cluster_and_answers_each_query(self) -> None:
+        need("prometheus", root=False)
+        cluster = BusyCluster(self)
+        manual = pathlib.Path("docs/operators/metrics.md").read_text(encoding="utf-8")
+        for daemon in (cluster.master, cluster.standby, cluster.agent):
+            page = get(daemon, "/metrics").body
+            promtool("check", "metrics", page=page)
+            self.assertEqual([name for name in re.findall(r"# TYPE meseta_(\w+)", page.decode()) if f"`{name}`" not in manual], [])
+        prometheus = Prometheus(self, cluster)
+        running, = prometheus.query('last_over_time(meseta_framework_tasks{state="running"}[5m])')
+        self.assertEqual((running["metric"]["framework"], running["value"][1]), (ODD, "1"))
+        panels = json.loads((MONITORING / "dashboard.json").read_text())["panels"]
+        queries = [target["expr"].replace("$__rate_interval", "5m") for panel in panels for target in panel["targets"]]
+        # Without its condition each rule has a result.
+        queries += [re.sub(r"^absent| (==|>) [\d.]+$", "", rule["query"]) for rule in prometheus.rules()]
+        for query in queries:
+            with self.subTest(query):  # traffic_test.py has containers with networks.
+                wait_until(lambda query=query: prometheus.query(query) or "container_network_bytes_total" in query, 10)
+        wait_until(lambda: {(rule["health"], rule["state"]) for rule in prometheus.rules()} == {("ok", "inactive")})
+
+    def test_any_name_of_a_framework_is_a_valid_label(self) -> None:
+        master = started(self, Daemon("master"))
+        names = {"\x1b[2J\r": "%1B%5B2J%0D", "a" * 256: "a" * 256, "b" * 255 + "\u00e4": "b" * 255 + "%C3", "{type}": "{type}"}
+        for name in names:
+            framework = master.framework(name=name)
+            framework.subscribe()
+            self.addCleanup(framework.disconnect)
+            framework.next("SUBSCRIBED")
+        page = get(master, "/metrics").body
+        self.assertEqual(re.findall('subscribed{framework="([^"]*)', page.decode()), list(names.values()))
+        promtool("check", "metrics", page=page)
+
+    def test_each_alert_fires_for_its_trouble_alone(self) -> None:
+        promtool("check", "config", str(MONITORING / "prometheus.yml"))
+        rules = MONITORING.absolute() / "alerts.yml"
+        self.assertEqual(re.findall(r"alert: Meseta(\w+)", rules.read_text()), list(TROUBLE))
+        tests = [{"interval": "1m",
+                  "input_series": [{"series": name, "values": values}
+                                   for name, values in {"meseta_master_elected": "1+0x60", **series}.items()],
+                  "promql_expr_test": [{"expr": 'count by (alertname) (ALERTS{alertstate="firing"})', "eval_time": "60m",
+                                        "exp_samples": [{"labels": f'{{alertname="Meseta{alert}"}}', "value": 1}]}]}
+                 for alert, series in TROUBLE.items()]
+        with tempfile.NamedTemporaryFile("w") as file:
+            print(json.dumps({"rule_files": [str(rules)], "tests": tests}), file=file, flush=True)
+            promtool("test", "rules", file.name)
+
+
+if __name__ == "__main__":
+    unittest.main()
