@@ -110,7 +110,7 @@ std::string agent_response(AgentCall::Type type, const AgentContents& contents, 
     default:
       break;
   }
-  return serialize(to, encoding);
+  return serialize_for_readers(to, encoding);
 }
 
 std::string containers_response(const std::vector<ContainerEntry>& containers, Encoding encoding) {
@@ -132,7 +132,7 @@ std::string containers_response(const std::vector<ContainerEntry>& containers, E
     if (!from_json(from.statistics, *to.mutable_resource_statistics()))
       to.clear_resource_statistics();
   }
-  return serialize(response, encoding);
+  return serialize_for_readers(response, encoding);
 }
 
 }  // namespace meseta::api

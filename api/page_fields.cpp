@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "api/codec/descriptions.hpp"
+#include "api/codec/framework.hpp"
 #include "api/json/json.hpp"
 #include "engine/resources/json_value.hpp"
 
@@ -180,6 +181,12 @@ std::string resources_json(const Resources& resources) {
   Repeated<wire::Resource> list;
   describe(resources, {}, list);
   return list_json(list);
+}
+
+std::string constraints_json(const OfferConstraints& constraints) {
+  wire::scheduler::OfferConstraints message;
+  write(constraints, message);
+  return to_standard_json(message);
 }
 
 }  // namespace meseta::api

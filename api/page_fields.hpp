@@ -37,4 +37,6 @@ using JsonFields = std::vector<JsonField>;
 // form, too.
 [[nodiscard]] std::string resources_json(const Resources& resources);
 
+[[nodiscard]] std::string constraints_json(const OfferConstraints& constraints);
+
 }  // namespace meseta::api

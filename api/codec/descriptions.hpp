@@ -1,7 +1,7 @@
 // A description is a task, executor, framework, agent or master, as the APIs show it to readers.
 //
 // All required fields are set, also for objects that did not come through the API. Secrets are left
-// out: logins at registries, and the environment and data of executors.
+// out: logins at registries, and the environment, URIs and data of executors.
 #pragma once
 
 #include <string>

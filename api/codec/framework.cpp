@@ -113,7 +113,40 @@ std::string payload(wire::FrameworkInfo info) {
   return info.SerializeAsString();
 }
 
+void write_selector(const AttributeSelector& from, AttributeConstraint::Selector& to) {
+  using Kind = AttributeSelector::Kind;
+  using Selector = AttributeConstraint::Selector;
+  if (from.kind == Kind::AttributeName) to.set_attribute_name(from.attribute_name.str());
+  if (from.kind == Kind::Hostname) to.set_pseudoattribute_type(Selector::HOSTNAME);
+  if (from.kind == Kind::Region) to.set_pseudoattribute_type(Selector::REGION);
+  if (from.kind == Kind::Zone) to.set_pseudoattribute_type(Selector::ZONE);
+}
+
+void write_predicate(const AttributePredicate& from, AttributeConstraint::Predicate& to) {
+  using Kind = AttributePredicate::Kind;
+  if (from.kind == Kind::Exists) to.mutable_exists();
+  if (from.kind == Kind::NotExists) to.mutable_not_exists();
+  if (from.kind == Kind::TextEquals) to.mutable_text_equals()->set_value(from.text.str());
+  if (from.kind == Kind::TextNotEquals) to.mutable_text_not_equals()->set_value(from.text.str());
+  if (from.kind == Kind::TextMatches) to.mutable_text_matches()->set_regex(from.text.str());
+  if (from.kind == Kind::TextNotMatches) to.mutable_text_not_matches()->set_regex(from.text.str());
+}
+
 }  // namespace
+
+void write(const OfferConstraints& constraints, wire::scheduler::OfferConstraints& to) {
+  for (const RoleConstraints& of_role : constraints.roles) {
+    auto& groups = (*to.mutable_role_constraints())[of_role.role.str()];
+    for (const ConstraintGroup& group : of_role.groups) {
+      auto& all = *groups.add_groups();
+      for (const auto& one : group.constraints) {
+        AttributeConstraint& added = *all.add_attribute_constraints();
+        write_selector(one.selector, *added.mutable_selector());
+        write_predicate(one.predicate, *added.mutable_predicate());
+      }
+    }
+  }
+}
 
 bool multi_role(const wire::FrameworkInfo& info) {
   return has(info, wire::FrameworkInfo::Capability::MULTI_ROLE);

@@ -18,4 +18,6 @@ namespace meseta::api {
     const mesos::v1::FrameworkInfo& info,
     const mesos::v1::scheduler::OfferConstraints& constraints);
 
+void write(const OfferConstraints& constraints, mesos::v1::scheduler::OfferConstraints& to);
+
 }  // namespace meseta::api

@@ -23,7 +23,8 @@ namespace meseta::api {
 // Fields have the order of the schema. A field that is not set is written if it has a default and
 // is not deprecated.
 [[nodiscard]] std::string to_json(const google::protobuf::Message& message);
-// The same, but infinity and NaN are texts: `"Infinity"`. Readers of pages expect standard JSON.
+// The same, but infinity and NaN are texts: `"Infinity"`, and bytes that are not UTF-8 are U+FFFD.
+// Readers of pages expect standard JSON.
 [[nodiscard]] std::string to_standard_json(const google::protobuf::Message& message);
 
 // Reads `message`. It accepts what clients are known to send: unknown fields are ignored, null

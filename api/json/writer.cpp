@@ -9,6 +9,9 @@
 #include "api/json/base64.hpp"
 #include "api/json/json.hpp"
 #include "engine/resources/json_value.hpp"
+#include <boost/locale/utf.hpp>
+#include <algorithm>
+#include <utility>
 
 namespace meseta::api {
 
@@ -141,6 +144,23 @@ class Writer {
   bool standard_;
 };
 
+// Invalid bytes can only be inside a text.
+std::string as_utf8(std::string json) {
+  namespace utf = boost::locale::utf;
+  if (std::all_of(json.begin(), json.end(), [](unsigned char c) { return c < 0x80; })) return json;
+  std::string valid;
+  for (auto next = json.begin(); next != json.end();) {
+    const auto first = next;
+    if (utf::is_valid_codepoint(utf::utf_traits<char>::decode(next, json.end()))) {
+      valid.append(first, next);
+    } else {
+      valid += "\\ufffd";
+      next = first + 1;
+    }
+  }
+  return valid;
+}
+
 }  // namespace
 
 std::string to_json(const Message& message) {
@@ -152,7 +172,7 @@ std::string to_json(const Message& message) {
 std::string to_standard_json(const Message& message) {
   std::string text;
   Writer(text, true).write(message);
-  return text;
+  return as_utf8(std::move(text));
 }
 
 }  // namespace meseta::api

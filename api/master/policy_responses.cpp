@@ -16,7 +16,7 @@ using wire::master::Response;
 std::string in_form(Response::Type type, Response& response,
                     const google::protobuf::Message& content, ResponseForm form) {
   response.set_type(type);
-  return form ? serialize(response, *form) : to_json(content);
+  return form ? serialize_for_readers(response, *form) : to_standard_json(content);
 }
 
 void write_machine_id(const Machine& machine, wire::MachineID& to) {
@@ -47,7 +47,7 @@ std::string weights_response(const std::map<Text, std::int64_t>& weights_milli, 
     wire::WeightInfo& to = *all.add_weight_infos();
     to.set_role(role.str());
     to.set_weight(number_of(Quantity{milli}));
-    if (!form) list += (list.empty() ? "" : ",") + to_json(to);
+    if (!form) list += (list.empty() ? "" : ",") + to_standard_json(to);
   }
   return form ? in_form(Response::GET_WEIGHTS, response, all, form) : "[" + list + "]";
 }

@@ -3,6 +3,7 @@
 #include <array>
 
 #include "api/codec/descriptions.hpp"
+#include "api/codec/framework.hpp"
 #include "api/codec/ids.hpp"
 #include "api/codec/message.hpp"
 #include "api/codec/numbers.hpp"
@@ -39,6 +40,8 @@ void write_entry(const AgentDescription& agent, Response::GetAgents::Agent& to) 
     if (wire::AgentInfo::Capability::Type_Parse(name, &type)) to.add_capabilities()->set_type(type);
   }
   if (!agent.drain) return;
+  if (agent.draining_since != Time{})
+    to.mutable_estimated_drain_start_time()->set_nanoseconds(agent.draining_since.ns);
   to.mutable_drain_info()->set_state(agent.drained ? wire::DRAINED : wire::DRAINING);
   describe(*agent.drain, *to.mutable_drain_info()->mutable_config());
 }
@@ -46,6 +49,7 @@ void write_entry(const AgentDescription& agent, Response::GetAgents::Agent& to) 
 void write_entry(const FrameworkDescription& framework, Response::GetFrameworks::Framework& to) {
   const RegistrationTimes& times = framework.times;
   describe(framework.id, *framework.info, *to.mutable_framework_info());
+  write(framework.info->constraints, *to.mutable_offer_constraints());
   to.set_active(framework.connected);
   to.set_connected(framework.connected);
   to.set_recovered(!framework.connected && times.first == Time{});

@@ -28,6 +28,7 @@ struct AgentDescription {
   bool deactivated = false;
   bool drained = false;
   std::optional<DrainTerms> drain;
+  Time draining_since;  // Zero if unknown.
   RegistrationTimes times;
   Resources configured;  // Those of `info`. All four have only what the reader may see.
   Resources total;

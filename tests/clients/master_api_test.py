@@ -10,6 +10,7 @@ import unittest
 
 sys.path.insert(0, os.path.dirname(__file__))
 
+import wire
 from cluster import Cluster, started, wait_until
 from framework import PROTOBUF, scalar
 from master_client import (Answer, Json, MasterClient, form, offer_to, quota, reserved, schedule, stage_tasks,
@@ -81,6 +82,14 @@ class Reads(ApiCase):
         text = protoc("--decode=mesos.v1.master.Response", answer.body).decode()
         self.assertEqual(re.findall(r'"(t\d+)"', text), names)
         self.assertIn(offer["id"]["value"], text)
+
+    def test_a_name_that_is_no_utf_8_leaves_the_json_valid(self) -> None:
+        connection = self.api.connect()
+        self.addCleanup(connection.close)
+        call = wire.encode("Call", {"type": "SUBSCRIBE", "subscribe": {"framework_info": {"user": "", "name": '\u00e4?"\n'}}})
+        connection.request("POST", "/api/v1/scheduler", call.replace(b"?", b"\xe2"), {"Content-Type": PROTOBUF})
+        connection.getresponse().readline()
+        self.assertEqual(self.api.get("GET_FRAMEWORKS")["frameworks"][0]["framework_info"]["name"], '\u00e4\ufffd"\n')
 
     def test_an_operation_is_listed_until_it_is_acknowledged(self) -> None:
         framework = subscribed(self, self.cluster, role="eng")
@@ -206,6 +215,7 @@ class Changes(ApiCase):
         self.api.change("DRAIN_AGENT", agent_id=self.agent, max_grace_period={"seconds": 1})
         self.assertEqual(self.api.agent()["drain_info"], {
             "state": "DRAINING", "config": {"max_grace_period": {"nanoseconds": 10**9}, "mark_gone": False}})
+        self.assertIn("estimated_drain_start_time", self.api.agent())
         self.assertEqual(framework.state_of("web", "TASK_KILLED")["reason"], "REASON_AGENT_DRAINING")
         wait_until(lambda: self.api.agent()["drain_info"]["state"] == "DRAINED")
         for _ in range(2):

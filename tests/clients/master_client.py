@@ -11,6 +11,7 @@ from cluster import Daemon, wait_until
 from framework import JSON, Framework, basic, scalar
 
 Json = Any
+STAGING = ("--allocation-interval", "10ms", "--executor-registration-timeout", "10mins")  # For stage_tasks().
 
 
 class Answer(NamedTuple):
@@ -146,12 +147,12 @@ def with_task(test: unittest.TestCase, master: Daemon, **info: Json) -> Framewor
     return framework
 
 
-def stage_tasks(framework: Framework, numbers: range) -> None:
+def stage_tasks(framework: Framework, numbers: range, name: str = "idle") -> None:
     """Launches tasks that need no processes, as their executor never subscribes."""
     offer = offer_to(framework)
     executor = {"executor_id": {"value": "idle"}, "resources": [scalar("cpus", 0.1), scalar("mem", 32)],
                 "command": {"value": "sleep 1000", "environment": {"variables": [{"name": "KEY", "value": "hidden"}]}}}
-    tasks = [{"name": "idle", "task_id": {"value": f"t{number}"}, "agent_id": offer["agent_id"], "executor": executor,
+    tasks = [{"name": name, "task_id": {"value": f"t{number}"}, "agent_id": offer["agent_id"], "executor": executor,
               "resources": [scalar("mem", 0.001)]} for number in numbers]
     framework.call("ACCEPT", accept={"offer_ids": [offer["id"]], "filters": {"refuse_seconds": 0},
                                      "operations": [{"type": "LAUNCH", "launch": {"task_infos": tasks}}]})

@@ -1,6 +1,8 @@
 #!/usr/bin/env python3
 """Tests SUBSCRIBE of the master's operator API."""
 
+import contextlib
+import http.client
 import os
 import sys
 import threading
@@ -9,18 +11,18 @@ import unittest
 sys.path.insert(0, os.path.dirname(__file__))
 
 from cluster import RESOURCES, Cluster, Daemon, started, wait_until
-from master_client import MasterClient, Subscription, stage_tasks, subscribed, with_task
+from master_client import STAGING, MasterClient, Subscription, stage_tasks, subscribed, with_task
 
 
 class Events(unittest.TestCase):
-    def test_the_state_comes_first_then_a_heartbeat_and_more_of_them(self) -> None:
+    def test_the_state_comes_first_and_then_a_heartbeat(self) -> None:
         cluster = started(self, Cluster())
         with_task(self, cluster)
         api = MasterClient(cluster)
         stream = Subscription(self, api)
         self.assertEqual(stream.record(), {"type": "SUBSCRIBED", "subscribed": {
             "get_state": api.get("GET_STATE"), "heartbeat_interval_seconds": 15}})
-        self.assertEqual([stream.record(), stream.record()], [{"type": "HEARTBEAT"}] * 2)
+        self.assertEqual(stream.record(), {"type": "HEARTBEAT"})
 
     def test_each_change_is_an_event_even_while_the_framework_is_disconnected(self) -> None:
         master = started(self, Daemon("master"))
@@ -43,7 +45,7 @@ class Events(unittest.TestCase):
         self.assertEqual(removed["framework_removed"]["framework_info"]["id"], framework.info["id"])
 
     def test_a_task_is_in_the_state_or_in_an_event_but_never_in_both(self) -> None:
-        cluster = started(self, Cluster("--allocation-interval", "10ms"))
+        cluster = started(self, Cluster(*STAGING))
         api = MasterClient(cluster)
         framework = subscribed(self, cluster)
         stage_tasks(framework, range(3000))
@@ -60,6 +62,38 @@ class Events(unittest.TestCase):
             tasks += [event["task_added"]["task"] for event in events if "task_added" in event]
             self.assertTrue([task["task_id"]["value"] for task in tasks] == [f"t{n}" for n in range(4000)])
             self.assertEqual(sum(event.get("task_updated", {}).get("state") == "TASK_KILLED" for event in events), 4000)
+
+
+class Limits(unittest.TestCase):
+    def test_clients_that_do_not_read_hold_limited_memory_for_a_limited_time(self) -> None:
+        cluster = started(self, Cluster(*STAGING))
+        api = MasterClient(cluster)
+        reader = Subscription(self, api)
+        framework = subscribed(self, cluster)
+        for first in range(0, 1600, 200):  # 80 MB, which is more than the server buffers for a stream.
+            stage_tasks(framework, range(first, first + 200), name="n" * 50_000)
+        for _ in range(1600):
+            reader.next("TASK_ADDED")
+        self.assertEqual([Subscription(self, api).response.status for _ in range(5)], [200] * 4 + [503])
+        api.change("UPDATE_WEIGHTS", weight_infos=[])
+        wait_until(lambda: api.page("/metrics/snapshot")["master/operator_event_stream_subscribers"] == 1, patience=200)
+        self.assertEqual([reader.record(), reader.record()], [{"type": "HEARTBEAT"}] * 2)
+        self.assertEqual(len(Subscription(self, api).next("SUBSCRIBED")["get_state"]["get_tasks"]["tasks"]), 1600)
+
+    def test_a_subscriber_that_falls_too_far_behind_gets_no_gap_but_an_end(self) -> None:
+        cluster = started(self, Cluster(*STAGING))
+        api = MasterClient(cluster)
+        stream = Subscription(self, api)
+        for _ in range(30):  # Each task has two events.
+            framework = subscribed(self, cluster)
+            stage_tasks(framework, range(5000))
+            api.change("TEARDOWN", framework_id=framework.info["id"])
+        names = []
+        with contextlib.suppress(http.client.IncompleteRead):  # On a slow computer it has stalled, too.
+            while event := stream.record():
+                names += [event["task_added"]["task"]["task_id"]["value"]] if "task_added" in event else []
+                self.assertLess(len(names), 50_000)
+        self.assertTrue(names and names == [f"t{number % 5000}" for number in range(len(names))])
 
     def test_subscribers_are_limited_and_counted(self) -> None:
         api = MasterClient(started(self, Daemon("master")))

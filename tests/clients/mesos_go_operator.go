@@ -1,4 +1,4 @@
-// Makes each call that the operator client of mesos-go has. Arguments: the URL and the codec.
+// Makes each call that the operator client of mesos-go has. The argument is the URL.
 package main
 
 import (
@@ -9,7 +9,6 @@ import (
 	"time"
 
 	mesos "github.com/mesos/mesos-go/api/v1/lib"
-	"github.com/mesos/mesos-go/api/v1/lib/encoding/codecs"
 	"github.com/mesos/mesos-go/api/v1/lib/httpcli"
 	"github.com/mesos/mesos-go/api/v1/lib/httpcli/httpmaster"
 	"github.com/mesos/mesos-go/api/v1/lib/maintenance"
@@ -18,7 +17,7 @@ import (
 	"github.com/mesos/mesos-go/api/v1/lib/quota"
 )
 
-var sender = httpmaster.NewSender(httpcli.New(httpcli.Endpoint(os.Args[1]), httpcli.Codec(codecs.ByName[os.Args[2]])).Send)
+var sender = httpmaster.NewSender(httpcli.New(httpcli.Endpoint(os.Args[1])).Send)
 
 func send(call *master.Call) mesos.Response {
 	response, err := sender.Send(context.Background(), calls.NonStreaming(call))
@@ -88,7 +87,7 @@ func main() {
 		if err := events.Decode(&event); err != nil {
 			log.Fatal("SUBSCRIBE: ", err)
 		}
-		if event.Type.String() != "HEARTBEAT" {
+		if event.Type != 9 { // HEARTBEAT, which is newer than this version of the client.
 			fmt.Println(event.Type)
 		}
 	}

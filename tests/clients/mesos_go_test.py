@@ -1,5 +1,8 @@
 #!/usr/bin/env python3
-"""Runs the operator client of mesos-go, as Debian packages it, against a master."""
+"""Runs the operator client of mesos-go, as Debian packages it, against a master.
+
+It uses protobuf, its default. In JSON this version refuses names that later releases of Mesos have added, such as HEARTBEAT.
+"""
 
 import os
 import shutil
@@ -17,7 +20,7 @@ GOPATH = "/usr/share/gocode"
 
 
 class MesosGo(unittest.TestCase):
-    def test_all_its_calls_in_both_encodings(self) -> None:
+    def test_all_its_calls(self) -> None:
         if not shutil.which("go") or not os.path.isdir(GOPATH + "/src/github.com/mesos/mesos-go"):
             raise (RuntimeError if "REQUIRE_LINUX" in os.environ else unittest.SkipTest)(
                 "needs golang-go and golang-github-mesos-mesos-go-dev")
@@ -25,14 +28,13 @@ class MesosGo(unittest.TestCase):
         # Without optimisation its generated code compiles in a fraction of the time.
         subprocess.run(["go", "build", "-gcflags=github.com/...=-N -l", "-o", client, "tests/clients/mesos_go_operator.go"],
                        check=True, env={"GOCACHE": client + "-cache", **os.environ, "GOPATH": GOPATH, "GO111MODULE": "off"})
-        for codec in ("protobuf", "json"):
-            cluster = started(self, Cluster("--hostname", "localhost"))
-            with_task(self, cluster, id={"value": "f"})
-            cluster.first_line("web")
-            output = subprocess.check_output([client, f"http://127.0.0.1:{cluster.port}/api/v1", codec], text=True, timeout=60)
-            self.assertEqual(output.splitlines(), [
-                "web TASK_RUNNING example localhost", "hello", "weight 2.5", "quota eng 10", "draining localhost",
-                "SUBSCRIBED", "TASK_UPDATED", "AGENT_REMOVED"])
+        cluster = started(self, Cluster("--hostname", "localhost"))
+        with_task(self, cluster, id={"value": "f"})
+        cluster.first_line("web")
+        output = subprocess.check_output([client, f"http://127.0.0.1:{cluster.port}/api/v1"], text=True, timeout=60)
+        self.assertEqual(output.splitlines(), [
+            "web TASK_RUNNING example localhost", "hello", "weight 2.5", "quota eng 10", "draining localhost",
+            "SUBSCRIBED", "TASK_UPDATED", "AGENT_REMOVED"])
 
 
 if __name__ == "__main__":

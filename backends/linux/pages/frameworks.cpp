@@ -6,59 +6,13 @@ namespace meseta {
 
 namespace {
 
-void write_constraint(const AttributeConstraint& constraint, JsonWriter& json) {
-  using Selector = AttributeSelector::Kind;
-  constexpr std::array kPseudoAttributes{std::pair(Selector::Hostname, "HOSTNAME"),
-                                         std::pair(Selector::Region, "REGION"),
-                                         std::pair(Selector::Zone, "ZONE")};
-  json.open_object();
-  json.key("selector").open_object();
-  if (constraint.selector.kind == Selector::AttributeName) {
-    json.key("attribute_name").text(constraint.selector.attribute_name.view());
-  }
-  for (const auto& [kind, name] : kPseudoAttributes) {
-    if (constraint.selector.kind == kind) json.key("pseudoattribute_type").text(name);
-  }
-  json.close();
-  const std::string_view predicate = field_name(constraint.predicate.kind);
-  json.key("predicate").open_object();
-  json.key(predicate).open_object();
-  if (predicate.starts_with("text_")) {
-    json.key(predicate.ends_with("matches") ? "regex" : "value")
-        .text(constraint.predicate.text.view());
-  }
-  json.close();
-  json.close();
-  json.close();
-}
-
-void write_offer_constraints(const OfferConstraints& constraints, JsonWriter& json) {
-  json.key("offer_constraints").open_object(JsonWriter::Shape::Flat);
-  json.key("role_constraints").open_object();
-  for (const RoleConstraints& of_role : constraints.roles) {
-    json.key(of_role.role.view()).open_object();
-    json.key("groups").open_array();
-    for (const ConstraintGroup& group : of_role.groups) {
-      json.open_object();
-      json.key("attribute_constraints").open_array();
-      for (const AttributeConstraint& one : group.constraints) write_constraint(one, json);
-      json.close();
-      json.close();
-    }
-    json.close();
-    json.close();
-  }
-  json.close();
-  json.close();
-}
-
 void write_info(const Page& page, const FrameworkRecord& framework,
                 const Chronicle::Registration* const registration) {
   JsonWriter& json = page.json;
   write_framework_summary(page, framework);
   json.key("user").text(framework.info->user.view());
   write_framework_settings(*framework.info, json);
-  write_offer_constraints(framework.info->constraints, json);
+  json.key("offer_constraints").raw(api::constraints_json(framework.info->constraints));
   if (registration == nullptr) return write_time("registered_time", {}, json);
   write_time("registered_time", registration->first, json);
   if (registration->latest > registration->first) {

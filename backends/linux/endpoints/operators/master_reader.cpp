@@ -26,6 +26,7 @@ api::AgentDescription MasterReader::agent(AgentId id, const Ref<AgentInfo>& info
     to.drained = known->drained;
     to.drain = known->drain;
   }
+  if (const auto* const noted = sources_.chronicle.agent(id)) to.draining_since = noted->draining;
   to.total = to.configured;
   const Slot slot = master_.agents().find(id);
   if (slot == kNoSlot || !master_.agents()[slot].accounted) return to;
