@@ -131,6 +131,7 @@ Result<Operation::Content> content(const wire::Offer::Operation& from,
     case wire::Offer::Operation::LAUNCH:
       return launch(from.launch(), defaults);
     case wire::Offer::Operation::LAUNCH_GROUP:
+      if (!from.has_launch_group()) return refuse("launch_group: missing");
       return launch_group(from.launch_group(), defaults);
     case wire::Offer::Operation::RESERVE:
       return reserve(from.reserve());

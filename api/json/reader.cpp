@@ -244,6 +244,25 @@ class Reader {
   std::string path_;
 };
 
+// Of a long message only those of its first incomplete part, as there can be millions.
+std::string missing_fields(const Message& message) {
+  constexpr std::size_t kShortMessageMax = 4'096;  // Bytes.
+  const Reflection& reflection = *message.GetReflection();
+  std::vector<const FieldDescriptor*> fields;
+  if (message.ByteSizeLong() > kShortMessageMax) reflection.ListFields(message, &fields);
+  for (const FieldDescriptor* const field : fields) {
+    if (field->message_type() == nullptr) continue;
+    const bool list = field->is_repeated();
+    for (int i = 0; i < (list ? reflection.FieldSize(message, field) : 1); ++i) {
+      const Message& part = list ? reflection.GetRepeatedMessage(message, field, i)
+                                 : reflection.GetMessage(message, field);
+      if (part.IsInitialized()) continue;
+      return field->name() + (list ? "[" + std::to_string(i) + "]." : ".") + missing_fields(part);
+    }
+  }
+  return message.InitializationErrorString();
+}
+
 }  // namespace
 
 Result<void> from_partial_json(std::string_view text, Message& message) {
@@ -258,7 +277,7 @@ Result<void> from_partial_json(std::string_view text, Message& message) {
 
 Result<void> check_required(const Message& message) {
   if (message.IsInitialized()) return {};
-  return refuse(message.InitializationErrorString() + ": missing");
+  return refuse(missing_fields(message) + ": missing");
 }
 
 Result<void> from_json(std::string_view text, Message& message) {

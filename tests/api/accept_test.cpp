@@ -92,6 +92,13 @@ TEST(Accepts, TheTasksOfAGroupWithAnInvalidExecutorAreInvalid) {
   EXPECT_THAT(group.tasks.at(0)->payload.str(), testing::StartsWith("executor: resource 'mem'"));
 }
 
+TEST(Accepts, ALaunchGroupWithoutItsContentIsRefused) {
+  const auto call = read(R"({"type": "LAUNCH_GROUP", "id": {"value": "a"}})");
+  ASSERT_TRUE(call.has_value()) << call.error().message;
+  EXPECT_THAT(std::get<Accept>(call->content).operations, SizeIs(0));
+  EXPECT_THAT(call->refused, SizeIs(1));
+}
+
 TEST(Accepts, AnInvalidOperationDoesNotAffectTheOthers) {
   const auto call = read(R"(
     {"type": "UNRESERVE", "id": {"value": "a"}, "unreserve": {"resources": [

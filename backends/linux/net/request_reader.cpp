@@ -117,10 +117,12 @@ void RequestReader::read(Done done) {
   if (!in_parts_ && (parser_->got_some() || buffer_.size() > 0))
     socket_->expires_after(limits_.part);
   const std::size_t free = buffer_.capacity() - buffer_.size();
-  socket_->async_read_some(buffer_.prepare(std::max(free, body_max_ ? kBodyPart : kHeadPart)),
+  const std::size_t part = body_max_ ? std::clamp(4 * last_read_, kHeadPart, kBodyPart) : kHeadPart;
+  socket_->async_read_some(buffer_.prepare(std::max(free, part)),
                            [this, done = std::move(done)](error_code error, std::size_t size) {
                              if (error) return done(HttpResponse{.status = 0});
                              buffer_.commit(size);
+                             last_read_ = size;
                              parse(done);
                            });
 }

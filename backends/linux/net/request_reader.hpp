@@ -30,9 +30,21 @@ struct SharedLimits {
   ByteBudget long_requests;
 };
 
+// A text that grows as its bytes arrive. That of Beast takes the memory for the announced length at
+// once, which no limit counts.
+struct GrowingBody : boost::beast::http::string_body {
+  // NOLINTNEXTLINE(readability-identifier-naming): Beast uses it by this name.
+  struct reader : boost::beast::http::string_body::reader {
+    using boost::beast::http::string_body::reader::reader;
+    static void init(const boost::optional<std::uint64_t>&, boost::system::error_code& error) {
+      error = {};
+    }
+  };
+};
+
 class RequestReader {
  public:
-  using Message = boost::beast::http::request<boost::beast::http::string_body>;
+  using Message = boost::beast::http::request<GrowingBody>;
   // `failure` is the answer to a bad request; its status is 0 if the client has disconnected.
   using Done = std::function<void(std::optional<HttpResponse> failure)>;
 
@@ -67,8 +79,8 @@ class RequestReader {
   SharedLimits& shared_;
   const HttpServer::Limits& limits_;
   boost::beast::flat_buffer buffer_;
-  std::optional<boost::beast::http::request_parser<boost::beast::http::string_body>> parser_{
-      std::in_place};
+  std::optional<boost::beast::http::request_parser<GrowingBody>> parser_{std::in_place};
+  std::size_t last_read_ = 0;  // Bytes. The buffer grows only for a client that fills it.
   ByteBudget::Share share_;
   std::optional<std::size_t> body_max_;  // Set while the body is being read.
   bool in_parts_ = false;

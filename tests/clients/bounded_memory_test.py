@@ -1,0 +1,137 @@
+#!/usr/bin/env python3
+"""With slow, large and idle clients, a daemon's memory stays bounded and other clients are served."""
+
+import contextlib
+import json
+import os
+import re
+import resource
+import socket
+import sys
+import unittest
+
+sys.path.insert(0, os.path.dirname(__file__))
+
+from cluster import Cluster, run_task, started, wait_until
+from framework import JSON, PROTOBUF
+
+MB = 1 << 20
+IDLE = 10_000
+VALUES_MAX = 4_000_000
+
+
+def post(path: str, length: int) -> bytes:
+    return f"POST {path} HTTP/1.1\r\nHost: here\r\nContent-Type: application/json\r\nContent-Length: {length}\r\n\r\n".encode()
+
+
+@unittest.skipIf("TSAN_OPTIONS" in os.environ, "the thread sanitizer multiplies the memory")
+class BoundedMemory(unittest.TestCase):
+    def setUp(self) -> None:
+        self.files_max = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
+        resource.setrlimit(resource.RLIMIT_NOFILE, (self.files_max, self.files_max))
+        self.cluster = started(self, Cluster("--allocation-interval=20ms"))
+        self.assertEqual(run_task(self.cluster, "first").returncode, 0)
+        self.before = self.peak()
+
+    def peak(self) -> int:
+        with open(f"/proc/{self.cluster.process.pid}/status", encoding="ascii") as file:
+            return int(re.findall(r"VmHWM:\s*(\d+)", file.read())[0]) * 1024
+
+    def files(self) -> int:
+        return len(os.listdir(f"/proc/{self.cluster.process.pid}/fd"))
+
+    def connected(self, request: bytes = b"") -> socket.socket:
+        connection = self.enterContext(socket.socket())
+        connection.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, 4096)
+        connection.settimeout(60)
+        connection.connect(("127.0.0.1", self.cluster.port))
+        connection.sendall(request)
+        return connection
+
+    def assert_served_within(self, megabytes: int) -> None:
+        ran = run_task(self.cluster, "other", "echo served")
+        self.assertEqual(ran.stdout, "served\n", ran.stderr)
+        self.assertEqual(len(self.cluster.page("/state")["slaves"]), 1)
+        grown = (self.peak() - self.before) // MB
+        print(f"{self.id()}: {grown} MB more", file=sys.stderr)
+        self.assertLess(grown, megabytes)
+
+    def large_framework(self) -> None:
+        """Adds 1 MB to the state and to the events."""
+        framework = self.cluster.framework(failover_timeout=600, labels={"labels": [{"key": "k", "value": "v" * MB}]})
+        framework.subscribe()
+        framework.next("SUBSCRIBED")
+        framework.disconnect()
+
+    def test_ten_thousand_idle_connections(self) -> None:
+        if self.files_max < 2 * IDLE:
+            self.skipTest(f"needs {2 * IDLE} open files")
+        for _ in range(IDLE):
+            self.connected()
+        wait_until(lambda: self.files() >= IDLE)
+        self.assert_served_within(100)
+
+    def test_bodies_that_are_announced_but_not_sent(self) -> None:
+        for _ in range(500):
+            self.connected(post("/api/v1/scheduler", 60 * MB) + b"{")
+        self.assert_served_within(100)
+
+    def test_huge_bodies_that_never_end(self) -> None:
+        part = b" " * (50 * MB)
+        for _ in range(16):
+            with contextlib.suppress(ConnectionError):
+                self.connected(post("/api/v1/scheduler", 60 * MB)).sendall(part)
+        self.assert_served_within(512)
+
+    def test_huge_calls_of_tiny_values(self) -> None:
+        def answer(kind: str, body: bytes) -> str:
+            with contextlib.closing(self.cluster.framework().connect()) as connection:
+                connection.request("POST", "/api/v1/scheduler", body, {"Content-Type": kind})
+                return connection.getresponse().read(1000).decode()
+
+        self.assertIn("too many values", answer(JSON, b'{"accept":{"operations":[' + b"{}," * VALUES_MAX + b"{}]}}"))
+        self.assertEqual(answer(JSON, b'{"accept":{"offer_ids":[' + b"{}," * 100_000 + b"{}]}}").count("offer_ids"), 1)
+        for values in (VALUES_MAX, VALUES_MAX + 1):
+            self.assertEqual("too many values" in answer(PROTOBUF, b"\x10\x05" * values), values > VALUES_MAX)
+        operations = b"\x22\x80\x80\x80\x04" + b"\x12\x00" * (4 * MB)  # In an `accept` of 8 MB.
+        self.assertIn("too many values", answer(PROTOBUF, operations))
+        self.assert_served_within(150)
+
+    def test_readers_that_do_not_read_a_large_page(self) -> None:
+        for _ in range(12):
+            self.large_framework()
+        for _ in range(100):
+            self.connected(b"GET /state HTTP/1.1\r\nHost: here\r\n\r\n").recv(1)
+        self.assert_served_within(400)
+
+    def test_subscribers_that_do_not_read_their_events(self) -> None:
+        call = json.dumps({"type": "SUBSCRIBE"}).encode()
+        for _ in range(40):
+            self.assertEqual(self.connected(post("/api/v1", len(call)) + call).recv(12), b"HTTP/1.1 200")
+        for _ in range(20):
+            self.large_framework()
+        self.assert_served_within(400)
+
+    def test_peers_that_close_one_direction_are_dropped(self) -> None:
+        before = self.files()
+        call = json.dumps({"type": "SUBSCRIBE"}).encode()
+        for request in (b"", b"GET /sta", post("/api/v1", 100) + b"{", post("/api/v1", len(call)) + call) * 250:
+            self.connected(request).shutdown(socket.SHUT_WR)
+        self.assert_served_within(100)
+        wait_until(lambda: self.files() < before + 10)
+
+    def test_peers_that_fall_silent_are_probed(self) -> None:
+        for _ in range(1000):
+            self.connected(b"GET /state HTTP/1.1\r\nA: " + b"a" * 10_000)
+        self.assert_served_within(100)
+
+        def probed() -> int:
+            """Established connections of the daemon with a keepalive timer, which ends those of a lost computer."""
+            with open("/proc/net/tcp", encoding="ascii") as file:
+                return len(re.findall(rf": 0100007F:{self.cluster.port:04X} \S+ 01 \S+ 02:", file.read()))
+
+        wait_until(lambda: probed() >= 1000)
+
+
+if __name__ == "__main__":
+    unittest.main()
