@@ -1,12 +1,12 @@
 #include "cli/commands.hpp"
 
+#include <algorithm>
 #include <vector>
 
 #include "cli/check/check.hpp"
 #include "cli/check/worker.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/flags/flag_sources.hpp"
-#include "cli/flags/help_text.hpp"
 #include "cli/meseta.hpp"
 #include "cli/replay/replay.hpp"
 #include "cli/run/run.hpp"
@@ -23,6 +23,18 @@ std::vector<Command>& known() {
   return commands;
 }
 
+// Makes one argument of a name with two words, such as `quota set`.
+void join_name(std::vector<std::string>& arguments) {
+  const auto first = arguments.begin() + (arguments.front() == "help" ? 1 : 0);
+  if (arguments.end() - first < 2 || first[1].starts_with('-')) return;
+  const bool has_verbs = std::any_of(known().begin(), known().end(), [&](const Command& command) {
+    return command.line->command.starts_with(*first + " ");
+  });
+  if (!has_verbs) return;
+  if (first[1] != "list") *first += " " + first[1];  // The first word alone lists.
+  arguments.erase(first + 1);
+}
+
 }  // namespace
 
 std::span<const Command> commands() { return known(); }
@@ -33,13 +45,17 @@ std::string unknown_subcommand(const std::string& name) {
   std::vector<std::string> names;
   for (const Command& command : commands()) names.push_back(command.line->command);
   const std::string_view near = closest(name, names);
+  const std::size_t blank = name.find(' ');
+  const std::string group = blank == std::string::npos ? "" : " " + name.substr(0, blank);
   return "unknown subcommand '" + name + "'; " +
-         (near.empty() ? "see `meseta help`" : "did you mean '" + std::string(near) + "'?");
+         (near.empty() ? "see `meseta help" + group + "`"
+                       : "did you mean '" + std::string(near) + "'?");
 }
 
 int run_meseta(int argc, char** argv) {
-  const std::vector<std::string> arguments(argv + (argc > 0 ? 1 : 0), argv + argc);
+  std::vector<std::string> arguments(argv + (argc > 0 ? 1 : 0), argv + argc);
   if (arguments.empty()) return bad_input("missing subcommand\n\n" + overview());
+  join_name(arguments);
   std::string name = arguments.front();
   if (name == "serve-trials") return serve_trials();  // Only `check` uses it, for its workers.
   if (name == "--help" || name == "-h") name = "help";
@@ -48,7 +64,7 @@ int run_meseta(int argc, char** argv) {
     if (command.line->command != name) continue;
     auto flags = parse_flags(*command.line, std::span(arguments).subspan(1));
     if (!flags) return bad_input(flags.error().message);
-    if (flags->has("help")) return print_out(help_text(*command.line, help_width()), Met);
+    if (flags->has("help")) return print_out(help_of(command), Met);
     std::vector<const CommandLine*> lines;
     lines.reserve(commands().size());
     for (const Command& other : commands()) lines.push_back(other.line);

@@ -20,6 +20,9 @@ Command version_command();
 // The list of subcommands that `meseta help` prints.
 [[nodiscard]] std::string overview();
 
+// The help of a subcommand, with a list of those whose names begin with its own.
+[[nodiscard]] std::string help_of(const Command& command);
+
 // The error about an unknown subcommand, with the most similar one.
 [[nodiscard]] std::string unknown_subcommand(const std::string& name);
 

@@ -14,10 +14,11 @@ struct Section {
   Purpose purpose;
   const char* heading;
 };
-constexpr std::array<Section, 5> kSections{{{Purpose::Simulate, "Simulate a cluster"},
+constexpr std::array<Section, 6> kSections{{{Purpose::Simulate, "Simulate a cluster"},
                                             {Purpose::Start, "Start a cluster"},
                                             {Purpose::RunTasks, "Run tasks"},
                                             {Purpose::Inspect, "Inspect a cluster"},
+                                            {Purpose::Operate, "Change a cluster"},
                                             {Purpose::Help, "Help"}}};
 
 int help(const Flags& flags) {
@@ -36,25 +37,40 @@ int help(const Flags& flags) {
   const auto known = std::find_if(commands().begin(), commands().end(),
                                   [&](const Command& one) { return one.line->command == name; });
   if (known == commands().end()) return bad_input(unknown_subcommand(name));
-  return print_out(help_text(*known->line, width), Met);
+  return print_out(help_of(*known), Met);
 }
 
 }  // namespace
 
 std::size_t help_width() { return std::min<std::size_t>(terminal().width, 100); }
 
+std::string help_of(const Command& command) {
+  std::vector<HelpEntry> entries;
+  std::size_t longest = 0;
+  for (const Command& other : commands()) {
+    if (!other.line->command.starts_with(command.line->command + " ")) continue;
+    entries.push_back({other.line->command + " " + other.line->argument, other.line->summary});
+    longest = std::max(longest, entries.back().name.size());
+  }
+  std::string text = help_text(*command.line, help_width());
+  if (entries.empty()) return text;
+  return text.insert(
+      text.find("\nFlags:\n"),
+      "\nSubcommands:\n" + two_columns(entries, {.column = longest + 4, .width = help_width()}));
+}
+
 std::string overview() {
   std::string text;
   for (const auto& [purpose, heading] : kSections) {
     std::vector<HelpEntry> entries;
     for (const Command& command : commands()) {
-      if (command.purpose == purpose) {
+      if (command.purpose == purpose && command.line->command.find(' ') == std::string::npos) {
         entries.push_back({command.line->command, command.line->summary});
       }
     }
     if (entries.empty()) continue;
     text += std::string(text.empty() ? "" : "\n") + heading + ":\n" +
-            two_columns(entries, {.column = 14, .width = help_width()});
+            two_columns(entries, {.column = 16, .width = help_width()});
   }
   return text;
 }

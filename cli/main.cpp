@@ -13,6 +13,13 @@ int main(int argc, char** argv) {
         cli::roles_command(), cli::containers_command()}) {
     cli::add_command(command);
   }
+  for (const std::vector<cli::Command>& group :
+       {cli::quota_commands(), cli::weights_commands(), cli::reservation_commands(),
+        cli::drain_commands(), cli::maintenance_commands(), cli::access_commands(),
+        std::vector{cli::teardown_command(), cli::top_command(), cli::events_command(),
+                    cli::why_command()}}) {
+    for (const cli::Command& command : group) cli::add_command(command);
+  }
   cli::add_backend(cli::linux_backend());
   return cli::run_meseta(argc, argv);
 }

@@ -1,22 +1,13 @@
 #include <algorithm>
 
 #include "cli/cluster/cluster.hpp"
-#include "cli/cluster/master_query.hpp"
+#include "cli/cluster/known_agent.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/terminal/readable.hpp"
 
 namespace meseta::cli {
 
 namespace {
-
-std::string state_of_agent(Json agent) {
-  const std::string draining = text_in(object_in(agent, "drain_info"), "state");
-  if (!draining.empty()) return draining == "DRAINED" ? "drained" : "draining";
-  bool is = false;
-  if (agent["active"].get(is) == simdjson::SUCCESS && !is) return "disconnected";
-  if (agent["deactivated"].get(is) == simdjson::SUCCESS && is) return "deactivated";
-  return "active";
-}
 
 Rows rows_of_agents(Json page) {
   Rows rows;

@@ -1,6 +1,8 @@
 // The subcommands that use a running cluster, and `execute`, which runs one task.
 #pragma once
 
+#include <vector>
+
 #include "cli/flags/command.hpp"
 
 namespace meseta::cli {
@@ -15,5 +17,15 @@ Command frameworks_command();
 Command tasks_command();
 Command roles_command();
 Command containers_command();
+Command top_command();
+Command events_command();
+Command why_command();
+Command teardown_command();
+std::vector<Command> quota_commands();
+std::vector<Command> weights_commands();
+std::vector<Command> reservation_commands();
+std::vector<Command> drain_commands();
+std::vector<Command> maintenance_commands();
+std::vector<Command> access_commands();
 
 }  // namespace meseta::cli

@@ -2,22 +2,19 @@
 #include <chrono>
 #include <thread>
 
+#include "backends/linux/os/try.hpp"
 #include "cli/cluster/cluster.hpp"
 #include "cli/cluster/container_table.hpp"
+#include "cli/cluster/refresh.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/flags/security_flags.hpp"
 #include "cli/terminal/screen.hpp"
-#include "cli/terminal/terminal.hpp"
-#include "engine/base/number_text.hpp"
 
 namespace meseta::cli {
 
 namespace {
 
 constexpr const char* kLocalAgent = "127.0.0.1:5051";
-constexpr const char* kSampleInterval = "1s";
-constexpr Duration kSampleIntervalMin = milliseconds(100);
-constexpr Duration kSampleIntervalMax = hours(1);
 
 const CommandLine kContainersLine{
     .command = "containers",
@@ -30,12 +27,8 @@ const CommandLine kContainersLine{
                .help = "Agent address, or unix://FILE for a socket. The second agent of 'meseta "
                        "local' is slave(2)@HOST:PORT.",
                .standard = kLocalAgent},
-              {.name = "interval",
-               .value = std::string(kDuration),
-               .help = "Time between two samples.",
-               .range = "100ms to 1h",
-               .standard = kSampleInterval},
-              {.name = "once", .help = "Print the table once, also on a terminal."},
+              interval_flag(),
+              once_flag(),
               {.name = "json", .help = "Print the answer of the agent as JSON, once."}}};
 
 struct ContainerQuery {
@@ -82,38 +75,22 @@ Result<ContainerQuery> container_query(const Flags& flags) {
   return ContainerQuery{*std::move(client), "/" + process + "/containers"};
 }
 
-Result<std::chrono::nanoseconds> sample_interval(const Flags& flags) {
-  const std::string text = flags.get("interval").value_or(kSampleInterval);
-  const auto ns = parse_duration(text);
-  if (!ns || Duration{*ns} < kSampleIntervalMin || Duration{*ns} > kSampleIntervalMax) {
-    return invalid_value("--interval", text, "a duration from 100ms to 1h");
-  }
-  return std::chrono::nanoseconds(*ns);
-}
-
-// An agent may restart meanwhile, so an error takes the place of the table and does not end this.
-int keep_refreshing(const ContainerQuery& agent, std::chrono::nanoseconds interval,
-                    ContainerTable& table) {
-  std::string screen = redrawn_screen(table.text(), table.notes());
-  while (print_out(screen, Met) == Met) {
-    std::this_thread::sleep_for(interval);
-    const auto page = agent.read_into(table);
-    screen = page ? redrawn_screen(table.text(), table.notes())
-                  : redrawn_screen("", page.error().message + "\n");
-  }
-  return BadInput;
-}
-
 int show_containers(const Flags& flags) {
-  const auto interval = sample_interval(flags);
+  const auto interval = refresh_interval(flags);
   if (!interval) return bad_input(interval.error().message);
   const auto agent = container_query(flags);
   if (!agent) return bad_input(agent.error().message);
   ContainerTable table;
   const auto first = agent->read_into(table);
   if (!first) return bad_input(first.error().message);
-  if (flags.has("json")) return print_out(*first + "\n", Met);
-  if (terminal().out && !flags.has("once")) return keep_refreshing(*agent, *interval, table);
+  if (flags.has("json")) return print_out(shown_json(*first), Met);
+  if (refreshes(flags)) {
+    const auto text = [&] { return ScreenText{table.text(), table.notes()}; };
+    return keep_refreshing(text(), *interval, [&]() -> Result<ScreenText> {
+      TRY(agent->read_into(table));
+      return text();
+    });
+  }
   if (!table.empty()) {
     std::this_thread::sleep_for(*interval);
     if (const auto second = agent->read_into(table); !second) {

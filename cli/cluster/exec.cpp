@@ -14,7 +14,6 @@
 #include "cli/cluster/exec_input.hpp"
 #include "cli/cluster/known_task.hpp"
 #include "cli/flags/exit_status.hpp"
-#include "cli/flags/security_flags.hpp"
 #include "cli/terminal/raw_terminal.hpp"
 #include "cli/terminal/screen.hpp"
 
@@ -42,8 +41,7 @@ CommandLine exec_line() {
                  .value = "NAME",
                  .help = "User to run the command as.",
                  .standard = "that of the task"},
-                framework_flag(),
-                MasterQuery::master_flag()},
+                framework_flag()},
       .takes_command = true};
 }
 
@@ -159,7 +157,7 @@ int exec(const Flags& flags) {
 }  // namespace
 
 Command exec_command() {
-  static const CommandLine kLine = with_client_security(exec_line());
+  static const CommandLine kLine = MasterQuery::connected(exec_line());
   return {Purpose::RunTasks, &kLine, exec};
 }
 

@@ -9,22 +9,12 @@ namespace meseta::cli {
 
 namespace {
 
-std::string roles_in(Json framework) {
-  std::string roles;
-  for (const Json role : list_in(framework, "roles")) {
-    std::string_view name;
-    if (role.get(name) == simdjson::SUCCESS)
-      roles += (roles.empty() ? "" : ",") + std::string(name);
-  }
-  return roles;
-}
-
 std::vector<std::string> row_of_framework(Json framework, const std::string& state) {
   const Json used = object_in(framework, "used_resources");
   return {text_in(framework, "name"),
           text_in(framework, "id"),
           text_in(framework, "user"),
-          roles_in(framework),
+          separated(texts_in(framework, "roles"), ","),
           state,
           std::to_string(list_in(framework, "tasks").size()),
           readable_number(number_in(used, "cpus")),
@@ -36,9 +26,8 @@ int frameworks(const Flags& flags) {
   return print_page(flags, "/frameworks", "", 5, [&](Json page) {
     Rows rows;
     for (const Json framework : list_in(page, "frameworks")) {
-      bool active = false;
-      static_cast<void>(framework["active"].get(active));
-      rows.push_back(row_of_framework(framework, active ? "active" : "disconnected"));
+      rows.push_back(
+          row_of_framework(framework, is_set(framework, "active") ? "active" : "disconnected"));
     }
     if (flags.has("all")) {
       for (const Json framework : list_in(page, "completed_frameworks")) {

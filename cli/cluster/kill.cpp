@@ -3,7 +3,6 @@
 #include "cli/cluster/cluster.hpp"
 #include "cli/cluster/known_task.hpp"
 #include "cli/flags/exit_status.hpp"
-#include "cli/flags/security_flags.hpp"
 
 namespace meseta::cli {
 
@@ -16,7 +15,7 @@ const CommandLine kKillLine{
     .about =
         "The task has the grace period of its kill policy to end. Its framework gets a status "
         "update. If several tasks have this id, the newest one is killed.",
-    .flags = {framework_flag(), MasterQuery::master_flag()}};
+    .flags = {framework_flag()}};
 
 Result<void> kill_task(const Flags& flags) {
   auto master = MasterQuery::of(flags);
@@ -36,7 +35,7 @@ int kill(const Flags& flags) {
 }  // namespace
 
 Command kill_command() {
-  static const CommandLine kLine = with_client_security(kKillLine);
+  static const CommandLine kLine = MasterQuery::connected(kKillLine);
   return {Purpose::RunTasks, &kLine, kill};
 }
 

@@ -26,6 +26,11 @@ Result<KnownTask> find_task(MasterQuery& master, const std::string& name,
                                              "&framework_id=" + percent_encoded(framework));
   if (!page) return tl::unexpected(page.error());
   const std::vector<Json> tasks = list_in(*page, "tasks");
+  if (tasks.empty() && !framework.empty()) {
+    const auto id = find_framework(master, framework);
+    if (!id) return tl::unexpected(id.error());
+    if (*id != framework) return find_task(master, name, *id);
+  }
   if (tasks.empty()) return refuse("unknown task '" + name + "'; see `meseta tasks --all`");
   const Json task = tasks.front();
   const std::string executor = text_in(task, "executor_id");
@@ -37,8 +42,25 @@ Result<KnownTask> find_task(MasterQuery& master, const std::string& name,
                    .ended = api::ClientStatus{.state = text_in(task, "state")}.terminal()};
 }
 
+Result<std::string> find_framework(MasterQuery& master, const std::string& name) {
+  if (name.empty()) return refuse("empty name of a framework; see `meseta frameworks`");
+  const auto page = master.get("/state-summary");
+  if (!page) return tl::unexpected(page.error());
+  std::vector<std::string> ids;
+  for (const Json framework : list_in(*page, "frameworks")) {
+    if (text_in(framework, "id") == name) return name;
+    if (text_in(framework, "name") == name) ids.push_back(text_in(framework, "id"));
+  }
+  if (ids.size() <= 1) return ids.empty() ? name : ids.front();
+  return refuse(std::to_string(ids.size()) + " frameworks have the name '" + name +
+                "'; use an id from `meseta frameworks`");
+}
+
 Flag framework_flag() {
-  return {.name = "framework", .value = "ID", .help = "Framework of the task.", .standard = "any"};
+  return {.name = "framework",
+          .value = "FRAMEWORK",
+          .help = "Id or name of the task's framework.",
+          .standard = "any"};
 }
 
 }  // namespace meseta::cli

@@ -24,4 +24,8 @@ struct KnownTask {
 // --framework
 [[nodiscard]] Flag framework_flag();
 
+// The id of the framework with this id or name. Refuses a name that several frameworks have. Other
+// texts are returned as they are: the framework may have ended, or be hidden from this reader.
+[[nodiscard]] Result<std::string> find_framework(MasterQuery& master, const std::string& name);
+
 }  // namespace meseta::cli

@@ -7,7 +7,6 @@
 #include "cli/cluster/master_query.hpp"
 #include "cli/cluster/task_output.hpp"
 #include "cli/flags/exit_status.hpp"
-#include "cli/flags/security_flags.hpp"
 
 namespace meseta::cli {
 
@@ -23,8 +22,7 @@ const CommandLine kLogsLine{
     .flags = {
         {.name = "follow", .help = "Print new output until the task ends.", .letter = "f"},
         {.name = "stderr", .help = "Print the standard error instead of the standard output."},
-        framework_flag(),
-        MasterQuery::master_flag()}};
+        framework_flag()}};
 
 // Time for another master to be elected and to hear of the task.
 constexpr std::chrono::minutes kFailover{1};
@@ -62,7 +60,7 @@ int logs(const Flags& flags) {
 }  // namespace
 
 Command logs_command() {
-  static const CommandLine kLine = with_client_security(kLogsLine);
+  static const CommandLine kLine = MasterQuery::connected(kLogsLine);
   return {Purpose::RunTasks, &kLine, logs};
 }
 

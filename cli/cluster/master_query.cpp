@@ -1,102 +1,165 @@
 #include "cli/cluster/master_query.hpp"
 
+#include <algorithm>
 #include <chrono>
-#include <functional>
+#include <thread>
 
+#include "backends/linux/net/address.hpp"
+#include "backends/linux/net/credentials.hpp"
 #include "backends/linux/os/percent.hpp"
+#include "backends/linux/os/try.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/flags/security_flags.hpp"
-#include "cli/terminal/readable.hpp"
-#include "report/table.hpp"
+#include "cli/terminal/screen.hpp"
+#include "cli/terminal/stopwatch.hpp"
 
 namespace meseta::cli {
 
 namespace {
 
 constexpr std::string_view kLocalMaster = "127.0.0.1:5050";  // Where `meseta local` listens.
+constexpr const char* kRequestTimeout = "30s";
+constexpr std::chrono::milliseconds kElectionPause(200);
+
+std::string first_line_of(const std::string& text) {
+  return without_controls(text.substr(0, text.find('\n')));
+}
+
+std::string refusal_in(const HttpResponse& answer) {
+  std::string text = first_line_of(answer.body);
+  if (text.empty()) text = "the master answers with status " + std::to_string(answer.status);
+  return answer.status == 401 ? text + "; check --credential" : text;
+}
+
+HttpRequest operator_call(const std::string& type, const std::string& fields = "") {
+  const std::string content =
+      fields.empty() ? "" : ",\"" + content_key(type) + "\":{" + fields + "}";
+  return {.method = "POST",
+          .path = "/api/v1",
+          .headers = {{"Content-Type", "application/json"}, {"Accept", "application/json"}},
+          .body = R"({"type":")" + type + "\"" + content + "}"};
+}
 
 }  // namespace
 
-tl::unexpected<Refusal> no_connection(const Refusal& why) {
-  return refuse("no answer from the master: " + why.message +
-                "; start one with `meseta local`, or set --master");
-}
+Flag json_flag() { return {.name = "json", .help = "Print the answer of the master as JSON."}; }
 
-std::string text_in(Json object, std::string_view key) {
-  std::string_view text;
-  return object[key].get(text) == simdjson::SUCCESS ? std::string(text) : "";
-}
-
-double number_in(Json object, std::string_view key) {
-  double number = 0;
-  return object[key].get(number) == simdjson::SUCCESS ? number : 0;
-}
-
-std::vector<Json> list_in(Json object, std::string_view key) {
-  simdjson::dom::array list;
-  if (object[key].get(list) != simdjson::SUCCESS) return {};
-  return {list.begin(), list.end()};
-}
-
-Json object_in(Json object, std::string_view key) {
-  Json inner;
-  return object[key].get(inner) == simdjson::SUCCESS ? inner : object;
-}
-
-double age_in(Json object, std::string_view key) {
-  const double at = number_in(object, key);
-  if (at == 0) return -1;
-  const std::chrono::duration<double> now = std::chrono::system_clock::now().time_since_epoch();
-  return std::max(0.0, now.count() - at);
-}
-
-std::string share_in(Json object, const std::string& resource) {
-  const double used = number_in(object_in(object, "used_resources"), resource);
-  const double all = number_in(object_in(object, "resources"), resource);
-  const auto readable = resource == "cpus" || resource == "gpus" ? readable_number : readable_size;
-  return readable(used) + "/" + readable(all);
-}
-
-Flag MasterQuery::master_flag() {
-  return {.name = "master",
-          .value = "HOST:PORT",
-          .help =
-              "Master address, or unix://FILE for a socket. Several addresses are separated by "
-              "commas.",
-          .standard = std::string(kLocalMaster)};
-}
-
-CommandLine MasterQuery::line(CommandLine line) {
-  line.flags.push_back(master_flag());
-  line.flags.push_back({.name = "json", .help = "Print the answer of the master as JSON."});
+CommandLine MasterQuery::connected(CommandLine line) {
+  line.flags.push_back(
+      {.name = "master",
+       .value = "HOST:PORT",
+       .help = "Master address, or unix://FILE for a socket. Several addresses are separated by "
+               "commas.",
+       .standard = std::string(kLocalMaster)});
+  line.flags.push_back({.name = "request-timeout",
+                        .value = std::string(kDuration),
+                        .help = "Time to wait for a master before the next one is tried, and for "
+                                "an election. It can be set wherever --master can.",
+                        .range = "100ms to 1h",
+                        .standard = kRequestTimeout});
   return with_client_security(std::move(line));
 }
 
-Result<MasterQuery> MasterQuery::of(const Flags& flags) {
-  auto caller = caller_of(flags);
-  if (!caller) return refuse(flags.placed(caller.error().message));
-  auto client = HttpClient::of(flags.get("master").value_or(std::string(kLocalMaster)), *caller);
-  if (!client) return refuse(flags.placed("--master: " + client.error().message));
-  return MasterQuery(*std::move(client), *std::move(caller));
+CommandLine MasterQuery::line(CommandLine line) {
+  line.flags.push_back(json_flag());
+  return connected(std::move(line));
 }
 
-Result<Json> MasterQuery::get(const std::string& path, const std::string& query) {
-  auto answer = client_.ask({.method = "GET", .path = path, .query = query});
-  if (!answer) return no_connection(answer.error());
-  body_ = std::move(answer->body);
-  if (answer->status != 200) return refuse(body_.substr(0, body_.find('\n')));
+Result<MasterQuery> MasterQuery::of(const Flags& flags) {
+  const auto caller = caller_of(flags);
+  if (!caller) return refuse(flags.placed(caller.error().message));
+  const auto timeout = duration_in(flags, "request-timeout", kRequestTimeout, {"100ms", "1h"});
+  TRY(timeout);
+  const auto addresses = parse_addresses(flags.get("master").value_or(std::string(kLocalMaster)));
+  if (!addresses) return refuse(flags.placed("--master: " + addresses.error().message));
+  MasterQuery query;
+  query.caller_ = *caller;
+  query.timeout_ = *timeout;
+  for (const std::string& address : *addresses) {
+    const auto client = HttpClient::of(address, *caller, {.answer = *timeout});
+    TRY(client);
+    query.masters_.push_back({address, *client});
+  }
+  return query;
+}
+
+Result<void> MasterQuery::send(const HttpRequest& request, Repeat repeat) {
+  for (const Stopwatch watch;; std::this_thread::sleep_for(kElectionPause)) {
+    std::vector<std::string> errors;
+    bool electing = false;
+    while (errors.size() < masters_.size()) {
+      const auto& [address, client] = masters_.front();
+      auto answer = client.ask(request);
+      if (answer && answer->status != 503) {
+        if (answer->status / 100 != 2) return refuse(refusal_in(*answer));
+        body_ = std::move(answer->body);
+        return {};
+      }
+      const std::string error =
+          answer ? address + ": " + refusal_in(*answer) : first_line_of(answer.error().message);
+      // A master that loses its leadership answers with 503, too, and may have stored the change.
+      if (repeat == Repeat::Never) {
+        return refuse(error + "; the change may have been applied, so check before you repeat it");
+      }
+      // An error about another address means that a standby still redirects to the last leader.
+      electing = electing || answer || !error.starts_with(address);
+      errors.push_back(error);
+      std::rotate(masters_.begin(), masters_.begin() + 1, masters_.end());
+    }
+    if (!electing) {
+      return refuse("no answer from the master: " + separated(errors, "; ") +
+                    "; start one with `meseta local`, or set --master");
+    }
+    if (watch.elapsed() >= timeout_) {
+      return refuse("no answer from a leading master: " + separated(errors, "; "));
+    }
+  }
+}
+
+Result<Json> MasterQuery::fetch(const HttpRequest& request) {
+  TRY(send(request, Repeat::Harmless));
   Json page;
   if (parser_.parse(body_).get(page) != simdjson::SUCCESS) {
-    return refuse("the answer to " + path + " is not JSON; expected the address of a master");
+    return refuse("the answer to " + request.path +
+                  " is not JSON; expected the address of a master");
   }
   return page;
 }
 
-Result<void> MasterQuery::post(const std::string& path, const std::string& query) const {
-  const auto answer = client_.ask({.method = "POST", .path = path, .query = query});
-  if (!answer) return no_connection(answer.error());
-  if (answer->status == 200) return {};
-  return refuse(answer->body.substr(0, answer->body.find('\n')));
+Result<Json> MasterQuery::get(const std::string& path, const std::string& query) {
+  return fetch({.method = "GET", .path = path, .query = query});
+}
+
+Result<Json> MasterQuery::read(const std::string& type) { return fetch(operator_call(type)); }
+
+Result<std::unique_ptr<RecordStream>> MasterQuery::subscribe() {
+  TRY(read("GET_MASTER"));  // Finds a master that answers.
+  auto stream = masters_.front().client.listen(operator_call("SUBSCRIBE"));
+  if (!stream) return refuse("cannot subscribe: " + first_line_of(stream.error().message));
+  return stream;
+}
+
+Result<void> MasterQuery::change(const std::string& type, const std::string& fields,
+                                 Repeat repeat) {
+  return send(operator_call(type, fields), repeat);
+}
+
+Result<void> MasterQuery::post(const std::string& path, const std::string& query) {
+  return send({.method = "POST", .path = path, .query = query}, Repeat::Never);
+}
+
+Result<void> MasterQuery::put(const std::string& path, const std::string& json) {
+  return send({.method = "PUT",
+               .path = path,
+               .headers = {{"Content-Type", "application/json"}},
+               .body = json},
+              Repeat::Harmless);
+}
+
+std::string MasterQuery::principal() const {
+  const std::string_view header = caller_.authorization;
+  const auto credential = basic_credential(header.substr(header.find(' ') + 1));
+  return credential ? credential->principal : "";
 }
 
 Result<HttpClient> MasterQuery::agent(const std::string& id) {
@@ -109,7 +172,7 @@ Result<HttpClient> MasterQuery::agent(const std::string& id) {
   std::string address = pid.substr(pid.find('@') + 1);
   // An agent that listens on all addresses is found by its hostname.
   if (address.starts_with("0.0.0.0:")) address.replace(0, 7, text_in(agents.front(), "hostname"));
-  return HttpClient::of(address, caller_);
+  return HttpClient::of(address, caller_, {.answer = timeout_});
 }
 
 int print_page(const Flags& flags, const std::string& path, const std::string& query,
@@ -118,8 +181,8 @@ int print_page(const Flags& flags, const std::string& path, const std::string& q
   if (!master) return bad_input(master.error().message);
   const auto page = master->get(path, query);
   if (!page) return bad_input(page.error().message);
-  if (flags.has("json")) return print_out(master->body() + "\n", Met);
-  return print_out(table(rows(*page), left, 0), Met);
+  if (flags.has("json")) return print_out(shown_json(master->body()), Met);
+  return print_out(shown_table(rows(*page), left), Met);
 }
 
 }  // namespace meseta::cli

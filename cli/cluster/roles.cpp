@@ -14,10 +14,8 @@ std::string amounts_in(Json object) {
   std::string text;
   for (const char* const name : {"cpus", "gpus", "mem", "disk"}) {
     const double amount = number_in(object, name);
-    const std::string_view resource = name;
     if (amount == 0) continue;
-    const auto readable = resource.ends_with("pus") ? readable_number : readable_size;
-    text += (text.empty() ? "" : " ") + std::string(resource) + ":" + readable(amount);
+    text += (text.empty() ? "" : " ") + std::string(name) + ":" + readable_amount(name, amount);
   }
   return text.empty() ? "-" : text;
 }

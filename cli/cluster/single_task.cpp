@@ -8,6 +8,8 @@
 
 #include "cli/cluster/master_query.hpp"
 #include "cli/cluster/task_output.hpp"
+#include "cli/flags/exit_status.hpp"
+#include "cli/terminal/screen.hpp"
 #include "engine/resources/text_form.hpp"
 
 namespace meseta::cli {
@@ -171,7 +173,7 @@ Result<int> SingleTask::finish(const api::ClientStatus& status) {
   call(api::teardown_call(framework_));
   if (status.state == "TASK_FINISHED") return 0;
   if (launched_) {
-    std::fprintf(stderr, "meseta: %s: %s\n", status.state.c_str(), status.message.c_str());
+    complain(without_controls(status.state + ": " + status.message));
   } else {
     std::fputs("meseta: interrupted before the task was launched\n", stderr);
   }

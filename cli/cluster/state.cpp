@@ -10,12 +10,6 @@ namespace meseta::cli {
 
 namespace {
 
-double sum_over(const std::vector<Json>& agents, std::string_view part, std::string_view resource) {
-  double sum = 0;
-  for (const Json agent : agents) sum += number_in(object_in(agent, part), resource);
-  return sum;
-}
-
 std::string number_of(Json page, std::string_view key) {
   return std::to_string(static_cast<std::uint64_t>(number_in(page, key)));
 }
@@ -47,17 +41,24 @@ Rows rows_of_state(Json page) {
   }
   rows.push_back({"started", readable_age(age_in(page, "start_time")) + " ago"});
   rows.push_back({"elected", readable_age(age_in(page, "elected_time")) + " ago"});
-  rows.push_back({"agents", number_of(page, "activated_slaves") + " active, " +
-                                number_of(page, "deactivated_slaves") + " disconnected, " +
-                                number_of(page, "unreachable_slaves") + " unreachable"});
+  // The page counts deactivated and disconnected agents together.
+  const auto deactivated =
+      static_cast<double>(std::count_if(agents.begin(), agents.end(), [](Json agent) {
+        return is_set(agent, "connected") && !is_set(agent, "active");
+      }));
+  const double disconnected = std::max(0.0, number_in(page, "deactivated_slaves") - deactivated);
+  rows.push_back(
+      {"agents", number_of(page, "activated_slaves") + " active, " +
+                     (deactivated > 0 ? readable_number(deactivated) + " deactivated, " : "") +
+                     readable_number(disconnected) + " disconnected, " +
+                     number_of(page, "unreachable_slaves") + " unreachable"});
   rows.push_back({"frameworks", std::to_string(list_in(page, "frameworks").size())});
   rows.push_back({"tasks", tasks_by_state(page)});
   for (const char* const name : {"cpus", "gpus", "mem", "disk"}) {
     const double all = sum_over(agents, "resources", name);
     if (all == 0) continue;
-    const auto readable = std::string_view(name).ends_with("pus") ? readable_number : readable_size;
-    rows.push_back({name, readable(sum_over(agents, "used_resources", name)) + " of " +
-                              readable(all) + " used"});
+    rows.push_back({name, readable_amount(name, sum_over(agents, "used_resources", name)) + " of " +
+                              readable_amount(name, all) + " used"});
   }
   return rows;
 }

@@ -7,9 +7,10 @@
 
 namespace meseta::cli {
 
-// What a subcommand is for. `meseta help` lists them by purpose, in this order.
-enum class Purpose : std::uint8_t { Simulate, Start, RunTasks, Inspect, Help };
+// What a subcommand is for. `meseta help` lists them by purpose.
+enum class Purpose : std::uint8_t { Simulate, Start, RunTasks, Inspect, Help, Operate };
 
+// Its name can have two words, such as `quota set`. Then the help of the first word lists it.
 struct Command {
   Purpose purpose = Purpose::Help;
   const CommandLine* line = nullptr;

@@ -154,7 +154,7 @@ CommandLine settable(const CommandLine& line) {
   if (line.configurable) return part;
   std::erase_if(part.flags, [](const Flag& flag) {
     return flag.name != "config" && flag.name != "master" && flag.name != "credential" &&
-           !flag.name.starts_with("ssl-");
+           flag.name != "request-timeout" && !flag.name.starts_with("ssl-");
   });
   return part;
 }

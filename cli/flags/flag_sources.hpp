@@ -9,7 +9,8 @@
 // variables for TLS. An unknown key in the file is an error, and so is a value of the wrong form.
 // Errors begin with FILE:LINE:COLUMN, or with the variable.
 //
-// A client command takes only its connection from there: --master, --credential and the TLS flags.
+// A client command takes only its connection from there: --master, --request-timeout,
+// --credential and the TLS flags.
 #pragma once
 
 #include <string>

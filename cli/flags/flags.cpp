@@ -5,6 +5,7 @@
 #include <charconv>
 
 #include "cli/flags/mesos_names.hpp"
+#include "engine/base/number_text.hpp"
 #include "report/closest.hpp"
 
 namespace meseta::cli {
@@ -233,6 +234,16 @@ std::string quoted_value(const std::string& flag, const std::string& value) {
 tl::unexpected<Refusal> invalid_value(const std::string& flag, const std::string& value,
                                       const std::string& expected) {
   return refuse(quoted_value(flag, value) + ": expected " + expected);
+}
+
+Result<Duration> duration_in(const Flags& flags, const std::string& name,
+                             const std::string& standard, const DurationBounds& bounds) {
+  const std::string text = flags.get(name).value_or(standard);
+  const auto ns = parse_duration(text);
+  if (ns && parse_duration(bounds.min) <= ns && ns <= parse_duration(bounds.max))
+    return Duration{*ns};
+  return invalid_value(flags.placed("--" + name), text,
+                       "a duration from " + bounds.min + " to " + bounds.max);
 }
 
 Result<std::uint64_t> parse_number(const std::string& flag, const std::string& text,

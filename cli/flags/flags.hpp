@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "engine/base/result.hpp"
+#include "engine/base/time.hpp"
 
 namespace meseta::cli {
 
@@ -96,6 +97,16 @@ class Flags {
 [[nodiscard]] tl::unexpected<Refusal> invalid_value(const std::string& flag,
                                                     const std::string& value,
                                                     const std::string& expected);
+
+// The least and the largest duration, as users write them.
+struct DurationBounds {
+  std::string min;
+  std::string max;
+};
+// The value of the flag, or else `standard`.
+[[nodiscard]] Result<Duration> duration_in(const Flags& flags, const std::string& name,
+                                           const std::string& standard,
+                                           const DurationBounds& bounds);
 
 // The whole text as a number in this range. Errors begin with `flag`.
 [[nodiscard]] Result<std::uint64_t> parse_number(const std::string& flag, const std::string& text,

@@ -28,8 +28,8 @@ std::vector<std::string_view> split(std::string_view text, char separator) {
 }
 
 // `eng=2`
-Result<RoleWeight> parse_weight(std::string_view text) {
-  const std::string place = quoted_value("--weights", std::string(text));
+Result<RoleWeight> parse_weight(const std::string& name, std::string_view text) {
+  const std::string place = quoted_value(name, std::string(text));
   const std::size_t equals = std::min(text.find('='), text.size());
   const std::string_view role = text.substr(0, equals);
   if (const auto valid = validate_role(role); !valid) {
@@ -43,17 +43,9 @@ Result<RoleWeight> parse_weight(std::string_view text) {
 }
 
 Result<void> read_weights(const std::string& text, Options& to) {
-  std::vector<RoleWeight> weights;
-  for (const std::string_view part : split(text, ',')) {
-    auto weight = parse_weight(part);
-    if (!weight) return tl::unexpected(weight.error());
-    const bool again = std::any_of(weights.begin(), weights.end(), [&](const RoleWeight& known) {
-      return known.role == weight->role;
-    });
-    if (again) return refuse("--weights: role '" + weight->role.str() + "' is given twice");
-    weights.push_back(*std::move(weight));
-  }
-  to.policy.allocator.weights = std::move(weights);
+  auto weights = parse_weights("--weights", text);
+  if (!weights) return tl::unexpected(weights.error());
+  to.policy.allocator.weights = *std::move(weights);
   return {};
 }
 
@@ -182,6 +174,20 @@ OptionFlags single_offer_options() {
 }
 
 }  // namespace
+
+Result<std::vector<RoleWeight>> parse_weights(const std::string& name, const std::string& text) {
+  std::vector<RoleWeight> weights;
+  for (const std::string_view part : split(text, ',')) {
+    auto weight = parse_weight(name, part);
+    if (!weight) return tl::unexpected(weight.error());
+    const bool again = std::any_of(weights.begin(), weights.end(), [&](const RoleWeight& known) {
+      return known.role == weight->role;
+    });
+    if (again) return refuse(name + ": role '" + weight->role.str() + "' is given twice");
+    weights.push_back(*std::move(weight));
+  }
+  return weights;
+}
 
 OptionFlags offer_options() {
   return in_group("Offers", joined({allocation_options(), single_offer_options()}));

@@ -83,6 +83,10 @@ template <class T>
 // false. Those in JSON can be secrets, so only their files are named.
 void show_other_flags(const CommandLine& line, const Flags& flags, Daemon::Options& to);
 
+// `eng=2,ops=1`. Errors begin with `name`.
+[[nodiscard]] Result<std::vector<RoleWeight>> parse_weights(const std::string& name,
+                                                            const std::string& text);
+
 // The options of every daemon, of masters, and of agents.
 [[nodiscard]] OptionFlags daemon_options();
 [[nodiscard]] OptionFlags master_options();

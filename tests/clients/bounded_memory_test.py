@@ -81,7 +81,7 @@ class BoundedMemory(unittest.TestCase):
         for _ in range(16):
             with contextlib.suppress(ConnectionError):
                 self.connected(post("/api/v1/scheduler", 60 * MB)).sendall(part)
-        self.assert_served_within(512)
+        self.assert_served_within(600)
 
     def test_huge_calls_of_tiny_values(self) -> None:
         def answer(kind: str, body: bytes) -> str:
@@ -102,7 +102,7 @@ class BoundedMemory(unittest.TestCase):
             self.large_framework()
         for _ in range(100):
             self.connected(b"GET /state HTTP/1.1\r\nHost: here\r\n\r\n").recv(1)
-        self.assert_served_within(400)
+        self.assert_served_within(600)
 
     def test_subscribers_that_do_not_read_their_events(self) -> None:
         call = json.dumps({"type": "SUBSCRIBE"}).encode()

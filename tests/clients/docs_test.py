@@ -6,6 +6,7 @@
 
 import os
 import re
+import signal
 import subprocess
 import sys
 import unittest
@@ -35,19 +36,25 @@ def pattern(expected):
     return re.escape(expected).replace(re.escape("..."), ".*")
 
 
-def check_page(test, page, folder, commands, adapted):
+def check_page(test, page, folder, commands, adapted, patience=60):
     """Runs at least so many commands of the page in a folder, after its text was adapted to the test."""
     with open(page, encoding="utf-8") as file:
         told = steps(adapted(file.read()))
     test.assertGreaterEqual(len(told), commands)
     script = "".join(f"{command}\necho; echo '{MARK}'\n" for command, _ in told)
     path = f"{os.path.dirname(os.path.abspath(MESETA))}:{os.environ['PATH']}"
-    ran = subprocess.run(["bash", "-c", script], cwd=folder, text=True, timeout=60, capture_output=True, check=False,
-                         env={**os.environ, "PATH": path})
-    printed = ran.stdout.replace("\r", "").split(f"\n{MARK}\n")
+    with subprocess.Popen(["bash", "-c", script], cwd=folder, text=True, stdout=subprocess.PIPE, stderr=subprocess.PIPE,
+                          env={**os.environ, "PATH": path}, start_new_session=True) as shell:
+        try:
+            out, errors = shell.communicate(timeout=patience)
+        except subprocess.TimeoutExpired:
+            os.killpg(shell.pid, signal.SIGKILL)  # With the daemons that the page has started.
+            out, errors = shell.communicate()
+    printed = out.replace("\r", "").split(f"\n{MARK}\n")
     for (command, expected), output in zip(told, printed):
         test.assertRegex(output.strip(), re.compile(f"^{pattern(expected.strip())}$", re.DOTALL),
-                         f"{command}\n{ran.stderr}")
+                         f"{command}\n{errors}")
+    test.assertEqual((told[len(printed) - 1:][:1], shell.returncode), ([], 0), f"does not end\n{errors}")
 
 
 class Docs(unittest.TestCase):

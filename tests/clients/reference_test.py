@@ -99,7 +99,9 @@ class Pages(unittest.TestCase):
             self.assertTrue(page == "docs/README.md" or f"({page[5:]})" in index, page)
 
     def test_flags_exist(self) -> None:
-        commands = re.findall(r"^  (\w+) ", meseta("help").stdout, re.MULTILINE)
+        commands = re.findall(r"^  ([\w-]+) ", meseta("help").stdout, re.MULTILINE)
+        commands += [name for command in commands
+                     for name in re.findall(rf"^  ({command} \w+) ", meseta("help", command).stdout, re.MULTILINE)]
         known = {flag for command in commands for flag in flags(meseta("help", command).stdout)}
         self.assertIn("work-dir", known)
         for page in glob.glob("docs/operators/*.md"):

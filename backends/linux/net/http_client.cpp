@@ -37,7 +37,9 @@ class Wire {
                    const HttpClient::NextPart& next) {
     std::optional<Result<void>> ready;
     socket_->connect(address, [&ready](const Result<void>& result) { ready = result; });
-    run_until(ready);
+    const auto deadline = Socket::Clock::now() + std::chrono::nanoseconds(timeout_.ns);
+    while (!ready && io_.run_one_until(deadline) > 0) continue;
+    if (!ready) return refuse("timed out");
     if (!*ready) return *ready;
     http::request<http::string_body> request;
     request.method_string(from.method);

@@ -1,0 +1,58 @@
+"""What tests of the commands for operators share."""
+
+import json
+import os
+import pty
+import select
+import subprocess
+import unittest
+from typing import Any
+
+from cluster import MESETA, meseta
+
+
+class Running:
+    """A command that runs until the test ends, on a pipe or a terminal."""
+
+    def __init__(self, test: unittest.TestCase, *arguments: str, terminal: bool = False) -> None:
+        self.source, sink = pty.openpty() if terminal else os.pipe()
+        self.process = subprocess.Popen([MESETA, *arguments], stdout=sink, stderr=sink)
+        os.close(sink)
+        self.unread = b""
+        test.addCleanup(os.close, self.source)
+        test.addCleanup(self.process.wait)
+        test.addCleanup(self.process.kill)
+
+    def until(self, text: str) -> str:
+        """Its further output, up to and with this text."""
+        while text.encode() not in self.unread:
+            assert len(self.unread) < 200_000 and select.select([self.source], [], [], 60)[0], self.unread[-2000:]
+            part = os.read(self.source, 65536)
+            assert part, self.unread
+            self.unread += part
+        read, self.unread = self.unread.split(text.encode(), 1)
+        return read.decode() + text
+
+
+class CommandTest(unittest.TestCase):
+    masters = ""
+
+    def ok(self, *arguments: str) -> str:
+        ran = meseta(*arguments, MESETA_MASTER=self.masters)
+        self.assertEqual((ran.returncode, ran.stderr), (0, ""), arguments)
+        return ran.stdout
+
+    def fails(self, error: str, *arguments: str) -> None:
+        ran = meseta(*arguments, MESETA_MASTER=self.masters)
+        self.assertEqual((ran.returncode, ran.stdout), (2, ""), arguments)
+        self.assertRegex(ran.stderr, error)
+
+    def rows(self, *arguments: str) -> list[list[str]]:
+        """The words of a table, without its headings."""
+        return [line.split() for line in self.ok(*arguments).splitlines()[1:]]
+
+    def json(self, *arguments: str) -> Any:
+        return json.loads(self.ok(*arguments, "--json"))
+
+    def running(self, *arguments: str, terminal: bool = False) -> Running:
+        return Running(self, *arguments, "--master", self.masters, terminal=terminal)

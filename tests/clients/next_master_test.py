@@ -1,0 +1,101 @@
+#!/usr/bin/env python3
+"""Tests which master a command asks, and what it repeats, with masters that fail on request."""
+
+import http.server
+import json
+import os
+import socket
+import sys
+import tempfile
+import threading
+import unittest
+
+sys.path.insert(0, os.path.dirname(__file__))
+
+from cluster import closed_port, meseta
+from command_case import CommandTest
+
+HANG_UP = 0
+RESERVE = ("reserve", "one", "--role", "eng", "--resources", "cpus:1")
+
+
+class NextMaster(CommandTest):
+    def setUp(self) -> None:
+        self.calls: list[str] = []
+
+    def master(self, *statuses: int) -> str:
+        """It has one agent. It answers calls with these statuses, and then with the last one."""
+        calls, left, ended = self.calls, list(statuses), closed_port(self)
+
+        class Handler(http.server.BaseHTTPRequestHandler):
+            def answer(self, status: int, body: bytes) -> None:
+                self.send_response_only(status)
+                self.send_header("Content-Length", str(len(body)))
+                self.send_header("Location", f"//127.0.0.1:{ended}/api/v1")
+                self.end_headers()
+                self.wfile.write(body)
+
+            def do_GET(self) -> None:
+                self.answer(200, b'{"slaves": [{"id": "S1", "hostname": "one"}]}')
+
+            def do_POST(self) -> None:
+                calls.append(json.loads(self.rfile.read(int(self.headers["Content-Length"])))["type"])
+                status = left.pop(0) if len(left) > 1 else left[0]
+                if status != HANG_UP:
+                    self.answer(status, b"not\x1b now")
+
+        server = http.server.HTTPServer(("127.0.0.1", 0), Handler)
+        threading.Thread(target=server.serve_forever, args=(0.01,)).start()
+        self.addCleanup(server.server_close)
+        self.addCleanup(server.shutdown)
+        return f"127.0.0.1:{server.server_port}"
+
+    def silent(self) -> str:
+        return f"127.0.0.1:{self.enterContext(socket.create_server(('127.0.0.1', 0))).getsockname()[1]}"
+
+    def test_masters_that_have_ended_or_hang_are_passed_over(self) -> None:
+        self.masters = f"127.0.0.1:{closed_port(self)},{self.silent()},{self.master(202)}"
+        self.ok(*RESERVE, "--request-timeout", "2s")
+        self.assertEqual(self.calls, ["RESERVE_RESOURCES"])
+
+    def test_a_change_that_may_have_been_applied_is_not_repeated(self) -> None:
+        for status in (HANG_UP, 503):
+            self.calls.clear()
+            self.masters = f"{self.master(status)},{self.master(202)}"
+            self.fails("may have been applied", *RESERVE)
+            self.assertEqual(self.calls, ["RESERVE_RESOURCES"])
+
+    def test_an_idempotent_change_is_repeated_until_a_master_leads(self) -> None:
+        self.masters = f"{self.master(HANG_UP)},{self.master(307, 503, 200)}"
+        self.ok("weights", "set", "eng=2")
+        self.assertEqual(self.calls, ["UPDATE_WEIGHTS"] * 6)
+
+    def test_a_refusal_is_final(self) -> None:
+        self.masters = f"{self.master(401)},{self.master(200)}"
+        self.fails(r"not\? now; check --credential", "weights", "set", "eng=2")
+
+    def test_an_election_is_awaited_only_until_the_timeout(self) -> None:
+        self.masters = self.master(503)
+        self.fails("no answer from a leading master", "weights", "--request-timeout", "2s")
+
+    def test_the_timeout_has_bounds_and_comes_from_the_file_or_the_environment(self) -> None:
+        self.masters = self.silent()
+        with tempfile.NamedTemporaryFile("w", buffering=1) as file:
+            file.write("request_timeout: 100ms\nssl_enabled: true\n")
+            self.fails(f"{self.masters}: timed out", "quota", "--config", file.name)
+        for timeout in ("99ms", "61m"):
+            self.assertRegex(meseta("quota", "--master", self.masters, MESETA_REQUEST_TIMEOUT=timeout).stderr,
+                             "MESETA_REQUEST_TIMEOUT: .* from 100ms to 1h")
+        self.ok("agents", "--master", self.master(200), "--request-timeout", "1h")
+
+
+class Help(CommandTest):
+    def test_a_subcommand_of_two_words_is_found_and_described(self) -> None:
+        self.assertIn("\n  quota set ROLE ", self.ok("help", "quota"))
+        self.assertIn("--guarantee", self.ok("help", "quota", "set"))
+        self.assertEqual(self.ok("quota", "set", "--help"), self.ok("help", "quota", "set"))
+        self.fails("did you mean 'quota remove'", "quota", "remov", "eng")
+
+
+if __name__ == "__main__":
+    unittest.main()
