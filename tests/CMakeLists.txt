@@ -79,6 +79,7 @@ add_test(NAME mutants_test COMMAND python3 tools/mutants/mutants_test.py
 set_tests_properties(rules rules_test mutants_test PROPERTIES LABELS tidy)
 
 add_subdirectory(determinism)
+add_subdirectory(fuzz)
 add_subdirectory(seeds)
 add_subdirectory(transcripts)
 add_subdirectory(install)

@@ -1,0 +1,52 @@
+# Fuzzers: NAME_fuzzer.cpp becomes build/tests/fuzz/NAME. `./dev fuzz` builds and runs them.
+#
+# Only the readers are compiled again, with coverage and sanitizers. They are linked before the libraries of
+# the release build, so their definitions win over those in there.
+if(NOT CMAKE_CXX_COMPILER_ID STREQUAL "Clang" OR MESETA_SANITIZE OR NOT TARGET meseta)
+  return()
+endif()
+
+# meseta_instrument(NAME FOLDER patterns...): these sources of a folder, as the objects fuzzed_NAME.
+function(meseta_instrument name folder)
+  list(TRANSFORM ARGN REPLACE "^.+$" "${PROJECT_SOURCE_DIR}/${folder}/\\0.cpp" OUTPUT_VARIABLE patterns)
+  file(GLOB sources CONFIGURE_DEPENDS ${patterns})
+  add_library(fuzzed_${name} OBJECT EXCLUDE_FROM_ALL ${sources})
+  # Not optimised, as CI builds them for one short run.
+  target_compile_options(fuzzed_${name} PRIVATE -O0 -g1 -D_GLIBCXX_ASSERTIONS -fno-sanitize-recover=all
+                         -fsanitize=fuzzer-no-link,address,undefined -fno-sanitize=vptr,function,null,alignment)
+  set_target_properties(fuzzed_${name} PROPERTIES EXPORT_COMPILE_COMMANDS OFF)  # Lint has them already.
+  meseta_join(fuzzed_${name})
+  meseta_link(fuzzed_${name} PRIVATE backends_linux scenarios)
+endfunction()
+
+# meseta_fuzzer(NAME objects...)
+add_custom_target(fuzzers)
+function(meseta_fuzzer name)
+  add_executable(fuzz_${name} EXCLUDE_FROM_ALL ${name}_fuzzer.cpp)
+  set_target_properties(fuzz_${name} PROPERTIES OUTPUT_NAME ${name} UNITY_BUILD OFF)
+  meseta_compile_options(fuzz_${name})
+  meseta_precompile(fuzz_${name} other)
+  list(TRANSFORM ARGN PREPEND fuzzed_ OUTPUT_VARIABLE objects)
+  target_link_libraries(fuzz_${name} PRIVATE ${objects} meseta::backends_linux meseta::scenarios)
+  target_link_options(fuzz_${name} PRIVATE -fsanitize=fuzzer,address,undefined LINKER:--allow-multiple-definition)
+  add_dependencies(fuzzers fuzz_${name})
+endfunction()
+
+meseta_instrument(net backends/linux net/http_connection net/request_reader net/http_message net/media_types net/credentials
+                  net/record_io os/percent os/gzip)
+meseta_instrument(calls api json/reader json/base64 codec/* scheduler_calls command container check)
+meseta_instrument(executor api executor_calls)
+meseta_instrument(master api master/call)
+meseta_instrument(agent api agent_call daemon_call)
+meseta_instrument(quotas engine/allocator quota_check)
+meseta_instrument(resources engine/resources json_value json_reader text_form text_cursor decimal quantity ranges role)
+meseta_instrument(acls engine/authorizer acls_json old_acl_fields validation)
+meseta_instrument(limits engine/limiter rate_limits* qps)
+meseta_instrument(scenarios scenarios yaml *reader build_* forms resource_* text_encoding json_text)
+
+meseta_fuzzer(http net)
+meseta_fuzzer(recordio net)
+meseta_fuzzer(json calls executor master agent resources)
+meseta_fuzzer(protobuf calls executor master agent resources)
+meseta_fuzzer(yaml scenarios resources)
+meseta_fuzzer(policies calls master quotas acls limits resources)
