@@ -88,6 +88,10 @@ class SharedPages(unittest.TestCase):
         self.assertGreater(metric(self.cluster, HITS), 0)
         self.assertEqual([len(self.cluster.page(f"/tasks?limit={limit}")["tasks"]) for limit in (1, 2)], [1, 2])
 
+    def test_abandoned_answers_do_not_count_as_being_written(self) -> None:
+        self.fill(LARGE)
+        self.assertEqual({get(self.cluster, "/state", {"Cache-Control": "no-cache"}, method="HEAD").status for _ in range(100)}, {200})
+
     def test_principals_share_until_the_acls_change(self) -> None:
         self.fill(LARGE, 20_000)
         for _ in range(20):  # Both must come within a second.

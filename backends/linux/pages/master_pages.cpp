@@ -35,6 +35,7 @@ void write_empty_list(const char* key, const Page& page) {
 
 std::optional<HttpResponse> MasterPages::get(std::string_view path, const HttpRequest& request,
                                              const Subject& reader) {
+  shared_.drop_old_parts();
   if (const auto format = metric_format_of(path)) {
     const MasterStatus status = info_.master_status();
     return metrics_page({.master = master_,

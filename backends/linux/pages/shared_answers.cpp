@@ -120,8 +120,10 @@ void SharedAnswers::drop_old_parts() {
   const Time now = clock_.now();
   for (const auto& answer : answers_) {
     std::erase_if(answer->readers, [](const auto& reader) { return reader.expired(); });
-    if (now - answer->begun >= limits_.age_max || answer->state == HttpPart::Broken)
+    const bool abandoned = answer->state == HttpPart::More && answer->readers.empty();
+    if (now - answer->begun >= limits_.age_max || answer->state == HttpPart::Broken || abandoned) {
       answer->open = false;
+    }
     if (!answer->open) answer->drop_sent();
   }
   std::erase_if(answers_,

@@ -44,6 +44,8 @@ class SharedAnswers {
   [[nodiscard]] std::optional<HttpResponse> join(const std::string& key, const Subject& reader);
   // Returns the response for the first reader. All of the body must come from `response.rest`.
   [[nodiscard]] HttpResponse share(std::string key, Fits fits, HttpResponse response);
+  // Also drops unfinished answers that all their readers have left.
+  void drop_old_parts();
 
   [[nodiscard]] std::uint64_t joined() const { return joined_; }
   [[nodiscard]] std::size_t bytes() const;
@@ -54,7 +56,6 @@ class SharedAnswers {
 
   [[nodiscard]] HttpResponse add_reader(const std::shared_ptr<Answer>& answer);
   HttpPart read(Reader& reader, std::string& text);
-  void drop_old_parts();
 
   const Clock& clock_;
   Limits limits_;

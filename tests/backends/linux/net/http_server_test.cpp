@@ -82,7 +82,8 @@ constexpr const char* kLast = "GET / HTTP/1.1\r\nConnection: close\r\n\r\n";
 TEST_F(HttpTest, SendsPartsAsTheyAreMadeAndKeepsTheConnection) {
   answer({"a", "", "b>"});
   const std::string said = talk(std::string("GET / HTTP/1.1\r\n\r\n") + kLast);
-  EXPECT_THAT(said, StartsWith("HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n"
+  EXPECT_THAT(said, StartsWith("HTTP/1.1 200 OK\r\nX-Content-Type-Options: nosniff\r\n"
+                               "Transfer-Encoding: chunked\r\n\r\n"
                                "2\r\n<a\r\n2\r\nb>\r\n0\r\n\r\nHTTP/1.1 200 OK\r\n"));
   EXPECT_THAT(said, EndsWith("\r\n2\r\nb>\r\n0\r\n\r\n"));
 }

@@ -34,6 +34,7 @@ TEST(ContainerPage, ShowsEachRunningContainer) {
     "statistics": {
       "timestamp": 1
     },
+    "network_unavailable": "not measured",
     "status": {
       "container_id": {"value": "c1"},
       "executor_pid": 77
