@@ -68,9 +68,9 @@ void describe(const std::string& framework, const ExecutorInfo& info, wire::Exec
   to.mutable_framework_id()->set_value(framework);
   to.clear_data();
   if (to.has_command()) {
-to.mutable_command()->clear_environment();
-to.mutable_command()->clear_uris();
-}
+    to.mutable_command()->clear_environment();
+    to.mutable_command()->clear_uris();
+  }
   if (to.has_container()) *to.mutable_container() = without_logins(to.container());
 }
 

@@ -36,7 +36,8 @@ class ArenaMessage {
 [[nodiscard]] Result<void> parse(std::string_view body, Encoding encoding,
                                  google::protobuf::Message& to);
 [[nodiscard]] std::string serialize(const google::protobuf::Message& message, Encoding encoding);
-// The same with standard JSON, so that no number or name of a framework breaks the tools of operators.
+// The same with standard JSON, so that no number or name of a framework breaks the tools of
+// operators.
 [[nodiscard]] std::string serialize_for_readers(const google::protobuf::Message& message,
                                                 Encoding encoding);
 

@@ -2,16 +2,16 @@
 #include <google/protobuf/descriptor.pb.h>
 #include <google/protobuf/message.h>
 
+#include <algorithm>
 #include <array>
+#include <boost/locale/utf.hpp>
 #include <charconv>
 #include <cmath>
+#include <utility>
 
 #include "api/json/base64.hpp"
 #include "api/json/json.hpp"
 #include "engine/resources/json_value.hpp"
-#include <boost/locale/utf.hpp>
-#include <algorithm>
-#include <utility>
 
 namespace meseta::api {
 
