@@ -38,7 +38,7 @@ void write_contents(const AgentContents& from, FromAgent::GetExecutors& to) {
 }
 
 void write_contents(const AgentContents& from, FromAgent::GetTasks& to) {
-  for (const auto& [task, user, completed] : from.tasks) {
+  for (const auto& [task, user, completed, changes] : from.tasks) {
     mesos::v1::Task& entry = completed                 ? *to.add_completed_tasks()
                              : is_terminal(task.state) ? *to.add_terminated_tasks()
                                                        : *to.add_launched_tasks();
@@ -46,7 +46,8 @@ void write_contents(const AgentContents& from, FromAgent::GetTasks& to) {
                              .info = *task.task,
                              .state = task.state,
                              .role = task.task->role,
-                             .user = user},
+                             .user = user,
+                             .changes = changes},
              entry);
   }
 }

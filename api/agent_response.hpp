@@ -2,8 +2,10 @@
 #pragma once
 
 #include <map>
+#include <span>
 
 #include "api/agent_call.hpp"
+#include "api/state_changes.hpp"
 
 namespace meseta::api {
 
@@ -27,6 +29,7 @@ struct AgentContents {
     CompletedTask task;
     Text user;
     bool completed = false;  // Its last update is acknowledged.
+    std::span<const StateChange> changes;
   };
   std::map<FrameworkId, Framework> frameworks;  // Has those of all executors and tasks.
   std::map<TaskId, Executor> executors;

@@ -174,4 +174,4 @@ class WithTask(unittest.TestCase):
         """Returns the id of its container, from where the command line of Mesos takes it."""
         self.framework.start(name, command, **more)
         self.framework.running(name)
-        return self.cluster.page(f"/tasks?task_id={name}")["tasks"][0]["statuses"][-1]["container_status"]["container_id"]
+        return self.cluster.page(f"/tasks?task_id={name}")["tasks"][0]["statuses"][0]["container_status"]["container_id"]

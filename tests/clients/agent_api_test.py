@@ -122,6 +122,7 @@ class Reads(WithTask):
         self.assertEqual((task["name"], task["state"], task["framework_id"]), (self.name, "TASK_RUNNING", self.framework.info["id"]))
         self.assertEqual([one["executor_info"]["executor_id"] for one in state["get_executors"]["executors"]], [task["task_id"]])
         self.assertEqual(state["get_frameworks"]["frameworks"][0]["framework_info"]["name"], "example")
+        self.assertEqual(task["statuses"][0]["container_status"]["container_id"], self.parent)
         info = self.api.call("GET_AGENT")["agent_info"]
         self.assertEqual((info["id"], info["port"], len(info["resources"])), (task["agent_id"], self.cluster.port, 4))
 
@@ -151,6 +152,13 @@ class Reads(WithTask):
         framework.call("ACKNOWLEDGE_OPERATION_STATUS", acknowledge_operation_status={
             "agent_id": offer["agent_id"], "uuid": status["uuid"]["value"], "operation_id": {"value": "mine"}})
         wait_until(lambda: not api.call("GET_OPERATIONS"))
+
+    def test_a_drained_agent_says_so(self) -> None:
+        port = started(self, Cluster()).port
+        agent = AgentApi(self, port, self.api.path)
+        wait_until(lambda: "id" in agent.call("GET_AGENT")["agent_info"])
+        AgentApi(self, port).call("DRAIN_AGENT", agent_id=agent.call("GET_AGENT")["agent_info"]["id"])
+        wait_until(lambda: "drain_config" in agent.call("GET_AGENT"))
 
     def test_files_metrics_and_the_logging_level(self) -> None:
         sandbox = self.api.session(self.parent, "echo hello > note; pwd")[1].all()[0].decode().strip()

@@ -111,12 +111,15 @@ class Targets(WithTask):
         offers = list(self.framework.offers.values())
         self.name = "member"
         task = {"name": "m", "task_id": {"value": "member"}, "agent_id": offers[0]["agent_id"], "resources": SMALL,
-                "command": {"value": "sleep 600"}}
+                "command": {"value": "read a; exit $a"}, "container": TERMINAL}
         group = {"executor": {"type": "DEFAULT", "executor_id": {"value": "pod"}, "resources": SMALL}, "task_group": {"tasks": [task]}}
         self.framework.call("ACCEPT", accept={"offer_ids": [offer["id"] for offer in offers],
                                               "operations": [{"type": "LAUNCH_GROUP", "launch_group": group}]})
-        self.framework.running("member")
+        container = self.framework.running("member")["container_status"]["container_id"]
         self.assertEqual(self.run_exec("printenv", "MESOS_TASK_ID"), (0, b"member\n", b""))
+        output = self.api.output(container)  # `mesos task attach` waits for such a task after its end.
+        self.api.input(container).send(stdin(b"3\r"))
+        self.assertEqual((output.all()[0], self.api.wait(container)), (b"3\r\n", 3 << 8))
 
     def test_errors(self) -> None:
         self.assertIn(b"missing COMMAND", self.run_exec()[2])

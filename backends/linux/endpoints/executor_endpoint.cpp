@@ -8,6 +8,7 @@
 
 #include "api/codec/ids.hpp"
 #include "backends/linux/net/media_types.hpp"
+#include "backends/linux/net/record_io.hpp"
 
 namespace meseta {
 
@@ -38,7 +39,7 @@ class ExecutorEndpoint::Subscription final : public RemoteSession {
 
  private:
   void write(const std::string& event) {
-    if (!event.empty()) stream_->write(std::to_string(event.size()) + "\n" + event);
+    if (!event.empty()) stream_->write(with_size_line(event));
   }
 
   std::shared_ptr<HttpStream> stream_;

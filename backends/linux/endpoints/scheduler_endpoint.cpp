@@ -5,6 +5,7 @@
 #include <variant>
 
 #include "backends/linux/net/media_types.hpp"
+#include "backends/linux/net/record_io.hpp"
 #include "backends/linux/os/owner.hpp"
 #include "backends/linux/os/secret.hpp"
 #include "engine/master/validation.hpp"
@@ -102,9 +103,7 @@ class SchedulerEndpoint::Subscription final : public RemoteSession {
     write_events(endpoint_.body(UpdateForward{std::move(running)}));
   }
 
-  void write(const std::string& record) {
-    stream_->write(std::to_string(record.size()) + "\n" + record);
-  }
+  void write(const std::string& record) { stream_->write(with_size_line(record)); }
 
   void updated() {
     const Update update = *std::exchange(update_, std::nullopt);

@@ -94,8 +94,8 @@ void AgentApi::show(const api::AgentCall& call, const HttpRequest& request, api:
   const auto [node, agent] = *agent_of(request);
   const AgentReader reader(subject_of(request), options_.authorizer, *agent);
   if (call.type != api::AgentCall::Type::GetContainers) {
-    return exchange->answer(
-        encoded_response(api::agent_response(call.type, reader.contents(), encoding), encoding));
+    return exchange->answer(encoded_response(
+        api::agent_response(call.type, reader.contents(node, options_.info), encoding), encoding));
   }
   const auto listing = std::make_shared<const AgentReader::Listing>(
       reader.containers(call, node, options_.launcher, containers_));

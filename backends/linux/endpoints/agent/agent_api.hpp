@@ -26,6 +26,7 @@ class AgentApi {
     const ExecutorEndpoint& executors;
     const Authorizer& authorizer;
     DaemonCalls& daemon_calls;
+    const DaemonInfo& info;
     const Security& security;
     bool has_master;
   };

@@ -39,7 +39,7 @@ std::optional<Text> AgentReader::add_executor(FrameworkId framework, const Ref<T
   return user;
 }
 
-api::AgentContents AgentReader::contents() const {
+api::AgentContents AgentReader::contents(NodeId node, const DaemonInfo& info) const {
   api::AgentContents all{.id = agent_.id(),
                          .info = agent_.info(),
                          .resources = visible(agent_.info()->resources),
@@ -49,7 +49,11 @@ api::AgentContents AgentReader::contents() const {
   for (const bool completed : {false, true}) {
     for (const CompletedTask& task : completed ? agent_.completed() : agent_.running()) {
       const auto user = add_executor(task.framework, task.task, completed, all);
-      if (user && sees(Action::ViewTasks, *user)) all.tasks.push_back({task, *user, completed});
+      if (!user || !sees(Action::ViewTasks, *user)) continue;
+      auto changes = info.task_changes(node, {task.framework, task.task->name});
+      // They may be those of a later task with the same name.
+      if (completed && !changes.empty() && changes.back().state != task.state) changes = {};
+      all.tasks.push_back({task, *user, completed, changes});
     }
   }
   for (const OperationStatus& status : agent_.operations()) {

@@ -1,11 +1,11 @@
 // AgentReader is a client of an agent's calls GET_*. What its ACLs deny is left out.
 #pragma once
 
-#include <functional>
 #include <vector>
 
 #include "api/agent_response.hpp"
 #include "backends/linux/launcher/named_containers.hpp"
+#include "backends/linux/pages/daemon_info.hpp"
 #include "engine/authorizer/authorizer.hpp"
 
 namespace meseta {
@@ -16,7 +16,8 @@ class AgentReader {
   AgentReader(Subject subject, const Authorizer& authorizer, const Agent& agent)
       : subject_(std::move(subject)), authorizer_(authorizer), agent_(agent) {}
 
-  [[nodiscard]] api::AgentContents contents() const;
+  // `node`: of the agent.
+  [[nodiscard]] api::AgentContents contents(NodeId node, const DaemonInfo& info) const;
 
   // Containers that are still to be measured.
   struct Listing {
