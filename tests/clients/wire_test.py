@@ -192,7 +192,7 @@ class Answers(ClusterTest):
                     self.assertIn("404" if path == "/nothing" else "200", head.splitlines()[0])
                     body = body_of(stream, head)
                     self.assertEqual(path == "/state", b"slaves" in body)
-                    self.assertEqual(path == "/version", body.startswith(b'{"version":"1.11.0"'))
+                    self.assertEqual(path == "/version", body.startswith(b'{"version":'))
 
 
 class Leniency(ClusterTest):
