@@ -53,6 +53,7 @@ class Settings(unittest.TestCase):
         api = MasterClient(started(self, Daemon("master", *ADMIN)), "admin")
         for path, value in (("/acls", {"run_task": []}), ("/acls", b""), ("/rate-limits", {"aggregate_default_qps": 0}),
                             ("/acls", {"run_tasks": [{"principals": {"values": []}, "users": {"type": "ANY"}}]}),
+                            ("/rate-limits", b'{"limits": [{"principal": "\x94"}]}'), ("/whitelist", b'["\xff"]'),
                             ("/whitelist", [""]), ("/whitelist", [1]), ("/whitelist", {})):
             before = api.page(path)
             self.assertEqual((api.send("PUT", path, value).status, api.page(path)), (400, before), value)

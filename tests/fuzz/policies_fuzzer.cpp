@@ -10,6 +10,7 @@
 #include "engine/limiter/rate_limits.hpp"
 #include "engine/resources/json_form.hpp"
 #include "engine/resources/text_form.hpp"
+#include "scenarios/text_encoding.hpp"
 #include "tests/fuzz/fuzzer.hpp"
 
 namespace meseta {
@@ -33,12 +34,13 @@ void fuzz(std::string_view input) {
     if (const auto* const change = std::get_if<api::MasterChange>(&*call)) apply_quotas(*change);
   }
   std::ignore = parse_whitelist_json(input);
+  const bool utf8 = find_non_utf8(input) == std::string_view::npos;  // Else a master refuses it.
   // What a master has accepted and shows, it must accept again.
   if (const auto acls = parse_acls_json(input); acls && Authorizer().set(*acls)) {
     const auto again = parse_acls_json(acls_json(*acls));
     CHECK(again && acls_json(*again) == acls_json(*acls));
   }
-  if (const auto limits = parse_rate_limits_json(input)) {
+  if (const auto limits = parse_rate_limits_json(input); limits && utf8) {
     const auto again = parse_rate_limits_json(rate_limits_json(*limits));
     CHECK(again && *again == *limits);
   }

@@ -1,5 +1,6 @@
 #include "backends/linux/endpoints/operators/master_settings.hpp"
 
+#include <boost/locale/encoding_utf.hpp>
 #include <utility>
 
 #include "engine/authorizer/acls_json.hpp"
@@ -81,6 +82,10 @@ HttpResponse MasterSettings::get(std::string_view path, const Subject& client) c
 
 void MasterSettings::put(std::string_view path, const std::string& json, const Subject& client,
                          const OperatorSession::Answer& answer) {
+  // The conversion leaves out invalid bytes. get() could not show a name that has them.
+  if (boost::locale::conv::utf_to_utf<char>(json) != json) {
+    return answer(refused(400, "The body is not encoded in UTF-8; expected UTF-8"));
+  }
   if (path == "/acls") {
     if (!is_admin(client)) {
       return answer(refused(
