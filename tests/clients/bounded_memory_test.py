@@ -17,6 +17,7 @@ from framework import JSON, PROTOBUF
 
 MB = 1 << 20
 IDLE = 10_000
+KEEPALIVE = "02"  # The timer that ends connections to a lost computer.
 VALUES_MAX = 4_000_000
 
 
@@ -39,6 +40,12 @@ class BoundedMemory(unittest.TestCase):
 
     def files(self) -> int:
         return len(os.listdir(f"/proc/{self.cluster.process.pid}/fd"))
+
+    def timers(self) -> dict[int, str]:
+        """The kernel's timer for each established connection of the daemon, by the port of its client."""
+        with open("/proc/net/tcp", encoding="ascii") as file:
+            found = re.findall(rf": 0100007F:{self.cluster.port:04X} \w+:(\w+) 01 \S+ (\w+):", file.read())
+        return {int(port, 16): timer for port, timer in found}
 
     def connected(self, request: bytes = b"") -> socket.socket:
         connection = self.enterContext(socket.socket())
@@ -100,9 +107,12 @@ class BoundedMemory(unittest.TestCase):
     def test_readers_that_do_not_read_a_large_page(self) -> None:
         for _ in range(12):
             self.large_framework()
-        for _ in range(100):
-            self.connected(b"GET /state HTTP/1.1\r\nHost: here\r\n\r\n").recv(1)
+        readers = [self.connected(b"GET /state HTTP/1.1\r\nHost: here\r\n\r\n") for _ in range(100)]
+        for reader in readers:
+            reader.recv(1)
         self.assert_served_within(600)
+        # The others did not have to wait for a slow reader's timeout. The kernel's list can miss a line.
+        wait_until(lambda: {reader.getsockname()[1] for reader in readers} <= set(self.timers()), patience=5)
 
     def test_subscribers_that_do_not_read_their_events(self) -> None:
         call = json.dumps({"type": "SUBSCRIBE"}).encode()
@@ -124,13 +134,7 @@ class BoundedMemory(unittest.TestCase):
         for _ in range(1000):
             self.connected(b"GET /state HTTP/1.1\r\nA: " + b"a" * 10_000)
         self.assert_served_within(100)
-
-        def probed() -> int:
-            """Established connections of the daemon with a keepalive timer, which ends those of a lost computer."""
-            with open("/proc/net/tcp", encoding="ascii") as file:
-                return len(re.findall(rf": 0100007F:{self.cluster.port:04X} \S+ 01 \S+ 02:", file.read()))
-
-        wait_until(lambda: probed() >= 1000)
+        wait_until(lambda: list(self.timers().values()).count(KEEPALIVE) >= 1000)
 
 
 if __name__ == "__main__":

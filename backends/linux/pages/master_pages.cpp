@@ -59,18 +59,33 @@ std::optional<HttpResponse> MasterPages::get(std::string_view path, const HttpRe
   return large ? shared_page(path, request, reader) : own_page(path, request, reader);
 }
 
+bool MasterPages::make_room() {
+  std::erase_if(writers_, [](const auto& writer) { return writer.expired(); });
+  if (writers_.size() < kPagesMax) return true;
+  const auto slowest = std::min_element(
+      writers_.begin(), writers_.end(),
+      [](const auto& a, const auto& b) { return a.lock()->read < b.lock()->read; });
+  if (clock_.now() - slowest->lock()->read < kStalledFrom) return false;
+  slowest->lock()->writer = nullptr;
+  writers_.erase(slowest);
+  return true;
+}
+
 HttpResponse MasterPages::own_page(std::string_view path, const HttpRequest& request,
                                    const Subject& reader) {
-  std::erase_if(writers_, [](const auto& writer) { return writer.expired(); });
-  if (writers_.size() >= kPagesMax)
+  if (!make_room())
     return refused(503, "Too many pages are being written: at most " + std::to_string(kPagesMax) +
                             " at the same time");
   const auto writer =
       std::make_shared<PageWriter>(master_, chronicle_, clock_, info_, request, reader);
-  writers_.push_back(writer);
+  const auto open = std::make_shared<OpenPage>(OpenPage{writer, clock_.now()});
+  writers_.push_back(open);
   add_steps(path, writer->page());
   HttpResponse response = json_response({});
-  response.rest = [writer](std::string& text) { return writer->write(text); };
+  response.rest = [open, &clock = clock_](std::string& text) {
+    open->read = clock.now();
+    return open->writer ? open->writer->write(text) : HttpPart::Broken;
+  };
   return response;
 }
 

@@ -38,6 +38,7 @@ namespace meseta {
 class MasterPages {
  public:
   static constexpr std::size_t kPagesMax = 64;
+  static constexpr Duration kStalledFrom = seconds(1);
   // Agents and tasks. With fewer a page is cheap, so each reader gets the very latest state.
   static constexpr std::size_t kSharedFrom = 1'000;
 
@@ -58,6 +59,13 @@ class MasterPages {
   [[nodiscard]] Chronicle& chronicle() { return chronicle_; }
 
  private:
+  struct OpenPage {
+    std::shared_ptr<PageWriter> writer;  // Null: another page has taken its place.
+    Time read;                           // When its reader last asked for a part.
+  };
+
+  // Whether one more page can be written, perhaps in place of one whose reader has stalled.
+  [[nodiscard]] bool make_room();
   [[nodiscard]] HttpResponse own_page(std::string_view path, const HttpRequest& request,
                                       const Subject& reader);
   [[nodiscard]] HttpResponse shared_page(std::string_view path, const HttpRequest& request,
@@ -73,7 +81,7 @@ class MasterPages {
   MasterCounters counters_;
   Chronicle chronicle_;
   SharedAnswers shared_{clock_, {}};
-  std::vector<std::weak_ptr<PageWriter>> writers_;
+  std::vector<std::weak_ptr<OpenPage>> writers_;
 };
 
 }  // namespace meseta
