@@ -18,7 +18,8 @@
 //
 // Measures the launch latency with and without N clients that each get /state once a second. The
 // cluster has 2,000 simulated agents with 25 tasks each, and 8 real agents. The master's engine has
-// a processor of its own. Each round takes 14 s.
+// a processor of its own. Each round takes 14 s. Syncs of the disk decide the p99 of the real
+// agents, unless TMPDIR is in memory.
 //
 //     daemon --tiny      all with small numbers
 #include <sched.h>
