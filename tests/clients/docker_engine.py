@@ -3,7 +3,6 @@
 import base64
 import contextlib
 import crypt
-import ctypes
 import http.client
 import io
 import json
@@ -16,35 +15,20 @@ import subprocess
 import tarfile
 import tempfile
 import time
-import unittest
+
+from two_computers import LIBC, NEW_NETWORK, checked, need
 
 BUSYBOX = "/bin/busybox"  # Of busybox-static.
-NEW_NETWORK = 0x40000000  # CLONE_NEWNET.
-
-
-def missing(engine):
-    """Why there can be no engine on this computer; None if there can be one."""
-    if os.geteuid() != 0:
-        return "needs root"
-    for program in (engine, "docker-registry", "iptables", "ip", BUSYBOX):
-        if not shutil.which(program):
-            return f"needs {program}"
-    return None
 
 
 def need_engine(engine="dockerd"):
     """Skips all tests of the module without an engine. If REQUIRE_LINUX is set, they fail instead."""
-    why = missing(engine)
-    if why and "REQUIRE_LINUX" in os.environ:
-        raise RuntimeError(why)
-    if why:
-        raise unittest.SkipTest(why)
+    need(engine, "docker-registry", "iptables", "ip", BUSYBOX)
 
 
 def enter_own_network():
     """This process and those that it starts from now on see a network with nothing but a loopback interface."""
-    if ctypes.CDLL(None, use_errno=True).unshare(NEW_NETWORK) != 0:
-        raise OSError(ctypes.get_errno(), "unshare")
+    checked(LIBC.unshare(NEW_NETWORK))
     subprocess.run(["ip", "link", "set", "lo", "up"], check=True)
 
 

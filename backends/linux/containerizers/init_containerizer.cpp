@@ -84,6 +84,7 @@ void InitContainerizer::recover(const TaskFolder& folder, Callbacks callbacks) {
                       .callbacks = std::move(callbacks),
                       .steps = std::make_shared<ContainerSteps>()};
   // The agent may tell the master about the task before the init is found.
+  container.ip = its.address();
   container.cni = CniNetworks(its.plan()).status();
   begin(folder.container(), std::move(container),
         [its]() -> Found { return InitStart::Process{.pid = await_pid(its).value_or(0)}; });
@@ -308,8 +309,8 @@ std::optional<ContainerStatus> InitContainerizer::known_status(const std::string
   const auto found = containers_.find(id);
   if (found == containers_.end()) return std::nullopt;
   const Container& its = found->second;
-  if (its.pid == 0 && its.cni.empty()) return std::nullopt;
-  if (its.pid == 0) return ContainerStatus{.cni = its.cni};
+  if (its.pid == 0 && its.ip.empty() && its.cni.empty()) return std::nullopt;
+  if (its.pid == 0) return ContainerStatus{.ip = its.ip, .cni = its.cni};
   return ContainerStatus{its.pid, its.ip, its.network, its.cni};
 }
 
