@@ -230,14 +230,25 @@ TEST(Containers, CannotUseSwapInsteadIfItIsLimited) {
   EXPECT_EQ(ran.end.reason, StatusReason::ContainerLimitationMemory) << ran.end.message.view();
 }
 
+// Newer kernels accept a soft limit for cgroups of version 1, and do not keep it.
+bool ignores_soft_limits() {
+  const std::string folder = "/sys/fs/cgroup/memory/meseta-probe-" + std::to_string(getpid());
+  if (mkdir(folder.c_str(), 0755) != 0) return false;
+  std::ofstream(folder + "/memory.soft_limit_in_bytes") << "1048576";
+  const bool ignored = read_file(folder + "/memory.soft_limit_in_bytes") != "1048576\n";
+  rmdir(folder.c_str());
+  return ignored;
+}
+
 TEST(Containers, AreResizedWhileTheyRun) {
   NEEDS_ROOT();
   ContainerHost host("cgroups/cpu,cgroups/mem", {.cfs_quota = true});
   host.launch("sleep 1000");
   ASSERT_TRUE(host.heard<TaskStarted>(seconds(10)));
-  const auto has = [&host](double cpus, std::uint64_t soft, std::uint64_t hard) {
+  const auto has = [&host, ignored = ignores_soft_limits()](double cpus, std::uint64_t soft,
+                                                            std::uint64_t hard) {
     const ContainerUsage usage = host.usage();
-    return usage.cpus_limit == cpus && usage.mem_soft_limit_bytes == soft << 20U &&
+    return usage.cpus_limit == cpus && (ignored || usage.mem_soft_limit_bytes == soft << 20U) &&
            usage.mem_limit_bytes == hard << 20U;
   };
   const auto gets = [&has](double cpus, std::uint64_t soft, std::uint64_t hard) {
