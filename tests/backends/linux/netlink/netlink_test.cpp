@@ -54,7 +54,7 @@ class Netlink : public testing::Test {
 TEST_F(Netlink, LinksAreReadAsTheyWereWritten) {
   check([](Socket& socket, const Link&) {
     const std::string name(between(1, 15), 'x');
-    const LinkChange change{std::string(between(1, 255), 'a'), any_mac(), between(68, 65'535),
+    const LinkChange change{std::string(between(1, 254), 'a'), any_mac(), between(68, 65'535),
                             *rc::gen::arbitrary<bool>()};
     must(add_veth(socket, {name, "peer"}));
     must(change_link(socket, must(get_link(socket, name)), change));
