@@ -43,6 +43,7 @@ class Framework:
         self.connection = None
         self.stream = None
         self.stream_id = None
+        self.skipped = []  # Ids of offers that came while it waited for an update.
 
     def connect(self):
         if self.tls:
@@ -69,6 +70,7 @@ class Framework:
         return call
 
     def subscribe(self):
+        self.skipped = []
         for _ in range(REDIRECTIONS_MAX):
             self.connection = self.connect()
             self.stream = self.post(self.connection, self.subscription(), Accept=self.hears)
@@ -97,7 +99,13 @@ class Framework:
 
     def next(self, *types):
         """The next event of one of these types."""
-        return next(event for event in self.events() if event["type"] in types)
+        events = self.events()
+        while (event := next(events))["type"] not in types:
+            if event["type"] == "HEARTBEAT" and "OFFERS" in types and self.skipped:
+                # The master does not offer again what the framework still holds.
+                self.call("DECLINE", decline={"offer_ids": self.skipped, "filters": {"refuse_seconds": 0}})
+                self.skipped = []
+        return event
 
     def call(self, type, **fields):
         body = {"type": type, "framework_id": self.info["id"], **fields}
@@ -127,6 +135,8 @@ class Framework:
     def state_of(self, name, *states):
         """Acknowledges all updates until the task is in one of these states."""
         for event in self.events():
+            if event["type"] == "OFFERS":
+                self.skipped += [offer["id"] for offer in event["offers"].get("offers", [])]
             if event["type"] != "UPDATE":
                 continue
             status = event["update"]["status"]
