@@ -52,7 +52,7 @@ class DaemonPages {
   // Shows the master, which is in this process. The returned observer must be attached to the loop.
   // It passes all that it observes on to `next`.
   [[nodiscard]] Observer& add_master(Observer& next);
-  // Likewise for the agents of this process.
+  // The same for the agents of this process.
   [[nodiscard]] Observer& agent_observer(Observer& next) { return agents_.observer(next); }
   void add_agent(std::string folder, NodeId node) {
     files_.add(std::move(folder));

@@ -1,4 +1,4 @@
-// ContainerAccess is who may launch and use containers through an agent's operator API.
+// ContainerAccess is the permission to launch and use containers through an agent's operator API.
 //
 // These calls run programs as any user, so they are never easier to make than to launch a task:
 //   1. A process that has any sign of a cluster with authentication refuses them to all operators,
