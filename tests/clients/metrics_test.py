@@ -13,8 +13,10 @@ sys.path.insert(0, os.path.dirname(__file__))
 
 from busy_cluster import ODD, BusyCluster, get, metric
 from cluster import RESOURCES, Cluster, Daemon, launched, started, wait_until
+from fetching import Server
 from framework import basic
-from tools import expanded
+from master_client import offer_to, subscribed
+from tools import expanded, sandbox_of
 
 # The names that tools of Mesos read, and that do not depend on frameworks.
 COMPUTER = "system/{cpus_total,load_1min,load_5min,load_15min,mem_total_bytes,mem_free_bytes}"
@@ -107,6 +109,27 @@ class Counts(unittest.TestCase):
         agents[1].stop()
         master.start()
         self.expect(master, "master/", {"recovery_slave_removals": 1, "slaves_unreachable": 2})
+
+    def test_fetches_and_old_sandboxes(self) -> None:
+        master = started(self, Daemon("master"))
+        agent = started(self, Daemon("agent", "--master", f"127.0.0.1:{master.port}", *RESOURCES, "--disk-watch-interval=1s",
+                                     "--gc-disk-headroom=1", "--fetcher-cache-size=1MB"))
+        server = Server()
+        self.addCleanup(server.close)
+        server.pages["/found"] = (200, {}, b"x" * 1000)
+        for name in ("found", "missing"):
+            framework = subscribed(self, master)
+            uri = {"value": f"http://127.0.0.1:{server.server_port}/{name}", "cache": True}
+            framework.launch(offer_to(framework), name, {"value": "true", "uris": [uri]})
+            framework.state_of(name, "TASK_FINISHED", "TASK_FAILED")
+            framework.call("TEARDOWN")
+        self.expect(agent, "containerizer/fetcher/", {"task_fetches_succeeded": 1, "task_fetches_failed": 1,
+                                                      "cache_size_total_bytes": 1 << 20, "cache_size_used_bytes": 1000})
+        self.expect(agent, "", {"gc/path_removals_pending": 2, "slave/executor_directory_max_allowed_age_secs": 60})
+        os.utime(sandbox_of(agent.page("/state"), "found"), (0, 0))
+        self.expect(agent, "gc/path_removals_", {"pending": 1, "succeeded": 1, "failed": 0})
+        self.expect(agent, "containerizer/mesos/", {"container_destroy_errors": 0, "provisioner/remove_container_errors": 0})
+        self.assertTrue(0 < metric(agent, "slave/recovery_time_secs") < 60)
 
     def test_subscribers_of_the_operator_api(self) -> None:
         master = started(self, Daemon("master"))

@@ -166,6 +166,7 @@ Result<void> Daemon::listen() {
        .domain = options_.domain.str(),
        .agent_number = [this](AgentId id) { return agents_.number_of(id); },
        .master_status = [this] { return local_master_->status(); },
+       .agent_status = [this] { return agents_.status(); },
        .task_changes = [this](
                            NodeId agent,
                            const TaskId& task) { return agents_.task_changes().of(agent, task); }});

@@ -11,6 +11,7 @@
 #include "backends/linux/container/unused_layers.hpp"
 #include "backends/linux/launcher/container_launcher.hpp"
 #include "backends/linux/launcher/service_unit.hpp"
+#include "backends/linux/os/folder_tree.hpp"
 #include "backends/linux/os/read_file.hpp"
 #include "backends/linux/store/cluster_identity.hpp"
 #include "engine/agent/checkpoint.hpp"
@@ -106,15 +107,19 @@ LocalAgents::LocalAgents(const DaemonServices& services, const DaemonOptions& op
                          std::function<void(const ContainerEvent&)> observe)
     : services_(services),
       options_(options),
-      launcher_(options.launcher ? options.launcher(services.reactor)
-                                 : std::make_unique<ContainerLauncher>(
-                                       services.reactor, options.init, options.recovery_timeout,
-                                       containerizers, sandboxes_of(options), std::move(observe))),
+      status_{
+          .cache_bytes_max = static_cast<std::uint64_t>(options.sandboxes.fetch_cache_bytes_max),
+          .sandbox_age_max = SandboxGc::age_max(options.sandbox_gc, 0)},
+      launcher_(options.launcher
+                    ? options.launcher(services.reactor)
+                    : std::make_unique<ContainerLauncher>(
+                          services.reactor, options.init, options.recovery_timeout, containerizers,
+                          sandboxes_of(options), counting(std::move(observe)))),
       transport_(services.router, services.reactor.loop().dispatcher().bodies(), *launcher_),
       sandbox_gc_(services.reactor, options.sandbox_gc,
-                  [this](std::size_t sandboxes) {
-                    services_.log.write(LogLevel::Info, "sandboxes_removed",
-                                        {{"sandboxes", std::to_string(sandboxes)}});
+                  [this](const SandboxGc::Run& run) {
+                    count(run);
+                    measure_caches();
                   }),
       executors_(services.reactor, services.router, *launcher_, options.security.executors) {}
 
@@ -123,6 +128,7 @@ LocalAgents::~LocalAgents() {
 }
 
 Result<std::string> LocalAgents::add(const DaemonInfo& info) {
+  const Time begin = services_.reactor.clock().now();
   const std::size_t index = agents_.size();
   const std::string folder = options_.work + "/agents/" + std::to_string(index);
   std::error_code error;
@@ -167,11 +173,48 @@ Result<std::string> LocalAgents::add(const DaemonInfo& info) {
   transport_.set_ip(info.ip);
   executors_.add(node, *tokens);
   sandbox_gc_.add(folder, layer_store_of(folder, options_.sandboxes.image_store));
+  caches_.insert(ContainerLauncher::fetch_cache(options_.sandboxes, folder));
+  status_.recovery = status_.recovery + (services_.reactor.clock().now() - begin);
   loop.post(
       node,
       Boot{Boot::Role::Agent, static_cast<std::uint32_t>(index), openings, *std::move(records)},
       services_.reactor.clock().now());
   return folder;
+}
+
+ContainerObserver LocalAgents::counting(ContainerObserver next) {
+  return [this, next = std::move(next)](const ContainerEvent& event) {
+    const std::string& step = event.step.name;
+    const bool failed = !event.step.failure.empty();
+    if (step == "fetch") ++(failed ? status_.fetches_failed : status_.fetches_succeeded);
+    if (step == "destroy" && failed) ++status_.destroy_errors;
+    if (step == "cleanup" && failed) ++status_.cleanup_errors;
+    next(event);
+  };
+}
+
+void LocalAgents::count(const SandboxGc::Run& run) {
+  status_.sandboxes_removed += run.removed;
+  status_.sandbox_removals_failed += run.failed;
+  status_.sandboxes_pending = run.pending;
+  status_.sandbox_age_max = run.age_max;
+  if (run.removed == 0) return;
+  services_.log.write(LogLevel::Info, "sandboxes_removed",
+                      {{"sandboxes", std::to_string(run.removed)}});
+}
+
+// The fetcher is a process of each task, so only the disk knows the size of its cache.
+void LocalAgents::measure_caches() {
+  const auto bytes = std::make_shared<std::uint64_t>(0);
+  const TreeVisitor add_file{.found = [bytes](int, const char*, const struct stat& about) {
+    if (S_ISREG(about.st_mode)) *bytes += static_cast<std::uint64_t>(about.st_size);
+  }};
+  services_.reactor.run_in_background(
+      Reactor::BackgroundQueue::General,
+      [caches = caches_, add_file] {
+        for (const std::string& cache : caches) visit_tree(cache, add_file);
+      },
+      [this, bytes] { status_.cache_bytes = *bytes; });
 }
 
 std::uint32_t LocalAgents::number_of(AgentId agent) const {

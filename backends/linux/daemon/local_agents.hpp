@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -45,12 +46,19 @@ class LocalAgents {
   [[nodiscard]] ExecutorEndpoint& executors() { return executors_; }
   [[nodiscard]] const std::vector<std::unique_ptr<Agent>>& agents() const { return agents_; }
   [[nodiscard]] const std::vector<NodeId>& nodes() const { return nodes_; }
+  [[nodiscard]] const AgentStatus& status() const { return status_; }
 
  private:
   [[nodiscard]] Result<Ref<AgentInfo>> agent_info(std::size_t index, const DaemonInfo& info) const;
+  // Counts each step of a container, and passes it on to `next`.
+  [[nodiscard]] ContainerObserver counting(ContainerObserver next);
+  void count(const SandboxGc::Run& run);
+  void measure_caches();
 
   DaemonServices services_;
   const DaemonOptions& options_;
+  AgentStatus status_;
+  std::set<std::string> caches_;  // The folders of the fetcher cache. Agents can share one.
   std::unique_ptr<HostLauncher> launcher_;
   AgentTransport transport_;
   SandboxGc sandbox_gc_;

@@ -26,7 +26,7 @@ std::string lock_of(const std::string& work) { return work + "/lock"; }
 
 // By default files that are kept for later tasks are in the agent's folder.
 SandboxOptions with_cache(SandboxOptions options, const std::string& work) {
-  if (options.fetch_cache.empty()) options.fetch_cache = work + "/fetched";
+  options.fetch_cache = ContainerLauncher::fetch_cache(options, work);
   options.image_store = layer_store_of(work, options.image_store);
   return options;
 }

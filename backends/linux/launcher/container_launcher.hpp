@@ -35,6 +35,12 @@ class ContainerLauncher final : public HostLauncher {
         sandboxes_(std::move(sandboxes)),
         observer_(std::move(observer)) {}
 
+  // The folder of the fetcher cache for an agent with the folder `work`.
+  [[nodiscard]] static std::string fetch_cache(const SandboxOptions& options,
+                                               const std::string& work) {
+    return options.fetch_cache.empty() ? work + "/fetched" : options.fetch_cache;
+  }
+
   [[nodiscard]] Result<void> join(NodeId agent, std::string work,
                                   std::optional<Access> access) override;
   void leave(NodeId agent) override;

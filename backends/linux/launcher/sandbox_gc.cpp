@@ -43,49 +43,48 @@ struct Look {
   fs::file_time_type oldest;
   std::set<std::string> needed;
   const std::atomic<bool>& stopped;
+  SandboxGc::Run& counts;
 };
 
 // What a container writes over its image is in `RUN.root`, beside its sandbox `RUN`.
-std::size_t remove_runs(const fs::path& runs, const Look& look) {
-  std::size_t removed = 0;
+void remove_runs(const fs::path& runs, const Look& look) {
   std::error_code error;
   for (const fs::path& run : entries(runs)) {
     if (look.stopped) break;
     if (fs::is_symlink(run, error)) continue;  // `latest`
     const fs::path sandbox = fs::path(run).replace_extension();
-    if (look.needed.contains(sandbox.string()) || !older(run, look.oldest)) continue;
+    if (look.needed.contains(sandbox.string())) continue;
+    if (!older(run, look.oldest)) {
+      if (run == sandbox) ++look.counts.pending;
+      continue;
+    }
     remove_tree(run);
-    if (run == sandbox) ++removed;
+    if (run == sandbox) ++(fs::exists(run, error) ? look.counts.failed : look.counts.removed);
   }
-  return removed;
 }
 
-std::size_t remove_executors(const fs::path& all, const Look& look) {
-  std::size_t removed = 0;
+void remove_executors(const fs::path& all, const Look& look) {
   std::error_code error;
   for (const fs::path& executor : entries(all)) {
     const fs::path runs = executor / "runs";
-    removed += remove_runs(runs, look);
+    remove_runs(runs, look);
     // A new run may have begun meanwhile.
     if (!fs::exists(runs / "latest", error)) fs::remove(runs / "latest", error);
     fs::remove(runs, error);
     fs::remove(executor, error);
   }
   fs::remove(all, error);
-  return removed;
 }
 
 // The sandboxes of a group's tasks, while their executor is still needed.
-std::size_t remove_members(const Look& look) {
-  std::size_t removed = 0;
+void remove_members(const Look& look) {
   std::set<std::string> executors;
   for (const std::string& sandbox : look.needed) executors.insert(executor_sandbox(sandbox));
   executors.erase("");
   for (const std::string& executor : executors) {
-    removed += remove_runs(fs::path(executor) / kMemberSandboxes, look);
+    remove_runs(fs::path(executor) / kMemberSandboxes, look);
     remove_dead_links(executor);
   }
-  return removed;
 }
 
 }  // namespace
@@ -101,19 +100,20 @@ bool SandboxGc::removes_layers(const Options& options, double used) {
 }
 
 // Only remove_runs() removes folders that are not empty.
-std::size_t SandboxGc::remove(const std::string& work, Duration age_max,
-                              const std::atomic<bool>& stopped) {
+SandboxGc::Run SandboxGc::remove(const std::string& work, Duration age_max,
+                                 const std::atomic<bool>& stopped) {
+  Run run{.age_max = std::max(age_max, kDelayMin)};
   // Counted from now, however long this takes: a task that is launched meanwhile is not in
   // `needed`.
   const fs::file_time_type oldest =
-      fs::file_time_type::clock::now() - std::chrono::nanoseconds(std::max(age_max, kDelayMin).ns);
-  const Look look{oldest, TaskFolder::sandboxes(work), stopped};
-  std::size_t removed = remove_members(look);
-  removed += remove_executors(fs::path(work) / kStandaloneSandboxes, look);
+      fs::file_time_type::clock::now() - std::chrono::nanoseconds(run.age_max.ns);
+  const Look look{oldest, TaskFolder::sandboxes(work), stopped, run};
+  remove_members(look);
+  remove_executors(fs::path(work) / kStandaloneSandboxes, look);
   std::error_code error;
   for (const fs::path& agent : entries(fs::path(work) / "slaves")) {
     for (const fs::path& framework : entries(agent / "frameworks")) {
-      removed += remove_executors(framework / "executors", look);
+      remove_executors(framework / "executors", look);
       if (!fs::exists(framework / "executors", error))
         fs::remove(framework / kFrameworkFile, error);
       fs::remove(framework, error);
@@ -121,22 +121,26 @@ std::size_t SandboxGc::remove(const std::string& work, Duration age_max,
     fs::remove(agent / "frameworks", error);
     fs::remove(agent, error);
   }
-  return removed;
+  return run;
 }
 
 void SandboxGc::schedule() {
   reactor_.after(options_.pause, [this] {
-    auto removed = std::make_shared<std::size_t>(0);
+    auto all = std::make_shared<Run>();
     reactor_.run_in_background(
         Reactor::BackgroundQueue::General,
-        [agents = agents_, options = options_, stopped = stopped_, removed] {
+        [agents = agents_, options = options_, stopped = stopped_, all] {
           for (const auto& [work, images] : agents) {
             if (removes_layers(options, used_part(images))) remove_unused_layers(images, *stopped);
-            *removed += remove(work, age_max(options, used_part(work)), *stopped);
+            const Run run = remove(work, age_max(options, used_part(work)), *stopped);
+            *all = {.removed = all->removed + run.removed,
+                    .failed = all->failed + run.failed,
+                    .pending = all->pending + run.pending,
+                    .age_max = run.age_max};
           }
         },
-        [this, removed] {
-          if (*removed > 0) removed_(*removed);
+        [this, all] {
+          finished_(*all);
           schedule();
         });
   });

@@ -38,12 +38,19 @@ class SandboxGc {
     Duration pause = minutes(1);        // Interval between two runs.
   };
 
-  // Called after each run that removed sandboxes, with their number.
-  using Removed = std::function<void(std::size_t sandboxes)>;
+  // What one run did with the sandboxes that no task needs.
+  struct Run {
+    std::size_t removed = 0;
+    std::size_t failed = 0;   // Some of their files are left.
+    std::size_t pending = 0;  // They are not old enough.
+    Duration age_max;
+  };
+  // Called after each run.
+  using Finished = std::function<void(const Run&)>;
 
   // The reactor must outlive this, and not run when this is gone.
-  SandboxGc(Reactor& reactor, Options options, Removed removed)
-      : reactor_(reactor), options_(options), removed_(std::move(removed)) {
+  SandboxGc(Reactor& reactor, Options options, Finished finished)
+      : reactor_(reactor), options_(options), finished_(std::move(finished)) {
     schedule();
   }
   ~SandboxGc() { *stopped_ = true; }
@@ -59,9 +66,9 @@ class SandboxGc {
   [[nodiscard]] static Duration age_max(const Options& options, double used);
   [[nodiscard]] static bool removes_layers(const Options& options, double used);
   // Removes the sandboxes below `work` that are older, and folders that are empty then. Returns
-  // early when another thread sets `stopped`. Returns the number of sandboxes.
-  static std::size_t remove(const std::string& work, Duration age_max,
-                            const std::atomic<bool>& stopped = false);
+  // early when another thread sets `stopped`.
+  static Run remove(const std::string& work, Duration age_max,
+                    const std::atomic<bool>& stopped = false);
 
  private:
   struct Folders {
@@ -73,7 +80,7 @@ class SandboxGc {
 
   Reactor& reactor_;
   Options options_;
-  Removed removed_;
+  Finished finished_;
   std::vector<Folders> agents_;
   std::shared_ptr<std::atomic<bool>> stopped_ = std::make_shared<std::atomic<bool>>(false);
 };

@@ -51,13 +51,44 @@ void write_agent_reservations(const Agent& agent, const Approver& roles, JsonWri
   write_reservations(resources, "_allocated", json);
 }
 
+void write_status_metrics(const AgentStatus& status, MetricWriter& out) {
+  out.add({"slave/recovery_time_secs", "agent_recovery_seconds", "Time to recover at the start."},
+          {}, status.recovery, seconds(1));
+  constexpr Metric kFetches{"containerizer/fetcher/task_fetches_{outcome}", "agent_fetches_total",
+                            "Launches by the outcome of fetching their files."};
+  out.add(kFetches, {"succeeded"}, status.fetches_succeeded);
+  out.add(kFetches, {"failed"}, status.fetches_failed);
+  out.add({"containerizer/fetcher/cache_size_total_bytes", "agent_fetcher_cache_limit_bytes",
+           "Largest size of the fetcher cache of one user."},
+          {}, status.cache_bytes_max);
+  out.add({"containerizer/fetcher/cache_size_used_bytes", "agent_fetcher_cache_bytes",
+           "Size of the fetcher caches of all users."},
+          {}, status.cache_bytes);
+  out.add({"containerizer/mesos/container_destroy_errors", "agent_destroy_errors_total",
+           "Failures to end the processes of a container."},
+          {}, status.destroy_errors);
+  out.add({"containerizer/mesos/provisioner/remove_container_errors", "agent_cleanup_errors_total",
+           "Failures to remove what was made for a container."},
+          {}, status.cleanup_errors);
+  constexpr Metric kRemovals{"gc/path_removals_{outcome}", "agent_sandbox_removals_total",
+                             "Attempts to remove a sandbox."};
+  out.add(kRemovals, {"succeeded"}, status.sandboxes_removed);
+  out.add(kRemovals, {"failed"}, status.sandbox_removals_failed);
+  out.add({"gc/path_removals_pending", "agent_sandboxes_pending",
+           "Sandboxes of ended tasks that are not old enough to be removed."},
+          {}, status.sandboxes_pending);
+  out.add({"slave/executor_directory_max_allowed_age_secs", "agent_sandbox_age_limit_seconds",
+           "Age at which the sandbox of an ended task is removed."},
+          {}, status.sandbox_age_max, seconds(1));
+}
+
 }  // namespace
 
 std::optional<AnyPage> AgentPages::get(std::string_view path, std::size_t agent,
                                        const DaemonInfo& info, const Subject& reader) const {
   if (agent >= agents_.size()) return std::nullopt;
   if (path == "/state") return state(agent, info, reader);
-  if (const auto format = metric_format_of(path)) return metrics(agent, *format);
+  if (const auto format = metric_format_of(path)) return metrics(agent, info, *format);
   if (path == "/readyz")
     return readiness(agents_[agent]->registered(), "The agent is not registered with a master");
   if (path == "/containers") return containers(agent, &reader);
@@ -86,9 +117,10 @@ DiskPage AgentPages::state(std::size_t agent, const DaemonInfo& info, const Subj
   };
 }
 
-AnyPage AgentPages::metrics(std::size_t agent, MetricFormat format) const {
+AnyPage AgentPages::metrics(std::size_t agent, const DaemonInfo& info, MetricFormat format) const {
   const auto out = std::make_shared<MetricWriter>(format);
   metrics_->write(*agents_[agent], nodes_[agent], clock_.now() - since_, *out);
+  write_status_metrics(info.agent_status(), *out);
   const auto networks = launcher_.networks(nodes_[agent]);
   const DiskPage finish = [out, networks] {
     write_network_metrics(networks, *out);

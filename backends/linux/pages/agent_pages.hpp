@@ -56,7 +56,8 @@ class AgentPages {
  private:
   [[nodiscard]] DiskPage state(std::size_t agent, const DaemonInfo& info,
                                const Subject& reader) const;
-  [[nodiscard]] AnyPage metrics(std::size_t agent, MetricFormat format) const;
+  [[nodiscard]] AnyPage metrics(std::size_t agent, const DaemonInfo& info,
+                                MetricFormat format) const;
   // The containers that `viewer` may see, with their status; null: all, without status.
   [[nodiscard]] PendingPage containers(std::size_t agent, const Subject* viewer) const;
 

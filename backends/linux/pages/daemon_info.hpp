@@ -19,6 +19,21 @@ struct MasterStatus {
   std::uint64_t subscribers = 0;  // Of the operator API's events.
 };
 
+// What the engine does not know of the agents in a process.
+struct AgentStatus {
+  Duration recovery;  // How long it took to read their checkpoints and to end leftover tasks.
+  std::uint64_t fetches_succeeded = 0;
+  std::uint64_t fetches_failed = 0;
+  std::uint64_t cache_bytes_max = 0;
+  std::uint64_t cache_bytes = 0;
+  std::uint64_t destroy_errors = 0;
+  std::uint64_t cleanup_errors = 0;
+  std::uint64_t sandboxes_removed = 0;
+  std::uint64_t sandbox_removals_failed = 0;
+  std::uint64_t sandboxes_pending = 0;
+  Duration sandbox_age_max;
+};
+
 struct DaemonInfo {
   std::string id;
   std::string hostname;
@@ -32,6 +47,7 @@ struct DaemonInfo {
   // The number of an agent in its process, as in `slave(1)`. Null: it is 1 for each agent.
   std::function<std::uint32_t(AgentId)> agent_number;
   std::function<MasterStatus()> master_status = [] { return MasterStatus(); };
+  std::function<AgentStatus()> agent_status = [] { return AgentStatus(); };
   // When a task of an agent here reached its states. Valid until the agent's next event.
   using Changes = std::span<const api::StateChange>;
   std::function<Changes(NodeId, const TaskId&)> task_changes = [](auto&&...) { return Changes(); };
