@@ -97,7 +97,7 @@ class Monitoring(unittest.TestCase):
 
     def test_any_name_of_a_framework_is_a_valid_label(self) -> None:
         master = started(self, Daemon("master"))
-        names = {"\x1b[2J\r": "%1B%5B2J%0D", "a" * 256: "a" * 256, "b" * 255 + "\u00e4": "b" * 255 + "%C3", "{type}": "{type}"}
+        names = {"\x1b[2J\r": "%1B%5B2J%0D", "a" * 256: "a" * 256, "b" * 255 + "\u00e4": "b" * 255, "{type}": "{type}"}
         for name in names:
             framework = master.framework(name=name)
             framework.subscribe()

@@ -1,5 +1,6 @@
 #include "backends/linux/metrics/framework_metrics.hpp"
 
+#include <algorithm>
 #include <numeric>
 #include <utility>
 
@@ -42,6 +43,14 @@ constexpr std::array kCountedOperations{"launch", "launch_group", "reserve",    
                                         "create", "destroy",      "grow_volume", "shrink_volume"};
 static_assert(kCountedOperations.size() == std::variant_size_v<Operation::Content>);
 
+// It keeps whole characters, as mesos_exporter crashes at a name that is not UTF-8.
+std::string_view metric_name_of(std::string_view name) {
+  std::size_t size = std::min(name.size(), FrameworkMetrics::kNameMax);
+  const auto continues = [](char byte) { return (static_cast<unsigned char>(byte) >> 6U) == 2; };
+  while (0 < size && size < name.size() && continues(name[size])) --size;
+  return name.substr(0, size);
+}
+
 }  // namespace
 
 const std::array<FrameworkMetrics::Part, 8> FrameworkMetrics::kParts{
@@ -56,7 +65,7 @@ FrameworkMetrics::FrameworkMetrics(const Master& master, const FrameworkRecord& 
       framework_(framework),
       counts_(counts),
       out_(out),
-      name_(framework.info->name.view().substr(0, kNameMax)),
+      name_(metric_name_of(framework.info->name.view())),
       id_(known_as(framework.id, framework.info)) {
   // Tools split keys at their slashes.
   if (out.format() == MetricFormat::Snapshot) name_ = percent_encoded(name_);
