@@ -71,6 +71,14 @@ class Keys(unittest.TestCase):
         self.compare(impatient, "master")
         self.assertEqual(self.table.unseen, set())
 
+    def test_those_that_change_have_the_same_forms_of_their_path(self) -> None:
+        cluster = started(self, Cluster())
+        for path in ("/quota", "/reserve", "/unreserve", "/create-volumes", "/destroy-volumes", "/maintenance/schedule", "/machine/down",
+                     "/machine/up", "/teardown", "/shutdown"):
+            names = [prefix + path + suffix for prefix in ("", "/master") for suffix in ("", ".json")]
+            answers = [get(cluster, name, body=7, method="POST") for name in names]
+            self.assertEqual([(answer.status, answer.body) for answer in answers], [(400, answers[0].body)] * 4, path)
+
     def test_each_master_redirects_to_the_leader(self) -> None:
         leader = started(self, Daemon("master", "--standby"))
         standby = started(self, Daemon("master", "--standby", beside=leader))
@@ -91,6 +99,12 @@ class Values(unittest.TestCase):
             self.assertEqual(tools.addresses_of(address), {f"www.{ODD}": (["127.0.0.1"], "127.0.0.1")})
             self.assertEqual(tools.services_of(address), (master, {"web": ([31000], [(80, "tcp")])}))
             self.assertEqual(tools.MASTER_METRICS - {*tools.page(address, "/metrics/snapshot")}, set())
+            self.assertEqual(tools.processes_of(address), [("127.0.0.1", cluster.master.port), ("127.0.0.1", cluster.agent.port)])
+            agents, frameworks, tasks = tools.listed(address)
+            self.assertEqual([(agent_id, active) for agent_id, _, active in agents], [(cluster.agent_id["value"], True)])
+            self.assertEqual(frameworks, [(cluster.framework_id, True, "", ODD)])
+            self.assertEqual([task for task in tasks if task[1] == "TASK_RUNNING"], [("web", "TASK_RUNNING", cluster.framework_id, "")])
+        self.assertEqual(tools.framework_names_in_metrics(master), [ODD])
         self.assertEqual(tools.AGENT_METRICS - {*tools.page(agent, "/metrics/snapshot")}, set())
         self.assertEqual(tools.task_labels_of(agent)["web", cluster.framework_id, "web"], LABELS["labels"])
 

@@ -9,11 +9,13 @@ import unittest
 sys.path.insert(0, os.path.dirname(__file__))
 
 import tools
-from cluster import Daemon, launched, run_task, started
+from cluster import Daemon, launched, run_task, started, wait_until
 from framework import scalar
 from framework_test import DONE, ClusterTest
 
 LABELS = {"labels": [{"key": "tier", "value": "\u00e4 \"1\""}]}
+DISCOVERY = {"visibility": "CLUSTER", "name": "www", "environment": "test", "location": "eu", "version": "1", "labels": LABELS,
+             "ports": {"ports": [{"number": 80, "name": "http", "protocol": "tcp"}]}}
 
 
 def offer_and_status(framework, *states):
@@ -68,7 +70,7 @@ class Tasks(ClusterTest):
                                     capabilities=[{"type": "TASK_KILLING_STATE"}])
         framework.launch(framework.next("OFFERS")["offers"]["offers"][0], "id-1", "sleep 1000",
                          name="front", labels=LABELS,
-                         discovery={"visibility": "CLUSTER", "name": "www"},
+                         discovery=DISCOVERY,
                          health_check={"type": "COMMAND", "command": {"value": "true"},
                                        "timeout_seconds": "Infinity"})
         starting = framework.state_of("id-1", "TASK_STARTING", *DONE)
@@ -84,6 +86,9 @@ class Tasks(ClusterTest):
         task, = self.cluster.page("/tasks")["tasks"]
         self.assertEqual((task["name"], task["labels"], task["health_check"]["timeout_seconds"]),
                          ("front", LABELS["labels"], "Infinity"))
+        task, = self.cluster.page("/state")["frameworks"][0]["tasks"]
+        self.assertEqual((task["discovery"], task["labels"]), (DISCOVERY, LABELS["labels"]))
+        self.assertIs(type(task["discovery"]["ports"]["ports"][0]["number"]), int)  # Go reads no 80.0 as an integer.
         shown, = self.cluster.page("/frameworks")["frameworks"]
         self.assertEqual((shown["webui_url"], shown["labels"], shown["capabilities"]),
                          ("http://here/", LABELS["labels"], ["TASK_KILLING_STATE"]))
@@ -174,9 +179,26 @@ class Executors(ClusterTest):
         self.assertEqual(status["executor_id"], {"value": "pod"})
         self.assertIn("parent", status["container_status"]["container_id"])
 
+    def test_the_tasks_of_a_group_have_different_series_of_statistics(self):
+        framework = self.subscribed()
+        offer = framework.next("OFFERS")["offers"]["offers"][0]
+        tasks = [{"name": "same", "task_id": {"value": name}, "agent_id": offer["agent_id"],
+                  "command": {"value": "echo; sleep 1000"}, "resources": [scalar("cpus", 0.1)]} for name in "ab"]
+        group = {"executor": {"executor_id": {"value": "pod"}, "type": "DEFAULT"}, "task_group": {"tasks": tasks}}
+        framework.call("ACCEPT", accept={"offer_ids": [offer["id"]], "operations": [{"type": "LAUNCH_GROUP", "launch_group": group}]})
+        address = f"127.0.0.1:{self.cluster.port}/slave(1)"
+        wait_until(lambda: len(tools.container_series(address)) >= 2)
+        self.assertEqual(sorted(tools.container_series(address)), [("pod", framework.info["id"]["value"], name) for name in "ab"])
+
 
 class Master(ClusterTest):
     flags = ("--domain", "eu/a")
+
+    def test_names_of_frameworks_can_be_decoded_from_metrics(self):
+        for name in ("a+b c/%41", "b" * 254 + "\u00e4", "b" * 255 + "\u00e4", "b" * 253 + "\U0001f600"):
+            self.subscribed(name=name)
+        self.assertEqual(tools.framework_names_in_metrics(f"127.0.0.1:{self.cluster.port}"),
+                         ["a+b c/%41", "b" * 254 + "\u00e4", "b" * 255, "b" * 253])
 
     def test_frameworks_are_told_who_it_is(self):
         framework = self.cluster.framework()
