@@ -17,21 +17,21 @@ constexpr std::array<ObstacleWords, static_cast<std::size_t>(OfferObstacle::Wait
     {"not_connected", "it is not connected to the master"},
     {"not_subscribed", "it is not subscribed to that role"},
     {"suppressed", "it has suppressed them and has not called REVIVE since"},
-    {"deactivated", "a deactivation, a drain or a lost connection withholds"},
+    {"deactivated", "deactivated, drained and disconnected agents are not offered, which excludes"},
     {"not_whitelisted", "the whitelist excludes"},
     {"gpu_agent", "it lacks the capability GPU_RESOURCES, which it needs for"},
     {"remote_region", "it lacks the capability REGION_AWARE, which it needs for"},
     {"constraints", "its offer constraints exclude"},
-    {"too_small", "the smallest offer exceeds the total resources of"},
+    {"too_small", "the minimum offer size exceeds the total resources of"},
     {"nothing_free", "tasks and unanswered offers hold all resources of"},
-    {"too_little_free", "tasks and unanswered offers leave less than the smallest offer on"},
+    {"too_little_free", "tasks and unanswered offers leave less than the minimum offer size on"},
     {"reserved", "other roles have reserved what is free on"},
     {"missing_capability",
      "it lacks the capability to use the revocable, shared or refined resources of"},
     {"refused", "it has declined the free resources of"},
-    {"recently_offered", "in this allocation interval it has had an offer for"},
+    {"recently_offered", "it has already had an offer in this allocation interval for"},
     {"quota_limit", "a quota limit withholds the free resources of"},
-    {"max_offer", "the largest offer allowed is less than the smallest offer on"},
+    {"max_offer", "--max-offer leaves less than the minimum offer size on"},
     {"held_for_quota", "the quota guarantees of other roles need what is free on"},
 }};
 
@@ -54,7 +54,10 @@ Explanation explain_obstacle(const ClientDiagnosis& client, Time now) {
   const std::string because = "receives no offers because ";
   const OfferObstacle obstacle = main_obstacle(client);
   if (client.paused) {
-    return {"paused", because + "the new leader waits for agents to reregister, to keep quotas"};
+    return {
+        "paused",
+        because +
+            "the new leader waits for agents to reregister, so that it can keep quota guarantees"};
   }
   if (client.own.empty() && client.reasons.empty())
     return {"no_agents", because + "no agent is registered"};
@@ -70,14 +73,15 @@ Explanation explain_obstacle(const ClientDiagnosis& client, Time now) {
   const ObstacleDetails& example = client.reasons.back().classes.front().obstacle;
   if (obstacle == OfferObstacle::Limit && !example.bounds.empty()) {
     const RoleAmount& limit = example.bounds.front();
-    return {words.reason, because + "role '" + limit.role.str() +
-                              "' has reached its quota limit of " + std::string(limit.name.view()) +
-                              ":" + to_string(limit.amount)};
+    return {words.reason, because + "the quota limit " + std::string(limit.name.view()) + ":" +
+                              to_string(limit.amount) + " of role '" + limit.role.str() +
+                              "' leaves too little for an offer"};
   }
   std::string text = because + words.cause + " " + agents_concerned(client);
   if (obstacle == OfferObstacle::Refused && example.when) {
     const Duration left = client.next.value_or(*example.when) - now;
-    text += " for another " + std::to_string(std::max<std::int64_t>(left / seconds(1), 1)) + " s";
+    text += ", and its filter lasts for another " +
+            std::to_string(std::max<std::int64_t>(left / seconds(1), 1)) + " s";
   }
   return {words.reason, text};
 }

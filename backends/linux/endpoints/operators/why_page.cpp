@@ -45,7 +45,8 @@ class WhyPage {
     }
     if (id.empty()) {
       return refused(404, "Unknown task: " + task +
-                              "; if it has not been launched yet, ask about its framework");
+                              "; it is not launched yet (ask about its framework), or its agent is "
+                              "unreachable or gone");
     }
     const Explanation why = of_framework(*frameworks.front(), role);
     return page({why.reason, "task '" + task + "' is not known to the master, and " + why.text});
@@ -84,7 +85,7 @@ class WhyPage {
     if (task.kill_wanted || task.state == TaskState::Killing)
       return {{"killing", place + " and is being killed"}};
     if (task.state == TaskState::Running) return {{"running", place + " and is running"}};
-    return {{"starting", place + ", which is fetching its files or starting its container"}};
+    return {{"starting", place + " and waits for its files, its container or its executor"}};
   }
 
   [[nodiscard]] std::optional<Explanation> of_completed_task(const FrameworkRecord& owner,
