@@ -53,6 +53,17 @@ class Reads(ApiCase):
         self.assertEqual(master["master_info"]["port"], self.cluster.port)
         self.assertLessEqual(master["start_time"], master["elected_time"])
 
+    def test_each_answer_is_valid_protobuf(self) -> None:
+        stage_tasks(subscribed(self, self.cluster), range(1))
+        wait_until(lambda: self.api.get("GET_EXECUTORS")["executors"])
+        executor, = self.api.get("GET_EXECUTORS")["executors"]
+        self.assertEqual((executor["agent_id"], executor["executor_info"]["executor_id"]), (self.agent, {"value": "idle"}))
+        for name in ("HEALTH", "FLAGS", "VERSION", "METRICS", "LOGGING_LEVEL", "STATE", "AGENTS", "FRAMEWORKS", "EXECUTORS", "OPERATIONS",
+                     "TASKS", "ROLES", "WEIGHTS", "MASTER", "MAINTENANCE_STATUS", "MAINTENANCE_SCHEDULE", "QUOTA"):
+            answer = self.api.send("POST", "/api/v1", protoc("--encode=mesos.v1.master.Call", f"type: GET_{name}".encode()),
+                                   Content_Type=PROTOBUF, Accept=PROTOBUF)
+            self.assertIn(f"type: GET_{name}\nget_{name.lower()} {{", protoc("--decode=mesos.v1.master.Response", answer.body).decode())
+
     def test_the_state_has_tasks_frameworks_and_agents(self) -> None:
         framework = with_task(self, self.cluster, role="ads").info["id"]
         state = self.api.get("GET_STATE")

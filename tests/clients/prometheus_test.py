@@ -87,12 +87,16 @@ class Monitoring(unittest.TestCase):
         running, = prometheus.query('last_over_time(meseta_framework_tasks{state="running"}[5m])')
         self.assertEqual((running["metric"]["framework"], running["value"][1]), (ODD, "1"))
         panels = json.loads((MONITORING / "dashboard.json").read_text())["panels"]
-        queries = [target["expr"].replace("$__rate_interval", "5m") for panel in panels for target in panel["targets"]]
+        targets = [target for panel in panels for target in panel["targets"]]
+        queries = [target["expr"].replace("$__rate_interval", "5m") for target in targets]
         # Without its condition each rule has a result.
         queries += [re.sub(r"^absent| (==|>) [\d.]+$", "", rule["query"]) for rule in prometheus.rules()]
         for query in queries:
             with self.subTest(query):  # traffic_test.py has containers with networks.
                 wait_until(lambda query=query: prometheus.query(query) or "container_network_bytes_total" in query, 10)
+        for query, target in zip(queries, targets):
+            for series in prometheus.query(query):
+                self.assertLessEqual(set(re.findall(r"{{(\w+)}}", target["legendFormat"])), set(series["metric"]), query)
         wait_until(lambda: {(rule["health"], rule["state"]) for rule in prometheus.rules()} == {("ok", "inactive")})
 
     def test_any_name_of_a_framework_is_a_valid_label(self) -> None:

@@ -9,10 +9,10 @@ import unittest
 
 sys.path.insert(0, os.path.dirname(__file__))
 
-from agent_api import RECORDIO, TERMINAL, AgentApi, WithTask, call_of, record, stdin, window
+from agent_api import RECORDIO, TERMINAL, AgentApi, WithTask, call_of, protoc, record, stdin, window
 from cluster import RESOURCES, Daemon, started, wait_until
 from docker_tasks import Tasks
-from framework import JSON
+from framework import JSON, PROTOBUF
 
 MB = 1 << 20
 
@@ -24,6 +24,20 @@ class Sessions(WithTask):
         self.assertEqual(output.all(), (f"{self.name}\n".encode(), b"stderr\nstdout\n"))
         self.assertEqual(self.api.wait(container), 3 << 8)
         self.assertEqual(self.api.input(container).send(stdin(b"too late")).end(), 200)
+
+    def test_input_and_output_can_be_protobuf(self) -> None:
+        def call(kind: str, fields: str) -> bytes:
+            return protoc("encode", "Call", f"type: {kind} {kind.lower()} {{ {fields} }}".encode())
+
+        its = f'container_id {{ value: "binary" parent {{ value: "{self.parent["value"]}" }} }}'
+        launch = call("LAUNCH_NESTED_CONTAINER_SESSION", its + ' command { value: "head -c 2" }')
+        output = self.api.request(launch, Content_Type=PROTOBUF, Accept=RECORDIO, Message_Accept=PROTOBUF).getresponse()
+        records = [record(call("ATTACH_CONTAINER_INPUT", fields)) for fields in (
+            "type: CONTAINER_ID " + its, r'type: PROCESS_IO process_io { type: DATA data { type: STDIN data: "\377\0" } }')]
+        self.assertEqual(self.api.post(b"".join(records), Content_Type=RECORDIO, Message_Content_Type=PROTOBUF)[0], 200)
+        self.assertEqual(output.getheader("Message-Content-Type"), PROTOBUF)
+        messages = [protoc("decode", "ProcessIO", output.read(int(size))).split() for size in iter(output.readline, b"")]
+        self.assertIn(rb'type: DATA data { type: STDOUT data: "\377\000" }'.split(), messages)
 
     def test_only_empty_data_end_the_input(self) -> None:
         container, output = self.api.session(self.parent, "cat")
