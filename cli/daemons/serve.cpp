@@ -85,7 +85,7 @@ const Kind& agent_kind() {
 }
 
 const CommandLine& local_line() {
-  static const CommandLine kLine = with_master_security(with_options(
+  static const CommandLine kLine = with_container_access(with_master_security(with_options(
       {.command = "local",
        .summary = "Run a master and agents in one process on this computer.",
        .about =
@@ -93,7 +93,7 @@ const CommandLine& local_line() {
            "If it is started again with the same --work-dir, it continues where it stopped.",
        .flags = {kConfig, kAgents},
        .configurable = true},
-      local_kind().table, local_kind().options));
+      local_kind().table, local_kind().options)));
   return kLine;
 }
 
@@ -110,14 +110,14 @@ const CommandLine& master_line() {
 }
 
 const CommandLine& agent_line() {
-  static const CommandLine kLine = with_agent_security(with_options(
+  static const CommandLine kLine = with_container_access(with_agent_security(with_options(
       {.command = "agent",
        .summary = "Run an agent, which runs tasks on this computer.",
        .about = "Ctrl-C stops the agent. Checkpointed tasks keep running, and an agent that is "
                 "started again with the same --work-dir recovers them.",
        .flags = {kConfig, kMaster, kRecover},
        .configurable = true},
-      agent_kind().table, agent_kind().options));
+      agent_kind().table, agent_kind().options)));
   return kLine;
 }
 

@@ -6,6 +6,7 @@
 #include <sstream>
 #include <utility>
 
+#include "backends/linux/os/try.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/flags/json_flag.hpp"
 
@@ -76,18 +77,32 @@ CommandLine with(CommandLine line, std::initializer_list<List> lists) {
   return line;
 }
 
-Result<void> read_acl_admins(const Flags& flags, Security& security) {
-  const auto names = flags.get("acl-admins");
+tl::unexpected<Refusal> without_credentials(const std::string& flag) {
+  return refuse("--" + flag +
+                ": no client could authenticate; add --credentials, or for an agent "
+                "--http-credentials");
+}
+
+Result<void> read_principals(const Flags& flags, const std::string& flag,
+                             const Credentials& credentials, std::set<std::string>& to) {
+  const auto names = flags.get(flag);
   if (!names) return {};
-  if (security.credentials.empty()) {
-    return refuse("--acl-admins: no client could authenticate; add --credentials");
-  }
+  if (credentials.empty()) return without_credentials(flag);
   std::istringstream list(*names + ",");
   for (std::string name; std::getline(list, name, ',');) {
-    if (name.empty()) return invalid_value("--acl-admins", *names, "principals, as in 'ann,bob'");
-    security.acl_admins.insert(name);
+    if (name.empty()) return invalid_value("--" + flag, *names, "principals, as in 'ann,bob'");
+    to.insert(name);
   }
   return {};
+}
+
+Result<void> read_admins(const Flags& flags, Security& security) {
+  TRY(read_principals(flags, "acl-admins", security.credentials, security.acl_admins));
+  security.containers.executors = flags.has("executor-containers");
+  security.containers.all = flags.get("container-admins") == "*";
+  if (security.containers.all) return {};
+  return read_principals(flags, "container-admins", security.credentials,
+                         security.containers.admins);
 }
 
 // Refuses a daemon that other computers can reach if it would not authenticate all clients that can
@@ -103,6 +118,8 @@ Result<void> check_exposure(const Flags& flags, const Daemon::Options& options) 
   if (options.master.empty()) {
     need(security.frameworks, "--authenticate-frameworks");
     need(security.agents, "--authenticate-agents");
+  }
+  if (options.master.empty() || security.containers.all) {
     need(security.writers, "--authenticate-http-readwrite");
   }
   if (options.agents > 0) need(security.readers, "--authenticate-http-readonly");
@@ -139,6 +156,21 @@ CommandLine with_agent_security(CommandLine line) {
                tls_flags(),
                authentication_flags("http-credentials", {}, "containers or the log level"),
                {client_certificate_flag()}});
+}
+
+CommandLine with_container_access(CommandLine line) {
+  const List flags{
+      {.name = "container-admins",
+       .value = "NAMES",
+       .help = "Principals that may run programs through the agent's operator API, as 'meseta "
+               "exec' does, separated by commas. '*' is every client. Only --acls keep them from "
+               "running programs as root.",
+       .standard = "none, but '*' for 'meseta local' without authentication and ACLs",
+       .group = kAccess},
+      {.name = "executor-containers",
+       .help = "Let custom executors launch and use containers that are nested in their own.",
+       .group = kAccess}};
+  return with(std::move(line), {flags});
 }
 
 CommandLine with_master_security(CommandLine line) {
@@ -207,13 +239,9 @@ Result<void> read_security(const Flags& flags, Daemon::Options& options) {
   security.writers = flags.has("authenticate-http-readwrite");
   for (const char* const name : {"authenticate-frameworks", "authenticate-agents",
                                  "authenticate-http-readonly", "authenticate-http-readwrite"}) {
-    if (flags.has(name) && security.credentials.empty()) {
-      return refuse("--" + std::string(name) +
-                    ": no client could authenticate; add --credentials, or for an agent "
-                    "--http-credentials");
-    }
+    if (flags.has(name) && security.credentials.empty()) return without_credentials(name);
   }
-  if (auto read = read_acl_admins(flags, security); !read) return read;
+  TRY(read_admins(flags, security));
   auto caller = caller_of(flags);
   if (!caller) return tl::unexpected(caller.error());
   if (caller->tls && caller->tls->options().certificate.empty()) {

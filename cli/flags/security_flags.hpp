@@ -10,6 +10,8 @@ namespace meseta::cli {
 
 // The line with the security flags added that a master, an agent, or a mere client has.
 [[nodiscard]] CommandLine with_master_security(CommandLine line);
+// For a process with agents: which clients may run programs through their operator API.
+[[nodiscard]] CommandLine with_container_access(CommandLine line);
 [[nodiscard]] CommandLine with_agent_security(CommandLine line);
 [[nodiscard]] CommandLine with_client_security(CommandLine line);
 

@@ -8,7 +8,7 @@ import unittest
 
 sys.path.insert(0, os.path.dirname(__file__))
 
-from agent_api import SMALL, AgentApi, Json, new_id
+from agent_api import SMALL, AgentApi, Json, call_of, new_id
 from cluster import RESOURCES, Cluster, Daemon, closed_port, meseta, started, wait_until
 from docker_tasks import Tasks
 from framework import basic
@@ -36,7 +36,9 @@ VIEWS = {"view_frameworks": "GET_FRAMEWORKS", "view_executors": "GET_EXECUTORS",
          "view_containers": "GET_CONTAINERS"}
 # For each action there is a principal of the same name that lacks only that.
 ACTIONS = sorted({action for row in TABLE for action in row[2]} | {*VIEWS, "view_standalone_containers"})
-CREDENTIALS = json.dumps({"credentials": [{"principal": name, "secret": "s"} for name in ("admin", "guest", *ACTIONS)]})
+ADMINS = ("admin", "guest", *ACTIONS)
+CREDENTIALS = json.dumps({"credentials": [{"principal": name, "secret": "s"} for name in (*ADMINS, "writer")]})
+EXECUTOR = {"value": "echo ${PWD##*/} $MESOS_EXECUTOR_AUTHENTICATION_TOKEN; sleep 600"}
 
 
 def setUpModule() -> None:
@@ -55,6 +57,7 @@ class Decisions(unittest.TestCase):
         self.master = started(self, Daemon("master", "--allocation-interval", "20ms"))
         self.agent = started(self, Daemon("agent", "--master", f"127.0.0.1:{self.master.port}", *RESOURCES, "--acls", acls(),
                                           "--http-credentials", CREDENTIALS, "--authenticate-http-readwrite",
+                                          "--container-admins", ",".join(ADMINS), "--executor-containers",
                                           "--authenticate-http-readonly", "--executor-registration-timeout", "10mins"))
         os.chmod(self.agent.folder.name, 0o755)
         self.framework = Tasks(self, self.master, checkpoint=False)
@@ -65,7 +68,7 @@ class Decisions(unittest.TestCase):
         return AgentApi(self, self.agent.port, authorization=basic(principal, secret))
 
     def start_executor(self, name: str) -> tuple[Json, AgentApi]:
-        command = {"value": "echo ${PWD##*/} $MESOS_EXECUTOR_AUTHENTICATION_TOKEN; sleep 600", "user": "nobody"}
+        command = {**EXECUTOR, "user": "nobody"}
         self.framework.start(name, executor={"executor_id": {"value": name}, "command": command, "resources": SMALL})
         value, token = self.agent.first_line(name).split()
         wait_until(lambda: self.admin.output({"value": value}).response.status == 200)
@@ -93,6 +96,7 @@ class Decisions(unittest.TestCase):
             callers = {"anonymous": (AgentApi(self, self.agent.port), 401), "wrong secret": (self.client("admin", "x"), 401),
                        "wrong token": (AgentApi(self, self.agent.port, authorization="Bearer x"), 401),
                        "executor": (self.executor, 200 if by_executor else 403), "other executor": (other, 403),
+                       "no admin": (self.client("writer"), 403),
                        **{name: (self.client(name), 403 if name in actions else 200) for name in ACTIONS if "view" not in name}}
             for name, (caller, expected) in callers.items():
                 self.assertEqual(self.decision(caller, call, self.parent if nested else None), expected, (name, call, nested))
@@ -118,27 +122,70 @@ class Decisions(unittest.TestCase):
     def test_exec_says_why_it_is_refused(self) -> None:
         self.framework.start("task", "sleep 600")
         self.framework.running("task")
-        for name, status, text in (("admin", 0, ""), ("unknown", 2, "invalid"), ("attach_containers_input", 2, "Not authorized")):
+        for name, status, text in (("admin", 0, ""), ("unknown", 2, "invalid"), ("attach_containers_input", 2, "Not authorized"),
+                                   ("writer", 2, "--container-admins")):
             done = meseta("exec", "task", "-i", "--", "true", MESETA_MASTER=f"127.0.0.1:{self.master.port}",
                           MESETA_CREDENTIAL=json.dumps({"principal": name, "secret": "s"}))
             self.assertEqual((done.returncode, text in done.stderr), (status, True), done.stderr)
 
 
 class Exposure(unittest.TestCase):
-    def statuses(self, daemon: Daemon) -> list[int]:
-        """Of a launch without and with a credential."""
-        started(self, daemon)
+    def launches(self, daemon: Daemon, *logins: str) -> list[int]:
         return [AgentApi(self, daemon.port, authorization=login).status(
-            "LAUNCH_CONTAINER", container_id=new_id(), command=TRUE, resources=SMALL) for login in ("", basic("admin", "s"))]
+            "LAUNCH_CONTAINER", container_id=new_id(), command=TRUE, resources=SMALL) for login in logins]
 
-    def test_programs_run_without_authentication_only_if_the_operator_wants_that(self) -> None:
-        public = ("--ip", "0.0.0.0")
-        readers = ("--http-credentials", CREDENTIALS, "--authenticate-http-readonly")
-        for flags, expected in (((), [200, 200]), ((*public, "--insecure"), [200, 200]), ((*public, *readers), [403, 403]),
-                                ((*public, *readers, "--authenticate-http-readwrite"), [401, 200]),
-                                (("--credential", '{"principal": "a", "secret": "s"}'), [403, 403])):
-            self.assertEqual(self.statuses(Daemon("agent", "--master", f"127.0.0.1:{closed_port(self)}", *flags)), expected, flags)
-        self.assertEqual(self.statuses(Cluster("--credentials", CREDENTIALS, "--authenticate-frameworks")), [403, 403])
+    def statuses(self, daemon: Daemon) -> list[int]:
+        """Of a launch without a credential, by `writer`, and by `admin`."""
+        return self.launches(started(self, daemon), "", basic("writer", "s"), basic("admin", "s"))
+
+    def agent(self, *flags: str) -> Daemon:
+        return Daemon("agent", "--master", f"127.0.0.1:{closed_port(self)}", "--http-credentials", CREDENTIALS, *flags)
+
+    def test_an_agent_runs_programs_only_for_its_admins(self) -> None:
+        public, writers = ("--ip", "0.0.0.0"), "--authenticate-http-readwrite"
+        for flags, expected in (((), [403] * 3), ((*public, "--insecure"), [403] * 3), ((writers,), [403] * 3),
+                                ((*public, "--authenticate-http-readonly"), [403] * 3), (("--executor-containers",), [403] * 3),
+                                (("--container-admins", "x,admin"), [401, 403, 200]), (("--container-admins", "*"), [200] * 3),
+                                (("--container-admins", "*", writers), [401, 200, 200])):
+            with self.subTest(flags):
+                self.assertEqual(self.statuses(self.agent(*flags)), expected)
+
+    def test_a_local_cluster_runs_them_for_all_only_if_all_can_launch_any_task(self) -> None:
+        no_frameworks = json.dumps({"register_frameworks": [{"principals": NONE, "roles": {"type": "ANY"}}]})
+        for flags, expected in (((), [200] * 3), (("--acls", no_frameworks), [403] * 3), (("--authenticate-frameworks",), [403] * 3),
+                                (("--authenticate-frameworks", "--authenticate-http-readwrite"), [403] * 3),
+                                (("--container-admins", "admin"), [401, 403, 200])):
+            with self.subTest(flags):
+                self.assertEqual(self.statuses(Cluster("--credentials", CREDENTIALS, *flags)), expected)
+
+    def test_acls_that_are_set_at_run_time_turn_the_calls_off(self) -> None:
+        cluster = Cluster("--credentials", CREDENTIALS, "--acl-admins", "admin")
+        self.assertEqual(self.statuses(cluster), [200] * 3)
+        acls = json.dumps({"register_frameworks": [{"principals": NONE, "roles": {"type": "ANY"}}]})
+        done = meseta("acls", "set", acls, MESETA_MASTER=f"127.0.0.1:{cluster.port}",
+                      MESETA_CREDENTIAL='{"principal": "admin", "secret": "s"}')
+        self.assertEqual((done.stderr, self.launches(cluster, "")), ("", [403]))
+
+    def test_without_flags_exec_and_executors_are_told_which_flag_is_missing(self) -> None:
+        master = started(self, Daemon("master", "--allocation-interval", "20ms"))
+        agent = started(self, Daemon("agent", "--master", f"127.0.0.1:{master.port}", *RESOURCES))
+        framework = Tasks(self, master, checkpoint=False)
+        framework.start("task", "sleep 600")
+        framework.running("task")
+        done = meseta("exec", "task", "--", "true", MESETA_MASTER=f"127.0.0.1:{master.port}")
+        self.assertEqual((done.returncode, "start the agent with --container-admins" in done.stderr), (2, True), done.stderr)
+        framework.start("own", executor={"executor_id": {"value": "own"}, "command": EXECUTOR, "resources": SMALL})
+        value, token = agent.first_line("own").split()
+        status, body = AgentApi(self, agent.port, authorization="Bearer " + token).post(
+            call_of("LAUNCH_NESTED_CONTAINER", container_id=new_id({"value": value}), command=TRUE))
+        self.assertEqual((status, b"--executor-containers" in body), (403, True), body)
+
+    def test_flags_that_would_admit_strangers_or_no_client_are_refused(self) -> None:
+        public = ("--ip", "0.0.0.0", "--http-credentials", CREDENTIALS, "--authenticate-http-readonly")
+        for flags, error in (((*public, "--container-admins", "*"), "add --authenticate-http-readwrite"),
+                             ((*public, "--container-admins", "a,"), "expected principals"),
+                             (("--container-admins", "admin"), "no client could authenticate")):
+            self.assertIn(error, meseta("agent", "--master", f"127.0.0.1:{closed_port(self)}", *flags).stderr)
 
 
 if __name__ == "__main__":

@@ -122,7 +122,7 @@ class Sessions(WithTask):
 class Restart(unittest.TestCase):
     def test_the_terminal_of_a_task_outlives_clients_and_agents(self) -> None:
         master = started(self, Daemon("master"))
-        agent = started(self, Daemon("agent", "--master", f"127.0.0.1:{master.port}", *RESOURCES))
+        agent = started(self, Daemon("agent", "--master", f"127.0.0.1:{master.port}", "--container-admins", "*", *RESOURCES))
         framework, api = Tasks(self, master), AgentApi(self, agent.port)
         framework.start("shell", "exec sh", container=TERMINAL)
         task = framework.running("shell")["container_status"]["container_id"]

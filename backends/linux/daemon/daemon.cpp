@@ -86,7 +86,8 @@ Daemon::Daemon(Options options, const Containerizers::Factory& containerizers)
              master_, agents_.agents(), agents_.launcher()),
       daemon_calls_(reactor_, pages_, master_.authorizer(), {readers_, operator_login(options_)}),
       agent_api_({reactor_, log_, agents_.launcher(), agents_.executors(), master_.authorizer(),
-                  daemon_calls_, pages_.info(), options_.security, options_.master.empty()}),
+                  daemon_calls_, pages_.info(), options_.security,
+                  options_.master.empty() ? &master_.options().acls : nullptr}),
       http_(
           reactor_,
           [this](const HttpRequest& request, const std::shared_ptr<HttpExchange>& exchange) {

@@ -19,6 +19,14 @@ struct Security {
   bool executors = false;            // Without this, executors on this computer need no token.
   Caller caller;                     // The daemon's server uses the same TLS.
   std::set<std::string> acl_admins;  // The principals that may replace the ACLs of a master.
+
+  // Which clients may launch and use containers through the operator API of an agent.
+  struct ContainerClients {
+    std::set<std::string> admins;  // These principals may.
+    bool all = false;              // Every client that may change something counts as an admin.
+    bool executors = false;        // Custom executors may, inside their own containers.
+  };
+  ContainerClients containers;
 };
 
 }  // namespace meseta

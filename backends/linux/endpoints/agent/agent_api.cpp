@@ -15,23 +15,14 @@ bool sends_records(const HttpRequest& head) {
          same_name(type.substr(0, type.find_first_of("; ")), kRecordIoType);
 }
 
-// An agent on a public address has `readers`, unless it requires certificates or is --insecure.
-bool is_protected_cluster(const Security& security, bool has_master) {
-  const auto& tls = security.caller.tls;
-  const bool master_may_need_certificates = !has_master && tls && !tls->options().require_client;
-  return security.frameworks || security.agents || security.readers || security.executors ||
-         !security.caller.authorization.empty() || master_may_need_certificates;
-}
-
 }  // namespace
 
 AgentApi::AgentApi(const Options& options)
     : options_(options),
       containers_(options.reactor, options.launcher),
       container_calls_(options.reactor, options.log, containers_,
-                       ContainerAccess({"mesos-agent-readwrite", options.security.writers},
-                                       is_protected_cluster(options.security, options.has_master),
-                                       options.executors, options.authorizer)) {}
+                       ContainerAccess(options.security, options.master_acls, options.executors,
+                                       options.authorizer)) {}
 
 void AgentApi::add(NodeId node, const Agent& agent, const std::string& work) {
   agents_.emplace_back(node, &agent);
@@ -48,7 +39,7 @@ const AgentApi::Member* AgentApi::agent_of(const HttpRequest& request) const {
 }
 
 bool AgentApi::only_for_agents(const HttpRequest& head) const {
-  return !options_.has_master || head.path.starts_with("/slave(") ||
+  return options_.master_acls == nullptr || head.path.starts_with("/slave(") ||
          (!agents_.empty() && sends_records(head));
 }
 

@@ -28,7 +28,7 @@ class AgentApi {
     DaemonCalls& daemon_calls;
     const DaemonInfo& info;
     const Security& security;
-    bool has_master;
+    const Acls* master_acls;  // Null if the process has no master.
   };
   explicit AgentApi(const Options& options);
 

@@ -1,22 +1,42 @@
 #include "backends/linux/endpoints/agent/container_access.hpp"
 
 #include "backends/linux/endpoints/daemon_calls.hpp"
+#include "backends/linux/net/login.hpp"
 #include "engine/authorizer/nested_launch.hpp"
 
 namespace meseta {
 
+bool ContainerAccess::is_open_to_all() const {
+  if (security_.containers.all) return !security_.writers;
+  const bool authenticates = security_.frameworks || security_.agents || security_.readers ||
+                             security_.writers || security_.executors;
+  return security_.containers.admins.empty() && !authenticates && master_acls_ != nullptr &&
+         *master_acls_ == Acls();
+}
+
 tl::expected<Subject, HttpResponse> ContainerAccess::authenticate(
     const HttpRequest& request) const {
+  const Security::ContainerClients& clients = security_.containers;
+  const auto forbidden = [](const std::string& why) { return tl::unexpected(refused(403, why)); };
   if (const auto container = executors_.container_of(request)) {
-    return Subject{.claims = {Label{Text("cid"), Text(*container)}}};
+    if (clients.executors || is_open_to_all())
+      return Subject{.claims = {Label{Text("cid"), Text(*container)}}};
+    return forbidden(
+        "Calls of executors on containers are turned off; start the agent with "
+        "--executor-containers");
   }
-  if (protected_cluster_ && !writers_.required) {
-    return tl::unexpected(refused(
-        403,
-        "Calls on containers are turned off: this cluster uses authentication, but the agent "
-        "does not authenticate operators; start it with --authenticate-http-readwrite"));
+  if (is_open_to_all()) return subject_of(request);
+  if (!clients.all && clients.admins.empty()) {
+    return forbidden(
+        "Calls on containers are turned off; start the agent with --container-admins, and name the "
+        "principals that may run programs on it");
   }
-  return writers_.authenticate(request).map([&](const auto&) { return subject_of(request); });
+  const auto principal = Login{"mesos-agent-readwrite", true}.authenticate(request);
+  if (!principal) return tl::unexpected(principal.error());
+  if (clients.all || clients.admins.contains(**principal)) return subject_of(request);
+  return forbidden(
+      "Not authorized for calls on containers: expected a principal of the agent's "
+      "--container-admins");
 }
 
 std::optional<HttpResponse> ContainerAccess::denial(const Subject& caller,

@@ -1,10 +1,12 @@
 // ContainerAccess is the permission to launch and use containers through an agent's operator API.
 //
-// These calls run programs as any user, so they are never easier to make than to launch a task:
-//   1. A process that has any sign of a cluster with authentication refuses them to all operators,
-//      unless it authenticates operators that change something.
-//   2. To launch a container, or to send input to one, also needs `run_tasks` for its user.
-//   3. The token of an executor allows containers in its own, as its own user.
+// These calls run programs as any user, and an agent does not know the rules of a remote master.
+//   1. Only the clients of Security::containers can make them. If that names none, all clients can
+//      where they could launch any task, too: the master is in this process, and has neither
+//      authentication nor ACLs.
+//   2. The ACLs apply as well. To launch a container, or to send input to one, also needs
+//      `run_tasks` for its user.
+//   3. The token of an executor allows only containers in its own, as its own user.
 #pragma once
 
 #include <optional>
@@ -12,18 +14,18 @@
 
 #include "api/agent_call.hpp"
 #include "backends/linux/endpoints/executor_endpoint.hpp"
-#include "backends/linux/net/login.hpp"
+#include "backends/linux/net/security.hpp"
 #include "engine/authorizer/authorizer.hpp"
 
 namespace meseta {
 
 class ContainerAccess {
  public:
-  // `protected_cluster`: see rule 1. The references must outlive it.
-  ContainerAccess(Login writers, bool protected_cluster, const ExecutorEndpoint& executors,
-                  const Authorizer& authorizer)
-      : writers_(std::move(writers)),
-        protected_cluster_(protected_cluster),
+  // All must outlive it. `master_acls`: the present ones of the master; null if that is remote.
+  ContainerAccess(const Security& security, const Acls* master_acls,
+                  const ExecutorEndpoint& executors, const Authorizer& authorizer)
+      : security_(security),
+        master_acls_(master_acls),
         executors_(executors),
         authorizer_(authorizer) {}
 
@@ -37,13 +39,14 @@ class ContainerAccess {
                                                    const std::string& user) const;
 
  private:
+  [[nodiscard]] bool is_open_to_all() const;
   [[nodiscard]] bool allows(const Subject& caller, const api::AgentCall& call,
                             const Text& user) const;
   [[nodiscard]] bool allows_nested_launch(const Subject& caller, const api::AgentCall& call,
                                           const Text& parent_user) const;
 
-  Login writers_;
-  bool protected_cluster_;
+  const Security& security_;
+  const Acls* master_acls_;
   const ExecutorEndpoint& executors_;
   const Authorizer& authorizer_;
 };

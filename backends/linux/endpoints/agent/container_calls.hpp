@@ -3,7 +3,6 @@
 
 #include <map>
 #include <memory>
-#include <utility>
 
 #include "backends/linux/endpoints/agent/container_access.hpp"
 #include "backends/linux/endpoints/agent/output_feed.hpp"
@@ -18,8 +17,8 @@ class ContainerCalls {
 
   // The references must outlive it.
   ContainerCalls(Reactor& reactor, EventLog& log, NamedContainers& containers,
-                 ContainerAccess access)
-      : reactor_(reactor), log_(log), containers_(containers), access_(std::move(access)) {}
+                 const ContainerAccess& access)
+      : reactor_(reactor), log_(log), containers_(containers), access_(access) {}
 
   // `agent`: for a new standalone container. Others are found on all agents of the process.
   void handle(const api::AgentCall& call, NodeId agent, const HttpRequest& request,
