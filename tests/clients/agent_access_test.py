@@ -180,6 +180,16 @@ class Exposure(unittest.TestCase):
             call_of("LAUNCH_NESTED_CONTAINER", container_id=new_id({"value": value}), command=TRUE))
         self.assertEqual((status, b"--executor-containers" in body), (403, True), body)
 
+    def test_a_call_is_refused_where_its_page_is(self) -> None:
+        level = {"level": 1, "duration": {"nanoseconds": 1}}
+        only_readers = started(self, self.agent("--authenticate-http-readonly"))
+        self.assertEqual([AgentApi(self, only_readers.port, authorization=login).status("SET_LOGGING_LEVEL", **level)
+                          for login in ("", basic("admin", "s"))], [401, 200])
+        for path, expected in (("/containers", [403, 200]), ("/logging/toggle", [200, 403])):
+            acls = json.dumps({"get_endpoints": [{"principals": NONE, "paths": {"values": [path]}}]})
+            api = AgentApi(self, started(self, self.agent("--acls", acls)).port)
+            self.assertEqual([api.status("GET_CONTAINERS"), api.status("SET_LOGGING_LEVEL", **level)], expected)
+
     def test_flags_that_would_admit_strangers_or_no_client_are_refused(self) -> None:
         public = ("--ip", "0.0.0.0", "--http-credentials", CREDENTIALS, "--authenticate-http-readonly")
         for flags, error in (((*public, "--container-admins", "*"), "add --authenticate-http-readwrite"),

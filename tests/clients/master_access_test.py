@@ -60,7 +60,7 @@ TABLE = [
     (("GET", "/metrics/snapshot", b""), "get_endpoints", 200),
     (api("LIST_FILES", path="/frameworks/first/executors/web/runs/latest"), "access_sandboxes", 200),
     (api("READ_FILE", path="/frameworks/first/executors/web/runs/latest/stdout", offset=0), "access_sandboxes", 200),
-    (api("SET_LOGGING_LEVEL", level=0, duration={"nanoseconds": 1}), "set_log_level", 200),
+    (api("SET_LOGGING_LEVEL", level=0, duration={"nanoseconds": 1}), "set_log_level get_endpoints", 200),
     (api("UPDATE_WEIGHTS", weight_infos=WEIGHTS), "update_weights", 200),
     (("PUT", "/weights", WEIGHTS), "update_weights", 200),
     (api("SET_QUOTA", quota_request=OLDER_QUOTA), "update_quotas", 200),

@@ -70,7 +70,8 @@ bool DaemonCalls::handle(const HttpRequest& request, CallEncodings encodings,
 void DaemonCalls::answer(const api::DaemonCall& call, const HttpRequest& request,
                          api::Encoding encoding, const std::shared_ptr<HttpExchange>& exchange) {
   if (call.type != DaemonCallType::GetHealth && call.type != DaemonCallType::GetVersion) {
-    const bool writes = call.type == DaemonCallType::SetLoggingLevel;
+    // As for /logging/toggle, a client that sets the level must also pass as a reader.
+    const bool writes = call.type == DaemonCallType::SetLoggingLevel && logins_.writers.required;
     const auto identity = (writes ? logins_.writers : logins_.readers).authenticate(request);
     if (!identity) return exchange->answer(identity.error());
   }
@@ -104,7 +105,8 @@ void DaemonCalls::answer(const api::DaemonCall& call, const HttpRequest& request
 }
 
 HttpResponse DaemonCalls::set_level(const api::DaemonCall& call, const Subject& caller) {
-  if (!authorizer_.permits(caller, Action::SetLogLevel, {})) {
+  if (!authorizer_.permits(caller, Action::SetLogLevel, {}) ||
+      !authorizer_.permits(caller, Action::GetEndpoints, {.value = Text("/logging/toggle")})) {
     return refused(403, "Not authorized to set the logging level");
   }
   if (call.duration < Duration{} || call.duration > LogToggle::kSpanMax) {

@@ -88,6 +88,10 @@ void AgentApi::show(const api::AgentCall& call, const HttpRequest& request, api:
     return exchange->answer(encoded_response(
         api::agent_response(call.type, reader.contents(node, options_.info), encoding), encoding));
   }
+  if (!options_.authorizer.permits(subject_of(request), Action::GetEndpoints,
+                                   {.value = Text("/containers")})) {
+    return exchange->answer(refused(403, "Not authorized to get /containers"));
+  }
   const auto listing = std::make_shared<const AgentReader::Listing>(
       reader.containers(call, node, options_.launcher, containers_));
   std::vector<TaskId> tasks;
