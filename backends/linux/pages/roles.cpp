@@ -54,7 +54,7 @@ void write_role(const Page& page, const Text& name, const ShownRole& role) {
   for (const FrameworkId framework : role.frameworks) json.text(name_of(page, framework));
   json.close();
   json.key("resources");
-  write_resources(role.allocated + role.offered, json);
+  write_resources(role.allocated, json);
   json.key("offered");
   write_resources(role.offered, json);
   json.key("allocated");
