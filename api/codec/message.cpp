@@ -9,62 +9,77 @@ namespace meseta::api {
 
 namespace {
 
-// A value of two bytes can take 200 in memory, so the size of a body is no sufficient limit.
-constexpr std::size_t kCallValuesMax = 4'000'000;
+// An object of two bytes can take 200 in memory and any other value 50, so the size of a body is no
+// sufficient limit. These have room for an ACCEPT of 100,000 tasks that fills the body.
+constexpr std::size_t kCallValuesMax = 16'000'000;
+constexpr std::size_t kCallObjectsMax = 4'000'000;
+constexpr int kSmallTypeFieldsMax = 4;  // Ids, labels and variables cost little more than a text.
+
+struct CallSize {
+  std::size_t values = 0;
+  std::size_t objects = 0;  // Among them.
+};
 
 // Each value but the outermost follows one of three characters. An empty list or object counts
 // twice.
-std::size_t json_values(std::string_view text) {
-  std::size_t values = 0;
+void measure_json(std::string_view text, CallSize& size) {
   bool quoted = false;
   for (std::size_t i = 0; i < text.size(); ++i) {
     const char c = text[i];
     if (c == '\\') ++i;
     if (c == '"') quoted = !quoted;
-    if (!quoted && (c == ',' || c == '[' || c == '{')) ++values;
+    if (!quoted && (c == ',' || c == '[' || c == '{')) ++size.values;
+    if (!quoted && c == '{') ++size.objects;
   }
-  return values;
 }
 
-// Bytes that cannot be read count as values, and so do those of groups, which the API does not
+// Bytes that cannot be read count as objects, and so do those of groups, which the API does not
 // have.
-std::size_t protobuf_values(std::string_view bytes, const google::protobuf::Descriptor& type,
-                            int depth) {
+void measure_protobuf(std::string_view bytes, const google::protobuf::Descriptor& type, int depth,
+                      CallSize& size) {
   using Format = google::protobuf::internal::WireFormatLite;
   using Input = google::protobuf::io::CodedInputStream;
-  if (depth > Input::GetDefaultRecursionLimit()) return bytes.size();
   Input input(reinterpret_cast<const std::uint8_t*>(bytes.data()), static_cast<int>(bytes.size()));
-  std::size_t values = 0;
   std::size_t read = 0;
   while (const std::uint32_t tag = input.ReadTag()) {
+    if (depth > Input::GetDefaultRecursionLimit()) break;
     const auto* const field = type.FindFieldByNumber(Format::GetTagFieldNumber(tag));
     if (Format::GetTagWireType(tag) == Format::WIRETYPE_LENGTH_DELIMITED) {
-      int size = 0;
-      if (!input.ReadVarintSizeAsInt(&size) || !input.Skip(size)) break;
-      if (field != nullptr && field->message_type() != nullptr) {
-        values += protobuf_values(bytes.substr(input.CurrentPosition() - size, size),
-                                  *field->message_type(), depth + 1);
+      int length = 0;
+      if (!input.ReadVarintSizeAsInt(&length) || !input.Skip(length)) break;
+      if (const auto* const inner = field == nullptr ? nullptr : field->message_type()) {
+        if (inner->field_count() > kSmallTypeFieldsMax) ++size.objects;
+        measure_protobuf(bytes.substr(input.CurrentPosition() - length, length), *inner, depth + 1,
+                         size);
       }
     } else if (Format::GetTagWireType(tag) == Format::WIRETYPE_START_GROUP ||
                !Format::SkipField(&input, tag)) {
       break;
     }
-    ++values;
+    ++size.values;
     read = input.CurrentPosition();
   }
-  return values + bytes.size() - read;
+  size.objects += bytes.size() - read;
+}
+
+Result<void> check_call_size(std::string_view body, Encoding encoding,
+                             const google::protobuf::Descriptor& type) {
+  if (body.size() <= kCallObjectsMax) return {};
+  CallSize size;
+  encoding == Encoding::Json ? measure_json(body, size) : measure_protobuf(body, type, 0, size);
+  const auto too_many = [&](const std::string& what, std::size_t most) {
+    return refuse("too many " + what + ": expected at most " + std::to_string(most) + " in a " +
+                  type.full_name());
+  };
+  if (size.objects > kCallObjectsMax) return too_many("objects", kCallObjectsMax);
+  if (size.values > kCallValuesMax) return too_many("values", kCallValuesMax);
+  return {};
 }
 
 }  // namespace
 
 Result<void> parse(std::string_view body, Encoding encoding, google::protobuf::Message& to) {
-  if (body.size() > kCallValuesMax &&
-      (encoding == Encoding::Json
-           ? json_values(body)
-           : protobuf_values(body, *to.GetDescriptor(), 0)) > kCallValuesMax) {
-    return refuse("too many values: expected at most " + std::to_string(kCallValuesMax) +
-                  " fields and items in a " + to.GetTypeName());
-  }
+  if (auto fits = check_call_size(body, encoding, *to.GetDescriptor()); !fits) return fits;
   if (encoding == Encoding::Json) return from_json(body, to);
   if (!to.ParsePartialFromArray(body.data(), static_cast<int>(body.size()))) {
     return refuse("invalid protobuf: expected a " + to.GetTypeName());

@@ -13,12 +13,13 @@ import unittest
 sys.path.insert(0, os.path.dirname(__file__))
 
 from cluster import Cluster, run_task, started, wait_until
-from framework import JSON, PROTOBUF
+from framework import JSON, PROTOBUF, scalar
 
 MB = 1 << 20
 IDLE = 10_000
 KEEPALIVE = "02"  # The timer that ends connections to a lost computer.
-VALUES_MAX = 4_000_000
+VALUES_MAX = 16_000_000
+OBJECTS_MAX = 4_000_000
 
 
 def post(path: str, length: int) -> bytes:
@@ -90,19 +91,29 @@ class BoundedMemory(unittest.TestCase):
                 self.connected(post("/api/v1/scheduler", 60 * MB)).sendall(part)
         self.assert_served_within(600)
 
-    def test_huge_calls_of_tiny_values(self) -> None:
-        def answer(kind: str, body: bytes) -> str:
-            with contextlib.closing(self.cluster.framework().connect()) as connection:
-                connection.request("POST", "/api/v1/scheduler", body, {"Content-Type": kind})
-                return connection.getresponse().read(1000).decode()
+    def answer(self, kind: str, body: bytes) -> str:
+        with contextlib.closing(self.cluster.framework().connect()) as connection:
+            connection.request("POST", "/api/v1/scheduler", body, {"Content-Type": kind})
+            return connection.getresponse().read(1000).decode()
 
-        self.assertIn("too many values", answer(JSON, b'{"accept":{"operations":[' + b"{}," * VALUES_MAX + b"{}]}}"))
-        self.assertEqual(answer(JSON, b'{"accept":{"offer_ids":[' + b"{}," * 100_000 + b"{}]}}").count("offer_ids"), 1)
+    def test_huge_calls_of_tiny_values(self) -> None:
+        self.assertIn("too many objects", self.answer(JSON, b'{"accept":{"operations":[' + b"{}," * OBJECTS_MAX + b"{}]}}"))
+        self.assertIn("too many values", self.answer(JSON, b'{"a":[' + b"1," * VALUES_MAX + b"1]}"))
+        self.assertEqual(self.answer(JSON, b'{"accept":{"offer_ids":[' + b"{}," * 100_000 + b"{}]}}").count("offer_ids"), 1)
         for values in (VALUES_MAX, VALUES_MAX + 1):
-            self.assertEqual("too many values" in answer(PROTOBUF, b"\x10\x05" * values), values > VALUES_MAX)
+            self.assertEqual("too many values" in self.answer(PROTOBUF, b"\x10\x05" * values), values > VALUES_MAX)
         operations = b"\x22\x80\x80\x80\x04" + b"\x12\x00" * (4 * MB)  # In an `accept` of 8 MB.
-        self.assertIn("too many values", answer(PROTOBUF, operations))
-        self.assert_served_within(150)
+        self.assertIn("too many objects", self.answer(PROTOBUF, operations))
+        self.assert_served_within(250)
+
+    def test_the_limits_leave_room_for_the_most_tasks_that_a_call_can_launch(self) -> None:
+        variables = [{"name": f"V{number}", "value": "1"} for number in range(10)]
+        task = {"name": "t", "task_id": {"value": "t"}, "agent_id": {"value": "a"}, "resources": [scalar("cpus", 1), scalar("mem", 1)],
+                "command": {"value": "true", "environment": {"variables": variables}}}
+        call = {"type": "ACCEPT", "framework_id": {"value": "unknown"},
+                "accept": {"operations": [{"type": "LAUNCH", "launch": {"task_infos": ["TASKS"]}}]}}
+        short, tasks = json.dumps(call).encode(), [json.dumps(task, separators=(",", ":")).encode()] * 100_000
+        self.assertEqual(*(self.answer(JSON, short.replace(b'"TASKS"', b",".join(some))) for some in (tasks, tasks[:1])))
 
     def test_readers_that_do_not_read_a_large_page(self) -> None:
         for _ in range(12):
