@@ -5,6 +5,7 @@
 #include "backends/linux/os/try.hpp"
 #include "cli/cluster/cluster.hpp"
 #include "cli/cluster/container_table.hpp"
+#include "cli/cluster/master_query.hpp"
 #include "cli/cluster/refresh.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/flags/security_flags.hpp"
@@ -27,6 +28,7 @@ const CommandLine kContainersLine{
                .help = "Agent address, or unix://FILE for a socket. The second agent of 'meseta "
                        "local' is slave(2)@HOST:PORT.",
                .standard = kLocalAgent},
+              request_timeout_flag("Time to wait for the agent."),
               interval_flag(),
               once_flag(),
               {.name = "json", .help = "Print the answer of the agent as JSON, once."}}};
@@ -70,7 +72,9 @@ Result<ContainerQuery> container_query(const Flags& flags) {
     process = address.substr(0, at);
     address.erase(0, at + 1);
   }
-  auto client = HttpClient::of(address, *caller);
+  const auto timeout = request_timeout(flags);
+  TRY(timeout);
+  auto client = HttpClient::of(address, *caller, {.answer = *timeout});
   if (!client) return refuse("--agent: " + client.error().message);
   return ContainerQuery{*std::move(client), "/" + process + "/containers"};
 }

@@ -6,7 +6,6 @@
 #include "api/client.hpp"
 #include "api/unknown_fields.hpp"
 #include "backends/linux/daemon/daemon.hpp"
-#include "backends/linux/net/http_client.hpp"
 #include "backends/linux/os/machine.hpp"
 #include "backends/linux/os/owner.hpp"
 #include "cli/cluster/cluster.hpp"
@@ -83,7 +82,8 @@ const CommandLine kExecuteLine{
          .value = "HOST:PORT",
          .help = "Master address, or unix://FILE for a socket. Several addresses are separated by "
                  "commas.",
-         .standard = "a cluster of its own"}}};
+         .standard = "a cluster of its own"},
+        MasterQuery::timeout_flag()}};
 
 sigset_t termination_signals() {
   sigset_t signals;
@@ -93,12 +93,11 @@ sigset_t termination_signals() {
   return signals;
 }
 
-Result<int> run_task(const std::string& master, const Caller& caller,
-                     const api::DescribedTask& task, SingleTask::Options options) {
-  const auto client = HttpClient::of(master, caller);
-  if (!client) return refuse("--master: " + client.error().message);
+Result<int> run_task(Result<MasterQuery> masters, const api::DescribedTask& task,
+                     SingleTask::Options options) {
+  if (!masters) return tl::unexpected(masters.error());
   options.framework.gpus = task.resources.gpus() > Quantity{};
-  SingleTask framework(*client, caller, task, std::move(options));
+  SingleTask framework(*std::move(masters), task, std::move(options));
   const std::jthread signal_handler([&framework](const std::stop_token& stop) {
     const sigset_t signals = termination_signals();
     constexpr timespec kPause{.tv_sec = 0, .tv_nsec = 20'000'000};
@@ -132,8 +131,9 @@ Result<int> run_in_own_cluster(const Flags& flags, const api::DescribedTask& tas
   std::thread loop([&] { (*cluster)->run(); });
   own.one_agent = true;
   own.framework.failover_timeout = 0;
+  const std::string address = "127.0.0.1:" + std::to_string((*cluster)->port());
   Result<int> status =
-      run_task("127.0.0.1:" + std::to_string((*cluster)->port()), {}, task, std::move(own));
+      run_task(MasterQuery::at({address}, {}, HttpClient::Timeouts().answer), task, std::move(own));
   (*cluster)->stop();
   loop.join();
   return status;
@@ -225,17 +225,17 @@ Result<SingleTask::Options> options_of(const Flags& flags) {
 Result<int> run_in_cluster(const Flags& flags, const std::string& master,
                            const api::DescribedTask& task, SingleTask::Options options) {
   if (const auto good = check_no_options(flags); !good) return tl::unexpected(good.error());
-  const auto caller = caller_of(flags);
-  if (!caller) return refuse(flags.placed(caller.error().message));
+  auto masters = MasterQuery::of(flags);
+  if (!masters) return tl::unexpected(masters.error());
   if (const std::string source = flags.source("master"); !source.empty()) {
     complain("using the cluster at " + master + ", which is set by " + source);
   }
-  return run_task(master, *caller, task, std::move(options));
+  return run_task(std::move(masters), task, std::move(options));
 }
 
-// A cluster of its own needs no credential and no TLS.
+// A cluster of its own needs no credential and no TLS, and has no next master.
 void warn_of_unused(const Flags& flags) {
-  for (const char* const name : {"credential", "ssl-enabled"}) {
+  for (const char* const name : {"credential", "ssl-enabled", "request-timeout"}) {
     if (flags.has(name) && flags.source(name).empty()) {
       complain("warning: --" + std::string(name) + ": ignored without --master");
     }

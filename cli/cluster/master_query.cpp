@@ -12,6 +12,7 @@
 #include "cli/flags/security_flags.hpp"
 #include "cli/terminal/screen.hpp"
 #include "cli/terminal/stopwatch.hpp"
+#include "engine/base/check.hpp"
 
 namespace meseta::cli {
 
@@ -44,6 +45,24 @@ HttpRequest operator_call(const std::string& type, const std::string& fields = "
 
 Flag json_flag() { return {.name = "json", .help = "Print the answer of the master as JSON."}; }
 
+Flag request_timeout_flag(const std::string& help) {
+  return {.name = "request-timeout",
+          .value = std::string(kDuration),
+          .help = help,
+          .range = "100ms to 1h",
+          .standard = kRequestTimeout};
+}
+
+Result<Duration> request_timeout(const Flags& flags) {
+  return duration_in(flags, "request-timeout", kRequestTimeout, {"100ms", "1h"});
+}
+
+Flag MasterQuery::timeout_flag() {
+  return request_timeout_flag(
+      "Time to wait for a master before the next one is tried, and for an election. It can be set "
+      "wherever --master can.");
+}
+
 CommandLine MasterQuery::connected(CommandLine line) {
   line.flags.push_back(
       {.name = "master",
@@ -51,12 +70,7 @@ CommandLine MasterQuery::connected(CommandLine line) {
        .help = "Master address, or unix://FILE for a socket. Several addresses are separated by "
                "commas.",
        .standard = std::string(kLocalMaster)});
-  line.flags.push_back({.name = "request-timeout",
-                        .value = std::string(kDuration),
-                        .help = "Time to wait for a master before the next one is tried, and for "
-                                "an election. It can be set wherever --master can.",
-                        .range = "100ms to 1h",
-                        .standard = kRequestTimeout});
+  line.flags.push_back(timeout_flag());
   return with_client_security(std::move(line));
 }
 
@@ -68,28 +82,68 @@ CommandLine MasterQuery::line(CommandLine line) {
 Result<MasterQuery> MasterQuery::of(const Flags& flags) {
   const auto caller = caller_of(flags);
   if (!caller) return refuse(flags.placed(caller.error().message));
-  const auto timeout = duration_in(flags, "request-timeout", kRequestTimeout, {"100ms", "1h"});
+  const auto timeout = request_timeout(flags);
   TRY(timeout);
   const auto addresses = parse_addresses(flags.get("master").value_or(std::string(kLocalMaster)));
   if (!addresses) return refuse(flags.placed("--master: " + addresses.error().message));
+  return at(*addresses, *caller, *timeout);
+}
+
+Result<MasterQuery> MasterQuery::at(const std::vector<std::string>& addresses, const Caller& caller,
+                                    Duration timeout) {
   MasterQuery query;
-  query.caller_ = *caller;
-  query.timeout_ = *timeout;
-  for (const std::string& address : *addresses) {
-    const auto client = HttpClient::of(address, *caller, {.answer = *timeout});
+  query.caller_ = caller;
+  query.timeout_ = timeout;
+  for (const std::string& address : addresses) {
+    const auto client = HttpClient::of(address, caller, {.answer = timeout});
     TRY(client);
     query.masters_.push_back({address, *client});
   }
   return query;
 }
 
+MasterQuery MasterQuery::copy() const {
+  MasterQuery query;
+  query.masters_ = masters_;
+  query.caller_ = caller_;
+  query.timeout_ = timeout_;
+  return query;
+}
+
+HttpClient MasterQuery::client() const {
+  std::vector<std::string> addresses;
+  for (const Candidate& master : masters_) addresses.push_back(master.address);
+  auto all = HttpClient::of(separated(addresses, ","), caller_, {.answer = timeout_});
+  CHECK(all.has_value());  // at() has parsed each address.
+  return *std::move(all);
+}
+
 Result<void> MasterQuery::send(const HttpRequest& request, Repeat repeat) {
+  return try_masters([&](const HttpClient& master) { return master.ask(request); }, repeat,
+                     [] { return true; });
+}
+
+Result<std::unique_ptr<RecordStream>> MasterQuery::listen(const HttpRequest& request,
+                                                          const Patient& patient) {
+  std::unique_ptr<RecordStream> stream;
+  const auto attempt = [&](const HttpClient& master) {
+    return master.open(request).map([&](std::unique_ptr<RecordStream> opened) {
+      stream = std::move(opened);
+      return stream->head();
+    });
+  };
+  TRY(try_masters(attempt, Repeat::Harmless, patient));
+  return stream;
+}
+
+Result<void> MasterQuery::try_masters(const Attempt& attempt, Repeat repeat,
+                                      const Patient& patient) {
   for (const Stopwatch watch;; std::this_thread::sleep_for(kElectionPause)) {
     std::vector<std::string> errors;
     bool electing = false;
     while (errors.size() < masters_.size()) {
       const auto& [address, client] = masters_.front();
-      auto answer = client.ask(request);
+      auto answer = attempt(client);
       if (answer && answer->status != 503) {
         if (answer->status / 100 != 2) return refuse(refusal_in(*answer));
         body_ = std::move(answer->body);
@@ -110,7 +164,7 @@ Result<void> MasterQuery::send(const HttpRequest& request, Repeat repeat) {
       return refuse("no answer from the master: " + separated(errors, "; ") +
                     "; start one with `meseta local`, or set --master");
     }
-    if (watch.elapsed() >= timeout_) {
+    if (watch.elapsed() >= timeout_ || !patient()) {
       return refuse("no answer from a leading master: " + separated(errors, "; "));
     }
   }

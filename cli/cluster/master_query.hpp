@@ -21,19 +21,25 @@ enum class Repeat : std::uint8_t {
 };
 
 [[nodiscard]] Flag json_flag();
+// `help` says what the command waits for.
+[[nodiscard]] Flag request_timeout_flag(const std::string& help);
+[[nodiscard]] Result<Duration> request_timeout(const Flags& flags);
 
 // The values that get() and read() return are valid until the next request.
 class MasterQuery {
  public:
+  // The --request-timeout of commands that use masters.
+  [[nodiscard]] static Flag timeout_flag();
   // The line with the flags --master and --request-timeout, and those of security.
   [[nodiscard]] static CommandLine connected(CommandLine line);
   // The same, and with --json.
   [[nodiscard]] static CommandLine line(CommandLine line);
   // For the masters of --master, or else the one of `meseta local`.
   [[nodiscard]] static Result<MasterQuery> of(const Flags& flags);
-
-  MasterQuery(HttpClient client, Caller caller)
-      : masters_{{"", std::move(client)}}, caller_(std::move(caller)) {}
+  [[nodiscard]] static Result<MasterQuery> at(const std::vector<std::string>& addresses,
+                                              const Caller& caller, Duration timeout);
+  // Another connection to the same masters, for another thread.
+  [[nodiscard]] MasterQuery copy() const;
 
   // Gets a page.
   [[nodiscard]] Result<Json> get(const std::string& path, const std::string& query = "");
@@ -43,6 +49,12 @@ class MasterQuery {
   [[nodiscard]] const std::string& body() const { return body_; }
   // The events of the operator API, in JSON.
   [[nodiscard]] Result<std::unique_ptr<RecordStream>> subscribe();
+  // The records that answer a request. It awaits an election only while `patient` returns true.
+  using Patient = std::function<bool()>;
+  [[nodiscard]] Result<std::unique_ptr<RecordStream>> listen(const HttpRequest& request,
+                                                             const Patient& patient);
+  // A client for all masters, which begins with the one that answered last.
+  [[nodiscard]] HttpClient client() const;
 
   // These ask for changes. `fields` are the members of the call's content, in JSON.
   [[nodiscard]] Result<void> change(const std::string& type, const std::string& fields,
@@ -61,13 +73,17 @@ class MasterQuery {
     HttpClient client;
   };
 
+  using Attempt = std::function<Result<HttpResponse>(const HttpClient&)>;
+
   MasterQuery() = default;
+  [[nodiscard]] Result<void> try_masters(const Attempt& attempt, Repeat repeat,
+                                         const Patient& patient);
   [[nodiscard]] Result<void> send(const HttpRequest& request, Repeat repeat);
   [[nodiscard]] Result<Json> fetch(const HttpRequest& request);
 
   std::vector<Candidate> masters_;  // The first one is asked first.
   Caller caller_;
-  Duration timeout_ = HttpClient::Timeouts().answer;
+  Duration timeout_;
   std::string body_;
   simdjson::dom::parser parser_;
 };

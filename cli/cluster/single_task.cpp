@@ -6,7 +6,6 @@
 #include <cstdio>
 #include <cstring>
 
-#include "cli/cluster/master_query.hpp"
 #include "cli/cluster/task_output.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/terminal/screen.hpp"
@@ -41,15 +40,11 @@ int exit_status(std::string_view message) {
 
 }  // namespace
 
-SingleTask::SingleTask(const HttpClient& client, Caller caller, api::DescribedTask task,
-                       Options options)
-    : client_(client),
-      caller_(std::move(caller)),
-      task_(std::move(task)),
-      options_(std::move(options)) {}
+SingleTask::SingleTask(MasterQuery masters, api::DescribedTask task, Options options)
+    : masters_(std::move(masters)), task_(std::move(task)), options_(std::move(options)) {}
 
 Result<int> SingleTask::run() {
-  Result<Stream> stream = subscribe();
+  Result<Stream> stream = subscribe([this] { return interrupted_ == 0; });
   if (!stream) return refuse("cannot subscribe to the master: " + stream.error().message);
   for (;;) {
     const auto record = (*stream)->next();
@@ -71,14 +66,16 @@ Result<int> SingleTask::run() {
   }
 }
 
-Result<SingleTask::Stream> SingleTask::subscribe() {
-  auto stream = client_.listen(
+Result<SingleTask::Stream> SingleTask::subscribe(const MasterQuery::Patient& patient) {
+  auto stream = masters_.listen(
       {.method = "POST",
        .path = "/api/v1/scheduler",
        .headers = {{"Content-Type", "application/json"}, {"Accept", "application/json"}},
-       .body = api::subscribe_call(options_.framework)});
+       .body = api::subscribe_call(options_.framework)},
+      patient);
   if (!stream) return stream;
-  const std::lock_guard lock(mutex_);  // interrupt() sends it, too.
+  const std::lock_guard lock(mutex_);  // interrupt() makes calls, too.
+  client_ = masters_.client();
   for (const auto& [name, value] : (*stream)->head().headers) {
     if (name == "Mesos-Stream-Id") stream_id_ = value;
   }
@@ -94,7 +91,7 @@ Result<SingleTask::Stream> SingleTask::reconnect(const std::string& why) {
   }
   while (interrupted_ == 0 && std::chrono::steady_clock::now() < end) {
     std::this_thread::sleep_for(kReconnectPause);
-    if (auto stream = subscribe()) {
+    if (auto stream = subscribe([] { return false; })) {
       state_unknown_ = true;
       return stream;
     }
@@ -159,7 +156,7 @@ bool SingleTask::handle_update(const api::ClientStatus& status) {
   state_unknown_ = false;
   if (!status.uuid.empty()) call(api::acknowledge_call(framework_, status));
   if (status.state == "TASK_RUNNING" && !follower_.joinable()) {
-    follower_ = std::thread([this, agent = status.agent] { follow(agent); });
+    follower_ = std::thread(&SingleTask::follow, this, masters_.copy(), status.agent);
   }
   return status.terminal();
 }
@@ -186,8 +183,8 @@ void SingleTask::finish_output() {
 }
 
 // Prints the output, which comes from the agent of the task.
-void SingleTask::follow(const std::string& agent) {
-  const auto client = MasterQuery(client_, caller_).agent(agent);
+void SingleTask::follow(MasterQuery masters, const std::string& agent) {
+  const auto client = masters.agent(agent);
   if (client) {
     TaskOutput(*client, framework_, task_.executor).follow(ended_);
   } else {

@@ -14,7 +14,7 @@
 #include <vector>
 
 #include "api/client.hpp"
-#include "backends/linux/net/http_client.hpp"
+#include "cli/cluster/master_query.hpp"
 #include "engine/base/time.hpp"
 
 namespace meseta::cli {
@@ -26,7 +26,7 @@ class SingleTask {
     bool one_agent = false;          // The cluster has a single agent, so no offer will be larger.
   };
 
-  SingleTask(const HttpClient& client, Caller caller, api::DescribedTask task, Options options);
+  SingleTask(MasterQuery masters, api::DescribedTask task, Options options);
   ~SingleTask() { finish_output(); }
   SingleTask(const SingleTask&) = delete;
   SingleTask& operator=(const SingleTask&) = delete;
@@ -43,7 +43,7 @@ class SingleTask {
  private:
   using Stream = std::unique_ptr<RecordStream>;
 
-  Result<Stream> subscribe();
+  Result<Stream> subscribe(const MasterQuery::Patient& patient);
   Result<Stream> reconnect(const std::string& why);
   void subscribed(const std::string& framework);
   void call(std::string body) const;
@@ -52,10 +52,10 @@ class SingleTask {
   void ask_for_task();
   Result<int> finish(const api::ClientStatus& status);
   void finish_output();
-  void follow(const std::string& agent);
+  void follow(MasterQuery masters, const std::string& agent);
 
-  const HttpClient& client_;
-  Caller caller_;
+  MasterQuery masters_;
+  HttpClient client_;  // For the calls of a subscription.
   api::DescribedTask task_;
   Options options_;
   std::string stream_id_;

@@ -4,6 +4,7 @@
 import http.server
 import json
 import os
+import re
 import socket
 import sys
 import tempfile
@@ -12,7 +13,7 @@ import unittest
 
 sys.path.insert(0, os.path.dirname(__file__))
 
-from cluster import closed_port, meseta
+from cluster import Cluster, closed_port, meseta, started
 from command_case import CommandTest
 
 HANG_UP = 0
@@ -77,6 +78,32 @@ class NextMaster(CommandTest):
     def test_an_election_is_awaited_only_until_the_timeout(self) -> None:
         self.masters = self.master(503)
         self.fails("no answer from a leading master", "weights", "--request-timeout", "2s")
+
+    def test_execute_passes_over_masters_that_hang_or_know_no_leader(self) -> None:
+        cluster = started(self, Cluster("--allocation-interval=20ms"))
+        hanging = self.enterContext(socket.create_server(("127.0.0.1", 0)))
+        masters = f"127.0.0.1:{hanging.getsockname()[1]},{self.master(503)},127.0.0.1:{cluster.port}"
+        ran = meseta("execute", "--master", masters, "--request-timeout", "3s", "--command", "echo hello")
+        self.assertEqual((ran.returncode, ran.stdout, self.calls), (0, "hello\n", ["SUBSCRIBE"]), ran.stderr)
+        hanging.setblocking(False)
+        hanging.accept()[0].close()
+        self.assertRaises(BlockingIOError, hanging.accept)  # Later calls did not wait for it again.
+
+    def test_execute_awaits_an_election(self) -> None:
+        self.masters = self.master(503, 503, 401)
+        self.fails("check --credential", "execute", "--command", "true")
+        self.assertEqual(self.calls, ["SUBSCRIBE"] * 3)
+
+    def test_containers_gives_up_on_an_agent_that_hangs(self) -> None:
+        self.fails("timed out", "containers", "--agent", self.silent(), "--request-timeout", "100ms")
+
+    def test_each_client_has_the_timeout(self) -> None:
+        commands = re.findall(r"^  ([\w-]+) ", self.ok("help"), re.MULTILINE)
+        commands += [name for command in commands for name in re.findall(rf"^  ({command} \w+) ", self.ok("help", command), re.MULTILINE)]
+        helps = {command: self.ok("help", *command.split()) for command in commands if command != "agent"}
+        clients = {command for command, text in helps.items() if "--credential " in text}
+        self.assertGreater(clients, {"execute", "containers", "exec", "quota set"})
+        self.assertEqual({command for command in clients if "--request-timeout" not in helps[command]}, set())
 
     def test_the_timeout_has_bounds_and_comes_from_the_file_or_the_environment(self) -> None:
         self.masters = self.silent()

@@ -151,6 +151,7 @@ class Records final : public RecordStream {
     while (unread_.size() < kRecordMax && read_some()) continue;
     return std::move(unread_);
   }
+  void read_body() { head_.body = rest(); }
   [[nodiscard]] bool whole() const override { return parser_.is_done(); }
 
  private:
@@ -245,12 +246,18 @@ Result<HttpResponse> HttpClient::upload(const HttpRequest& request, const NextPa
   return response;
 }
 
-Result<std::unique_ptr<RecordStream>> HttpClient::listen(const HttpRequest& request) const {
+Result<std::unique_ptr<RecordStream>> HttpClient::open(const HttpRequest& request) const {
   auto records = ask_one(addresses_, request, caller_, timeouts_.answer);
   if (!records) return tl::unexpected(records.error());
-  if ((*records)->head().status != 200) return refuse((*records)->rest());
+  if ((*records)->head().status != 200) (*records)->read_body();
   (*records)->set_timeout(timeouts_.record);
   return *std::move(records);
+}
+
+Result<std::unique_ptr<RecordStream>> HttpClient::listen(const HttpRequest& request) const {
+  auto stream = open(request);
+  if (stream && (*stream)->head().status != 200) return refuse((*stream)->head().body);
+  return stream;
 }
 
 }  // namespace meseta

@@ -51,6 +51,8 @@ class HttpClient {
 
   // Errors are those of the network: a response with any status is a result. Thread-safe.
   [[nodiscard]] Result<HttpResponse> ask(const HttpRequest& request) const;
+  // With any status but 200 the stream has no records, and its head has the body.
+  [[nodiscard]] Result<std::unique_ptr<RecordStream>> open(const HttpRequest& request) const;
   // With any status but 200 an error, which is the body of the response.
   [[nodiscard]] Result<std::unique_ptr<RecordStream>> listen(const HttpRequest& request) const;
   // Sends a body in parts, until `next` returns an empty one. The server can take any time to read
