@@ -115,6 +115,11 @@ class Values(unittest.TestCase):
         for daemon in (cluster.master, cluster.agent):
             self.assertNotRegex(get(daemon, "/state").body, b"sesame|\x1b")
 
+    def test_reserved_resources_of_an_agent_are_not_used(self) -> None:
+        cluster = started(self, Daemon("local", "--resources", "cpus:4;cpus(eng):1;mem:1024"))
+        launched(self, cluster, "t", "sleep 1000")
+        self.assertEqual(cluster.page("/slave(1)/metrics/snapshot")["slave/cpus_used"], 0.1)
+
     def test_text_of_users_stays_text_in_headers(self) -> None:
         cluster = started(self, Cluster())
         name = 'a"\r\nSet-Cookie: b.html'

@@ -3,6 +3,8 @@
 #include <set>
 #include <vector>
 
+#include "engine/resources/bare.hpp"
+
 namespace meseta {
 
 namespace {
@@ -42,7 +44,7 @@ void write_executor_metrics(const Agent& agent, const std::vector<CompletedTask>
 
 CommonMetrics common_metrics_of(const Agent& agent, const std::vector<CompletedTask>& tasks,
                                 Duration uptime) {
-  Resources used = agent.total();
+  Resources used = bare(agent.total().non_shared());  // What is free has no reservations.
   used.subtract_saturating(agent.free());
   CommonMetrics common{
       .key = "slave",
