@@ -87,6 +87,7 @@ TABLE = [
     (("PUT", "/rate-limits", {}), "update_quotas", 200),
     (("PUT", "/whitelist", None), "deactivate_agents reactivate_agents", 200),
     (("PUT", "/acls", ACLS), ADMINS, 200),
+    (("POST", "/slave(1)/tasks/kill", b""), READERS, 400),
     (("POST", "/tasks/kill?framework_id=first&task_id=web", b""), "teardown_frameworks", 200),
     (api("TEARDOWN", framework_id={"value": "first"}), "teardown_frameworks", 200),
     (("POST", "/teardown", form(frameworkId="second")), "teardown_frameworks", 200),

@@ -49,7 +49,8 @@ constexpr auto kOperatorRoutes = std::to_array<OperatorRoute>({
 });
 
 const OperatorRoute* find_operator_route(std::string_view path, const HttpRequest& request) {
-  if (request.path.starts_with("/slave(")) return nullptr;
+  // Clients of the previous release can kill tasks with the prefix of the first agent.
+  if (request.path.starts_with("/slave(") && request.path != "/slave(1)/tasks/kill") return nullptr;
   if (path.starts_with(kQuotaOfRole)) path = kQuotaOfRole;
   if (path.ends_with(".json")) path.remove_suffix(5);
   const auto* const found = std::find_if(kOperatorRoutes.begin(), kOperatorRoutes.end(),
