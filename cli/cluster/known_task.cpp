@@ -33,6 +33,8 @@ Result<KnownTask> find_task(MasterQuery& master, const std::string& name,
   }
   if (tasks.empty()) return refuse("unknown task '" + name + "'; see `meseta tasks --all`");
   const Json task = tasks.front();
+  if (text_in(task, "state") == "TASK_UNREACHABLE")
+    return refuse("the agent of the task '" + name + "' is unreachable; see `meseta agents`");
   const std::string executor = text_in(task, "executor_id");
   return KnownTask{.framework = text_in(task, "framework_id"),
                    .executor = executor.empty() ? name : executor,

@@ -177,7 +177,7 @@ class OtherClusters(WhyCase):
         agent.stop(signal.SIGKILL)
         self.says("task_id=web", "agent_disconnected", "Task 'web' has its resources on agent 'localhost', which is disconnected")
         self.api.change("MARK_AGENT_GONE", agent_id=self.agent)
-        self.assertIn(b"or its agent is unreachable or gone", self.api.send("GET", "/why?task_id=web").body)
+        self.says("task_id=web", "ended", "Task 'web' has ended in the state TASK_GONE_BY_OPERATOR")
 
 
 if __name__ == "__main__":

@@ -46,6 +46,7 @@ LocalMaster::LocalMaster(const DaemonServices& services, const DaemonOptions& op
                   services.reactor.clock().now()}),
       agents_(services.reactor, services.router, master, node_,
               {.realm = "mesos-master-agent", .required = options.security.agents}) {
+  pages.chronicle().follow_news(master);
   services_.store.on_step_down([this](NodeId) { election_.resign(); });
   services_.reactor.before_turns([this] {
     if (!election_.holds()) election_.resign();

@@ -60,10 +60,12 @@ const std::array<FrameworkMetrics::Part, 8> FrameworkMetrics::kParts{
     &FrameworkMetrics::write_ended_tasks, &FrameworkMetrics::write_suppressed};
 
 FrameworkMetrics::FrameworkMetrics(const Master& master, const FrameworkRecord& framework,
-                                   const FrameworkCounts& counts, MetricWriter& out)
+                                   const FrameworkCounts& counts, std::uint64_t tasks_unreachable,
+                                   MetricWriter& out)
     : master_(master),
       framework_(framework),
       counts_(counts),
+      tasks_unreachable_(tasks_unreachable),
       out_(out),
       name_(metric_name_of(framework.info->name.view())),
       id_(known_as(framework.id, framework.info)) {
@@ -125,6 +127,7 @@ void FrameworkMetrics::write_offers() const {
 
 void FrameworkMetrics::write_active_tasks() const {
   TasksByState tasks{};
+  tasks[static_cast<std::size_t>(TaskState::Unreachable)] = tasks_unreachable_;
   const TaskTable& table = master_.task_table();
   table.for_each(framework_.tasks,
                  [&](Slot slot) { ++tasks[static_cast<std::size_t>(table[slot].state)]; });

@@ -19,7 +19,8 @@ class FrameworkMetrics {
 
   // It is valid until the master's next event.
   FrameworkMetrics(const Master& master, const FrameworkRecord& framework,
-                   const FrameworkCounts& counts, MetricWriter& out);
+                   const FrameworkCounts& counts, std::uint64_t tasks_unreachable,
+                   MetricWriter& out);
 
   // Each of them adds one metric of Prometheus. See MetricWriter::flush().
   using Part = void (FrameworkMetrics::*)() const;
@@ -38,6 +39,7 @@ class FrameworkMetrics {
   const Master& master_;
   const FrameworkRecord& framework_;
   const FrameworkCounts& counts_;
+  std::uint64_t tasks_unreachable_;
   MetricWriter& out_;
   std::string name_;
   std::string id_;

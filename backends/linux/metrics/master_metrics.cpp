@@ -80,6 +80,7 @@ CommonMetrics common_metrics_of(const MasterMetrics& from) {
   for (std::size_t i = 0; i < common.tasks.size(); ++i) {
     if (!is_terminal(static_cast<TaskState>(i))) common.tasks[i] = master.stats().tasks[i];
   }
+  common.tasks[static_cast<std::size_t>(TaskState::Unreachable)] += from.tasks_unreachable;
   common.revocable.total = master.allocator()->revocable();
   if (!common.revocable.total.empty()) common.revocable.used = revocable_in_use(master);
   common.lasting = {master.allocator()->capacity(), master.allocated() - common.revocable.used};

@@ -73,28 +73,47 @@ TaskHistory Chronicle::history(FrameworkId framework, const Text& task, TaskStat
 }
 
 void Chronicle::handled(const Handled& what, std::span<const Want> wants) {
-  if (what.event.kind() == kind_of<Elected>) elected_ = what.now;
+  if (what.event.kind() == kind_of<Elected>) {
+    elected_ = what.now;
+    // Another master may have led meanwhile.
+    removed_ = {};
+    unacknowledged_.clear();
+    deleted_.clear();
+  }
+  read_news(what.now);
   if (what.event.kind() == kind_of<Update>) {
     const StatusUpdate& status = what.event.as<Update>().status;
     note_update(status, status.timestamp);
+    if (unacknowledged_.contains(status.agent)) note_unacknowledged(status.agent);
   }
   if (what.event.kind() == kind_of<RegisterAgent>) {
     note_reported(what.event.as<RegisterAgent>());
   }
   for (const Want& want : wants) {
     if (want.verb == Want::Verb::Send) note_sent(want.body, what.now);
-    if (want.verb != Want::Verb::Persist) continue;
-    if (const auto* const removed = std::get_if<FrameworkRemoved>(&*want.record)) {
-      note_completed(removed->framework, what.now);
-    } else if (const auto* const gone = std::get_if<AgentGone>(&*want.record)) {
-      agents_.erase(gone->agent);
-    } else if (const auto* const forgotten = std::get_if<AgentForgotten>(&*want.record)) {
-      agents_.erase(forgotten->agent);
-    } else if (const auto* const drain = std::get_if<AgentDraining>(&*want.record)) {
-      if (agents_.contains(drain->agent)) agents_[drain->agent].draining = what.now;
-    }
+    if (want.verb == Want::Verb::Persist) note_record(want, what.now);
   }
+  count_removed();
   next_.handled(what, wants);
+}
+
+void Chronicle::note_record(const Want& want, Time now) {
+  const auto note_deleted = [this](AgentId agent) {
+    agents_.erase(agent);
+    note_unacknowledged(agent);
+    if (source_ != nullptr) deleted_.push_back(agent);
+  };
+  if (const auto* const removed = std::get_if<FrameworkRemoved>(&*want.record)) {
+    note_completed(removed->framework, now);
+  } else if (const auto* const unreachable = std::get_if<AgentUnreachable>(&*want.record)) {
+    note_unacknowledged(unreachable->agent);
+  } else if (const auto* const gone = std::get_if<AgentGone>(&*want.record)) {
+    note_deleted(gone->agent);
+  } else if (const auto* const forgotten = std::get_if<AgentForgotten>(&*want.record)) {
+    note_deleted(forgotten->agent);
+  } else if (const auto* const drain = std::get_if<AgentDraining>(&*want.record)) {
+    if (agents_.contains(drain->agent)) agents_[drain->agent].draining = now;
+  }
 }
 
 void Chronicle::note_sent(const Body& message, Time now) {
@@ -103,6 +122,10 @@ void Chronicle::note_sent(const Body& message, Time now) {
       return note_registration(agents_, message.as<AgentRegistered>().agent, now);
     case kind_of<Subscribed>:
       return note_registration(frameworks_, message.as<Subscribed>().framework, now);
+    case kind_of<AckForward>:
+      // The master may have completed a task of an agent that is being marked gone.
+      for (const AgentId agent : deleted_) note_unacknowledged(agent);
+      return;
     case kind_of<RunTask>: {
       const auto& run = message.as<RunTask>();
       note_state({run.framework, run.task->name}, change_of(TaskState::Staging, now, {}));
@@ -179,7 +202,7 @@ void Chronicle::note_completed(FrameworkId id, Time now) {
   const FrameworkRecord& framework = master_.frameworks()[slot];
   const std::size_t tasks_max = master_.options().completed_tasks_per_framework_max;
   CompletedFramework completed{
-      {.id = id, .info = framework.info, .completed = framework.completed}, {now, now}, now};
+      {.id = id, .info = framework.info, .completed = framework.completed}, {now, now}, now, {}};
   master_.task_table().for_each(framework.tasks, [&](Slot task_slot) {
     const TaskRecord& task = master_.task_table()[task_slot];
     const TaskState state = is_terminal(task.state) ? task.state : TaskState::Killed;
@@ -191,6 +214,7 @@ void Chronicle::note_completed(FrameworkId id, Time now) {
          .reason = is_terminal(task.state) ? StatusReason::None : StatusReason::FrameworkRemoved},
         now);
   });
+  add_removed_tasks(completed);
   if (const Registration* const found = registration_of(frameworks_, id)) {
     completed.registration = *found;
   }

@@ -1,5 +1,5 @@
-// Chronicle is what pages show of the past of a master: when things happened, and which frameworks
-// have completed.
+// Chronicle is what pages show of the past of a master: when things happened, which frameworks
+// have completed, and which tasks were removed with their agents.
 //
 // It observes what the master handles and what it wants done. So it knows nothing from before this
 // process: for an agent that reregisters with a new master it has the time of that registration.
@@ -15,6 +15,7 @@
 #include <vector>
 
 #include "api/state_changes.hpp"
+#include "backends/linux/pages/removed_tasks.hpp"
 #include "engine/base/lookup.hpp"
 #include "engine/base/recent.hpp"
 #include "engine/loop/dispatcher.hpp"
@@ -32,6 +33,16 @@ class Chronicle final : public Observer {
       : master_(master), next_(next), ended_(std::move(ended)) {}
 
   void handled(const Handled& what, std::span<const Want> wants) override;
+
+  // From then on it takes the news of the master, from which alone it learns of removed tasks.
+  void follow_news(Master& master) { source_ = &master; }
+  // As those of the master. The news also have the changes of removed tasks.
+  void keep_news(bool wanted) { keeps_news_ = wanted; }
+  [[nodiscard]] std::vector<MasterNews> take_news() { return std::exchange(news_, {}); }
+
+  [[nodiscard]] const RemovedTasks& removed() const { return removed_; }
+  // `framework` is a record of the master or of completed_frameworks(), not a copy.
+  [[nodiscard]] CompletedTasks completed_tasks(const FrameworkRecord& framework) const;
 
   [[nodiscard]] Time elected() const { return elected_; }
 
@@ -59,11 +70,12 @@ class Chronicle final : public Observer {
   [[nodiscard]] TaskHistory history(FrameworkId framework, const Text& task, TaskState end) const;
 
   // The latest frameworks that have completed, the newest last. The master's options limit their
-  // number. All their tasks are in `completed`, with the same numbers as before.
+  // number. All their tasks are in completed_tasks(), with the same numbers as before.
   struct CompletedFramework {
     FrameworkRecord framework;
     Registration registration;
     Time at;
+    Recent<CompletedTasks::Numbered> removed;
   };
   [[nodiscard]] const Recent<CompletedFramework>& completed_frameworks() const {
     return completed_frameworks_;
@@ -82,6 +94,21 @@ class Chronicle final : public Observer {
   bool note_state(const TaskId& task, const StateChange& change);
   void note_completed(FrameworkId id, Time now);
   void forget_later(const TaskId& task);
+  void note_record(const Want& want, Time now);
+
+  void read_news(Time now);
+  // Without a time in `last`, the task has reached that state before.
+  [[nodiscard]] RemovedTask removed_task(const StatusUpdate& last, const Ref<TaskInfo>& info) const;
+  void note_task_removed(const MasterNews& news);
+  void note_unacknowledged(AgentId agent);
+  void note_agent_removed(AgentId agent);
+  void note_framework_removed(const MasterNews& news, Time now);
+  void end_unreachable(AgentId agent, TaskState state, StatusReason reason, Time now);
+  void add_ended(RemovedTask task);
+  void announce(const RemovedTask& task, const Ref<FrameworkInfo>& owner, TaskState state,
+                StatusReason reason, Time now);
+  void count_removed();
+  void add_removed_tasks(CompletedFramework& completed) const;
 
   const Master& master_;
   Observer& next_;
@@ -92,6 +119,14 @@ class Chronicle final : public Observer {
   Lookup<TaskId, Known> tasks_;
   std::deque<TaskId> ended_tasks_;  // In the order in which `tasks_` forgets them.
   Recent<CompletedFramework> completed_frameworks_;
+  Master* source_ = nullptr;  // Of the news.
+  bool keeps_news_ = false;
+  std::vector<MasterNews> news_;
+  RemovedTasks removed_;
+  // The ended tasks that the master has on each agent whose removal is being stored.
+  std::map<AgentId, std::vector<RemovedTask>> unacknowledged_;
+  std::deque<AgentId> deleted_;          // Agents that are being stored as gone or forgotten.
+  std::vector<StatusUpdate> uncounted_;  // Ends of removed tasks in the present event.
 };
 
 }  // namespace meseta

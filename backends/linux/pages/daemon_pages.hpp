@@ -59,9 +59,7 @@ class DaemonPages {
     agents_.add_agent(node);
   }
 
-  [[nodiscard]] const Chronicle& chronicle() {
-    return master_->chronicle();
-  }  // After add_master().
+  [[nodiscard]] Chronicle& chronicle() { return master_->chronicle(); }  // After add_master().
 
   void show(const HttpRequest& request, const Subject& reader,
             const std::shared_ptr<HttpExchange>& exchange);

@@ -40,6 +40,7 @@ void write_live_tasks(const Page& page, FrameworkId framework) {
     const VisitTask write = [&page](const ShownTask& task) { write_task(page, task); };
     walk_tasks(page, std::move(*unreachable), write, Order::OldestFirst);
   });
+  walk_unreachable(page, framework, [&page](const ShownTask& task) { write_task(page, task); });
   end(page);
 }
 

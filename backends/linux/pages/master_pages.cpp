@@ -43,8 +43,9 @@ std::optional<HttpResponse> MasterPages::get(std::string_view path, const HttpRe
                          .uptime = clock_.now() - since_,
                          .registry_read = status.registry_read,
                          .subscribers = status.subscribers,
-                         .pages_shared = shared_.joined()},
-                        *format, reader, clock_);
+                         .pages_shared = shared_.joined(),
+                         .tasks_unreachable = chronicle_.removed().in_state_unreachable()},
+                        chronicle_.removed(), *format, reader, clock_);
   }
   if (path == "/readyz")
     return readiness(info_.master_status().knows_leader, "No master is the leader at the moment");

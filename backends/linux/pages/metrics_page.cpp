@@ -14,8 +14,12 @@ namespace {
 
 class MetricsPageWriter {
  public:
-  MetricsPageWriter(const MasterMetrics& metrics, MetricFormat format, const Subject& reader)
-      : master_(metrics.master), counters_(metrics.counters.frameworks()), out_(format) {
+  MetricsPageWriter(const MasterMetrics& metrics, const RemovedTasks& removed, MetricFormat format,
+                    const Subject& reader)
+      : master_(metrics.master),
+        counters_(metrics.counters.frameworks()),
+        removed_(removed),
+        out_(format) {
     metrics.write(out_);
     out_.flush(text_);
     if (master_.leading()) add_frameworks(view_.emplace(master_, reader));
@@ -33,7 +37,8 @@ class MetricsPageWriter {
     for (const FrameworkMetrics::Part part : FrameworkMetrics::kParts) {
       for_each_framework([this, part, &view](const FrameworkRecord& framework) {
         if (!view.sees(framework)) return;
-        std::invoke(part, FrameworkMetrics(master_, framework, counters_.of(framework.id), out_));
+        std::invoke(part, FrameworkMetrics(master_, framework, counters_.of(framework.id),
+                                           removed_.of(framework.id).in_state_unreachable, out_));
         out_.flush(text_);
       });
     }
@@ -56,6 +61,7 @@ class MetricsPageWriter {
 
   const Master& master_;
   const FrameworkCounters& counters_;
+  const RemovedTasks& removed_;
   MetricWriter out_;
   std::optional<View> view_;  // With the ACLs at the time of the request.
   std::vector<FrameworkId> frameworks_;
@@ -72,9 +78,9 @@ std::optional<MetricFormat> metric_format_of(std::string_view path) {
   return std::nullopt;
 }
 
-HttpResponse metrics_page(const MasterMetrics& metrics, MetricFormat format, const Subject& reader,
-                          const Clock& clock) {
-  const auto writer = std::make_shared<MetricsPageWriter>(metrics, format, reader);
+HttpResponse metrics_page(const MasterMetrics& metrics, const RemovedTasks& removed,
+                          MetricFormat format, const Subject& reader, const Clock& clock) {
+  const auto writer = std::make_shared<MetricsPageWriter>(metrics, removed, format, reader);
   return {.headers = {{"Content-Type", media_type_of(format)}},
           .rest = [writer, &clock](std::string& text) { return writer->write(clock, text); }};
 }

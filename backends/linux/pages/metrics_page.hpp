@@ -8,13 +8,15 @@
 
 #include "backends/linux/metrics/master_metrics.hpp"
 #include "backends/linux/net/http_message.hpp"
+#include "backends/linux/pages/removed_tasks.hpp"
 
 namespace meseta {
 
 // None if the path is not that of a metrics page.
 [[nodiscard]] std::optional<MetricFormat> metric_format_of(std::string_view path);
 
-[[nodiscard]] HttpResponse metrics_page(const MasterMetrics& metrics, MetricFormat format,
-                                        const Subject& reader, const Clock& clock);
+[[nodiscard]] HttpResponse metrics_page(const MasterMetrics& metrics, const RemovedTasks& removed,
+                                        MetricFormat format, const Subject& reader,
+                                        const Clock& clock);
 
 }  // namespace meseta

@@ -59,6 +59,8 @@ struct ShownTask {
   TaskState state;
   const TaskHistory* history;  // Null for a task that has ended: the chronicle has it.
   Roster::Entry place;         // In the master's task table, for a task that has not ended.
+  // Set for a task that was removed with its agent.
+  const RemovedTask* removed = nullptr;
 };
 void write_task(const Page& page, const ShownTask& task);
 // What the pages of masters and agents have in common. `framework`: its id.

@@ -72,6 +72,7 @@ void write_summary(const Page& page) {
   const VisitTask add = [summary](const ShownTask& task) { summary->add(task); };
   walk_frameworks(page, [&page, add](const FrameworkRecord& framework) {
     walk_tasks(page, framework.id, add);
+    walk_unreachable(page, framework.id, add);
     walk_completed(page, framework.id, add);
   });
   begin_list(page, "slaves");

@@ -51,13 +51,14 @@ class TaskList {
     const FrameworkRecord* const framework = find_framework(page_, id);
     if (framework == nullptr || window_.limit == 0) return;
     if (!page_.wants("framework_id", known_as(id, framework->info))) return;
-    const Recent<CompletedTask>& completed = framework->completed;
+    const CompletedTasks completed = page_.chronicle.completed_tasks(*framework);
     add_running({.framework = id,
                  .launch = order_ == Order::NewestFirst ? kLaunchMax : 0,
                  .last = framework->tasks.entries().empty()
                              ? 0
                              : framework->tasks.entries().back().generation});
-    frameworks_.push_back({id, completed.added()});
+    add_unreachable(id);
+    frameworks_.push_back({id, completed.added(), page_.chronicle.removed().next_key()});
     page_.steps.add(
         [this, id, next = completed.added() - completed.size(), end = completed.added()]() mutable {
           if (next < end) add_completed(id, next++);
@@ -73,6 +74,9 @@ class TaskList {
     if (next.running) {
       visit_task(page_, {next.slot, next.launch}, [this](const ShownTask& task) { show(task); });
       if (name_.empty()) add_running(next);
+    } else if (next.unreachable) {
+      visit_unreachable(page_, next.framework, next.number,
+                        [this](const ShownTask& task) { show(task); });
     } else {
       visit_completed(page_, next.framework, next.number,
                       [this](const ShownTask& task) { show(task); });
@@ -80,12 +84,13 @@ class TaskList {
     return true;
   }
 
-  // Tasks that ended while the page was written. Some of them are on it already.
+  // Tasks that ended or became unreachable while the page was written. Some are on it already.
   void add_late() {
     if (window_.limit == 0) return;
     walk(page_, std::move(frameworks_), order_, [this](const Listed& framework) {
-      walk_completed(page_, framework.id, [this](const ShownTask& task) { show(task); }, order_,
-                     {.begin = framework.completed});
+      const VisitTask visit = [this](const ShownTask& task) { show(task); };
+      walk_unreachable(page_, framework.id, visit, order_, framework.unreachable);
+      walk_completed(page_, framework.id, visit, order_, {.begin = framework.completed});
     });
   }
 
@@ -96,7 +101,8 @@ class TaskList {
     bool running = true;       // The task has not ended. It has
     Slot slot = 0;             // this slot, and
     std::uint32_t last = 0;    // the launches of its framework's list end here.
-    std::uint64_t number = 0;  // Else: its number among the completed tasks of its framework.
+    std::uint64_t number = 0;  // Else: its number among the completed tasks of its framework,
+    bool unreachable = false;  // or, if this is set, its key in RemovedTasks.
   };
   // Of several tasks with the same name the launch of the latest one is known. It runs, or ended
   // last.
@@ -111,7 +117,8 @@ class TaskList {
   };
   struct Listed {
     FrameworkId id;
-    std::uint64_t completed;  // How many tasks had ended when the framework was added.
+    std::uint64_t completed;    // How many tasks had ended when the framework was added.
+    std::uint64_t unreachable;  // RemovedTasks::next_key() at that time.
   };
 
   // Adds the task that the framework launched next to `from`, if it still has one.
@@ -140,13 +147,23 @@ class TaskList {
 
   void add_completed(FrameworkId id, std::uint64_t number) {
     const FrameworkRecord* const framework = find_framework(page_, id);
-    const CompletedTask* const task =
-        framework == nullptr ? nullptr : framework->completed.nth(number);
-    if (task == nullptr || (!name_.empty() && task->task->name != name_)) return;
-    queue_.push({.framework = id,
-                 .launch = page_.chronicle.launch_of(id, task->task->name),
-                 .running = false,
-                 .number = number});
+    if (framework == nullptr) return;
+    const CompletedTasks::Entry task = page_.chronicle.completed_tasks(*framework).nth(number);
+    if (!task.info || (!name_.empty() && task.info->name != name_)) return;
+    const std::uint32_t launch =
+        task.removed ? task.removed->launch : page_.chronicle.launch_of(id, task.info->name);
+    queue_.push({.framework = id, .launch = launch, .running = false, .number = number});
+  }
+
+  void add_unreachable(FrameworkId id) {
+    for (const auto& [key, task] : page_.chronicle.removed().of(id).unreachable) {
+      if (!name_.empty() && task->info->name != name_) continue;
+      queue_.push({.framework = id,
+                   .launch = task->launch,
+                   .running = false,
+                   .number = key,
+                   .unreachable = true});
+    }
   }
 
   void show(const ShownTask& task) {

@@ -20,6 +20,11 @@ Past past_of(const Page& page, const ShownTask& task) {
   const FrameworkId framework = task.framework.id;
   const Text& name = task.info.name;
   Past past{.states = {}, .reported = {}, .changes = page.chronicle.changes(framework, name)};
+  if (task.removed != nullptr) {
+    past.changes = task.removed->changes;
+    for (const Chronicle::StateChange& change : past.changes) past.states.add(change.state);
+    return past;
+  }
   if (task.history != nullptr) {
     past.states = *task.history;
     return past;

@@ -10,8 +10,8 @@ namespace {
 std::vector<Slot> copied(std::span<const Slot> slots) { return {slots.begin(), slots.end()}; }
 
 // The numbers of the entries that are still remembered.
-template <class T>
-std::vector<std::uint64_t> numbers_of(const Recent<T>& all, Numbers which = {}) {
+template <class Latest>
+std::vector<std::uint64_t> numbers_of(const Latest& all, Numbers which = {}) {
   const std::uint64_t begin = std::max(which.begin, all.added() - all.size());
   const std::uint64_t end = std::min(which.end, all.added());
   std::vector<std::uint64_t> numbers(begin < end ? end - begin : 0);
@@ -85,11 +85,33 @@ void visit_task(const Page& page, Roster::Entry place, const VisitTask& visit) {
   visit({owner, *task.info, owner.roles[task.role], task.state, &task.history, place});
 }
 
+void walk_unreachable(const Page& page, FrameworkId of, VisitTask visit, Order order,
+                      std::uint64_t from) {
+  page.steps.once([&page, of, visit = std::move(visit), order, from] {
+    const auto& all = page.chronicle.removed().of(of).unreachable;
+    std::vector<std::uint64_t> keys;
+    for (auto one = all.lower_bound(from); one != all.end(); ++one) keys.push_back(one->first);
+    walk(page, std::move(keys), order,
+         [&page, of, visit](std::uint64_t key) { visit_unreachable(page, of, key, visit); });
+  });
+}
+
+void visit_unreachable(const Page& page, FrameworkId of, std::uint64_t key,
+                       const VisitTask& visit) {
+  const FrameworkRecord* const owner = find_framework(page, of);
+  const auto& all = page.chronicle.removed().of(of).unreachable;
+  const auto found = all.find(key);
+  if (owner == nullptr || found == all.end()) return;
+  const RemovedTask& task = *found->second;
+  if (!page.view.sees(*owner, *task.info)) return;
+  visit({*owner, *task.info, role_of(*owner, *task.info), task.state(), nullptr, {}, &task});
+}
+
 void walk_completed(const Page& page, FrameworkId of, VisitTask visit, Order order, Numbers which) {
   page.steps.once([&page, of, visit = std::move(visit), order, which] {
     const FrameworkRecord* const framework = find_framework(page, of);
     if (framework == nullptr) return;
-    walk(page, numbers_of(framework->completed, which), order,
+    walk(page, numbers_of(page.chronicle.completed_tasks(*framework), which), order,
          [&page, of, visit](std::uint64_t number) { visit_completed(page, of, number, visit); });
   });
 }
@@ -97,9 +119,11 @@ void walk_completed(const Page& page, FrameworkId of, VisitTask visit, Order ord
 void visit_completed(const Page& page, FrameworkId of, std::uint64_t number,
                      const VisitTask& visit) {
   const FrameworkRecord* const owner = find_framework(page, of);
-  const CompletedTask* const task = owner == nullptr ? nullptr : owner->completed.nth(number);
-  if (task == nullptr || !page.view.sees(*owner, *task->task)) return;
-  visit({*owner, *task->task, role_of(*owner, *task->task), task->state, nullptr, {}});
+  if (owner == nullptr) return;
+  const CompletedTasks::Entry task = page.chronicle.completed_tasks(*owner).nth(number);
+  if (!task.info || !page.view.sees(*owner, *task.info)) return;
+  const Text role = role_of(*owner, *task.info);
+  visit({*owner, *task.info, role, task.state, nullptr, {}, task.removed.get()});
 }
 
 void walk_offers(const Page& page, FrameworkId of,

@@ -52,6 +52,12 @@ void visit_task(const Page& page, Roster::Entry place, const VisitTask& visit);
 // Those of these tasks (ShownTask::place) that have not ended.
 void walk_tasks(const Page& page, std::vector<Roster::Entry> which, VisitTask visit, Order order);
 
+// The remembered tasks of a framework on unreachable agents, from this key of RemovedTasks on.
+void walk_unreachable(const Page& page, FrameworkId of, VisitTask visit,
+                      Order order = Order::NewestFirst, std::uint64_t from = 0);
+// Visits one of them at once, if it is still among them.
+void visit_unreachable(const Page& page, FrameworkId of, std::uint64_t key, const VisitTask& visit);
+
 // The remembered tasks of a framework that have ended. The framework may have completed. Tasks are
 // numbered in the order in which they ended.
 struct Numbers {

@@ -50,7 +50,7 @@ struct EventStreams::Subscriber {
   std::optional<Time> busy_since;  // Set while something is being written or sent.
 };
 
-EventStreams::EventStreams(Reactor& reactor, Master& master, const MasterSources& sources,
+EventStreams::EventStreams(Reactor& reactor, const Master& master, const MasterSources& sources,
                            StateAnswers& answers)
     : reactor_(reactor), master_(master), sources_(sources), answers_(answers) {
   reactor_.after_turns([this] {
@@ -91,8 +91,8 @@ void EventStreams::open(const Shared& subscriber, HttpExchange& exchange) {
 
 void EventStreams::collect_news() {
   std::erase_if(all_, [](const auto& subscriber) { return subscriber.expired(); });
-  master_.keep_news(!all_.empty());
-  for (MasterNews& one : master_.take_news()) news_.push_back(std::move(one));
+  sources_.chronicle.keep_news(!all_.empty());
+  for (MasterNews& one : sources_.chronicle.take_news()) news_.push_back(std::move(one));
   std::uint64_t needed = news_end();
   for (const auto& subscriber : all_) needed = std::min(needed, subscriber.lock()->next);
   for (; news_begin_ < needed || news_.size() > kBehindMax; ++news_begin_) news_.pop_front();

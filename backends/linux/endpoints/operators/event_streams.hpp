@@ -26,7 +26,7 @@ class EventStreams {
   static constexpr Duration kStalledMax = seconds(30);  // Checked with each heartbeat.
 
   // All must outlive it. It must outlive the run of the reactor.
-  EventStreams(Reactor& reactor, Master& master, const MasterSources& sources,
+  EventStreams(Reactor& reactor, const Master& master, const MasterSources& sources,
                StateAnswers& answers);
 
   void subscribe(StateAnswers::Request request);
@@ -46,7 +46,7 @@ class EventStreams {
   [[nodiscard]] std::uint64_t news_end() const { return news_begin_ + news_.size(); }
 
   Reactor& reactor_;
-  Master& master_;
+  const Master& master_;
   const MasterSources& sources_;
   StateAnswers& answers_;
   std::vector<std::weak_ptr<Subscriber>> all_;  // With those that wait for their state.

@@ -13,7 +13,7 @@ namespace meseta {
 // What the operator API shows.
 struct MasterSources {
   const Master& master;
-  const Chronicle& chronicle;
+  Chronicle& chronicle;  // Also the source of events.
   const DaemonInfo& info;
   api::MasterAddress address;
   Time started;

@@ -73,16 +73,22 @@ const FrameworkRecord* StateSnapshot::remember(const FrameworkRecord& framework)
 
 void StateSnapshot::note_tasks() {
   std::deque<Task> present;
+  std::deque<Task> unreachable;
   std::deque<Task> completed;
   const auto note = [&](const FrameworkRecord& framework) {
     const FrameworkRecord* const owner = remember(framework);
     master_.task_table().for_each(framework.tasks, [&](Slot slot) {
       const TaskRecord& task = master_.task_table()[slot];
-      present.push_back({owner, task.info, task.state});
+      present.push_back({owner, task.info, task.state, nullptr});
     });
-    for_each_recent(framework.completed, [&](const CompletedTask& task) {
-      completed.push_back({owner, task.task, task.state});
-    });
+    for (const auto& [key, task] : chronicle_.removed().of(framework.id).unreachable) {
+      unreachable.push_back({owner, task->info, task->state(), task});
+    }
+    const CompletedTasks ended = chronicle_.completed_tasks(framework);
+    for (std::uint64_t n = ended.added() - ended.size(); n < ended.added(); ++n) {
+      const CompletedTasks::Entry task = ended.nth(n);
+      completed.push_back({owner, task.info, task.state, task.removed});
+    }
   };
   for_each_visible(master_, reader_.view(), note);
   for_each_recent(chronicle_.completed_frameworks(), [&](const auto& ended) {
@@ -92,11 +98,16 @@ void StateSnapshot::note_tasks() {
   const auto write = [this](const Task& task) { write_task(task); };
   add_list("tasks", std::move(present), write);
   add_list("completed_tasks", std::move(completed), write);
+  add_list("unreachable_tasks", std::move(unreachable), write);
 }
 
 void StateSnapshot::write_task(const Task& task) {
   if (!reader_.view().sees(*task.owner, *task.info)) return;
   api::TaskDescription shown = MasterReader::task(*task.owner, *task.info, task.state);
+  if (task.removed) {
+    shown.changes = task.removed->changes;
+    return api::add_task(shown, text_);
+  }
   shown.changes = chronicle_.changes(task.owner->id, task.info->name);
   const auto last = std::find_if(shown.changes.begin(), shown.changes.end(),
                                  [&](const auto& change) { return change.state == task.state; });

@@ -30,6 +30,7 @@ class StateSnapshot {
     const FrameworkRecord* owner;  // In `owners_`.
     Ref<TaskInfo> info;
     TaskState state;
+    SharedRemovedTask removed;  // Null unless it was removed with its agent.
   };
 
   template <class Entry, class Write>

@@ -35,7 +35,8 @@ class WhyPage {
     if (task.empty()) {
       return page(id.empty() ? of_role(frameworks, role) : of_framework(*frameworks.front(), role));
     }
-    for (const auto search : {&WhyPage::of_present_task, &WhyPage::of_completed_task}) {
+    for (const auto search :
+         {&WhyPage::of_present_task, &WhyPage::of_unreachable_task, &WhyPage::of_completed_task}) {
       for (const FrameworkRecord* const framework : frameworks) {
         if (const auto found = (this->*search)(*framework, Text(task))) {
           owner_ = framework;
@@ -45,8 +46,8 @@ class WhyPage {
     }
     if (id.empty()) {
       return refused(404, "Unknown task: " + task +
-                              "; it is not launched yet (ask about its framework), or its agent is "
-                              "unreachable or gone");
+                              "; it is not launched yet (ask about its framework), or the master "
+                              "has forgotten it");
     }
     const Explanation why = of_framework(*frameworks.front(), role);
     return page({why.reason, "task '" + task + "' is not known to the master, and " + why.text});
@@ -88,11 +89,23 @@ class WhyPage {
     return {{"starting", place + " and waits for its files, its container or its executor"}};
   }
 
+  [[nodiscard]] std::optional<Explanation> of_unreachable_task(const FrameworkRecord& owner,
+                                                               const Text& name) const {
+    const SharedRemovedTask task = chronicle_.removed().unreachable(owner.id, name);
+    if (!task || !view_.sees(owner, *task->info)) return std::nullopt;
+    if (is_terminal(task->state())) return ended_as(task->state());
+    const Slot agent = master_.agents().find(task->agent);
+    const std::string host =
+        agent == kNoSlot ? to_string(task->agent) : master_.agents()[agent].info->hostname.str();
+    return {{"agent_unreachable", "was on agent '" + host + "', which is marked unreachable"}};
+  }
+
   [[nodiscard]] std::optional<Explanation> of_completed_task(const FrameworkRecord& owner,
                                                              const Text& name) const {
-    for (std::size_t back = 1; back <= owner.completed.size(); ++back) {
-      const CompletedTask& one = *owner.completed.nth(owner.completed.added() - back);
-      if (one.task->name == name && view_.sees(owner, *one.task)) return ended_as(one.state);
+    const CompletedTasks completed = chronicle_.completed_tasks(owner);
+    for (std::size_t back = 1; back <= completed.size(); ++back) {
+      const CompletedTasks::Entry one = completed.nth(completed.added() - back);
+      if (one.info->name == name && view_.sees(owner, *one.info)) return ended_as(one.state);
     }
     return std::nullopt;
   }
