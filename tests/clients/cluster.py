@@ -130,7 +130,7 @@ def started(test, daemon):
     return daemon
 
 
-def launched(test, cluster, name, command, **info):
+def launched(test, cluster, name, command, resources=None, **info):
     """Runs a task until the test ends. Returns the id of its framework."""
     framework = cluster.framework(failover_timeout=60, **info)
     framework.subscribe()
@@ -138,7 +138,7 @@ def launched(test, cluster, name, command, **info):
     framework.next("SUBSCRIBED")
     # The rest is for other frameworks, which may subscribe much later.
     framework.launch(framework.next("OFFERS")["offers"]["offers"][0], name, command,
-                     refuse_seconds=3600)
+                     refuse_seconds=3600, **({"resources": resources} if resources else {}))
     framework.state_of(name, "TASK_RUNNING")
     return framework.info["id"]["value"]
 

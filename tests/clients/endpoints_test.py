@@ -13,7 +13,7 @@ sys.path.insert(0, os.path.dirname(__file__))
 import tools
 from busy_cluster import CONSTRAINTS, LABELS, ODD, BusyCluster, get, metric
 from cluster import Cluster, Daemon, launched, leads, started, wait_until
-from framework import basic
+from framework import basic, scalar
 from key_table import KeyTable
 
 
@@ -119,6 +119,10 @@ class Values(unittest.TestCase):
         cluster = started(self, Daemon("local", "--resources", "cpus:4;cpus(eng):1;mem:1024"))
         launched(self, cluster, "t", "sleep 1000")
         self.assertEqual(cluster.page("/slave(1)/metrics/snapshot")["slave/cpus_used"], 0.1)
+        launched(self, cluster, "u", "sleep 1000", role="eng", resources=[{**scalar("cpus", 0.5), "role": "eng"}, scalar("mem", 32)])
+        state = cluster.page("/slave(1)/state")
+        self.assertEqual((state["unreserved_resources_allocated"]["cpus"], state["reserved_resources_allocated"]["eng"]["cpus"]),
+                         (0.1, 0.5))
 
     def test_text_of_users_stays_text_in_headers(self) -> None:
         cluster = started(self, Cluster())

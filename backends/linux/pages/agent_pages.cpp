@@ -8,6 +8,7 @@
 #include "backends/linux/pages/metrics_page.hpp"
 #include "backends/linux/pages/network_statistics.hpp"
 #include "backends/linux/pages/page.hpp"
+#include "engine/resources/bare.hpp"
 
 namespace meseta {
 
@@ -40,15 +41,25 @@ void write_agent(const Agent& agent, std::size_t index, const DaemonInfo& info, 
   json.close();
 }
 
+// The agent counts what is free without reservations. Only its tasks say which they use.
+Resources allocated_on(const Agent& agent) {
+  Resources reserved;
+  for (const RunTask& run : agent.launched()) reserved += run.task->resources->reserved();
+  Resources others = bare(agent.total().non_shared());
+  others.subtract_saturating(agent.free());
+  others.subtract_saturating(bare(reserved.non_shared()));
+  return others + reserved;
+}
+
 // Reservations name their roles, so `roles` decides which of them the reader sees.
 void write_agent_reservations(const Agent& agent, const Approver& roles, JsonWriter& json) {
-  Resources resources = agent.total().filter([&](const Resource& resource) {
+  const auto is_visible = [&](const Resource& resource) {
     return !resource.reserved() || roles.permits({.value = resource.reservations->back().role});
-  });
-  write_reservations(resources, "", json);
-  write_reservations(resources, "_full", json);
-  resources.subtract_saturating(agent.free());
-  write_reservations(resources, "_allocated", json);
+  };
+  const Resources total = agent.total().filter(is_visible);
+  write_reservations(total, "", json);
+  write_reservations(total, "_full", json);
+  write_reservations(allocated_on(agent).filter(is_visible), "_allocated", json);
 }
 
 void write_status_metrics(const AgentStatus& status, MetricWriter& out) {
