@@ -16,6 +16,7 @@ include(MesetaTargets)
 
 add_subdirectory(engine)
 add_subdirectory(workload)
+add_subdirectory(services)
 add_subdirectory(report)
 meseta_subdirectory(regex FOR sim linux)
 meseta_subdirectory(api FOR linux)

@@ -5,6 +5,7 @@
 #include "cast/unwrap.hpp"
 #include "engine/base/check.hpp"
 #include "regex/re2_matchers.hpp"
+#include "services/policy.hpp"
 
 namespace meseta {
 
@@ -92,9 +93,15 @@ void ScenarioComponents::add_frameworks(const FrameworkSpec& spec) {
   info.user = Text(spec.user);
   info.principal = Text(spec.principal);
   info.roles = {Text(spec.role)};
+  info.capabilities = spec.capabilities;
+  if (spec.runs_services()) {
+    services::State wanted;
+    unwrap(services::make_change(spec.changes.front(), wanted));
+    info.roles = wanted.roles();
+    info.capabilities.gpu_resources = wanted.needs_gpus();
+  }
   info.failover_timeout = spec.failover_timeout;
   info.checkpoint = spec.checkpoint;
-  info.capabilities = spec.capabilities;
   info.partition_aware = spec.partition_aware;
   if (!spec.offer_constraints.empty()) {
     info.constraints.roles = {{Text(spec.role), spec.offer_constraints}};
@@ -119,6 +126,16 @@ std::uint32_t ScenarioComponents::count(Boot::Role role) const {
       return static_cast<std::uint32_t>(frameworks_.size());
   }
   return 0;
+}
+
+std::optional<std::uint32_t> ScenarioComponents::services_index() const {
+  if (frameworks_.empty() || !frameworks_.back().spec->runs_services()) return std::nullopt;
+  return count(Boot::Role::Scheduler) - 1;
+}
+
+const services::State* ScenarioComponents::services() const {
+  if (!services_index() || !policies_.back()) return nullptr;
+  return &static_cast<const services::ServicesPolicy&>(*policies_.back()).state();
 }
 
 std::unique_ptr<Component> ScenarioComponents::make(const Boot& boot) {

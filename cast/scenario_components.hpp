@@ -7,6 +7,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <vector>
 
 #include "cast/policy_count.hpp"
@@ -51,6 +52,10 @@ class ScenarioComponents : public ComponentFactory {
   [[nodiscard]] std::vector<Reconcile::Claim> claims(std::uint32_t index) const {
     return fronts_[index]->claims();
   }
+  // The framework that runs the scenario's services and jobs, if there are any, and its state. That
+  // is null before its first process.
+  [[nodiscard]] std::optional<std::uint32_t> services_index() const;
+  [[nodiscard]] const services::State* services() const;
   // Resources of all agents together.
   [[nodiscard]] const Quantities& total() const { return total_; }
 

@@ -3,9 +3,11 @@
 #include <utility>
 #include <vector>
 
+#include "cast/simulated_services.hpp"
 #include "cast/unwrap.hpp"
 #include "engine/base/check.hpp"
 #include "engine/resources/text_form.hpp"
+#include "regex/re2_matchers.hpp"
 #include "workload/batch.hpp"
 #include "workload/custom_policies.hpp"
 #include "workload/runner.hpp"
@@ -82,6 +84,11 @@ AgentClasses agent_classes(const Scenario& scenario) {
 std::unique_ptr<SchedulerPolicy> make_policy(const Scenario& scenario, const FrameworkSpec& spec,
                                              std::uint32_t framework, const Choices& choices,
                                              AgentClasses& classes, Census& census) {
+  if (spec.runs_services()) {
+    return std::make_unique<services::ServicesPolicy>(
+        services::State(), std::make_shared<SimulatedServices>(spec.changes),
+        std::make_shared<Re2Matchers>());
+  }
   if (!spec.policy.empty()) {
     auto own = make_custom_policy(spec.policy);
     CHECK(own != nullptr);

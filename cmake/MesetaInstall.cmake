@@ -24,7 +24,7 @@ get_property(libraries GLOBAL PROPERTY meseta_libraries)
 list(FILTER libraries INCLUDE REGEX "^engine_")
 meseta_install(engine ${libraries})
 if(TARGET cli)
-  meseta_install(cli api_scenario_proto backends_sim cast cli regex report scenario scenarios workload)
+  meseta_install(cli api_scenario_proto backends_sim cast cli regex report scenario scenarios services workload)
 endif()
 
 configure_package_config_file(cmake/Config.cmake.in "${PROJECT_BINARY_DIR}/meseta-config.cmake"

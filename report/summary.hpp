@@ -75,6 +75,21 @@ struct FrameworkSummary {
   friend bool operator==(const FrameworkSummary&, const FrameworkSummary&) = default;
 };
 
+// A service of a services file. An instance counts while it runs on an agent.
+struct ServiceSummary {
+  std::string name;
+  std::string state;  // As `meseta ps` would show it at the end, with `version` and `detail`.
+  std::uint64_t version = 0;
+  std::string detail;
+  std::uint64_t wanted = 0;  // At the end, like `running`.
+  std::uint64_t running = 0;
+  std::uint64_t fewest = 0;  // After all have run for the first time.
+  std::uint64_t most = 0;
+  Outage outage;
+
+  friend bool operator==(const ServiceSummary&, const ServiceSummary&) = default;
+};
+
 struct GoalResult {
   std::string expr;
   Measure value;
@@ -113,6 +128,7 @@ struct Summary {
   std::vector<GoalResult> goals;
   std::vector<std::string> violations;
   std::vector<std::string> warnings;  // What makes the figures misleading.
+  std::vector<ServiceSummary> services;
 
   friend bool operator==(const Summary&, const Summary&) = default;
 };

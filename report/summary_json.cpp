@@ -48,6 +48,26 @@ void write_frameworks(const Summary& summary, JsonWriter& json) {
   json.close();
 }
 
+void write_services(const Summary& summary, JsonWriter& json) {
+  if (summary.services.empty()) return;
+  json.key("services").open_array();
+  for (const ServiceSummary& service : summary.services) {
+    json.open_object(JsonWriter::Shape::Flat);
+    json.key("name").text(service.name);
+    json.key("state").text(service.state);
+    json.key("version").number(service.version);
+    json.key("detail").text(service.detail);
+    json.key("wanted").number(service.wanted);
+    json.key("running").number(service.running);
+    json.key("fewest").number(service.fewest);
+    json.key("most").number(service.most);
+    json.key("missing_instance_seconds").fixed(service.outage.seconds_milli, 3);
+    json.key("recovery_ms").fixed(service.outage.recovery.ns, 6);
+    json.close();
+  }
+  json.close();
+}
+
 void write_wait(const WaitReport& wait, JsonWriter& json) {
   json.open_object(JsonWriter::Shape::Flat);
   json.key("framework").text(wait.framework);
@@ -112,6 +132,7 @@ std::string summary_json(const Summary& summary) {
   visit_summary(summary, fields);
   write_waits(summary, json);
   write_frameworks(summary, json);
+  write_services(summary, json);
   write_goals(summary, json);
   json.key("violations").open_array();
   for (const std::string& violation : summary.violations) json.text(violation);

@@ -147,6 +147,21 @@ std::string frameworks(const Summary& summary, std::size_t rows_max) {
   return text + "\n";
 }
 
+std::string services_table(const Summary& summary) {
+  if (summary.services.empty()) return {};
+  Rows rows{{"service", "state", "version", "wanted", "running", "fewest", "most", "recovery"}};
+  std::string details;
+  for (const ServiceSummary& one : summary.services) {
+    rows.push_back({one.name, one.state});
+    for (const std::uint64_t count : {one.version, one.wanted, one.running, one.fewest, one.most}) {
+      rows.back().push_back(with_separators(count));
+    }
+    rows.back().push_back(to_text(one.outage.recovery));
+    if (!one.detail.empty()) details += "  " + one.name + ": " + one.detail + "\n";
+  }
+  return table(rows, 2, 2) + details + "\n";
+}
+
 std::string waits(const Summary& summary, std::size_t rows_max) {
   if (summary.waited_for.empty() || rows_max == 0) return {};
   Rows rows{{"waited for", "example", "tasks", "never placed", "mean wait", "longest"}};
@@ -202,6 +217,7 @@ std::string summary_text(const Summary& summary, const TextOptions& options) {
   std::string text = heading(summary) + totals(summary);
   if (!options.chart.empty()) text += std::string(options.chart) + "\n";
   text += frameworks(summary, options.frameworks_max);
+  text += services_table(summary);
   text += waits(summary, options.waits_max);
   text += notes(summary, options.frameworks_max);
   text += goals(summary);

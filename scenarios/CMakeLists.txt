@@ -1,7 +1,7 @@
 # The plain structs are all that the simulator knows of scenarios. They build without the reader,
 # which needs protobuf and yaml-cpp.
 set(plain cluster fault fault_kinds fault_size forms framework load network policy scenario)
-meseta_library(scenario ONLY ${plain} DEPS engine_event workload)
+meseta_library(scenario ONLY ${plain} DEPS engine_event services workload)
 
 meseta_wants(reader all)
 if(reader AND TARGET meseta::api_scenario_proto)

@@ -11,6 +11,7 @@
 #include "engine/constraints/offer_constraints.hpp"
 #include "engine/resources/capabilities.hpp"
 #include "scenarios/load.hpp"
+#include "services/change.hpp"
 
 namespace meseta {
 
@@ -20,6 +21,9 @@ struct FrameworkSpec {
     FirstFit,  // The first that has room, in the order of the offers.
     BestFit,   // The one with the least waste, see workload/placer.hpp.
   };
+
+  // The policy of the framework that runs `services` and `jobs`. No custom one has such a name.
+  static constexpr const char* kServices = "(services)";
 
   std::string name;
   std::uint32_t count = 1;  // Above 1: named `name-0000`, `name-0001` and so on.
@@ -49,6 +53,10 @@ struct FrameworkSpec {
   std::optional<BatchLoad> batch;
   std::optional<TraceLoad> trace;
   std::string policy;  // Name of a custom policy, see workload/custom_policies.hpp.
+  // With kServices: the first change brings up the file, and the others follow in time.
+  std::vector<services::Change> changes;
+
+  [[nodiscard]] bool runs_services() const { return policy == kServices; }
 
   friend bool operator==(const FrameworkSpec&, const FrameworkSpec&) = default;
   template <class Self, class V>
@@ -74,6 +82,7 @@ struct FrameworkSpec {
     v("batch", self.batch);
     v("trace", self.trace);
     v("policy", self.policy);
+    if (self.runs_services()) v("changes", self.changes);  // So other histories stay as they are.
   }
 };
 

@@ -89,6 +89,8 @@ class MessageReader {
     places_.set(message, field.name(), node.place);
     if (node.kind == YamlNode::Kind::Null) {
       read_nothing(node, message, field);
+    } else if (rule_of(field).keyed()) {
+      read_keyed(node, message, field);
     } else if (field.is_repeated()) {
       read_list(node, message, field);
     } else if (field.message_type() != nullptr) {
@@ -138,6 +140,24 @@ class MessageReader {
       } else {
         read_scalar(item, message, field, name, findings_);
       }
+    }
+  }
+
+  // Each entry of the map is an item, whose two fields are the key and the value.
+  void read_keyed(const YamlNode& node, Message& message, const FieldDescriptor& field) {
+    const std::size_t items_max = rule_of(field).items_max();
+    if (node.kind != YamlNode::Kind::Map || node.entries.size() > items_max) {
+      findings_.refuse(node.place, field.name() + " is " + describe(node) +
+                                       "; expected a map such as {NAME: value}, with at most " +
+                                       std::to_string(items_max) + " keys");
+      return;
+    }
+    const Descriptor& type = *field.message_type();
+    for (const YamlEntry& entry : node.entries) {
+      Message& item = *message.GetReflection()->AddMessage(&message, &field);
+      places_.set(item, entry.place);
+      item.GetReflection()->SetString(&item, type.field(0), entry.key);
+      read_scalar(entry.value, item, *type.field(1), meseta::quoted(entry.key), findings_);
     }
   }
 

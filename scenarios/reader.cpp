@@ -2,10 +2,10 @@
 
 #include <utility>
 
+#include "scenarios/build_services.hpp"
 #include "scenarios/builders.hpp"
-#include "scenarios/overrides.hpp"
 #include "scenarios/resource_warnings.hpp"
-#include "scenarios/yaml.hpp"
+#include "scenarios/scenario_tree.hpp"
 
 namespace meseta {
 
@@ -36,6 +36,9 @@ Scenario build(const scenario::Scenario& from, FileReader& files, const Building
   if (building.findings.any()) return made;
   made.cluster = build_cluster(from, traces, building);
   made.frameworks = build_frameworks(from, traces, building);
+  if (auto framework = build_services(from, building, made)) {
+    made.frameworks.push_back(*std::move(framework));
+  }
   warn_of_resources(from, made, building);
   made.faults = build_faults(from, made, building);
   made.goals = build_goals(from, building);
@@ -60,11 +63,8 @@ Result<Scenario> parse_scenario(std::string_view yaml, std::string_view file_nam
                                 const std::vector<std::string>& overrides, FileReader& files,
                                 std::vector<std::string>* warnings) {
   const Sources sources{.file = std::string(file_name), .overrides = overrides};
-  auto root = parse_yaml(yaml, sources);
+  auto root = scenario_tree(yaml, sources);
   if (!root) return tl::unexpected(root.error());
-  if (auto applied = apply_overrides(*root, sources); !applied) {
-    return tl::unexpected(applied.error());
-  }
   if (root->kind == YamlNode::Kind::Map) add_missing_parts(*root);
 
   Findings findings(sources);

@@ -21,6 +21,7 @@ using google::protobuf::Message;
 
 constexpr std::size_t kLineMax = 255;
 constexpr std::size_t kPathMax = 4096;
+constexpr std::size_t kLongTextMax = 32'768;
 
 // Enumerators are written in lower case. Number 0 means that the field was not given.
 std::string word_of(const EnumDescriptor& type, int index) {
@@ -66,7 +67,10 @@ std::string text_in_words(scenario::Form form) {
       return "a domain such as eu/hall-a/rack-2";
     case scenario::FOLDER:
     case scenario::FILE:
+    case scenario::PATH:
       return "a path";
+    case scenario::LONG_TEXT:
+      return "a text of at most 32768 bytes";
     case scenario::JSON:
       return "a map, as for the flag of Mesos";
     default:
@@ -216,7 +220,10 @@ class ScalarReader {
         return is_domain(text);
       case scenario::FOLDER:
       case scenario::FILE:
+      case scenario::PATH:
         return !text.empty() && is_line(text, kPathMax);
+      case scenario::LONG_TEXT:
+        return text.size() <= kLongTextMax && text.find('\0') == std::string::npos;
       case scenario::RESOURCES:
         return accepted(check_resources(text));
       case scenario::ALTERNATIVES:

@@ -9,7 +9,7 @@ namespace meseta {
 
 namespace {
 
-constexpr unsigned char kOutcomes = 4;
+constexpr unsigned char kOutcomes = 5;
 
 bool has_duration(TaskScript::Outcome outcome) {
   return outcome == TaskScript::Outcome::Finish || outcome == TaskScript::Outcome::Fail;

@@ -1,7 +1,7 @@
 // TaskScript is what a simulated task does after its launch.
 //
 // The framework writes it to TaskInfo::payload and the launcher reads it. The engine carries it
-// like a command. Its first byte is the outcome, from 1 to 4, which no command begins with. The
+// like a command. Its first byte is the outcome, from 1 to 5, which no command begins with. The
 // duration in nanoseconds follows, least significant byte first, without zeros at the end. So a
 // task of up to three days fits into a Text that allocates no memory.
 #pragma once
@@ -15,9 +15,10 @@
 namespace meseta {
 
 struct TaskScript {
-  enum class Outcome : std::uint8_t { Finish, Fail, Hang, LaunchFail };
+  // An unhealthy task hangs, and fails its checks.
+  enum class Outcome : std::uint8_t { Finish, Fail, Hang, LaunchFail, Unhealthy };
 
-  Duration runs;  // 0 for Hang and LaunchFail.
+  Duration runs;  // 0 unless the outcome is Finish or Fail.
   Outcome outcome = Outcome::Finish;
 
   friend bool operator==(const TaskScript&, const TaskScript&) = default;

@@ -28,14 +28,15 @@ SlotIndex::Tag tag_of(Place place, FrameworkId framework, const Text& name) {
   return SlotIndex::tag(LookupHash::mix(name.hash() + framework.word() + place.value));
 }
 
-std::int32_t healthy_value(const RunTask& run, CheckPurpose purpose) {
+std::int32_t check_value(const RunTask& run, CheckPurpose purpose) {
+  const bool healthy = script_of(*run.task).outcome != ScriptedEnd::Unhealthy;
   switch (run.task->supervision->check(purpose).kind) {
     case CheckKind::Http:
-      return 200;
+      return healthy ? 200 : 503;
     case CheckKind::Tcp:
-      return 1;
+      return healthy ? 1 : 0;
     default:
-      return 0;
+      return healthy ? 0 : 1;
   }
 }
 
@@ -167,7 +168,7 @@ Slot SimLauncher::find_outliving(Place place, FrameworkId framework, const Text&
 void SimLauncher::check(NodeId node, const RunTask& run, CheckPurpose purpose) {
   const Slot found = find(agents_[node.value], run.framework, run.task->name);
   if (found == kNoSlot || tasks_[found].over) return;
-  loop_.post(node, TaskChecked{run.framework, run.task->name, purpose, healthy_value(run, purpose)},
+  loop_.post(node, TaskChecked{run.framework, run.task->name, purpose, check_value(run, purpose)},
              clock_.now());
 }
 

@@ -45,7 +45,7 @@ class SimLauncher final : public Launcher, private Agenda::Doer {
               const Options& options);
 
   void launch(NodeId agent, const RunTask& run) override;
-  // Every running task passes its checks.
+  // A running task passes its checks, unless its script says that it is unhealthy.
   void check(NodeId agent, const RunTask& run, CheckPurpose purpose) override;
   void kill(NodeId agent, FrameworkId framework, const Text& task, Duration grace) override;
   void recover(NodeId agent, FrameworkId framework, const Text& task) override;

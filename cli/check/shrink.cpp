@@ -10,9 +10,9 @@
 #include "scenarios/fault_size.hpp"
 #include "scenarios/file.hpp"
 #include "scenarios/forms.hpp"
-#include "scenarios/overrides.hpp"
 #include "scenarios/reader.hpp"
 #include "scenarios/reduction.hpp"
+#include "scenarios/scenario_tree.hpp"
 #include "scenarios/yaml_text.hpp"
 
 namespace meseta::cli {
@@ -117,11 +117,8 @@ class Shrinker {
     const auto text = files_.read(culprit_.path);
     if (!text) return tl::unexpected(text.error());
     const Sources sources{.file = culprit_.path, .overrides = culprit_.overrides};
-    auto root = parse_yaml(*text, sources);
+    auto root = scenario_tree(*text, sources);
     if (!root) return root;
-    if (auto applied = apply_overrides(*root, sources); !applied) {
-      return tl::unexpected(applied.error());
-    }
     anchor_traces(*root, culprit_.path);
     auto scenario = parse(*root);
     if (!scenario) return tl::unexpected(scenario.error());

@@ -44,9 +44,8 @@ Result<Scenario> scenario_of(const HistoryHead& head) {
     return refuse("cannot read the scenario in it; replay it with the version that wrote it");
   const std::vector<std::string> known = custom_policies();
   for (const FrameworkSpec& framework : scenario.frameworks) {
-    if (framework.policy.empty() || std::count(known.begin(), known.end(), framework.policy) > 0) {
-      continue;
-    }
+    if (framework.policy.empty() || framework.runs_services()) continue;
+    if (std::count(known.begin(), known.end(), framework.policy) > 0) continue;
     return refuse("unknown framework policy '" + framework.policy +
                   "'; replay it with the program that wrote it");
   }

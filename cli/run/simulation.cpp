@@ -51,6 +51,9 @@ void Simulation::run() {
   if (cards_) cards_->start_at(world_.start());
   outages_.emplace(scenario_, tally_, world_.start());
   world_.add_checker(*outages_);
+  if (world_.cast().services_index()) {
+    world_.add_checker(services_.emplace(scenario_, tally_, world_.start()));
+  }
   const std::vector<Duration> times = parts_.times();
   if (!times.empty()) {
     tally_.record(parts_, [this] { return world_.end() - world_.start(); });
@@ -87,6 +90,9 @@ GoalParts::Totals Simulation::totals(std::optional<std::uint32_t> framework) con
     if (framework.value_or(i) != i) continue;
     totals.missing += outages_->missing(i, now);
     totals.instances += outages_->instances(i);
+    if (!services_ || services_->framework() != i) continue;
+    totals.missing += services_->missing(now);
+    totals.instances += services_->outage(now).instances;
   }
   return totals;
 }
@@ -145,10 +151,13 @@ void Simulation::fill_more(Summary& summary) const {
   add_removals(summary);
   summary.stuck = world_.stuck();
   for (std::uint32_t i = 0; i < summary.frameworks_detail.size(); ++i) {
-    const Outage outage = outages_->of(i, world_.end());
+    const bool has_services = services_ && services_->framework() == i;
+    const Outage outage =
+        has_services ? services_->outage(world_.end()) : outages_->of(i, world_.end());
     summary.frameworks_detail[i].outage = outage;
     summary.outage = summary.outage + outage;
   }
+  if (services_) summary.services = services_->summaries(world_.cast().services(), world_.end());
   const std::string warning = cost_warning(scenario_, summary);
   if (!warning.empty()) summary.warnings.push_back(warning);
   if (cards_) summary.gpu = cards_->use(world_.now());

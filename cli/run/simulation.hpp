@@ -10,6 +10,7 @@
 #include "cli/run/goal_parts.hpp"
 #include "cli/run/outage_watch.hpp"
 #include "cli/run/run_outcome.hpp"
+#include "cli/run/service_watch.hpp"
 #include "cli/run/tally.hpp"
 #include "cli/run/withheld_watch.hpp"
 #include "cli/terminal/progress.hpp"
@@ -61,6 +62,7 @@ class Simulation final : private Observer {
   World world_;
   WithheldWatch withheld_;
   std::optional<OutageWatch> outages_;  // From the start of the run.
+  std::optional<ServiceWatch> services_;
 };
 
 // Creates the components for a replay.

@@ -157,6 +157,10 @@ void check_size(const Scenario& scenario, std::vector<Unsupported>& found) {
 }  // namespace
 
 std::vector<Unsupported> strip_for_one_computer(Scenario& scenario) {
+  if (!scenario.frameworks.empty() && scenario.frameworks.back().runs_services()) {
+    return {{"services", "the backend linux does not run services and jobs",
+             "`meseta up` for a real cluster"}};
+  }
   std::vector<Unsupported> found = Stripper(scenario).run();
   check_size(scenario, found);
   return found;

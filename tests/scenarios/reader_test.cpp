@@ -229,7 +229,8 @@ TEST(Reader, AnOverrideThatIsWrongIsItsOwnPlace) {
   EXPECT_EQ(
       refusal("sead=3"),
       "--set sead=3: unknown key 'sead' in the scenario (did you mean 'seed'?); expected one of "
-      "name, seed, duration, cluster, network, costs, policy, frameworks, traces, faults, goals");
+      "name, seed, duration, cluster, network, costs, policy, frameworks, traces, faults, goals, "
+      "services, jobs, ...");
   EXPECT_EQ(refusal("seed"),
             "--set seed: there is no '='; expected PATH=VALUE, such as cluster.rack-a.count=20");
   EXPECT_EQ(refusal("seed="),

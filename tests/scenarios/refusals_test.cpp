@@ -31,7 +31,8 @@ std::string refusal_of_load(const std::string& load) {
 TEST(Refusals, WhatIsNoYaml) {
   EXPECT_EQ(refusal(""),
             "dir/s.yaml:1:1: the scenario is empty; expected a map with keys such as name, seed, "
-            "duration, cluster, network, costs, policy, frameworks, traces, faults, goals");
+            "duration, cluster, network, costs, policy, frameworks, traces, faults, goals, "
+            "services, jobs, listings, changes");
   EXPECT_EQ(refusal("name: [a\n"), "dir/s.yaml:1:7: a list is not closed; expected ']'");
   for (const char* const indented : {"name: s\n\tseed: 1\n", "goals:\n\t- a\n"}) {
     EXPECT_EQ(refusal(indented), "dir/s.yaml:2:1: a tab is used for indentation; expected spaces");
@@ -77,7 +78,7 @@ TEST(Refusals, WhatTheSchemaDoesNotKnow) {
   EXPECT_EQ(refusal_after_head("polcy: {}\n"),
             "dir/s.yaml:4:1: unknown key 'polcy' in the scenario (did you mean 'policy'?); "
             "expected one of name, seed, duration, cluster, network, costs, policy, frameworks, "
-            "traces, faults, goals");
+            "traces, faults, goals, services, jobs, ...");
   EXPECT_EQ(refusal_after_head("network: {jitter: 1ms}\n"),
             "dir/s.yaml:4:11: unknown key 'jitter' in network; expected one of latency, "
             "session_breaks_per_hour, break_detected_within, clocks");

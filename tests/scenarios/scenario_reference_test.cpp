@@ -1,5 +1,5 @@
-// The reference in docs/planning/scenarios.md is made of api/meseta/scenario.proto: its comments,
-// and the rules that the reader enforces.
+// The references in docs/planning/scenarios.md and docs/operators/service_files.md are made of
+// api/meseta/scenario.proto: its comments, and the rules that the reader enforces.
 #include <google/protobuf/descriptor.h>
 #include <google/protobuf/descriptor.pb.h>
 #include <gtest/gtest.h>
@@ -29,6 +29,7 @@ using google::protobuf::EnumValueDescriptor;
 using google::protobuf::FieldDescriptor;
 
 constexpr const char* kPage = "docs/planning/scenarios.md";
+constexpr const char* kServicesPage = "docs/operators/service_files.md";
 
 // The schema with its comments. Compiled descriptors have none, so protoc reads the file again.
 class Comments {
@@ -94,6 +95,15 @@ std::vector<const Descriptor*> messages() {
   return found;
 }
 
+// The types of a services file, which have a page of their own.
+bool is_of_services(const Descriptor& type) {
+  std::vector<const Descriptor*> found;
+  add_messages(*scenario::ServiceOrJob::descriptor(), found);
+  add_messages(*scenario::Listing::descriptor(), found);
+  add_messages(*scenario::Change::descriptor(), found);
+  return std::find(found.begin(), found.end(), &type) != found.end();
+}
+
 std::string lower(std::string text) {
   std::transform(text.begin(), text.end(), text.begin(), [](char c) {
     return 'A' <= c && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
@@ -106,6 +116,7 @@ std::string form_name(scenario::Form form) {
   if (form == scenario::PLAIN) return "text";
   if (form == scenario::ODDS) return "probability";
   if (form == scenario::THOUSANDTHS) return "number";
+  if (form == scenario::LONG_TEXT) return "long text";
   if (form == scenario::JSON) return "flag of Mesos";
   return lower(scenario::Form_Name(form));
 }
@@ -117,9 +128,12 @@ std::string code(const std::string& text) {
 }
 
 std::string type_of(const FieldDescriptor& field) {
-  const std::string list = field.is_repeated() ? "list of " : "";
+  const char* const many = rule_of(field).keyed() ? "map of " : "list of ";
+  const std::string list = field.is_repeated() ? many : "";
   if (const Descriptor* const part = field.message_type()) {
-    return list + "[" + part->name() + "](#" + lower(part->name()) + ")";
+    const bool elsewhere = is_of_services(*part) != is_of_services(*field.containing_type());
+    return list + "[" + part->name() + "](" + (elsewhere ? "../operators/service_files.md" : "") +
+           "#" + lower(part->name()) + ")";
   }
   if (field.cpp_type() == FieldDescriptor::CPPTYPE_BOOL) return "`true` or `false`";
   if (const EnumDescriptor* const type = field.enum_type()) {
@@ -207,6 +221,19 @@ std::string list_of_costs() {
          text + "\n";
 }
 
+std::string sections(const Comments& comments, bool of_services) {
+  std::string text;
+  for (const Descriptor* const type : messages()) {
+    if (is_of_services(*type) != of_services) continue;
+    text += "\n### " + type->name() + "\n\n";
+    const std::string about = introduction(*type, comments);
+    if (!about.empty()) text += about + "\n";
+    text +=
+        type == scenario::MessageCosts::descriptor() ? list_of_costs() : table_of(*type, comments);
+  }
+  return text;
+}
+
 std::string reference() {
   const Comments comments;
   std::string text =
@@ -222,17 +249,13 @@ std::string reference() {
             " |\n";
   }
   text += "\n## Fields\n\nA scenario is a map with the fields of [Scenario](#scenario).\n";
-  for (const Descriptor* const type : messages()) {
-    text += "\n### " + type->name() + "\n\n";
-    const std::string about = introduction(*type, comments);
-    if (!about.empty()) text += about + "\n";
-    text +=
-        type == scenario::MessageCosts::descriptor() ? list_of_costs() : table_of(*type, comments);
-  }
-  return text;
+  return text + sections(comments, false);
 }
 
-TEST(ScenarioReference, IsThatOfTheSchema) { testing::expect_generated(kPage, reference()); }
+TEST(ScenarioReference, IsThatOfTheSchema) {
+  testing::expect_generated(kPage, reference());
+  testing::expect_generated(kServicesPage, "## Fields\n" + sections(Comments(), true));
+}
 
 TEST(ScenarioReference, EachFieldHasAMeaningAndAnExample) {
   const Comments comments;
@@ -306,6 +329,16 @@ TEST(ScenarioReference, TheFirstExampleOfThePageIsAScenario) {
       parse_scenario(page.substr(begin, page.find("```", begin) - begin), "hello.yaml", {}, files);
   ASSERT_TRUE(made) << made.error().message;
   EXPECT_EQ(made->goals.size(), 2);
+}
+
+TEST(ScenarioReference, TheFirstExampleOfTheOtherPageIsAServicesFile) {
+  const std::string page = testing::text_of_file(kServicesPage);
+  const std::size_t begin = page.find("```yaml\n") + 8;
+  testing::MemoryFiles files;
+  const auto made =
+      parse_scenario(page.substr(begin, page.find("```", begin) - begin), "web.yaml", {}, files);
+  ASSERT_TRUE(made) << made.error().message;
+  EXPECT_TRUE(made->frameworks.back().runs_services());
 }
 
 TEST(ScenarioReference, BoundsAreInclusive) {

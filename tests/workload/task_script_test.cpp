@@ -22,7 +22,7 @@ TEST(TaskScript, WhatIsNoScriptIsNotRead) {
   constexpr std::string_view kNone[] = {
       "",
       "sleep 7",
-      "\5",
+      "\6",
       {"\0", 1},
       {"\1\0", 2},             // A zero at the end.
       "\3\1",                  // Hangs, but not for so long.
@@ -35,7 +35,7 @@ TEST(TaskScript, WhatIsNoScriptIsNotRead) {
 }
 
 RC_GTEST_PROP(TaskScriptProperty, ReadsBackWhatItWrote, ()) {
-  TaskScript script{.outcome = static_cast<Outcome>(*rc::gen::inRange(0, 4))};
+  TaskScript script{.outcome = static_cast<Outcome>(*rc::gen::inRange(0, 5))};
   if (script.outcome == Outcome::Finish || script.outcome == Outcome::Fail) {
     script.runs = Duration{*rc::gen::inRange<std::int64_t>(0, INT64_MAX)};
   }

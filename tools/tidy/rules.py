@@ -16,15 +16,15 @@ _POLICIES = [
 _BELOW_POLICIES = ["engine/base", "engine/resources", "engine/constraints"]
 _BELOW_COMPONENTS = _BELOW_POLICIES + ["engine/event"] + _POLICIES
 _ENGINE = ["engine"]
-_SIM = _ENGINE + ["workload", "report", "scenarios", "regex", "cast"]
+_SIM = _ENGINE + ["workload", "services", "report", "scenarios", "regex", "cast"]
 
 # The rooms of the daemons and of the program, the lowest first: each may include those before it.
 _LINUX = [
     "os", "reactor", "net", "store", "fetch", "netlink", "container", "pull", "isolators", "init",
     "containerizers", "launcher", "log", "election", "metrics", "pages", "transport", "endpoints", "daemon",
-    "scenario",
+    "scenario", "services",
 ]
-_CLI = ["flags", "terminal", "run", "replay", "check", "cluster", "daemons"]
+_CLI = ["flags", "terminal", "run", "replay", "check", "cluster", "services", "daemons"]
 
 
 def _floors(house: str, rooms: list[str], below: list[str]) -> dict[str, list[str]]:
@@ -48,11 +48,12 @@ LAYERS: dict[str, list[str]] = {
     "engine/scheduler": _BELOW_COMPONENTS,
     "engine/loop": _BELOW_POLICIES + ["engine/event", "engine/ports"],
     "workload": _ENGINE,
+    "services": _ENGINE,
     "report": _ENGINE,
     "regex": ["engine/base", "engine/constraints"],
-    "api": _ENGINE,
-    "scenarios": _ENGINE + ["api", "workload", "regex"],
-    "cast": _ENGINE + ["workload", "scenarios", "regex"],
+    "api": _ENGINE + ["services"],
+    "scenarios": _ENGINE + ["api", "workload", "services", "regex"],
+    "cast": _ENGINE + ["workload", "services", "scenarios", "regex"],
     "backends/sim": _SIM,
     "backends/linux": [],  # Each file belongs in a room.
     **_floors("backends/linux", _LINUX, _SIM + ["api"]),
@@ -74,6 +75,7 @@ CONFINED: dict[str, tuple[list[str], str]] = {
     "backends/linux/net/socket.hpp": (["backends/linux/net"], "backends/linux/net/frame_stream.hpp or http.hpp"),
     "netlink": (["backends/linux/netlink"], "a header of backends/linux/netlink"),
     "backends/linux/netlink/libnl.hpp": (["backends/linux/netlink"], "another header of that folder"),
+    "kainjow": (["backends/linux/services"], "backends/linux/services/listing_text.hpp"),
     "spdlog": (["backends/linux/log"], "backends/linux/log/event_log.hpp"),
 }
 
@@ -109,7 +111,7 @@ DETERMINISTIC_HEADERS = {
     "future": _THREADS,
     "condition_variable": _THREADS,
 }
-DETERMINISTIC = ["engine", "workload", "report", "scenarios", "regex", "cast", "backends/sim"]
+DETERMINISTIC = ["engine", "workload", "services", "report", "scenarios", "regex", "cast", "backends/sim"]
 
 # What to say about a header of the engine that is not on its list.
 ENGINE_INSTEAD = {

@@ -23,6 +23,7 @@ std::string shell_line(const TaskScript& script) {
     case TaskScript::Outcome::Fail:
       return "sleep " + sleep_time(script.runs) + "; exit 1";
     case TaskScript::Outcome::Hang:
+    case TaskScript::Outcome::Unhealthy:
       return "exec sleep infinity";
     case TaskScript::Outcome::LaunchFail:
       return {};

@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "backends/sim/checkers/service_checker.hpp"
 #include "backends/sim/world.hpp"
 
 namespace meseta {
@@ -33,7 +34,8 @@ class Views final : public Checker {
       return "the agents have " + std::to_string(tasks) + " tasks in their tables, but " +
              std::to_string(live_.size()) + " run";
     }
-    return unsettled(world);
+    found = unsettled(world);
+    return found.empty() ? unconverged_services(world) : found;
   }
 
  private:
@@ -72,6 +74,15 @@ class Views final : public Checker {
         return "framework " + world.cast().framework(i)->name.str() + " still waits: " + what;
     }
     return "";
+  }
+  [[nodiscard]] std::string unconverged_services(const World& world) const {
+    const auto index = world.cast().services_index();
+    if (!index || has_ended(world, *index)) return "";
+    std::set<Text> running;
+    for (const TaskId& task : live_) {
+      if (task.framework == world.framework_id(*index)) running.insert(task.name);
+    }
+    return unconverged(*world.cast().services(), running);
   }
   [[nodiscard]] std::string difference(const std::string& who, Tasks known) const {
     std::sort(known.begin(), known.end());

@@ -13,12 +13,14 @@
 #include "backends/sim/checkers/recognition_checker.hpp"
 #include "backends/sim/checkers/reconciliation_checker.hpp"
 #include "backends/sim/checkers/registry_checker.hpp"
+#include "backends/sim/checkers/service_checker.hpp"
 #include "backends/sim/checkers/succession_checker.hpp"
 #include "backends/sim/checkers/update_checker.hpp"
 
 namespace meseta {
 
-Checkers::Checkers(const ScenarioComponents& cast, Place first, Time start) : violations_(start) {
+Checkers::Checkers(const ScenarioComponents& cast, Place first, Time start)
+    : cast_(cast), violations_(start) {
   std::vector<Ref<AgentInfo>> agents;
   for (std::uint32_t i = 0; i < cast.count(Boot::Role::Agent); ++i) {
     agents.push_back(cast.agent(i));
@@ -58,6 +60,7 @@ void Checkers::watch(Dispatcher& dispatcher, const SimClock& clock, const Scenar
   own(std::make_unique<PresenceChecker>(
       dispatcher, books,
       PresenceChecker::Options{.first = {policy.masters}, .patience = patience_with(scenario)}));
+  if (cast_.services_index()) own(std::make_unique<ServiceChecker>(cast_));
   dispatcher.observe(this);
 }
 

@@ -15,7 +15,7 @@ namespace meseta {
 
 class Checkers final : public LaunchWatch, private Observer {
  public:
-  // `first`: the place of the first agent.
+  // `first`: the place of the first agent. The cast must outlive this.
   Checkers(const ScenarioComponents& cast, Place first, Time start);
 
   // Adds a checker, which must outlive this.
@@ -37,6 +37,7 @@ class Checkers final : public LaunchWatch, private Observer {
   void handled(const Handled& what, std::span<const Want> wants) override;
   void own(std::unique_ptr<Checker> checker);
 
+  const ScenarioComponents& cast_;
   Violations violations_;
   std::vector<std::unique_ptr<Checker>> owned_;
   Audience audience_;

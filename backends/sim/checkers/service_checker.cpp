@@ -1,0 +1,121 @@
+#include "backends/sim/checkers/service_checker.hpp"
+
+#include <algorithm>
+
+namespace meseta {
+
+Happenings ServiceChecker::watched() const {
+  return Happenings::heard<Boot, Subscribed, UpdateForward>() | Happenings::sent<Accept, Kill>();
+}
+
+void ServiceChecker::handled(const Handled& what, std::span<const Want> wants, Time now) {
+  const Event& event = what.event;
+  if (event.body.is<Boot>() && event.as<Boot>().role == Boot::Role::Scheduler &&
+      event.as<Boot>().index == cast_.services_index()) {
+    node_ = what.target;
+  }
+  if (what.target != node_) return;
+  if (event.body.is<Subscribed>() && event.session != session_) {
+    session_ = event.session;
+    for (auto& [service, tasks] : tasks_) {
+      for (auto& [name, task] : tasks) task.confirmed = false;
+    }
+  }
+  if (event.body.is<UpdateForward>() && event.session == session_) {
+    heard(event.as<UpdateForward>().status);
+  }
+  for (const Want& want : wants) {
+    if (want.verb != Want::Verb::Send) continue;
+    if (want.body.is<Kill>()) kills(want.body.as<Kill>().task, now);
+    if (!want.body.is<Accept>()) continue;
+    for_each_task(want.body.as<Accept>().operations,
+                  [&](const Ref<TaskInfo>& task) { launches(*task, now); });
+  }
+}
+
+void ServiceChecker::heard(const StatusUpdate& status) {
+  auto& tasks = tasks_[services::service_of(status.task)];
+  const auto found = tasks.find(status.task);
+  if (found == tasks.end()) return;
+  Task& task = found->second;
+  task.confirmed = true;
+  task.present = services::is_present(status.state);
+  task.written_off = task.written_off || !task.present;
+  if (status.state != TaskState::Running) return;
+  if (!task.checked) task.healthy = true;
+  if (status.details && status.details->healthy) task.healthy = *status.details->healthy;
+}
+
+void ServiceChecker::launches(const TaskInfo& info, Time now) {
+  const std::string name = services::service_of(info.name);
+  if (name.empty()) return;  // Of a fault.
+  auto& tasks = tasks_[name];
+  const bool checked = info.supervision && info.supervision->health.kind != CheckKind::None;
+  const auto [task, is_new] = tasks.try_emplace(info.name, Task{.checked = checked});
+  task->second.doubled = !is_new;
+  if (!is_new) return;
+  const services::Service* const service = cast_.services()->find(name);
+  if (service == nullptr || service->terms.instances == 0) {
+    return violated(now, node_,
+                    "services: task " + info.name.str() + " is launched, but not wanted");
+  }
+  const services::Terms& terms = service->terms;
+  const std::int64_t most = terms.job ? 1 : terms.instances + terms.update.at_once;
+  const std::int64_t count = std::count_if(tasks.begin(), tasks.end(), [](const auto& one) {
+    return one.second.present && !one.second.doubled;
+  });
+  if (count <= most) return;
+  violated(now, node_,
+           "services: with task " + info.name.str() + " there are " + std::to_string(count) +
+               " instances; at most " + std::to_string(most) + " are allowed");
+}
+
+void ServiceChecker::kills(const Text& name, Time now) {
+  auto& tasks = tasks_[services::service_of(name)];
+  const auto found = tasks.find(name);
+  if (found == tasks.end()) return;
+  Task& task = found->second;
+  if (std::exchange(task.killed, true) || !task.healthy || task.written_off || task.doubled) return;
+  const services::Service* const service = cast_.services()->find(services::service_of(name));
+  if (service == nullptr || service->terms.job) return;
+  const std::int64_t least =
+      std::int64_t{service->terms.instances} - service->terms.update.unavailable;
+  const std::int64_t count = std::count_if(tasks.begin(), tasks.end(), [](const auto& one) {
+    const Task& other = one.second;
+    return !other.killed && (other.doubled || (other.present && other.healthy && other.confirmed));
+  });
+  if (count >= least) return;
+  violated(now, node_,
+           "services: without task " + name.str() + " there are " + std::to_string(count) +
+               " healthy instances; at least " + std::to_string(least) + " are required");
+}
+
+std::string unconverged(const services::State& state, const std::set<Text>& running) {
+  using Stage = services::Service::Stage;
+  std::map<std::string, std::uint32_t> counts;
+  for (const Text& task : running) {
+    const std::string name = services::service_of(task);
+    if (name.empty()) continue;  // Of a fault.
+    if (state.find(name) == nullptr) return "task " + task.str() + " runs, but is not wanted";
+    ++counts[name];
+  }
+  for (const services::Service& service : state.services) {
+    if (service.terms.job) continue;
+    const bool never_began = service.stage == Stage::Waiting && !service.stable;
+    const std::uint32_t count = counts[service.name];
+    if (!never_began && count != service.terms.instances) {
+      return "service " + service.name + " runs " + std::to_string(count) + " instances, not " +
+             std::to_string(service.terms.instances);
+    }
+    for (const services::Instance& instance : service.instances) {
+      const bool outdated =
+          service.stage == Stage::Done && instance.version != service.target.number;
+      if (outdated && running.contains(instance.task)) {
+        return "task " + instance.task.str() + " runs an old version after its update";
+      }
+    }
+  }
+  return "";
+}
+
+}  // namespace meseta

@@ -1,0 +1,25 @@
+// SimulatedServices is the host of the services policy in a scenario: tasks follow a script, and
+// the changes of the scenario take the place of a user.
+#pragma once
+
+#include <span>
+
+#include "services/policy.hpp"
+
+namespace meseta {
+
+class SimulatedServices final : public services::Host {
+ public:
+  // `changes` are ordered by time, and must outlive this.
+  explicit SimulatedServices(std::span<const services::Change> changes) : left_(changes) {}
+
+  [[nodiscard]] Text payload(const services::Service& service, const services::TaskSpec& task,
+                             const services::Instance& instance) override;
+  [[nodiscard]] Time make_changes(services::State& state, Time now) override;
+
+ private:
+  std::span<const services::Change> left_;
+  Time start_ = kTimeMax;
+};
+
+}  // namespace meseta

@@ -1,0 +1,1 @@
+meseta_library(services DEPS engine_scheduler)

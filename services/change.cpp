@@ -1,0 +1,194 @@
+#include "services/change.hpp"
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+#include "engine/base/closest.hpp"
+#include "services/state.hpp"
+
+namespace meseta::services {
+
+namespace {
+
+std::string version_text(const Version& version) {
+  return "version " + std::to_string(version.number);
+}
+
+// The stable version keeps its number, so that its instances need not be replaced.
+Version version_for(Service& service, const TaskSpec& task) {
+  if (service.stable && service.stable->task == task) return *service.stable;
+  return {++service.versions, task};
+}
+
+std::string update_job(Service& job, const ServiceSpec& spec, bool is_new) {
+  const Terms before = std::exchange(job.terms, spec.terms);
+  const bool changed = is_new || job.target.task != spec.task;
+  if (is_new || before.schedule != spec.terms.schedule) job.scheduled = kTimeMax;
+  if (changed && spec.terms.schedule.empty()) {
+    job.aim_at({++job.versions, spec.task});
+    return "runs once";
+  }
+  if (changed) job.target = {++job.versions, spec.task};
+  if (is_new) job.stage = Service::Stage::Done;
+  if (!changed && before == spec.terms) return "unchanged";
+  return spec.terms.schedule.empty() ? "changed" : "runs at '" + spec.terms.schedule + "'";
+}
+
+std::string update_service(Service& service, const ServiceSpec& spec, bool is_new) {
+  const Terms before = std::exchange(service.terms, spec.terms);
+  if (is_new || service.target.task != spec.task) {
+    service.aim_at(version_for(service, spec.task));
+    return (is_new ? "starts with " : "updates to ") + version_text(service.target);
+  }
+  if (service.stage == Service::Stage::Stopped) {
+    service.aim_at(service.target);
+    return "tries " + version_text(service.target) + " again";
+  }
+  service.undone = 0;
+  if (before.instances != spec.terms.instances) {
+    return "scales to " + std::to_string(spec.terms.instances);
+  }
+  return before == spec.terms ? "unchanged" : "changed";
+}
+
+Result<std::string> update(State& state, const ServiceSpec& spec) {
+  Service* service = state.find(spec.name);
+  const bool is_new = service == nullptr || service->removed;
+  if (service == nullptr) {
+    const auto place =
+        std::partition_point(state.services.begin(), state.services.end(),
+                             [&](const Service& other) { return other.name < spec.name; });
+    service = &*state.services.insert(place, {.name = spec.name, .terms = spec.terms});
+  }
+  if (service->terms.job != spec.terms.job) {
+    return refuse("'" + spec.name + "' is a " + (service->terms.job ? "job" : "service") +
+                  " already; remove it first with `meseta down " + spec.name + "`");
+  }
+  service->removed = false;
+  return spec.terms.job ? update_job(*service, spec, is_new)
+                        : update_service(*service, spec, is_new);
+}
+
+Result<std::string> bring_up(State& state, const Stack& stack) {
+  std::string lines;
+  std::set<std::string> named;
+  for (const ServiceSpec& spec : stack.services) {
+    const auto done = update(state, spec);
+    if (!done) return tl::unexpected(done.error());
+    lines += spec.name + ": " + *done + "\n";
+    named.insert(spec.name);
+  }
+  for (const Service& other : state.services) {
+    if (other.removed || named.contains(other.name)) continue;
+    lines += other.name + ": not in the file; it stays until `meseta down " + other.name + "`\n";
+  }
+  if (!stack.listings.empty()) state.listings = stack.listings;
+  return lines;
+}
+
+Result<std::string> scale(Service& service, std::uint32_t instances) {
+  if (service.terms.job) return refuse("'" + service.name + "' is a job, which cannot be scaled");
+  service.terms.instances = instances;
+  return "scales to " + std::to_string(instances);
+}
+
+std::string restart(Service& service, const std::optional<Behavior>& simulated) {
+  if (service.terms.job && service.stage == Service::Stage::Rolling) return "is running already";
+  Version next{++service.versions, service.target.task};
+  if (simulated) next.task.simulated = *simulated;
+  service.aim_at(std::move(next));
+  return service.terms.job ? "runs now" : "restarts as " + version_text(service.target);
+}
+
+Result<std::string> roll_back(Service& service) {
+  if (service.terms.job) return refuse("'" + service.name + "' is a job, which has no rollback");
+  const bool updating = service.stable && service.stable->number != service.target.number;
+  if (!updating && service.stage != Service::Stage::Done && service.stable) {
+    return "is rolling back to " + version_text(service.target) + " already";
+  }
+  const std::optional<Version>& earlier = updating ? service.stable : service.previous;
+  if (!earlier) return refuse("'" + service.name + "' has no earlier version to roll back to");
+  service.aim_at(*earlier);
+  service.stage = Service::Stage::Rolling;  // A repair does not wait for other services.
+  return "rolls back to " + version_text(service.target);
+}
+
+std::string take_down(Service& service) {
+  service.removed = true;
+  service.terms.instances = 0;
+  return "stops";
+}
+
+Result<std::string> change_one(Change::Kind kind, const Change::Subject& subject, State& state) {
+  Service* const service = state.find(subject.name);
+  if (service == nullptr || (service->removed && kind != Change::Kind::Down)) {
+    std::vector<std::string> names;
+    for (const Service& other : state.services) {
+      if (!other.removed) names.push_back(other.name);
+    }
+    const std::string near(closest(subject.name, names));
+    return refuse("unknown service '" + subject.name + "'; " +
+                  (near.empty() ? "see `meseta ps`" : "did you mean '" + near + "'?"));
+  }
+  switch (kind) {
+    case Change::Kind::Scale:
+      return scale(*service, subject.instances);
+    case Change::Kind::Restart:
+      return restart(*service, subject.simulated);
+    case Change::Kind::Rollback:
+      return roll_back(*service);
+    default:
+      return take_down(*service);
+  }
+}
+
+Result<std::string> change_each(const Change& change, State& state) {
+  std::vector<Change::Subject> subjects = change.subjects;
+  if (subjects.empty() && change.kind == Change::Kind::Down) {
+    for (const Service& service : state.services) subjects.push_back({.name = service.name});
+  }
+  std::string lines;
+  for (const Change::Subject& subject : subjects) {
+    const auto done = change_one(change.kind, subject, state);
+    if (!done) return tl::unexpected(done.error());
+    lines += subject.name + ": " + *done + "\n";
+  }
+  return lines;
+}
+
+Result<void> check_whole(const State& state) {
+  std::uint64_t instances = 0;
+  for (const Service& service : state.services) {
+    if (service.removed) continue;
+    if (!service.terms.job) instances += service.terms.instances;
+    for (const std::string& name : service.terms.depends_on) {
+      const Service* const other = state.find(name);
+      if (other != nullptr && !other->removed) continue;
+      return refuse("'" + service.name + "' depends on '" + name + "'; remove both, or neither");
+    }
+  }
+  if (instances > kInstancesMax) {
+    return refuse("the services would have " + std::to_string(instances) +
+                  " instances together; expected at most " + std::to_string(kInstancesMax));
+  }
+  if (state.services.size() > kServicesMax) {
+    return refuse("there would be " + std::to_string(state.services.size()) +
+                  " services and jobs; expected at most " + std::to_string(kServicesMax));
+  }
+  return {};
+}
+
+}  // namespace
+
+Result<std::string> make_change(const Change& change, State& state) {
+  State next = state;
+  auto lines =
+      change.kind == Change::Kind::Up ? bring_up(next, change.stack) : change_each(change, next);
+  if (!lines) return lines;
+  if (auto valid = check_whole(next); !valid) return tl::unexpected(valid.error());
+  state = std::move(next);
+  return lines;
+}
+
+}  // namespace meseta::services

@@ -1,0 +1,47 @@
+// A Change is what a user asks of the scheduler of services: `meseta up`, `scale`, `restart`,
+// `rollback` or `down`. It changes what is wanted, and launches and kills nothing itself.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "engine/base/result.hpp"
+#include "services/stack.hpp"
+
+namespace meseta::services {
+
+struct State;
+
+struct Change {
+  enum class Kind : std::uint8_t { Up, Scale, Restart, Rollback, Down };
+
+  struct Subject {
+    std::string name;
+    std::uint32_t instances = 0;        // Of Scale.
+    std::optional<Behavior> simulated;  // Of Restart: what the new version does.
+
+    friend bool operator==(const Subject&, const Subject&) = default;
+    template <class Self, class V>
+    static void visit_fields(Self& self, V&& v) {
+      visit_all(v, self.name, self.instances, self.simulated);
+    }
+  };
+
+  Kind kind = Kind::Up;
+  Stack stack;                    // Of Up. Services that it does not name stay as they are.
+  std::vector<Subject> subjects;  // Of the others. Down without any removes all.
+  Duration at;                    // In a simulation: when it is made, from the start.
+
+  friend bool operator==(const Change&, const Change&) = default;
+  template <class Self, class V>
+  static void visit_fields(Self& self, V&& v) {
+    visit_all(v, self.kind, self.stack, self.subjects, self.at);
+  }
+};
+
+// Makes the whole change, or none of it. Returns what will happen, as lines for the user.
+[[nodiscard]] Result<std::string> make_change(const Change& change, State& state);
+
+}  // namespace meseta::services

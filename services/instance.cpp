@@ -1,0 +1,36 @@
+#include "services/instance.hpp"
+
+namespace meseta::services {
+
+void Instance::hear(const StatusUpdate& status, Time now) {
+  confirmed = true;
+  if (phase == Phase::Lost) {
+    phase = healthy ? Phase::Running : Phase::Launched;
+    unchanged = now;
+  }
+  // A repeated STARTING can follow the RUNNING that has answered a reconciliation.
+  if (phase == Phase::Stopping || status.state != TaskState::Running) return;
+  phase = Phase::Running;
+  const std::optional<bool> said = status.details ? status.details->healthy : std::nullopt;
+  const bool is_healthy = !checked || said.value_or(healthy);
+  if (is_healthy != healthy) unchanged = now;
+  healthy = is_healthy;
+}
+
+void Instance::stop() {
+  phase = Phase::Stopping;
+  draining = false;
+  kill_at = kTimeMax;
+}
+
+Text task_name(const std::string& service, std::uint64_t number) {
+  return Text(service + "." + std::to_string(number));
+}
+
+std::string service_of(const Text& task) {
+  const std::string_view name = task.view();
+  const std::size_t dot = name.find('.');
+  return dot == std::string_view::npos ? "" : std::string(name.substr(0, dot));
+}
+
+}  // namespace meseta::services

@@ -1,0 +1,71 @@
+// An Instance is one task of a service or a job.
+//
+//     Launched --> Running --> Stopping --> (forgotten when it has ended)
+//          \        |   ^
+//           +-----> Lost                     its agent is unreachable, and may reregister
+//
+// The fields after `proven` are not stored: a restarted process begins with their defaults. So no
+// stored time depends on the clock of another process.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "engine/base/id.hpp"
+#include "engine/event/info.hpp"
+#include "services/task_parts.hpp"
+
+namespace meseta::services {
+
+struct Instance {
+  enum class Phase : std::uint8_t { Launched, Running, Stopping, Lost };
+
+  Text task;
+  std::uint32_t version = 0;
+  AgentId agent;
+  std::string hostname;
+  std::string address;  // The IP address of its agent, or else the hostname.
+  std::string place;    // The value of the property by which the service is spread.
+  std::vector<Port> ports;
+  bool docker = false;
+  bool checked = false;  // It has a health check.
+  Phase phase = Phase::Launched;
+  bool healthy = false;  // It runs, and has passed its latest check if it has one.
+  bool proven = false;   // It has been healthy for `healthy_for`.
+
+  bool confirmed = false;         // Its state was heard or decided during this subscription.
+  bool draining = false;          // It is in no listing, and will be killed.
+  Time kill_at = kTimeMax;        // When it has drained, or when its kill is repeated.
+  std::optional<Time> unchanged;  // Since when `healthy` has been as it is.
+
+  // It counts as one of the wanted instances.
+  [[nodiscard]] bool live() const { return phase == Phase::Launched || phase == Phase::Running; }
+  // Clients are sent to it.
+  [[nodiscard]] bool listed() const { return phase == Phase::Running && healthy && !draining; }
+
+  // Takes an update that says that the task is on an agent, and has not ended.
+  void hear(const StatusUpdate& status, Time now);
+  // The next step of the policy kills it.
+  void stop();
+
+  template <class Self, class V>
+  static void visit_fields(Self& self, V&& v) {
+    visit_all(v, self.task, self.version, self.agent, self.hostname, self.address, self.place,
+              self.ports, self.docker, self.checked, self.phase, self.healthy, self.proven);
+  }
+};
+
+// `web.17`. The number is never used twice.
+[[nodiscard]] Text task_name(const std::string& service, std::uint64_t number);
+// `web` for `web.17`. Empty if the name has another form.
+[[nodiscard]] std::string service_of(const Text& task);
+
+// Whether a task in this state is on an agent that is known to be there.
+[[nodiscard]] constexpr bool is_present(TaskState state) {
+  return !is_terminal(state) && state != TaskState::Unreachable && state != TaskState::Unknown;
+}
+
+}  // namespace meseta::services

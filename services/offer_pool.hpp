@@ -1,0 +1,64 @@
+// OfferPool is the set of offers that the scheduler of services holds. It chooses the agent for
+// each new instance.
+//
+// Of the agents that fit it takes, in this order: one without planned maintenance, one in the place
+// with the fewest instances, one with the fewest instances. Offers do not all come at once. So a
+// second instance in a place waits until offers were collected for kGathering.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <vector>
+
+#include "engine/scheduler/policy.hpp"
+#include "services/agent_filter.hpp"
+#include "services/offer_share.hpp"
+#include "services/state.hpp"
+
+namespace meseta::services {
+
+class OfferPool {
+ public:
+  static constexpr Duration kGathering = milliseconds(1'200);  // An allocation interval, and more.
+
+  struct Placed {
+    std::size_t offer;
+    std::string place;
+    Share share;
+  };
+
+  explicit OfferPool(std::shared_ptr<TextMatchers> matchers) : filter_(std::move(matchers)) {}
+
+  void add(std::span<const Offer> offers, Time now);
+  void remove(std::span<const OfferId> offers);
+  void clear();
+
+  // Finds room for up to `count` instances, and sets the service's obstacle. launch() must follow
+  // for each. `turn` is that of the first instance, see share_of().
+  [[nodiscard]] std::vector<Placed> place(Service& service, const TaskSpec& task,
+                                          std::uint32_t count, std::uint64_t turn, Time now);
+  [[nodiscard]] const Offer& offer(const Placed& placed) const { return held_[placed.offer].offer; }
+  void launch(const Placed& placed, Ref<TaskInfo> task);
+
+  // Accepts and declines all offers, unless place() waits for more. Then it returns until when.
+  [[nodiscard]] Time answer(Calls& calls);
+
+ private:
+  struct Held {
+    Offer offer;  // With the resources that are left.
+    std::vector<Ref<TaskInfo>> tasks;
+  };
+  struct Candidate;
+  struct Crowds;
+
+  [[nodiscard]] std::vector<Candidate> candidates(const TaskSpec& task, Crowds& crowds,
+                                                  std::string& obstacle);
+
+  AgentFilter filter_;
+  std::vector<Held> held_;
+  Time gathered_;         // When the offers have been collected for long enough.
+  bool gathers_ = false;  // place() has held an instance back since the last answer().
+};
+
+}  // namespace meseta::services

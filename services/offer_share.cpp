@@ -1,0 +1,62 @@
+#include "services/offer_share.hpp"
+
+#include <string>
+
+namespace meseta::services {
+
+namespace {
+
+Ranges only(std::uint64_t port) { return Ranges({{port, port}}); }
+
+// `ports` is not empty.
+std::uint32_t nth_port(const Ranges& ports, std::uint64_t turn) {
+  turn %= ports.count();
+  auto range = ports.list().begin();
+  for (; turn > range->end - range->begin; ++range) turn -= range->end - range->begin + 1;
+  return static_cast<std::uint32_t>(range->begin + turn);
+}
+
+// With the reservation that the port has in the offer.
+Resource port_resource(const Resources& offered, std::uint32_t port) {
+  Resource found;
+  offered.for_each([&](const Resource& entry) {
+    if (entry.name.is(KnownName::Ports) && entry.ranges.contains(port)) found = entry;
+  });
+  found.ranges = only(port);
+  return found;
+}
+
+}  // namespace
+
+Result<Share> share_of(const Resources& offered, const Quantities& amounts,
+                       const std::vector<Port>& ports, std::uint64_t turn) {
+  const Resources usable = offered.filter([](const Resource& one) {
+    return one.kind == ValueKind::Scalar && !one.disk && !one.revocable;
+  });
+  Share share{.resources = usable.reserved().shrink_to(amounts), .ports = ports};
+  share.resources += usable.unreserved().shrink_to(amounts - share.resources.quantities());
+  std::string missing;
+  (amounts - share.resources.quantities()).for_each([&](const ResourceName& name, Quantity) {
+    if (missing.empty()) missing = name.view();
+  });
+  if (!missing.empty()) return refuse(missing);
+
+  Ranges free = offered.ports();
+  free.subtract(Ranges({{0, 0}, {UINT16_MAX + 1, UINT64_MAX}}));
+  for (const Port& port : ports) {
+    if (port.host == 0) continue;
+    if (!free.contains(port.host)) return refuse("port " + std::to_string(port.host));
+    free.subtract(only(port.host));
+  }
+  for (Port& port : share.ports) {
+    if (port.host == 0) {
+      if (free.empty()) return refuse("ports");
+      port.host = nth_port(free, turn);
+      free.subtract(only(port.host));
+    }
+    share.resources.add(port_resource(offered, port.host));
+  }
+  return share;
+}
+
+}  // namespace meseta::services

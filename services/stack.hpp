@@ -1,0 +1,126 @@
+// A Stack is what a services file says: services, jobs, and files that list their instances.
+//
+// It is valid: scenarios/build_services.cpp has checked all bounds, names and dependencies. The
+// fields are described in docs/operators/service_files.md.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "services/task_parts.hpp"
+
+namespace meseta::services {
+
+inline constexpr std::uint32_t kInstancesMax = 10'000;  // Of all services together.
+inline constexpr std::uint32_t kServicesMax = 1'000;    // With the jobs.
+inline constexpr const char* kFrameworkName = "services";
+inline constexpr Duration kFailoverTimeout = days(7);
+
+// All that makes an instance. If any of it changes, the instances are replaced.
+struct TaskSpec {
+  enum class Containerizer : std::uint8_t { Any, Docker, Mesos };
+
+  std::string image;
+  std::string command;
+  std::string resources;  // Scalars without roles.
+  std::string role = "*";
+  std::string user;
+  std::string network;
+  Containerizer containerizer = Containerizer::Any;
+  std::vector<NamedText> environment;  // With the secrets, ordered by name.
+  std::vector<NamedText> files;
+  std::vector<std::string> uris;
+  std::vector<Port> ports;
+  std::vector<Volume> volumes;
+  Health health;
+  std::vector<Constraint> constraints;
+  std::string spread;            // A property of agents. Empty: none.
+  std::uint32_t spread_max = 0;  // Instances for each value of the property. 0: no limit.
+  Duration stop_grace;
+  Duration run_time_max;  // 0: no limit.
+  Behavior simulated;
+
+  friend bool operator==(const TaskSpec&, const TaskSpec&) = default;
+  template <class Self, class V>
+  static void visit_fields(Self& self, V&& v) {
+    visit_all(v, self.image, self.command, self.resources, self.role, self.user, self.network,
+              self.containerizer, self.environment, self.files, self.uris, self.ports, self.volumes,
+              self.health, self.constraints, self.spread, self.spread_max, self.stop_grace,
+              self.run_time_max, self.simulated);
+  }
+};
+
+struct UpdateTerms {
+  std::uint32_t at_once = 1;       // Instances that may run above the wanted number.
+  std::uint32_t unavailable = 0;   // Healthy instances that may be missing from it.
+  std::uint32_t failures_max = 3;  // Failed new instances that stop an update.
+  bool rolls_back = false;         // A failed update is undone, and not only stopped.
+  Duration healthy_for = seconds(3);
+  Duration drain = seconds(1);
+  Duration timeout = minutes(10);
+
+  friend bool operator==(const UpdateTerms&, const UpdateTerms&) = default;
+  template <class Self, class V>
+  static void visit_fields(Self& self, V&& v) {
+    visit_all(v, self.at_once, self.unavailable, self.failures_max, self.rolls_back,
+              self.healthy_for, self.drain, self.timeout);
+  }
+};
+
+// All that can change while the instances of a service or a job stay as they are.
+struct Terms {
+  bool job = false;
+  std::uint32_t instances = 1;
+  std::vector<std::string> depends_on;
+  UpdateTerms update;
+  Duration backoff = seconds(1);
+  Duration backoff_max = minutes(1);
+  std::string schedule;       // Of a job. Empty: it runs once for each version.
+  std::uint32_t retries = 0;  // Of a job.
+
+  friend bool operator==(const Terms&, const Terms&) = default;
+  template <class Self, class V>
+  static void visit_fields(Self& self, V&& v) {
+    visit_all(v, self.job, self.instances, self.depends_on, self.update, self.backoff,
+              self.backoff_max, self.schedule, self.retries);
+  }
+};
+
+struct ServiceSpec {
+  std::string name;
+  TaskSpec task;
+  Terms terms;
+
+  friend bool operator==(const ServiceSpec&, const ServiceSpec&) = default;
+  template <class Self, class V>
+  static void visit_fields(Self& self, V&& v) {
+    visit_all(v, self.name, self.task, self.terms);
+  }
+};
+
+// A file that is written from a template whenever the healthy instances change.
+struct Listing {
+  NamedText file;  // Its path, and the template.
+  std::string reload;
+  std::string folder;  // In which `reload` runs.
+
+  friend bool operator==(const Listing&, const Listing&) = default;
+  template <class Self, class V>
+  static void visit_fields(Self& self, V&& v) {
+    visit_all(v, self.file, self.reload, self.folder);
+  }
+};
+
+struct Stack {
+  std::vector<ServiceSpec> services;  // With the jobs.
+  std::vector<Listing> listings;
+
+  friend bool operator==(const Stack&, const Stack&) = default;
+  template <class Self, class V>
+  static void visit_fields(Self& self, V&& v) {
+    visit_all(v, self.services, self.listings);
+  }
+};
+
+}  // namespace meseta::services

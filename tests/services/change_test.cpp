@@ -1,0 +1,98 @@
+#include "services/change.hpp"
+
+#include "tests/services/service_builders.hpp"
+
+namespace meseta::services {
+namespace {
+
+using Kind = Change::Kind;
+
+std::string ask(State& state, Kind kind, const std::string& name, std::uint32_t instances = 0) {
+  return answer_to({.kind = kind, .subjects = {{.name = name, .instances = instances}}}, state);
+}
+
+TEST(ServiceChanges, OnlyAnotherTaskIsANewVersion) {
+  State state;
+  ready_service(state, spec_of("web", 2));
+  EXPECT_EQ(bring_up(state, {spec_of("web", 2)}), "web: unchanged\n");
+  EXPECT_EQ(bring_up(state, {spec_of("web", 3)}), "web: scales to 3\n");
+  EXPECT_EQ(bring_up(state, {spec_of("web", 3, "two")}), "web: updates to version 2\n");
+}
+
+TEST(ServiceChanges, TheFileOfTheStableVersionKeepsItsInstances) {
+  State state;
+  ready_service(state, spec_of("web", 2));
+  bring_up(state, {spec_of("web", 2, "two")});
+  EXPECT_EQ(bring_up(state, {spec_of("web", 2)}), "web: updates to version 1\n");
+  EXPECT_EQ(bring_up(state, {spec_of("web", 2, "two")}), "web: updates to version 3\n");
+}
+
+TEST(ServiceChanges, TheSameFileTriesAPausedUpdateAgain) {
+  State state;
+  ready_service(state, spec_of("web", 2));
+  bring_up(state, {spec_of("web", 2, "two")});
+  state.find("web")->stage = Service::Stage::Stopped;
+  EXPECT_EQ(bring_up(state, {spec_of("web", 2, "two")}), "web: tries version 2 again\n");
+}
+
+TEST(ServiceChanges, ServicesThatAFileDoesNotNameStay) {
+  State state;
+  bring_up(state, {spec_of("web", 2)});
+  EXPECT_EQ(bring_up(state, {spec_of("db", 1)}),
+            "db: starts with version 1\nweb: not in the file; it stays until `meseta down web`\n");
+  EXPECT_FALSE(state.find("web")->removed);
+}
+
+TEST(ServiceChanges, ARollbackNeedsAnEarlierVersion) {
+  State state;
+  ready_service(state, spec_of("web", 2));
+  EXPECT_EQ(ask(state, Kind::Rollback, "web"),
+            "refused: 'web' has no earlier version to roll back to");
+  ask(state, Kind::Restart, "web");
+  EXPECT_EQ(ask(state, Kind::Rollback, "web"), "web: rolls back to version 1\n");
+  EXPECT_EQ(ask(state, Kind::Rollback, "web"), "web: is rolling back to version 1 already\n");
+}
+
+TEST(ServiceChanges, ARefusedChangeChangesNothing) {
+  State state;
+  bring_up(state, {spec_of("web", 2)});
+  const Change both{.kind = Kind::Scale, .subjects = {{"web", 5}, {"wbe", 5}}};
+  EXPECT_EQ(answer_to(both, state), "refused: unknown service 'wbe'; did you mean 'web'?");
+  EXPECT_EQ(state.find("web")->terms.instances, 2);
+}
+
+TEST(ServiceChanges, ADependencyIsRemovedOnlyWithWhatNeedsIt) {
+  State state;
+  ServiceSpec web = spec_of("web", 1);
+  web.terms.depends_on = {"db"};
+  bring_up(state, {web, spec_of("db", 1)});
+  EXPECT_EQ(ask(state, Kind::Down, "db"),
+            "refused: 'web' depends on 'db'; remove both, or neither");
+  EXPECT_EQ(answer_to({.kind = Kind::Down}, state), "db: stops\nweb: stops\n");
+}
+
+TEST(ServiceChanges, AServiceDoesNotBecomeAJob) {
+  State state;
+  ServiceSpec spec = spec_of("web", 1);
+  bring_up(state, {spec});
+  spec.terms.job = true;
+  EXPECT_EQ(bring_up(state, {spec}),
+            "refused: 'web' is a service already; remove it first with `meseta down web`");
+}
+
+TEST(ServiceChanges, InstancesAndServicesAreBounded) {
+  State state;
+  bring_up(state, {spec_of("a", 1), spec_of("b", 1)});
+  EXPECT_EQ(ask(state, Kind::Scale, "a", 9'999), "a: scales to 9999\n");
+  EXPECT_EQ(ask(state, Kind::Scale, "b", 2),
+            "refused: the services would have 10001 instances together; expected at most 10000");
+  std::vector<ServiceSpec> more;
+  for (std::uint32_t i = 2; i < kServicesMax; ++i) more.push_back(spec_of(std::to_string(i), 0));
+  bring_up(state, more);
+  EXPECT_EQ(state.services.size(), kServicesMax);
+  EXPECT_EQ(bring_up(state, {spec_of("c", 0)}),
+            "refused: there would be 1001 services and jobs; expected at most 1000");
+}
+
+}  // namespace
+}  // namespace meseta::services

@@ -1,0 +1,117 @@
+#include "services/offer_pool.hpp"
+
+#include "engine/resources/text_form.hpp"
+#include "tests/services/service_builders.hpp"
+
+namespace meseta::services {
+namespace {
+
+// An expression matches the texts that begin with it.
+class PrefixMatchers final : public TextMatchers {
+  struct Prefix final : TextMatcher {
+    explicit Prefix(std::string_view its_text) : text(its_text) {}
+    [[nodiscard]] bool matches(std::string_view other) const override {
+      return other.starts_with(text);
+    }
+    std::string text;
+  };
+  Result<std::unique_ptr<TextMatcher>> compile(std::string_view regex) override {
+    return std::make_unique<Prefix>(regex);
+  }
+};
+
+class OfferPoolTest : public testing::Test {
+ protected:
+  OfferPoolTest() { ready_service(state_, spec_of("web", 0)); }
+
+  void offer(const char* host, const char* resources, const char* attributes = "",
+             Unavailability away = {}) {
+    const AgentInfo agent{.hostname = Text(host),
+                          .attributes = *parse_attributes(attributes),
+                          .domain = Text("eu/west")};
+    const Offer made{.info = make_ref(agent),
+                     .role = Text("*"),
+                     .resources = *parse_resources(resources),
+                     .unavailability = away};
+    pool_.add({&made, 1}, {});
+  }
+
+  // The hosts of so many instances, and what the next one lacks.
+  std::string place(std::uint32_t count, Duration after = OfferPool::kGathering) {
+    Service& web = *state_.find("web");
+    std::string hosts;
+    for (const auto& one : pool_.place(web, task_, count, 0, Time{} + after)) {
+      hosts += pool_.offer(one).info->hostname.str();
+    }
+    return web.obstacle.empty() ? hosts : hosts + ": " + web.obstacle;
+  }
+
+  State state_;
+  TaskSpec task_{.resources = "cpus:1"};
+  OfferPool pool_{std::make_shared<PrefixMatchers>()};
+};
+
+TEST_F(OfferPoolTest, SpreadsByPlaceAndThenByHost) {
+  offer("a", "cpus:9", "rack:1");
+  offer("b", "cpus:9", "rack:1");
+  offer("c", "cpus:9", "rack:2");
+  offer("d", "cpus:9");
+  task_.spread = "rack";
+  EXPECT_EQ(place(4), "acbc");
+}
+
+TEST_F(OfferPoolTest, ASecondInstanceInAPlaceWaitsForMoreOffers) {
+  offer("a", "cpus:9");
+  task_.spread = "hostname";
+  EXPECT_EQ(place(2, OfferPool::kGathering - Duration{1}), "a");
+}
+
+TEST_F(OfferPoolTest, SaysWhatIsMissing) {
+  offer("a", "cpus:2.5");
+  EXPECT_EQ(place(3), "aa: a lacks cpus");
+}
+
+TEST_F(OfferPoolTest, KeepsTheLimitOfAPlace) {
+  offer("a", "cpus:9");
+  offer("b", "cpus:9");
+  task_.spread = "zone";
+  task_.spread_max = 1;
+  EXPECT_EQ(place(2), "a: west has the most instances that spread allows");
+}
+
+TEST_F(OfferPoolTest, UsesAgentsWithMaintenanceLast) {
+  offer("a", "cpus:9", "", {.start = Time{} + hours(1)});
+  offer("b", "cpus:2");
+  EXPECT_EQ(place(3), "bba");
+}
+
+TEST(AgentFilter, ComparesTextsNumbersAndPropertiesThatAreNoAttributes) {
+  const auto matchers = std::make_shared<PrefixMatchers>();
+  AgentFilter filter(matchers);
+  const AgentInfo agent{.hostname = Text("node-1"),
+                        .attributes = *parse_attributes("disk:ssd;level:2"),
+                        .domain = Text("eu/west/r1")};
+  for (const char* const text : {"disk", "!gpu", "disk == ssd", " level==2 ", "level != 1",
+                                 "gpu != x", "hostname =~ node", "zone !~ e", "region == eu"}) {
+    Constraint constraint = *parse_constraint(text, *matchers);
+    EXPECT_TRUE(filter.holds(constraint, agent)) << text;
+    constraint.negated = !constraint.negated;
+    EXPECT_FALSE(filter.holds(constraint, agent)) << text;
+  }
+  for (const char* const text : {"", "!", "a = b", "a ==", "== b", "!a == b", "a > 1", "a b"}) {
+    EXPECT_FALSE(parse_constraint(text, *matchers)) << text;
+  }
+}
+
+TEST(OfferShare, TakesReservedResourcesFirstAndKeepsTheirReservation) {
+  const Resources offered = *parse_resources("cpus:4;cpus(web):0.5;ports(web):[80];ports:[90-91]");
+  const Quantities one = parse_resources("cpus:1")->scalars();
+  const auto share = share_of(offered, one, {{}, {.host = 80}}, 1);
+  EXPECT_EQ(share->resources,
+            *parse_resources("cpus:0.5;cpus(web):0.5;ports(web):[80];ports:[91]"));
+  EXPECT_EQ(share_of(offered, one, {{.host = 81}}, 0).error().message, "port 81");
+  EXPECT_EQ(share_of(offered, one, {{}, {}, {}, {}}, 0).error().message, "ports");
+}
+
+}  // namespace
+}  // namespace meseta::services
