@@ -11,5 +11,5 @@ if(daemons)
   meseta_proto(api_mesos_proto ROOT api ${schemas})
   # Old clients use deprecated fields.
   target_compile_options(api_mesos_proto INTERFACE -Wno-deprecated-declarations)
-  meseta_library(api DEPS engine_event api_mesos_proto simdjson::simdjson)
+  meseta_library(api DEPS engine_event services api_mesos_proto simdjson::simdjson)
 endif()

@@ -14,9 +14,10 @@ struct Section {
   Purpose purpose;
   const char* heading;
 };
-constexpr std::array<Section, 6> kSections{{{Purpose::Simulate, "Simulate a cluster"},
+constexpr std::array<Section, 7> kSections{{{Purpose::Simulate, "Simulate a cluster"},
                                             {Purpose::Start, "Start a cluster"},
                                             {Purpose::RunTasks, "Run tasks"},
+                                            {Purpose::Services, "Keep services running"},
                                             {Purpose::Inspect, "Inspect a cluster"},
                                             {Purpose::Operate, "Change a cluster"},
                                             {Purpose::Help, "Help"}}};

@@ -3,6 +3,7 @@
 #include "cli/daemons/serve.hpp"
 #include "cli/meseta.hpp"
 #include "cli/run/real_run.hpp"
+#include "cli/services/services.hpp"
 
 int main(int argc, char** argv) {
   namespace cli = meseta::cli;
@@ -10,12 +11,13 @@ int main(int argc, char** argv) {
        {cli::local_command(), cli::master_command(), cli::agent_command(), cli::execute_command(),
         cli::logs_command(), cli::exec_command(), cli::kill_command(), cli::state_command(),
         cli::agents_command(), cli::frameworks_command(), cli::tasks_command(),
-        cli::roles_command(), cli::containers_command()}) {
+        cli::roles_command(), cli::containers_command(), cli::up_command(), cli::ps_command()}) {
     cli::add_command(command);
   }
   for (const std::vector<cli::Command>& group :
-       {cli::quota_commands(), cli::weights_commands(), cli::reservation_commands(),
-        cli::drain_commands(), cli::maintenance_commands(), cli::access_commands(),
+       {cli::service_change_commands(), cli::quota_commands(), cli::weights_commands(),
+        cli::reservation_commands(), cli::drain_commands(), cli::maintenance_commands(),
+        cli::access_commands(),
         std::vector{cli::teardown_command(), cli::top_command(), cli::events_command(),
                     cli::why_command()}}) {
     for (const cli::Command& command : group) cli::add_command(command);

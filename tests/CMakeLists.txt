@@ -46,8 +46,8 @@ if(TARGET backends_linux_test)
 endif()
 
 # Frameworks as their authors write them, against the program. On an idle machine none of them takes more
-# than 15 s, but `survival`, `docker` and `docker_faults`, which take a minute; limits are ten times that, so that
-# other work beside the tests does no harm.
+# than 15 s, but `survival`, `docker`, `docker_faults` and `up_proxy`, which take a minute or two; limits are ten times
+# that, so that other work beside the tests does no harm.
 if(TARGET meseta)
   file(GLOB tests RELATIVE "${PROJECT_SOURCE_DIR}/tests/clients" CONFIGURE_DEPENDS clients/*_test.py)
   foreach(file IN LISTS tests)
@@ -58,6 +58,7 @@ if(TARGET meseta)
                          ENVIRONMENT "MESETA=$<TARGET_FILE:meseta>")
   endforeach()
   set_tests_properties(clients.survival clients.docker clients.docker_faults PROPERTIES TIMEOUT 900)
+  set_tests_properties(clients.up_proxy PROPERTIES TIMEOUT 1200)
 endif()
 
 # Tests of more than one folder.

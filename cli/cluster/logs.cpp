@@ -5,8 +5,10 @@
 #include "cli/cluster/cluster.hpp"
 #include "cli/cluster/known_task.hpp"
 #include "cli/cluster/master_query.hpp"
+#include "cli/cluster/service_logs.hpp"
 #include "cli/cluster/task_output.hpp"
 #include "cli/flags/exit_status.hpp"
+#include "services/stack.hpp"
 
 namespace meseta::cli {
 
@@ -17,8 +19,10 @@ using Clock = std::chrono::steady_clock;
 const CommandLine kLogsLine{
     .command = "logs",
     .argument = "TASK",
-    .summary = "Print the output of a task.",
-    .about = "If several tasks have this id, it is the output of the newest one.",
+    .summary = "Print the output of a task, or of a service.",
+    .about =
+        "If several tasks have this id, it is the output of the newest one. If none has, and a "
+        "service or job of `meseta up` has this name, it is the output of its instances.",
     .flags = {
         {.name = "follow", .help = "Print new output until the task ends.", .letter = "f"},
         {.name = "stderr", .help = "Print the standard error instead of the standard output."},
@@ -32,11 +36,17 @@ Result<void> print_logs(const Flags& flags) {
   if (!master) return tl::unexpected(master.error());
   const std::string& name = flags.argument();
   auto task = find_task(*master, name, flags.get("framework").value_or(""));
+  const auto file = flags.has("stderr") ? TaskOutput::File::Stderr : TaskOutput::File::Stdout;
+  if (!task && task.error().message.starts_with("unknown task")) {
+    const std::string framework = flags.get("framework").value_or(services::kFrameworkName);
+    const auto found = print_service_logs(*master, {framework, name, file, flags.has("follow")});
+    if (!found) return tl::unexpected(found.error());
+    if (*found) return {};
+  }
   if (!task) return tl::unexpected(task.error());
   const auto agent = master->agent(task->agent);
   if (!agent) return tl::unexpected(agent.error());
   TaskOutput output(*agent, task->framework, task->executor, task->member);
-  const auto file = flags.has("stderr") ? TaskOutput::File::Stderr : TaskOutput::File::Stdout;
   for (auto known = Clock::now();;) {
     const bool last = task->ended || !flags.has("follow");
     auto printed = output.print(file, stdout);

@@ -28,6 +28,11 @@ enum class Repeat : std::uint8_t {
 // The values that get() and read() return are valid until the next request.
 class MasterQuery {
  public:
+  struct Candidate {
+    std::string address;
+    HttpClient client;
+  };
+
   // The --request-timeout of commands that use masters.
   [[nodiscard]] static Flag timeout_flag();
   // The line with the flags --master and --request-timeout, and those of security.
@@ -66,13 +71,9 @@ class MasterQuery {
   [[nodiscard]] Result<HttpClient> agent(const std::string& id);
   // That of --credential, or empty.
   [[nodiscard]] std::string principal() const;
+  [[nodiscard]] const std::vector<Candidate>& masters() const { return masters_; }
 
  private:
-  struct Candidate {
-    std::string address;
-    HttpClient client;
-  };
-
   using Attempt = std::function<Result<HttpResponse>(const HttpClient&)>;
 
   MasterQuery() = default;

@@ -15,7 +15,7 @@ namespace meseta::cli {
 namespace {
 
 // The names in a valid text, also those of empty resources, which Resources does not keep.
-std::vector<std::string> listed_names(const std::string& text) {
+std::vector<std::string> named_resources(const std::string& text) {
   std::vector<std::string> names;
   if (const auto json = parse_json(text)) {
     for (const JsonValue& resource : json->items) {
@@ -39,7 +39,7 @@ Result<void> add_detected(const Flags& flags, Daemon::Options& options) {
   if (options.agents == 0 || !given) return {};
   const auto text = flag_text("resources", *given);
   if (!text) return tl::unexpected(text.error());
-  const std::vector<std::string> listed = listed_names(unquoted(*text));
+  const std::vector<std::string> listed = named_resources(unquoted(*text));
   Resources detected;
   machine_resources(options.work, options.agents).for_each([&](const Resource& resource) {
     if (std::find(listed.begin(), listed.end(), resource.name.view()) == listed.end()) {

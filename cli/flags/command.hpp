@@ -8,7 +8,7 @@
 namespace meseta::cli {
 
 // What a subcommand is for. `meseta help` lists them by purpose.
-enum class Purpose : std::uint8_t { Simulate, Start, RunTasks, Inspect, Help, Operate };
+enum class Purpose : std::uint8_t { Simulate, Start, RunTasks, Inspect, Help, Operate, Services };
 
 // Its name can have two words, such as `quota set`. Then the help of the first word lists it.
 struct Command {

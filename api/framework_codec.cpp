@@ -1,0 +1,268 @@
+#include "api/framework_codec.hpp"
+
+#include <utility>
+
+#include "api/codec/message.hpp"
+#include "api/codec/numbers.hpp"
+#include "api/codec/resources.hpp"
+#include "engine/event/calls.hpp"
+#include "mesos/v1/scheduler/scheduler.pb.h"
+
+namespace meseta::api {
+
+namespace {
+
+using WireCall = mesos::v1::scheduler::Call;
+using WireEvent = mesos::v1::scheduler::Event;
+
+template <class Id>
+Id hashed_id(std::string_view text) {
+  constexpr std::uint64_t kValid = std::uint64_t{1} << 63U;
+  return Id::from_word(Text(text).hash() | kValid);
+}
+
+double in_seconds(Duration span) { return seconds_of(Time{span.ns}); }
+
+// Ranges and sets are left out, except that they exist.
+Attribute attribute_of(const mesos::v1::Attribute& from) {
+  Attribute made{.name = Text(from.name()), .text = Text(from.text().value())};
+  if (const auto amount = quantity(from.scalar().value()); from.has_scalar() && amount) {
+    made.kind = AttributeKind::Scalar;
+    made.scalar = *amount;
+  }
+  return made;
+}
+
+Ref<AgentInfo> agent_of(const mesos::v1::Offer& from) {
+  AgentInfo agent{.hostname = Text(from.hostname())};
+  const std::string& ip = from.url().address().ip();
+  if (ip != "0.0.0.0" && ip != "::") agent.ip = Text(ip);
+  for (const auto& attribute : from.attributes()) {
+    agent.attributes.list.push_back(attribute_of(attribute));
+  }
+  if (const auto& domain = from.domain().fault_domain(); from.domain().has_fault_domain()) {
+    agent.domain = Text(domain.region().name() + "/" + domain.zone().name());
+  }
+  return make_ref(std::move(agent));
+}
+
+void write_supervision(const Supervision& from, mesos::v1::TaskInfo& to) {
+  if (from.completion_max > Duration{}) {
+    to.mutable_max_completion_time()->set_nanoseconds(from.completion_max.ns);
+  }
+  if (from.health.kind == CheckKind::None) return;
+  mesos::v1::HealthCheck& health = *to.mutable_health_check();
+  health.set_delay_seconds(in_seconds(from.health.delay));
+  health.set_interval_seconds(in_seconds(from.health.interval));
+  health.set_timeout_seconds(in_seconds(from.health.timeout));
+  health.set_grace_period_seconds(in_seconds(from.health_grace));
+  health.set_consecutive_failures(from.failures_max);
+}
+
+}  // namespace
+
+class FrameworkCodec::Reader {
+ public:
+  explicit Reader(FrameworkCodec& codec) : codec_(codec) {}
+
+  Result<Message> read(const WireEvent& event) {
+    switch (event.type()) {
+      case WireEvent::SUBSCRIBED:
+        codec_.framework_ = event.subscribed().framework_id().value();
+        return Subscribed{id_of(codec_.framework_)};
+      case WireEvent::OFFERS:
+        return offers(event.offers());
+      case WireEvent::RESCIND: {
+        const auto id = hashed_id<OfferId>(event.rescind().offer_id().value());
+        codec_.offers_.erase(id);
+        return Rescind{{id}};
+      }
+      case WireEvent::UPDATE:
+        return update(event.update().status());
+      case WireEvent::ERROR:
+        return FrameworkError{Text(event.error().message())};
+      default:
+        return Message();
+    }
+  }
+
+ private:
+  template <class Id>
+  static Id remember(std::map<Id, std::string>& texts, const std::string& text) {
+    if (text.empty()) return {};
+    return texts.emplace(hashed_id<Id>(text), text).first->first;
+  }
+
+  Message offers(const WireEvent::Offers& from) {
+    Offers made;
+    for (const mesos::v1::Offer& offer : from.offers()) {
+      made.offers.push_back({.id = remember(codec_.offers_, offer.id().value()),
+                             .agent = remember(codec_.agents_, offer.agent_id().value()),
+                             .info = agent_of(offer),
+                             .role = Text(offer.allocation_info().role()),
+                             // An offer that cannot be read is of no use, and is declined.
+                             .resources = resources(offer.resources()).value_or(Resources())});
+      if (!offer.has_unavailability()) continue;
+      made.offers.back().unavailability.start = {offer.unavailability().start().nanoseconds()};
+    }
+    return made;
+  }
+
+  Message update(const mesos::v1::TaskStatus& from) {
+    const auto state = static_cast<TaskState>(from.state());
+    StatusUpdate status{.framework = id_of(codec_.framework_),
+                        .agent = remember(codec_.agents_, from.agent_id().value()),
+                        .task = Text(from.task_id().value()),
+                        .state = state,
+                        .latest_state = state,
+                        .source = static_cast<StatusSource>(from.source()),
+                        .message = Text(from.message())};
+    if (from.has_reason()) status.reason = static_cast<StatusReason>(from.reason());
+    if (from.has_healthy()) status.details = make_ref(StatusDetails{.healthy = from.healthy()});
+    if (!from.uuid().empty()) {
+      const Digest digest = Text(from.uuid()).digest();
+      status.uuid = {digest.high(), digest.low() | 1U};
+      codec_.uuids_[status.uuid] = from.uuid();
+    }
+    return UpdateForward{std::move(status)};
+  }
+
+  FrameworkCodec& codec_;
+};
+
+class FrameworkCodec::Writer {
+ public:
+  Writer(FrameworkCodec& codec, WireCall& call) : codec_(codec), call_(call) {}
+
+  // False if there is nothing to send.
+  bool write(const Body& message) {
+    if (!codec_.framework_.empty()) call_.mutable_framework_id()->set_value(codec_.framework_);
+    if (message.is<Subscribe>()) return subscribe(message.as<Subscribe>());
+    if (message.is<Accept>()) return accept(message.as<Accept>());
+    if (message.is<Decline>()) return decline(message.as<Decline>());
+    if (message.is<Kill>()) return kill(message.as<Kill>());
+    if (message.is<Ack>()) return acknowledge(message.as<Ack>());
+    if (message.is<Reconcile>()) return reconcile(message.as<Reconcile>());
+    if (message.is<Revive>()) return with_roles(message.as<Revive>(), *call_.mutable_revive());
+    if (message.is<Suppress>()) {
+      return with_roles(message.as<Suppress>(), *call_.mutable_suppress());
+    }
+    return message.is<Teardown>() && typed(WireCall::TEARDOWN);
+  }
+
+ private:
+  bool typed(WireCall::Type type) {
+    call_.set_type(type);
+    return true;
+  }
+
+  template <class From, class To>
+  bool with_roles(const From& from, To& to) {
+    for (const Text& role : from.roles) to.add_roles(role.str());
+    return typed(std::is_same_v<From, Revive> ? WireCall::REVIVE : WireCall::SUPPRESS);
+  }
+
+  template <class To>
+  void name_task(const Text& task, AgentId agent, To& to) const {
+    to.mutable_task_id()->set_value(task.str());
+    const auto known = codec_.agents_.find(agent);
+    if (known != codec_.agents_.end()) to.mutable_agent_id()->set_value(known->second);
+  }
+
+  template <class From, class To>
+  void answer_offers(const From& from, To& to) {
+    for (const OfferId id : from.offers) {
+      const auto known = codec_.offers_.extract(id);
+      if (known) to.add_offer_ids()->set_value(known.mapped());
+    }
+    if (from.refuse) to.mutable_filters()->set_refuse_seconds(in_seconds(*from.refuse));
+  }
+
+  bool subscribe(const Subscribe& from) {
+    using Capability = mesos::v1::FrameworkInfo::Capability;
+    const FrameworkInfo& info = *from.info;
+    mesos::v1::FrameworkInfo& to = *call_.mutable_subscribe()->mutable_framework_info();
+    if (call_.has_framework_id()) *to.mutable_id() = call_.framework_id();
+    to.set_name(info.name.str());
+    to.set_user(info.user.str());
+    if (!info.principal.empty()) to.set_principal(info.principal.str());
+    to.set_failover_timeout(in_seconds(info.failover_timeout));
+    to.set_checkpoint(info.checkpoint);
+    for (const Text& role : info.roles) to.add_roles(role.str());
+    for (const auto& [capability, has] :
+         {std::pair{Capability::MULTI_ROLE, true},
+          {Capability::RESERVATION_REFINEMENT, true},
+          {Capability::PARTITION_AWARE, info.partition_aware},
+          {Capability::GPU_RESOURCES, info.capabilities.gpu_resources},
+          {Capability::REGION_AWARE, info.capabilities.region_aware}}) {
+      if (has) to.add_capabilities()->set_type(capability);
+    }
+    for (const Text& role : from.suppressed_roles) {
+      call_.mutable_subscribe()->add_suppressed_roles(role.str());
+    }
+    return typed(WireCall::SUBSCRIBE);
+  }
+
+  bool accept(const Accept& from) {
+    answer_offers(from, *call_.mutable_accept());
+    auto& operation = *call_.mutable_accept()->add_operations();
+    operation.set_type(mesos::v1::Offer::Operation::LAUNCH);
+    for_each_task(from.operations, [&](const Ref<TaskInfo>& task) {
+      mesos::v1::TaskInfo& to = *operation.mutable_launch()->add_task_infos();
+      static_cast<void>(to.ParsePartialFromString(task->payload.str()));
+      name_task(task->name, task->agent, to);
+      api::write(*task->resources, {.role = task->role, .refined = true}, *to.mutable_resources());
+      to.mutable_kill_policy()->mutable_grace_period()->set_nanoseconds(task->kill_grace.ns);
+      if (task->supervision) write_supervision(*task->supervision, to);
+    });
+    return typed(WireCall::ACCEPT);
+  }
+
+  bool decline(const Decline& from) {
+    answer_offers(from, *call_.mutable_decline());
+    return typed(WireCall::DECLINE);
+  }
+
+  bool kill(const Kill& from) {
+    name_task(from.task, from.agent, *call_.mutable_kill());
+    return typed(WireCall::KILL);
+  }
+
+  bool acknowledge(const Ack& from) {
+    const auto uuid = codec_.uuids_.extract(from.uuid);
+    if (!uuid || !from.agent.valid()) return false;
+    name_task(from.task, from.agent, *call_.mutable_acknowledge());
+    call_.mutable_acknowledge()->set_uuid(uuid.mapped());
+    return typed(WireCall::ACKNOWLEDGE);
+  }
+
+  bool reconcile(const Reconcile& from) {
+    auto& to = *call_.mutable_reconcile();
+    for (const Reconcile::Claim& claim : from.tasks) {
+      name_task(claim.task, claim.agent, *to.add_tasks());
+    }
+    return typed(WireCall::RECONCILE);
+  }
+
+  FrameworkCodec& codec_;
+  WireCall& call_;
+};
+
+FrameworkId FrameworkCodec::id_of(std::string_view framework) {
+  return hashed_id<FrameworkId>(framework);
+}
+
+std::string FrameworkCodec::write(const Body& message) {
+  WireCall call;
+  return Writer(*this, call).write(message) ? serialize(call, Encoding::Protobuf) : "";
+}
+
+Result<FrameworkCodec::Message> FrameworkCodec::read(std::string_view record) {
+  WireEvent event;
+  if (auto done = parse(record, Encoding::Protobuf, event); !done) {
+    return tl::unexpected(done.error());
+  }
+  return Reader(*this).read(event);
+}
+
+}  // namespace meseta::api

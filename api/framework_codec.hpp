@@ -1,0 +1,52 @@
+// FrameworkCodec is the scheduler API between a Driver and any master that speaks it, in protobuf.
+//
+//     Driver --messages--> write() --calls-->  master  --events--> read() --messages--> Driver
+//
+// Ids of other masters have no form that is known here. So the Driver sees hashes of them, and the
+// codec remembers their texts. One codec is for one subscription. A call leaves out an agent that
+// the subscription has not named, which the API allows in KILL and RECONCILE.
+//
+// It has the calls and events that launch, watch and kill commands: no operations on resources, no
+// executors, and no inverse offers.
+#pragma once
+
+#include <map>
+#include <string>
+#include <string_view>
+#include <variant>
+
+#include "engine/base/result.hpp"
+#include "engine/event/body.hpp"
+#include "engine/event/scheduler_events.hpp"
+
+namespace meseta::api {
+
+class FrameworkCodec {
+ public:
+  using Message =
+      std::variant<std::monostate, Subscribed, Offers, Rescind, UpdateForward, FrameworkError>;
+
+  // `framework`: the id of an earlier subscription, or empty.
+  explicit FrameworkCodec(std::string framework) : framework_(std::move(framework)) {}
+
+  // The id that a Driver has for this text.
+  [[nodiscard]] static FrameworkId id_of(std::string_view framework);
+  [[nodiscard]] const std::string& framework() const { return framework_; }
+
+  // The payload of a task is a TaskInfo with what the engine has no fields for. Empty if the
+  // message is none of these calls.
+  [[nodiscard]] std::string write(const Body& message);
+  // No message for events that a Driver does not need.
+  [[nodiscard]] Result<Message> read(std::string_view record);
+
+ private:
+  class Reader;
+  class Writer;
+
+  std::string framework_;
+  std::map<AgentId, std::string> agents_;
+  std::map<OfferId, std::string> offers_;  // Not answered yet.
+  std::map<Uuid, std::string> uuids_;      // Not acknowledged yet.
+};
+
+}  // namespace meseta::api

@@ -1,0 +1,39 @@
+// A MasterStream is one subscription: the events from a master, and the calls that belong to it.
+//
+// Requests block, so one thread reads the stream and another sends the calls, in order. A call that
+// is not accepted ends the subscription: later calls must not overtake it. Callbacks run in the
+// reactor's thread, and none follows the destructor, which does not wait for the network.
+#pragma once
+
+#include <functional>
+#include <memory>
+#include <string>
+
+#include "backends/linux/net/http_client.hpp"
+#include "backends/linux/reactor/reactor.hpp"
+
+namespace meseta {
+
+class MasterStream {
+ public:
+  struct Callbacks {
+    std::function<void(const std::string& record)> received;
+    std::function<void(const std::string& why)> ended;  // Once. Nothing follows it.
+  };
+
+  // `subscribe` and all calls are protobuf.
+  MasterStream(Reactor& reactor, HttpClient master, std::string subscribe, Callbacks callbacks);
+  ~MasterStream();
+  MasterStream(const MasterStream&) = delete;
+  MasterStream& operator=(const MasterStream&) = delete;
+
+  void send(std::string call);
+  // All calls were accepted.
+  [[nodiscard]] bool idle() const;
+
+ private:
+  struct Shared;
+  std::shared_ptr<Shared> shared_;
+};
+
+}  // namespace meseta

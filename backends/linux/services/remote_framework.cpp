@@ -1,0 +1,148 @@
+#include "backends/linux/services/remote_framework.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace meseta {
+
+namespace {
+
+constexpr NodeId kAnyMaster{UINT32_MAX - 1};
+constexpr std::uint32_t kWakeAlarm = UINT32_MAX;  // No alarm of a Driver has this kind.
+
+// A loop needs one, but only agents launch.
+class NoLauncher final : public Launcher {
+  void launch(NodeId, const RunTask&) override {}
+  void check(NodeId, const RunTask&, CheckPurpose) override {}
+  void kill(NodeId, FrameworkId, const Text&, Duration) override {}
+  void recover(NodeId, FrameworkId, const Text&) override {}
+  void reap(NodeId, FrameworkId, const Text&) override {}
+  void resize(NodeId, FrameworkId, const Text&, const Resources&) override {}
+};
+
+}  // namespace
+
+RemoteFramework::RemoteFramework(Reactor& reactor, std::vector<HttpClient> masters)
+    : reactor_(reactor), masters_(std::move(masters)) {
+  static NoLauncher launcher;
+  reactor.loop().attach(*this, *this, launcher);
+}
+
+template <EventType T>
+void RemoteFramework::post(T report) {
+  reactor_.loop().post(node_, std::move(report), reactor_.clock().now());
+  reactor_.turn();
+}
+
+void RemoteFramework::start(SchedulerPolicy& policy, Ref<FrameworkInfo> info, std::string id) {
+  stop();
+  policy_ = &policy;
+  driver_.emplace(Driver::Options{.info = std::move(info),
+                                  .subscription_backoff = milliseconds(100),
+                                  .subscription_backoff_max = seconds(2),
+                                  .reconciliation_backoff = seconds(1)},
+                  policy);
+  node_ = reactor_.loop().add(*this);
+  Boot boot{.role = Boot::Role::Scheduler};
+  if (!id.empty()) boot.records.emplace_back(FrameworkIdentity{api::FrameworkCodec::id_of(id)});
+  codec_ = api::FrameworkCodec(std::move(id));
+  post(std::move(boot));
+  post(LeaderIs{kAnyMaster, Epoch{1}});
+}
+
+void RemoteFramework::stop() {
+  if (!driver_) return;
+  close(node_, session_);
+  reactor_.loop().remove(node_);
+  driver_.reset();
+  tearing_down_ = false;
+}
+
+void RemoteFramework::wake() {
+  if (driver_) post(Alarm{.kind = kWakeAlarm});
+}
+
+void RemoteFramework::handle(const Event& event, Time now, Outbox& out) {
+  if (!event.body.is<Alarm>() || event.as<Alarm>().kind != kWakeAlarm) {
+    return driver_->handle(event, now, out);
+  }
+  Calls calls(*driver_, now, out);
+  policy_->woken(now, calls);
+}
+
+void RemoteFramework::flush() {
+  for (std::string& call : std::exchange(unsent_, {})) subscription_->send(std::move(call));
+}
+
+// Not by the Driver, which would close the subscription before the call has left.
+void RemoteFramework::tear_down() {
+  if (!subscribed() || !subscription_ || std::exchange(tearing_down_, true)) return;
+  subscription_->send(codec_.write(reactor_.loop().dispatcher().bodies().make(Teardown{})));
+}
+
+bool RemoteFramework::torn_down() const {
+  return tearing_down_ && (!subscription_ || subscription_->idle());
+}
+
+void RemoteFramework::open(NodeId from, NodeId peer) {
+  session_ = reactor_.loop().new_session(from, peer);
+  codec_ = api::FrameworkCodec(id());
+  post(SessionOpened{peer, session_});
+}
+
+void RemoteFramework::send(NodeId, SessionId session, Body message) {
+  if (session != session_) return;
+  if (!message.is<Subscribe>()) {
+    if (std::string call = codec_.write(message); !call.empty()) unsent_.push_back(std::move(call));
+  } else if (!subscription_) {  // The Driver repeats it while the master is slow.
+    subscription_ = std::make_unique<MasterStream>(
+        reactor_, masters_.front(), codec_.write(message),
+        MasterStream::Callbacks{.received = [this](const std::string& record) { receive(record); },
+                                .ended = [this](const std::string& why) { lose(why); }});
+  }
+}
+
+void RemoteFramework::close(NodeId from, SessionId session) {
+  if (!session.valid() || session != session_) return;
+  reactor_.loop().mute(session, from);
+  session_ = {};
+  subscription_.reset();
+  unsent_.clear();
+}
+
+// The owner stores id() before the next flush().
+void RemoteFramework::persist(NodeId, std::uint64_t ticket, Ref<Record>) { post(Stored{ticket}); }
+
+void RemoteFramework::receive(const std::string& record) {
+  auto message = codec_.read(record);
+  if (!message) return lose("invalid event: " + message.error().message);
+  if (std::holds_alternative<Subscribed>(*message)) problem_.clear();
+  if (const auto* const error = std::get_if<FrameworkError>(&*message)) {
+    problem_ = error->message.str();
+  }
+  Loop& loop = reactor_.loop();
+  std::visit(
+      [&]<class T>(T& content) {
+        if constexpr (EventType<T>) {
+          loop.deliver(node_, session_, loop.dispatcher().bodies().make(std::move(content)),
+                       reactor_.clock().now());
+          reactor_.turn();
+        }
+      },
+      *message);
+}
+
+void RemoteFramework::lose(const std::string& why) {
+  if (!subscription_) return;
+  subscription_.reset();
+  unsent_.clear();
+  std::rotate(masters_.begin(), masters_.begin() + 1, masters_.end());
+  // The Driver first handles what has come before. A refusal says more than the end after it.
+  reactor_.after({}, [this, why, session = std::exchange(session_, {}), node = node_] {
+    if (node != node_ || !driver_ || refused()) return;
+    problem_ = why.substr(0, why.find('\n'));
+    post(SessionClosed{kAnyMaster, session});
+  });
+}
+
+}  // namespace meseta

@@ -1,0 +1,73 @@
+// RemoteFramework runs a SchedulerPolicy against masters that speak the scheduler API over HTTP.
+//
+// It is the Driver that the simulator uses, with a subscription in place of each session. A
+// subscription that fails is followed by one at the next master.
+//
+// Calls wait until flush(). So the owner can store id() and the policy's state after a turn of the
+// reactor, before the master hears of anything that the turn has decided.
+#pragma once
+
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "api/framework_codec.hpp"
+#include "backends/linux/services/master_stream.hpp"
+#include "engine/scheduler/driver.hpp"
+
+namespace meseta {
+
+class RemoteFramework final : private Component, private Transport, private Store {
+ public:
+  // It is the only user of the reactor's loop. There is at least one master.
+  RemoteFramework(Reactor& reactor, std::vector<HttpClient> masters);
+
+  // Ends what runs, and subscribes. `id` is empty for a new framework. The policy must exist until
+  // the next start() or stop().
+  void start(SchedulerPolicy& policy, Ref<FrameworkInfo> info, std::string id);
+  void stop();
+  // Calls woken() of the policy in the next turn.
+  void wake();
+  void flush();
+  // Asks the master to remove the framework, once it is subscribed. torn_down() says that the
+  // master has the call, or has ended the subscription after it.
+  void tear_down();
+  [[nodiscard]] bool torn_down() const;
+
+  [[nodiscard]] const std::string& id() const { return codec_.framework(); }
+  [[nodiscard]] bool subscribed() const { return driver_ && driver_->subscribed(); }
+  // Why the latest subscription has ended. Empty while one stands.
+  [[nodiscard]] const std::string& problem() const { return problem_; }
+  // The master has refused the framework with problem(). Only start() tries again.
+  [[nodiscard]] bool refused() const { return driver_ && driver_->ended(); }
+
+ private:
+  void handle(const Event& event, Time now, Outbox& out) override;
+  void open(NodeId from, NodeId peer) override;
+  void send(NodeId from, SessionId session, Body message) override;
+  void close(NodeId from, SessionId session) override;
+  void watch(NodeId, NodeId, Duration, std::uint32_t) override {}
+  void unwatch(NodeId, NodeId) override {}
+  void persist(NodeId from, std::uint64_t ticket, Ref<Record> record) override;
+  void step_down(NodeId) override {}
+
+  void receive(const std::string& record);
+  void lose(const std::string& why);
+  template <EventType T>
+  void post(T report);
+
+  Reactor& reactor_;
+  std::vector<HttpClient> masters_;  // The first one is asked next.
+  SchedulerPolicy* policy_ = nullptr;
+  std::optional<Driver> driver_;
+  NodeId node_;
+  SessionId session_;
+  api::FrameworkCodec codec_{""};
+  std::unique_ptr<MasterStream> subscription_;
+  std::vector<std::string> unsent_;
+  std::string problem_;
+  bool tearing_down_ = false;
+};
+
+}  // namespace meseta

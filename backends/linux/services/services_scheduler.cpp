@@ -1,0 +1,244 @@
+#include "backends/linux/services/services_scheduler.hpp"
+
+#include <unistd.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "api/service_task.hpp"
+#include "backends/linux/election/folder_election.hpp"
+#include "backends/linux/os/machine.hpp"
+#include "backends/linux/os/owner.hpp"
+#include "backends/linux/os/try.hpp"
+#include "regex/re2_matchers.hpp"
+
+namespace meseta {
+
+namespace {
+
+constexpr Duration kRequestPoll = milliseconds(100);
+constexpr Duration kRefusalPause = seconds(5);
+constexpr std::size_t kAnswersMax = 32;  // Half of them can be new in one poll.
+
+bool mentions(const std::string& text, std::string_view words) {
+  return text.find(words) != std::string::npos;
+}
+
+// Whether a subscription with `have` gets the offers that `need` asks for.
+bool covers(const FrameworkInfo& have, const FrameworkInfo& need) {
+  return std::includes(have.roles.begin(), have.roles.end(), need.roles.begin(),
+                       need.roles.end()) &&
+         (have.capabilities.gpu_resources || !need.capabilities.gpu_resources);
+}
+
+}  // namespace
+
+class ServicesScheduler::RealHost final : public services::Host {
+ public:
+  explicit RealHost(const ListingWriter& listings) : listings_(listings) {}
+
+  Text payload(const services::Service& service, const services::TaskSpec& task,
+               const services::Instance& instance) override {
+    return api::service_payload(service.name, task, instance);
+  }
+  [[nodiscard]] services::Publication publication() const override {
+    return listings_.publication();
+  }
+
+ private:
+  const ListingWriter& listings_;
+};
+
+ServicesScheduler::ServicesScheduler(StateFolder folder, Options options)
+    : folder_(std::move(folder)),
+      options_(std::move(options)),
+      framework_(reactor_, options_.masters) {}
+
+Result<void> ServicesScheduler::run() {
+  const auto membership = folder_.join();
+  TRY(membership);
+  auto election = FolderElection::enter(reactor_, log_, folder_.path(),
+                                        {.standby = true, .timeout = options_.lease});
+  TRY(election);
+  election_ = *std::move(election);
+  reactor_.after_turns([this] { after_turn(); });
+  reactor_.when_signaled([this] { end({}); });
+  TRY(election_->run(machine_hostname() + ":" + std::to_string(getpid()),
+                     {.elected = [this](std::uint32_t) { return lead(); },
+                      .deposed = [this] { resign(); },
+                      .leader_is = [](const std::string&) {}}));
+  if (!tenure_) log_.write(LogLevel::Info, "scheduler_waits", {{"folder", folder_.path()}});
+  reactor_.after({}, [this] { poll(); });
+  reactor_.run();
+  framework_.stop();
+  return result_;
+}
+
+void ServicesScheduler::end(Result<void> result) {
+  if (result_) result_ = std::move(result);
+  reactor_.stop();
+}
+
+Result<Election::Tenure> ServicesScheduler::lead() {
+  auto stored = folder_.load();
+  TRY(stored);
+  folder_.forget();
+  tenure_ = std::make_unique<Tenure>();
+  tenure_->listings = std::make_unique<ListingWriter>(reactor_, [this] {
+    framework_.wake();
+    reactor_.turn();
+  });
+  tenure_->framework = std::move(stored->framework);
+  tenure_->answers = std::move(stored->answers);
+  adopt(std::move(stored->state));
+  log_.write(LogLevel::Info, "scheduler_leads",
+             {{"folder", folder_.path()}, {"master", options_.addresses}});
+  return Election::Tenure::Lease;
+}
+
+void ServicesScheduler::resign() {
+  log_.write(LogLevel::Warning, "scheduler_waits", {{"folder", folder_.path()}});
+  framework_.stop();
+  tenure_.reset();
+}
+
+void ServicesScheduler::adopt(services::State state) {
+  framework_.stop();
+  tenure_->info = nullptr;
+  tenure_->policy = std::make_unique<services::ServicesPolicy>(
+      std::move(state), std::make_shared<RealHost>(*tenure_->listings),
+      std::make_shared<Re2Matchers>());
+}
+
+void ServicesScheduler::poll() {
+  reactor_.after(kRequestPoll, [this] { poll(); });
+  if (!tenure_) return;
+  if (!election_->holds()) return election_->resign();
+  answer_requests();
+  follow_services();
+}
+
+// A request is removed after its answer is stored, so it has its effect once.
+void ServicesScheduler::answer_requests() {
+  std::vector<std::string> ids = folder_.requests();
+  ids.resize(std::min(ids.size(), kAnswersMax / 2));
+  std::vector<ChangeAnswer>& answers = tenure_->answers;
+  for (const std::string& id : ids) {
+    const auto is_answer = [&](const ChangeAnswer& answer) { return answer.request == id; };
+    if (std::any_of(answers.begin(), answers.end(), is_answer)) continue;
+    const auto done = folder_.request(id).and_then(
+        [&](const services::Change& change) { return tenure_->policy->change(change); });
+    if (answers.size() == kAnswersMax) answers.erase(answers.begin());
+    answers.push_back({id, !done, done ? *done : done.error().message});
+    if (!done && id == options_.own_request) end(tl::unexpected(done.error()));
+  }
+  if (ids.empty()) return;
+  if (auto stored = store(); !stored) return end(std::move(stored));
+  for (const std::string& id : ids) folder_.remove_request(id);
+  framework_.wake();
+  reactor_.turn();
+}
+
+// Subscribes as the services need it, and removes the framework after the last one.
+void ServicesScheduler::follow_services() {
+  if (framework_.refused()) follow_refusal();
+  if (framework_.torn_down()) forget_framework();
+  const services::State& state = tenure_->policy->state();
+  if (state.services.empty() && tenure_->framework.empty()) {
+    if (tenure_->info) forget_framework();
+    after_turn();
+    if (!tenure_ || tenure_->listings->publication() == services::Publication::Pending) return;
+    if (!state.listings.empty()) return adopt({});
+    if (!options_.standby) end({});
+    return;
+  }
+  FrameworkInfo needed{.name = Text(options_.name),
+                       .user = Text(own_user()),
+                       .principal = Text(options_.principal),
+                       .roles = state.roles(),
+                       .failover_timeout = services::kFailoverTimeout,
+                       .checkpoint = true,
+                       .capabilities = {.gpu_resources = state.needs_gpus(), .region_aware = true}};
+  const bool waits = reactor_.clock().now() < tenure_->retry_at;
+  if (!waits && (!tenure_->info || !covers(*tenure_->info, needed))) {
+    tenure_->info = make_ref(std::move(needed));
+    framework_.start(*tenure_->policy, tenure_->info, tenure_->framework);
+  }
+  if (state.services.empty()) framework_.tear_down();
+}
+
+void ServicesScheduler::follow_refusal() {
+  const std::string why = framework_.problem();
+  if (mentions(why, "failed over")) {
+    return end(refuse("another scheduler has subscribed as the framework " + tenure_->framework +
+                      "; is its state folder a copy of " + folder_.path() + "?"));
+  }
+  if (!mentions(why, "has been removed") && !mentions(why, "subscribe without an id")) {
+    framework_.stop();  // Operators can change what is allowed, and users what they ask for.
+    tenure_->info = nullptr;
+    tenure_->retry_at = reactor_.clock().now() + kRefusalPause;
+    return;
+  }
+  // Its tasks are gone. An operator's teardown must hold, but a new process starts the services.
+  services::State state = tenure_->policy->state();
+  if (!state.services.empty()) {
+    log_.write(LogLevel::Warning, "services_removed", {{"framework", tenure_->framework}});
+  }
+  for (services::Service& service : state.services) service.instances.clear();
+  if (tenure_->was_subscribed) state.services.clear();
+  adopt(std::move(state));
+  forget_framework();
+}
+
+void ServicesScheduler::forget_framework() {
+  framework_.stop();
+  tenure_->info = nullptr;
+  tenure_->framework.clear();
+  tenure_->was_subscribed = false;
+}
+
+void ServicesScheduler::after_turn() {
+  if (!tenure_ || !result_) return;
+  if (!election_->holds()) return election_->resign();
+  if (framework_.subscribed()) {
+    tenure_->framework = framework_.id();
+    tenure_->was_subscribed = true;
+  }
+  if (auto stored = store(); !stored) return end(std::move(stored));
+  framework_.flush();
+  tenure_->listings->update(tenure_->policy->state());
+  if (auto reported = report(); !reported) end(std::move(reported));
+}
+
+Result<void> ServicesScheduler::store() {
+  return folder_.store(tenure_->framework, tenure_->answers, tenure_->policy->state());
+}
+
+Result<void> ServicesScheduler::report() {
+  const services::State& state = tenure_->policy->state();
+  ServicesReport report{.masters = options_.addresses,
+                        .framework = tenure_->framework,
+                        .ends = state.services.empty() && !options_.standby,
+                        .answers = tenure_->answers};
+  if (!framework_.problem().empty() && !state.services.empty()) {
+    report.problems.push_back("not subscribed to a master: " + framework_.problem());
+  }
+  if (const std::string& why = tenure_->listings->problem(); !why.empty()) {
+    report.problems.push_back("old instances stay until the listing is written: " + why);
+  }
+  for (const std::string& problem : report.problems) {
+    if (std::count(logged_problems_.begin(), logged_problems_.end(), problem) > 0) continue;
+    log_.write(LogLevel::Warning, "scheduler_problem", {{"why", problem}});
+  }
+  logged_problems_ = report.problems;
+  std::map<std::string, std::string> lines;
+  for (const services::Service& service : state.services) {
+    report.services.push_back(services::status_of(state, service));
+    const std::string& line = lines[service.name] = to_string(report.services.back());
+    if (line != logged_[service.name]) log_.write(LogLevel::Info, "service", {{"status", line}});
+  }
+  logged_ = std::move(lines);
+  return folder_.publish(report);
+}
+
+}  // namespace meseta

@@ -1,0 +1,78 @@
+// ServicesScheduler is the process of `meseta up`: the policy of services on a real cluster.
+//
+//     requests, events, timers --> a turn of the policy --> store --> calls, listings, report
+//
+// Of the schedulers on one state folder, one leads. It is subscribed while there are services, and
+// removes its framework after the last one.
+#pragma once
+
+#include <map>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "backends/linux/election/election.hpp"
+#include "backends/linux/log/event_log.hpp"
+#include "backends/linux/services/listing_writer.hpp"
+#include "backends/linux/services/remote_framework.hpp"
+#include "backends/linux/services/state_folder.hpp"
+#include "services/policy.hpp"
+
+namespace meseta {
+
+class ServicesScheduler {
+ public:
+  struct Options {
+    std::string name;
+    std::string principal;
+    std::string addresses;  // Of `masters`, for the report.
+    std::vector<HttpClient> masters;
+    bool standby = false;  // It goes on when there are no services.
+    Duration lease;
+    std::string own_request;  // If it is refused, the scheduler ends.
+  };
+
+  ServicesScheduler(StateFolder folder, Options options);
+
+  // Until SIGINT or SIGTERM, until the last service is removed, or until it cannot go on.
+  [[nodiscard]] Result<void> run();
+
+ private:
+  class RealHost;
+  // What exists while this scheduler leads.
+  struct Tenure {
+    std::unique_ptr<ListingWriter> listings;
+    std::unique_ptr<services::ServicesPolicy> policy;
+    std::string framework;
+    std::vector<ChangeAnswer> answers;
+    Ref<FrameworkInfo> info;  // Of the subscription. Null: there is none.
+    bool was_subscribed = false;
+    Time retry_at;
+  };
+
+  [[nodiscard]] Result<Election::Tenure> lead();
+  void resign();
+  void adopt(services::State state);
+  void poll();
+  void answer_requests();
+  void follow_services();
+  void follow_refusal();
+  void forget_framework();
+  void after_turn();
+  [[nodiscard]] Result<void> store();
+  [[nodiscard]] Result<void> report();
+  void end(Result<void> result);
+
+  StateFolder folder_;
+  Options options_;
+  Reactor reactor_;
+  EventLog log_{LogLevel::Info};
+  RemoteFramework framework_;
+  std::unique_ptr<Election> election_;
+  std::unique_ptr<Tenure> tenure_;
+  std::map<std::string, std::string> logged_;  // The latest line about each service.
+  std::vector<std::string> logged_problems_;
+  Result<void> result_;
+};
+
+}  // namespace meseta

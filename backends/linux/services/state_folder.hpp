@@ -1,0 +1,94 @@
+// A StateFolder is where the scheduler of services keeps its state, and where commands reach it.
+//
+//     state          StoredServices, replaced as a whole, and durable before the master is called
+//     report         ServicesReport, for `meseta ps` and for commands that wait
+//     requests/ID    a change that a command asks for, until its answer is in the state
+//     schedulers     locked for reading by each scheduler, whether it leads or waits
+//     daemon*.lock   the lease of the scheduler that leads (election/folder_election.hpp)
+//
+// Files instead of a socket, so that a shared folder is all that schedulers and commands on several
+// computers need. Whatever can write to the folder can run programs, so only its owner may.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "backends/linux/os/descriptor.hpp"
+#include "engine/base/result.hpp"
+#include "services/change.hpp"
+#include "services/status.hpp"
+
+namespace meseta {
+
+struct ChangeAnswer {
+  std::string request;
+  bool refused = false;
+  std::string text;
+
+  template <class Self, class V>
+  static void visit_fields(Self& self, V&& v) {
+    services::visit_all(v, self.request, self.refused, self.text);
+  }
+};
+
+struct ServicesReport {
+  std::string masters;    // As they were given.
+  std::string framework;  // Its id. Empty: the masters know none.
+  bool ends = false;      // The scheduler has nothing left to run, and is about to end.
+  std::vector<std::string> problems;
+  std::vector<ChangeAnswer> answers;  // The latest ones.
+  std::vector<services::ServiceStatus> services;
+
+  template <class Self, class V>
+  static void visit_fields(Self& self, V&& v) {
+    services::visit_all(v, self.masters, self.framework, self.ends, self.problems, self.answers,
+                        self.services);
+  }
+};
+
+struct StoredServices {
+  std::string framework;
+  std::vector<ChangeAnswer> answers;
+  services::State state;
+};
+
+class StateFolder {
+ public:
+  // Refuses a folder that is missing, belongs to another user, or that others can write to.
+  [[nodiscard]] static Result<StateFolder> open(const std::string& path);
+  [[nodiscard]] static Result<StateFolder> create(const std::string& path);
+
+  [[nodiscard]] const std::string& path() const { return path_; }
+  // The calling process counts as a scheduler as long as the result exists.
+  [[nodiscard]] Result<Descriptor> join() const;
+  [[nodiscard]] bool has_scheduler() const;
+
+  // Both are empty if there is no such file yet. A damaged one is an error.
+  [[nodiscard]] Result<StoredServices> load() const;
+  [[nodiscard]] Result<ServicesReport> report() const;
+  // Both write nothing if it is the same as the last time, since forget().
+  [[nodiscard]] Result<void> store(const std::string& framework,
+                                   const std::vector<ChangeAnswer>& answers,
+                                   const services::State& state);
+  [[nodiscard]] Result<void> publish(const ServicesReport& report);
+  void forget();
+
+  // Returns the id of the request.
+  [[nodiscard]] Result<std::string> submit(const services::Change& change) const;
+  // The ids, the oldest first.
+  [[nodiscard]] std::vector<std::string> requests() const;
+  [[nodiscard]] Result<services::Change> request(const std::string& id) const;
+  // False if there is no such request.
+  bool remove_request(const std::string& id) const;
+
+ private:
+  explicit StateFolder(std::string path) : path_(std::move(path)) {}
+
+  std::string path_;
+  std::string stored_;
+  std::string published_;
+};
+
+}  // namespace meseta

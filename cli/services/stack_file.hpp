@@ -1,0 +1,16 @@
+// read_stack() reads a services file for a real cluster, with the secrets, files and templates that
+// it names. The result does not depend on any of them, nor on the current folder.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "engine/base/result.hpp"
+#include "services/stack.hpp"
+
+namespace meseta::cli {
+
+[[nodiscard]] Result<services::Stack> read_stack(const std::string& path,
+                                                 const std::vector<std::string>& overrides);
+
+}  // namespace meseta::cli

@@ -1,0 +1,84 @@
+"""A test case with a folder for services files, and schedulers of services that end with the test."""
+
+import json
+import os
+import pathlib
+import subprocess
+import tempfile
+import time
+import unittest
+from collections.abc import Callable
+from typing import Any
+
+from cluster import MESETA
+
+Json = dict[str, Any]
+QUICK = {"healthy_for": "100ms", "drain": "0s"}
+QUICK_MASTER = ("--allocation-interval", "50ms")
+
+
+def service(name: str = "web", command: str = "exec sleep 600", **more: Any) -> Json:
+    return {"name": name, "command": command, "resources": "cpus:0.1;mem:32", "backoff": "100ms",
+            **more, "update": {**QUICK, **more.get("update", {})}}
+
+
+class ServiceCase(unittest.TestCase):
+    masters = ""  # Their addresses.
+
+    def setUp(self) -> None:
+        self.folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory(prefix="meseta-")))
+        self.variables = {"MESETA_STATE_DIR": str(self.folder / "state")}
+
+    def environment(self) -> dict[str, str]:
+        return {**os.environ, "MESETA_MASTER": self.masters, **self.variables}
+
+    def meseta(self, *arguments: str, status: int | None = 0) -> str:
+        """All that the command prints."""
+        ran = subprocess.run([MESETA, *arguments], stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, timeout=240,
+                             check=False, env=self.environment())
+        self.assertIn(status, (None, ran.returncode), ran.stdout + self.log())
+        return ran.stdout
+
+    def start(self, *arguments: str) -> "subprocess.Popen[bytes]":
+        """A command that runs until the test ends."""
+        with open(self.folder / "log", "ab") as log:
+            process = subprocess.Popen([MESETA, *arguments], stdout=log, stderr=log, env=self.environment())
+        self.addCleanup(process.wait)
+        self.addCleanup(process.kill)
+        return process
+
+    def scheduler(self, *flags: str) -> "subprocess.Popen[bytes]":
+        """It leads or waits. When the test ends, the services are removed first."""
+        before = self.log().count(" scheduler_")
+        process = self.start("up", "--standby", *flags)
+        self.addCleanup(lambda: process.poll() is None and self.meseta("down", "--wait", "30s", status=None))
+        self.until(lambda: self.log().count(" scheduler_") > before)
+        return process
+
+    def log(self) -> str:
+        log = self.folder / "log"
+        return log.read_text()[-100_000:] if log.exists() else ""
+
+    def until(self, condition: Callable[[], Any], patience: float = 90) -> None:
+        deadline = time.monotonic() + patience
+        while not condition():
+            self.assertLess(time.monotonic(), deadline, self.log())
+            time.sleep(0.1)
+
+    def file(self, *services: Json, **more: Any) -> str:
+        (self.folder / "services.yaml").write_text(json.dumps({"services": services, **more}))  # JSON is YAML.
+        return str(self.folder / "services.yaml")
+
+    def up(self, *services: Json, status: int = 0, wait: str = "200s", **more: Any) -> str:
+        return self.meseta("up", self.file(*services, **more), "--wait", wait, status=status)
+
+    def ps(self, name: str = "web") -> Json:
+        return json.loads(self.meseta("ps", name, "--json"))["services"][0]
+
+    def tasks(self, name: str = "web") -> list[str]:
+        return [instance["task"] for instance in self.ps(name)["instances"]]
+
+    def output(self, name: str = "web", lines: int = 1) -> list[str]:
+        """Without the ids of the tasks, as soon as there are so many lines."""
+        self.until(lambda: self.meseta("logs", name).count(" | ") >= lines)
+        return [line.split(" | ", 1)[1] for line in self.meseta("logs", name).splitlines()]
