@@ -20,6 +20,12 @@ std::string build_amounts(const scenario::ServiceOrJob& from, const Building& bu
   bool plain = !resources.empty();
   resources.for_each([&](const Resource& one) {
     plain = plain && one.ordinary() && !one.disk && validate_whole_gpus(one).has_value();
+    for (const auto& [written, meant] :
+         {std::pair{"cpu", "cpus"}, {"gpu", "gpus"}, {"memory", "mem"}}) {
+      if (one.name.view() != written) continue;
+      building.refuse(from, "resources",
+                      std::string("unknown resource '") + written + "'; expected '" + meant + "'");
+    }
   });
   if (plain) return to_string(resources);
   building.refuse(from, "resources",
@@ -181,7 +187,13 @@ TaskSpec::Containerizer build_containerizer(const scenario::ServiceOrJob& from,
 
 }  // namespace
 
-services::Behavior build_behavior(const scenario::Behavior& from) {
+services::Behavior build_behavior(const scenario::Behavior& from, const scenario::ServiceOrJob& of,
+                                  const Building& building) {
+  if (from.outcome() == scenario::Behavior::UNHEALTHY && !of.has_health()) {
+    building.refuse(
+        from, "outcome",
+        meseta::quoted(of.name()) + " has no health check to fail; expected works or fails");
+  }
   using Outcome = services::Behavior::Outcome;
   services::Behavior made{.after = nanoseconds(from.after())};
   if (from.outcome() == scenario::Behavior::FAILS) made.outcome = Outcome::Fails;
@@ -195,26 +207,26 @@ TaskSpec build_service_task(const scenario::ServiceOrJob& from, const Building& 
         from, {},
         meseta::quoted(from.name()) + " has nothing to run; expected image, command, or both");
   }
-  return {
-      .image = from.image(),
-      .command = from.command(),
-      .resources = build_amounts(from, building),
-      .role = from.role(),
-      .user = from.user(),
-      .network = from.network(),
-      .containerizer = build_containerizer(from, building),
-      .environment = build_environment(from, building),
-      .files = build_files(from, building),
-      .uris = {from.uris().begin(), from.uris().end()},
-      .ports = build_ports(from, building),
-      .volumes = build_volumes(from, building),
-      .health = build_health(from, building),
-      .constraints = build_agent_constraints(from, building),
-      .spread = from.spread().by(),
-      .spread_max = from.spread().max(),
-      .stop_grace = nanoseconds(from.stop_grace()),
-      .run_time_max = nanoseconds(from.timeout()),
-      .simulated = from.has_simulate() ? build_behavior(from.simulate()) : services::Behavior()};
+  return {.image = from.image(),
+          .command = from.command(),
+          .resources = build_amounts(from, building),
+          .role = from.role(),
+          .user = from.user(),
+          .network = from.network(),
+          .containerizer = build_containerizer(from, building),
+          .environment = build_environment(from, building),
+          .files = build_files(from, building),
+          .uris = {from.uris().begin(), from.uris().end()},
+          .ports = build_ports(from, building),
+          .volumes = build_volumes(from, building),
+          .health = build_health(from, building),
+          .constraints = build_agent_constraints(from, building),
+          .spread = from.spread().by(),
+          .spread_max = from.spread().max(),
+          .stop_grace = nanoseconds(from.stop_grace()),
+          .run_time_max = nanoseconds(from.timeout()),
+          .simulated = from.has_simulate() ? build_behavior(from.simulate(), from, building)
+                                           : services::Behavior()};
 }
 
 }  // namespace meseta

@@ -3,12 +3,12 @@
 
 #include <algorithm>
 #include <map>
-#include <set>
 
 #include "engine/resources/text_cursor.hpp"
 #include "engine/resources/text_form.hpp"
 #include "scenarios/known_names.hpp"
 #include "services/schedule.hpp"
+#include "services/state.hpp"
 
 namespace meseta {
 
@@ -70,10 +70,14 @@ void check_dependencies(Definitions left, const Building& building) {
   for (const auto& [name, from] : left) {
     for (int i = 0; i < from->depends_on_size(); ++i) {
       const std::string& other = from->depends_on(i);
-      if (left.contains(other)) continue;
-      return building.findings.refuse(building.places.of_item(*from, "depends_on", i),
-                                      "the file has no service or job " + meseta::quoted(other) +
-                                          known_names(other, defined_names(left), "none"));
+      const auto found = left.find(other);
+      if (found != left.end() && found->second->schedule().empty()) continue;
+      return building.findings.refuse(
+          building.places.of_item(*from, "depends_on", i),
+          found == left.end() ? "the file has no service or job " + meseta::quoted(other) +
+                                    known_names(other, defined_names(left), "none")
+                              : meseta::quoted(other) +
+                                    " has a schedule; expected a service, or a job without one");
     }
   }
   const auto is_free = [&](const auto& entry) {
@@ -115,15 +119,10 @@ services::Stack build_stack(const scenario::Scenario& from, const Building& buil
     }
   }
   if (!building.findings.any()) check_dependencies(definitions, building);
-  std::set<std::string> outputs;
+  if (building.places.given(from, "listings")) stack.listings.emplace();
   for (const scenario::Listing& listing : from.listings()) {
-    if (!outputs.insert(listing.file()).second || listing.file() == listing.template_()) {
-      building.refuse(listing, "file",
-                      "file " + meseta::quoted(listing.file()) +
-                          " is named twice; expected a file of its own for each listing");
-    }
-    stack.listings.push_back({.file = {.name = listing.file(), .source = listing.template_()},
-                              .reload = listing.reload()});
+    stack.listings->push_back({.file = {.name = listing.file(), .source = listing.template_()},
+                               .reload = listing.reload()});
   }
   return stack;
 }
@@ -149,8 +148,28 @@ services::Change build_change(const scenario::Change& from, const Definitions& d
   if (from.has_simulate() && made.kind != Kind::Restart) {
     building.refuse(from, "simulate", "expected simulate only if the kind is update");
   }
-  if (from.has_simulate()) made.subjects.front().simulated = build_behavior(from.simulate());
+  if (from.has_simulate() && definitions.contains(from.service())) {
+    made.subjects.front().simulated =
+        build_behavior(from.simulate(), *definitions.at(from.service()), building);
+  }
   return made;
+}
+
+// Tries each change, except rollbacks: whether one is possible depends on the run.
+void add_changes(const scenario::Scenario& from, const Definitions& definitions,
+                 const Building& building, std::vector<services::Change>& changes) {
+  std::vector<const scenario::Change*> ordered;
+  for (const scenario::Change& change : from.changes()) ordered.push_back(&change);
+  std::stable_sort(ordered.begin(), ordered.end(),
+                   [](const auto* a, const auto* b) { return a->at() < b->at(); });
+  services::State state;
+  static_cast<void>(services::make_change(changes.front(), state));
+  for (const scenario::Change* const change : ordered) {
+    changes.push_back(build_change(*change, definitions, building));
+    if (change->kind() == scenario::Change::ROLLBACK) continue;
+    const auto made = services::make_change(changes.back(), state);
+    if (!made) return building.refuse(*change, {}, made.error().message);
+  }
 }
 
 void add_usual_ports(std::vector<AgentClass>& cluster) {
@@ -183,11 +202,7 @@ std::optional<FrameworkSpec> build_services(const scenario::Scenario& from,
   made.capabilities.revocable_resources = made.capabilities.shared_resources = false;
   Definitions definitions;
   made.changes = {{.stack = build_stack(from, building, definitions)}};
-  for (const scenario::Change& change : from.changes()) {
-    made.changes.push_back(build_change(change, definitions, building));
-  }
-  std::stable_sort(made.changes.begin(), made.changes.end(),
-                   [](const auto& a, const auto& b) { return a.at < b.at; });
+  if (!building.findings.any()) add_changes(from, definitions, building, made.changes);
   made.role = made.changes.front().stack.services.front().task.role;
   for (const FrameworkSpec& other : within.frameworks) {
     if (other.name != made.name) continue;

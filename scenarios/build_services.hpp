@@ -14,7 +14,9 @@ namespace meseta {
 
 [[nodiscard]] services::TaskSpec build_service_task(const scenario::ServiceOrJob& from,
                                                     const Building& building);
-[[nodiscard]] services::Behavior build_behavior(const scenario::Behavior& from);
+[[nodiscard]] services::Behavior build_behavior(const scenario::Behavior& from,
+                                                const scenario::ServiceOrJob& of,
+                                                const Building& building);
 
 // A label of DNS: up to 63 lower-case letters, digits and `-`.
 [[nodiscard]] bool is_label(std::string_view name);

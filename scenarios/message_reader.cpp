@@ -2,6 +2,7 @@
 
 #include <google/protobuf/descriptor.h>
 
+#include <algorithm>
 #include <string>
 #include <vector>
 
@@ -33,10 +34,13 @@ std::string joined(const std::vector<std::string>& keys) {
   return text;
 }
 
-// `policy.masters` for `masters` among the keys of the scenario. Empty if no part has such a key.
-std::string key_of_part(const Descriptor& type, const std::string& key) {
+// `policy.masters` for `masters` among the keys of the scenario, or `instances` for `replicas`.
+// Empty if nothing is known of the key.
+std::string key_meant(const Descriptor& type, const std::string& key) {
   for (int i = 0; i < type.field_count(); ++i) {
     const FieldDescriptor& part = *type.field(i);
+    const auto& others = rule_of(part).elsewhere();
+    if (std::find(others.begin(), others.end(), key) != others.end()) return part.name();
     if (part.message_type() == nullptr || part.is_repeated()) continue;
     if (part.message_type()->FindFieldByName(key) != nullptr) return part.name() + "." + key;
   }
@@ -78,7 +82,7 @@ class MessageReader {
 
  private:
   void refuse_key(const YamlEntry& entry, const Descriptor& type, const std::string& name) {
-    const std::string elsewhere = key_of_part(type, entry.key);
+    const std::string elsewhere = key_meant(type, entry.key);
     findings_.refuse(entry.place,
                      "unknown key " + meseta::quoted(entry.key) + " in " + name +
                          (elsewhere.empty() ? known_names(entry.key, keys_of(type), "no key")

@@ -158,6 +158,7 @@ class ScalarReader {
     const auto type = field_.cpp_type();
     const bool may_be_quoted = form != scenario::PLAIN || type == FieldDescriptor::CPPTYPE_STRING ||
                                type == FieldDescriptor::CPPTYPE_ENUM;
+    if (text.find(':') != std::string::npos) return {};  // No number, with or without quotes.
     return node_.quoted && !may_be_quoted ? expected(field_) + ", without quotes" : "";
   }
 

@@ -59,6 +59,10 @@ Result<Constraint> parse_constraint(std::string_view text, TextMatchers& matcher
   made.kind = comparison->kind;
   made.negated = comparison->negated;
   made.text = without_blanks(rest.substr(2));
+  const char quote = made.text.front();
+  if ((quote == '"' || quote == '\'') && made.text.size() > 1 && made.text.back() == quote) {
+    made.text = made.text.substr(1, made.text.size() - 2);
+  }
   if (made.kind == Constraint::Kind::Matches) {
     if (auto compiled = matchers.compile(made.text); !compiled) {
       return tl::unexpected(compiled.error());

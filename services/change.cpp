@@ -25,7 +25,8 @@ std::string update_job(Service& job, const ServiceSpec& spec, bool is_new) {
   const Terms before = std::exchange(job.terms, spec.terms);
   const bool changed = is_new || job.target.task != spec.task;
   if (is_new || before.schedule != spec.terms.schedule) job.scheduled = kTimeMax;
-  if (changed && spec.terms.schedule.empty()) {
+  const bool is_due = changed || !before.schedule.empty() || job.stage == Service::Stage::Stopped;
+  if (is_due && spec.terms.schedule.empty()) {
     job.aim_at({++job.versions, spec.task});
     return "runs once";
   }
@@ -83,7 +84,7 @@ Result<std::string> bring_up(State& state, const Stack& stack) {
     if (other.removed || named.contains(other.name)) continue;
     lines += other.name + ": not in the file; it stays until `meseta down " + other.name + "`\n";
   }
-  if (!stack.listings.empty()) state.listings = stack.listings;
+  if (stack.listings) state.listings = *stack.listings;
   return lines;
 }
 

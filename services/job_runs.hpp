@@ -20,7 +20,7 @@ namespace meseta::services {
 // The task of a run has ended in this state, or cannot be reached.
 void note_run_end(Service& job, const Instance& run, TaskState state, std::string why, Time now);
 
-// Follows the schedule. Returns when it must be called again.
+// Follows the schedule, by the wall clock. Returns when it must be called again.
 [[nodiscard]] Time advance_job(Service& job, Time now);
 
 }  // namespace meseta::services

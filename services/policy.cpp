@@ -130,6 +130,8 @@ void ServicesPolicy::wake_soon(Time now, Calls& calls) {
 void ServicesPolicy::woken(Time now, Calls& calls) {
   next_change_ = host_->make_changes(state_, now);
   const Time next = std::min(next_change_, calls.subscribed() ? step(now, calls) : kTimeMax);
+  std::erase_if(state_.services,
+                [](const Service& one) { return one.removed && one.instances.empty(); });
   wake_at_ = std::max(next, now + kStepDelay);
   next == kTimeMax ? calls.sleep() : calls.wake(wake_at_);
 }
@@ -148,7 +150,10 @@ std::vector<Reconcile::Claim> ServicesPolicy::claims() const {
 std::string ServicesPolicy::unsettled() const {
   if (next_change_ != kTimeMax) return "a change is still to be made";
   for (const Service& service : state_.services) {
-    if (!is_settled(state_, service)) return to_string(status_of(state_, service));
+    if (is_settled(state_, service)) continue;
+    const bool moves = service.obstacle.empty() && service.failure.empty();
+    return to_string(status_of(state_, service)) +
+           (moves ? "; if it only needs more time, raise the duration" : "");
   }
   return "";
 }

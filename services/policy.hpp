@@ -33,6 +33,8 @@ class Host {
                                      const Instance& instance) = 0;
   // Makes the changes that are due, and returns when the next one is.
   [[nodiscard]] virtual Time make_changes(State& /*state*/, Time /*now*/) { return kTimeMax; }
+  // The time that schedules follow. If it jumps, woken() must be called.
+  [[nodiscard]] virtual Time wall_time(Time now) const { return now; }
   // When it changes, woken() must be called.
   [[nodiscard]] virtual Publication publication() const { return Publication::Current; }
 };

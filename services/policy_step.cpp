@@ -53,8 +53,6 @@ Time ServicesPolicy::step(Time now, Calls& calls) {
     needs_offers = needs_offers || needs;
     needs_new_ones = (!std::exchange(service.asked, needs) && needs) || needs_new_ones;
   }
-  std::erase_if(state_.services,
-                [](const Service& one) { return one.removed && one.instances.empty(); });
   // Before the answers, so that what they return is not offered again.
   if (!needs_offers) calls.suppress();
   next = std::min(next, offers_.answer(calls));
@@ -67,8 +65,13 @@ Time ServicesPolicy::advance(Service& service, Time now, Calls& calls) {
     service.stage = Service::Stage::Rolling;
   }
   const Service::Stage before = service.stage;
-  const Time next = service.terms.job ? advance_job(service, now)
-                                      : advance_rollout(service, host_->publication(), now);
+  Time next = kTimeMax;
+  if (service.terms.job) {
+    const Time wall = host_->wall_time(now);
+    if (const Time due = advance_job(service, wall); due != kTimeMax) next = now + (due - wall);
+  } else {
+    next = advance_rollout(service, host_->publication(), now);
+  }
   const Time repeat = send_kills(service, now, calls);
   // A service that has had its turn may wait for this one.
   return service.stage != before ? now : std::min(next, repeat);

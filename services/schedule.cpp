@@ -68,7 +68,8 @@ std::uint64_t read_range(std::string_view text, const FieldRule& rule) {
   const bool all = stepped.front() == "*";
   const bool open = all || (stepped.size() == 2 && ends.size() == 1);
   const auto first = all ? rule.min : read_value(ends.front(), rule);
-  const auto last = open ? rule.max : read_value(ends.back(), rule);
+  auto last = open ? rule.max : read_value(ends.back(), rule);
+  if (&rule == &kFieldRules[Weekday] && first > 0U && last == 0U) last = rule.max;  // mon-sun
   const auto step = stepped.size() == 1 ? 1 : read_value(stepped.back(), {"", 1, rule.max, ""});
   if (!first || !last || !step) return 0;
   std::uint64_t bits = 0;

@@ -5,6 +5,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -113,8 +114,8 @@ struct Listing {
 };
 
 struct Stack {
-  std::vector<ServiceSpec> services;  // With the jobs.
-  std::vector<Listing> listings;
+  std::vector<ServiceSpec> services;             // With the jobs.
+  std::optional<std::vector<Listing>> listings;  // Nothing: those that there are stay.
 
   friend bool operator==(const Stack&, const Stack&) = default;
   template <class Self, class V>

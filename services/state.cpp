@@ -54,10 +54,10 @@ const Service* State::awaited_by(const Service& service) const {
 std::vector<Text> State::roles() const {
   std::set<Text> roles;
   for (const Service& service : services) {
+    if (service.removed) continue;
     roles.emplace(service.target.task.role);
     if (service.stable) roles.emplace(service.stable->task.role);
   }
-  if (roles.empty()) roles.emplace("*");
   return {roles.begin(), roles.end()};
 }
 

@@ -48,7 +48,7 @@ struct Service {
   Terms terms;
   Version target;
   std::optional<Version> stable;    // The latest version that was Done.
-  std::optional<Version> previous;  // The stable version before that.
+  std::optional<Version> previous;  // The stable version before that, with another task.
   std::uint32_t versions = 0;       // The highest number so far.
   Stage stage = Stage::Waiting;
   bool removed = false;             // It is forgotten when its last instance has ended.
@@ -84,7 +84,7 @@ struct State {
   [[nodiscard]] const Service* find(std::string_view name) const;
   // The first dependency that is not Done, or null.
   [[nodiscard]] const Service* awaited_by(const Service& service) const;
-  // The roles in which tasks can be launched, sorted. At least one.
+  // The roles in which tasks can be launched, sorted.
   [[nodiscard]] std::vector<Text> roles() const;
   [[nodiscard]] bool needs_gpus() const;
 

@@ -27,6 +27,18 @@ struct NamedTask {
   bool failed = false;
 };
 
+// A framework whose state folder was lost keeps its name until its failover timeout.
+Result<std::string> find_scheduler(MasterQuery& master, const std::string& name) {
+  const auto page = master.get("/state-summary");
+  TRY(page);
+  std::vector<std::string> connected;
+  for (const Json framework : list_in(*page, "frameworks")) {
+    if (text_in(framework, "name") != name || !is_set(framework, "connected")) continue;
+    connected.push_back(text_in(framework, "id"));
+  }
+  return connected.size() == 1 ? connected.front() : find_framework(master, name);
+}
+
 // The newest first.
 Result<std::vector<NamedTask>> tasks_named(MasterQuery& master, const std::string& framework,
                                            const std::string& name) {
@@ -101,7 +113,7 @@ void skip_old(const std::vector<NamedTask>& tasks, std::map<std::string, Prefixe
 }  // namespace
 
 Result<bool> print_service_logs(MasterQuery& master, const ServiceLogs& logs) {
-  const auto framework = find_framework(master, logs.framework);
+  const auto framework = find_scheduler(master, logs.framework);
   TRY(framework);
   auto tasks = tasks_named(master, *framework, logs.service);
   TRY(tasks);

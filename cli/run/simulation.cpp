@@ -158,6 +158,12 @@ void Simulation::fill_more(Summary& summary) const {
     summary.outage = summary.outage + outage;
   }
   if (services_) summary.services = services_->summaries(world_.cast().services(), world_.end());
+  if (const services::State* const state = world_.cast().services()) {
+    for (const services::Service& job : state->services) {
+      if (!job.terms.job || job.stage != services::Service::Stage::Stopped) continue;
+      summary.warnings.push_back("the latest run of " + job.name + " has failed: " + job.failure);
+    }
+  }
   const std::string warning = cost_warning(scenario_, summary);
   if (!warning.empty()) summary.warnings.push_back(warning);
   if (cards_) summary.gpu = cards_->use(world_.now());

@@ -66,7 +66,7 @@ std::string report_json(const ServicesReport& report) {
   std::string text;
   JsonWriter json(text);
   json.open_object();
-  json.key("framework_id").text(report.framework);
+  json.key("framework_id").text(report.framework.id);
   json.key("problems").open_array();
   for (const std::string& problem : report.problems) json.text(problem);
   json.close();
@@ -92,7 +92,7 @@ std::string report_json(const ServicesReport& report) {
 }
 
 Result<std::string> ps_text(const Flags& flags) {
-  const auto folder = state_path_in(flags).and_then(StateFolder::open);
+  const auto folder = state_folder_in(flags);
   TRY(folder);
   auto report = folder->report();
   TRY(report);

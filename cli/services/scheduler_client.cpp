@@ -6,7 +6,6 @@
 #include <filesystem>
 #include <map>
 #include <set>
-#include <sstream>
 #include <thread>
 
 #include "backends/linux/os/try.hpp"
@@ -78,7 +77,7 @@ class Follower {
     }
     // After the last service, the next `meseta up` must not meet a scheduler that is ending.
     bool complete = !report.services.empty() ||
-                    (report.framework.empty() && !(report.ends && folder_.has_scheduler()));
+                    (report.framework.id.empty() && !(report.ends && folder_.has_scheduler()));
     const services::ServiceStatus* failed = nullptr;
     for (const services::ServiceStatus& service : report.services) {
       if (!names_.empty() && !names_.contains(service.name)) continue;
@@ -89,18 +88,27 @@ class Follower {
       // A run that the schedule has begun is no part of the change.
       if (kind_ == services::Change::Kind::Up && service.next_run != kTimeMax) continue;
       complete = complete && service.settled && service.state != "running";
-      if (has_failed(service)) failed = &service;
+      // The cause comes before those that wait for it.
+      if (has_failed(service) && (failed == nullptr || service.failed)) failed = &service;
     }
+    complete = complete && (report.listed || kind_ == services::Change::Kind::Down);
     if (failed == nullptr) return complete ? std::optional<int>(Met) : std::nullopt;
-    complain(failed->name + " has failed; see `meseta logs " + failed->name + " --stderr`" +
-             (failed->state == "paused" ? ", and `meseta rollback " + failed->name + "`" : ""));
+    const std::string& name = failed->name;
+    if (failed->state == "waiting") {
+      complain(name + " waits for a service or job that has failed; see `meseta ps`");
+    } else {
+      complain(name + " has failed; see `meseta logs " + name + " --stderr`" +
+               (failed->state == "paused" ? ", and `meseta rollback " + name + "`" : ""));
+    }
     return Missed;
   }
 
-  // An earlier failure is not one of this change.
   [[nodiscard]] bool has_failed(const services::ServiceStatus& service) const {
     using Kind = services::Change::Kind;
-    if (kind_ == Kind::Scale || kind_ == Kind::Down) return false;
+    if (kind_ == Kind::Down) return false;
+    // An update that has failed earlier does not keep a service from scaling.
+    if (kind_ == Kind::Scale) return service.state == "failing";
+    if (service.state == "waiting") return service.settled;
     return service.failed && service.state != "reverting";
   }
 
@@ -144,7 +152,7 @@ Result<std::string> framework_name_in(const Flags& flags) {
   return invalid_value("--framework", name, "up to 63 letters, digits, '_', '.' and '-'");
 }
 
-Result<std::string> state_path_in(const Flags& flags) {
+Result<StateFolder> state_folder_in(const Flags& flags, bool create) {
   const auto name = framework_name_in(flags);
   TRY(name);
   std::string path = flags.get("state-dir").value_or(variable("MESETA_STATE_DIR"));
@@ -155,7 +163,14 @@ Result<std::string> state_path_in(const Flags& flags) {
     path += "/meseta/" + *name;
   }
   std::error_code ignored;
-  return std::filesystem::absolute(path, ignored).lexically_normal().string();
+  path = std::filesystem::absolute(path, ignored).lexically_normal();
+  auto folder = create ? StateFolder::create(path) : StateFolder::open(path);
+  if (!folder || !flags.has("framework")) return folder;
+  const Enrollment known = folder->report().value_or(ServicesReport()).framework;
+  const bool in_use = !known.id.empty() || folder->has_scheduler();
+  if (!in_use || known.name.empty() || known.name == *name) return folder;
+  return refuse(path + " has the services of the framework '" + known.name + "', not of '" + *name +
+                "'; choose another --state-dir");
 }
 
 Result<Duration> wait_in(const Flags& flags) {

@@ -14,7 +14,8 @@ namespace meseta::cli {
 [[nodiscard]] CommandLine with_wait(CommandLine line);
 
 [[nodiscard]] Result<std::string> framework_name_in(const Flags& flags);
-[[nodiscard]] Result<std::string> state_path_in(const Flags& flags);
+// Refuses a folder that is in use by a framework of another name than --framework.
+[[nodiscard]] Result<StateFolder> state_folder_in(const Flags& flags, bool create = false);
 [[nodiscard]] Result<Duration> wait_in(const Flags& flags);
 
 // Prints the answer to the request, and then each change of the services that it is about. Returns

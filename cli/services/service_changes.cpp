@@ -37,7 +37,7 @@ Result<int> request_change(const Flags& flags, ChangeKind kind) {
   TRY(change);
   const auto wait = wait_in(flags);
   TRY(wait);
-  const auto folder = state_path_in(flags).and_then(StateFolder::open);
+  const auto folder = state_folder_in(flags);
   TRY(folder);
   if (!folder->has_scheduler()) {
     return refuse("no scheduler runs in " + folder->path() + "; start it with `meseta up -d`");

@@ -5,6 +5,7 @@
 #include <cstring>
 #include <filesystem>
 #include <fstream>
+#include <set>
 
 #include "backends/linux/os/try.hpp"
 #include "backends/linux/services/listing_text.hpp"
@@ -74,13 +75,23 @@ Result<void> complete_task(services::TaskSpec& task, const fs::path& folder) {
   return {};
 }
 
-Result<void> complete_listing(services::Listing& listing, const fs::path& folder) {
-  const std::string source = listing.file.source;
-  TRY(read_source(listing.file, folder, kTemplateSizeMax));
-  listing.file.name = (folder / listing.file.name).lexically_normal();
-  listing.folder = folder;
-  const auto text = listing_text(listing.file.text, {});
-  return text ? Result<void>() : refuse(source + ": " + text.error().message);
+Result<void> complete_listings(std::vector<services::Listing>& listings, const fs::path& file) {
+  const fs::path folder = file.parent_path();
+  std::set<std::string> taken{file};
+  for (const services::Listing& listing : listings) {
+    taken.insert((folder / listing.file.source).lexically_normal());
+  }
+  for (services::Listing& listing : listings) {
+    const std::string source = listing.file.source;
+    TRY(read_source(listing.file, folder, kTemplateSizeMax));
+    const auto text = listing_text(listing.file.text, {});
+    if (!text) return refuse(source + ": " + text.error().message);
+    listing.file.name = (folder / listing.file.name).lexically_normal();
+    listing.folder = folder;
+    if (taken.insert(listing.file.name).second) continue;
+    return refuse(listing.file.name + " would be overwritten; expected a file of its own");
+  }
+  return {};
 }
 
 }  // namespace
@@ -95,16 +106,15 @@ Result<services::Stack> read_stack(const std::string& path,
   }
   services::Stack stack = scenario->frameworks.back().changes.front().stack;
   std::error_code ignored;
-  const fs::path folder = fs::absolute(path, ignored).lexically_normal().parent_path();
+  const fs::path file = fs::absolute(path, ignored).lexically_normal();
   for (services::ServiceSpec& service : stack.services) {
-    if (const auto done = complete_task(service.task, folder); !done) {
+    if (const auto done = complete_task(service.task, file.parent_path()); !done) {
       return refuse(path + ": " + service.name + ": " + done.error().message);
     }
   }
-  for (services::Listing& listing : stack.listings) {
-    if (const auto done = complete_listing(listing, folder); !done) {
-      return refuse(path + ": listings: " + done.error().message);
-    }
+  if (!stack.listings) return stack;
+  if (const auto done = complete_listings(*stack.listings, file); !done) {
+    return refuse(path + ": listings: " + done.error().message);
   }
   return stack;
 }

@@ -6,6 +6,7 @@
 #include <cstdlib>
 #include <cstring>
 
+#include "backends/linux/os/owner.hpp"
 #include "backends/linux/os/try.hpp"
 #include "backends/linux/services/services_scheduler.hpp"
 #include "cli/cluster/master_command.hpp"
@@ -48,7 +49,27 @@ const CommandLine kUpLine{
          .range = "1s to 20s",
          .standard = kUsualLease}}};
 
-Result<ServicesScheduler::Options> scheduler_options(const Flags& flags) {
+// Services must not reach another cluster than the one in which they run.
+Result<void> check_same_cluster(const StateFolder& folder, const std::string& known,
+                                const ServicesScheduler::Options& options) {
+  for (const std::string& address : listed_names(known).value_or(std::vector<std::string>())) {
+    if (("," + options.addresses + ",").find("," + address + ",") != std::string::npos) return {};
+  }
+  return refuse("the services of " + folder.path() + " use the master " + known + ", not " +
+                options.addresses + "; choose another --state-dir for another cluster, or name " +
+                "an old address, too, if the masters have moved");
+}
+
+// A folder that is in use has the defaults of --framework and --master.
+Result<ServicesScheduler::Options> scheduler_options(Flags flags, const StateFolder& folder) {
+  const auto stored = folder.load();
+  TRY(stored);
+  const Enrollment& known = stored->framework;
+  const bool is_bound = !known.masters.empty() && (!known.id.empty() || folder.has_scheduler());
+  if (is_bound || !stored->state.services.empty()) {
+    TRY(flags.add({.name = "framework", .value = "NAME"}, known.name, folder.path()));
+    TRY(flags.add({.name = "master", .value = "HOST:PORT"}, known.masters, folder.path()));
+  }
   const auto name = framework_name_in(flags);
   TRY(name);
   const auto lease = duration_in(flags, "leader-timeout", kUsualLease, {"1s", "20s"});
@@ -56,6 +77,7 @@ Result<ServicesScheduler::Options> scheduler_options(const Flags& flags) {
   const auto query = MasterQuery::of(flags);
   TRY(query);
   ServicesScheduler::Options options{.name = *name,
+                                     .user = own_user(),
                                      .principal = query->principal(),
                                      .standby = flags.has("standby"),
                                      .lease = *lease};
@@ -63,6 +85,7 @@ Result<ServicesScheduler::Options> scheduler_options(const Flags& flags) {
     options.addresses += (options.addresses.empty() ? "" : ",") + address;
     options.masters.push_back(client);
   }
+  if (is_bound) TRY(check_same_cluster(folder, known.masters, options));
   return options;
 }
 
@@ -98,21 +121,8 @@ Result<void> detach_scheduler(const StateFolder& folder, ServicesScheduler::Opti
   be_scheduler(folder, std::move(options));
 }
 
-// A file must not reach another cluster than the one that the user has named.
-Result<void> check_same_cluster(const StateFolder& folder, const Flags& flags,
-                                const std::string& addresses) {
-  const std::string known = folder.report().value_or(ServicesReport()).masters;
-  if (!flags.has("master") || known.empty()) return {};
-  for (const std::string& address : listed_names(addresses).value_or(std::vector<std::string>())) {
-    if (("," + known + ",").find("," + address + ",") != std::string::npos) return {};
-  }
-  return refuse("the scheduler of " + folder.path() + " uses the master " + known + ", not " +
-                addresses + "; choose another --framework or --state-dir for another cluster");
-}
-
-Result<int> up_with_file(const Flags& flags, const std::string& path,
-                         ServicesScheduler::Options options) {
-  if (options.standby) {
+Result<int> up_with_file(const Flags& flags) {
+  if (flags.has("standby")) {
     return refuse("--standby takes no file, as the services may have changed when it takes over");
   }
   const auto wait = wait_in(flags);
@@ -120,44 +130,42 @@ Result<int> up_with_file(const Flags& flags, const std::string& path,
   auto stack = read_stack(flags.argument(), flags.all("set"));
   TRY(stack);
   const services::Change change{.stack = *std::move(stack)};
-  const auto folder = StateFolder::create(path);
+  const auto folder = state_folder_in(flags, true);
   TRY(folder);
-  const bool is_first = !folder->has_scheduler();
-  TRY(is_first ? folder->load().map([](const StoredServices&) {})
-               : check_same_cluster(*folder, flags, options.addresses));
+  auto options = scheduler_options(flags, *folder);
+  TRY(options);
   const auto request = folder->submit(change);
   TRY(request);
-  options.own_request = *request;
-  if (is_first && !flags.has("detach")) be_scheduler(*folder, std::move(options));
-  if (is_first) TRY(detach_scheduler(*folder, std::move(options)));
+  if (!folder->has_scheduler()) {
+    options->own_request = *request;
+    if (!flags.has("detach")) be_scheduler(*folder, *std::move(options));
+    TRY(detach_scheduler(*folder, *std::move(options)));
+  }
   return follow_request(*folder, *request, change, *wait);
 }
 
-Result<int> up_without_file(const Flags& flags, const std::string& path,
-                            ServicesScheduler::Options options) {
+Result<int> up_without_file(const Flags& flags) {
   if (flags.has("set")) return refuse("--set needs a file");
-  const auto folder = options.standby ? StateFolder::create(path) : StateFolder::open(path);
+  const auto folder = state_folder_in(flags, flags.has("standby"));
   TRY(folder);
-  const auto stored = folder->load();
-  TRY(stored);
-  if (!options.standby && folder->has_scheduler()) {
-    return refuse("a scheduler runs in " + path + " already; give it a file, or add --standby");
+  auto options = scheduler_options(flags, *folder);
+  TRY(options);
+  if (!options->standby && folder->has_scheduler()) {
+    return refuse("a scheduler runs in " + folder->path() +
+                  " already; give it a file, or add --standby");
   }
-  if (!options.standby && stored->state.services.empty() && stored->framework.empty()) {
-    return refuse("there are no services in " + path + "; start some with `meseta up FILE`");
+  const StoredServices stored = folder->load().value_or(StoredServices());
+  if (!options->standby && stored.state.services.empty() && stored.framework.id.empty()) {
+    return refuse("there are no services in " + folder->path() +
+                  "; start some with `meseta up FILE`");
   }
-  if (!flags.has("detach")) be_scheduler(*folder, std::move(options));
-  TRY(detach_scheduler(*folder, std::move(options)));
+  if (!flags.has("detach")) be_scheduler(*folder, *std::move(options));
+  TRY(detach_scheduler(*folder, *std::move(options)));
   return Met;
 }
 
 int up(const Flags& flags) {
-  const auto path = state_path_in(flags);
-  if (!path) return bad_input(path.error().message);
-  auto options = scheduler_options(flags);
-  if (!options) return bad_input(options.error().message);
-  const auto status = flags.argument().empty() ? up_without_file(flags, *path, *std::move(options))
-                                               : up_with_file(flags, *path, *std::move(options));
+  const auto status = flags.argument().empty() ? up_without_file(flags) : up_with_file(flags);
   return status ? *status : bad_input(status.error().message);
 }
 

@@ -11,7 +11,7 @@ import unittest
 
 sys.path.insert(0, os.path.dirname(__file__))
 
-from cluster import Cluster, started
+from cluster import Cluster, closed_port, started
 from service_case import QUICK_MASTER, ServiceCase, service
 
 
@@ -100,12 +100,36 @@ class Schedulers(ServiceCase):
         state.parent.chmod(0o700)
         self.foreground()
 
-    def test_a_role_that_is_not_allowed_can_be_corrected(self) -> None:
-        self.local("--acls", '{"register_frameworks": [{"principals": {"type": "NONE"}, "roles": {"values": ["x"]}}]}')
+    def test_a_role_that_is_not_allowed_harms_no_other_service(self) -> None:
+        self.local("--acls", '{"register_frameworks": [{"principals": {"type": "NONE"}, "roles": {"values": ["x", "*"]}}]}')
         self.scheduler()
         self.up(service(role="x"), wait="0s")
         self.until(lambda: "not subscribed to a master" in self.meseta("ps"))
         self.up(service(role="y"))
+        self.up(service("bad", role="x"), wait="0s")
+        self.until(lambda: "services in new roles get no offers" in self.meseta("ps"))
+        self.meseta("scale", "web=2")
+        self.meseta("down", "bad")
+        self.meseta("down")
+        self.until(lambda: self.cluster.page("/state")["frameworks"] == [])
+
+    def test_services_without_a_master_can_be_taken_down(self) -> None:
+        self.masters = f"127.0.0.1:{closed_port(self)}"
+        process = self.start("up", self.file(service()))
+        self.until(lambda: "not subscribed to a master" in self.log())
+        self.meseta("down")
+        self.assertEqual(process.wait(60), 0)
+
+    def test_a_folder_keeps_its_cluster_and_its_name(self) -> None:
+        self.local()
+        first = self.foreground(self.file(service()), "--framework", "shop")
+        first.kill()
+        first.wait()
+        other = f"127.0.0.1:{closed_port(self)}"
+        self.assertIn("for another cluster", self.meseta("up", "--master", other, status=2))
+        self.variables["MESETA_MASTER"] = f"{other},{self.masters}"
+        self.foreground()
+        self.assertEqual([framework["name"] for framework in self.cluster.page("/state")["frameworks"]], ["shop"])
 
     def test_with_a_credential_and_tls(self) -> None:
         key, cert = str(self.folder / "key"), str(self.folder / "pem")

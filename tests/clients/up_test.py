@@ -73,6 +73,7 @@ class Files(OnACluster):
         done, web = self.folder / "done", service(depends_on=["migrate"])
         self.assertIn("migrate has failed", self.up(web, jobs=[{"name": "migrate", "command": "exit 3"}], status=1))
         self.assertEqual((self.ps()["detail"], self.tasks()), ("depends on migrate", []))
+        self.assertIn("web waits for a service or job that has failed", self.meseta("restart", "web", status=1))
         self.up({**web, "command": f"cat {done}; exec sleep 600"}, jobs=[{"name": "migrate", "command": f"sleep 0.3; echo ok > {done}"}])
         self.assertEqual(self.output(), ["ok"])
 
@@ -99,6 +100,7 @@ class Updates(OnACluster):
     def test_a_complete_update_can_be_rolled_back(self) -> None:
         self.up(service(command="echo one; exec sleep 600"))
         self.up(service(command="echo two; exec sleep 600"))
+        self.meseta("restart", "web")
         self.meseta("rollback", "web")
         self.assertEqual(self.output(), ["one"])
 
@@ -129,11 +131,21 @@ class Updates(OnACluster):
         (self.folder / "broken").unlink()
         self.until(lambda: self.tasks() == ["web.2"])
 
+    def test_a_first_version_that_fails_is_tried_until_it_works(self) -> None:
+        self.up(service(command=f"test -e {self.folder}/mended && exec sleep 600", backoff_max="200ms", update={"healthy_for": "2s"}),
+                status=1)
+        self.assertIn("web: failing", self.meseta("scale", "web=2", status=1))
+        (self.folder / "mended").touch()
+        self.until(lambda: self.ps()["state"] == "ready")
+
     def test_refused_changes_name_their_cause(self) -> None:
         self.up(service())
         (self.folder / "in").write_text("{{#web}}")
         self.assertIn("in: Unclosed section", self.up(service(), listings=[{"template": "in", "file": "out"}], status=2))
-        for command, why in (("scale wbe=2", "did you mean 'web'?"), ("scale web", "expected for example web=20"),
+        (self.folder / "in").write_text("")
+        self.assertIn("would be overwritten", self.up(service(), listings=[{"template": "in", "file": "./in"}], status=2))
+        for command, why in (("down --framework other", "not of 'other'"),
+                             ("scale wbe=2", "did you mean 'web'?"), ("scale web", "expected for example web=20"),
                              ("scale web=10001", "from 0 to 10000"), ("rollback web", "no earlier version"),
                              ("down --wait 8d", "0s to 7d"), ("ps db", "unknown service 'db'"), ("up", "a scheduler runs in"),
                              ("up --standby x.yaml", "takes no file"), ("up --standby --leader-timeout 999ms", "1s to 20s"),
@@ -156,6 +168,10 @@ class Simulated(ServiceCase):
         for outcome, state in (("works", "ready"), ("fails", "paused"), ("unhealthy", "paused")):
             web = self.run_json("faults=[]", f"changes=[{{at: 1m, kind: update, service: web, simulate: {outcome}}}]")["services"][1]
             self.assertEqual((web["state"], web["fewest"], web["running"]), (state, 10, 10), outcome)
+
+    def test_a_job_that_takes_too_long_is_named(self) -> None:
+        slow = {"name": "slow", "command": "x", "timeout": "10s", "simulate": {"after": "40s"}}
+        self.assertIn("the latest run of slow has failed", self.meseta("run", self.file(jobs=[slow])))
 
     def test_a_run_can_be_replayed(self) -> None:
         history = str(self.folder / "history")

@@ -53,6 +53,14 @@ TEST(ServiceChanges, ARollbackNeedsAnEarlierVersion) {
   EXPECT_EQ(ask(state, Kind::Rollback, "web"), "web: is rolling back to version 1 already\n");
 }
 
+TEST(ServiceChanges, ListingsStayUnlessTheFileHasThatKey) {
+  State state{.listings = {{.reload = "old"}}};
+  bring_up(state, {spec_of("web", 1)});
+  EXPECT_EQ(state.listings.size(), 1);
+  answer_to({.stack = {.listings = std::vector<Listing>()}}, state);
+  EXPECT_EQ(state.listings.size(), 0);
+}
+
 TEST(ServiceChanges, ARefusedChangeChangesNothing) {
   State state;
   bring_up(state, {spec_of("web", 2)});

@@ -89,5 +89,14 @@ TEST_F(JobRuns, WithoutAScheduleEachVersionRunsOnce) {
   EXPECT_TRUE(runs_at(days(1)));
 }
 
+TEST_F(JobRuns, AFileRunsAJobThatHasFailedOrLostItsSchedule) {
+  define("@yearly");
+  define("");
+  EXPECT_TRUE(runs_at({}));
+  job().stage = Stage::Stopped;
+  define("");
+  EXPECT_TRUE(runs_at({}));
+}
+
 }  // namespace
 }  // namespace meseta::services

@@ -91,8 +91,9 @@ TEST(AgentFilter, ComparesTextsNumbersAndPropertiesThatAreNoAttributes) {
   const AgentInfo agent{.hostname = Text("node-1"),
                         .attributes = *parse_attributes("disk:ssd;level:2"),
                         .domain = Text("eu/west/r1")};
-  for (const char* const text : {"disk", "!gpu", "disk == ssd", " level==2 ", "level != 1",
-                                 "gpu != x", "hostname =~ node", "zone !~ e", "region == eu"}) {
+  for (const char* const text :
+       {"disk", "!gpu", "disk == ssd", "disk == 'ssd'", " level==2 ", "level != 1", "gpu != x",
+        "hostname =~ node", "zone !~ e", "region == eu"}) {
     Constraint constraint = *parse_constraint(text, *matchers);
     EXPECT_TRUE(filter.holds(constraint, agent)) << text;
     constraint.negated = !constraint.negated;

@@ -33,6 +33,7 @@ TEST(Schedule, IsThatOfACrontab) {
   EXPECT_EQ(next_of("5/10,1 0 * * Mon-fri"), "Mon 2026-12-28 00:01");
   EXPECT_EQ(next_of("59 23 * * 7"), "Sun 2026-12-27 23:59");
   EXPECT_EQ(next_of("0 0 29 FEB *"), "Tue 2028-02-29 00:00");
+  EXPECT_EQ(next_of("0 0 * * sat-sun"), "Sat 2026-12-26 00:00");
   EXPECT_EQ(next_of("@monthly"), "Fri 2027-01-01 00:00");
 }
 

@@ -81,7 +81,7 @@ void RemoteFramework::tear_down() {
 }
 
 bool RemoteFramework::torn_down() const {
-  return tearing_down_ && (!subscription_ || subscription_->idle());
+  return tearing_down_ && (refused() || (subscribed() && subscription_ && subscription_->idle()));
 }
 
 void RemoteFramework::open(NodeId from, NodeId peer) {
@@ -116,7 +116,10 @@ void RemoteFramework::persist(NodeId, std::uint64_t ticket, Ref<Record>) { post(
 void RemoteFramework::receive(const std::string& record) {
   auto message = codec_.read(record);
   if (!message) return lose("invalid event: " + message.error().message);
-  if (std::holds_alternative<Subscribed>(*message)) problem_.clear();
+  if (std::holds_alternative<Subscribed>(*message)) {
+    problem_.clear();
+    tearing_down_ = false;  // The call was lost.
+  }
   if (const auto* const error = std::get_if<FrameworkError>(&*message)) {
     problem_ = error->message.str();
   }

@@ -30,9 +30,10 @@ class RemoteFramework final : private Component, private Transport, private Stor
   // Calls woken() of the policy in the next turn.
   void wake();
   void flush();
-  // Asks the master to remove the framework, once it is subscribed. torn_down() says that the
-  // master has the call, or has ended the subscription after it.
+  // Asks the master to remove the framework, once in each subscription.
   void tear_down();
+  [[nodiscard]] bool tearing_down() const { return tearing_down_ && subscribed(); }
+  // The master has accepted that call, or has refused the next subscription after it.
   [[nodiscard]] bool torn_down() const;
 
   [[nodiscard]] const std::string& id() const { return codec_.framework(); }

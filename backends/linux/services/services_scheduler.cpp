@@ -3,12 +3,12 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <chrono>
 #include <utility>
 
 #include "api/service_task.hpp"
 #include "backends/linux/election/folder_election.hpp"
 #include "backends/linux/os/machine.hpp"
-#include "backends/linux/os/owner.hpp"
 #include "backends/linux/os/try.hpp"
 #include "regex/re2_matchers.hpp"
 
@@ -17,6 +17,7 @@ namespace meseta {
 namespace {
 
 constexpr Duration kRequestPoll = milliseconds(100);
+constexpr std::uint64_t kPollsPerClockCheck = 100;  // The wall clock can jump at any time.
 constexpr Duration kRefusalPause = seconds(5);
 constexpr std::size_t kAnswersMax = 32;  // Half of them can be new in one poll.
 
@@ -41,6 +42,9 @@ class ServicesScheduler::RealHost final : public services::Host {
                const services::Instance& instance) override {
     return api::service_payload(service.name, task, instance);
   }
+  [[nodiscard]] Time wall_time(Time) const override {
+    return {std::chrono::nanoseconds(std::chrono::system_clock::now().time_since_epoch()).count()};
+  }
   [[nodiscard]] services::Publication publication() const override {
     return listings_.publication();
   }
@@ -55,8 +59,9 @@ ServicesScheduler::ServicesScheduler(StateFolder folder, Options options)
       framework_(reactor_, options_.masters) {}
 
 Result<void> ServicesScheduler::run() {
-  const auto membership = folder_.join();
+  auto membership = folder_.join();
   TRY(membership);
+  membership_ = *std::move(membership);
   auto election = FolderElection::enter(reactor_, log_, folder_.path(),
                                         {.standby = true, .timeout = options_.lease});
   TRY(election);
@@ -89,6 +94,8 @@ Result<Election::Tenure> ServicesScheduler::lead() {
     reactor_.turn();
   });
   tenure_->framework = std::move(stored->framework);
+  tenure_->framework.name = options_.name;
+  tenure_->framework.masters = options_.addresses;
   tenure_->answers = std::move(stored->answers);
   adopt(std::move(stored->state));
   log_.write(LogLevel::Info, "scheduler_leads",
@@ -114,7 +121,8 @@ void ServicesScheduler::poll() {
   reactor_.after(kRequestPoll, [this] { poll(); });
   if (!tenure_) return;
   if (!election_->holds()) return election_->resign();
-  answer_requests();
+  if (++polls_ % kPollsPerClockCheck == 0) framework_.wake();
+  if (!framework_.tearing_down()) answer_requests();
   follow_services();
 }
 
@@ -135,54 +143,78 @@ void ServicesScheduler::answer_requests() {
   if (ids.empty()) return;
   if (auto stored = store(); !stored) return end(std::move(stored));
   for (const std::string& id : ids) folder_.remove_request(id);
+  tenure_->refused_roles.clear();
+  tenure_->retry_at = {};
   framework_.wake();
   reactor_.turn();
 }
 
 // Subscribes as the services need it, and removes the framework after the last one.
 void ServicesScheduler::follow_services() {
-  if (framework_.refused()) follow_refusal();
   if (framework_.torn_down()) forget_framework();
-  const services::State& state = tenure_->policy->state();
-  if (state.services.empty() && tenure_->framework.empty()) {
-    if (tenure_->info) forget_framework();
-    after_turn();
-    if (!tenure_ || tenure_->listings->publication() == services::Publication::Pending) return;
-    if (!state.listings.empty()) return adopt({});
-    if (!options_.standby) end({});
-    return;
-  }
-  FrameworkInfo needed{.name = Text(options_.name),
-                       .user = Text(own_user()),
-                       .principal = Text(options_.principal),
-                       .roles = state.roles(),
-                       .failover_timeout = services::kFailoverTimeout,
-                       .checkpoint = true,
-                       .capabilities = {.gpu_resources = state.needs_gpus(), .region_aware = true}};
+  if (framework_.refused()) follow_refusal();
+  const bool has_services = !tenure_->policy->state().services.empty();
+  if (!has_services && tenure_->framework.id.empty()) return idle();
+  FrameworkInfo needed = needed_info();
   const bool waits = reactor_.clock().now() < tenure_->retry_at;
   if (!waits && (!tenure_->info || !covers(*tenure_->info, needed))) {
     tenure_->info = make_ref(std::move(needed));
-    framework_.start(*tenure_->policy, tenure_->info, tenure_->framework);
+    framework_.start(*tenure_->policy, tenure_->info, tenure_->framework.id);
   }
-  if (state.services.empty()) framework_.tear_down();
+  if (!has_services) framework_.tear_down();
+}
+
+// There is neither a service nor a framework.
+void ServicesScheduler::idle() {
+  if (tenure_->info) forget_framework();
+  after_turn();
+  if (!tenure_ || tenure_->listings->publication() == services::Publication::Pending) return;
+  if (!tenure_->policy->state().listings.empty()) return adopt({});
+  if (options_.standby) return;
+  // `meseta up` writes its request and then looks for a scheduler, so one of the two sees the
+  // other.
+  membership_ = Descriptor();
+  if (folder_.requests().empty()) return end({});
+  membership_ = folder_.join().value_or(Descriptor());
+}
+
+FrameworkInfo ServicesScheduler::needed_info() const {
+  const services::State& state = tenure_->policy->state();
+  std::vector<Text> roles = state.roles();
+  const bool usable = !roles.empty() && roles != tenure_->refused_roles;
+  if (!usable && !tenure_->framework.roles.empty()) roles = tenure_->framework.roles;
+  if (roles.empty()) roles = {Text("*")};
+  return {.name = Text(options_.name),
+          .user = Text(options_.user),
+          .principal = Text(options_.principal),
+          .roles = std::move(roles),
+          .failover_timeout = services::kFailoverTimeout,
+          .checkpoint = true,
+          .capabilities = {.gpu_resources = state.needs_gpus(), .region_aware = true}};
 }
 
 void ServicesScheduler::follow_refusal() {
   const std::string why = framework_.problem();
   if (mentions(why, "failed over")) {
-    return end(refuse("another scheduler has subscribed as the framework " + tenure_->framework +
+    return end(refuse("another scheduler has subscribed as the framework " + tenure_->framework.id +
                       "; is its state folder a copy of " + folder_.path() + "?"));
   }
   if (!mentions(why, "has been removed") && !mentions(why, "subscribe without an id")) {
-    framework_.stop();  // Operators can change what is allowed, and users what they ask for.
+    const std::vector<Text>& accepted = tenure_->framework.roles;
+    if (!accepted.empty() && accepted != tenure_->info->roles) {
+      tenure_->refused_roles = tenure_->info->roles;
+      tenure_->refusal = why;
+    } else {
+      tenure_->retry_at = reactor_.clock().now() + kRefusalPause;
+    }
+    framework_.stop();
     tenure_->info = nullptr;
-    tenure_->retry_at = reactor_.clock().now() + kRefusalPause;
     return;
   }
   // Its tasks are gone. An operator's teardown must hold, but a new process starts the services.
   services::State state = tenure_->policy->state();
   if (!state.services.empty()) {
-    log_.write(LogLevel::Warning, "services_removed", {{"framework", tenure_->framework}});
+    log_.write(LogLevel::Warning, "services_removed", {{"framework", tenure_->framework.id}});
   }
   for (services::Service& service : state.services) service.instances.clear();
   if (tenure_->was_subscribed) state.services.clear();
@@ -193,7 +225,8 @@ void ServicesScheduler::follow_refusal() {
 void ServicesScheduler::forget_framework() {
   framework_.stop();
   tenure_->info = nullptr;
-  tenure_->framework.clear();
+  tenure_->framework.id.clear();
+  tenure_->framework.roles.clear();
   tenure_->was_subscribed = false;
 }
 
@@ -201,7 +234,8 @@ void ServicesScheduler::after_turn() {
   if (!tenure_ || !result_) return;
   if (!election_->holds()) return election_->resign();
   if (framework_.subscribed()) {
-    tenure_->framework = framework_.id();
+    tenure_->framework.id = framework_.id();
+    tenure_->framework.roles = tenure_->info->roles;
     tenure_->was_subscribed = true;
   }
   if (auto stored = store(); !stored) return end(std::move(stored));
@@ -216,10 +250,14 @@ Result<void> ServicesScheduler::store() {
 
 Result<void> ServicesScheduler::report() {
   const services::State& state = tenure_->policy->state();
-  ServicesReport report{.masters = options_.addresses,
-                        .framework = tenure_->framework,
-                        .ends = state.services.empty() && !options_.standby,
-                        .answers = tenure_->answers};
+  ServicesReport report{
+      .framework = tenure_->framework,
+      .listed = tenure_->listings->publication() == services::Publication::Current,
+      .ends = state.services.empty() && !options_.standby,
+      .answers = tenure_->answers};
+  if (!tenure_->refused_roles.empty()) {
+    report.problems.push_back("services in new roles get no offers: " + tenure_->refusal);
+  }
   if (!framework_.problem().empty() && !state.services.empty()) {
     report.problems.push_back("not subscribed to a master: " + framework_.problem());
   }

@@ -24,6 +24,7 @@ class ServicesScheduler {
  public:
   struct Options {
     std::string name;
+    std::string user;
     std::string principal;
     std::string addresses;  // Of `masters`, for the report.
     std::vector<HttpClient> masters;
@@ -43,11 +44,15 @@ class ServicesScheduler {
   struct Tenure {
     std::unique_ptr<ListingWriter> listings;
     std::unique_ptr<services::ServicesPolicy> policy;
-    std::string framework;
+    Enrollment framework;
     std::vector<ChangeAnswer> answers;
     Ref<FrameworkInfo> info;  // Of the subscription. Null: there is none.
     bool was_subscribed = false;
     Time retry_at;
+    // Roles for which the framework was refused, and why. Until the next change it keeps its
+    // earlier ones, so that the other services are still watched.
+    std::vector<Text> refused_roles;
+    std::string refusal;
   };
 
   [[nodiscard]] Result<Election::Tenure> lead();
@@ -56,6 +61,8 @@ class ServicesScheduler {
   void poll();
   void answer_requests();
   void follow_services();
+  void idle();
+  [[nodiscard]] FrameworkInfo needed_info() const;
   void follow_refusal();
   void forget_framework();
   void after_turn();
@@ -68,10 +75,12 @@ class ServicesScheduler {
   Reactor reactor_;
   EventLog log_{LogLevel::Info};
   RemoteFramework framework_;
+  Descriptor membership_;
   std::unique_ptr<Election> election_;
   std::unique_ptr<Tenure> tenure_;
   std::map<std::string, std::string> logged_;  // The latest line about each service.
   std::vector<std::string> logged_problems_;
+  std::uint64_t polls_ = 0;
   Result<void> result_;
 };
 

@@ -124,7 +124,7 @@ Result<ServicesReport> StateFolder::report() const {
   return report;
 }
 
-Result<void> StateFolder::store(const std::string& framework,
+Result<void> StateFolder::store(const Enrollment& framework,
                                 const std::vector<ChangeAnswer>& answers,
                                 const services::State& state) {
   std::string bytes = sealed(framework, answers, state);

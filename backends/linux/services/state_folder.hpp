@@ -33,23 +33,36 @@ struct ChangeAnswer {
   }
 };
 
+// Which framework of which cluster runs the services.
+struct Enrollment {
+  std::string name;
+  std::string masters;      // As they were given.
+  std::string id;           // Empty: the masters know none.
+  std::vector<Text> roles;  // Those of the latest subscription that was accepted.
+
+  template <class Self, class V>
+  static void visit_fields(Self& self, V&& v) {
+    services::visit_all(v, self.name, self.masters, self.id, self.roles);
+  }
+};
+
 struct ServicesReport {
-  std::string masters;    // As they were given.
-  std::string framework;  // Its id. Empty: the masters know none.
-  bool ends = false;      // The scheduler has nothing left to run, and is about to end.
+  Enrollment framework;
+  bool listed = true;  // The listings are current.
+  bool ends = false;   // The scheduler has nothing left to run, and is about to end.
   std::vector<std::string> problems;
   std::vector<ChangeAnswer> answers;  // The latest ones.
   std::vector<services::ServiceStatus> services;
 
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
-    services::visit_all(v, self.masters, self.framework, self.ends, self.problems, self.answers,
+    services::visit_all(v, self.framework, self.listed, self.ends, self.problems, self.answers,
                         self.services);
   }
 };
 
 struct StoredServices {
-  std::string framework;
+  Enrollment framework;
   std::vector<ChangeAnswer> answers;
   services::State state;
 };
@@ -69,7 +82,7 @@ class StateFolder {
   [[nodiscard]] Result<StoredServices> load() const;
   [[nodiscard]] Result<ServicesReport> report() const;
   // Both write nothing if it is the same as the last time, since forget().
-  [[nodiscard]] Result<void> store(const std::string& framework,
+  [[nodiscard]] Result<void> store(const Enrollment& framework,
                                    const std::vector<ChangeAnswer>& answers,
                                    const services::State& state);
   [[nodiscard]] Result<void> publish(const ServicesReport& report);
