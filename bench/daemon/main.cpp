@@ -161,6 +161,9 @@ void compare_launches(const Options& options, std::uint16_t port, LaunchProbe& p
   std::map<LaunchProbe::Agents, std::vector<double>> alone;
   std::map<LaunchProbe::Agents, std::vector<double>> read;
   PageReadings pages;
+  // The first launches of a real agent are slow, and would be the p99 without readers.
+  std::vector<double> warm_up;
+  for (const auto agents : kKindsOfAgents) probe.measure(agents, span, warm_up);
   for (std::uint32_t round = 0; round < options.rounds; ++round) {
     for (const auto agents : kKindsOfAgents) probe.measure(agents, span, alone[agents]);
     const PageReaders readers({port, options.readers, options.gzip}, pages);
