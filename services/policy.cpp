@@ -108,7 +108,7 @@ void ServicesPolicy::on_absent(Service& service, Instance& instance, const Statu
     instance.kill_at = kTimeMax;
     return;
   }
-  const Instance ended = std::move(instance);
+  const Instance ended = instance;
   service.instances.erase(service.instances.begin() + (&instance - service.instances.data()));
   if (!ended.live()) return;
   const Version* const version = launched_version(service);

@@ -39,19 +39,22 @@ class AgentEndpoint::RemoteAgent final : public RemotePeer,
     misses_max_ = misses_max;
     misses_ = 0;
     answered_at_ = reactor_.clock().now();
-    ping(++watch_);
+    // Agents that register together are not pinged together: that would stall the master.
+    constexpr std::int64_t kPhases = 256;
+    ping(++watch_, interval + interval / kPhases * (node_.value % kPhases));
   }
   void unwatch() override { ++watch_; }
 
  private:
-  void ping(std::uint64_t watch) {
+  void ping(std::uint64_t watch, Duration next) {
     if (watch != watch_) return;
     if (misses_++ == misses_max_) {
       reactor_.loop().post(watcher_, PeerSilent{node_, answered_at_}, reactor_.clock().now());
       reactor_.turn();
     }
     if (const auto session = newest_.lock()) session->ping();
-    reactor_.after(interval_, [self = shared_from_this(), watch] { self->ping(watch); });
+    reactor_.after(next,
+                   [self = shared_from_this(), watch] { self->ping(watch, self->interval_); });
   }
 
   void answered() {

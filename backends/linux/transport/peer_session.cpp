@@ -37,20 +37,23 @@ void PeerSession::begin(SessionId session) {
   self_ = shared_from_this();
   stream_->start({.received = [this](std::string_view frame) { receive(frame); },
                   .closed = [self = shared_from_this()] { self->end(); }});
-  if (remote_.role == PeerRole::Master) expect_answers();
+  if (remote_.role != PeerRole::Master) return;
+  // After an election all agents connect together. They must not ping together from then on.
+  constexpr std::int64_t kPhases = 1'000;
+  expect_answers(kPingInterval / kPhases * (1 + reactor_.clock().now().ns / 1'000 % kPhases));
 }
 
 // The kernel of a process that hangs still acknowledges what it receives. Pings are counted, since
 // this process may have hung itself.
-void PeerSession::expect_answers() {
+void PeerSession::expect_answers(Duration next) {
   if (!self_) return;
   if (unanswered_++ == kUnansweredMax) {
     stream_->close();
     return end();
   }
   ping();
-  reactor_.after(kPingInterval, [self = weak_from_this()] {
-    if (const auto session = self.lock()) session->expect_answers();
+  reactor_.after(next, [self = weak_from_this()] {
+    if (const auto session = self.lock()) session->expect_answers(kPingInterval);
   });
 }
 

@@ -51,7 +51,7 @@ class PeerSession final : public RemoteSession, public std::enable_shared_from_t
   void closed() override;
 
  private:
-  void expect_answers();
+  void expect_answers(Duration next);
   void receive(std::string_view frame);
   void end();
 
