@@ -87,7 +87,7 @@ TEST_F(FrameworkCodecTest, ATaskReturnsIdsAndReservationsAsTheyWereOffered) {
 }
 
 TEST_F(FrameworkCodecTest, PortsAreMappedWhereAContainerHasItsOwnNetwork) {
-  services::TaskSpec spec{.image = "nginx", .health = {.kind = CheckKind::Tcp}};
+  services::TaskSpec spec{.image = "nginx", .ports = {{80}}, .health = {.kind = CheckKind::Tcp}};
   const auto bridged = launch(spec, true);
   EXPECT_EQ(bridged.container().docker().port_mappings(0).host_port(), 31'005);
   EXPECT_EQ(bridged.health_check().tcp().port(), 80);
