@@ -4,7 +4,6 @@
 #include <string>
 #include <utility>
 
-#include "engine/base/check.hpp"
 #include "scenarios/forms.hpp"
 #include "scenarios/overrides.hpp"
 
@@ -26,7 +25,7 @@ void move_to_start(YamlNode& node) {
 void add_default(YamlNode& root, const std::string& key, const std::string& value) {
   if (root.find(key) != nullptr) return;
   auto added = parse_yaml(key + ": " + value, {});
-  CHECK(added.has_value());
+  if (!added) return;  // Too large, for a list of services that is refused later.
   move_to_start(*added);
   root.entries.push_back(std::move(added->entries.front()));
 }
