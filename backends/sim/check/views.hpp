@@ -17,7 +17,10 @@ namespace meseta {
 class Views final : public Checker {
  public:
   void launched(const Run& run, Time) override { live_.insert({run.framework, run.task.name}); }
-  void gone(const Run& run, Time) override { live_.erase({run.framework, run.task.name}); }
+  void gone(const Run& run, Time) override {
+    const auto task = live_.find({run.framework, run.task.name});
+    if (task != live_.end()) live_.erase(task);
+  }
 
   // Empty if a master leads, all agree, and no framework waits. A process that is down knows no
   // tasks.
@@ -99,7 +102,7 @@ class Views final : public Checker {
     return "task " + task.name.str() + " of framework " + to_string(task.framework);
   }
 
-  std::set<TaskId> live_;
+  std::multiset<TaskId> live_;  // A framework can reuse the name of a task that it has lost.
 };
 
 }  // namespace meseta
