@@ -85,6 +85,11 @@ class Views final : public Checker {
     for (const TaskId& task : live_) {
       if (task.framework == world.framework_id(*index)) running.insert(task.name);
     }
+    // A fault that reuses the name of a lost task hides that task from the policy, and claims it.
+    std::set<Text> hidden;
+    for (const Reconcile::Claim& claim : world.cast().claims(*index)) hidden.insert(claim.task);
+    for (const Reconcile::Claim& claim : world.policy(*index)->claims()) hidden.erase(claim.task);
+    for (const Text& task : hidden) running.erase(task);
     return unconverged(*world.cast().services(), running);
   }
   [[nodiscard]] std::string difference(const std::string& who, Tasks known) const {
