@@ -1,8 +1,12 @@
-// Framework is a client that launches tasks on all offers at once and acknowledges their updates.
+// Framework is a client that launches tasks and acknowledges their updates.
+//
+// Without a rate it fills each offer at once. With one, tasks arrive at fixed times, whether or not
+// the master keeps up, and the framework holds its offers until then.
 #pragma once
 
 #include <chrono>
 #include <cstdint>
+#include <deque>
 #include <string>
 #include <unordered_map>
 #include <unordered_set>
@@ -14,11 +18,17 @@ namespace meseta::bench {
 
 class Framework {
  public:
-  Framework(std::uint16_t port, api::Encoding encoding, std::uint32_t tasks, std::string command);
+  struct Options {
+    api::Encoding encoding = api::Encoding::Protobuf;
+    std::uint32_t tasks = 0;
+    std::uint32_t rate = 0;  // Tasks that arrive in a second. 0: all are there from the start.
+    std::string command;
+  };
+  Framework(std::uint16_t port, Options options);
 
   struct Result {
     double seconds = 0;             // From the first launch to the end of the last task.
-    std::vector<double> latencies;  // From a launch to RUNNING, in milliseconds, by size.
+    std::vector<double> latencies;  // From a launch or an arrival to RUNNING, in ms, by size.
     int refused = 0;                // Refused calls.
   };
   // Runs until all tasks have ended.
@@ -27,12 +37,15 @@ class Framework {
  private:
   using Clock = std::chrono::steady_clock;
 
+  [[nodiscard]] Clock::time_point arrival_of(std::uint32_t task) const;
+  [[nodiscard]] bool has_waiting_task(Clock::time_point now) const;
+  void use_offers();
   void take(const api::ClientOffer& offer);
   void hear(const api::ClientStatus& status);
 
   Subscription subscription_;
-  std::uint32_t tasks_;
-  std::string command_;
+  Options options_;
+  std::deque<api::ClientOffer> offers_;  // Unused ones, the oldest first.
   std::uint32_t launched_ = 0;
   std::unordered_set<std::string> ended_;
   Clock::time_point begun_;

@@ -1,11 +1,12 @@
 // Measures the throughput and the idle costs of the daemons.
 //
-//     daemon [--tasks N] [--agents N] [--sync-ms N] [--processes]
+//     daemon [--tasks N] [--agents N] [--rate N] [--sync-ms N] [--processes]
 //
 // Measures the launched tasks per second. The master and all agents are one process. A framework is
 // another process and calls the master over TCP. Each task starts and ends at once, and each of its
 // steps is synced to a disk before it is reported. --sync-ms: additional time for each sync.
-// --processes: the tasks are real processes of /bin/true.
+// --processes: the tasks are real processes of /bin/true. --rate: N tasks arrive in each second,
+// and the latency begins with the arrival, so it includes the wait for an offer.
 //
 //     daemon --idle [--frameworks N] [--agents N] [--seconds N]
 //
@@ -29,6 +30,7 @@
 #include <cstdio>
 #include <cstdlib>
 #include <cstring>
+#include <ctime>
 #include <deque>
 #include <filesystem>
 #include <optional>
@@ -54,6 +56,7 @@ struct Options {
   bool tiny = false;
   bool idle = false;
   std::uint32_t tasks = 100'000;
+  std::uint32_t rate = 0;
   std::optional<std::uint32_t> agents;
   Duration sync;
   bool processes = false;
@@ -107,13 +110,20 @@ void measure_launches(const Options& options, api::Encoding encoding) {
                    : [](Reactor& reactor) { return std::make_unique<IdleLauncher>(reactor); }},
           ready);
   });
-  const Framework::Result result =
-      Framework(server.port(), encoding, options.tasks, "/bin/true").run();
-  const double cpu = server.end();
+  const std::clock_t before = std::clock();
+  Framework framework(
+      server.port(),
+      {.encoding = encoding, .tasks = options.tasks, .rate = options.rate, .command = "/bin/true"});
+  const Framework::Result result = framework.run();
+  const double client_cpu = static_cast<double>(std::clock() - before) / CLOCKS_PER_SEC;
+  const double daemon_cpu = server.end();
 
-  std::printf("%-9s %9.0f tasks/s   launch to RUNNING p50 %7.1f ms  p99 %7.1f ms   cpu %5.1f s",
+  std::printf("%-9s %9.0f tasks/s   %s to RUNNING p50 %7.1f ms  p99 %7.1f ms",
               encoding == api::Encoding::Json ? "json" : "protobuf", options.tasks / result.seconds,
-              percentile(result.latencies, 50), percentile(result.latencies, 99), cpu);
+              options.rate == 0 ? "launch" : "arrival", percentile(result.latencies, 50),
+              percentile(result.latencies, 99));
+  std::printf("   cpu per task: daemon %4.0f us, client %3.0f us", 1e6 * daemon_cpu / options.tasks,
+              1e6 * client_cpu / options.tasks);
   std::printf("   %zu started, %d calls refused\n", result.latencies.size(), result.refused);
 }
 
@@ -250,6 +260,7 @@ Options parse(int argc, char** argv) {
       CHECK(i + 1 < argc);
       const std::uint32_t value = number(argv[++i]);
       if (name == "--tasks") options.tasks = value;
+      if (name == "--rate") options.rate = value;
       if (name == "--agents") options.agents = value;
       if (name == "--sync-ms") options.sync = milliseconds(value);
       if (name == "--frameworks") options.frameworks = value;
@@ -270,6 +281,7 @@ int main(int argc, char** argv) {
     meseta::bench::measure_launches(options);
   if (options.tiny) {
     options.processes = true;
+    options.rate = 1'000;
     meseta::bench::measure_launches(options);
   }
   if (options.idle || options.tiny) meseta::bench::measure_idleness(options);
