@@ -33,7 +33,7 @@ function(meseta_fuzzer name)
 endfunction()
 
 meseta_instrument(net backends/linux net/http_connection net/request_reader net/http_message net/media_types net/credentials
-                  net/record_io os/percent os/gzip)
+                  net/request_parser net/held_answers net/record_io os/percent os/gzip)
 meseta_instrument(calls api json/reader json/base64 codec/* scheduler_calls command container check)
 meseta_instrument(executor api executor_calls)
 meseta_instrument(master api master/call)

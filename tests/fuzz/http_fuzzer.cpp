@@ -43,7 +43,7 @@ void answer(const HttpRequest& request, const std::shared_ptr<HttpExchange>& exc
   std::ignore = accepted(request.header("Accept"));
   std::ignore = accepts_gzip(request.header("Accept-Encoding"));
   if (request.method == "PUT") return receive_parts(exchange);
-  exchange->answer({});
+  exchange->answer({.status = request.method == "POST" ? 202U : 200U});
 }
 
 }  // namespace

@@ -3,13 +3,15 @@
 #include <algorithm>
 #include <array>
 #include <boost/asio/ip/tcp.hpp>
-#include <boost/asio/post.hpp>
 #include <boost/asio/write.hpp>
 #include <boost/beast/core.hpp>
 #include <boost/beast/http.hpp>
 #include <optional>
+#include <sstream>
 
+#include "backends/linux/net/chunked_stream.hpp"
 #include "backends/linux/net/frame_stream.hpp"
+#include "backends/linux/net/held_answers.hpp"
 #include "backends/linux/net/request_reader.hpp"
 #include "backends/linux/net/socket.hpp"
 #include "backends/linux/os/gzip.hpp"
@@ -17,7 +19,6 @@
 namespace meseta {
 
 namespace asio = boost::asio;
-namespace beast = boost::beast;
 namespace http = boost::beast::http;
 
 using boost::system::error_code;
@@ -39,9 +40,12 @@ struct Answer {
   bool last = true;
 };
 
-class Connection final : public HttpExchange,
-                         public HttpStream,
-                         public std::enable_shared_from_this<Connection> {
+bool is_plain_acceptance(const HttpResponse& response) {
+  return response.status == 202 && response.headers.empty() && response.body.empty() &&
+         !response.rest;
+}
+
+class Connection final : public HttpExchange, public std::enable_shared_from_this<Connection> {
  public:
   Connection(Reactor& reactor, std::shared_ptr<Socket> socket, const HttpService& service)
       : reactor_(reactor),
@@ -50,7 +54,8 @@ class Connection final : public HttpExchange,
         limits_(service.limits),
         shared_(service.shared),
         reader_(socket_, *shared_, limits_),
-        place_(shared_->connections, [this] { socket_->cut(); }) {}
+        place_(shared_->connections, [this] { socket_->cut(); }),
+        held_(*socket_, limits_.whole) {}
 
   void handshake() {
     place_.wait();
@@ -64,36 +69,26 @@ class Connection final : public HttpExchange,
     });
   }
 
-  void read() {
-    place_.wait();
-    reader_.read_head([self = shared_from_this()](const std::optional<HttpResponse>& failure) {
-      if (failure) return self->refuse_rest(*failure);
-      self->request_ = self->reader_.head();
-      self->request_.local = self->local_;
-      if (!self->service_.admit) return self->admitted({});
-      self->service_.admit(self->request_, [self](const HttpServer::Admission& admission) {
-        self->admitted(admission);
-      });
-    });
-  }
-
   void answer(HttpResponse from) override {
-    const auto& request = reader_.message();
-    auto answer = std::make_shared<Answer>();
+    const HttpRequest& request = reader_.request();
     received_ = nullptr;
     drains_ = !reader_.complete();
+    const bool keep_alive = reader_.parser().keeps_connection() && !drains_;
+    if (from.status < 300 && request.method == "POST") place_.set_useful();
+    if (keep_alive && is_plain_acceptance(from)) return hold_answer();
+    if (held_.size() > 0) return after_held([this, from] { answer(from); });
+    auto answer = std::make_shared<Answer>();
     answer->message.result(from.status);
-    answer->message.keep_alive(request.keep_alive() && !drains_);
-    if (from.status < 300 && request.method() == http::verb::post) place_.set_useful();
+    answer->message.keep_alive(keep_alive);
     set(from.headers, answer->message);
     answer->serializer.limit(kWriteMax);
     answer->part = std::move(from.body);
     answer->rest = std::move(from.rest);
     answer->shared_part = std::move(from.shared_part);
-    if (request.method() == http::verb::head) return send_head(answer);
+    if (request.method == "HEAD") return send_head(answer);
     if ((answer->rest || answer->part.size() > kPlainMax) &&
         answer->message.count(http::field::content_encoding) == 0 &&
-        accepts_gzip(request[http::field::accept_encoding])) {
+        accepts_gzip(request.header("Accept-Encoding"))) {
       answer->gzip = std::make_shared<Gzip>();
       answer->message.set(http::field::content_encoding, "gzip");
     }
@@ -102,18 +97,14 @@ class Connection final : public HttpExchange,
   }
 
   std::shared_ptr<HttpStream> stream(HttpResponse head) override {
-    socket_->expires_never();
-    auto response = std::make_shared<http::response<http::empty_body>>(
-        static_cast<http::status>(head.status), 11);
-    set(head.headers, *response);
-    response->chunked(true);
-    auto serializer = std::make_shared<http::response_serializer<http::empty_body>>(*response);
-    writing_ = true;
-    http::async_write_header(*socket_, *serializer,
-                             [self = shared_from_this(), response, serializer](
-                                 error_code error, std::size_t) { self->written(error); });
-    await_disconnect();
-    return shared_from_this();
+    http::response<http::empty_body> response(static_cast<http::status>(head.status), 11);
+    set(head.headers, response);
+    response.chunked(true);
+    std::ostringstream text;
+    text << response.base();
+    auto stream = std::make_shared<ChunkedStream>(socket_, text.str(), limits_.unsent);
+    after_held([stream] { stream->start(); });
+    return stream;
   }
 
   void receive(std::optional<Duration> timeout, const Received& received) override {
@@ -125,7 +116,7 @@ class Connection final : public HttpExchange,
       if (!self->received_) return self->await_disconnect();
       self->socket_->expires_never();
       const HttpPart part = self->reader_.complete() ? HttpPart::Last : HttpPart::More;
-      const std::string text = std::exchange(self->reader_.message().body(), {});
+      const std::string text = std::exchange(self->reader_.request().body, {});
       std::exchange(self->received_, nullptr)(text, failure ? HttpPart::Broken : part);
     });
   }
@@ -133,6 +124,7 @@ class Connection final : public HttpExchange,
   bool disconnected() override { return socket_->disconnected(); }
 
   void upgrade(std::function<void(std::shared_ptr<FrameStream>)> upgraded) override {
+    if (held_.size() > 0) return after_held([this, upgraded] { upgrade(upgraded); });
     socket_->expires_never();
     auto response =
         std::make_shared<http::response<http::empty_body>>(http::status::switching_protocols, 11);
@@ -146,30 +138,6 @@ class Connection final : public HttpExchange,
                       });
   }
 
-  void write(std::string text) override {
-    if (closing_ || text.empty()) return;
-    unsent_ += beast::buffers_to_string(http::make_chunk(asio::buffer(text)));
-    if (unsent_.size() > limits_.unsent) return shut();
-    if (std::exchange(writing_, true)) return;
-    // More is often written in the same turn. All of it is then sent at once.
-    asio::post(socket_->get_executor(), [self = shared_from_this()] { self->write_next(); });
-  }
-
-  void when_sent(std::function<void()> sent) override {
-    sent_.push_back(std::move(sent));
-    if (!writing_ || closing_) tell_sent();
-  }
-
-  void close() override {
-    if (closing_) return;
-    closing_ = true;
-    if (!writing_) write_next();
-  }
-
-  void cut() override { shut(); }
-
-  void on_closed(std::function<void()> closed) override { closed_ = std::move(closed); }
-
  private:
   template <class Message>
   static void set(const HttpHeaders& headers, Message& message) {
@@ -177,9 +145,32 @@ class Connection final : public HttpExchange,
     message.set("X-Content-Type-Options", "nosniff");  // Text of users is never taken for HTML.
   }
 
+  void read() {
+    place_.wait();
+    read_head();
+  }
+
+  void read_head() {
+    reader_.read_head([self = shared_from_this()](const std::optional<HttpResponse>& failure) {
+      if (failure) return self->refuse_rest(*failure);
+      HttpRequest& request = self->reader_.request();
+      request.local = self->local_;
+      if (!self->service_.admit) return self->admitted({});
+      self->service_.admit(
+          request, [self](const HttpServer::Admission& admission) { self->admitted(admission); });
+    });
+  }
+
   void admitted(const HttpServer::Admission& admission) {
+    // Only a connection that owes no answers waits for its client, as it can be closed then.
+    if (std::exchange(read_ahead_, false) && (admission.streamed || !reader_.has_body())) {
+      return after_held([this, admission] {
+        place_.wait();
+        admitted(admission);
+      });
+    }
     if (admission.refusal) return refuse(*admission.refusal);
-    if (request_.principal) place_.leave();
+    if (reader_.request().principal) place_.leave();
     const bool fits = reader_.body_length() <= admission.body;
     streamed_ = admission.streamed && fits;
     if (!fits || !reader_.awaits_continue()) return read_body(admission.body);
@@ -194,11 +185,48 @@ class Connection final : public HttpExchange,
 
   void handle() {
     place_.leave();
-    socket_->expires_never();  // The handler may take its time.
+    if (held_.size() == 0) socket_->expires_never();  // The handler may take its time.
     if (streamed_) socket_->probe_peer();
-    HttpRequest request = std::exchange(request_, {});
-    request.body = std::exchange(reader_.message().body(), {});
-    service_.handler(request, shared_from_this());
+    handling_ = true;
+    service_.handler(reader_.request(), shared_from_this());
+    handling_ = false;
+    std::string().swap(reader_.request().body);
+    if (!in_batch_) handle_batch();
+  }
+
+  void hold_answer() {
+    held_.add();
+    if (handling_) {
+      accepted_ = true;
+    } else {
+      read_after_held();
+    }
+  }
+
+  // Handles the requests that have arrived with the last one, as long as each is accepted at once.
+  void handle_batch() {
+    in_batch_ = true;
+    while (accepted_ && held_.size() < limits_.held_answers_max && reader_.has_similar_head()) {
+      accepted_ = false;
+      read_ahead_ = true;
+      read_head();
+    }
+    in_batch_ = false;
+    if (std::exchange(accepted_, false)) return read_after_held();
+    after_held([] {});  // They must not wait for a request that takes its time.
+  }
+
+  void read_after_held() {
+    held_.send([self = shared_from_this()](bool sent) { sent ? self->read() : self->shut(); });
+  }
+
+  // If the held answers cannot be sent, the socket is closed, so what `next` does with it fails.
+  void after_held(std::function<void()> next) {
+    if (held_.size() == 0) return next();
+    held_.send([self = shared_from_this(), next = std::move(next)](bool sent) {
+      if (!sent) self->socket_->cut();
+      next();
+    });
   }
 
   void read_body(std::size_t bytes_max) {
@@ -277,7 +305,7 @@ class Connection final : public HttpExchange,
     if (!std::exchange(answer->begun, true)) {
       if (answer->last) {
         message.content_length(answer->part.size());
-      } else if (reader_.message().version() >= 11) {
+      } else if (reader_.parser().speaks_http_1_1()) {
         message.chunked(true);
       } else {
         message.keep_alive(false);  // HTTP/1.0 has no chunks: closing ends the body.
@@ -308,34 +336,6 @@ class Connection final : public HttpExchange,
     if (!receiving_) await_disconnect();
   }
 
-  void write_next() {
-    if (!unsent_.empty()) {
-      writing_ = true;
-      sending_ = std::exchange(unsent_, {});
-      asio::async_write(*socket_, asio::buffer(sending_),
-                        [self = shared_from_this()](error_code error, std::size_t) {
-                          std::string().swap(self->sending_);
-                          self->written(error);
-                        });
-    } else if (closing_) {
-      writing_ = true;
-      asio::async_write(*socket_, http::make_chunk_last(),
-                        [self = shared_from_this()](error_code, std::size_t) { self->shut(); });
-    }
-  }
-
-  void written(error_code error) {
-    writing_ = false;
-    if (error) return shut();
-    if (unsent_.empty()) tell_sent();
-    write_next();
-  }
-
-  void tell_sent() {
-    for (auto& sent : std::exchange(sent_, {}))
-      asio::post(socket_->get_executor(), std::move(sent));
-  }
-
   // Ignores what the client sends, until it disconnects.
   void await_disconnect() {
     receiving_ = true;
@@ -346,13 +346,7 @@ class Connection final : public HttpExchange,
                              });
   }
 
-  void shut() {
-    closing_ = true;
-    socket_->close();
-    tell_sent();
-    if (!closed_) return;
-    asio::post(socket_->get_executor(), std::exchange(closed_, nullptr));
-  }
+  void shut() { socket_->close(); }
 
   Reactor& reactor_;
   std::shared_ptr<Socket> socket_;
@@ -361,19 +355,17 @@ class Connection final : public HttpExchange,
   std::shared_ptr<SharedLimits> shared_;
   RequestReader reader_;
   ConnectionPool::Place place_;
-  HttpRequest request_;  // Until its handler is called.
+  HeldAnswers held_;
   std::array<char, 512> ignored_{};
-  std::string unsent_;  // Chunks of a stream.
-  std::string sending_;
-  std::function<void()> closed_;
-  std::vector<std::function<void()>> sent_;
   Received received_;
   bool streamed_ = false;   // The handler receives the body in parts.
   bool receiving_ = false;  // A read of such a part, or of what is ignored, is under way.
   bool local_ = false;
-  bool writing_ = false;
-  bool closing_ = false;
-  bool drains_ = false;  // A part of the last request was not read.
+  bool handling_ = false;  // The handler is being called.
+  bool accepted_ = false;  // It has answered during that call, and the answer is held.
+  bool in_batch_ = false;
+  bool read_ahead_ = false;  // The request was begun while answers were held, and is not admitted.
+  bool drains_ = false;      // A part of the last request was not read.
 };
 
 }  // namespace

@@ -1,7 +1,6 @@
 // An HTTP connection reads requests from a socket and writes their answers, one after the other.
 //
-// Only its source and that of RequestReader include the HTTP part of Boost.Beast, which compiles
-// slowly.
+// This header does not include Boost.Beast, which compiles slowly.
 #pragma once
 
 #include <memory>

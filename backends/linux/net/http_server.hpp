@@ -2,8 +2,10 @@
 //
 //     head of a request  -->  admission  -->  body  -->  handler  -->  answer
 //
-// The requests of a connection are handled one at a time. A connection stays open until its client
-// closes it, or until there are too many (connection_pool.hpp).
+// The requests of a connection are handled one at a time. If a handler answers 202 at once, and the
+// next request for the same path has arrived, that one is handled before the reactor does anything
+// else, and their answers are sent together (held_answers.hpp). A connection stays open until its
+// client closes it, or until there are too many (connection_pool.hpp).
 #pragma once
 
 #include <cstddef>
@@ -46,6 +48,7 @@ class HttpServer {
     // Bytes of all requests that are being received, while they are short and after that.
     std::size_t short_requests = 64U << 20U;
     std::size_t long_requests = 256U << 20U;
+    std::size_t held_answers_max = 256;  // Then they are sent, and other connections are served.
   };
 
   // Without `admit` all requests are admitted.

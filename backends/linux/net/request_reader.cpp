@@ -1,6 +1,7 @@
 #include "backends/linux/net/request_reader.hpp"
 
 #include <algorithm>
+#include <boost/beast/http/error.hpp>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -16,7 +17,7 @@ using boost::system::error_code;
 namespace {
 
 constexpr std::size_t kHeadPart = 1U << 10U;   // Bytes that are read at once. Each idle connection
-constexpr std::size_t kBodyPart = 64U << 10U;  // has a buffer of the first size.
+constexpr std::size_t kLongPart = 64U << 10U;  // has a buffer of the first size.
 constexpr std::size_t kShortMax = 64U << 10U;  // Bytes of a short request.
 
 HttpResponse too_long(std::size_t bytes_max) {
@@ -56,31 +57,35 @@ void RequestReader::read_part(Done done) {
   parse(std::move(done));
 }
 
-HttpRequest RequestReader::head() {
-  const Message& message = parser_->get();
-  const std::string_view target(message.target().data(), message.target().size());
-  const std::size_t mark = target.find('?');
-  HttpRequest request{.method = std::string(message.method_string()),
-                      .path = std::string(target.substr(0, mark))};
-  if (mark != std::string_view::npos) request.query = target.substr(mark + 1);
-  for (const auto& field : message) {
-    request.headers.emplace_back(field.name_string(), field.value());
-  }
-  return request;
+bool RequestReader::awaits_continue() {
+  return !complete() && parser_->speaks_http_1_1() && buffer_.size() == 0 &&
+         same_name(request().header("Expect"), "100-continue");
 }
 
-bool RequestReader::awaits_continue() {
-  const Message& message = parser_->get();
-  const auto expected = message[http::field::expect];
-  return !complete() && message.version() >= 11 && buffer_.size() == 0 &&
-         same_name({expected.data(), expected.size()}, "100-continue");
+bool RequestReader::has_body() const {
+  return complete() || (!parser_->chunked() && body_length() <= buffer_.size());
+}
+
+bool RequestReader::has_similar_head() const {
+  std::string_view text = unparsed();
+  const auto skip = [&](std::string_view word) {
+    if (!text.starts_with(word) || !text.substr(word.size()).starts_with(' ')) return false;
+    text.remove_prefix(word.size() + 1);
+    return true;
+  };
+  const HttpRequest& last = parser_->request();
+  return skip(last.method) && skip(last.path) && text.find("\r\n\r\n") != std::string_view::npos;
+}
+
+std::string_view RequestReader::unparsed() const {
+  return {static_cast<const char*>(buffer_.data().data()), buffer_.size()};
 }
 
 void RequestReader::parse(Done done) {
   const auto is_read = [&] { return body_max_ ? parser_->is_done() : parser_->is_header_done(); };
   error_code error;
   while (!is_read() && !error) {
-    std::string_view text(static_cast<const char*>(buffer_.data().data()), buffer_.size());
+    std::string_view text = unparsed();
     while (!parser_->got_some() && text.starts_with("\r\n")) {  // RFC 9112, 2.2.
       buffer_.consume(2);
       text.remove_prefix(2);
@@ -100,7 +105,7 @@ void RequestReader::parse(Done done) {
   if (error && error != http::error::need_more) {
     return done(refused(400, "The request is malformed: " + error.message()));
   }
-  if (in_parts_ && !message().body().empty()) return done({});
+  if (in_parts_ && !request().body.empty()) return done({});
   if (!count_bytes()) {
     return done(refused(503, "Too many requests are being received; try again later"));
   }
@@ -108,16 +113,16 @@ void RequestReader::parse(Done done) {
 }
 
 bool RequestReader::count_bytes() {
-  const std::size_t bytes = parser_->get().body().size() + buffer_.size();
+  const std::size_t bytes = request().body.size() + buffer_.size();
   return share_.set(bytes > kShortMax ? shared_.long_requests : shared_.short_requests, bytes);
 }
 
 void RequestReader::read(Done done) {
   // Between requests the client can take its time.
-  if (!in_parts_ && (parser_->got_some() || buffer_.size() > 0))
-    socket_->expires_after(limits_.part);
+  const bool begun = parser_->got_some() || buffer_.size() > 0;
+  if (!in_parts_ && begun) socket_->expires_after(limits_.part);
   const std::size_t free = buffer_.capacity() - buffer_.size();
-  const std::size_t part = body_max_ ? std::clamp(4 * last_read_, kHeadPart, kBodyPart) : kHeadPart;
+  const std::size_t part = begun ? std::clamp(4 * last_read_, kHeadPart, kLongPart) : kHeadPart;
   socket_->async_read_some(buffer_.prepare(std::max(free, part)),
                            [this, done = std::move(done)](error_code error, std::size_t size) {
                              if (error) return done(HttpResponse{.status = 0});

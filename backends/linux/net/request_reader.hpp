@@ -4,15 +4,15 @@
 #pragma once
 
 #include <boost/beast/core/flat_buffer.hpp>
-#include <boost/beast/http/parser.hpp>
-#include <boost/beast/http/string_body.hpp>
 #include <cstddef>
 #include <functional>
 #include <memory>
 #include <optional>
+#include <string_view>
 
 #include "backends/linux/net/connection_pool.hpp"
 #include "backends/linux/net/http_server.hpp"
+#include "backends/linux/net/request_parser.hpp"
 
 namespace meseta {
 
@@ -30,21 +30,8 @@ struct SharedLimits {
   ByteBudget long_requests;
 };
 
-// A text that grows as its bytes arrive. That of Beast takes the memory for the announced length at
-// once, which no limit counts.
-struct GrowingBody : boost::beast::http::string_body {
-  // NOLINTNEXTLINE(readability-identifier-naming): Beast uses it by this name.
-  struct reader : boost::beast::http::string_body::reader {
-    using boost::beast::http::string_body::reader::reader;
-    static void init(const boost::optional<std::uint64_t>&, boost::system::error_code& error) {
-      error = {};
-    }
-  };
-};
-
 class RequestReader {
  public:
-  using Message = boost::beast::http::request<GrowingBody>;
   // `failure` is the answer to a bad request; its status is 0 if the client has disconnected.
   using Done = std::function<void(std::optional<HttpResponse> failure)>;
 
@@ -56,20 +43,25 @@ class RequestReader {
   // `done` keeps the reader alive. It may be called at once.
   void read_head(Done done);
   void read_body(std::size_t bytes_max, Done done);
-  // Reads until message() has a part of the body, or is complete. The caller sets the deadline.
+  // Reads until request() has a part of the body, or is complete. The caller sets the deadline.
   void read_part(Done done);
 
   // What has been read of the request.
-  [[nodiscard]] Message& message() { return parser_->get(); }
-  [[nodiscard]] HttpRequest head();
+  [[nodiscard]] HttpRequest& request() { return parser_->request(); }
+  [[nodiscard]] const RequestParser& parser() const { return *parser_; }
   // Whether there is nothing more of this request to read.
   [[nodiscard]] bool complete() const { return parser_->is_done(); }
   // What the headers say; 0 if they do not.
   [[nodiscard]] std::uint64_t body_length() const { return parser_->content_length().value_or(0); }
   // Whether the client sends the body only after a response with the status 100 (RFC 9110, 10.1.1).
   [[nodiscard]] bool awaits_continue();
+  // Whether read_body() will not have to wait.
+  [[nodiscard]] bool has_body() const;
+  // Whether the whole head of the next request has arrived, with the method and path of this one.
+  [[nodiscard]] bool has_similar_head() const;
 
  private:
+  [[nodiscard]] std::string_view unparsed() const;
   void parse(Done done);
   void read(Done done);
   // Counts what has arrived. False if there is too much.
@@ -79,7 +71,7 @@ class RequestReader {
   SharedLimits& shared_;
   const HttpServer::Limits& limits_;
   boost::beast::flat_buffer buffer_;
-  std::optional<boost::beast::http::request_parser<GrowingBody>> parser_{std::in_place};
+  std::optional<RequestParser> parser_{std::in_place};
   std::size_t last_read_ = 0;  // Bytes. The buffer grows only for a client that fills it.
   ByteBudget::Share share_;
   std::optional<std::size_t> body_max_;  // Set while the body is being read.

@@ -206,6 +206,17 @@ TEST_F(HttpTest, UnfinishedRequestsShareALimit) {
   EXPECT_THAT(talk(head + std::string(200'000, 'x')), StartsWith("HTTP/1.1 503 "));
 }
 
+TEST_F(HttpTest, AHandlerGetsTheJoinedChunksButNoTrailers) {
+  HttpServer server(reactor_, [](const HttpRequest& request, const auto& exchange) {
+    const std::string headers = std::string(request.header("a")).append(request.header("b"));
+    exchange->answer({.body = request.path + " " + request.query + " " + headers + request.body});
+  });
+  port_ = *server.listen("127.0.0.1", 0);
+  EXPECT_THAT(talk("PUT /p?q HTTP/1.1\r\nA: 1\r\nConnection: TE, Close\r\n"
+                   "Transfer-Encoding: chunked\r\n\r\n1\r\nx\r\n2\r\nyz\r\n0\r\nB: 2\r\n\r\n"),
+              EndsWith("\r\n\r\n/p q 1xyz"));
+}
+
 TEST(HttpAtASocketFile, AnswersAsAtAPort) {
   const TempFolder folder;
   const std::string path = folder.path("socket");
