@@ -10,6 +10,7 @@
 
 #include "api/json/base64.hpp"
 #include "api/json/json.hpp"
+#include "api/json/json_type.hpp"
 #include "engine/base/check.hpp"
 #include "engine/resources/json_value.hpp"
 
@@ -112,87 +113,90 @@ std::string names_of(const google::protobuf::EnumDescriptor& type) {
   return names;
 }
 
+// Its functions return false for a mismatch. The path of the field is put together only then, from
+// the innermost part outwards.
 class Reader {
  public:
-  Result<void> read(const element& value, Message& message) {
-    simdjson::dom::object object;
-    if (value.get(object) != simdjson::SUCCESS) return mismatch("an object", value);
-    const auto& type = *message.GetDescriptor();
-    for (const auto& [name, item] : object) {
-      const FieldDescriptor* const field = type.FindFieldByName(std::string(name));
-      if (field == nullptr || item.is_null()) continue;
-      const PathPart part(*this, "." + std::string(name));
-      if (auto done = read_field(item, message, *field); !done) return done;
-    }
-    return {};
+  Result<void> read_document(const element& value, Message& message) {
+    if (read(value, message, JsonType::of(message))) return {};
+    return refuse(path_.empty() ? mismatch_ : path_.substr(1) + ": " + mismatch_);
   }
 
  private:
-  // Adds a part to the path of the field, as long as the object exists.
-  class PathPart {
-   public:
-    PathPart(Reader& reader, const std::string& part) : path_(reader.path_), size_(path_.size()) {
-      path_ += part;
-    }
-    ~PathPart() { path_.resize(size_); }
-    PathPart(const PathPart&) = delete;
-    PathPart& operator=(const PathPart&) = delete;
-
-   private:
-    std::string& path_;
-    std::size_t size_;
+  // A field of a message.
+  struct Target {
+    Message& message;
+    const Reflection& reflection;
+    const JsonType::Field& field;
   };
 
-  [[nodiscard]] tl::unexpected<Refusal> mismatch(std::string_view expected,
-                                                 const element& value) const {
-    const std::string field = path_.empty() ? "" : path_.substr(1) + ": ";
-    return refuse(field + "expected " + std::string(expected) + ", not " + excerpt(value));
+  bool mismatch(std::string_view expected, const element& value) {
+    mismatch_ = "expected " + std::string(expected) + ", not " + excerpt(value);
+    return false;
   }
 
-  Result<void> read_field(const element& value, Message& message, const FieldDescriptor& field) {
-    if (field.is_map()) return read_map(value, message, field);
-    simdjson::dom::array list;
-    if (value.get(list) != simdjson::SUCCESS) return read_value(value, message, field);
-    if (!field.is_repeated()) return mismatch("one value", value);
-    std::size_t index = 0;
-    for (const element item : list) {
-      const PathPart part(*this, "[" + std::to_string(index++) + "]");
-      if (auto done = read_value(item, message, field); !done) return done;
-    }
-    return {};
+  bool mismatch_in(const std::string& part) {
+    path_.insert(0, part);
+    return false;
   }
 
-  Result<void> read_map(const element& value, Message& message, const FieldDescriptor& field) {
+  bool read(const element& value, Message& message, const JsonType& type) {
     simdjson::dom::object object;
     if (value.get(object) != simdjson::SUCCESS) return mismatch("an object", value);
-    const auto& type = *field.message_type();
+    for (const auto& [name, item] : object) {
+      const JsonType::Field* const field = type.find(name);
+      if (field == nullptr || item.is_null()) continue;
+      if (!read_field(item, {message, type.reflection(), *field})) {
+        return mismatch_in("." + std::string(name));
+      }
+    }
+    return true;
+  }
+
+  bool read_field(const element& value, const Target& to) {
+    if (to.field.is_map) return read_map(value, to);
+    simdjson::dom::array list;
+    if (value.get(list) != simdjson::SUCCESS) return read_value(value, to);
+    if (!to.field.descriptor->is_repeated()) return mismatch("one value", value);
+    std::size_t index = 0;
+    for (const element item : list) {
+      if (!read_value(item, to)) return mismatch_in("[" + std::to_string(index) + "]");
+      ++index;
+    }
+    return true;
+  }
+
+  bool read_map(const element& value, const Target& to) {
+    simdjson::dom::object object;
+    if (value.get(object) != simdjson::SUCCESS) return mismatch("an object", value);
     for (const auto& [key, item] : object) {
       if (item.is_null()) continue;
-      const PathPart part(*this, "[\"" + std::string(key) + "\"]");
-      Message& entry = *message.GetReflection()->AddMessage(&message, &field);
-      entry.GetReflection()->SetString(&entry, type.map_key(), std::string(key));
-      if (auto done = read_value(item, entry, *type.map_value()); !done) return done;
+      Message& entry = *to.reflection.AddMessage(&to.message, to.field.descriptor);
+      const JsonType& type = to.field.type_of(entry);
+      type.reflection().SetString(&entry, type.fields().front().descriptor, std::string(key));
+      if (!read_value(item, {entry, type.reflection(), type.fields().back()})) {
+        return mismatch_in("[\"" + std::string(key) + "\"]");
+      }
     }
-    return {};
+    return true;
   }
 
   template <class Value, class Set, class Add>
-  static void put(Message& message, const FieldDescriptor& field, Value value, Set set, Add add) {
-    const Reflection& reflection = *message.GetReflection();
-    if (field.is_repeated()) {
-      (reflection.*add)(&message, &field, std::move(value));
+  static void put(const Target& to, Value value, Set set, Add add) {
+    if (to.field.descriptor->is_repeated()) {
+      (to.reflection.*add)(&to.message, to.field.descriptor, std::move(value));
     } else {
-      (reflection.*set)(&message, &field, std::move(value));
+      (to.reflection.*set)(&to.message, to.field.descriptor, std::move(value));
     }
   }
 
   // Sets the field, or adds to it if it is a list.
-  Result<void> read_value(const element& value, Message& message, const FieldDescriptor& field) {
-    const auto take = [&](auto read, auto set, auto add,
-                          std::string_view expected) -> Result<void> {
+  bool read_value(const element& value, const Target& to) {
+    const FieldDescriptor& field = *to.field.descriptor;
+    const auto take = [&](auto read, auto set, auto add, std::string_view expected) {
       if (!read) return mismatch(expected, value);
-      put(message, field, *std::move(read), set, add);
-      return {};
+      put(to, *std::move(read), set, add);
+      return true;
     };
     switch (field.cpp_type()) {
       case FieldDescriptor::CPPTYPE_INT32:
@@ -219,29 +223,31 @@ class Reader {
                     bytes ? "bytes in base64" : "a string");
       }
       case FieldDescriptor::CPPTYPE_ENUM:
-        return read_enum(value, message, field);
+        return read_enum(value, to);
       case FieldDescriptor::CPPTYPE_MESSAGE: {
-        const Reflection& reflection = *message.GetReflection();
-        return read(value, *(field.is_repeated() ? reflection.AddMessage(&message, &field)
-                                                 : reflection.MutableMessage(&message, &field)));
+        Message& part = *(field.is_repeated() ? to.reflection.AddMessage(&to.message, &field)
+                                              : to.reflection.MutableMessage(&to.message, &field));
+        return read(value, part, to.field.type_of(part));
       }
     }
-    return {};
+    return true;
   }
 
-  Result<void> read_enum(const element& value, Message& message, const FieldDescriptor& field) {
+  bool read_enum(const element& value, const Target& to) {
+    const FieldDescriptor& field = *to.field.descriptor;
     const std::optional<std::string> name = text_of(value, false);
     const auto* const known = name ? field.enum_type()->FindValueByName(*name) : nullptr;
     if (known != nullptr) {
-      put(message, field, known, &Reflection::SetEnum, &Reflection::AddEnum);
-      return {};
+      put(to, known, &Reflection::SetEnum, &Reflection::AddEnum);
+      return true;
     }
     // A newer client may send a name that this version does not have.
-    if (name && !field.is_required()) return {};
+    if (name && !field.is_required()) return true;
     return mismatch(names_of(*field.enum_type()), value);
   }
 
   std::string path_;
+  std::string mismatch_;
 };
 
 // Of a long message only those of its first incomplete part, as there can be millions.
@@ -267,12 +273,16 @@ std::string missing_fields(const Message& message) {
 
 Result<void> from_partial_json(std::string_view text, Message& message) {
   message.Clear();
-  simdjson::dom::parser parser;
+  // A parser keeps its memory, so only short texts share one.
+  constexpr std::size_t kShortTextMax = 64U << 10U;
+  thread_local simdjson::dom::parser shared;
+  simdjson::dom::parser own;
+  simdjson::dom::parser& parser = text.size() <= kShortTextMax ? shared : own;
   element document;
   if (const auto error = parser.parse(text.data(), text.size()).get(document); error) {
     return refuse("invalid JSON: " + syntax_error(text, simdjson::error_message(error)));
   }
-  return Reader().read(document, message);
+  return Reader().read_document(document, message);
 }
 
 Result<void> check_required(const Message& message) {

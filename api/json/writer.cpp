@@ -1,5 +1,4 @@
 #include <google/protobuf/descriptor.h>
-#include <google/protobuf/descriptor.pb.h>
 #include <google/protobuf/message.h>
 
 #include <algorithm>
@@ -11,6 +10,7 @@
 
 #include "api/json/base64.hpp"
 #include "api/json/json.hpp"
+#include "api/json/json_type.hpp"
 #include "engine/resources/json_value.hpp"
 
 namespace meseta::api {
@@ -26,19 +26,15 @@ class Writer {
   // `standard`: the text is standard JSON, see to_standard_json().
   Writer(std::string& out, bool standard) : out_(out), standard_(standard) {}
 
-  void write(const Message& message) {
-    const Reflection& reflection = *message.GetReflection();
-    const auto& type = *message.GetDescriptor();
+  void write(const Message& message, const JsonType& type) {
+    const Reflection& reflection = type.reflection();
     out_ += '{';
     bool first = true;
-    for (int i = 0; i < type.field_count(); ++i) {
-      const FieldDescriptor& field = *type.field(i);
+    for (const JsonType::Field& field : type.fields()) {
       if (!is_written(message, reflection, field)) continue;
       if (!first) out_ += ',';
       first = false;
-      out_ += '"';
-      out_ += field.name();
-      out_ += "\":";
+      out_ += field.key;
       write_field(message, reflection, field);
     }
     out_ += '}';
@@ -46,21 +42,21 @@ class Writer {
 
  private:
   static bool is_written(const Message& message, const Reflection& reflection,
-                         const FieldDescriptor& field) {
-    if (field.is_repeated()) return reflection.FieldSize(message, &field) > 0;
-    if (reflection.HasField(message, &field)) return true;
-    return field.has_default_value() && !field.options().deprecated();
+                         const JsonType::Field& field) {
+    if (field.descriptor->is_repeated()) return reflection.FieldSize(message, field.descriptor) > 0;
+    return field.is_always_written || reflection.HasField(message, field.descriptor);
   }
 
   void write_field(const Message& message, const Reflection& reflection,
-                   const FieldDescriptor& field) {
-    if (!field.is_repeated()) return write_value(message, reflection, field, -1);
-    const int count = reflection.FieldSize(message, &field);
-    if (field.is_map()) {
+                   const JsonType::Field& field) {
+    if (!field.descriptor->is_repeated()) return write_value(message, reflection, field, -1);
+    const int count = reflection.FieldSize(message, field.descriptor);
+    if (field.is_map) {
       out_ += '{';
       for (int i = 0; i < count; ++i) {
         if (i > 0) out_ += ',';
-        write_entry(reflection.GetRepeatedMessage(message, &field, i));
+        const Message& entry = reflection.GetRepeatedMessage(message, field.descriptor, i);
+        write_entry(entry, field.type_of(entry));
       }
       out_ += '}';
       return;
@@ -73,17 +69,16 @@ class Writer {
     out_ += ']';
   }
 
-  void write_entry(const Message& entry) {
-    const Reflection& reflection = *entry.GetReflection();
-    const auto& type = *entry.GetDescriptor();
-    out_ += json_quoted(reflection.GetString(entry, type.map_key()));
+  void write_entry(const Message& entry, const JsonType& type) {
+    write_value(entry, type.reflection(), type.fields().front(), -1);
     out_ += ':';
-    write_value(entry, reflection, *type.map_value(), -1);
+    write_value(entry, type.reflection(), type.fields().back(), -1);
   }
 
   // The value of the field, or the value at `index` if the field is a list.
   void write_value(const Message& message, const Reflection& reflection,
-                   const FieldDescriptor& field, int index) {
+                   const JsonType::Field& known, int index) {
+    const FieldDescriptor& field = *known.descriptor;
     const auto get = [&](auto one, auto nth) -> decltype(auto) {
       return index < 0 ? (reflection.*one)(message, &field)
                        : (reflection.*nth)(message, &field, index);
@@ -105,15 +100,17 @@ class Writer {
         out_ += get(&Reflection::GetBool, &Reflection::GetRepeatedBool) ? "true" : "false";
         return;
       case FieldDescriptor::CPPTYPE_ENUM:
-        out_ += '"';
-        out_ += get(&Reflection::GetEnum, &Reflection::GetRepeatedEnum)->name();
-        out_ += '"';
-        return;
+        return write_plain(get(&Reflection::GetEnum, &Reflection::GetRepeatedEnum)->name());
       case FieldDescriptor::CPPTYPE_STRING:
-        return write_text(field, get(&Reflection::GetString, &Reflection::GetRepeatedString));
-      case FieldDescriptor::CPPTYPE_MESSAGE:
-        return write(index < 0 ? reflection.GetMessage(message, &field)
-                               : reflection.GetRepeatedMessage(message, &field, index));
+        return write_text(
+            field, index < 0
+                       ? reflection.GetStringReference(message, &field, &scratch_)
+                       : reflection.GetRepeatedStringReference(message, &field, index, &scratch_));
+      case FieldDescriptor::CPPTYPE_MESSAGE: {
+        const Message& part = index < 0 ? reflection.GetMessage(message, &field)
+                                        : reflection.GetRepeatedMessage(message, &field, index);
+        return write(part, known.type_of(part));
+      }
     }
   }
 
@@ -133,16 +130,30 @@ class Writer {
   }
 
   void write_text(const FieldDescriptor& field, const std::string& text) {
-    if (field.type() != FieldDescriptor::TYPE_BYTES) {
-      out_ += json_quoted(text);
-      return;
-    }
-    out_ += '"' + to_base64(text) + '"';
+    if (field.type() == FieldDescriptor::TYPE_BYTES) return write_plain(to_base64(text));
+    const auto is_escaped = [](unsigned char c) { return c < 0x20 || c == '"' || c == '\\'; };
+    if (std::none_of(text.begin(), text.end(), is_escaped)) return write_plain(text);
+    out_ += json_quoted(text);
+  }
+
+  void write_plain(const std::string& text) {
+    out_ += '"';
+    out_ += text;
+    out_ += '"';
   }
 
   std::string& out_;
   bool standard_;
+  std::string scratch_;
 };
+
+std::string json_of(const Message& message, bool standard) {
+  constexpr std::size_t kUsualBytes = 300;  // Of a status update.
+  std::string text;
+  text.reserve(kUsualBytes);
+  Writer(text, standard).write(message, JsonType::of(message));
+  return text;
+}
 
 // Invalid bytes can only be inside a text.
 std::string as_utf8(std::string json) {
@@ -163,16 +174,8 @@ std::string as_utf8(std::string json) {
 
 }  // namespace
 
-std::string to_json(const Message& message) {
-  std::string text;
-  Writer(text, false).write(message);
-  return text;
-}
+std::string to_json(const Message& message) { return json_of(message, false); }
 
-std::string to_standard_json(const Message& message) {
-  std::string text;
-  Writer(text, true).write(message);
-  return as_utf8(std::move(text));
-}
+std::string to_standard_json(const Message& message) { return as_utf8(json_of(message, true)); }
 
 }  // namespace meseta::api

@@ -62,6 +62,18 @@ TEST(Json, BytesAreBase64AndEnumsAreNames) {
   EXPECT_EQ(read<ExecutorInfo>(to_json(executor)).data(), executor.data());
 }
 
+TEST(Json, QuotesBackslashesAndControlCharactersAreEscaped) {
+  const auto written = [](const std::string& text) {
+    mesos::v1::TaskID id;
+    id.set_value(text);
+    return to_json(id);
+  };
+  EXPECT_EQ(written("a\""), R"({"value":"a\""})");
+  EXPECT_EQ(written("a\\"), R"({"value":"a\\"})");
+  EXPECT_EQ(written("a\x1f"), R"({"value":"a\u001f"})");
+  EXPECT_EQ(written("a \xc3\xa4"), "{\"value\":\"a \xc3\xa4\"}");
+}
+
 TEST(Json, DefaultsAreWrittenUnlessDeprecated) {
   FrameworkInfo info;
   info.set_user("u");
