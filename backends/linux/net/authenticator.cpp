@@ -25,8 +25,9 @@ std::string Authenticator::digest_of(const Credential& credential) const {
 }
 
 void Authenticator::identify(const HttpRequest& request, Identified identified) {
+  if (credentials_->empty()) return identified(std::nullopt);
   const auto credential = basic_credential(request.credentials("Basic"));
-  if (!credential || credentials_->empty()) return identified(std::nullopt);
+  if (!credential) return identified(std::nullopt);
   if (!credentials_->has_hashes()) {
     const bool valid = credentials_->matches(*credential);
     return identified(valid ? std::optional(credential->principal) : std::nullopt);

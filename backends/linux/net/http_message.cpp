@@ -13,8 +13,8 @@ char lower(char c) { return 'A' <= c && c <= 'Z' ? static_cast<char>(c - 'A' + '
 }  // namespace
 
 bool same_name(std::string_view a, std::string_view b) {
-  return std::equal(a.begin(), a.end(), b.begin(), b.end(),
-                    [](char left, char right) { return lower(left) == lower(right); });
+  return a == b || std::equal(a.begin(), a.end(), b.begin(), b.end(),
+                              [](char left, char right) { return lower(left) == lower(right); });
 }
 
 std::string_view HttpRequest::header(std::string_view name) const {

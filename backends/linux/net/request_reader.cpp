@@ -123,13 +123,14 @@ void RequestReader::read(Done done) {
   if (!in_parts_ && begun) socket_->expires_after(limits_.part);
   const std::size_t free = buffer_.capacity() - buffer_.size();
   const std::size_t part = begun ? std::clamp(4 * last_read_, kHeadPart, kLongPart) : kHeadPart;
-  socket_->async_read_some(buffer_.prepare(std::max(free, part)),
-                           [this, done = std::move(done)](error_code error, std::size_t size) {
-                             if (error) return done(HttpResponse{.status = 0});
-                             buffer_.commit(size);
-                             last_read_ = size;
-                             parse(done);
-                           });
+  socket_->async_read_some(
+      buffer_.prepare(std::max(free, part)),
+      [this, done = std::move(done)](error_code error, std::size_t size) mutable {
+        if (error) return done(HttpResponse{.status = 0});
+        buffer_.commit(size);
+        last_read_ = size;
+        parse(std::move(done));
+      });
 }
 
 }  // namespace meseta
