@@ -63,9 +63,10 @@ Result<Uuid> uuid(std::string_view bytes) {
 }
 
 std::string bytes_of(const Uuid& uuid) {
-  std::string bytes;
+  std::string bytes(kUuidBytes, '\0');
+  auto next = bytes.begin();
   for (const std::uint64_t half : {uuid.high, uuid.low}) {
-    for (int shift = 56; shift >= 0; shift -= 8) bytes += static_cast<char>(half >> shift);
+    for (int shift = 56; shift >= 0; shift -= 8) *next++ = static_cast<char>(half >> shift);
   }
   return bytes;
 }

@@ -7,15 +7,14 @@ namespace meseta {
 
 void TaskChanges::note(NodeId agent, const StatusUpdate& status) {
   const Key key{agent, {status.framework, status.task}};
-  const auto [task, is_new] = tasks_.try_emplace(key);
-  if (is_new) {
+  if (!tasks_.contains(key)) {
     order_.push_back(key);
     if (order_.size() > kTasksMax) {
       tasks_.erase(order_.front());
       order_.pop_front();
     }
   }
-  std::vector<api::StateChange>& changes = task->second;
+  std::vector<api::StateChange>& changes = tasks_[key];
   api::StateChange change{status.state, status.timestamp, {}, {}};
   if (status.details) {
     change.healthy = status.details->healthy;
@@ -31,24 +30,26 @@ void TaskChanges::note(NodeId agent, const StatusUpdate& status) {
   if (same != changes.end()) {
     *same = std::move(change);
   } else {
+    constexpr std::size_t kUsualStates = 2;
+    changes.reserve(kUsualStates);
     changes.push_back(std::move(change));
   }
 }
 
 std::span<const api::StateChange> TaskChanges::of(NodeId agent, const TaskId& task) const {
-  const auto known = tasks_.find({agent, task});
-  return known == tasks_.end() ? std::span<const api::StateChange>() : known->second;
+  const auto* const known = tasks_.find({agent, task});
+  return known == nullptr ? std::span<const api::StateChange>() : *known;
 }
 
 void TaskChanges::add_to(NodeId agent, std::vector<CompletedTask>& completed) const {
   std::set<TaskId> added;  // Of several tasks with one name, the changes are those of the latest.
   for (auto task = completed.rbegin(); task != completed.rend(); ++task) {
     const TaskId id{task->framework, task->task->name};
-    const auto known = tasks_.find({agent, id});
-    if (known == tasks_.end() || known->second.back().state != task->state) continue;
+    const auto* const known = tasks_.find({agent, id});
+    if (known == nullptr || known->back().state != task->state) continue;
     if (!added.insert(id).second) continue;
     TaskInfo info = *task->task;
-    info.payload = api::with_changes(info.payload, known->second);
+    info.payload = api::with_changes(info.payload, *known);
     task->task = make_ref(std::move(info));
   }
 }

@@ -4,12 +4,12 @@
 
 #include <cstddef>
 #include <deque>
-#include <map>
 #include <span>
 #include <utility>
 #include <vector>
 
 #include "api/state_changes.hpp"
+#include "engine/base/lookup.hpp"
 #include "engine/event/info.hpp"
 #include "engine/event/registration_messages.hpp"
 
@@ -28,8 +28,13 @@ class TaskChanges {
 
  private:
   using Key = std::pair<NodeId, TaskId>;
+  struct KeyHash : LookupHash {
+    std::size_t operator()(const Key& key) const {
+      return LookupHash()(key.first) ^ LookupHash()(key.second);
+    }
+  };
 
-  std::map<Key, std::vector<api::StateChange>> tasks_;
+  Lookup<Key, std::vector<api::StateChange>, KeyHash> tasks_;
   std::deque<Key> order_;  // In which `tasks_` forgets them.
 };
 

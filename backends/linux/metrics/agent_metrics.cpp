@@ -63,10 +63,9 @@ CommonMetrics common_metrics_of(const Agent& agent, const std::vector<CompletedT
 
 void AgentMetrics::handled(const Handled& what, std::span<const Want> wants) {
   if (what.event.body.is<Boot>() && what.event.as<Boot>().role == Boot::Role::Agent) {
-    agents_.emplace(what.target, Counts());
+    agents_.insert(what.target, Counts());
   }
-  if (const auto found = agents_.find(what.target); found != agents_.end())
-    found->second.count(what.event, wants);
+  if (Counts* const counts = agents_.find(what.target)) counts->count(what.event, wants);
   next_.handled(what, wants);
 }
 
@@ -93,8 +92,8 @@ void AgentMetrics::write(const Agent& agent, NodeId node, Duration uptime,
   const std::vector<CompletedTask> tasks = agent.running();
   common_metrics_of(agent, tasks, uptime).write(out);
   write_executor_metrics(agent, tasks, out);
-  const auto found = agents_.find(node);
-  const Counts counts = found == agents_.end() ? Counts() : found->second;
+  const Counts* const found = agents_.find(node);
+  const Counts counts = found == nullptr ? Counts() : *found;
   out.add({"slave/executors_terminated", "agent_executors_ended_total",
            "Custom executors and commands that have ended."},
           {}, counts.executors_ended);

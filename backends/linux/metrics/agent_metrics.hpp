@@ -5,11 +5,11 @@
 #pragma once
 
 #include <cstdint>
-#include <map>
 #include <span>
 
 #include "backends/linux/metrics/common_metrics.hpp"
 #include "engine/agent/agent.hpp"
+#include "engine/base/lookup.hpp"
 #include "engine/loop/dispatcher.hpp"
 
 namespace meseta {
@@ -35,7 +35,7 @@ class AgentMetrics final : public Observer {
   };
 
   Observer& next_;
-  std::map<NodeId, Counts> agents_;
+  Lookup<NodeId, Counts> agents_;
 };
 
 }  // namespace meseta

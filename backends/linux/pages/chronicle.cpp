@@ -181,6 +181,8 @@ bool Chronicle::note_state(const TaskId& task, const StateChange& change) {
     *before = change;
     return false;
   }
+  constexpr std::size_t kUsualStates = 3;
+  states.reserve(kUsualStates);
   states.push_back(change);
   if (is_terminal(state)) forget_later(task);
   return is_terminal(state);

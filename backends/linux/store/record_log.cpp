@@ -121,9 +121,9 @@ Result<std::unique_ptr<RecordLog>> RecordLog::open_file(const std::string& path,
   const int made = ::open(path.c_str(), O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
   if (made >= 0) close(made);
   sqlite3* database = nullptr;
-  const int status =
-      sqlite3_open_v2(real.c_str(), &database,
-                      SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE | SQLITE_OPEN_NOFOLLOW, nullptr);
+  constexpr int kFlags = SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE | SQLITE_OPEN_NOFOLLOW |
+                         SQLITE_OPEN_NOMUTEX;  // `mutex_` is taken once for each transaction.
+  const int status = sqlite3_open_v2(real.c_str(), &database, kFlags, nullptr);
   std::unique_ptr<RecordLog> log(new RecordLog(path, database, options));
   if (status != SQLITE_OK) return refuse(path + ": " + log->last_error());
   if (auto ready = log->prepare(); !ready) {
@@ -220,7 +220,9 @@ Result<std::vector<Record>> RecordLog::read(std::uint32_t encoding) const {
 }
 
 std::string RecordLog::encoded(const Record& record, std::uint32_t encoding) {
+  constexpr std::size_t kUsualBytes = 200;  // Of a task or an update.
   std::string bytes;
+  bytes.reserve(kUsualBytes);
   Encoder(bytes, encoding).encode(record);
   return bytes;
 }
