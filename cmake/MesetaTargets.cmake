@@ -32,6 +32,11 @@ function(meseta_compile_options target)
       "-fsanitize=${MESETA_SANITIZE}" -fno-sanitize-recover=all -fno-omit-frame-pointer -O1 -g1
       -UNDEBUG -D_GLIBCXX_ASSERTIONS)
   endif()
+  # An event passes through dozens of small functions with CHECKs, which clang finds too long to inline.
+  if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang" AND NOT MESETA_SANITIZE
+     AND target MATCHES "^(engine_[a-z]+|workload|backends_sim)$")
+    target_compile_options(${target} PRIVATE -mllvm -inline-threshold=700)
+  endif()
   set(engine "${PROJECT_SOURCE_DIR}/engine")
   cmake_path(IS_PREFIX engine "${CMAKE_CURRENT_SOURCE_DIR}" in_engine)
   if(in_engine)

@@ -53,9 +53,11 @@ Usage::Name Usage::dominant(const Amounts& held) const {
 }
 
 void Usage::begin(FrameworkId id, const Resources& held, Time start, Time now) {
-  const auto [slot, fresh] = slots_.insert(id, static_cast<std::uint32_t>(frameworks_.size()));
-  if (fresh) frameworks_.push_back({.since = now});
-  Framework& framework = frameworks_[*slot];
+  if (!slots_.contains(id)) {
+    slots_.insert(id, static_cast<std::uint32_t>(frameworks_.size()));
+    frameworks_.push_back({.since = now});
+  }
+  Framework& framework = frameworks_[*slots_.find(id)];
   const Amounts amounts = amounts_of(held);
   running_.grow();
   framework.running.grow();

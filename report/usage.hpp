@@ -18,7 +18,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "engine/base/lookup.hpp"
+#include "engine/base/id_lookup.hpp"
 #include "engine/base/time.hpp"
 #include "engine/resources/resources.hpp"
 
@@ -90,7 +90,7 @@ class Usage {
   Account all_;
   Count running_;
   std::vector<Framework> frameworks_;
-  Lookup<FrameworkId, std::uint32_t> slots_;
+  IdLookup<FrameworkId, std::uint32_t> slots_;
 };
 
 }  // namespace meseta

@@ -9,9 +9,8 @@ AgentClasses::AgentClasses(std::vector<Class> classes) {
   for (Class& added : classes) add(std::move(added));
 }
 
-AgentClasses::Agent AgentClasses::agent(AgentId id, const AgentInfo& info) {
-  if (const Agent* const known = agents_.find(id)) return *known;
-  const Agent made{static_cast<std::uint32_t>(agents_.size()), find(info)};
+AgentClasses::Agent AgentClasses::add_agent(AgentId id, const AgentInfo& info) {
+  const Agent made{agents_seen_++, find(info)};
   agents_.insert(id, made);
   return made;
 }

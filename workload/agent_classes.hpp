@@ -10,7 +10,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "engine/base/lookup.hpp"
+#include "engine/base/id_lookup.hpp"
 #include "engine/event/info.hpp"
 
 namespace meseta {
@@ -33,7 +33,10 @@ class AgentClasses {
   AgentClasses() = default;
   explicit AgentClasses(std::vector<Class> classes);
 
-  [[nodiscard]] Agent agent(AgentId id, const AgentInfo& info);
+  [[nodiscard]] Agent agent(AgentId id, const AgentInfo& info) {
+    const Agent* const known = agents_.find(id);
+    return known != nullptr ? *known : add_agent(id, info);
+  }
 
   [[nodiscard]] const std::vector<Class>& classes() const { return classes_; }
   // Model of its GPU cards. Empty without cards.
@@ -47,12 +50,14 @@ class AgentClasses {
   [[nodiscard]] PerCard per_card() const { return per_card_; }
 
  private:
+  Agent add_agent(AgentId id, const AgentInfo& info);
   std::uint32_t find(const AgentInfo& info);
   void add(Class added);
 
   std::vector<Class> classes_;
   std::vector<Text> models_;  // By class.
-  Lookup<AgentId, Agent> agents_;
+  IdLookup<AgentId, Agent> agents_;
+  std::uint32_t agents_seen_ = 0;
   PerCard per_card_;
 };
 

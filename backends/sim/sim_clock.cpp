@@ -33,11 +33,6 @@ Time clamp(Wide ns) {
 
 }  // namespace
 
-void SimClock::advance(Time to) {
-  CHECK(now_ <= to);
-  now_ = to;
-}
-
 void SimClock::set_skew(NodeId node, Skew skew) {
   CHECK(skew.drift_ppb > -kBillion);
   CHECK(skew.drift_ppb <= kBillion);

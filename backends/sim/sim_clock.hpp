@@ -15,6 +15,7 @@
 #include <cstdint>
 #include <vector>
 
+#include "engine/base/check.hpp"
 #include "engine/ports/clock.hpp"
 
 namespace meseta {
@@ -40,7 +41,10 @@ class SimClock final : public Clock {
   }
 
   // Jumps. Never backwards.
-  void advance(Time to);
+  void advance(Time to) {
+    CHECK(now_ <= to);
+    now_ = to;
+  }
   // The instant that the loop asked for last; kTimeMax before the first.
   [[nodiscard]] Time wake() const { return wake_; }
 

@@ -19,6 +19,7 @@ OutageWatch::OutageWatch(const Scenario& scenario, const Census& census, Time st
 }
 
 std::optional<OutageWatch::Instance> OutageWatch::find(const Run& run) const {
+  if (outages_.services() == 0) return {};
   const std::uint32_t* const framework = census_.find(run.framework);
   if (!run.starts || framework == nullptr || service_of_[*framework] == SIZE_MAX) return {};
   const std::size_t service = service_of_[*framework];

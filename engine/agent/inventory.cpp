@@ -12,6 +12,7 @@ bool Inventory::has(const Resources& named) const {
 }
 
 bool Inventory::fits(const Resources& needed) const {
+  if (needed.simple()) return space_.contains(allocated_ + needed);
   return space_.contains(allocated_ + bare(needed.non_shared()));
 }
 
@@ -25,12 +26,14 @@ LaunchError Inventory::launch_error(const Resources& needed) const {
 }
 
 void Inventory::allocate(const Resources& needed) {
+  if (needed.simple()) return allocated_.add(needed);
   const Resources own = needed.non_shared();
   allocated_ += bare(own);
   volumes_ += own.persistent_volumes();
 }
 
 void Inventory::release(const Resources& needed) {
+  if (needed.simple()) return allocated_.subtract(needed);
   const Resources own = needed.non_shared();
   allocated_ -= bare(own);
   volumes_ -= own.persistent_volumes();

@@ -46,6 +46,11 @@ void prefetch(const State& a, const Event& event, int step) {
   if (subject.name == nullptr) return;
   if (step == 0) return subject.name->prefetch();
   if (event.kind() == kind_of<RunTask> && step == 1) return subject.name->prefetch();
+  // A task that ends soon replaces the oldest completed one.
+  if (event.kind() == kind_of<TaskEnded>) {
+    const CompletedTask* const oldest = a.completed.replaced(a.options.completed_tasks_max);
+    if (oldest != nullptr) step == 1 ? __builtin_prefetch(oldest) : oldest->task.prefetch();
+  }
   if (step == 1) {
     a.updates.prefetch();
     return a.tasks.prefetch_entry(subject.framework, *subject.name);

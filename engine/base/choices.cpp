@@ -174,16 +174,6 @@ std::uint64_t Choices::below(std::uint64_t bound, Site site, std::uint64_t entit
   return high_product(choose(site, entity, ordinal), bound);
 }
 
-Duration Choices::between(Duration low, Duration high, Site site, std::uint64_t entity,
-                          std::uint64_t ordinal) const {
-  CHECK(low <= high);
-  const auto first = static_cast<std::uint64_t>(low.ns);
-  const std::uint64_t span = static_cast<std::uint64_t>(high.ns) - first;
-  const std::uint64_t word = choose(site, entity, ordinal);
-  const auto step = static_cast<std::uint64_t>(Wide{word} * (Wide{span} + 1) >> 64U);
-  return {static_cast<std::int64_t>(first + step)};
-}
-
 Duration Choices::exponential(Duration mean, Site site, std::uint64_t entity,
                               std::uint64_t ordinal) const {
   CHECK(mean >= Duration{});

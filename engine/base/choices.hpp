@@ -11,6 +11,7 @@
 #include <cstdint>
 #include <string_view>
 
+#include "engine/base/check.hpp"
 #include "engine/base/time.hpp"
 
 namespace meseta {
@@ -41,7 +42,15 @@ class Choices {
 
   // Uniform in [low, high].
   [[nodiscard]] Duration between(Duration low, Duration high, Site site, std::uint64_t entity,
-                                 std::uint64_t ordinal) const;
+                                 std::uint64_t ordinal) const {
+    __extension__ using Product = unsigned __int128;
+    CHECK(low <= high);
+    const auto first = static_cast<std::uint64_t>(low.ns);
+    const std::uint64_t span = static_cast<std::uint64_t>(high.ns) - first;
+    const Product word = choose(site, entity, ordinal);
+    const auto step = static_cast<std::uint64_t>((word * span + word) >> 64U);
+    return {static_cast<std::int64_t>(first + step)};
+  }
 
   // Exponential with a mean of 0 to 2000 days. The result is 1 ns to 45 times the mean.
   [[nodiscard]] Duration exponential(Duration mean, Site site, std::uint64_t entity,

@@ -12,32 +12,29 @@ namespace {
 
 constexpr std::size_t kSizeMax = 28;  // A cluster, an epoch, a mark of two bytes and a number.
 
-// Appends a number with at least this many digits.
-void append(std::string& text, std::uint32_t number, int base, std::size_t digits) {
-  std::array<char, 10> written{};
-  const char* const end = std::to_chars(written.begin(), written.end(), number, base).ptr;
-  const auto size = static_cast<std::size_t>(end - written.data());
-  if (size < digits) text.append(digits - size, '0');
-  text.append(written.data(), size);
+// Writes eight hexadecimal digits.
+char* write_hex(char* next, std::uint32_t number) {
+  for (int shift = 28; shift >= 0; shift -= 4) *next++ = "0123456789abcdef"[number >> shift & 0xfU];
+  return next;
 }
 
+// The number has at least `digits` digits.
 template <class Tag>
-std::string written(EpochId<Tag> id, std::string_view mark, std::size_t digits = 1) {
-  std::string text;
-  text.reserve(kSizeMax);
-  append(text, id.cluster.value, 16, 8);
-  append(text, id.epoch, 16, 8);
-  text += mark;
-  append(text, id.number, 10, digits);
-  return text;
+std::string written(EpochId<Tag> id, std::string_view mark, int digits = 1) {
+  std::array<char, kSizeMax> text{};
+  char* next = write_hex(write_hex(text.data(), id.cluster.value), id.epoch);
+  for (const char c : mark) *next++ = c;
+  for (std::uint32_t limit = 10; --digits > 0; limit *= 10) {
+    if (id.number < limit) *next++ = '0';
+  }
+  return {text.data(), std::to_chars(next, text.end(), id.number).ptr};
 }
 
 }  // namespace
 
 std::string to_string(ClusterId id) {
-  std::string text;
-  append(text, id.value, 16, 8);
-  return text;
+  std::array<char, 8> text{};
+  return {text.data(), write_hex(text.data(), id.value)};
 }
 std::string to_string(AgentId id) { return written(id, "-S"); }
 std::string to_string(FrameworkId id) { return written(id, "-", 4); }

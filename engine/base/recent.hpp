@@ -24,6 +24,11 @@ class Recent {
     ++added_;
   }
 
+  // The value that add() replaces after `later` others. Null if there is still room.
+  [[nodiscard]] const T* replaced(std::size_t max, std::size_t later = 0) const {
+    return values_.size() < max || max == 0 ? nullptr : &values_[(added_ + later) % max];
+  }
+
   [[nodiscard]] std::size_t size() const { return values_.size(); }
 
   // Returns the values, oldest first.

@@ -22,12 +22,17 @@ class Ref {
     if (node_ != nullptr) ++node_->count;
   }
   Ref(Ref&& other) noexcept : node_(std::exchange(other.node_, nullptr)) {}
-  Ref& operator=(Ref other) noexcept {
-    std::swap(node_, other.node_);
+  Ref& operator=(const Ref& other) {
+    if (node_ != other.node_) *this = Ref(other);  // Often both are null.
+    return *this;
+  }
+  Ref& operator=(Ref&& other) noexcept {
+    Ref taken(std::move(other));
+    std::swap(node_, taken.node_);
     return *this;
   }
   ~Ref() {
-    if (node_ != nullptr && --node_->count == 0) delete node_;
+    if (node_ != nullptr && --node_->count == 0) destroy(node_);
   }
 
   template <class... Args>
@@ -60,7 +65,7 @@ class Ref {
   // Compares values. Two null references are equal.
   friend bool operator==(const Ref& a, const Ref& b) {
     if (a.node_ == b.node_) return true;
-    return a.node_ != nullptr && b.node_ != nullptr && a.node_->value == b.node_->value;
+    return a.node_ != nullptr && b.node_ != nullptr && equal(*a.node_, *b.node_);
   }
 
  private:
@@ -70,6 +75,11 @@ class Ref {
     Digest digest;
     T value;
   };
+
+  // These are rare and long. As calls they keep the functions of a Ref's owners short enough to be
+  // inlined.
+  [[gnu::noinline]] static void destroy(Node* node) { delete node; }
+  [[gnu::noinline]] static bool equal(const Node& a, const Node& b) { return a.value == b.value; }
 
   Node* node_ = nullptr;
 };

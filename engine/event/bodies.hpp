@@ -22,7 +22,8 @@ class Slab {
   Slab(const Slab&) = delete;
   Slab& operator=(const Slab&) = delete;
 
-  BodyHeader* make(T content) {
+  BodyHeader* make(const T& content) { return make(T(content)); }
+  BodyHeader* make(T&& content) {
     auto* const node = new (take_slot()) BodyNode<T>(std::move(content));
     node->count = 1;
     node->kind = kind_of<T>;
@@ -52,11 +53,12 @@ class Slab {
   // Nodes of a chunk that were never used are not touched.
   void* take_slot() {
     if (free_ != nullptr) return std::exchange(free_, free_->next);
-    if (unused_ == 0) {
-      chunks_.push_back(std::make_unique_for_overwrite<Slot[]>(kChunk));
-      unused_ = kChunk;
-    }
+    if (unused_ == 0) grow();
     return &chunks_.back()[kChunk - unused_--];
+  }
+  [[gnu::noinline]] void grow() {
+    chunks_.push_back(std::make_unique_for_overwrite<Slot[]>(kChunk));
+    unused_ = kChunk;
   }
 
   std::vector<std::unique_ptr<Slot[]>> chunks_;
@@ -83,6 +85,11 @@ class Bodies {
 
   template <EventType T>
   Body make(T content) {
+    return take(content);
+  }
+  // The same without a move into the argument. `content` is left moved from.
+  template <EventType T>
+  Body take(T& content) {
     return Body::adopt(static_cast<Slab<T>&>(slabs_).make(std::move(content)));
   }
 

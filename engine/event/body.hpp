@@ -25,7 +25,8 @@ struct BodyHeader {
 
 template <EventType T>
 struct BodyNode : BodyHeader {
-  explicit BodyNode(T content) : value(std::move(content)) {}
+  explicit BodyNode(const T& content) : value(content) {}
+  explicit BodyNode(T&& content) : value(std::move(content)) {}
   T value;
 };
 

@@ -2,7 +2,8 @@
 
 namespace meseta {
 
-void fold(Digest& digest, const Want& want) {
+void fold(Digest& into, const Want& want) {
+  Digest digest = into;  // A copy stays in registers.
   digest.fold((static_cast<std::uint64_t>(want.verb) << 32U) | want.kind);
   digest.fold((std::uint64_t{want.session.value} << 32U) | want.peer.value);
   switch (want.verb) {
@@ -35,6 +36,7 @@ void fold(Digest& digest, const Want& want) {
     case Want::Verb::StepDown:
       break;
   }
+  into = digest;
 }
 
 }  // namespace meseta

@@ -48,7 +48,7 @@ struct Want {
 };
 
 // Folds a want into a digest: the verb, then all other fields in the order of declaration.
-void fold(Digest& digest, const Want& want);
+void fold(Digest& into, const Want& want);
 
 class Outbox {
  public:
@@ -61,8 +61,7 @@ class Outbox {
 
   template <EventType T>
   void send(SessionId session, T message) {
-    wants_.push_back(
-        {.verb = Want::Verb::Send, .session = session, .body = bodies_.make(std::move(message))});
+    wants_.push_back({.verb = Want::Verb::Send, .session = session, .body = bodies_.take(message)});
   }
   // Opens a session to `peer`. Answered by SessionOpened or SessionClosed.
   void open(NodeId peer) { wants_.push_back({.verb = Want::Verb::Open, .peer = peer}); }

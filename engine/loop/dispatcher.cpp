@@ -27,11 +27,13 @@ void Dispatcher::remove(NodeId node) {
 std::span<const Want> Dispatcher::dispatch(NodeId target, Event event, Time now) {
   CHECK(alive(target));
   const std::uint64_t number = ++events_;
-  digest_.fold(number);
-  digest_.fold(to_word(now));
-  digest_.fold((std::uint64_t{target.value} << 32U) | event.kind());
-  digest_.fold((std::uint64_t{event.session.value} << 32U) | event.from.value);
-  digest_.fold(event.body.digest());
+  Digest digest = digest_;  // A copy stays in registers.
+  digest.fold(number);
+  digest.fold(to_word(now));
+  digest.fold((std::uint64_t{target.value} << 32U) | event.kind());
+  digest.fold((std::uint64_t{event.session.value} << 32U) | event.from.value);
+  digest.fold(event.body.digest());
+  digest_ = digest;
 
   // Added to the ring before it is handled, so that a failed CHECK shows its event, too.
   Handled& handled = ring_[number % kRing];

@@ -18,7 +18,10 @@ std::uint64_t& counter(State& m, TaskState state) {
 }
 
 // Shared volumes are not consumed.
-Quantities taken(const TaskRecord& task) { return task.info->resources->non_shared().quantities(); }
+Quantities taken(const TaskRecord& task) {
+  const Resources& resources = *task.info->resources;
+  return resources.simple() ? resources.scalars() : resources.non_shared().quantities();
+}
 
 void give_back(State& m, const TaskRecord& task, Time now) {
   const FrameworkRecord& framework = m.frameworks[task.framework];
@@ -73,8 +76,13 @@ void remove_task(State& m, Slot task, Time now) {
 void complete_task(State& m, Slot task, Time now) {
   const TaskRecord& record = m.tasks[task];
   FrameworkRecord& framework = m.frameworks[record.framework];
-  framework.completed.add({framework.id, record.info, record.state},
-                          m.options.completed_tasks_per_framework_max);
+  const std::size_t most = m.options.completed_tasks_per_framework_max;
+  framework.completed.add({framework.id, record.info, record.state}, most);
+  // The next call destroys a task that has not been in the cache for a long time.
+  if (const CompletedTask* const next = framework.completed.replaced(most)) {
+    next->task.prefetch();
+    __builtin_prefetch(framework.completed.replaced(most, 1));
+  }
   remove_task(m, task, now);
 }
 

@@ -8,6 +8,7 @@ namespace {
 
 // Most resources are bare, and copying them is cheap.
 bool is_bare(const Resources& resources) {
+  if (resources.simple()) return true;
   bool bare = true;
   resources.for_each([&](const Resource& entry) {
     bare = bare && !entry.reserved() && !entry.persistent_volume();

@@ -104,8 +104,7 @@ std::uint32_t Cards::count() const {
   return cards;
 }
 
-void Cards::add(const Cards& other) {
-  if (other.empty()) return;
+void Cards::add_some(const Cards& other) {
   const Lanes a = lanes(low_, high_);
   const Lanes b = lanes(other.low_, other.high_);
   Lanes c{};
@@ -120,8 +119,7 @@ void Cards::add(const Cards& other) {
   set_more(std::move(more));
 }
 
-void Cards::subtract(const Cards& other) {
-  if (other.empty()) return;
+void Cards::subtract_some(const Cards& other) {
   const Lanes a = lanes(low_, high_);
   const Lanes b = lanes(other.low_, other.high_);
   Lanes c{};
@@ -136,8 +134,7 @@ void Cards::subtract(const Cards& other) {
   set_more(std::move(more));
 }
 
-bool Cards::contains(const Cards& other) const {
-  if (other.empty()) return true;
+bool Cards::contains_some(const Cards& other) const {
   const Lanes a = lanes(low_, high_);
   const Lanes b = lanes(other.low_, other.high_);
   unsigned missing = 0;
@@ -181,6 +178,25 @@ Result<Cards> Cards::pick(Quantity amount) const {
                   to_string(*this));
   }
   return picked;
+}
+
+std::optional<Cards> Cards::tightest(std::uint32_t count, std::uint32_t milli) const {
+  const std::uint32_t cards = end();
+  if (cards < count) return std::nullopt;
+  Cards taken;
+  for (std::uint32_t i = 0; i < count; ++i) {
+    std::uint32_t best = cards;
+    std::uint32_t best_left = kMilliMax + 1;
+    for (std::uint32_t card = 0; card < cards && best_left > milli; ++card) {
+      const std::uint32_t left = get(card);
+      if (left < milli || left >= best_left || taken.get(card) != 0) continue;
+      best = card;
+      best_left = left;
+    }
+    if (best == cards) return std::nullopt;
+    taken.set(best, milli);
+  }
+  return taken;
 }
 
 Result<void> Cards::validate() const {

@@ -14,6 +14,7 @@
 #include <compare>
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -48,9 +49,20 @@ class Cards {
   [[nodiscard]] std::uint32_t end() const;    // The last such card plus 1, or 0 if empty.
 
   // These work on each card. Sums saturate at 65535 thousandths, differences at 0.
-  void add(const Cards& other);
-  void subtract(const Cards& other);
-  [[nodiscard]] bool contains(const Cards& other) const;
+  void add(const Cards& other) {
+    if (other.empty()) return;
+    if (empty()) {
+      *this = other;
+    } else {
+      add_some(other);
+    }
+  }
+  void subtract(const Cards& other) {
+    if (!other.empty()) subtract_some(other);
+  }
+  [[nodiscard]] bool contains(const Cards& other) const {
+    return other.empty() || *this == other || contains_some(other);
+  }
 
   // At most `amount` of these cards, from the lowest number up. The last can be a part of a card.
   [[nodiscard]] Cards first(Quantity amount) const;
@@ -59,6 +71,10 @@ class Cards {
   // the rest the most used card with enough room, so that other cards stay whole. Ties go to the
   // lowest number. Refused if there are not enough.
   [[nodiscard]] Result<Cards> pick(Quantity amount) const;
+
+  // `milli` thousandths of each of `count` cards: those with the least that is enough, then those
+  // with the lowest number. No value if there are not enough cards.
+  [[nodiscard]] std::optional<Cards> tightest(std::uint32_t count, std::uint32_t milli) const;
 
   // Refuses a card with more than 1000 thousandths.
   [[nodiscard]] Result<void> validate() const;
@@ -78,6 +94,9 @@ class Cards {
  private:
   using More = std::vector<std::uint16_t>;
 
+  void add_some(const Cards& other);
+  void subtract_some(const Cards& other);
+  [[nodiscard]] bool contains_some(const Cards& other) const;
   void put(std::uint32_t card, std::uint32_t milli);
   void set_more(More more);
 

@@ -88,44 +88,15 @@ void Quantities::subtract(const ResourceName& name, Quantity quantity) {
   set(name, get(name).without(quantity));
 }
 
-// Sums and differences are computed in a copy and stored at once. All of them are usually read
-// next, and a processor delays a large load after small stores.
-Quantities& Quantities::operator+=(const Quantities& other) {
-  auto sums = known_;
-  std::int64_t most = 0;
-  for (std::size_t i = 0; i < kKnownNames; ++i) {
-    sums[i] += other.known_[i];
-    most |= sums[i].milli;
-  }
-  // Cheaper than comparing each sum. It is true if any sum may exceed the limit.
-  if (most >= kQuantityMax.milli) {
-    for (const Quantity& amount : sums) CHECK(amount <= kQuantityMax);
-  }
-  known_ = sums;
-  if (other.others_) {
-    combine_others(other, [](Quantity mine, Quantity theirs) {
-      CHECK(mine + theirs <= kQuantityMax);
-      return mine + theirs;
-    });
-  }
-  return *this;
+void Quantities::add_others(const Quantities& other) {
+  combine_others(other, [](Quantity mine, Quantity theirs) {
+    CHECK(mine + theirs <= kQuantityMax);
+    return mine + theirs;
+  });
 }
 
-Quantities& Quantities::operator-=(const Quantities& other) {
-  auto left = known_;
-  std::int64_t missing = 0;  // Negative if any difference is.
-  for (std::size_t i = 0; i < kKnownNames; ++i) {
-    left[i] -= other.known_[i];
-    missing |= left[i].milli;
-  }
-  known_ = left;
-  if (missing < 0) {
-    for (Quantity& amount : known_) amount = std::max(amount, Quantity{});
-  }
-  if (other.others_) {
-    combine_others(other, [](Quantity mine, Quantity theirs) { return mine.without(theirs); });
-  }
-  return *this;
+void Quantities::subtract_others(const Quantities& other) {
+  combine_others(other, [](Quantity mine, Quantity theirs) { return mine.without(theirs); });
 }
 
 bool Quantities::addable(const Quantities& other) const {
@@ -140,10 +111,7 @@ bool Quantities::addable(const Quantities& other) const {
   return fits;
 }
 
-bool Quantities::contains(const Quantities& other) const {
-  std::int64_t missing = 0;  // Negative if any difference is.
-  for (std::size_t i = 0; i < kKnownNames; ++i) missing |= (known_[i] - other.known_[i]).milli;
-  if (missing < 0) return false;
+bool Quantities::contains_others(const Quantities& other) const {
   for (const Amount& amount : list_of(other.others_)) {
     if (get(amount.name) < amount.quantity) return false;
   }

@@ -64,7 +64,7 @@ class Quantities {
   // Whether there is at least as much of everything in `other`.
   [[nodiscard]] bool contains(const Quantities& other) const;
 
-  [[nodiscard]] bool empty() const { return known_ == decltype(known_){} && !others_; }
+  [[nodiscard]] bool empty() const;
 
   // Per name the smaller (larger) of the two quantities; absent counts as 0.
   [[nodiscard]] Quantities min(const Quantities& other) const;
@@ -99,31 +99,15 @@ class Quantities {
   // Combines the lists with `combine(mine, theirs)`, where absent amounts are 0.
   template <class Combine>
   void combine_others(const Quantities& other, Combine&& combine);
+  void add_others(const Quantities& other);
+  void subtract_others(const Quantities& other);
+  [[nodiscard]] bool contains_others(const Quantities& other) const;
 
   std::array<Quantity, kKnownNames> known_{};
 
   // The positive amounts, sorted by name. Null if there are none.
   Ref<std::vector<Amount>> others_;
 };
-
-template <class Visit>
-void Quantities::for_each(Visit&& visit) const {
-  std::size_t known = 0;
-  const auto known_before = [&](const ResourceName* bound) {
-    for (; known < kKnownNames; ++known) {
-      const ResourceName name(static_cast<KnownName>(known));
-      if (bound != nullptr && !(name < *bound)) return;
-      if (known_[known] > Quantity{}) visit(name, known_[known]);
-    }
-  };
-  if (others_) {
-    for (const Amount& amount : *others_) {
-      known_before(&amount.name);
-      visit(amount.name, amount.quantity);
-    }
-  }
-  known_before(nullptr);
-}
 
 // Text such as `cpus:4;mem:1024`, sorted by name. Empty if there are none.
 [[nodiscard]] std::string to_string(const Quantities& quantities);
@@ -134,3 +118,5 @@ inline constexpr std::size_t kQuantitiesTextMax = 65'536;  // Bytes.
 [[nodiscard]] Result<Quantities> parse_quantities(std::string_view text);
 
 }  // namespace meseta
+
+#include "engine/resources/quantities_inline.hpp"

@@ -21,11 +21,13 @@ struct IdentityLess {
   bool operator()(const Resource& a, const Resource& b) const { return a.compare_identity(b) < 0; }
 };
 
-// Whether two entries differ only in their value.
-auto alike(List& list, const Resource& resource) {
-  return std::equal_range(list.begin(), list.end(), resource, IdentityLess{});
-}
-auto alike(const List& list, const Resource& resource) {
+// The entries that differ from `resource` only in their value.
+template <class Entries>
+auto alike(Entries& list, const Resource& resource) {
+  if (list.size() == 1) {  // Usually the ports.
+    const auto order = list.front().compare_identity(resource);
+    return std::pair(list.begin() + (order < 0 ? 1 : 0), list.begin() + (order <= 0 ? 1 : 0));
+  }
   return std::equal_range(list.begin(), list.end(), resource, IdentityLess{});
 }
 
@@ -171,7 +173,9 @@ void Resources::add_rest(const Resources& other) {
     rest_ = other.rest_;
     return;
   }
-  List list = rest();
+  List list;
+  list.reserve(rest().size() + 1);
+  list.assign(rest().begin(), rest().end());
   for (const Resource& resource : other.rest()) add_entry(list, resource);
   hold(std::move(list));
 }
@@ -188,13 +192,19 @@ void Resources::subtract_rest(const Resources& other) {
     rest_ = nullptr;
     return;
   }
-  List list = rest();
-  for (const Resource& resource : other.rest()) subtract_entry(list, resource);
+  // What is subtracted is usually a whole entry, which then need not be copied.
+  List list;
+  auto next = other.rest().begin();
+  for (const Resource& resource : rest()) {
+    if (next != other.rest().end() && resource == *next) {
+      ++next;
+    } else {
+      if (list.empty()) list.reserve(rest().size());
+      list.push_back(resource);
+    }
+  }
+  for (; next != other.rest().end(); ++next) subtract_entry(list, *next);
   hold(std::move(list));
-}
-
-bool Resources::contains_cards_of(const Resources& other) const {
-  return contains_cards(cards_, other.cards_, other.plain_[kGpus]);
 }
 
 bool Resources::contains_rest(const Resources& other) const {
@@ -204,18 +214,10 @@ bool Resources::contains_rest(const Resources& other) const {
   });
 }
 
-// The scalars are usually enough. Then the ranges need not be counted.
-bool Resources::contains(const Quantities& amounts) const {
-  return scalars().contains(amounts) || (rest_ && quantities().contains(amounts));
-}
-
-Quantities Resources::scalars() const {
-  Quantities sums;
-  for (std::size_t i = 0; i < plain_.size(); ++i) sums.add(kPlainNames[i], plain_[i]);
+void Resources::sum_rest(Quantities& sums) const {
   for (const Resource& resource : rest()) {
     if (resource.kind == ValueKind::Scalar) sums.add(resource.name, resource.scalar);
   }
-  return sums;
 }
 
 Quantities Resources::ordinary() const {
@@ -229,6 +231,7 @@ Quantities Resources::ordinary() const {
 
 Quantities Resources::quantities() const {
   Quantities sums = scalars();
+  if (!rest_) return sums;
   for (const Resource& resource : rest()) {
     if (resource.kind != ValueKind::Scalar) sums.add(resource.name, resource.quantity());
   }

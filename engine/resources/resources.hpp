@@ -29,7 +29,6 @@ namespace meseta {
 class Resources {
  public:
   static constexpr std::size_t kEntriesMax = 65'536;  // The most entries in a text or a message.
-
   Resources() = default;
   explicit Resources(const Resource& resource) { add(resource); }
   explicit Resources(const std::vector<Resource>& entries);
@@ -38,6 +37,7 @@ class Resources {
   // kEntriesMax entries, and sums above kQuantityMax.
   [[nodiscard]] static Result<Resources> validated(const std::vector<Resource>& entries);
   [[nodiscard]] bool empty() const;
+  [[nodiscard]] bool simple() const { return !rest_; }  // All of it is stored in the object.
   [[nodiscard]] std::size_t entries() const;
   [[nodiscard]] std::vector<Resource> list() const;  // In canonical order.
 
@@ -58,11 +58,12 @@ class Resources {
   [[nodiscard]] Quantities scalars() const;     // Only scalars. Shares are computed from these.
   [[nodiscard]] Quantities ordinary() const;    // Only unreserved, non-revocable scalars.
   [[nodiscard]] Quantities quantities() const;  // Also ranges and sets, by their count.
+  void add_scalars_to(Quantities& sums) const;
   [[nodiscard]] Quantity total(const ResourceName& name) const;
-  [[nodiscard]] Quantity cpus() const { return total(KnownName::Cpus); }
-  [[nodiscard]] Quantity mem() const { return total(KnownName::Mem); }
-  [[nodiscard]] Quantity disk() const { return total(KnownName::Disk); }
-  [[nodiscard]] Quantity gpus() const { return total(KnownName::Gpus); }
+  [[nodiscard]] Quantity cpus() const { return rest_ ? total(KnownName::Cpus) : plain_[0]; }
+  [[nodiscard]] Quantity mem() const { return rest_ ? total(KnownName::Mem) : plain_[3]; }
+  [[nodiscard]] Quantity disk() const { return rest_ ? total(KnownName::Disk) : plain_[1]; }
+  [[nodiscard]] Quantity gpus() const { return rest_ ? total(KnownName::Gpus) : plain_[2]; }
   [[nodiscard]] Ranges ports() const;  // All ports, reserved or not.
   [[nodiscard]] Cards cards() const;   // All cards, reserved or not.
 
@@ -124,7 +125,6 @@ class Resources {
 
  private:
   using List = std::vector<Resource>;
-
   static constexpr std::array kPlainNames{KnownName::Cpus, KnownName::Disk, KnownName::Gpus,
                                           KnownName::Mem};
   static constexpr std::size_t kGpus = 2;
@@ -134,6 +134,7 @@ class Resources {
   [[nodiscard]] Resource plain(std::size_t index) const;
   [[nodiscard]] const List& rest() const;
   void hold(List list);
+  void sum_rest(Quantities& sums) const;  // Adds its scalars.
   void add_rest(const Resources& other);
   void subtract_rest(const Resources& other);
   [[nodiscard]] bool contains_cards_of(const Resources& other) const;

@@ -33,6 +33,11 @@ inline void Resources::add(const Resources& other) {
   if (other.rest_) add_rest(other);
 }
 
+// `other` has gpus.
+inline bool Resources::contains_cards_of(const Resources& other) const {
+  return other.cards_.empty() ? cards_.empty() : cards_.contains(other.cards_);
+}
+
 inline bool Resources::contains(const Resources& other) const {
   std::int64_t missing = 0;  // Negative if any difference is.
   for (std::size_t i = 0; i < plain_.size(); ++i) missing |= (plain_[i] - other.plain_[i]).milli;
@@ -46,6 +51,22 @@ inline void Resources::subtract(const Resources& other) {
   for (std::size_t i = 0; i < plain_.size(); ++i) plain_[i] -= other.plain_[i];
   cards_.subtract(other.cards_);
   if (other.rest_) subtract_rest(other);
+}
+
+inline void Resources::add_scalars_to(Quantities& sums) const {
+  for (std::size_t i = 0; i < plain_.size(); ++i) sums.add(kPlainNames[i], plain_[i]);
+  if (rest_) sum_rest(sums);
+}
+
+inline Quantities Resources::scalars() const {
+  Quantities sums;
+  add_scalars_to(sums);
+  return sums;
+}
+
+// The scalars are usually enough. Then the ranges need not be counted.
+inline bool Resources::contains(const Quantities& amounts) const {
+  return scalars().contains(amounts) || (rest_ && quantities().contains(amounts));
 }
 
 template <class Visit>

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "engine/base/check.hpp"
-#include "engine/base/lookup.hpp"
+#include "engine/base/id_lookup.hpp"
 #include "engine/base/slots.hpp"
 
 namespace meseta {
@@ -20,7 +20,7 @@ class IdTable {
   Slot make(Record record) {
     const Id id = record.id;
     const Slot slot = slots_.make(std::move(record));
-    const bool fresh = by_id_.insert(id, slot).second;
+    const bool fresh = by_id_.insert(id, slot);
     CHECK(fresh);
     order_.insert(place(id), slot);
     return slot;
@@ -59,7 +59,7 @@ class IdTable {
   }
 
   Slots<Record> slots_;
-  Lookup<Id, Slot> by_id_;
+  IdLookup<Id, Slot> by_id_;
   std::vector<Slot> order_;
 };
 

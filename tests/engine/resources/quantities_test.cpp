@@ -42,7 +42,7 @@ TEST(QuantitiesDeathTest, ASumBeyondTheBoundIsABug) {
   Quantities most;
   most.set(KnownName::Cpus, kQuantityMax);
   most.set(ResourceName("apples"), kQuantityMax);
-  EXPECT_DEATH(most += quantities("cpus:0.001"), "amount <= kQuantityMax");
+  EXPECT_DEATH(most += quantities("cpus:0.001"), "addable");
   EXPECT_DEATH(most += quantities("apples:0.001"), "kQuantityMax");
   EXPECT_DEATH(most.add(KnownName::Cpus, Quantity{1}), "kQuantityMax");
 }
