@@ -11,7 +11,10 @@ namespace meseta {
 
 void HeldAnswers::send(Done done) {
   CHECK(size() > 0);
-  if (sending_ > 0) return waiting_.lock()->push_back(std::move(done));
+  if (sending_ > 0) {
+    socket_.expires_after(timeout_);  // A read may have removed the deadline of the write.
+    return waiting_.lock()->push_back(std::move(done));
+  }
   const auto waiting = std::make_shared<Waiting>();
   waiting->push_back(std::move(done));
   waiting_ = waiting;

@@ -78,6 +78,7 @@ struct Reactor::Asio {
   asio::thread_pool general{kThreads};
   asio::thread_pool ordered{1};
   asio::steady_timer alarm{io};
+  std::int64_t turns_asked = 0;  // Since the last spin.
 };
 
 Reactor::Reactor() : asio_(std::make_unique<Asio>()), clock_([this](Time at) { wake(at); }) {}
@@ -87,6 +88,7 @@ Reactor::~Reactor() = default;
 asio::io_context& Reactor::io() { return asio_->io; }
 
 void Reactor::turn() {
+  ++asio_->turns_asked;
   if (turning_) return;
   turning_ = true;
   asio::post(asio_->io, [this] { spin(); });
@@ -95,8 +97,11 @@ void Reactor::turn() {
 void Reactor::spin() {
   turning_ = false;
   for (const auto& work : before_turns_) work();
-  for (int events = 0; loop_.step(); ++events) {
-    if (events == kEventsMax) {
+  // Each call that has arrived makes the turn longer. Else many clients could fill the queue.
+  constexpr std::int64_t kEventsPerCall = 8;
+  const std::int64_t most = kEventsMax + kEventsPerCall * std::exchange(asio_->turns_asked, 0);
+  for (std::int64_t events = 0; loop_.step(); ++events) {
+    if (events == most) {
       turn();
       break;
     }
