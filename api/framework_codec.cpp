@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "api/codec/demand.hpp"
 #include "api/codec/message.hpp"
 #include "api/codec/numbers.hpp"
 #include "api/codec/resources.hpp"
@@ -101,7 +102,8 @@ class FrameworkCodec::Reader {
                              .info = agent_of(offer),
                              .role = Text(offer.allocation_info().role()),
                              // An offer that cannot be read is of no use, and is declined.
-                             .resources = resources(offer.resources()).value_or(Resources())});
+                             .resources = resources(offer.resources()).value_or(Resources()),
+                             .shape = Text(offer.shape())});
       if (!offer.has_unavailability()) continue;
       made.offers.back().unavailability.start = {offer.unavailability().start().nanoseconds()};
     }
@@ -143,6 +145,10 @@ class FrameworkCodec::Writer {
     if (message.is<Kill>()) return kill(message.as<Kill>());
     if (message.is<Ack>()) return acknowledge(message.as<Ack>());
     if (message.is<Reconcile>()) return reconcile(message.as<Reconcile>());
+    if (message.is<RequestOffers>()) {
+      api::write(message.as<RequestOffers>().demand, *call_.mutable_request()->mutable_demand());
+      return typed(WireCall::REQUEST);
+    }
     if (message.is<Revive>()) return with_roles(message.as<Revive>(), *call_.mutable_revive());
     if (message.is<Suppress>()) {
       return with_roles(message.as<Suppress>(), *call_.mutable_suppress());

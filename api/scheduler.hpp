@@ -40,7 +40,7 @@ struct SchedulerCall {
   bool is_update = false;      // The Subscribe changes a framework that has a stream.
   std::variant<NoEffect, Subscribe, Teardown, Accept, Decline, AcceptInverse, DeclineInverse,
                Revive, Suppress, Kill, Ack, OperationAck, Reconcile, ReconcileOperations,
-               ShutdownExecutor, MessageToExecutor>
+               ShutdownExecutor, MessageToExecutor, RequestOffers>
       content;
   EventFormat format;  // Of a Subscribe. The encoding is not set: it follows from `Accept`.
   std::vector<OperationStatus> refused;  // Of an Accept: its invalid operations that have an id.

@@ -2,6 +2,7 @@
 #include <optional>
 #include <utility>
 
+#include "api/codec/demand.hpp"
 #include "api/codec/framework.hpp"
 #include "api/codec/ids.hpp"
 #include "api/codec/message.hpp"
@@ -104,6 +105,13 @@ Kill kill(const Call::Kill& from) {
   return call;
 }
 
+Result<Content> request(const Call::Request& from) {
+  if (!from.has_demand()) return NoEffect{};
+  auto demand = role_demand(from.demand());
+  if (!demand) return refuse("request.demand." + demand.error().message);
+  return RequestOffers{*std::move(demand)};
+}
+
 Result<Content> content(const Call& call, const DefaultsOf& defaults_of, SchedulerCall& read) {
   const auto needs = [](bool there, const char* field, auto&& translated) -> Result<Content> {
     if (!there) return refuse(std::string(field) + ": missing");
@@ -167,7 +175,7 @@ Result<Content> content(const Call& call, const DefaultsOf& defaults_of, Schedul
                                  Text(call.message().data())};
       });
     case Call::REQUEST:
-      return NoEffect{};
+      return request(call.request());
     case Call::UNKNOWN:
       break;
   }

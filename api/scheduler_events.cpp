@@ -76,6 +76,7 @@ class EventWriter {
     for (const Text& executor : agent.executors) to.add_executor_ids()->set_value(executor.str());
     api::write(from.resources, form(from.role), *to.mutable_resources());
     if (subscriber_.format.multi_role) to.mutable_allocation_info()->set_role(from.role.str());
+    if (!from.shape.empty()) to.set_shape(from.shape.str());
   }
 
   void add_events(const Rescind& message) {

@@ -98,6 +98,7 @@ std::unique_ptr<SchedulerPolicy> make_policy(const Scenario& scenario, const Fra
                           .refuse = spec.refuse_seconds,
                           .suppress_when_idle = spec.suppress_when_idle,
                           .polls_every = spec.polls_every};
+  if (spec.on_demand) options.on_demand = Text(spec.role);
   options.placer = {.placement = placement_of(spec.placement),
                     .tasks_per_offer_max = spec.tasks_per_accept_max};
   return std::make_unique<Runner>(options, make_load(scenario, spec, choices, framework), classes,

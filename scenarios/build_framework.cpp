@@ -186,6 +186,12 @@ FrameworkSpec build_framework(const scenario::Scenario& all, const scenario::Fra
                         "'; expected 0s, or at least 5m");
   }
   made.suppress_when_idle = from.suppress_when_idle();
+  made.on_demand = from.offers() == scenario::Framework::ON_DEMAND;
+  if (made.on_demand && !from.policy().empty()) {
+    building.refuse(
+        from, "offers",
+        "offers is 'on_demand', but a custom policy asks for offers itself; expected 'all'");
+  }
   made.tasks_per_accept_max = from.tasks_per_accept_max();
   made.placement = from.placement() == scenario::Framework::BEST_FIT
                        ? FrameworkSpec::Placement::BestFit

@@ -14,6 +14,7 @@ cluster:
 network:
   latency: {min: 500us, max: 1500us}
 
+# They get all offers. On demand, each arriving task would add a call and an offer.
 frameworks:
   - name: batch
     count: 1000   # batch-0000 to batch-0999

@@ -19,6 +19,7 @@ cluster:
 policy:
   masters: 3
 
+# They get all offers, as only that puts equally many tasks on each agent.
 frameworks:
   - name: service
     count: 100

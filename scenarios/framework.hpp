@@ -9,6 +9,7 @@
 
 #include "engine/base/time.hpp"
 #include "engine/constraints/offer_constraints.hpp"
+#include "engine/event/fields.hpp"
 #include "engine/resources/capabilities.hpp"
 #include "scenarios/load.hpp"
 #include "services/change.hpp"
@@ -55,6 +56,7 @@ struct FrameworkSpec {
   std::string policy;  // Name of a custom policy, see workload/custom_policies.hpp.
   // With kServices: the first change brings up the file, and the others follow in time.
   std::vector<services::Change> changes;
+  bool on_demand = false;  // It asks for what its tasks need, instead of getting all offers.
 
   [[nodiscard]] bool runs_services() const { return policy == kServices; }
 
@@ -83,6 +85,7 @@ struct FrameworkSpec {
     v("trace", self.trace);
     v("policy", self.policy);
     if (self.runs_services()) v("changes", self.changes);  // So other histories stay as they are.
+    visit_since(9, v, "on_demand", self.on_demand);
   }
 };
 

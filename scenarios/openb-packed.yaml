@@ -16,7 +16,7 @@ traces:
     submit: at_start
     end: never
 
-# A single framework, so that it can choose among all agents.
+# A single framework, which gets all offers, so that it can choose among all agents.
 frameworks:
   - name: all
     placement: best_fit

@@ -15,6 +15,7 @@ traces:
     # Keeps one node in a hundred, and at least one of each GPU model.
     nodes_divisor: 100
 
+# Only a framework that gets all offers sees which resource a node lacks.
 frameworks:
   - {name: LS, refuse_seconds: 1h, placement: best_fit, trace: {select: {qos: LS}}}
   - {name: Burstable, refuse_seconds: 1h, placement: best_fit, trace: {select: {qos: Burstable}}}

@@ -20,13 +20,13 @@ traces:
     nodes: openb_node_list_all_node.csv
     pods: openb_pod_list_gpuspec33.csv
 
-# One framework for each class of service. Resources that a framework declines are not offered to it again
-# for an hour.
+# One framework for each class of service. Each is offered only what its pods need. With `offers: all` it
+# chooses among all nodes by best fit, and what it declines is not offered to it again for an hour.
 frameworks:
-  - {name: LS, refuse_seconds: 1h, placement: best_fit, trace: {select: {qos: LS}}}
-  - {name: Burstable, refuse_seconds: 1h, placement: best_fit, trace: {select: {qos: Burstable}}}
-  - {name: Guaranteed, refuse_seconds: 1h, placement: best_fit, trace: {select: {qos: Guaranteed}}}
-  - {name: BE, refuse_seconds: 1h, placement: best_fit, trace: {select: {qos: BE}}}
+  - {name: LS, offers: on_demand, refuse_seconds: 1h, placement: best_fit, trace: {select: {qos: LS}}}
+  - {name: Burstable, offers: on_demand, refuse_seconds: 1h, placement: best_fit, trace: {select: {qos: Burstable}}}
+  - {name: Guaranteed, offers: on_demand, refuse_seconds: 1h, placement: best_fit, trace: {select: {qos: Guaranteed}}}
+  - {name: BE, offers: on_demand, refuse_seconds: 1h, placement: best_fit, trace: {select: {qos: BE}}}
 
 goals:
   - violations == 0

@@ -19,9 +19,11 @@ cluster:
 
 frameworks:
   - name: aware
+    offers: on_demand
     failover_timeout: 1h
     service: {instances: 500, task: {resources: "cpus:1;mem:4096"}}
   - name: older
+    offers: on_demand
     failover_timeout: 1h
     capabilities: []
     service: {instances: 500, task: {resources: "cpus:1;mem:4096"}}

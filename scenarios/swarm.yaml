@@ -39,6 +39,11 @@ frameworks:
     capabilities: []
     failover_timeout: 1h
     service: {instances: 3, task: {resources: "cpus:0.5;mem:128"}}
+  - name: asking               # Is offered only what its tasks need.
+    role: batch
+    offers: on_demand
+    failover_timeout: 30m
+    batch: {tasks: 15, task: {resources: "cpus:0.5;mem:128"}, arrivals: {within: 15m}, duration: 20s}
   - name: intruder
     role: web
     principal: intruder

@@ -60,12 +60,23 @@ void OfferPool::remove(std::span<const OfferId> offers) {
 
 void OfferPool::clear() { held_.clear(); }
 
-std::vector<OfferPool::Candidate> OfferPool::candidates(const TaskSpec& task, Crowds& crowds,
-                                                        std::string& obstacle) {
+bool OfferPool::has_copies() const {
+  return std::any_of(held_.begin(), held_.end(),
+                     [](const Held& held) { return !held.offer.shape.empty(); });
+}
+
+std::vector<OfferPool::Candidate> OfferPool::candidates(Service& service, const TaskSpec& task,
+                                                        Crowds& crowds) {
+  std::string& obstacle = service.obstacle;
   std::vector<Candidate> found;
   for (std::size_t i = 0; i < held_.size(); ++i) {
     const Offer& offer = held_[i].offer;
     if (offer.role.view() != task.role) continue;
+    if (!offer.shape.empty() && offer.shape.view() != service.name) continue;
+    if (!offer.shape.empty() && !offer.unavailability.empty()) {
+      service.compares_from = {};  // Only all offers show whether there is a better agent.
+      return {};
+    }
     const AgentInfo& agent = *offer.info;
     const std::string host = agent.hostname.str();
     const auto unmet = std::find_if(task.constraints.begin(), task.constraints.end(),
@@ -88,7 +99,7 @@ std::vector<OfferPool::Placed> OfferPool::place(Service& service, const TaskSpec
   if (held_.empty()) return {};
   const Quantities amounts = parse_resources(task.resources).value_or(Resources()).scalars();
   Crowds crowds(service);
-  std::vector<Candidate> left = candidates(task, crowds, service.obstacle);
+  std::vector<Candidate> left = candidates(service, task, crowds);
   std::vector<Placed> placed;
   while (placed.size() < count && !left.empty()) {
     const auto best = std::min_element(

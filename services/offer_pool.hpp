@@ -3,7 +3,8 @@
 //
 // Of the agents that fit it takes, in this order: one without planned maintenance, one in the place
 // with the fewest instances, one with the fewest instances. Offers do not all come at once. So a
-// second instance in a place waits until offers were collected for kGathering.
+// second instance in a place waits until offers were collected for kGathering. An offer on demand
+// serves only the service that asked for it.
 #pragma once
 
 #include <cstdint>
@@ -33,6 +34,7 @@ class OfferPool {
   void add(std::span<const Offer> offers, Time now);
   void remove(std::span<const OfferId> offers);
   void clear();
+  [[nodiscard]] bool has_copies() const;  // Whether an offer was made on demand.
 
   // Finds room for up to `count` instances, and sets the service's obstacle. launch() must follow
   // for each. `turn` is that of the first instance, see share_of().
@@ -52,8 +54,8 @@ class OfferPool {
   struct Candidate;
   struct Crowds;
 
-  [[nodiscard]] std::vector<Candidate> candidates(const TaskSpec& task, Crowds& crowds,
-                                                  std::string& obstacle);
+  [[nodiscard]] std::vector<Candidate> candidates(Service& service, const TaskSpec& task,
+                                                  Crowds& crowds);
 
   AgentFilter filter_;
   std::vector<Held> held_;

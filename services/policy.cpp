@@ -57,11 +57,13 @@ void ServicesPolicy::started(Time now, Calls& calls) {
   decoder.feed(stored);
   decoder.decode(state_);
   offers_.clear();
+  requests_ = {};
   without_docker_.clear();
   woken(now, calls);
 }
 
 void ServicesPolicy::subscribed(FrameworkId, Time now, Calls& calls) {
+  requests_.forget();
   for (Service& service : state_.services) {
     service.asked = false;
     for (Instance& instance : service.instances) {

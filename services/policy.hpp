@@ -16,6 +16,7 @@
 #include "engine/scheduler/policy.hpp"
 #include "services/change.hpp"
 #include "services/offer_pool.hpp"
+#include "services/offer_requests.hpp"
 #include "services/rollout.hpp"
 #include "services/state.hpp"
 
@@ -64,13 +65,14 @@ class ServicesPolicy final : public SchedulerPolicy {
   void on_absent(Service& service, Instance& instance, const StatusUpdate& status, Time now);
   [[nodiscard]] Time step(Time now, Calls& calls);
   [[nodiscard]] Time advance(Service& service, Time now, Calls& calls);
-  // Returns whether it still needs offers.
-  [[nodiscard]] bool launch_missing(Service& service, Time now);
+  // Returns how many instances still need offers.
+  [[nodiscard]] std::uint32_t launch_missing(Service& service, Time now);
   void launch(Service& service, const Version& version, const OfferPool::Placed& placed, Time now);
 
   State state_;
   std::shared_ptr<Host> host_;
   OfferPool offers_;
+  OfferRequests requests_;
   std::set<AgentId> without_docker_;
   Time wake_at_ = kTimeMax;
   Time next_change_ = kTimeMax;

@@ -43,20 +43,22 @@ Time send_kills(Service& service, Time now, Calls& calls) {
 Time ServicesPolicy::step(Time now, Calls& calls) {
   const std::uint64_t launches = state_.launches;
   Time next = kTimeMax;
-  bool needs_offers = false;
+  std::vector<OfferRequests::Need> needs;
   bool needs_new_ones = false;
   for (Service& service : state_.services) {
     next = std::min(next, advance(service, now, calls));
     const bool backs_off = now < service.backoff.until();
     if (backs_off) next = std::min(next, service.backoff.until());
-    const bool needs = !backs_off && launch_missing(service, now);
-    needs_offers = needs_offers || needs;
-    needs_new_ones = (!std::exchange(service.asked, needs) && needs) || needs_new_ones;
+    const std::uint32_t missing = backs_off ? 0 : launch_missing(service, now);
+    if (missing > 0) needs.push_back({&service, missing});
+    needs_new_ones = (!std::exchange(service.asked, missing > 0) && missing > 0) || needs_new_ones;
   }
   // Before the answers, so that what they return is not offered again.
-  if (!needs_offers) calls.suppress();
+  if (needs.empty()) calls.suppress();
+  const bool used = offers_.has_copies();
   next = std::min(next, offers_.answer(calls));
-  if (needs_new_ones) calls.revive();
+  if (requests_.ask(needs, used, now, calls) || needs_new_ones) calls.revive();
+  next = std::min(next, requests_.next());
   return state_.launches == launches ? next : now;  // New instances have deadlines.
 }
 
@@ -77,16 +79,19 @@ Time ServicesPolicy::advance(Service& service, Time now, Calls& calls) {
   return service.stage != before ? now : std::min(next, repeat);
 }
 
-bool ServicesPolicy::launch_missing(Service& service, Time now) {
+std::uint32_t ServicesPolicy::launch_missing(Service& service, Time now) {
   const std::uint32_t count = service.terms.job ? launchable_runs(service) : launchable(service);
   if (count == 0) {
     service.obstacle.clear();
-    return false;
+    return 0;
   }
+  if (!service.asked) service.compares_from = now + OfferRequests::kPatience;
   const Version& version = *launched_version(service);
   const auto placed = offers_.place(service, version.task, count, state_.launches, now);
   for (const OfferPool::Placed& one : placed) launch(service, version, one, now);
-  return placed.size() < count;
+  if (!placed.empty() && now < service.compares_from)
+    service.compares_from = now + OfferRequests::kPatience;
+  return count - static_cast<std::uint32_t>(placed.size());
 }
 
 void ServicesPolicy::launch(Service& service, const Version& version,

@@ -60,6 +60,7 @@ struct Service {
 
   Backoff backoff;
   bool asked = false;    // Offers were revived for the instances that are missing.
+  Time compares_from;    // While `asked`: from then on it needs all offers, see OfferRequests.
   std::string obstacle;  // Why the latest offers did not fit.
 
   [[nodiscard]] Instance* find(const Text& task);

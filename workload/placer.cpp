@@ -38,10 +38,11 @@ Placer::Placer(Options options, const std::vector<Demand>& demands, AgentClasses
 }
 
 void Placer::begin(std::span<const Offer> offers) {
-  bins_.clear();
-  bins_.reserve(offers.size());
-  for (const Offer& offer : offers) {
-    bins_.push_back({.left = offer.resources, .agent = classes_.agent(offer.agent, *offer.info)});
+  bins_.resize(offers.size());
+  for (std::size_t i = 0; i < offers.size(); ++i) {
+    bins_[i].left = offers[i].resources;
+    bins_[i].agent = classes_.agent(offers[i].agent, *offers[i].info);
+    bins_[i].tasks = 0;
   }
   ++message_;
 }
@@ -92,8 +93,12 @@ std::optional<std::uint32_t> Placer::first_fit(std::uint32_t demand) {
 std::optional<std::uint32_t> Placer::best_fit(std::uint32_t demand) {
   std::optional<std::uint32_t> best;
   Score best_score{};
+  std::vector<std::uint32_t> last_of_class(classes_.classes().size(), UINT32_MAX);
   for (std::uint32_t i = 0; i < bins_.size(); ++i) {
-    if (full(i) || !suits(demand, bins_[i])) continue;
+    if (full(i)) continue;
+    // Of equal offers the first is taken, and agents of one class often have equal ones.
+    const std::uint32_t before = std::exchange(last_of_class[bins_[i].agent.agent_class], i);
+    if ((before < i && bins_[before].left == bins_[i].left) || !suits(demand, bins_[i])) continue;
     const Score one = score(demands_[demand], bins_[i]);
     if (best && best_score <= one) continue;
     best = i;
@@ -114,7 +119,7 @@ Placer::Score Placer::score(const Demand& demand, const Bin& bin) const {
   if (demand.card_milli < Cards::kMilliMax) {
     broken = choose_cards(bin.left.cards(), demand.cards, demand.card_milli)->broken;
   }
-  const auto cpus_per_card = static_cast<std::int64_t>(Wide{cpus} * 1000 / cards);
+  const std::int64_t cpus_per_card = cpus * 1000 / cards;  // 52 and 10 bits.
   return {broken, stranded(cpus_left, cards_left) - stranded(cpus, cards), cpus_per_card, cpus_left,
           mem_left};
 }
@@ -122,8 +127,11 @@ Placer::Score Placer::score(const Demand& demand, const Bin& bin) const {
 std::int64_t Placer::stranded(std::int64_t cpus, std::int64_t cards) const {
   const auto [cpus_all, cards_all] = classes_.per_card();
   if (cpus_all == 0) return 0;
-  const Wide usable = Wide{cpus} * cards_all / cpus_all;
-  return usable >= cards ? 0 : cards - static_cast<std::int64_t>(usable);
+  const Wide usable = Wide{cpus} * cards_all;  // Times cpus_all.
+  if (usable >= Wide{cards} * cpus_all) return 0;
+  // A division of 64 bits is several times faster.
+  const auto low = static_cast<std::int64_t>(usable);
+  return cards - (low == usable ? low / cpus_all : static_cast<std::int64_t>(usable / cpus_all));
 }
 
 bool Placer::suits(std::uint32_t demand, const Bin& bin) {

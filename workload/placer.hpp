@@ -65,6 +65,10 @@ class Placer {
     return bins_[offer].tasks >= options_.tasks_per_offer_max;
   }
 
+  // The object that all tasks of a demand without cards share.
+  [[nodiscard]] const Ref<Resources>& resources(std::uint32_t demand) const {
+    return known_[demand].resources;
+  }
   [[nodiscard]] Amounts needs(std::uint32_t demand) const { return amounts_of(demands_[demand]); }
   [[nodiscard]] const Resources& left(std::uint32_t offer) const { return bins_[offer].left; }
   // The first offer from this one on that has these amounts and is not full. offers() if none has.

@@ -25,6 +25,7 @@ void Runner::submit(std::uint32_t task, std::uint32_t demand) {
   census_.submitted(options_.framework);
   if (queue.hopeless) return;
   ++waiting_;
+  if (requests_) requests_->submitted(demand);
   if (!first) return;
   revive_ = true;
   show_first(demand);
@@ -34,6 +35,8 @@ void Runner::submit(std::uint32_t task, std::uint32_t demand) {
 void Runner::withdraw(std::uint32_t task) {
   if (task >= tasks_.size() || tasks_[task].phase != Phase::Waiting) return;
   tell_wait(task, false);
+  const std::uint32_t demand = tasks_[task].demand;
+  if (requests_ && !queues_[demand].hopeless) requests_->withdrawn(demand);
   unlink(task);
   tasks_[task].phase = Phase::Over;
   census_.withdrawn(options_.framework, now_ - tasks_[task].since);
@@ -53,7 +56,8 @@ void Runner::unlink(std::uint32_t task) {
 void Runner::show_first(std::uint32_t demand) {
   const std::uint32_t first = queues_[demand].first;
   if (first == kNone) return turns_.set(demand, std::nullopt);
-  turns_.set(demand, DemandTurns::Turn{tasks_[first].since, first});
+  const DemandTurns::Turn turn{tasks_[first].since, first};
+  requests_ ? requests_->set_first(demand, turn) : turns_.set(demand, turn);
 }
 
 // Without tasks that are too large for every agent.

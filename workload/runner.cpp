@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "engine/base/check.hpp"
+#include "engine/demand/copy.hpp"
 
 namespace meseta {
 
@@ -25,16 +26,21 @@ Runner::Runner(Options options, std::unique_ptr<Load> load, AgentClasses& classe
     }
     queues_[demand].hopeless = hopeless;
   }
+  if (!options.on_demand.empty() && !queues_.empty()) {
+    requests_ = std::make_unique<Requests>(options.on_demand, options.placer.tasks_per_offer_max,
+                                           load_->demands());
+  }
   census_.busy(options_.framework, !load_->exhausted());
 }
 
 void Runner::started(Time now, Calls& calls) {
   if (!begun_) {
     begun_ = true;
-    suppressed_ = options_.suppress_when_idle;
+    suppressed_ = options_.suppress_when_idle && !requests_;
     load_->begin(now);
   }
-  // A new driver has not suppressed offers and has no alarm.
+  // A new driver has not suppressed offers, and has neither a demand nor an alarm.
+  if (requests_) requests_->outdate();
   if (suppressed_) calls.suppress();
   armed_ = kTimeMax;
   step(now, calls);
@@ -48,7 +54,8 @@ void Runner::subscribed(FrameworkId framework, Time now, Calls& calls) {
 }
 
 void Runner::disconnected(Time, Calls& calls) {
-  if (!options_.polls_every) return;
+  if (requests_) requests_->outdate();
+  if (!options_.polls_every && !requests_) return;
   next_poll_ = kTimeMax;
   settle(calls);
 }
@@ -90,7 +97,9 @@ void Runner::settle(Calls& calls) {
     return census_.busy(options_.framework, false);
   }
   const bool exhausted = load_->exhausted();
-  if (waiting_ == 0) {
+  if (requests_) {
+    if (auto demand = requests_->take()) calls.request(*std::move(demand));
+  } else if (waiting_ == 0) {
     if (!suppressed_ && (options_.suppress_when_idle || exhausted)) {
       calls.suppress();
       suppressed_ = true;
@@ -114,7 +123,7 @@ void Runner::settle(Calls& calls) {
 void Runner::offered(std::span<const Offer> offers, Time now, Calls& calls) {
   now_ = now;
   load_->advance(now, *this);
-  place(offers, calls);
+  requests_ ? place_copies(offers, calls) : place(offers, calls);
   settle(calls);
 }
 
@@ -139,6 +148,7 @@ void Runner::place(std::span<const Offer> offers, Calls& calls) {
     reasons_.looked(now_);
   }
   Decline decline{.refuse = options_.refuse};
+  decline.offers.reserve(offers.size() - accepts.size());
   for (std::uint32_t i = 0; i < offers.size(); ++i) {
     if (accept_of_[i] == kNone) {
       decline.offers.push_back(offers[i].id);
@@ -150,6 +160,33 @@ void Runner::place(std::span<const Offer> offers, Calls& calls) {
     calls.accept(std::move(accept));
   }
   if (!decline.offers.empty()) calls.decline(std::move(decline));
+}
+
+// What is left was asked for by tasks that no longer wait. Others may soon, so it gets no filter.
+void Runner::place_copies(std::span<const Offer> offers, Calls& calls) {
+  Decline decline{.refuse = Duration{}};
+  for (const Offer& offer : offers) {
+    const std::optional<std::uint32_t> demand = requests_->demand_of(offer);
+    Accept accept = launch_on({offer.id}, {}, Duration{});
+    Resources left = offer.resources;
+    while (demand && queues_[*demand].first != kNone) {
+      const Ref<DemandShape>& shape = requests_->shape_of(*demand);
+      std::optional<Resources> copy = copy_of(*shape, left, 0);
+      if (!copy) break;
+      left -= *copy;
+      // A task that needs nothing gets nothing, although its shape has something.
+      const Demand& needs = demands()[*demand];
+      const bool as_asked =
+          needs.cards == 0 && (needs.resources.empty() || *copy == needs.resources);
+      Placer::Place place{0, as_asked ? placer_.resources(*demand) : make_ref(*std::move(copy))};
+      launch(queues_[*demand].first, offer, std::move(place), accept);
+      requests_->launched(*demand);
+    }
+    if (!left.empty()) requests_->outdate();
+    left == offer.resources ? decline.offers.push_back(offer.id) : calls.accept(std::move(accept));
+  }
+  if (!decline.offers.empty()) calls.decline(std::move(decline));
+  reasons_.looked(now_);
 }
 
 void Runner::launch(std::uint32_t task, const Offer& offer, Placer::Place place, Accept& into) {
@@ -182,6 +219,8 @@ void Runner::update(const StatusUpdate& status, Time now, Calls& calls) {
     return;
   }
   if (over) {
+    // The copy of a task that the master did not launch has returned to the demand.
+    if (requests_ && task.phase == Phase::Launched) requests_->outdate();
     end(name->task, status.state);
     return settle(calls);
   }

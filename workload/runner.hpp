@@ -14,7 +14,7 @@
 // When no task waits, the runner suppresses offers, either always or only once its load is
 // exhausted. It revives when a demand begins to wait, because its earlier filters did not consider
 // that demand. Tasks that are too large for every class of agents wait separately and cause no
-// offers.
+// offers. On demand it asks for what waits instead (see Requests).
 //
 // If the master refuses the framework for good, its live tasks count as lost and no more are
 // launched. A lost task counts as ended. If it appears again after a new attempt was submitted, it
@@ -30,9 +30,8 @@
 #include "engine/scheduler/policy.hpp"
 #include "workload/agent_classes.hpp"
 #include "workload/census.hpp"
-#include "workload/demand_turns.hpp"
 #include "workload/load.hpp"
-#include "workload/placer.hpp"
+#include "workload/requests.hpp"
 #include "workload/wait_reasons.hpp"
 
 namespace meseta {
@@ -48,6 +47,7 @@ class Runner final : public SchedulerPolicy, private Submissions {
     Placer::Options placer;
     Duration kill_grace;
     std::optional<Duration> polls_every;  // Interval of additional reconciliations.
+    Text on_demand;  // The role in which it is offered on demand. Empty: all offers.
   };
 
   // `classes` and `census` must outlive the runner.
@@ -113,6 +113,7 @@ class Runner final : public SchedulerPolicy, private Submissions {
   void poll(Time now, Calls& calls);
   void settle(Calls& calls);
   void place(std::span<const Offer> offers, Calls& calls);
+  void place_copies(std::span<const Offer> offers, Calls& calls);
   void launch(std::uint32_t task, const Offer& offer, Placer::Place place, Accept& into);
   void add_live(std::uint32_t task);
   void drop_live(std::uint32_t task);
@@ -129,9 +130,10 @@ class Runner final : public SchedulerPolicy, private Submissions {
   std::vector<Queue> queues_;  // By demand.
   DemandTurns turns_;
   WaitReasons reasons_;
-  std::uint64_t waiting_ = 0;         // Number of waiting tasks, except hopeless ones.
-  std::uint64_t live_ = 0;            // Number of launched and running tasks.
-  std::uint32_t first_live_ = kNone;  // The one that was launched last.
+  std::unique_ptr<Requests> requests_;  // Null unless it is offered on demand.
+  std::uint64_t waiting_ = 0;           // Number of waiting tasks, except hopeless ones.
+  std::uint64_t live_ = 0;              // Number of launched and running tasks.
+  std::uint32_t first_live_ = kNone;    // The one that was launched last.
   std::uint32_t waits_told_ = 0;
   Time now_;  // Time of the current callback.
   bool begun_ = false;

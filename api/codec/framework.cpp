@@ -97,13 +97,7 @@ AttributePredicate predicate(const AttributeConstraint::Predicate& from) {
 OfferConstraints offer_constraints(const wire::scheduler::OfferConstraints& from) {
   OfferConstraints constraints;
   for (const auto& [role, given] : in_order(from.role_constraints())) {
-    RoleConstraints& of_role = constraints.roles.emplace_back(RoleConstraints{Text(role), {}});
-    for (const auto& group : given->groups()) {
-      ConstraintGroup& all = of_role.groups.emplace_back();
-      for (const AttributeConstraint& one : group.attribute_constraints()) {
-        all.constraints.push_back({selector(one.selector()), predicate(one.predicate())});
-      }
-    }
+    constraints.roles.push_back({Text(role), constraint_groups(*given)});
   }
   return constraints;
 }
@@ -134,17 +128,31 @@ void write_predicate(const AttributePredicate& from, AttributeConstraint::Predic
 
 }  // namespace
 
+std::vector<ConstraintGroup> constraint_groups(const WireGroups& from) {
+  std::vector<ConstraintGroup> groups;
+  for (const auto& group : from.groups()) {
+    ConstraintGroup& all = groups.emplace_back();
+    for (const AttributeConstraint& one : group.attribute_constraints()) {
+      all.constraints.push_back({selector(one.selector()), predicate(one.predicate())});
+    }
+  }
+  return groups;
+}
+
+void write(const std::vector<ConstraintGroup>& groups, WireGroups& to) {
+  for (const ConstraintGroup& group : groups) {
+    auto& all = *to.add_groups();
+    for (const auto& one : group.constraints) {
+      AttributeConstraint& added = *all.add_attribute_constraints();
+      write_selector(one.selector, *added.mutable_selector());
+      write_predicate(one.predicate, *added.mutable_predicate());
+    }
+  }
+}
+
 void write(const OfferConstraints& constraints, wire::scheduler::OfferConstraints& to) {
   for (const RoleConstraints& of_role : constraints.roles) {
-    auto& groups = (*to.mutable_role_constraints())[of_role.role.str()];
-    for (const ConstraintGroup& group : of_role.groups) {
-      auto& all = *groups.add_groups();
-      for (const auto& one : group.constraints) {
-        AttributeConstraint& added = *all.add_attribute_constraints();
-        write_selector(one.selector, *added.mutable_selector());
-        write_predicate(one.predicate, *added.mutable_predicate());
-      }
-    }
+    write(of_role.groups, (*to.mutable_role_constraints())[of_role.role.str()]);
   }
 }
 

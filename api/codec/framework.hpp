@@ -1,6 +1,8 @@
 // framework_info() reads how a framework describes itself in a subscription.
 #pragma once
 
+#include <vector>
+
 #include "engine/base/result.hpp"
 #include "engine/event/info.hpp"
 #include "mesos/v1/scheduler/scheduler.pb.h"
@@ -18,6 +20,9 @@ namespace meseta::api {
     const mesos::v1::FrameworkInfo& info,
     const mesos::v1::scheduler::OfferConstraints& constraints);
 
+using WireGroups = mesos::v1::scheduler::OfferConstraints::RoleConstraints;
+[[nodiscard]] std::vector<ConstraintGroup> constraint_groups(const WireGroups& from);
+void write(const std::vector<ConstraintGroup>& groups, WireGroups& to);
 void write(const OfferConstraints& constraints, mesos::v1::scheduler::OfferConstraints& to);
 
 }  // namespace meseta::api

@@ -36,7 +36,7 @@ struct Replayed {
 };
 
 Result<Scenario> scenario_of(const HistoryHead& head) {
-  Decoder decoder;
+  Decoder decoder(head.encoding);
   decoder.feed(head.configuration);
   Scenario scenario;
   decoder.decode(scenario);

@@ -4,36 +4,35 @@
 
 namespace meseta {
 
-bool Allocator::State::is_mixed(const Resources& resources) {
-  bool found = false;
-  for_each_listed(resources, [&](const Resource& resource) {
-    found = found || resource.reserved() || resource.revocable || resource.shared;
-  });
-  return found;
+void Allocator::State::set_total(AgentSlot slot, const Resources& total) {
+  Agent& agent = agents[slot];
+  change_total(agent.total, total);
+  agent.total = total;
+  agent.sharing = volumes.any(slot);
+  classify(slot);
 }
 
-// If all free resources are too little for an offer, then so is the part for any role.
-void Allocator::State::refresh_idle(AgentSlot slot) {
-  const Agent& agent = agents[slot];
-  candidates.set_idle(slot, agent.active && large_enough_for_somebody(counting(slot, agent.free)));
-  if (quotas.any()) pool_again(slot);
+void Allocator::State::classify(AgentSlot slot) {
+  Agent& agent = agents[slot];
+  agent.mixed = false;
+  for_each_listed(agent.total, [&](const Resource& resource) {
+    agent.mixed = agent.mixed || resource.reserved() || resource.revocable || resource.shared;
+    agent.sharing = agent.sharing || resource.shared;
+  });
+  agent.mixed ? mixed_agents.set(slot) : mixed_agents.clear(slot);
 }
 
 void Allocator::add_agent(AgentId agent, const Resources& total, Time now,
                           const AgentFacts& facts) {
   State& state = *state_;
   state.see(now);
-  CHECK(!state.agent_slots.contains(agent));
-  const AgentSlot slot = state.agents.make({.total = total,
-                                            .free = total,
-                                            .mixed = State::is_mixed(total),
-                                            .sharing = !total.shared().empty()});
-  state.agent_slots.insert(agent, slot);
+  const AgentSlot slot = state.agents.make({.free = total});
+  CHECK(state.agent_slots.insert(agent, slot));
   if (state.agent_ids.size() <= slot) state.agent_ids.resize(slot + 1);
   state.agent_ids[slot] = agent;
   state.present.set(slot);
   state.exclusions.set_agent(slot, facts, total.gpus() > Quantity{});
-  state.change_total({}, total);
+  state.set_total(slot, total);
   state.refresh_idle(slot);
   state.candidates.changed(slot, now);
   if (state.quotas.any()) state.candidates.all_changed(now);
@@ -42,7 +41,8 @@ void Allocator::add_agent(AgentId agent, const Resources& total, Time now,
 void Allocator::prefetch(AgentId agent) const {
   const AgentSlot* const slot = state_->agent_slots.find(agent);
   if (slot == nullptr) return;
-  prefetch_lines(&state_->agents[*slot], sizeof(State::Agent));
+  prefetch_lines(&state_->agents[*slot],
+                 sizeof(State::Agent) - sizeof(Quantities));  // Without `pooled`.
 }
 
 void Allocator::remove_agent(AgentId agent, Time now) {
@@ -53,6 +53,8 @@ void Allocator::remove_agent(AgentId agent, Time now) {
   CHECK(record.free == record.total && record.missing.empty() && !state.volumes.any(slot));
   state.change_total(record.total, {});
   state.candidates.set_idle(slot, false);
+  state.demands.touch(slot);
+  state.mixed_agents.clear(slot);
   if (state.quotas.any()) {
     state.pool_again(slot);
     state.candidates.all_freed(now);  // Its reservations are removed, too.
@@ -74,13 +76,10 @@ void Allocator::update_agent(AgentId agent, const Resources& total, Time now) {
   Resources held = record.total;
   held.subtract(record.free);
   held += record.missing;
-  state.change_total(record.total, total);
-  record.total = total;
+  state.set_total(slot, total);
   record.free = total;
   record.missing = Resources{};
   record.give(held);
-  record.mixed = State::is_mixed(total);
-  record.sharing = state.volumes.any(slot) || !total.shared().empty();
   state.exclusions.set_gpus(slot, total.gpus() > Quantity{});
   state.refresh_idle(slot);
   state.candidates.changed(slot, now);

@@ -1,42 +1,35 @@
 #include "engine/allocator/allocator.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "engine/allocator/state.hpp"
 
 namespace meseta {
+
+Allocator::State::State(AllocatorOptions given)
+    : options(std::move(given)),
+      order(*make_client_order(options.policy.view(), {.weights = options.weights,
+                                                       .excluded_names = options.excluded_names,
+                                                       .seed = options.seed})),
+      volumes(*order),
+      candidates(options.interval, options.batch),
+      exclusions({options.filter_gpu_resources, options.region}),
+      maintenance(options.batch) {
+  exclusions.set_whitelist(options.whitelist);
+  Quantity least = options.smallest_offers.empty() ? Quantity{1} : kQuantityMax;
+  for (const Quantities& smallest : options.smallest_offers) {
+    const Quantity cpus = std::max(smallest.get(KnownName::Cpus), Quantity{1});
+    if (Quantities{{KnownName::Cpus, cpus}}.contains(smallest)) least = std::min(least, cpus);
+  }
+  cpus_enough.add(Resource::of(KnownName::Cpus, least));
+}
 
 Allocator::Allocator(AllocatorOptions options) {
   CHECK(options.interval > Duration{} && options.interval <= hours(1));
   CHECK(!options.batch || (Duration{} <= *options.batch && *options.batch <= kAllocationBatchMax));
   state_ = std::make_unique<State>(std::move(options));
   CHECK(configure(state_->quotas, state_->options.quotas, {.forced = true}).has_value());
-}
-
-AgentSlot Allocator::State::agent_slot(AgentId agent) const {
-  const AgentSlot* const slot = agent_slots.find(agent);
-  CHECK(slot != nullptr);
-  return *slot;
-}
-
-std::uint32_t Allocator::State::framework_slot(FrameworkId framework) const {
-  const std::uint32_t* const slot = framework_slots.find(framework);
-  CHECK(slot != nullptr);
-  return *slot;
-}
-
-std::optional<ClientSlot> Allocator::State::find_client(const Framework& framework,
-                                                        const Text& role) const {
-  for (const ClientSlot client : framework.clients) {
-    if (clients[client].role == role) return client;
-  }
-  return std::nullopt;
-}
-
-ClientSlot Allocator::State::client_slot(FrameworkId framework, const Text& role) const {
-  const std::optional<ClientSlot> client = find_client(frameworks[framework_slot(framework)], role);
-  CHECK(client.has_value());
-  return *client;
 }
 
 void Allocator::set_weight(const Text& role, std::int64_t weight_milli) {
@@ -49,6 +42,7 @@ std::optional<Time> Allocator::next_run(Time now) const {
   std::optional<Time> next = state.maintenance.next();
   if (next) next = std::max(*next, now);
   if (state.active_clients.empty()) return next;
+  if (!state.demands.due.empty() && !state.candidates.none_idle()) return now;
   const auto offers = state.candidates.next(now, state.filters.next_end());
   return next && offers ? std::min(next, offers) : next ? next : offers;
 }

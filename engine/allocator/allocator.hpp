@@ -23,7 +23,8 @@
 //
 // Agents are examined in the order of their ids, so equal calls make equal grants.
 //
-// A shared volume stays free while it is in use. A run grants it once (sharing.cpp).
+// A shared volume stays free while it is in use. A run grants it once (sharing.cpp). Clients with a
+// demand are granted copies of their shapes, before the agents are examined (demand_run.cpp).
 //
 // Duties of the owner: it assigns the ids; names must be valid; sums must stay within kQuantityMax
 // (see admits()); `now` must never decrease; all resources of an agent or a framework must be given
@@ -40,12 +41,10 @@
 #include "engine/allocator/exclusion.hpp"
 #include "engine/allocator/options.hpp"
 #include "engine/allocator/subscription.hpp"
-#include "engine/base/id.hpp"
 #include "engine/base/result.hpp"
-#include "engine/base/text.hpp"
 #include "engine/base/time.hpp"
 #include "engine/constraints/agent_facts.hpp"
-#include "engine/resources/resources.hpp"
+#include "engine/demand/role_demand.hpp"
 
 namespace meseta {
 
@@ -85,12 +84,20 @@ class Allocator : public AllocatorBooks {
   void suppress(FrameworkId framework, std::span<const Text> roles);
   void revive(FrameworkId framework, std::span<const Text> roles);  // Also drops its filters.
 
+  // Replaces the demand of a role of the framework, which validate_demand() must accept. A run is
+  // due at once. It ends with the framework's deactivation. Refused if a regex is invalid.
+  Result<void> set_demand(FrameworkId framework, const RoleDemand& demand, TextMatchers& matchers);
+  // Must be called for each grant with copies, before its resources are given back or launched.
+  void settle(FrameworkId framework, const Text& role, const SettledCopies& copies);
+
   // Granted resources are offered. Then they are declined, rescinded or launched. Launched
   // resources are in use until they are released. A decline adds a filter against offers of this
   // agent that are contained in `resources`. It lasts for `refuse`: 5 s if that is absent or
   // negative, at least the interval, at most 365 days. With 0 it lasts until the next instant of
   // the grid.
   void decline(FrameworkId framework, const Text& role, AgentId agent, const Resources& resources,
+               Time now, std::optional<Duration> refuse);
+  void decline(FrameworkId framework, const Text& role, std::span<const DeclinedOffer> offers,
                Time now, std::optional<Duration> refuse);
   // The owner takes an offer back, without a filter. After rescind() other clients can get the
   // resources at once. After recall() the same client can, too.

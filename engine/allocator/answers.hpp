@@ -16,8 +16,23 @@ struct Grant {
   AgentId agent;
   Text role;
   Resources resources;
+  Text shape;                // On demand: the name of a shape,
+  std::uint32_t copies = 0;  // and how many copies of it the resources are.
 
   friend bool operator==(const Grant&, const Grant&) = default;
+};
+
+// The resources must stay in memory during the call.
+struct DeclinedOffer {
+  AgentId agent;
+  const Resources* resources = nullptr;
+};
+
+// What has become of an offer on demand.
+struct SettledCopies {
+  Text shape;
+  std::uint32_t offered = 0;
+  std::uint32_t launched = 0;  // At most `offered`.
 };
 
 // The resources that a framework uses on one agent, in all its roles and without its offers.

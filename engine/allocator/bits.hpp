@@ -22,13 +22,13 @@ class Bits {
   [[nodiscard]] bool empty() const { return count_ == 0; }
 
   void set(std::uint32_t i) {
-    cover(i / 64, i / 64 + 1);
+    if (i / 64 < begin_ || i / 64 >= end_) cover(i / 64, i / 64 + 1);
     std::uint64_t& word = words_[i / 64];
     count_ += static_cast<std::uint32_t>(~(word >> (i % 64)) & 1U);
     word |= std::uint64_t{1} << (i % 64);
   }
   void clear(std::uint32_t i) {
-    if (!test(i)) return;
+    if (empty() || !test(i)) return;
     words_[i / 64] &= ~(std::uint64_t{1} << (i % 64));
     --count_;
   }
@@ -102,7 +102,7 @@ class Bits {
     return w < words_.size() ? words_[w] : 0;
   }
   // Extends the range of used words.
-  void cover(std::uint32_t begin, std::uint32_t end) {
+  [[gnu::noinline]] void cover(std::uint32_t begin, std::uint32_t end) {
     if (end > words_.size()) words_.resize(end);
     begin_ = begin_ == end_ ? begin : std::min(begin_, begin);
     end_ = std::max(end_, end);

@@ -4,9 +4,11 @@
 // Each active client that is not blocked has a witness: an agent of which it could get an offer if
 // it came first. While the witness is valid, no search is needed. A blocked client is checked again
 // only with the agents that a run examines, as only these have changed. Agents that wait for a
-// later run do not count yet.
+// later run do not count yet. A client with a demand is blocked if none of its shapes fits
+// anywhere.
 #include <algorithm>
 
+#include "engine/allocator/demand_search.hpp"
 #include "engine/allocator/state.hpp"
 
 namespace meseta {
@@ -36,11 +38,15 @@ bool Allocator::State::find_witness(ClientSlot client) {
 }
 
 void Allocator::State::find_blocked() {
+  if (notes.blocked.empty() && !order->contested()) return;
   Bits were = notes.blocked;
   notes.blocked.clear();
   if (order->contested()) {
     active_clients.for_each([&](ClientSlot client) {
-      if (!find_witness(client)) notes.blocked.set(client);
+      const bool demanding = demands.clients.test(client);
+      const bool can =
+          demanding ? DemandSearch(*this, client).fits_somewhere() : find_witness(client);
+      if (!can) notes.blocked.set(client);
     });
   }
   were.for_each([&](ClientSlot client) {

@@ -60,8 +60,9 @@ class AllocatorBooks {
   [[nodiscard]] Stats stats() const;
 
  protected:
-  class State;    // See state.hpp.
-  class Inquiry;  // See inquiry.hpp.
+  class State;         // See state.hpp.
+  class Inquiry;       // See inquiry.hpp.
+  class DemandSearch;  // See demand_search.hpp.
 
   AllocatorBooks();
   ~AllocatorBooks();

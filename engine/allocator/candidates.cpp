@@ -12,17 +12,6 @@ Time Candidates::grid_after(Time t) const {
   return Time{(t.ns / interval_.ns + 1) * interval_.ns};
 }
 
-void Candidates::set_idle(AgentSlot agent, bool idle) {
-  if (idle) {
-    idle_.set(agent);
-  } else if (idle_.test(agent)) {
-    idle_.clear(agent);
-    ready_.clear(agent);
-    freed_.clear(agent);
-    waiting_.clear(agent);
-  }
-}
-
 void Candidates::ripen(Time now) {
   if (waiting_.empty() || now < waiting_until_) return;
   if (ready_.empty()) return std::swap(ready_, waiting_);  // Avoids counting again.

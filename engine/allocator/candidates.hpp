@@ -28,7 +28,13 @@ class Candidates {
   // The first grid instant after `t`.
   [[nodiscard]] Time grid_after(Time t) const;
 
-  void set_idle(AgentSlot agent, bool idle);
+  void set_idle(AgentSlot agent, bool idle) {
+    if (idle) return idle_.set(agent);
+    idle_.clear(agent);
+    ready_.clear(agent);
+    freed_.clear(agent);
+    waiting_.clear(agent);
+  }
   [[nodiscard]] bool idle(AgentSlot agent) const { return idle_.test(agent); }
   [[nodiscard]] bool none_idle() const { return idle_.empty(); }
 
@@ -45,6 +51,9 @@ class Candidates {
   void for_each_idle(Visit&& visit) const {
     idle_.for_each(visit);
   }
+
+  // Whether an agent waits for a later run.
+  [[nodiscard]] bool any_later() const { return !freed_.empty() || !waiting_.empty(); }
 
   // These report changes on an agent. They have no effect unless it is idle.
   void ready(AgentSlot agent);

@@ -69,7 +69,7 @@ void Allocator::convert(FrameworkId framework, const Text& role, AgentId agent,
   CHECK(record.total.contains(record.free.non_shared() + once(from)));
   record.total -= once(from);
   record.total += to;
-  record.mixed = State::is_mixed(record.total);
+  state.classify(slot);
   state.quotas.discharge(client.quota, from.ordinary());
   state.count_reserved(from, false);
   state.count_reserved(to, true);

@@ -30,14 +30,16 @@ void Allocator::State::count_reserved(const Resources& total, bool there) {
 }
 
 void Allocator::State::change_total(const Resources& before, const Resources& after) {
-  const Quantities gone = before.scalars();
+  if (!before.empty()) {
+    const Quantities gone = before.scalars();
+    totals -= gone;
+    capacity -= lasting(before, gone);
+    count_reserved(before, false);
+  }
   const Quantities come = after.scalars();
-  totals -= gone;
   totals += come;
-  capacity -= lasting(before, gone);
   capacity += lasting(after, come);
   order->set_totals(totals);
-  count_reserved(before, false);
   count_reserved(after, true);
 }
 

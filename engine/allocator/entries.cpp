@@ -1,7 +1,5 @@
 #include "engine/allocator/entries.hpp"
 
-#include "engine/base/check.hpp"
-
 namespace meseta {
 
 void AgentEntry::give(const Resources& resources) {
@@ -12,16 +10,11 @@ void AgentEntry::give(const Resources& resources) {
   missing += beyond;
 }
 
-void AgentEntry::take_back(const Resources& resources) {
-  if (missing.empty()) {
-    free += resources;
-  } else {
-    Resources left = resources;
-    left.subtract_saturating(missing);
-    missing.subtract_saturating(resources);
-    free += left;
-  }
-  CHECK(total.contains(free));
+void AgentEntry::take_back_missing(const Resources& resources) {
+  Resources left = resources;
+  left.subtract_saturating(missing);
+  missing.subtract_saturating(resources);
+  free += left;
 }
 
 }  // namespace meseta

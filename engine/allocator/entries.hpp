@@ -9,6 +9,7 @@
 #include "engine/allocator/filters.hpp"
 #include "engine/allocator/quotas.hpp"
 #include "engine/allocator/taker.hpp"
+#include "engine/base/check.hpp"
 #include "engine/base/id.hpp"
 #include "engine/base/slots.hpp"
 #include "engine/base/text.hpp"
@@ -19,19 +20,29 @@
 namespace meseta {
 
 struct AgentEntry {
-  Resources total;
-  Resources free;     // The part of the total that is neither offered nor in use.
-  Resources missing;  // Resources in use that a smaller new total no longer has.
+  Resources free;  // The part of the total that is neither offered nor in use.
   bool active = true;
   // A part of the total is reserved or revocable, so offers depend on the client.
   bool mixed = false;
   bool sharing = false;  // It has or had shared volumes, which stay free while they are in use.
-  Quantities pooled;     // Its part of State::pool.
+  Resources total;
+  Resources missing;  // Resources in use that a smaller new total no longer has.
+  Quantities pooled;  // Its part of State::pool.
 
   // Resources are offered or in use from now on. They need not be free.
   void give(const Resources& resources);
   // Resources are given back. They are first subtracted from `missing`.
-  void take_back(const Resources& resources);
+  void take_back(const Resources& resources) {
+    if (!missing.empty()) {
+      take_back_missing(resources);
+    } else if (free.empty()) {
+      free = resources;
+    } else {
+      free += resources;
+    }
+    CHECK(total.contains(free));
+  }
+  void take_back_missing(const Resources& resources);
 };
 
 struct ClientEntry {
@@ -56,6 +67,19 @@ struct FrameworkEntry {
 struct Holder {
   ClientSlot client = kNoSlot;
   AgentSlot agent = kNoSlot;
+};
+
+// A client with a demand that wants an agent. Only clients before it can take the agent.
+struct Rival {
+  ClientSlot client = kNoSlot;
+  bool owed = false;  // Its copies help to satisfy a guarantee.
+};
+
+// The amounts of offers, as the order of clients and as quotas count them.
+struct OfferSums {
+  Quantities scalars;
+  Quantities ordinary;  // Only of the offers in which they differ from the scalars.
+  Quantities special;   // The scalars of these offers.
 };
 
 // The free resources of an agent that clients with this role and these capabilities can use.

@@ -26,7 +26,8 @@
 //
 // Changes are noted, and refresh() updates the order. A few nodes are moved by binary search, for
 // many the list is sorted. New totals change all shares, but rarely the order. So siblings are
-// compared again only when the order of their parent is needed.
+// compared again only when the order of their parent is needed. If only the first of them is, as
+// when agents join one by one, it is found in one pass that computes hardly any share.
 #pragma once
 
 #include <cstdint>
@@ -107,6 +108,8 @@ class FairOrder final : public ClientOrder {
   void list_by_name(Node& parent) const;
   void sort(Node& parent);
   const std::vector<Index>& order_of(Index parent);
+  Index least_child(const Node& parent, const Bits& eligible);
+  ClientSlot first_below(Index index, const Bits& eligible);
   template <class Accept>
   ClientSlot walk(Index index, Accept&& accept);
   ClientSlot first_taken(const Bits& eligible, Taker take) override;

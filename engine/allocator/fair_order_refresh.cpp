@@ -1,7 +1,10 @@
 #include <algorithm>
 #include <array>
 #include <cstddef>
+#include <optional>
 #include <span>
+#include <tuple>
+#include <utility>
 
 #include "engine/allocator/fair_order.hpp"
 
@@ -14,6 +17,9 @@ constexpr std::uint32_t kMovingMax = 8;
 
 // With fewer eligible clients the first is found by comparing them.
 constexpr std::uint32_t kFewEligible = 8;
+
+// If the first child is needed more often for the same totals, the children are sorted.
+constexpr std::uint32_t kScansMax = 4;
 
 }  // namespace
 
@@ -125,8 +131,54 @@ bool FairOrder::precedes(Index a, Index b) {
     a = nodes_[a].parent;
     b = nodes_[b].parent;
   }
-  order_of(nodes_[a].parent);  // Computes their shares.
-  return before(a, b);
+  if (settled(nodes_[nodes_[a].parent])) return before(a, b);
+  update_parts();
+  return update_key(a) < update_key(b);
+}
+
+// The first of the children that may have an eligible client. A child that has more than the best
+// so far of that one's dominant resource has a larger share, which then need not be computed.
+FairOrder::Index FairOrder::least_child(const Node& parent, const Bits& eligible) {
+  update_parts();
+  Index best = kNoSlot;
+  std::optional<KnownName> dominant;
+  for (const Index i : parent.order) {
+    const Key& key = keys_[i];
+    if (dominant && key.share.weight_milli == keys_[best].share.weight_milli) {
+      const Key& first = keys_[best];
+      const std::int64_t part = held_[i].get(*dominant).milli;
+      if (part > first.share.part) continue;
+      const bool loses_tie = std::tie(first.granted, first.rank) < std::tie(key.granted, key.rank);
+      if (part == first.share.part && loses_tie) continue;
+    }
+    if (key.sole != kNoSlot && !eligible.test(key.sole)) continue;
+    update_key(i);
+    if (best != kNoSlot && !before(i, best)) continue;
+    best = i;
+    dominant = parts_.name_of(key.share, held_[i]);
+  }
+  return best;
+}
+
+ClientSlot FairOrder::first_below(Index index, const Bits& eligible) {
+  const auto first_in = [&](Index child) {
+    const ClientSlot client = keys_[child].sole;
+    if (client == kNoSlot) return first_below(child, eligible);
+    return eligible.test(client) ? client : kNoSlot;
+  };
+  Node& parent = nodes_[index];
+  if (!settled(parent) && parent.order.size() > 1) {
+    if (std::exchange(parent.scanned_for, totals_set_) != totals_set_) parent.scans = 0;
+    if (++parent.scans <= kScansMax) {
+      const Index child = least_child(parent, eligible);
+      if (child == kNoSlot) return kNoSlot;
+      if (const ClientSlot client = first_in(child); client != kNoSlot) return client;
+    }
+  }
+  for (const Index child : order_of(index)) {
+    if (const ClientSlot client = first_in(child); client != kNoSlot) return client;
+  }
+  return kNoSlot;
 }
 
 // The first client below the node that is accepted.
@@ -145,9 +197,7 @@ ClientSlot FairOrder::walk(Index index, Accept&& accept) {
 }
 
 ClientSlot FairOrder::first_of(const Bits& eligible) {
-  if (eligible.count() > kFewEligible) {
-    return walk(kRoot, [&](ClientSlot client) { return eligible.test(client); });
-  }
+  if (eligible.count() > kFewEligible) return first_below(kRoot, eligible);
   ClientSlot first = kNoSlot;
   eligible.for_each([&](ClientSlot client) {
     if (first == kNoSlot || precedes(leaves_[client], leaves_[first])) first = client;
@@ -173,10 +223,13 @@ ClientSlot FairOrder::first_taken_of_few(const Bits& eligible, Taker take) {
 ClientSlot FairOrder::first_taken(const Bits& eligible, Taker take) {
   std::uint32_t left = eligible.count();
   if (left <= kFewEligible) return first_taken_of_few(eligible, take);
+  const ClientSlot first = first_below(kRoot, eligible);
+  if (take(first)) return first;
+  --left;
   ClientSlot taken = kNoSlot;
   // Also stops at the last eligible client.
   walk(kRoot, [&](ClientSlot client) {
-    if (!eligible.test(client)) return false;
+    if (client == first || !eligible.test(client)) return false;
     if (take(client)) taken = client;
     return taken != kNoSlot || --left == 0;
   });

@@ -32,9 +32,9 @@ const Resources& Filters::add(ClientSlot client, AgentSlot agent, const Resource
   const Index index = enlist(client, end);
   Filter& filter = filters_[index];
   filter.agent = agent;
-  filter.refused = refusals_.acquire(refused);
   ++count_;
   Agent& record = agents_[agent];
+  filter.refused = record.latest = refusals_.acquire(refused, record.latest);
   if (!record.crowded && record.listed == kListedMax) gather(record);
   if (!record.crowded) {
     filter.next = std::exchange(record.first, index);
@@ -196,11 +196,6 @@ bool Filters::refuses(ClientSlot client, AgentSlot agent, const Resources& offer
 
 bool Filters::any_of(ClientSlot client, AgentSlot agent) const {
   return any_such(agent, [&](ClientSlot other, Index) { return other == client; });
-}
-
-std::optional<Time> Filters::next_end() const {
-  if (turns_.empty()) return std::nullopt;
-  return ends_[turns_.front()];
 }
 
 void Filters::push_turn(Index index) {

@@ -17,7 +17,7 @@
 //     heap     12:00             12:07 12:05
 //
 // A filter takes 36 bytes, a leader 4 more, and a filter in a crowd 8 more. A crowd takes 120 bytes
-// and a bit for each client. Equal refused resources are stored once. An agent takes 8 bytes, a
+// and a bit for each client. Equal refused resources are stored once. An agent takes 12 bytes, a
 // client 4.
 #pragma once
 
@@ -67,6 +67,9 @@ class Filters {
   // Whether the client has refused exactly this offer.
   [[nodiscard]] bool refuses(ClientSlot client, AgentSlot agent, const Resources& offer) const;
   [[nodiscard]] bool any_of(ClientSlot client, AgentSlot agent) const;
+  [[nodiscard]] bool any_of(ClientSlot client) const {
+    return client < newest_.size() && newest_[client] != kNone;
+  }
   // Calls `visit(client, refused, end)` for each filter of the agent.
   template <class Visit>
   void for_each(AgentSlot agent, Visit&& visit) const;
@@ -97,7 +100,8 @@ class Filters {
     Resources known_for;  // The free resources for which `refusing` was computed.
   };
   struct Agent {
-    Index first = kNone;  // The first filter of its list, or the number of its crowd.
+    Index first = kNone;          // The first filter of its list, or the number of its crowd.
+    Refusals::Number latest = 0;  // What was refused last, which is often refused again.
     bool crowded = false;
     bool known = false;  // The cached answer of its crowd is valid.
     std::uint8_t listed = 0;

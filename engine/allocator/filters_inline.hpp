@@ -5,6 +5,11 @@
 
 namespace meseta {
 
+inline std::optional<Time> Filters::next_end() const {
+  if (turns_.empty()) return std::nullopt;
+  return ends_[turns_.front()];
+}
+
 template <class Ended>
 void Filters::expire(Time now, Ended&& ended) {
   while (!turns_.empty() && ends_[turns_.front()] < now) {

@@ -24,21 +24,34 @@ ClientSlot Allocator::State::client_made(std::uint32_t framework, const Text& ro
 
 bool Allocator::State::refresh_client(ClientSlot slot) {
   const Client& client = clients[slot];
-  const bool active =
-      frameworks[client.framework].active && client.subscribed && !client.suppressed;
+  const bool served = frameworks[client.framework].active && client.subscribed;
+  if (!served && demands.clients.test(slot)) {
+    demands.of(slot).clear();
+    demands.clients.clear(slot);
+  }
+  const bool demanding = demands.clients.test(slot);
+  const bool active = served && !client.suppressed && (!demanding || demands.of(slot).wants());
+  active && !demanding ? open_clients.set(slot) : open_clients.clear(slot);
+  if (active && demanding) {
+    demands.hungry.set(slot);
+  } else {
+    demands.hungry.clear(slot);
+    demands.due.clear(slot);
+  }
   if (active == active_clients.test(slot)) return false;
   order->set_active(slot, active);
-  if (active) {
-    active_clients.set(slot);
-  } else {
-    active_clients.clear(slot);
-  }
+  active ? active_clients.set(slot) : active_clients.clear(slot);
   return active;
 }
 
 // Makes a run due for a client that wants offers from now on. A client at its limit can only get
 // reserved resources, so other agents are not examined earlier because of it.
 void Allocator::State::wake(ClientSlot client) {
+  if (demands.hungry.test(client)) {
+    ClientDemand& demand = demands.of(client);
+    for (ShapeEntry& shape : demand.shapes()) demand.loosen(shape);
+    return demands.due.set(client);
+  }
   if (candidates.none_idle()) return;
   if (!cuts() || within_reach(client, most(client))) return candidates.all();
   candidates.for_each_idle([&](AgentSlot agent) {
@@ -64,7 +77,7 @@ void Allocator::add_framework(const Subscription& subscription) {
   State& state = *state_;
   const std::uint32_t slot = state.frameworks.make(
       {.id = subscription.framework, .name = subscription.name, .active = subscription.active});
-  CHECK(state.framework_slots.insert(subscription.framework, slot).second);
+  CHECK(state.framework_slots.insert(subscription.framework, slot));
   state.subscribe(slot, subscription);
 }
 
@@ -81,6 +94,7 @@ void Allocator::remove_framework(FrameworkId framework) {
     state.filters.drop_client(client);
     state.turns.drop_client(client);
     state.exclusions.drop_client(client);
+    state.demands.drop_client(client);
     state.notes.blocked.clear(client);
     state.set_smallest(client, std::nullopt);
     state.order->remove(client);

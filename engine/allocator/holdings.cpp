@@ -7,20 +7,36 @@ namespace meseta {
 
 using Part = SharedVolumes::Part;
 
+constexpr std::size_t kDeclinesAhead = 4;
+
+// The part of giving an offer back that concerns the agent. discharge() must follow.
+void Allocator::State::free_offer(const Holder& holder, const Resources& resources,
+                                  OfferSums& sums) {
+  Agent& agent = agents[holder.agent];
+  const Resources& taken = unshared(holder.agent, resources);
+  taken.add_scalars_to(sums.scalars);
+  if (!resources.simple()) {
+    taken.add_scalars_to(sums.special);
+    sums.ordinary += resources.ordinary();
+  }
+  agent.take_back(taken);
+  if (agent.sharing) volumes.take(holder.client, holder.agent, resources, Part::Offered);
+  refresh_idle(holder.agent);
+}
+
+void Allocator::State::discharge(ClientSlot client, const OfferSums& sums) {
+  CHECK(clients[client].offered.contains(sums.scalars));
+  clients[client].offered -= sums.scalars;
+  order->discharge(client, sums.scalars);
+  quotas.discharge(clients[client].quota, sums.scalars - sums.special + sums.ordinary);
+}
+
 Holder Allocator::State::take_offer_back(FrameworkId framework, const Text& role, AgentId agent,
                                          const Resources& resources) {
   const Holder holder{client_slot(framework, role), agent_slot(agent)};
-  const Resources& taken = unshared(holder.agent, resources);
-  const Quantities scalars = taken.scalars();
-  CHECK(clients[holder.client].offered.contains(scalars));
-  clients[holder.client].offered -= scalars;
-  order->discharge(holder.client, scalars);
-  quotas.discharge(clients[holder.client].quota, resources.ordinary());
-  agents[holder.agent].take_back(taken);
-  if (agents[holder.agent].sharing) {
-    volumes.take(holder.client, holder.agent, resources, Part::Offered);
-  }
-  refresh_idle(holder.agent);
+  OfferSums sums;
+  free_offer(holder, resources, sums);
+  discharge(holder.client, sums);
   return holder;
 }
 
@@ -29,7 +45,7 @@ void Allocator::State::refuse_offer(ClientSlot client, AgentSlot agent, const Re
   Agent& record = agents[agent];
   const Resources& refused = filters.add(client, agent, resources, end, record.free, !record.mixed);
   // Equal refused resources are stored once, so this comparison rarely reads their lists.
-  if (record.free == resources) record.free = refused;
+  if (!resources.simple() && record.free == resources) record.free = refused;
 }
 
 // With quotas released resources of one agent can allow offers of other agents.
@@ -53,14 +69,34 @@ Time Allocator::State::end_of_refusal(Time now, std::optional<Duration> refuse) 
 void Allocator::decline(FrameworkId framework, const Text& role, AgentId agent,
                         const Resources& resources, Time now, std::optional<Duration> refuse) {
   if (resources.empty()) return;
+  const DeclinedOffer offer{agent, &resources};
+  decline(framework, role, {&offer, 1}, now, refuse);
+}
+
+void Allocator::decline(FrameworkId framework, const Text& role,
+                        std::span<const DeclinedOffer> offers, Time now,
+                        std::optional<Duration> refuse) {
   State& state = *state_;
   state.see(now);
-  const auto [client, slot] = state.take_offer_back(framework, role, agent, resources);
-  state.refuse_offer(client, slot, resources, state.end_of_refusal(now, refuse));
-  if (state.quotas.any()) return state.candidates.all_from(state.candidates.grid_after(now), now);
-  // If all clients have refused the resources now, nothing has changed.
-  if (!state.agents[slot].mixed && state.everybody_refuses(slot)) return;
-  state.candidates.from(slot, state.candidates.grid_after(now), now);
+  const ClientSlot client = state.client_slot(framework, role);
+  const Time end = state.end_of_refusal(now, refuse);
+  const Time grid = state.turns.end();
+  const bool alone = state.active_clients.count() == (state.open_clients.test(client) ? 1 : 0);
+  OfferSums sums;
+  for (std::size_t i = 0; i < offers.size(); ++i) {
+    if (i + kDeclinesAhead < offers.size()) prefetch(offers[i + kDeclinesAhead].agent);
+    const auto& [agent, resources] = offers[i];
+    const AgentSlot slot = state.agent_slot(agent);
+    const bool all = state.agents[slot].free.empty();
+    state.free_offer({client, slot}, *resources, sums);
+    state.refuse_offer(client, slot, *resources, end);
+    if (state.quotas.any()) continue;
+    // If all clients have refused the resources now, nothing has changed.
+    if (!state.agents[slot].mixed && ((alone && all) || state.everybody_refuses(slot))) continue;
+    state.candidates.from(slot, grid, now);
+  }
+  state.discharge(client, sums);
+  if (state.quotas.any()) state.candidates.all_from(grid, now);
 }
 
 void Allocator::rescind(FrameworkId framework, const Text& role, AgentId agent,
@@ -106,8 +142,10 @@ void Allocator::release(FrameworkId framework, const Text& role, AgentId agent,
   const AgentSlot slot = state.agent_slot(agent);
   const ClientSlot client = state.client_slot(framework, role);
   const Resources& taken = state.unshared(slot, resources);
-  state.order->discharge(client, taken.scalars());
-  state.quotas.discharge(state.clients[client].quota, resources.ordinary());
+  const Quantities scalars = taken.scalars();
+  state.order->discharge(client, scalars);
+  state.quotas.discharge(state.clients[client].quota,
+                         resources.simple() ? scalars : resources.ordinary());
   state.agents[slot].take_back(taken);
   if (state.agents[slot].sharing) state.volumes.take(client, slot, resources, Part::Used);
   if (state.maintenance.planned(slot)) {

@@ -100,6 +100,9 @@ ClientDiagnosis Allocator::Inquiry::about(ClientSlot slot) {
   ClientDiagnosis why{.framework = framework.id, .role = client.role};
   if (!framework.active) why.own.push_back(OfferObstacle::NotConnected);
   if (client.suppressed) why.own.push_back(OfferObstacle::Suppressed);
+  why.on_demand = state_.demands.clients.test(slot);
+  if (why.on_demand && !state_.demands.of(slot).wants())
+    why.own.push_back(OfferObstacle::DemandMet);
   if (!why.own.empty()) return why;
   why.at_limit = at_limit({slot, now_, question_.demand});
   why.paused = state_.paused;

@@ -47,6 +47,8 @@ class AllocatorBooks::Inquiry {
 
   // inquiry_obstacles.cpp: all obstacles but time and other clients.
   Found look(const Ask& ask, AgentSlot agent);
+  Found look_for_shapes(Ask ask, AgentSlot slot);
+  Found look_for(const ShapeEntry& shape, const Ask& ask, AgentSlot slot);
   [[nodiscard]] bool enough(const Ask& ask, const Resources& offer) const;
   [[nodiscard]] ObstacleDetails less(const Ask& ask, OfferObstacle kind,
                                      const Resources& there) const;

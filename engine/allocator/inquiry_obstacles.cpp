@@ -1,7 +1,9 @@
 // Finds the first obstacle between a client and an agent, in the order of the checks of a run.
 #include <algorithm>
 
+#include "engine/allocator/demand_search.hpp"
 #include "engine/allocator/inquiry.hpp"
+#include "engine/demand/copy.hpp"
 
 namespace meseta {
 
@@ -42,7 +44,8 @@ Capabilities without(Capabilities needed, const Capabilities& known) {
 }  // namespace
 
 bool Allocator::Inquiry::enough(const Ask& ask, const Resources& offer) const {
-  return state_.large_enough(offer, ask.client) && offer.contains(ask.demand);
+  const bool demanding = state_.demands.clients.test(ask.client);
+  return (demanding || state_.large_enough(offer, ask.client)) && offer.contains(ask.demand);
 }
 
 ObstacleDetails Allocator::Inquiry::less(const Ask& ask, OfferObstacle kind,
@@ -127,12 +130,52 @@ std::optional<ObstacleDetails> Allocator::Inquiry::cut_down(const Ask& ask, Agen
   return std::nullopt;
 }
 
+Allocator::Inquiry::Found Allocator::Inquiry::look_for(const ShapeEntry& shape, const Ask& ask,
+                                                       AgentSlot slot) {
+  const Text& role = state_.clients[ask.client].role;
+  if (shape.constraints && shape.constraints->excludes(role, state_.exclusions.facts(slot))) {
+    return {{.kind = OfferObstacle::Constraints}, {}};
+  }
+  Resources usable;
+  if (auto found = too_little(ask, slot, usable)) return {*std::move(found), {}};
+  // The amounts are there, but not the cards, ports or disks.
+  if (!state_.candidates.idle(slot) || !copy_of(*shape.shape, usable, 0)) {
+    return {less(ask, OfferObstacle::TooLittleFree, usable), {}};
+  }
+  DemandSearch search(state_, ask.client);
+  DemandSearch::Offer offer = search.on(slot, shape);
+  if (offer.copies == 0) {
+    return {cut_down(ask, slot, usable).value_or(less(ask, OfferObstacle::Limit, usable)), {}};
+  }
+  if (const auto until = search.refused_until(offer, ask.at)) {
+    return {{.kind = OfferObstacle::Refused, .when = until}, {}};
+  }
+  const std::optional<Time> next = state_.turns.next(ask.client, slot, state_.agents[slot].free);
+  if (ask.turns && next && *next > ask.at) {
+    return {{.kind = OfferObstacle::RecentlyOffered, .when = *next - Duration{1}}, {}};
+  }
+  return {{}, std::move(offer.resources)};
+}
+
+// The obstacle of the shape that gets furthest.
+Allocator::Inquiry::Found Allocator::Inquiry::look_for_shapes(Ask ask, AgentSlot slot) {
+  Found best{{.kind = OfferObstacle::Constraints}, {}};
+  for (const ShapeEntry& shape : state_.demands.of(ask.client).shapes()) {
+    if (shape.wanted() == 0 || best.obstacle.kind == OfferObstacle::None) continue;
+    ask.demand = quantities_of(*shape.shape);
+    Found found = look_for(shape, ask, slot);
+    if (found.obstacle.kind > best.obstacle.kind) best = std::move(found);
+  }
+  return best;
+}
+
 Allocator::Inquiry::Found Allocator::Inquiry::look(const Ask& ask, AgentSlot slot) {
   const AgentEntry& agent = state_.agents[slot];
   if (!agent.active) return {{.kind = OfferObstacle::Deactivated}, {}};
   if (const auto excluded = state_.exclusions.why(ask.client, slot)) {
     return {{.kind = obstacle_of(*excluded)}, {}};
   }
+  if (state_.demands.clients.test(ask.client)) return look_for_shapes(ask, slot);
   Resources offer;
   if (auto found = too_little(ask, slot, offer)) return {*std::move(found), {}};
   if (auto found = had(ask, slot, offer)) return {*std::move(found), {}};

@@ -23,7 +23,7 @@ std::optional<Time> Allocator::Inquiry::due(AgentSlot slot) const {
 // agent is examined at the next instant of the grid after the obstacle's end, or earlier with a
 // batch.
 std::optional<Time> Allocator::Inquiry::opens(Ask ask, AgentSlot slot, ObstacleDetails found) {
-  const std::optional<Time> look_at = due(slot);
+  const std::optional<Time> look_at = state_.demands.due.test(ask.client) ? now_ : due(slot);
   std::optional<Time> then = look_at;
   while (found.kind == OfferObstacle::Refused || found.kind == OfferObstacle::RecentlyOffered) {
     then = state_.candidates.grid_after(*found.when);
@@ -43,6 +43,11 @@ bool Allocator::Inquiry::could_have(ClientSlot client, AgentSlot slot) {
 
 // If the client was blocked at the last check, only changed agents must be checked again.
 bool Allocator::Inquiry::blocked(ClientSlot client) {
+  if (state_.demands.clients.test(client)) {
+    return state_.candidates.first_idle([&](AgentSlot slot) {
+      return look({client, now_, {}, false}, slot).obstacle.kind == OfferObstacle::None;
+    }) == kNoSlot;
+  }
   const bool was = state_.order->blocked(client);
   const std::vector<AgentSlot>& witnesses = state_.notes.witnesses;
   if (!was && client < witnesses.size() && witnesses[client] != kNoSlot &&
@@ -78,6 +83,7 @@ ClientSlot Allocator::Inquiry::first(AgentSlot slot) {
   // The set of refusing clients is valid unless some filters have expired.
   state_.notes.role_offers.clear();
   Bits takers = some_ended_ ? state_.active_clients : state_.eligible(slot);
+  takers |= state_.demands.hungry;
   Bits owed = takers;
   owed &= owed_;
   const ClientSlot client = state_.order->first_where(owed, [&](ClientSlot c) {

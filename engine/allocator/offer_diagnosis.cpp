@@ -9,7 +9,7 @@ namespace meseta {
 
 namespace {
 
-constexpr std::array<std::string_view, 22> kObstacles{
+constexpr std::array<std::string_view, 23> kObstacles{
     "not connected",      "not subscribed",     "suppressed",
     "deactivated",        "not whitelisted",    "GPU agent",
     "remote region",      "offer constraints",  "agent too small",
@@ -17,7 +17,7 @@ constexpr std::array<std::string_view, 22> kObstacles{
     "missing capability", "refused before",     "recently offered",
     "quota limit",        "maximum offer size", "held for quota guarantees",
     "waiting for a run",  "other client first", "random order",
-    "next in order"};
+    "next in order",      "demand is met"};
 
 // Text such as `1.5s`.
 std::string seconds_of(Duration span) {

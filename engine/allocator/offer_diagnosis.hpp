@@ -18,15 +18,13 @@
 #include <vector>
 
 #include "engine/base/id.hpp"
-#include "engine/base/text.hpp"
 #include "engine/base/time.hpp"
 #include "engine/resources/capabilities.hpp"
-#include "engine/resources/quantities.hpp"
 #include "engine/resources/resources.hpp"
 
 namespace meseta {
 
-// "Wanted" is the demand of the query, if it has one, and the smallest offer.
+// "Wanted" is the client's shapes if it has any, else the query's demand and the smallest offer.
 enum class OfferObstacle : std::uint8_t {
   // Obstacles of the client. Agents are not examined then.
   NotConnected,
@@ -56,6 +54,7 @@ enum class OfferObstacle : std::uint8_t {
   OthersFirst,  // A run now would offer the agent to another client first.
   RandomOrder,  // A run now might offer the agent to another client first.
   None,         // A run now would offer the agent to this client first.
+  DemandMet,    // Of the client, like the first three: its demand wants no more copies.
   HadAPart [[deprecated("use RecentlyOffered")]] = RecentlyOffered,
   GreatestOffer [[deprecated("use MaxOffer")]] = MaxOffer,
   ByLot [[deprecated("use RandomOrder")]] = RandomOrder
@@ -113,6 +112,7 @@ struct ClientDiagnosis {
   std::vector<ObstacleSummary> reasons;  // In the order of obstacles.
   bool paused = false;                   // The allocator makes no runs at present.
   std::optional<Time> next;  // The next run that could offer it something, as things are.
+  bool on_demand = false;
 };
 
 struct OfferDiagnosisQuery {

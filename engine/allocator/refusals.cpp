@@ -87,8 +87,7 @@ Refusals::Number Refusals::make(const Resources& resources, std::uint64_t hash) 
   return number;
 }
 
-void Refusals::release(Number number) {
-  if (--refusals_[number].users > 0) return;
+void Refusals::forget(Number number) {
   const std::uint64_t hash = refusals_[number].hash;
   Number* link = by_hash_.find(hash);
   if (*link == number && refusals_[number].next == kNone) {

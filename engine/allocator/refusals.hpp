@@ -18,7 +18,18 @@ class Refusals {
 
   // Returns the number of these resources, and counts one more user.
   Number acquire(const Resources& resources);
-  void release(Number number);
+  // The same if `guess` is probably that number.
+  Number acquire(const Resources& resources, Number guess) {
+    if (guess >= refusals_.size() || refusals_[guess].users == 0 ||
+        refusals_[guess].resources != resources) {
+      return acquire(resources);
+    }
+    ++refusals_[guess].users;
+    return guess;
+  }
+  void release(Number number) {
+    if (--refusals_[number].users == 0) forget(number);
+  }
   [[nodiscard]] const Resources& operator[](Number number) const {
     return refusals_[number].resources;
   }
@@ -47,6 +58,7 @@ class Refusals {
   };
 
   Number make(const Resources& resources, std::uint64_t hash);
+  void forget(Number number);
 
   std::vector<Refusal> refusals_;
   Lookup<std::uint64_t, Number> by_hash_;  // The first of each hash.

@@ -3,6 +3,7 @@
 #include <span>
 
 #include "engine/allocator/state.hpp"
+#include "engine/base/prefetch.hpp"
 
 namespace meseta {
 
@@ -12,9 +13,7 @@ constexpr std::size_t kAhead = 4;
 
 }  // namespace
 
-void Allocator::State::see(Time now) {
-  CHECK(seen <= now);
-  seen = now;
+void Allocator::State::expire(Time now) {
   turns.see(now, candidates.grid_after(now));
   filters.expire(now, [&](AgentSlot agent, Time end) {
     candidates.from(agent, candidates.grid_after(end), now);
@@ -23,7 +22,7 @@ void Allocator::State::see(Time now) {
 
 // The eligible clients without a filter against their offer of this agent.
 const Bits& Allocator::State::eligible(AgentSlot slot) {
-  const Bits& wanted = exclusions.none() ? active_clients : not_excluded(slot);
+  const Bits& wanted = exclusions.none() ? open_clients : not_excluded(slot);
   if (!filters.any(slot)) return wanted;
   struct Answer {
     const Resources& resources;
@@ -44,7 +43,7 @@ const Bits& Allocator::State::eligible(AgentSlot slot) {
 }
 
 bool Allocator::State::everybody_refuses(AgentSlot slot) {
-  return candidates.idle(slot) && eligible(slot).empty();
+  return candidates.idle(slot) && demands.hungry.empty() && eligible(slot).empty();
 }
 
 void Allocator::State::grant(ClientSlot client, AgentSlot slot, Resources offer,
@@ -53,7 +52,7 @@ void Allocator::State::grant(ClientSlot client, AgentSlot slot, Resources offer,
   order->grant(client, scalars);
   if (agents[slot].sharing) volumes.add(client, slot, offer, SharedVolumes::Part::Offered);
   Client& record = clients[client];
-  quotas.charge(record.quota, offer.ordinary());
+  quotas.charge(record.quota, offer.simple() ? scalars : offer.ordinary());
   record.offered += scalars;
   grants.push_back(
       {frameworks[record.framework].id, agent_ids[slot], record.role, std::move(offer)});
@@ -68,7 +67,7 @@ bool Allocator::State::grant_next(AgentSlot slot, std::vector<Grant>& grants) {
   if (takers.empty()) return false;
   order->refresh();
   if (agent.mixed || cuts() || !particular.empty() || turns.any(slot)) {
-    return grant_part(slot, takers, grants);
+    return grant_part(slot, takers, {}, grants);
   }
   const ClientSlot client = order->first_of(takers);
   if (client == kNoSlot) return false;
@@ -77,7 +76,8 @@ bool Allocator::State::grant_next(AgentSlot slot, std::vector<Grant>& grants) {
 }
 
 // Clients with unsatisfied guarantees come first.
-bool Allocator::State::grant_part(AgentSlot slot, const Bits& takers, std::vector<Grant>& grants) {
+bool Allocator::State::grant_part(AgentSlot slot, const Bits& takers, Rival rival,
+                                  std::vector<Grant>& grants) {
   Agent& agent = agents[slot];
   notes.takers = takers;
   turns.for_each(slot, agent.free, [&](ClientSlot client) { notes.takers.clear(client); });
@@ -87,20 +87,68 @@ bool Allocator::State::grant_part(AgentSlot slot, const Bits& takers, std::vecto
   if (!notes.unsatisfied.empty()) {
     notes.owed_takers = notes.takers;
     notes.owed_takers &= notes.unsatisfied;
-    client = order->first_where(
-        notes.owed_takers, [&](ClientSlot c) { return (part = owed_offer(slot, c)).has_value(); });
+    if (rival.owed) notes.owed_takers.set(rival.client);
+    client = order->first_where(notes.owed_takers, [&](ClientSlot c) {
+      return c == rival.client || (part = owed_offer(slot, c)).has_value();
+    });
   }
   if (client == kNoSlot) {
-    client = order->first_where(notes.takers,
-                                [&](ClientSlot c) { return (part = offer(slot, c)).has_value(); });
+    if (rival.client != kNoSlot) notes.takers.set(rival.client);
+    client = order->first_where(notes.takers, [&](ClientSlot c) {
+      return c == rival.client || (part = offer(slot, c)).has_value();
+    });
   }
-  if (client == kNoSlot) return false;
+  if (client == kNoSlot || client == rival.client) return false;
   const bool all = agent.mixed ? part == role_offer(agent, client).resources : part == agent.free;
   agent.free -= *part;
   if (agent.sharing) notes.offered_volumes += part->shared();
   if (!all) turns.add(client, slot, agent.free + notes.offered_volumes);
   grant(client, slot, *std::move(part), grants);
   return true;
+}
+
+void Allocator::State::finish(AgentSlot slot) {
+  if (!notes.offered_volumes.empty()) share_again(slot, seen);
+  if (turns.any(slot)) candidates.from(slot, turns.end(), seen);
+}
+
+// Several clients can get parts of one agent.
+void Allocator::State::examine(AgentSlot slot, std::vector<Grant>& grants) {
+  while (candidates.idle(slot) && grant_next(slot, grants)) continue;
+  finish(slot);
+}
+
+// Examines all agents if a single client wants offers and nothing cuts them. No order is needed
+// then, so the client is charged once for all agents that it gets whole.
+void Allocator::State::examine_for(ClientSlot client, std::vector<Grant>& grants) {
+  Client& record = clients[client];
+  const FrameworkId framework = frameworks[record.framework].id;
+  const bool choosy = !exclusions.none() || filters.any_of(client);
+  Quantities sum;
+  bool granted = false;
+  for (std::size_t i = 0; i < notes.visiting.size(); ++i) {
+    if (i + kAhead < notes.visiting.size())
+      prefetch_lines(&agents[notes.visiting[i + kAhead]], 2 * kCacheLine);
+    const AgentSlot slot = notes.visiting[i];
+    Agent& agent = agents[slot];
+    if (agent.mixed || agent.sharing || turns.any(slot)) {
+      examine(slot, grants);
+    } else if (candidates.idle(slot) && !(choosy && eligible(slot).empty())) {
+      granted = true;
+      agent.free.add_scalars_to(sum);
+      Grant& grant = grants.emplace_back();
+      grant.framework = framework;
+      grant.agent = agent_ids[slot];
+      grant.role = record.role;
+      grant.resources = std::exchange(agent.free, Resources{});
+      candidates.set_idle(slot, false);
+      demands.touch(slot);
+    }
+  }
+  if (!granted) return;
+  order->grant(client, sum);
+  quotas.charge(record.quota, sum);
+  record.offered += sum;
 }
 
 void Allocator::run(Time now, std::vector<Grant>& grants) {
@@ -118,17 +166,21 @@ void Allocator::run(Time now, std::vector<Grant>& grants) {
     std::sort(state.notes.visiting.begin(), state.notes.visiting.end(), by_id);
   }
   state.find_unsatisfied();
+  if (!state.demands.hungry.empty()) state.loosen_shapes();
   state.find_blocked();
   state.order->begin_run();
   const std::size_t granted = grants.size();
-  const std::span<const AgentSlot> visiting = state.notes.visiting;
-  for (std::size_t i = 0; i < visiting.size(); ++i) {
-    const AgentSlot agent = visiting[i];
-    if (i + kAhead < visiting.size()) __builtin_prefetch(&state.agents[visiting[i + kAhead]].free);
-    // Several clients can get parts of one agent.
-    while (state.candidates.idle(agent) && state.grant_next(agent, grants)) continue;
-    if (!state.notes.offered_volumes.empty()) state.share_again(agent, now);
-    if (state.turns.any(agent)) state.candidates.from(agent, state.candidates.grid_after(now), now);
+  if (!state.demands.hungry.empty()) state.serve_demands(grants);
+  if (state.open_clients.count() == 1 && !state.cuts() && state.particular.empty() &&
+      !state.order->by_lot()) {
+    state.examine_for(*state.open_clients.first_where([](ClientSlot) { return true; }), grants);
+  } else {
+    const std::span<const AgentSlot> visiting = state.notes.visiting;
+    for (std::size_t i = 0; i < visiting.size(); ++i) {
+      if (i + kAhead < visiting.size())
+        __builtin_prefetch(&state.agents[visiting[i + kAhead]].free);
+      state.examine(visiting[i], grants);
+    }
   }
   state.stats.visits += state.notes.visiting.size();
   state.stats.grants += grants.size() - granted;

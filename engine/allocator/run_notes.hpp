@@ -19,6 +19,8 @@ struct RunNotes {
   Bits blocked;
   std::vector<AgentSlot> witnesses;  // By client; see blocked.cpp.
 
+  Bits owed_demands;  // Clients whose next copies may help to satisfy a guarantee.
+
   // The following are about the present agent.
   std::vector<RoleOffer> role_offers;
   Bits admitted;  // Active clients that are not excluded.

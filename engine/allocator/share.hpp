@@ -10,6 +10,7 @@
 #include <compare>
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <utility>
 #include <vector>
 
@@ -46,6 +47,16 @@ class ShareTotals {
   explicit ShareTotals(std::vector<ResourceName> excluded) : excluded_(std::move(excluded)) {}
 
   void set(const Quantities& totals);
+
+  // A known resource of which `share` is the share, for a client that holds `held`.
+  [[nodiscard]] std::optional<KnownName> name_of(const DominantShare& share,
+                                                 const Quantities& held) const {
+    for (std::size_t i = 0; i < known_count_; ++i) {
+      const auto [name, whole] = known_[i];
+      if (whole == share.whole && held.get(name).milli == share.part) return name;
+    }
+    return std::nullopt;
+  }
 
   // The share with the default weight.
   [[nodiscard]] DominantShare dominant(const Quantities& held) const {

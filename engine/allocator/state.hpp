@@ -1,28 +1,22 @@
 // State is the data of an allocator: agents, frameworks, clients and the parts that decide.
 #pragma once
 
-#include <cstdint>
 #include <memory>
 #include <optional>
-#include <string_view>
-#include <utility>
 #include <vector>
 
 #include "engine/allocator/allocator.hpp"
-#include "engine/allocator/bits.hpp"
 #include "engine/allocator/candidates.hpp"
 #include "engine/allocator/client_order.hpp"
+#include "engine/allocator/demands.hpp"
 #include "engine/allocator/entries.hpp"
 #include "engine/allocator/exclusions.hpp"
-#include "engine/allocator/filters.hpp"
 #include "engine/allocator/maintenance.hpp"
 #include "engine/allocator/quotas.hpp"
 #include "engine/allocator/run_notes.hpp"
 #include "engine/allocator/shared_volumes.hpp"
 #include "engine/allocator/turns.hpp"
-#include "engine/base/check.hpp"
-#include "engine/base/lookup.hpp"
-#include "engine/base/slots.hpp"
+#include "engine/base/id_lookup.hpp"
 
 namespace meseta {
 
@@ -32,22 +26,11 @@ class AllocatorBooks::State {
   using Client = ClientEntry;
   using Framework = FrameworkEntry;
   using RoleOffer = meseta::RoleOffer;
-
-  // CHECKs that the policy is known.
-  explicit State(AllocatorOptions given)
-      : options(std::move(given)),
-        order(*make_client_order(options.policy.view(), {.weights = options.weights,
-                                                         .excluded_names = options.excluded_names,
-                                                         .seed = options.seed})),
-        volumes(*order),
-        candidates(options.interval, options.batch),
-        exclusions({options.filter_gpu_resources, options.region}),
-        maintenance(options.batch) {
-    exclusions.set_whitelist(options.whitelist);
-  }
+  explicit State(AllocatorOptions given);  // CHECKs that the policy is known.
 
   // Must be called first in each function with a `now`. Handles the filters that have ended.
   void see(Time now);
+  void expire(Time now);
 
   [[nodiscard]] AgentSlot agent_slot(AgentId agent) const;
   [[nodiscard]] std::uint32_t framework_slot(FrameworkId framework) const;
@@ -66,13 +49,15 @@ class AllocatorBooks::State {
   [[nodiscard]] const std::vector<Quantities>& smallest_for(ClientSlot client) const;
   [[nodiscard]] bool large_enough(const Resources& offer, ClientSlot client) const;
   [[nodiscard]] bool large_enough_for_somebody(const Resources& offer) const;
-  // Whether a part of the resources is reserved or revocable.
-  [[nodiscard]] static bool is_mixed(const Resources& resources);
+  void set_total(AgentSlot agent, const Resources& total);
+  void classify(AgentSlot agent);      // Must be called after each other change of its total.
   void refresh_idle(AgentSlot agent);  // Must be called after each change of the free resources.
   void change_total(const Resources& before, const Resources& after);
   // Gives offered resources back to the agent.
   Holder take_offer_back(FrameworkId framework, const Text& role, AgentId agent,
                          const Resources& resources);
+  void free_offer(const Holder& holder, const Resources& resources, OfferSums& sums);
+  void discharge(ClientSlot client, const OfferSums& sums);
   void refuse_offer(ClientSlot client, AgentSlot agent, const Resources& resources, Time end);
   void free_again(AgentSlot agent, Time now);
   [[nodiscard]] Time end_of_turn(Time now) const;
@@ -80,12 +65,20 @@ class AllocatorBooks::State {
 
   // Updates `notes.role_offers` for an agent with reservations.
   RoleOffer& role_offer(const Agent& agent, ClientSlot client);
-  const Bits& not_excluded(AgentSlot agent);  // Active clients only.
+  const Bits& not_excluded(AgentSlot agent);  // Open clients only.
   const Bits& eligible(AgentSlot agent);
   bool everybody_refuses(AgentSlot agent);  // Checks each active client.
   bool grant_next(AgentSlot agent, std::vector<Grant>& grants);
-  bool grant_part(AgentSlot agent, const Bits& takers, std::vector<Grant>& grants);
+  bool grant_part(AgentSlot agent, const Bits& takers, Rival rival, std::vector<Grant>& grants);
   void grant(ClientSlot client, AgentSlot agent, Resources offer, std::vector<Grant>& grants);
+  void examine(AgentSlot agent, std::vector<Grant>& grants);
+  void examine_for(ClientSlot client, std::vector<Grant>& grants);
+  void finish(AgentSlot agent);  // Must be called after the grants of an agent.
+
+  // See demand_run.cpp.
+  void loosen_shapes();
+  void serve(ClientSlot client, bool owed, std::vector<Grant>& grants);
+  void serve_demands(std::vector<Grant>& grants);
 
   // See sharing.cpp.
   const Resources& unshared(AgentSlot agent, const Resources& resources);
@@ -102,7 +95,7 @@ class AllocatorBooks::State {
   void set_active(std::uint32_t framework, bool active);
 
   // Quotas and the maximum offer size. See cuts.cpp.
-  [[nodiscard]] bool cuts() const { return quotas.any() || !options.max_offer.empty(); }
+  [[nodiscard]] bool cuts() const { return quotas.any() || has_max_offer; }
   void count_reserved(const Resources& total, bool there);
   void pool_again(AgentSlot agent);
   void find_unsatisfied();
@@ -125,26 +118,32 @@ class AllocatorBooks::State {
   Quotas quotas;
   Exclusions exclusions;
   Maintenance maintenance;
+  Demands demands;
   Quantities totals;
   Quantities capacity;  // The non-revocable part of `totals`.
   Quantities pool;     // The ordinary free resources of idle agents. Used only if there are quotas.
   Bits known_clients;  // All clients.
-  Bits active_clients;
-  Bits particular;  // Clients with smallest offers of their own.
-  Bits present;     // All agents.
+  Bits active_clients;  // Those that want offers.
+  Bits open_clients;    // The part of these without a demand.
+  Bits particular;      // Clients with smallest offers of their own.
+  Bits present;         // All agents.
+  Bits mixed_agents;
 
   Slots<Agent> agents;
   std::vector<AgentId> agent_ids;  // Separate, as each run sorts the agents by id.
   Slots<Client> clients;
   Slots<Framework> frameworks;
-  Lookup<AgentId, AgentSlot> agent_slots;
-  Lookup<FrameworkId, std::uint32_t> framework_slots;
+  IdLookup<AgentId, AgentSlot> agent_slots;
+  IdLookup<FrameworkId, std::uint32_t> framework_slots;
 
+  bool has_max_offer = !options.max_offer.empty();
+  Resources cpus_enough;  // Unreserved cpus that are a large enough offer.
   bool paused = false;
   Stats stats;
   Time seen;  // The latest `now`.
-
   RunNotes notes;
 };
 
 }  // namespace meseta
+
+#include "engine/allocator/state_inline.hpp"

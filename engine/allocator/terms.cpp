@@ -22,9 +22,11 @@ bool uses_the_same(const Capabilities& a, const Capabilities& b) {
 
 bool contains_one(const Resources& offer, const std::vector<Quantities>& alternatives) {
   if (offer.empty()) return false;
-  return alternatives.empty() ||
-         std::any_of(alternatives.begin(), alternatives.end(),
-                     [&](const Quantities& smallest) { return offer.contains(smallest); });
+  const Quantities scalars = offer.scalars();
+  for (const Quantities& smallest : alternatives) {
+    if (scalars.contains(smallest) || (!offer.simple() && offer.contains(smallest))) return true;
+  }
+  return alternatives.empty();
 }
 
 }  // namespace
@@ -64,7 +66,8 @@ bool Allocator::State::large_enough(const Resources& offer, ClientSlot client) c
 }
 
 bool Allocator::State::large_enough_for_somebody(const Resources& offer) const {
-  bool enough = contains_one(offer, options.smallest_offers);
+  if (contains_one(offer, options.smallest_offers)) return true;
+  bool enough = false;
   particular.for_each([&](ClientSlot client) { enough = enough || large_enough(offer, client); });
   return enough;
 }
@@ -83,8 +86,8 @@ Allocator::State::RoleOffer& Allocator::State::role_offer(const Agent& agent, Cl
 
 const Bits& Allocator::State::not_excluded(AgentSlot slot) {
   const Bits& excluded = exclusions.excluded(slot);
-  if (excluded.empty()) return active_clients;
-  notes.admitted.assign_difference(active_clients, excluded);
+  if (excluded.empty()) return open_clients;
+  notes.admitted.assign_difference(open_clients, excluded);
   return notes.admitted;
 }
 
@@ -96,6 +99,7 @@ void Allocator::set_facts(AgentId agent, const AgentFacts& facts, Time now) {
   if (known == facts) return;
   if (known.attributes != facts.attributes) state.filters.drop_agent(slot);
   state.exclusions.set_agent(slot, facts, state.agents[slot].total.gpus() > Quantity{});
+  state.demands.touch(slot);
   state.candidates.changed(slot, now);
 }
 
@@ -105,7 +109,10 @@ void Allocator::set_whitelist(const std::optional<std::vector<Text>>& hostnames,
   std::vector<AgentSlot> admitted = state.exclusions.set_whitelist(hostnames);
   std::sort(admitted.begin(), admitted.end(),
             [&](AgentSlot a, AgentSlot b) { return state.agent_ids[a] < state.agent_ids[b]; });
-  for (const AgentSlot slot : admitted) state.candidates.changed(slot, now);
+  for (const AgentSlot slot : admitted) {
+    state.demands.touch(slot);
+    state.candidates.changed(slot, now);
+  }
 }
 
 }  // namespace meseta

@@ -21,6 +21,7 @@ class Turns {
  public:
   // All turns end at `end`, the next instant of the grid.
   void see(Time now, Time end);
+  [[nodiscard]] Time end() const { return end_; }
 
   void add(ClientSlot client, AgentSlot agent, const Resources& left);
   void drop_client(ClientSlot client);

@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "engine/demand/role_demand.hpp"
 #include "engine/event/info.hpp"
 #include "engine/event/operation.hpp"
 
@@ -76,6 +77,16 @@ struct Revive {
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     v("roles", self.roles);
+  }
+};
+
+// Replaces the demand of a role. It lasts until the framework's session ends.
+struct RequestOffers {
+  static constexpr const char* kName = "request";
+  RoleDemand demand;
+  template <class Self, class V>
+  static void visit_fields(Self& self, V&& v) {
+    v("demand", self.demand);
   }
 };
 

@@ -75,7 +75,7 @@ class Decoder {
   template <class Tag>
   void decode_special(EpochId<Tag>& id) {
     id = EpochId<Tag>::from_word(get_word());
-    if (encoding_ >= 8) from_word(id.cluster, get_word());
+    if (encoding_ >= kClusterIdsEncoding) from_word(id.cluster, get_word());
   }
   void decode_special(Text& text) { text = Text(get_bytes()); }
   void decode_special(std::string& text) { text = get_bytes(); }

@@ -69,7 +69,7 @@ class Encoder {
   template <class Tag>
   void encode_special(const EpochId<Tag>& id) {
     put_word(id.word());
-    if (encoding_ >= 8) put_word(id.cluster.value);
+    if (encoding_ >= kClusterIdsEncoding) put_word(id.cluster.value);
   }
   void encode_special(const Text& text) { put_bytes(text.view()); }
   void encode_special(const std::string& text) { put_bytes(text); }

@@ -22,8 +22,9 @@
 namespace meseta {
 
 // Version of histories, stores and messages. All from kOldestEncoding on can be read and written.
-inline constexpr std::uint32_t kEncoding = 8;
+inline constexpr std::uint32_t kEncoding = 9;
 inline constexpr std::uint32_t kOldestEncoding = 4;
+inline constexpr std::uint32_t kClusterIdsEncoding = 8;  // From then on ids name their cluster.
 
 // Visits a field that was added with encoding `since`. With its default value the field is left out
 // of digests and texts, so that older histories keep their digests.
@@ -108,7 +109,11 @@ class Folder {
   template <class T>
   void fold_special(const Ref<T>& value) {
     digest_.fold(std::uint64_t{static_cast<bool>(value)});
-    if (value) digest_.fold(value.digest([](const T& held) { return digest_of(held); }));
+    if (value) digest_.fold(value.digest(first_digest<T>));
+  }
+  template <class T>
+  [[gnu::noinline]] static Digest first_digest(const T& value) {
+    return digest_of(value);
   }
   template <class... T>
   void fold_special(const std::variant<T...>& value) {

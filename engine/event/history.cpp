@@ -48,6 +48,7 @@ HistoryWriter::HistoryWriter(Sink& sink, const HistoryHead& head) : sink_(sink) 
   sink_.write(start);
   encoder_.encode(RecordType::Head);
   encoder_.encode(head);
+  encoder_.encode(kEncoding);
   flush_record();
 }
 
@@ -114,10 +115,13 @@ Result<HistoryHead> HistoryReader::head() {
   if (!bytes) return refuse(damage_);
   decoder_.feed(*bytes);
   RecordType type{};
-  HistoryHead head;
+  HistoryHead head{.encoding = version};
   decoder_.decode(type);
   decoder_.decode(head);
-  if (!decoder_.done() || type != RecordType::Head)
+  // Unlike the first copy of the version, this one has a checksum.
+  std::uint32_t repeated = version;
+  visit_since(9, decoder_, "version", repeated);
+  if (!decoder_.done() || repeated != version || type != RecordType::Head)
     return refuse("record 0: not a configuration; the file is damaged");
   return head;
 }

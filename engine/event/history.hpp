@@ -36,8 +36,9 @@ class Sink {
 // The input of a run, from which its components can be created again.
 struct HistoryHead {
   std::uint64_t seed = 0;
-  std::uint64_t features = 0;  // Flags that change behaviour. None are defined.
-  std::string configuration;   // The encoded scenario.
+  std::uint64_t features = 0;          // Flags that change behaviour. None are defined.
+  std::string configuration;           // The encoded scenario.
+  std::uint32_t encoding = kEncoding;  // Of `configuration`. It is that of the history.
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     v("seed", self.seed);

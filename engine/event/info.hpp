@@ -89,6 +89,7 @@ struct Offer {
   Text role;
   Resources resources;
   Unavailability unavailability;  // The agent's maintenance window, if one is scheduled.
+  Text shape;  // The name of the shape of which it has copies. Empty: not made on demand.
 
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
@@ -98,6 +99,7 @@ struct Offer {
     v("role", self.role);
     v("resources", self.resources);
     v("unavailability", self.unavailability);
+    visit_since(9, v, "shape", self.shape);
   }
 };
 

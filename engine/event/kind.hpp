@@ -44,7 +44,7 @@ using EventTypes =
              ReactivateAgent, DrainAgent, MarkAgentGone, Drain, MissedTasks, UnregisterAgent,
              ExecutorFailure, SubscribeExecutor, ExecutorSubscribed, ExecutorUpdate,  // executors
              ExecutorAcknowledged, LaunchTasks, ShutdownExecutor, MessageToExecutor,  //
-             MessageToFramework, KillFrameworkTask, TaskChecked, AgentRefused>;
+             MessageToFramework, KillFrameworkTask, TaskChecked, AgentRefused, RequestOffers>;
 
 using Kind = std::uint16_t;
 

@@ -6,6 +6,7 @@
 
 #include "engine/master/apply_operation.hpp"
 #include "engine/master/bundle.hpp"
+#include "engine/master/demands.hpp"
 #include "engine/master/launch.hpp"
 #include "engine/master/offers.hpp"
 #include "engine/master/validation.hpp"
@@ -54,6 +55,7 @@ Bundle take_offers(State& m, const Accept& call, Slot framework) {
   for (const OfferId id : call.offers) {
     const OfferTable::Number offer = m.offers.find(id);
     bundle.total.add(m.offers[offer].resources);
+    add_copies(bundle, m.offers[offer]);
     release_offer(m, offer);
     ++m.stats.offers_accepted;
   }
@@ -78,6 +80,7 @@ void settle(State& m, Bundle& bundle, std::optional<Duration> refuse, const Turn
   const FrameworkRecord& framework = m.frameworks[bundle.framework];
   const Text& role = framework.roles[bundle.role];
   const AgentId agent = m.agents[bundle.agent].id;
+  settle_copies(m, bundle);
   bundle.remainder.subtract_saturating(bundle.volumes);
   bundle.volumes.subtract_saturating(bundle.total);
   Resources taken = std::move(bundle.total);

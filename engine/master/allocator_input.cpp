@@ -17,15 +17,18 @@ class NoMatchers final : public TextMatchers {
 
 }  // namespace
 
+TextMatchers& matchers_of(const MasterOptions& options) {
+  static NoMatchers none;  // It has no state.
+  return options.text_matchers ? *options.text_matchers : none;
+}
+
 Result<std::shared_ptr<ConstraintFilter>> compile_constraints(const FrameworkInfo& info,
                                                               const MasterOptions& options) {
   if (info.constraints.empty()) return nullptr;
   if (auto valid = validate_constrained_roles(info.constraints, info.roles); !valid) {
     return tl::unexpected(valid.error());
   }
-  NoMatchers none;
-  TextMatchers& matchers = options.text_matchers ? *options.text_matchers : none;
-  auto filter = ConstraintFilter::compile(info.constraints, matchers);
+  auto filter = ConstraintFilter::compile(info.constraints, matchers_of(options));
   if (!filter) return tl::unexpected(filter.error());
   return std::make_shared<ConstraintFilter>(*std::move(filter));
 }

@@ -12,6 +12,9 @@
 
 namespace meseta::master {
 
+// Those of the options, or some that refuse each regex.
+[[nodiscard]] TextMatchers& matchers_of(const MasterOptions& options);
+
 // Null if the framework has no constraints. Refuses invalid constraints, invalid regexes, and
 // constraints for roles that the framework does not have.
 [[nodiscard]] Result<std::shared_ptr<ConstraintFilter>> compile_constraints(

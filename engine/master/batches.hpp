@@ -15,13 +15,17 @@ class Batches {
  public:
   explicit Batches(State& m) : m_(m) {}
 
-  // Announces one more offer, so that the memory for a message is allocated only once.
-  void expect(Slot framework) { ++batch(framework).expected; }
+  // Announces more offers, so that the memory for a message is allocated only once.
+  void expect(Slot framework, std::uint32_t count = 1) { batch(framework).expected += count; }
 
   void add(Slot framework, typename decltype(Message::offers)::value_type offer) {
+    list(framework).push_back(std::move(offer));
+  }
+  // Valid until another framework is added.
+  decltype(Message::offers)& list(Slot framework) {
     Batch& to = batch(framework);
     if (to.message.offers.empty()) to.message.offers.reserve(to.expected);
-    to.message.offers.push_back(std::move(offer));
+    return to.message.offers;
   }
 
   void send(Outbox& out) {

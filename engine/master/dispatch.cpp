@@ -8,6 +8,7 @@
 #include "engine/master/agents.hpp"
 #include "engine/master/authorization.hpp"
 #include "engine/master/call_limits.hpp"
+#include "engine/master/demands.hpp"
 #include "engine/master/executors.hpp"
 #include "engine/master/framework_removal.hpp"
 #include "engine/master/frameworks.hpp"
@@ -191,6 +192,8 @@ void dispatch_call(State& m, const Turn& turn) {
       return on_call<Suppress>(m, turn);
     case kind_of<Revive>:
       return on_call<Revive>(m, turn);
+    case kind_of<RequestOffers>:
+      return on_call<RequestOffers>(m, turn);
     case kind_of<Reconcile>:
       return on_call<Reconcile>(m, turn);
     case kind_of<Teardown>:

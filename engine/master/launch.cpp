@@ -9,6 +9,7 @@
 #include "engine/event/messages.hpp"
 #include "engine/event/operation_messages.hpp"
 #include "engine/master/authorization.hpp"
+#include "engine/master/demands.hpp"
 #include "engine/master/executors.hpp"
 #include "engine/master/tasks.hpp"
 #include "engine/master/updates.hpp"
@@ -89,6 +90,7 @@ Result<Resources> left_beside(const State& m, const Bundle& bundle, const Execut
 }
 
 void take(Bundle& bundle, const Resources& resources) {
+  if (resources.simple()) return bundle.remainder.subtract(resources);
   bundle.remainder.subtract(resources.non_shared());
   bundle.volumes.add(resources.shared());
 }
@@ -155,6 +157,7 @@ void launch(State& m, Bundle& bundle, const Ref<TaskInfo>& wanted, const Turn& t
                         .new_executor = new_executor,
                         .checkpoint = framework.info->checkpoint,
                         .owner = owner_for(m, framework, (*task)->executor)});
+  if (!bundle.shapes.empty()) take_copy(bundle, *(*task)->resources);
   launched(m, bundle, std::move(*task));
 }
 
@@ -253,7 +256,12 @@ void launch(State& m, Bundle& bundle, const Text& id, const Operation::LaunchGro
                              .new_executor = new_executor,
                              .checkpoint = framework.info->checkpoint,
                              .owner = owner_for(m, framework, group.executor)});
-  for (Ref<TaskInfo>& task : *tasks) launched(m, bundle, std::move(task));
+  Resources together = group.executor->resources;
+  for (Ref<TaskInfo>& task : *tasks) {
+    together += *task->resources;
+    launched(m, bundle, std::move(task));
+  }
+  take_copy(bundle, together);
 }
 
 void turn_down(State& m, Slot framework, const TaskInfo& task, TaskState state, StatusReason reason,

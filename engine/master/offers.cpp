@@ -12,14 +12,67 @@ namespace meseta::master {
 
 namespace {
 
-OfferTable::Number add_offer(State& m, OfferRecord record) {
-  const Slot agent = record.agent;
-  const Slot framework = record.framework;
-  const OfferTable::Number offer = m.offers.make(std::move(record));
-  append<&OfferRecord::of_agent>(m.offers, m.agents[agent].offers, offer);
-  append<&OfferRecord::of_framework>(m.offers, m.frameworks[framework].offers, offer);
-  ++m.stats.offers_made;
-  return offer;
+constexpr std::size_t kOffersAhead = 4;  // The distance of prefetching steps.
+
+// Calls `visit(grants)` for each series of grants to one client.
+template <class Visit>
+void for_each_series(std::span<Grant> grants, Visit&& visit) {
+  while (!grants.empty()) {
+    const Grant& first = grants.front();
+    std::size_t size = 1;
+    while (size < grants.size() && grants[size].framework == first.framework &&
+           grants[size].role == first.role) {
+      ++size;
+    }
+    visit(grants.first(size));
+    grants = grants.subspan(size);
+  }
+}
+
+void add_offers(State& m, std::span<Grant> grants, Batches<Offers>& batches, Time now) {
+  const Slot framework = m.frameworks.find(grants.front().framework);
+  FrameworkRecord& client = m.frameworks[framework];
+  CHECK(client.state == FrameworkState::Connected);
+  const std::uint16_t role = client.place_of(grants.front().role);
+  std::vector<Offer>& offers = batches.list(framework);
+  for (std::size_t i = 0; i < grants.size(); ++i) {
+    if (i + 2 * kOffersAhead < grants.size()) {
+      const AgentRecord& later = m.agents[m.agents.find(grants[i + 2 * kOffersAhead].agent)];
+      __builtin_prefetch(&later.info);
+      __builtin_prefetch(&later.offers);
+      m.agents[m.agents.find(grants[i + kOffersAhead].agent)].info.prefetch();
+    }
+    Grant& grant = grants[i];
+    const Slot slot = m.agents.find(grant.agent);
+    AgentRecord& agent = m.agents[slot];
+    const OfferTable::Number number = m.offers.add();
+    OfferRecord& record = m.offers[number];
+    record.resources = grant.resources;
+    record.made = now;
+    record.agent = slot;
+    record.framework = framework;
+    record.mark = 0;
+    record.role = role;
+    record.copies = grant.copies;
+    record.shape = grant.shape;
+    append<&OfferRecord::of_agent>(m.offers, agent.offers, number);
+    append<&OfferRecord::of_framework>(m.offers, client.offers, number);
+    offers.push_back({.id = m.offers.id(number),
+                      .agent = grant.agent,
+                      .info = agent.info,
+                      .role = std::move(grant.role),
+                      .resources = std::move(grant.resources),
+                      .unavailability = agent.unavailability,
+                      .shape = std::move(grant.shape)});
+  }
+  m.stats.offers_made += grants.size();
+}
+
+// The copies of an offer that is not accepted return to the demand.
+void return_copies(State& m, const OfferRecord& record) {
+  if (record.copies == 0) return;
+  const FrameworkRecord& framework = m.frameworks[record.framework];
+  m.allocator->settle(framework.id, framework.roles[record.role], {record.shape, record.copies});
 }
 
 void rescind(State& m, OfferTable::Number offer, Batches<Rescind>& batches, const Turn& turn) {
@@ -35,24 +88,12 @@ void make_offers(State& m, const Turn& turn) {
   m.grants.clear();
   m.allocator->run(turn.now, m.grants);
   Batches<Offers> batches(m);
-  for (const Grant& grant : m.grants) batches.expect(m.frameworks.find(grant.framework));
-  for (Grant& grant : m.grants) {
-    const Slot agent = m.agents.find(grant.agent);
-    const Slot framework = m.frameworks.find(grant.framework);
-    FrameworkRecord& client = m.frameworks[framework];
-    CHECK(client.state == FrameworkState::Connected);
-    const OfferTable::Number offer = add_offer(m, {.resources = grant.resources,
-                                                   .made = turn.now,
-                                                   .agent = agent,
-                                                   .framework = framework,
-                                                   .role = client.place_of(grant.role)});
-    batches.add(framework, {.id = m.offers.id(offer),
-                            .agent = grant.agent,
-                            .info = m.agents[agent].info,
-                            .role = std::move(grant.role),
-                            .resources = std::move(grant.resources),
-                            .unavailability = m.agents[agent].unavailability});
-  }
+  for_each_series(m.grants, [&](std::span<Grant> series) {
+    batches.expect(m.frameworks.find(series.front().framework),
+                   static_cast<std::uint32_t>(series.size()));
+  });
+  for_each_series(m.grants,
+                  [&](std::span<Grant> series) { add_offers(m, series, batches, turn.now); });
   batches.send(turn.out);
   make_inverse_offers(m, turn);
 }
@@ -68,20 +109,37 @@ void decline(State& m, Slot framework, std::span<const OfferId> offers,
     return;
   }
   ++m.stats.declines;
+  const FrameworkRecord& owner = m.frameworks[framework];
+  // The allocator takes back all offers of a role at once. They are released after that.
+  std::uint16_t role = 0;
+  const auto give_back = [&] {
+    if (m.declined.empty()) return;
+    m.allocator->decline(owner.id, owner.roles[role], m.declined, turn.now, refuse);
+    m.stats.offers_declined += m.declined.size();
+    m.declined.clear();
+  };
+  const std::uint32_t mark = m.offers.fresh_mark();
   for (const OfferId id : offers) {
     const OfferTable::Number offer = m.offers.find(id);
-    // The offer was rescinded or belongs to another framework.
-    if (offer == kNoSlot || m.offers[offer].framework != framework) {
+    // The offer was rescinded, belongs to another framework, or is listed twice.
+    if (offer == kNoSlot || m.offers[offer].framework != framework ||
+        m.offers[offer].mark == mark) {
       ++m.stats.ignored;
       continue;
     }
-    ++m.stats.offers_declined;
-    const OfferRecord& record = m.offers[offer];
-    const FrameworkRecord& owner = m.frameworks[framework];
-    m.allocator->decline(owner.id, owner.roles[record.role], m.agents[record.agent].id,
-                         record.resources, turn.now, refuse);
-    release_offer(m, offer);
+    OfferRecord& record = m.offers[offer];
+    record.mark = mark;
+    m.answered.push_back(offer);
+    return_copies(m, record);
+    if (record.role != role) give_back();
+    role = record.role;
+    DeclinedOffer& declined = m.declined.emplace_back();
+    declined.agent = m.agents[record.agent].id;
+    declined.resources = &record.resources;
   }
+  give_back();
+  for (const OfferTable::Number offer : m.answered) release_offer(m, offer);
+  m.answered.clear();
 }
 
 void release_offer(State& m, OfferTable::Number offer) {
@@ -94,6 +152,7 @@ void release_offer(State& m, OfferTable::Number offer) {
 void recover_offer(State& m, OfferTable::Number offer, Time now) {
   const OfferRecord& record = m.offers[offer];
   const FrameworkRecord& framework = m.frameworks[record.framework];
+  return_copies(m, record);
   m.allocator->rescind(framework.id, framework.roles[record.role], m.agents[record.agent].id,
                        record.resources, now);
   release_offer(m, offer);
@@ -112,6 +171,7 @@ void recall_offers(State& m, const Turn& turn) {
     const FrameworkRecord& framework = m.frameworks[record.framework];
     ++m.stats.offers_rescinded;
     batches.add(record.framework, m.offers.id(offer));
+    return_copies(m, record);
     m.allocator->recall(framework.id, framework.roles[record.role], m.agents[record.agent].id,
                         record.resources, turn.now);
     release_offer(m, offer);

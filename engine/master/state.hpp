@@ -142,7 +142,9 @@ struct State {
 
   bool keeps_news = false;
   std::vector<MasterNews> news;
-  std::vector<Grant> grants;  // Reused by each allocation run.
+  std::vector<Grant> grants;   // Reused by each allocation run.
+  std::vector<Slot> answered;  // Reused by each DECLINE, like the next.
+  std::vector<DeclinedOffer> declined;
 };
 
 }  // namespace meseta::master

@@ -84,6 +84,17 @@ void Calls::suppress(std::vector<Text> roles) {
   if (subscribed()) out_.send(driver_.link_.session(), Suppress{std::move(roles)});
 }
 
+void Calls::request(RoleDemand demand) {
+  const std::vector<Text>& roles = driver_.options_.info->roles;
+  if (std::find(roles.begin(), roles.end(), demand.role) == roles.end()) return;
+  if (demand.shapes.empty()) {
+    driver_.demands_.erase(demand.role);
+  } else {
+    driver_.demands_[demand.role] = demand;
+  }
+  if (subscribed()) out_.send(driver_.link_.session(), RequestOffers{std::move(demand)});
+}
+
 void Calls::kill(Text task, AgentId agent) {
   if (driver_.ended()) return;
   driver_.kills_[task] = agent;

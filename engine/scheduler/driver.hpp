@@ -9,7 +9,7 @@
 // The driver acknowledges each update that carries a uuid after the policy has seen it. On every
 // subscription, and at intervals while there are tasks, it reconciles: it asks the master about all
 // tasks the master knows, and about others that the policy claims (Reconciliation). On every
-// subscription it also repeats kills of tasks that have not ended.
+// subscription it also repeats demands, and kills of tasks that have not ended.
 #pragma once
 
 #include <cstdint>
@@ -122,13 +122,14 @@ class Driver : public Component {
   std::vector<Event> held_;    // Messages of the master that came while Storing.
 
   bool reconcile_armed_ = false;
-  Time reconciled_;                    // When the latest reconciliation began.
-  bool has_tasks_ = false;             // There may be tasks to reconcile.
-  Time lost_until_;                    // Until then lost tasks may reappear.
-  std::vector<Text> suppressed_;       // The roles that the policy wants suppressed, sorted.
-  std::vector<Text> sent_suppressed_;  // The suppressed roles in the last Subscribe.
-  std::map<Text, AgentId> kills_;      // Tasks that the policy killed and that have not ended.
-  std::vector<StatusUpdate> dropped_;  // Tasks accepted without a subscription, for the policy.
+  Time reconciled_;                     // When the latest reconciliation began.
+  bool has_tasks_ = false;              // There may be tasks to reconcile.
+  Time lost_until_;                     // Until then lost tasks may reappear.
+  std::vector<Text> suppressed_;        // The roles that the policy wants suppressed, sorted.
+  std::vector<Text> sent_suppressed_;   // The suppressed roles in the last Subscribe.
+  std::map<Text, RoleDemand> demands_;  // The latest of each role, if it has shapes.
+  std::map<Text, AgentId> kills_;       // Tasks that the policy killed and that have not ended.
+  std::vector<StatusUpdate> dropped_;   // Tasks accepted without a subscription, for the policy.
   std::vector<OperationStatus> dropped_operations_;  // Operations, likewise.
 };
 

@@ -25,9 +25,9 @@ namespace meseta {
 class Driver;
 class Outbox;
 
-// Calls is what a policy can ask the master for. Without a subscription, revive, suppress and kill
-// are sent with the next one; decline, answers to inverse offers and reconciliations are not sent;
-// and the tasks of an accept are reported as DROPPED, as are operations with an id.
+// Calls is what a policy can ask the master for. Without a subscription, revive, suppress, request
+// and kill are sent with the next one; decline, answers to inverse offers and reconciliations are
+// not sent; and the tasks of an accept are reported as DROPPED, as are operations with an id.
 class Calls {
  public:
   Calls(Driver& driver, Time now, Outbox& out) : driver_(driver), now_(now), out_(out) {}
@@ -43,6 +43,9 @@ class Calls {
   // Without roles: all roles of the framework. Suppressing a suppressed role sends nothing.
   void revive(std::vector<Text> roles = {});
   void suppress(std::vector<Text> roles = {});
+  // From now on the role is offered only what the demand names. Each new session begins with the
+  // latest demand as it was given, so give the present counts in disconnected().
+  void request(RoleDemand demand);
   // Repeated on every new session until an update says that the task has ended.
   void kill(Text task, AgentId agent);
   // Asks for the state of these tasks, or of all if there are none. The driver reconciles by itself

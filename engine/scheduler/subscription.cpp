@@ -59,10 +59,17 @@ void Driver::on_session_closed(const SessionClosed& report, Time now, Outbox& ou
   if (link_.closed(report, now, out)) disconnect(now, out);
 }
 
+// A role with a demand is suppressed until the master has the demand. Else it would be offered all
+// agents first.
 void Driver::subscribe(Outbox& out) {
   sent_suppressed_ = suppressed_;
-  out.send(link_.session(),
-           Subscribe{.framework = id_, .info = options_.info, .suppressed_roles = suppressed_});
+  for (const auto& [role, demand] : demands_) {
+    const auto at = std::lower_bound(sent_suppressed_.begin(), sent_suppressed_.end(), role);
+    if (at == sent_suppressed_.end() || *at != role) sent_suppressed_.insert(at, role);
+  }
+  out.send(
+      link_.session(),
+      Subscribe{.framework = id_, .info = options_.info, .suppressed_roles = sent_suppressed_});
 }
 
 void Driver::on_subscribed(const Subscribed& message, Time now, Outbox& out) {
@@ -107,9 +114,10 @@ void Driver::finish_subscription(Time now, Outbox& out) {
   }
 }
 
-// Sends which roles the policy has suppressed or revived since Subscribe, and the kills that the
-// last session may have lost.
+// Sends the demands, which roles the policy has suppressed or revived since Subscribe, and the
+// kills that the last session may have lost.
 void Driver::resend_requests(Outbox& out) {
+  for (const auto& [role, demand] : demands_) out.send(link_.session(), RequestOffers{demand});
   std::vector<Text> roles;
   std::set_difference(sent_suppressed_.begin(), sent_suppressed_.end(), suppressed_.begin(),
                       suppressed_.end(), std::back_inserter(roles));

@@ -1,4 +1,5 @@
-// mesos_v1_wire.txt lists all messages of the Mesos API with their fields. The schemas must agree.
+// mesos_v1_wire.txt lists all messages of the Mesos API with their fields. The schemas must agree,
+// except for offers on demand.
 //
 //     package mesos.v1
 //     enum Status
@@ -101,7 +102,11 @@ Table actual() {
 
 TEST(Wire, EachMessageHasTheFieldsOfMesos) {
   const Table theirs = expected();
-  const Table ours = actual();
+  Table ours = actual();
+  EXPECT_EQ(ours["mesos.v1.Offer"].erase("1000 shape optional string"), 1);
+  EXPECT_EQ(ours["mesos.v1.scheduler.Call.Request"].erase("1000 demand optional Demand"), 1);
+  std::erase_if(ours,
+                [](const auto& one) { return one.first.starts_with("mesos.v1.scheduler.Demand"); });
   ASSERT_GT(theirs.size(), 390U);
   for (const auto& [name, lines] : theirs) {
     const auto found = ours.find(name);

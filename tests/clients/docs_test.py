@@ -65,7 +65,7 @@ class Docs(unittest.TestCase):
         self.check("docs/frameworks/executor_api.md")
 
     def test_the_other_pages_for_framework_authors(self):
-        for page, commands in {"offers": 17, "operations": 27, "task_groups": 14, "health_checks": 14,
+        for page, commands in {"offers": 17, "on_demand": 13, "operations": 27, "task_groups": 14, "health_checks": 14,
                                "reconciliation": 10, "errors": 6}.items():
             with self.subTest(page):
                 self.check(f"docs/frameworks/{page}.md", commands=commands)

@@ -13,7 +13,7 @@ _POLICIES = [
     "engine/registry",
     "engine/reconciler",
 ]
-_BELOW_POLICIES = ["engine/base", "engine/resources", "engine/constraints"]
+_BELOW_POLICIES = ["engine/base", "engine/resources", "engine/constraints", "engine/demand"]
 _BELOW_COMPONENTS = _BELOW_POLICIES + ["engine/event"] + _POLICIES
 _ENGINE = ["engine"]
 _SIM = _ENGINE + ["workload", "services", "report", "scenarios", "regex", "cast"]
@@ -38,6 +38,7 @@ LAYERS: dict[str, list[str]] = {
     "engine/base": [],
     "engine/resources": ["engine/base"],
     "engine/constraints": ["engine/base", "engine/resources"],
+    "engine/demand": ["engine/base", "engine/resources", "engine/constraints"],
     "engine/event": _BELOW_POLICIES,
     "engine/ports": _BELOW_POLICIES + ["engine/event"],
     **{folder: ["engine/ports"] for folder in _FORWARDING},

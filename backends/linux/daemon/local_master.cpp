@@ -93,7 +93,7 @@ Result<Election::Tenure> LocalMaster::lead(std::uint32_t replaced) {
       begin_epoch(options_.work, **registry, records->empty(), options_.cluster_id, now);
   if (!identity) return tl::unexpected(identity.error());
   // A master of an earlier release can still take over, and would not know ids with a cluster.
-  const bool plain_ids = (*registry)->encoding() < kEncoding;
+  const bool plain_ids = (*registry)->encoding() < kClusterIdsEncoding;
   if (plain_ids) {
     services_.log.write(LogLevel::Warning, "registry_of_earlier_release",
                         {{"file", path}, {"upgrade_with", "--upgrade-registry"}});

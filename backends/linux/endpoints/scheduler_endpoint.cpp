@@ -8,6 +8,7 @@
 #include "backends/linux/net/record_io.hpp"
 #include "backends/linux/os/owner.hpp"
 #include "backends/linux/os/secret.hpp"
+#include "engine/master/demands.hpp"
 #include "engine/master/validation.hpp"
 
 namespace meseta {
@@ -271,6 +272,13 @@ tl::expected<SchedulerEndpoint::Subscription*, HttpResponse> SchedulerEndpoint::
 }
 
 HttpResponse SchedulerEndpoint::handle_call(api::SchedulerCall call, Subscription& caller) {
+  if (auto* const request = std::get_if<RequestOffers>(&call.content)) {
+    const FrameworkInfo& info = caller.info();
+    if (request->demand.role.empty() && info.roles.size() == 1)
+      request->demand.role = info.roles[0];
+    const auto valid = master::validate_request(request->demand, info, master_.options());
+    if (!valid) return refused(400, "request.demand." + valid.error().message);
+  }
   for (OperationStatus& status : call.refused) {
     status.framework = call.framework;
     caller.send(body(OperationUpdateForward{std::move(status)}));

@@ -19,6 +19,7 @@ constexpr std::pair<Kind, const char*> kCountedCalls[] = {
     {kind_of<DeclineInverse>, "decline_inverse_offers"},
     {kind_of<Revive>, "revive"},
     {kind_of<Suppress>, "suppress"},
+    {kind_of<RequestOffers>, "request"},
     {kind_of<Kill>, "kill"},
     {kind_of<ShutdownExecutor>, "shutdown"},
     {kind_of<Ack>, "acknowledge"},

@@ -16,6 +16,7 @@ constexpr std::pair<Kind, const char*> kCountedMessages[] = {
     {kind_of<Decline>, "decline_offers"},
     {kind_of<Revive>, "revive_offers"},
     {kind_of<Suppress>, "suppress_offers"},
+    {kind_of<RequestOffers>, "resource_request"},
     {kind_of<Kill>, "kill_task"},
     {kind_of<Ack>, "status_update_acknowledgement"},
     {kind_of<OperationAck>, "operation_status_update_acknowledgement"},

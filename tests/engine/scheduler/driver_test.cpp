@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include "tests/builders/demand.hpp"
 #include "tests/builders/framework.hpp"
 #include "tests/builders/stage.hpp"
 #include "tests/builders/task.hpp"
@@ -214,6 +215,28 @@ TEST_F(DriverTest, WhatIsSuppressedStaysSoOnTheNextSession) {
   stage_.advance(seconds(2));
   stage_.report(SessionOpened{kMaster, SessionId{32}});
   EXPECT_EQ(stage_.said<Subscribe>()[0].suppressed_roles, std::vector<Text>{Text("dev")});
+}
+
+TEST_F(DriverTest, ARoleWithADemandIsSuppressedUntilEachSessionHasTheDemand) {
+  diary_.act = [](Calls& calls) {
+    calls.request(demand_for({copies(2, "cpus:1")}, "dev"));
+    calls.request(demand_for({copies(2, "cpus:1")}, "not-its-role"));
+  };
+  boot();
+  for (const SessionId session : {kSession, SessionId{32}}) {
+    connect(session);
+    EXPECT_EQ(stage_.said<Subscribe>().at(0).suppressed_roles, std::vector<Text>{Text("dev")});
+    stage_.say(session, Subscribed{kId});
+    if (stage_.count(Want::Verb::Persist) > 0) stage_.store();
+    std::vector<Kind> kinds;
+    for (const Want& want : stage_.wants()) {
+      if (want.body.is<RequestOffers>() || want.body.is<Revive>())
+        kinds.push_back(want.body.kind());
+    }
+    EXPECT_EQ(kinds, (std::vector{kind_of<RequestOffers>, kind_of<Revive>}));
+    stage_.report(SessionClosed{kMaster, session});
+    stage_.advance(seconds(2));
+  }
 }
 
 TEST_F(DriverTest, AChangeOfMindWhileSubscribingIsSaidOnceSubscribed) {

@@ -65,6 +65,9 @@ Explanation explain_obstacle(const ClientDiagnosis& client, Time now) {
     return {"others_first", "waits for its turn, as other frameworks can come first on " +
                                 agents_concerned(client)};
   }
+  if (obstacle == OfferObstacle::DemandMet) {
+    return {"demand_met", because + "it has been offered all that its latest REQUEST asked for"};
+  }
   if (obstacle >= OfferObstacle::Waits) {
     return {"none", "can be offered " + agents_concerned(client) + " in the next allocation run"};
   }
@@ -78,6 +81,10 @@ Explanation explain_obstacle(const ClientDiagnosis& client, Time now) {
                               "' leaves too little for an offer"};
   }
   std::string text = because + words.cause + " " + agents_concerned(client);
+  constexpr std::string_view kSmallest = "the minimum offer size";
+  if (const std::size_t at = text.find(kSmallest); client.on_demand && at != std::string::npos) {
+    text.replace(at, kSmallest.size(), "the size of each task that it asks for");
+  }
   if (obstacle == OfferObstacle::Refused && example.when) {
     const Duration left = client.next.value_or(*example.when) - now;
     text += ", and its filter lasts for another " +

@@ -1,0 +1,171 @@
+#include "engine/allocator/demand_search.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "engine/demand/copy.hpp"
+
+namespace meseta {
+
+// A search that has passed over more agents is not repeated for each offer.
+constexpr std::uint32_t kPassedOverMax = 64;
+
+Allocator::DemandSearch::DemandSearch(State& state, ClientSlot client)
+    : state_(state),
+      client_(client),
+      demand_(state.demands.of(client)),
+      spread_(demand_.placement() == PreferredPlacement::Spread) {
+  if (state.cuts()) limits_ = state.most(client);
+}
+
+void Allocator::DemandSearch::update_index() {
+  Demands& demands = state_.demands;
+  if (!std::exchange(demands.indexed, true)) {
+    state_.candidates.for_each_idle([&](AgentSlot agent) { demands.outdated.add(agent); });
+  }
+  for (const AgentSlot agent : demands.outdated.all()) {
+    if (state_.candidates.idle(agent)) {
+      demands.index.set(agent, state_.agents[agent].free);
+    } else {
+      demands.index.erase(agent);
+    }
+  }
+  demands.outdated.clear();
+}
+
+// The free resources that the shape may use. Null if it may not use the agent.
+const Resources* Allocator::DemandSearch::usable(AgentSlot slot, const ShapeEntry& shape) {
+  if (!state_.candidates.idle(slot)) return nullptr;
+  if (!state_.exclusions.none() && state_.exclusions.excluded(slot).test(client_)) return nullptr;
+  if (shape.constraints &&
+      shape.constraints->excludes(state_.clients[client_].role, state_.exclusions.facts(slot))) {
+    return nullptr;
+  }
+  const AgentEntry& agent = state_.agents[slot];
+  state_.notes.role_offers.clear();
+  return agent.mixed ? &state_.role_offer(agent, client_).resources : &agent.free;
+}
+
+bool Allocator::DemandSearch::has_room(AgentSlot agent, const ShapeEntry& shape) {
+  const Resources* const free = usable(agent, shape);
+  return free != nullptr && copy_of(*shape.shape, *free, 0).has_value();
+}
+
+Allocator::DemandSearch::Offer Allocator::DemandSearch::cut(AgentSlot slot, const ShapeEntry& shape,
+                                                            std::uint32_t copies_max) {
+  Offer offer{.agent = slot};
+  const Resources* const free = usable(slot, shape);
+  if (free == nullptr) return offer;
+  Resources left = *free;
+  for (; offer.copies < copies_max; ++offer.copies) {
+    const auto copy = copy_of(*shape.shape, left, state_.demands.turn);
+    if (!copy) break;
+    if (limits_) {
+      const Quantities sum = offer.resources.ordinary() + copy->ordinary();
+      if (limits_->cap(sum) != sum) {
+        held_back_ = true;
+        offer.capped = state_.options.max_offer.cap(sum) != sum;
+        break;
+      }
+    }
+    left -= *copy;
+    offer.resources += *copy;
+  }
+  return offer;
+}
+
+Allocator::DemandSearch::Offer Allocator::DemandSearch::on(AgentSlot agent,
+                                                           const ShapeEntry& shape) {
+  return cut(agent, shape, spread_ ? 1 : std::min(demand_.due(shape), demand_.offer_copies_max()));
+}
+
+std::optional<Time> Allocator::DemandSearch::refused_until(const Offer& offer, Time at) const {
+  std::optional<Time> until;
+  state_.filters.for_each(offer.agent, [&](ClientSlot client, const Resources& refused, Time end) {
+    if (client != client_ || end < at || !refused.contains(offer.resources.quantities())) return;
+    until = std::max(until.value_or(end), end);
+  });
+  return until;
+}
+
+bool Allocator::DemandSearch::passes(const Offer& offer) {
+  if (offer.copies == 0) return false;
+  const bool held =
+      (with_turns_ && state_.turns.next(client_, offer.agent, state_.agents[offer.agent].free)) ||
+      (state_.filters.any_of(client_) && refused_until(offer, state_.seen));
+  held_back_ = held_back_ || held;
+  return !held;
+}
+
+// Calls `take(offer)` for the agents that pass, until it returns true.
+template <class Take>
+void Allocator::DemandSearch::search(const ShapeEntry& shape, Take&& take) {
+  const Resources& needed = shape.shape->resources;
+  // Beyond the limits only reservations can help, and most clusters have none.
+  const bool limited = limits_ && limits_->cap(needed.ordinary()) != needed.ordinary();
+  held_back_ = held_back_ || limited;
+  passed_over_ = 0;
+  if (limited && state_.mixed_agents.empty()) return;
+  update_index();
+  const Demands& demands = state_.demands;
+  demands.index.search(needed, demand_.placement(), demands.turn, [&](AgentSlot agent) {
+    if (limited && !state_.mixed_agents.test(agent)) return false;
+    Offer offer = on(agent, shape);
+    if (passes(offer)) return take(std::move(offer));
+    ++passed_over_;
+    return false;
+  });
+}
+
+// Lists agents for all copies that are due. If packing finds the first quickly, that is the offer.
+std::optional<Allocator::DemandSearch::Offer> Allocator::DemandSearch::find_agents(
+    ShapeEntry& shape) {
+  std::optional<Offer> first;
+  std::uint32_t copies = 0;
+  search(shape, [&](Offer offer) {
+    if (!spread_ && passed_over_ <= kPassedOverMax) {
+      first = std::move(offer);
+      return true;
+    }
+    shape.agents.push_back(offer.agent);
+    return (copies += offer.copies) >= demand_.due(shape);
+  });
+  std::reverse(shape.agents.begin(), shape.agents.end());
+  return first;
+}
+
+// Spreading gives each listed agent an equal part. Packing stays with one until it is full.
+std::optional<Allocator::DemandSearch::Offer> Allocator::DemandSearch::next_listed(
+    ShapeEntry& shape) {
+  for (std::vector<AgentSlot>& agents = shape.agents; !agents.empty(); agents.pop_back()) {
+    const auto parts = static_cast<std::uint32_t>(spread_ ? agents.size() : 1);
+    const std::uint32_t part = (demand_.due(shape) + parts - 1) / parts;
+    Offer offer = cut(agents.back(), shape, std::min(part, demand_.offer_copies_max()));
+    if (!passes(offer)) continue;
+    if (spread_) agents.pop_back();
+    return offer;
+  }
+  return std::nullopt;
+}
+
+std::optional<Allocator::DemandSearch::Offer> Allocator::DemandSearch::next(ShapeEntry& shape) {
+  held_back_ = false;
+  std::optional<Offer> found = next_listed(shape);
+  if (!found) found = find_agents(shape);
+  if (!found) found = next_listed(shape);
+  if (!found) shape.stuck = held_back_ ? ShapeEntry::Stuck::HeldBack : ShapeEntry::Stuck::NoRoom;
+  return found;
+}
+
+bool Allocator::DemandSearch::fits_somewhere() {
+  with_turns_ = false;
+  bool fits = false;
+  for (const ShapeEntry& shape : demand_.shapes()) {
+    if (fits || shape.wanted() == 0 || shape.stuck == ShapeEntry::Stuck::NoRoom) continue;
+    search(shape, [&](const Offer&) { return fits = true; });
+  }
+  with_turns_ = true;
+  return fits;
+}
+
+}  // namespace meseta

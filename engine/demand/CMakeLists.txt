@@ -1,0 +1,1 @@
+meseta_library(engine_demand DEPS engine_base engine_resources engine_constraints)

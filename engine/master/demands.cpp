@@ -1,0 +1,72 @@
+#include "engine/master/demands.hpp"
+
+#include <algorithm>
+
+#include "engine/demand/validation.hpp"
+#include "engine/master/allocator_input.hpp"
+
+namespace meseta::master {
+
+namespace {
+
+Result<void> validate_without_regexes(const RoleDemand& demand, const FrameworkInfo& info) {
+  if (auto valid = validate_demand(demand); !valid) return valid;
+  if (std::find(info.roles.begin(), info.roles.end(), demand.role) != info.roles.end()) return {};
+  return refuse("role: '" + demand.role.str() +
+                "' is not a role of the framework; expected one of its roles");
+}
+
+std::array<Quantity, 4> part_of(const Resources& all, std::uint32_t parts) {
+  return {Quantity{all.cpus().milli / parts}, Quantity{all.mem().milli / parts},
+          Quantity{all.disk().milli / parts}, Quantity{all.gpus().milli / parts}};
+}
+
+}  // namespace
+
+Result<void> validate_request(const RoleDemand& demand, const FrameworkInfo& info,
+                              const MasterOptions& options) {
+  if (auto valid = validate_without_regexes(demand, info); !valid) return valid;
+  for (std::size_t i = 0; i < demand.shapes.size(); ++i) {
+    const auto compiled = compile_shape(demand, i, matchers_of(options));
+    if (!compiled) return tl::unexpected(compiled.error());
+  }
+  return {};
+}
+
+void on(State& m, const RequestOffers& call, Slot framework, const Turn&) {
+  const FrameworkRecord& record = m.frameworks[framework];
+  if (!validate_without_regexes(call.demand, *record.info) ||
+      !m.allocator->set_demand(record.id, call.demand, matchers_of(m.options))) {
+    ++m.stats.refusals;
+  }
+}
+
+void add_copies(Bundle& bundle, const OfferRecord& offer) {
+  if (offer.copies == 0) return;
+  for (BundledCopies& known : bundle.shapes) {
+    if (known.copies.shape != offer.shape) continue;
+    known.copies.offered += offer.copies;
+    return;
+  }
+  bundle.shapes.push_back({{offer.shape, offer.copies}, part_of(offer.resources, offer.copies)});
+}
+
+void take_copy(Bundle& bundle, const Resources& launched) {
+  BundledCopies* taken = nullptr;
+  for (BundledCopies& shape : bundle.shapes) {
+    if (shape.copies.launched == shape.copies.offered) continue;
+    const bool equal = bundle.shapes.size() == 1 || shape.each == part_of(launched, 1);
+    if (taken == nullptr || equal) taken = &shape;
+    if (equal) break;
+  }
+  if (taken != nullptr) ++taken->copies.launched;
+}
+
+void settle_copies(State& m, const Bundle& bundle) {
+  const FrameworkRecord& framework = m.frameworks[bundle.framework];
+  for (const BundledCopies& shape : bundle.shapes) {
+    m.allocator->settle(framework.id, framework.roles[bundle.role], shape.copies);
+  }
+}
+
+}  // namespace meseta::master

@@ -1,0 +1,79 @@
+#include "services/offer_requests.hpp"
+
+#include <algorithm>
+#include <optional>
+#include <set>
+#include <utility>
+
+#include "engine/demand/validation.hpp"
+#include "engine/resources/text_form.hpp"
+#include "services/rollout.hpp"
+
+namespace meseta::services {
+
+namespace {
+
+// No value if the service needs all offers.
+std::optional<CountedShape> copies_for(const OfferRequests::Need& need, Time now) {
+  const Service& service = *need.service;
+  const TaskSpec& task = launched_version(service)->task;
+  const std::size_t count = need.missing + service.instances.size();
+  const bool compares = !task.constraints.empty() || !task.spread.empty();
+  if (compares || count > OfferRequests::kCopiesMax || now >= service.compares_from) return {};
+  DemandShape shape{.name = Text(service.name),
+                    .resources = parse_resources(task.resources).value_or(Resources())};
+  for (const Port& port : task.ports) {
+    if (port.host == 0) {
+      ++shape.ports;
+    } else {
+      shape.resources.add(Resource::of(KnownName::Ports, Ranges({{port.host, port.host}})));
+    }
+  }
+  return CountedShape{make_ref(std::move(shape)), static_cast<std::uint32_t>(count)};
+}
+
+}  // namespace
+
+bool OfferRequests::ask(std::span<const Need> needs, bool used, Time now, Calls& calls) {
+  std::map<std::string, RoleDemand> demands;
+  std::set<std::string> comparing;
+  next_ = kTimeMax;
+  for (const Need& need : needs) {
+    const std::string& role = launched_version(*need.service)->task.role;
+    RoleDemand& demand = demands[role];
+    demand.role = Text(role);
+    demand.placement = PreferredPlacement::Spread;
+    if (auto copies = copies_for(need, now)) {
+      demand.shapes.push_back(*std::move(copies));
+      next_ = std::min(next_, need.service->compares_from);
+    } else {
+      comparing.insert(role);
+    }
+  }
+  // A role that needs nothing keeps its shapes, as it would be offered all agents without them.
+  for (const auto& [role, asked] : asked_) {
+    const auto [idle, fresh] = demands.try_emplace(role, asked.demand);
+    if (!fresh) continue;
+    for (CountedShape& shape : idle->second.shapes) shape.count = 0;
+  }
+  bool revives = false;
+  for (auto& [role, demand] : demands) {
+    if (comparing.contains(role) || !validate_demand(demand)) demand.shapes.clear();
+    const auto known = asked_.find(role);
+    if (known == asked_.end() && demand.shapes.empty()) continue;
+    const bool wants = demand.shapes.empty() || demand.shapes.front().count > 0;
+    const bool same =
+        known != asked_.end() && known->second.current && known->second.demand == demand;
+    if (same && !(used && wants && !demand.shapes.empty())) continue;
+    asked_[role] = {demand};
+    calls.request(std::move(demand));
+    revives = revives || wants;
+  }
+  return revives && !needs.empty();
+}
+
+void OfferRequests::forget() {
+  for (auto& [role, asked] : asked_) asked.current = false;
+}
+
+}  // namespace meseta::services
