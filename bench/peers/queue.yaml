@@ -17,6 +17,7 @@ policy:
 
 frameworks:
   - name: batch
+    offers: on_demand
     batch:
       tasks: 1000000
       task: {resources: "cpus:1;mem:1024"}

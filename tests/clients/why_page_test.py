@@ -136,7 +136,10 @@ class OtherClusters(WhyCase):
                                     (4, "max_offer", "--max-offer leaves less than the minimum offer size on")):
             self.wanting(reason, cpus)
             self.says("framework_id=" + reason, reason, f"{NO_OFFERS}{cause} the only agent")
-        with_task(self, self.cluster)
+        framework = subscribed(self, self.cluster)
+        offer = offer_to(framework)
+        framework.call("SUPPRESS")  # Else it would be offered the whole rest in the next interval.
+        framework.launch(offer, "web", "sleep 1000", cpus=1)
         self.says("framework_id=max_offer", "too_little_free",
                   NO_OFFERS + "tasks and unanswered offers leave less than the minimum offer size on the only agent")
 

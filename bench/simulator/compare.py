@@ -1,0 +1,92 @@
+#!/usr/bin/env python3
+"""Measure what the large scenarios cost, beside the floor and beside another build of the program.
+
+Each round runs everything once, one after another, so that a slow minute of the computer hits all rows alike.
+"""
+
+import argparse
+import json
+import os
+import re
+import statistics
+import subprocess
+import sys
+import tempfile
+from dataclasses import dataclass, field
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parents[2]
+SCENARIOS = {"c2m": "scenarios/c2m.yaml", "openb": "scenarios/openb.yaml", "arrivals": "bench/simulator/arrivals.yaml",
+             "failover-40k": "scenarios/failover-40k.yaml"}
+ON_DEMAND = re.compile(r"offers: on_demand, |^ *offers: on_demand.*\n", re.MULTILINE)
+
+
+@dataclass
+class Row:
+    name: str
+    command: list[str]
+    seconds: list[float] = field(default_factory=list)
+    mebibytes: float = 0
+    offers: str = ""
+
+    def run(self) -> None:
+        with subprocess.Popen(self.command, stdout=subprocess.PIPE, text=True, cwd=ROOT) as process:
+            assert process.stdout is not None
+            printed = process.stdout.read()
+            _, status, used = os.wait4(process.pid, 0)
+        # Status 1 is a missed goal, which may be one of wall time.
+        if os.waitstatus_to_exitcode(status) not in (0, 1):
+            sys.exit(f"compare.py: '{' '.join(self.command)}' has failed")
+        self.seconds.append(used.ru_utime + used.ru_stime)
+        self.mebibytes = used.ru_maxrss / 1024
+        if "--json" in self.command:
+            self.offers = f"{json.loads(printed)['offers']['made']:,}"
+
+
+def rows_of(name: str, flags: argparse.Namespace, folder: Path) -> list[Row]:
+    """The scenario as it is, and with all offers. An earlier program knows only the second."""
+    path = ROOT / SCENARIOS[name]
+    more = ["--json"] + (["--set", f"traces.dir={flags.traces.resolve()}"] if name == "openb" else [])
+    plain = folder / path.name
+    text, asks = ON_DEMAND.subn("", path.read_text(encoding="utf-8"))
+    plain.write_text(text, encoding="utf-8")
+    program = str(flags.meseta.resolve())
+    rows = [Row(f"{name}, on demand", [program, "run", str(path), *more])] if asks else []
+    rows.append(Row(f"{name}, all offers", [program, "run", str(plain), *more]))
+    if flags.before:
+        rows.append(Row(f"{name}, all offers, before", [str(flags.before.resolve()), "run", str(plain), *more]))
+    return rows
+
+
+def existing(text: str) -> Path:
+    if not Path(text).exists():
+        raise argparse.ArgumentTypeError(f"'{text}' does not exist")
+    return Path(text)
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--only", action="append", choices=list(SCENARIOS), help="Scenario to run; repeat it for more. Default: all.")
+    parser.add_argument("--rounds", type=int, choices=range(1, 26), default=3, metavar="1..25", help="Default: 3.")
+    parser.add_argument("--traces", type=existing, default=ROOT / "scenarios/traces", metavar="DIR",
+                        help="Folder with the openb trace. Default: the small sample.")
+    parser.add_argument("--meseta", type=existing, default=str(ROOT / "build/meseta"), metavar="FILE", help="Default: build/meseta.")
+    parser.add_argument("--floor", type=existing, default=str(ROOT / "build/bench/floor"), metavar="FILE",
+                        help="Default: build/bench/floor.")
+    parser.add_argument("--before", type=existing, metavar="FILE", help="Another build of meseta to compare with. Default: none.")
+    flags = parser.parse_args()
+    with tempfile.TemporaryDirectory() as folder:
+        floor = Row("floor", [str(flags.floor.resolve())])
+        rows = [floor] + [row for name in flags.only or SCENARIOS for row in rows_of(name, flags, Path(folder))]
+        for _ in range(flags.rounds):
+            for row in rows:
+                row.run()
+    print(f"{'':34}{'CPU s':>8}{'least':>8}{'most':>8}{'floors':>8}{'MiB':>8}{'offers':>14}")
+    for row in rows:
+        median = statistics.median(row.seconds)
+        print(f"{row.name:34}{median:8.2f}{min(row.seconds):8.2f}{max(row.seconds):8.2f}"
+              f"{median / statistics.median(floor.seconds):8.1f}{row.mebibytes:8.0f}{row.offers:>14}")
+
+
+if __name__ == "__main__":
+    main()
