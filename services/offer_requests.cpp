@@ -59,15 +59,17 @@ bool OfferRequests::ask(std::span<const Need> needs, bool used, Time now, Calls&
   bool revives = false;
   for (auto& [role, demand] : demands) {
     if (comparing.contains(role) || !validate_demand(demand)) demand.shapes.clear();
+    const bool all_offers = demand.shapes.empty();
+    const bool waits = !all_offers && demand.shapes.front().count > 0;
     const auto known = asked_.find(role);
-    if (known == asked_.end() && demand.shapes.empty()) continue;
-    const bool wants = demand.shapes.empty() || demand.shapes.front().count > 0;
-    const bool same =
-        known != asked_.end() && known->second.current && known->second.demand == demand;
-    if (same && !(used && wants && !demand.shapes.empty())) continue;
+    const bool told = known == asked_.end()
+                          ? all_offers
+                          : known->second.current && known->second.demand == demand;
+    // Answers to offers change the master's counts, so an equal demand is sent again after them.
+    if (told && !(used && waits)) continue;
     asked_[role] = {demand};
     calls.request(std::move(demand));
-    revives = revives || wants;
+    revives = revives || all_offers || waits;
   }
   return revives && !needs.empty();
 }

@@ -35,7 +35,7 @@ class OfferRequests {
   [[nodiscard]] bool ask(std::span<const Need> needs, bool used, Time now, Calls& calls);
   // When a service that waits for copies needs all offers. kTimeMax: none does.
   [[nodiscard]] Time next() const { return next_; }
-  // The calls are made anew.
+  // The next ask() sends each demand, even if it has not changed.
   void forget();
 
  private:

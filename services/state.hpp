@@ -60,8 +60,8 @@ struct Service {
 
   Backoff backoff;
   bool asked = false;    // Offers were revived for the instances that are missing.
-  Time compares_from;    // While `asked`: from then on it needs all offers, see OfferRequests.
   std::string obstacle;  // Why the latest offers did not fit.
+  Time compares_from;    // While `asked`: from then on it needs all offers, see OfferRequests.
 
   [[nodiscard]] Instance* find(const Text& task);
   // Begins to replace the instances by those of this version.

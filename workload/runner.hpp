@@ -133,7 +133,7 @@ class Runner final : public SchedulerPolicy, private Submissions {
   std::unique_ptr<Requests> requests_;  // Null unless it is offered on demand.
   std::uint64_t waiting_ = 0;           // Number of waiting tasks, except hopeless ones.
   std::uint64_t live_ = 0;              // Number of launched and running tasks.
-  std::uint32_t first_live_ = kNone;    // The one that was launched last.
+  std::uint32_t first_live_ = kNone;    // The live task with the latest launch.
   std::uint32_t waits_told_ = 0;
   Time now_;  // Time of the current callback.
   bool begun_ = false;

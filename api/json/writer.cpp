@@ -131,9 +131,7 @@ class Writer {
 
   void write_text(const FieldDescriptor& field, const std::string& text) {
     if (field.type() == FieldDescriptor::TYPE_BYTES) return write_plain(to_base64(text));
-    const auto is_escaped = [](unsigned char c) { return c < 0x20 || c == '"' || c == '\\'; };
-    if (std::none_of(text.begin(), text.end(), is_escaped)) return write_plain(text);
-    out_ += json_quoted(text);
+    append_json_quoted(out_, text);
   }
 
   void write_plain(const std::string& text) {

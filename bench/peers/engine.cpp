@@ -5,7 +5,7 @@
 //     peers_engine --tiny
 //
 //     post    Loop, with dispatch and digest; events are posted, as a backend does
-//     alarm   likewise, but events are alarms that are set through the outbox, as a component does
+//     alarm   Loop, with dispatch and digest; events are alarms, as a component sets them
 //     queue   EventQueue alone, without dispatch and digest
 //     draw    the tasks of a scenario's first batch with seed 1; a gap of 0 means all at once
 #include <cstdio>

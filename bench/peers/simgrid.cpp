@@ -3,7 +3,7 @@
 //     simgrid sleep|execute|messages MACHINES < TASK_FILE
 //
 //     sleep      a task is a sleep; actors take tasks from the model in shared memory
-//     execute    likewise, but a task is a computation on the host's CPU
+//     execute    a task is a computation on the host's CPU; actors take tasks from shared memory
 //     messages   a master sends each task to a worker, which computes it and reports its end
 #include <cmath>
 #include <simgrid/s4u.hpp>

@@ -85,7 +85,7 @@ class Allocator : public AllocatorBooks {
   void revive(FrameworkId framework, std::span<const Text> roles);  // Also drops its filters.
 
   // Replaces the demand of a role of the framework, which validate_demand() must accept. A run is
-  // due at once. It ends with the framework's deactivation. Refused if a regex is invalid.
+  // due at once. The demand ends when the framework is deactivated. Refused if a regex is invalid.
   Result<void> set_demand(FrameworkId framework, const RoleDemand& demand, TextMatchers& matchers);
   // Must be called for each grant with copies, before its resources are given back or launched.
   void settle(FrameworkId framework, const Text& role, const SettledCopies& copies);

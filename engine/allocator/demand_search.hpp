@@ -1,9 +1,9 @@
 // DemandSearch is the search for an agent on which a client can be offered copies of a shape.
 //
 // An agent has room if the client is not excluded from it, the shape's constraints hold, and a copy
-// fits into the free resources that the client can use, within quotas and the maximum offer size.
-// It is held back by a turn, or by a filter with at least the amounts of the offer. Ports and cards
-// count by their number, as those of a copy change from one offer to the next.
+// fits into the free resources that the client can use. Quotas and the maximum offer size limit the
+// copies. An offer is held back by a turn, or by a filter with at least its amounts. Ports and
+// cards count by their number, as they change from one offer to the next.
 #pragma once
 
 #include <cstdint>
@@ -18,7 +18,7 @@ class AllocatorBooks::DemandSearch {
   struct Offer {
     AgentSlot agent = kNoSlot;
     Resources resources;
-    std::uint32_t copies = 0;  // 0: the agent has no room.
+    std::uint32_t copies = 0;  // 0: no room, or the limits allow none.
     bool capped = false;       // By the maximum offer size.
   };
 

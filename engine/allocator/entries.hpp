@@ -20,14 +20,14 @@
 namespace meseta {
 
 struct AgentEntry {
-  Resources free;  // The part of the total that is neither offered nor in use.
+  Resources total;
+  Resources free;     // The part of the total that is neither offered nor in use.
+  Resources missing;  // Resources in use that a smaller new total no longer has.
   bool active = true;
   // A part of the total is reserved or revocable, so offers depend on the client.
   bool mixed = false;
   bool sharing = false;  // It has or had shared volumes, which stay free while they are in use.
-  Resources total;
-  Resources missing;  // Resources in use that a smaller new total no longer has.
-  Quantities pooled;  // Its part of State::pool.
+  Quantities pooled;     // Its part of State::pool.
 
   // Resources are offered or in use from now on. They need not be free.
   void give(const Resources& resources);

@@ -27,12 +27,12 @@ struct FairNode {
   std::uint32_t moving = 0;  // During refresh(): how many entries of `order` are misplaced.
   std::uint32_t latest = 0;  // The index in `by_name` of the latest child, unless one has left.
   std::uint64_t ordered_for = 0;   // The value of `totals_set_` when `order` was made. 0: never.
-  std::uint64_t scanned_for = 0;   // The same for `scans`.
-  std::uint32_t scans = 0;         // How often the first child was found without the order.
   bool blocked = false;            // Set for leaves.
   bool contested = false;          // It has a sibling in the order and two active clients below.
   std::vector<FairIndex> by_name;  // All children.
   std::vector<FairIndex> order;    // Children with active clients. See FairOrder::order_of().
+  std::uint64_t scanned_for = 0;   // The value of `totals_set_` for which `scans` counts.
+  std::uint32_t scans = 0;         // How often the first child was found without the order.
 };
 
 struct FairKey {

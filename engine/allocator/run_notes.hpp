@@ -19,9 +19,6 @@ struct RunNotes {
   Bits blocked;
   std::vector<AgentSlot> witnesses;  // By client; see blocked.cpp.
 
-  Bits owed_demands;  // Clients whose next copies may help to satisfy a guarantee.
-
-  // The following are about the present agent.
   std::vector<RoleOffer> role_offers;
   Bits admitted;  // Active clients that are not excluded.
   Bits may_have;
@@ -30,6 +27,10 @@ struct RunNotes {
   Resources offered_volumes;  // Shared volumes that were offered in this run.
   Resources unshared_part;
   Resources counting_part;
+
+  Bits owed_demands;  // Clients whose next copies may help to satisfy a guarantee.
+
+  // The following are about the present agent.
 };
 
 }  // namespace meseta

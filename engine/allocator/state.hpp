@@ -67,7 +67,7 @@ class AllocatorBooks::State {
   RoleOffer& role_offer(const Agent& agent, ClientSlot client);
   const Bits& not_excluded(AgentSlot agent);  // Open clients only.
   const Bits& eligible(AgentSlot agent);
-  bool everybody_refuses(AgentSlot agent);  // Checks each active client.
+  bool everybody_refuses(AgentSlot agent);  // False while any demand wants copies.
   bool grant_next(AgentSlot agent, std::vector<Grant>& grants);
   bool grant_part(AgentSlot agent, const Bits& takers, Rival rival, std::vector<Grant>& grants);
   void grant(ClientSlot client, AgentSlot agent, Resources offer, std::vector<Grant>& grants);

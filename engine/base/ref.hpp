@@ -22,6 +22,7 @@ class Ref {
     if (node_ != nullptr) ++node_->count;
   }
   Ref(Ref&& other) noexcept : node_(std::exchange(other.node_, nullptr)) {}
+  // NOLINTNEXTLINE(bugprone-unhandled-self-assignment): comparing the nodes covers it.
   Ref& operator=(const Ref& other) {
     if (node_ != other.node_) *this = Ref(other);  // Often both are null.
     return *this;

@@ -10,7 +10,7 @@
 namespace meseta {
 
 // No value if `free` has no room. The role must be allowed to use all of `free`. `turn` chooses
-// among free ports, so that a new task rarely gets the port of one that has just ended.
+// among free ports, so that a port is rarely used again right after its task has ended.
 [[nodiscard]] std::optional<Resources> copy_of(const DemandShape& shape, const Resources& free,
                                                std::uint64_t turn);
 

@@ -5,8 +5,9 @@
 //
 //     count 5  --3 are offered-->  2 are wanted  --1 of the 3 is launched-->  count 4, 4 are wanted
 //
-// The count is the number of tasks that wait when the framework makes the call. Offers that it has
-// not answered by then count towards it, so a new demand never doubles what is on its way.
+// The count is the number of tasks that wait when the framework makes the call. Copies in offers
+// that it has not answered by then count towards it, so a new demand never doubles them. Ordinary
+// offers do not count.
 #pragma once
 
 #include <cstdint>

@@ -3,9 +3,10 @@
 //     "MESETAH\n"  version (u32)                     once
 //     length (u32)  CRC-32C of the bytes (u32)  bytes      per record, all little endian
 //
-// The first record is the configuration. One record for each event follows. The last record, if the
-// run was completed, is the closing with the digest. Actions of components are not stored, as they
-// follow from the events. A file that ends within a record (a torn tail) is valid up to there.
+// The first record is the configuration. From version 9 on it ends with the version, to give that a
+// checksum. One record for each event follows. The last record, if the run was completed, is the
+// closing with the digest. Actions of components are not stored, as they follow from the events. A
+// file that ends within a record (a torn tail) is valid up to there.
 #pragma once
 
 #include <cstdint>

@@ -238,22 +238,31 @@ Result<JsonValue> parse_json(std::string_view text) {
 }
 
 std::string json_quoted(std::string_view text) {
+  std::string json;
+  append_json_quoted(json, text);
+  return json;
+}
+
+void append_json_quoted(std::string& json, std::string_view text) {
   constexpr std::string_view kHex = "0123456789abcdef";
-  std::string json = "\"";
-  for (const char c : text) {
-    const auto byte = static_cast<unsigned char>(c);
-    if (c == '"' || c == '\\') {
-      json += '\\';
-      json += c;
-    } else if (byte < 0x20) {
+  json += '"';
+  std::size_t copied = 0;
+  for (std::size_t i = 0; i < text.size(); ++i) {
+    const auto byte = static_cast<unsigned char>(text[i]);
+    if (byte >= 0x20 && byte != '"' && byte != '\\') continue;
+    json += text.substr(copied, i - copied);
+    copied = i + 1;
+    if (byte < 0x20) {
       json += "\\u00";
       json += kHex[byte >> 4U];
       json += kHex[byte & 0xfU];
     } else {
-      json += c;
+      json += '\\';
+      json += text[i];
     }
   }
-  return json + "\"";
+  json += text.substr(copied);
+  json += '"';
 }
 
 }  // namespace meseta

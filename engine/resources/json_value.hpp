@@ -34,5 +34,6 @@ inline constexpr std::size_t kJsonSizeMax = 1U << 20U;  // Bytes.
 
 // Returns `text` as a JSON string, with quotes and escapes.
 [[nodiscard]] std::string json_quoted(std::string_view text);
+void append_json_quoted(std::string& json, std::string_view text);
 
 }  // namespace meseta

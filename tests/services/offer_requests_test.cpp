@@ -3,13 +3,12 @@
 #include "engine/scheduler/driver.hpp"
 #include "services/policy.hpp"
 #include "tests/builders/offer.hpp"
-#include "tests/builders/stage.hpp"
+#include "tests/builders/subscription.hpp"
 #include "tests/services/service_builders.hpp"
 
 namespace meseta::services::offer_requests_test {
 namespace {
 
-constexpr NodeId kMaster{5};
 constexpr SessionId kSession{31};
 
 struct EmptyHost final : Host {
@@ -23,11 +22,7 @@ class OfferRequestsTest : public testing::Test {
     driver_.emplace(Driver::Options{.info = make_ref(FrameworkInfo{.roles = {Text("*")}})},
                     *policy_);
     stage_.enter(*driver_);
-    stage_.report(Boot{Boot::Role::Scheduler});
-    stage_.report(LeaderIs{kMaster, {7}});
-    stage_.report(SessionOpened{kMaster, kSession});
-    stage_.say(kSession, Subscribed{{7, 1}});
-    stage_.store();
+    subscribe(stage_, kSession);
   }
   void begin(const ServiceSpec& spec) {
     State state;

@@ -13,7 +13,7 @@
 #include "tests/builders/accept.hpp"
 #include "tests/builders/framework.hpp"
 #include "tests/builders/offer.hpp"
-#include "tests/builders/stage.hpp"
+#include "tests/builders/subscription.hpp"
 #include "tests/oracles/best_fit.hpp"
 #include "workload/runner.hpp"
 #include "workload/trace/openb.hpp"
@@ -126,11 +126,7 @@ class Market {
                                             *made->runner);
     made->stage = std::make_unique<Stage>(*made->driver);
     made->refused.resize(agents_.size());
-    made->stage->report(Boot{Boot::Role::Scheduler});
-    made->stage->report(LeaderIs{NodeId{5}, {7}});
-    made->stage->report(SessionOpened{NodeId{5}, kSession});
-    made->stage->say(kSession, Subscribed{{7, made->number}});
-    made->stage->store();
+    subscribe(*made->stage, kSession, {7, made->number});
     frameworks_.push_back(std::move(made));
   }
 

@@ -6,7 +6,7 @@
 #include "tests/builders/accept.hpp"
 #include "tests/builders/framework.hpp"
 #include "tests/builders/offer.hpp"
-#include "tests/builders/stage.hpp"
+#include "tests/builders/subscription.hpp"
 #include "workload/batch.hpp"
 #include "workload/runner.hpp"
 #include "workload/trace_replay.hpp"
@@ -14,7 +14,6 @@
 namespace meseta::requests_test {
 namespace {
 
-constexpr NodeId kMaster{5};
 constexpr SessionId kSession{31};
 
 class RunnerOnDemand : public testing::Test {
@@ -23,11 +22,7 @@ class RunnerOnDemand : public testing::Test {
     runner_.emplace(Runner::Options{.on_demand = Text("dev")}, std::move(load), classes_, census_);
     driver_.emplace(Driver::Options{.info = make_ref(framework_info())}, *runner_);
     stage_.enter(*driver_);
-    stage_.report(Boot{Boot::Role::Scheduler});
-    stage_.report(LeaderIs{kMaster, {7}});
-    stage_.report(SessionOpened{kMaster, kSession});
-    stage_.say(kSession, Subscribed{{7, 1}});
-    stage_.store();
+    subscribe(stage_, kSession);
   }
   void begin(std::uint32_t tasks) {
     const Batch::Options options{.tasks = tasks,

@@ -39,8 +39,8 @@ class HeldAnswers {
   Duration timeout_;
   std::size_t held_ = 0;
   std::size_t sending_ = 0;
-  std::string text_;                // Of those that are being sent.
-  std::weak_ptr<Waiting> waiting_;  // The pending write owns them, as they own this object.
+  std::string text_;                // The bytes of the pending write.
+  std::weak_ptr<Waiting> waiting_;  // Weak, as the callbacks own this object.
 };
 
 }  // namespace meseta

@@ -73,7 +73,7 @@ class Connection final : public HttpExchange, public std::enable_shared_from_thi
     const HttpRequest& request = reader_.request();
     received_ = nullptr;
     drains_ = !reader_.complete();
-    const bool keep_alive = reader_.parser().keeps_connection() && !drains_;
+    const bool keep_alive = reader_.parser().keep_alive() && !drains_;
     if (from.status < 300 && request.method == "POST") place_.set_useful();
     if (keep_alive && is_plain_acceptance(from)) return hold_answer();
     if (held_.size() > 0) return after_held([this, from] { answer(from); });

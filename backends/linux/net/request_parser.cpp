@@ -1,8 +1,5 @@
 #include "backends/linux/net/request_parser.hpp"
 
-#include <boost/beast/http/rfc7230.hpp>
-#include <string_view>
-
 namespace meseta {
 
 namespace {
@@ -10,12 +7,6 @@ namespace {
 constexpr std::size_t kUsualHeaders = 8;
 
 }  // namespace
-
-bool RequestParser::keeps_connection() const {
-  const std::string_view connection = request_.header("Connection");
-  boost::beast::http::token_list options(connection);
-  return speaks_http_1_1_ ? !options.exists("close") : options.exists("keep-alive");
-}
 
 void RequestParser::on_request_impl(boost::beast::http::verb, View method, View target, int version,
                                     Error&) {

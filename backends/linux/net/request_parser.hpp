@@ -19,8 +19,6 @@ class RequestParser final : public boost::beast::http::basic_parser<true> {
   [[nodiscard]] const HttpRequest& request() const { return request_; }
   // Whether the client knows chunks and interim responses, which HTTP/1.0 does not have.
   [[nodiscard]] bool speaks_http_1_1() const { return speaks_http_1_1_; }
-  // Whether the client wants to use the connection again.
-  [[nodiscard]] bool keeps_connection() const;
 
  private:
   using Error = boost::system::error_code;

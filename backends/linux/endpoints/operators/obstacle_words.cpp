@@ -10,6 +10,7 @@ namespace {
 struct ObstacleWords {
   const char* reason;
   const char* cause;  // The agents follow, if the obstacle is not the client's own.
+  const char* cause_on_demand = cause;
 };
 
 // In the order of OfferObstacle, up to the last that is more than a matter of time.
@@ -22,16 +23,19 @@ constexpr std::array<ObstacleWords, static_cast<std::size_t>(OfferObstacle::Wait
     {"gpu_agent", "it lacks the capability GPU_RESOURCES, which it needs for"},
     {"remote_region", "it lacks the capability REGION_AWARE, which it needs for"},
     {"constraints", "its offer constraints exclude"},
-    {"too_small", "the minimum offer size exceeds the total resources of"},
+    {"too_small", "the minimum offer size exceeds the total resources of",
+     "each task that it asks for exceeds the total resources of"},
     {"nothing_free", "tasks and unanswered offers hold all resources of"},
-    {"too_little_free", "tasks and unanswered offers leave less than the minimum offer size on"},
+    {"too_little_free", "tasks and unanswered offers leave less than the minimum offer size on",
+     "tasks and unanswered offers leave too little for any task that it asks for on"},
     {"reserved", "other roles have reserved what is free on"},
     {"missing_capability",
      "it lacks the capability to use the revocable, shared or refined resources of"},
     {"refused", "it has declined the free resources of"},
     {"recently_offered", "it has already had an offer in this allocation interval for"},
     {"quota_limit", "a quota limit withholds the free resources of"},
-    {"max_offer", "--max-offer leaves less than the minimum offer size on"},
+    {"max_offer", "--max-offer leaves less than the minimum offer size on",
+     "--max-offer leaves too little for any task that it asks for on"},
     {"held_for_quota", "the quota guarantees of other roles need what is free on"},
 }};
 
@@ -80,11 +84,8 @@ Explanation explain_obstacle(const ClientDiagnosis& client, Time now) {
                               to_string(limit.amount) + " of role '" + limit.role.str() +
                               "' leaves too little for an offer"};
   }
-  std::string text = because + words.cause + " " + agents_concerned(client);
-  constexpr std::string_view kSmallest = "the minimum offer size";
-  if (const std::size_t at = text.find(kSmallest); client.on_demand && at != std::string::npos) {
-    text.replace(at, kSmallest.size(), "the size of each task that it asks for");
-  }
+  const char* cause = client.on_demand ? words.cause_on_demand : words.cause;
+  std::string text = because + cause + " " + agents_concerned(client);
   if (obstacle == OfferObstacle::Refused && example.when) {
     const Duration left = client.next.value_or(*example.when) - now;
     text += ", and its filter lasts for another " +

@@ -217,6 +217,15 @@ TEST_F(HttpTest, AHandlerGetsTheJoinedChunksButNoTrailers) {
               EndsWith("\r\n\r\n/p q 1xyz"));
 }
 
+TEST_F(HttpTest, EachConnectionHeaderCounts) {
+  HttpServer server(reactor_,
+                    [](const HttpRequest&, const auto& exchange) { exchange->answer({}); });
+  port_ = *server.listen("127.0.0.1", 0);
+  EXPECT_THAT(talk("GET / HTTP/1.1\r\nConnection: TE\r\nConnection: close\r\n\r\n"
+                   "GET / HTTP/1.1\r\nConnection: close\r\n\r\n"),
+              StartsWith("HTTP/1.1 200 OK\r\nConnection: close\r\n"));
+}
+
 TEST(HttpAtASocketFile, AnswersAsAtAPort) {
   const TempFolder folder;
   const std::string path = folder.path("socket");
