@@ -312,9 +312,11 @@ class Recovery(CniTest):
 
     def crash_in(self, command: str, place: int, checkpoint: bool) -> None:
         plugins = [bridge(0), PORTMAP]
-        plugins.insert(place, self.plugin("crash", **{command: "rm armed && kill -9 $PPID"}))
+        # The agents of earlier steps still run, and may repeat a DEL. So each step has its own plugin.
+        name = f"crash-{command}-{place}-{checkpoint}"
+        plugins.insert(place, self.plugin(name, **{command: f"rm {name}.armed && kill -9 $PPID"}))
         self.network("blue", *plugins)
-        (self.folder / "armed").touch()
+        (self.folder / f"{name}.armed").touch()
         self.start(*self.flags, checkpoint=checkpoint)
         self.launch("task", "true", container=joining("blue", **MAPPED), resources=with_port(31000))
         self.acknowledge_in_background()
