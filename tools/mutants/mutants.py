@@ -145,8 +145,9 @@ def by_hand(options: argparse.Namespace) -> int:
                for number, it in mistakes.items()}
     names = sorted({it["caught_by"] for it in mistakes.values()})
     builder = Builder(ROOT, options.build, names)
-    if builder.compile(mutants):
-        raise RuntimeError("a mistake of by_hand.txt does not compile")
+    if bad := builder.compile(mutants):
+        names = [mistakes[number]["mistake"] for number in sorted(bad)]
+        raise RuntimeError(f"by_hand.txt: these mistakes do not compile: {'; '.join(names)}")
     programs = {name: Program(builder, name) for name in names}
     survivors = 0
     for number, it in mistakes.items():
