@@ -4,6 +4,7 @@
 #include <bit>
 
 #include "engine/base/check.hpp"
+#include "engine/base/vectors.hpp"
 
 namespace meseta {
 
@@ -45,13 +46,12 @@ void Quantiles::add(Duration sample) {
   sum_ += sample.ns;
   if (count_ < kExactMax) {
     exact_.push_back(sample.ns);
-    sorted_ = false;
     return;
   }
   if (buckets_.empty()) {
     buckets_.resize(kBuckets);
     for (const std::int64_t kept : exact_) count_in(static_cast<std::uint64_t>(kept));
-    exact_ = {};
+    discard(exact_);
   }
   count_in(static_cast<std::uint64_t>(sample.ns));
 }
@@ -62,9 +62,9 @@ Duration Quantiles::at(std::uint32_t per_mille) {
   const std::uint64_t rank = std::max<std::uint64_t>(wanted, 1);
   if (rank == count_) return max_;
   if (buckets_.empty()) {
-    if (!sorted_) std::sort(exact_.begin(), exact_.end());
-    sorted_ = true;
-    return {exact_[rank - 1]};
+    const auto place = exact_.begin() + static_cast<std::ptrdiff_t>(rank - 1);
+    std::nth_element(exact_.begin(), place, exact_.end());
+    return {*place};
   }
   std::uint64_t seen = 0;
   std::size_t index = 0;

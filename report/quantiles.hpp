@@ -52,7 +52,6 @@ class Quantiles {
   void count_in(std::uint64_t value);
 
   std::vector<std::int64_t> exact_;     // Empty with more than kExactMax samples.
-  bool sorted_ = true;                  // Whether exact_ is sorted.
   std::vector<std::uint64_t> buckets_;  // Number of samples in each bucket. Empty before.
   std::uint64_t count_ = 0;
   Duration min_;

@@ -4,6 +4,7 @@
 #include <functional>
 
 #include "engine/base/check.hpp"
+#include "engine/base/vectors.hpp"
 
 namespace meseta {
 
@@ -36,7 +37,7 @@ void ArrivalTimes::pop() {
   ++given_;
   if (!drawn_.empty()) {
     drawn_.pop_back();
-    if (drawn_.empty()) drawn_ = {};
+    if (drawn_.empty()) discard(drawn_);
   }
   if (!done()) next_ = after(next_);
 }

@@ -39,8 +39,9 @@ Placer::Placer(Options options, const std::vector<Demand>& demands, AgentClasses
 
 void Placer::begin(std::span<const Offer> offers) {
   bins_.resize(offers.size());
+  if (rests_.size() < offers.size()) rests_.resize(offers.size());
   for (std::size_t i = 0; i < offers.size(); ++i) {
-    bins_[i].left = offers[i].resources;
+    bins_[i].left = &offers[i].resources;
     bins_[i].agent = classes_.agent(offers[i].agent, *offers[i].info);
     bins_[i].tasks = 0;
   }
@@ -49,7 +50,7 @@ void Placer::begin(std::span<const Offer> offers) {
 
 std::uint32_t Placer::first_with(const Amounts& amounts, std::uint32_t offer) const {
   for (; offer < bins_.size(); ++offer) {
-    const Resources& left = bins_[offer].left;
+    const Resources& left = *bins_[offer].left;
     if (!full(offer) && left.cpus().milli >= amounts[0] && left.mem().milli >= amounts[1] &&
         left.gpus().milli >= amounts[2]) {
       break;
@@ -63,19 +64,20 @@ std::optional<Placer::Place> Placer::place(std::uint32_t demand) {
       options_.placement == Placement::FirstFit ? first_fit(demand) : best_fit(demand);
   if (!found) return std::nullopt;
   Bin& bin = bins_[*found];
-  ++bin.tasks;
+  Resources& rest = rests_[*found];
+  if (bin.tasks++ == 0) bin.left = &(rest = *bin.left);
   const Demand& wanted = demands_[demand];
   if (wanted.cards == 0) {
-    bin.left.subtract(wanted.resources);
+    rest.subtract(wanted.resources);
     return Place{*found, known_[demand].resources};
   }
-  const auto choice = choose_cards(bin.left.cards(), wanted.cards, wanted.card_milli);
+  const auto choice = choose_cards(bin.left->cards(), wanted.cards, wanted.card_milli);
   CHECK(choice.has_value());
   Resource gpus = Resource::of(KnownName::Gpus, choice->taken.total());
   gpus.cards = choice->taken;
   Resources taken = wanted.resources;
   taken.add(gpus);
-  bin.left.subtract(taken);
+  rest.subtract(taken);
   return Place{*found, make_ref(std::move(taken))};
 }
 
@@ -98,7 +100,7 @@ std::optional<std::uint32_t> Placer::best_fit(std::uint32_t demand) {
     if (full(i)) continue;
     // Of equal offers the first is taken, and agents of one class often have equal ones.
     const std::uint32_t before = std::exchange(last_of_class[bins_[i].agent.agent_class], i);
-    if ((before < i && bins_[before].left == bins_[i].left) || !suits(demand, bins_[i])) continue;
+    if ((before < i && *bins_[before].left == *bins_[i].left) || !suits(demand, bins_[i])) continue;
     const Score one = score(demands_[demand], bins_[i]);
     if (best && best_score <= one) continue;
     best = i;
@@ -108,16 +110,16 @@ std::optional<std::uint32_t> Placer::best_fit(std::uint32_t demand) {
 }
 
 Placer::Score Placer::score(const Demand& demand, const Bin& bin) const {
-  const std::int64_t cpus = bin.left.cpus().milli;
-  const std::int64_t cards = bin.left.gpus().milli;
+  const std::int64_t cpus = bin.left->cpus().milli;
+  const std::int64_t cards = bin.left->gpus().milli;
   const std::int64_t cpus_left = cpus - demand.resources.cpus().milli;
-  const std::int64_t mem_left = bin.left.mem().milli - demand.resources.mem().milli;
+  const std::int64_t mem_left = bin.left->mem().milli - demand.resources.mem().milli;
   if (demand.cards == 0) return {cards > 0 ? 1 : 0, cpus_left, mem_left, 0, 0};
 
   const std::int64_t cards_left = cards - std::int64_t{demand.cards} * demand.card_milli;
   std::int64_t broken = 0;
   if (demand.card_milli < Cards::kMilliMax) {
-    broken = choose_cards(bin.left.cards(), demand.cards, demand.card_milli)->broken;
+    broken = choose_cards(bin.left->cards(), demand.cards, demand.card_milli)->broken;
   }
   const std::int64_t cpus_per_card = cpus * 1000 / cards;  // 52 and 10 bits.
   return {broken, stranded(cpus_left, cards_left) - stranded(cpus, cards), cpus_per_card, cpus_left,
@@ -139,7 +141,7 @@ bool Placer::suits(std::uint32_t demand, const Bin& bin) {
   const std::uint32_t of = bin.agent.agent_class;
   if (of >= verdicts.size()) verdicts.resize(classes_.classes().size(), kUnknown);
   if (verdicts[of] == kUnknown) verdicts[of] = look(demand, of);
-  return verdicts[of] == kFits && holds(demand, bin.left);
+  return verdicts[of] == kFits && holds(demand, *bin.left);
 }
 
 bool Placer::holds(std::uint32_t demand, const Resources& left) const {
@@ -157,7 +159,7 @@ bool Placer::holds(std::uint32_t demand, const Resources& left) const {
 Obstacle Placer::obstacle(std::uint32_t demand, std::uint32_t offer) const {
   const Bin& bin = bins_[offer];
   const auto never = verdict(demand, bin.agent.agent_class);
-  return never ? *never : missing(demand, bin.left);
+  return never ? *never : missing(demand, *bin.left);
 }
 
 Obstacle Placer::missing(std::uint32_t demand, const Resources& left) const {

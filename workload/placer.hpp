@@ -70,7 +70,7 @@ class Placer {
     return known_[demand].resources;
   }
   [[nodiscard]] Amounts needs(std::uint32_t demand) const { return amounts_of(demands_[demand]); }
-  [[nodiscard]] const Resources& left(std::uint32_t offer) const { return bins_[offer].left; }
+  [[nodiscard]] const Resources& left(std::uint32_t offer) const { return *bins_[offer].left; }
   // The first offer from this one on that has these amounts and is not full. offers() if none has.
   [[nodiscard]] std::uint32_t first_with(const Amounts& amounts, std::uint32_t offer) const;
 
@@ -84,7 +84,7 @@ class Placer {
 
  private:
   struct Bin {
-    Resources left;
+    const Resources* left = nullptr;  // Those of the offer, or with tasks an element of rests_.
     AgentClasses::Agent agent;
     std::uint32_t tasks = 0;
   };
@@ -111,7 +111,8 @@ class Placer {
   AgentClasses& classes_;
   std::vector<Known> known_;
   std::vector<Bin> bins_;
-  std::uint64_t message_ = 0;  // Number of messages.
+  std::vector<Resources> rests_;  // By offer. Valid only for those with tasks.
+  std::uint64_t message_ = 0;     // Number of messages.
 };
 
 }  // namespace meseta

@@ -3,7 +3,15 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/base/vectors.hpp"
+
 namespace meseta {
+
+namespace {
+
+constexpr std::size_t kDoubledMax = 64;  // Smaller tables waste little by doubling.
+
+}  // namespace
 
 Uuid update_uuid(AgentId agent, const HostedTask& task, std::uint64_t ordinal) {
   Digest digest;
@@ -28,6 +36,7 @@ HostedTasks::Slot HostedTasks::admit(FrameworkId framework, Ref<TaskInfo> info) 
   Slot slot = 0;
   if (vacant_.empty()) {
     slot = static_cast<Slot>(tasks_.size());
+    if (slot >= kDoubledMax) make_room(tasks_, tasks_.size() + 1);
     tasks_.emplace_back();
   } else {
     slot = vacant_.back();

@@ -45,7 +45,9 @@ struct Demands {
   }
   // The free resources or the facts of the agent have changed.
   void touch(AgentSlot agent) {
-    if (!indexed) return;
+    if (indexed) list(agent);
+  }
+  [[gnu::noinline]] void list(AgentSlot agent) {
     outdated.add(agent);
     changed.add(agent);
   }

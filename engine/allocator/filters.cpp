@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "engine/base/vectors.hpp"
+
 namespace meseta {
 
 namespace {
@@ -15,56 +17,27 @@ constexpr std::size_t kCrowdMin = 4;
 // The largest capacity of a crowd, as a multiple of its members.
 constexpr std::size_t kRoom = 4;
 
-// Doubling the capacity would waste as much memory as the records take.
-template <class Record>
-void make_room(std::vector<Record>& records, std::size_t size) {
-  if (size > records.capacity()) records.reserve(size + size / 8);
-}
-
 }  // namespace
 
-const Resources& Filters::add(ClientSlot client, AgentSlot agent, const Resources& refused,
-                              Time end, const Resources& free, bool whole) {
+// Makes sure that there are records for the client and the agent, and a spare filter.
+[[gnu::noinline]] void Filters::grow(ClientSlot client, AgentSlot agent) {
   if (agents_.size() <= agent) {
     make_room(agents_, agent + 1);
     agents_.resize(agent + 1);
   }
-  const Index index = enlist(client, end);
-  Filter& filter = filters_[index];
-  filter.agent = agent;
-  ++count_;
-  Agent& record = agents_[agent];
-  filter.refused = record.latest = refusals_.acquire(refused, record.latest);
-  if (!record.crowded && record.listed == kListedMax) gather(record);
-  if (!record.crowded) {
-    filter.next = std::exchange(record.first, index);
-    ++record.listed;
-    return refusals_[filter.refused];
-  }
-  Crowd& crowd = crowds_[record.first];
-  filter.next = static_cast<Index>(crowd.members.size());
-  join(crowd, {client, index});
-  if (!whole || crowd.known_for != free) {
-    record.known = false;
-  } else if (refused.contains(free)) {
-    crowd.refusing.set(client);
-  }
-  return refusals_[filter.refused];
+  if (newest_.size() <= client) newest_.resize(client + 1, kNone);
+  if (spare_ != kNone) return;
+  CHECK(filters_.size() < kNone);
+  spare_ = filters_.add();
+  ends_.add();
 }
 
 // Creates the client's newest filter. It is not in an agent's list yet.
-Filters::Index Filters::enlist(ClientSlot client, Time end) {
-  Index index = spare_;
-  if (index == kNone) {
-    CHECK(filters_.size() < kNone);
-    index = filters_.add();
-    ends_.add();
-  } else {
-    spare_ = filters_[index].next;
-  }
+inline Filters::Index Filters::enlist(ClientSlot client, Time end) {
+  const Index index = spare_;
   Filter& filter = filters_[index];
+  spare_ = filter.next;
   ends_[index] = end;
-  if (newest_.size() <= client) newest_.resize(client + 1, kNone);
   filter.client = client;
   filter.newer = kNone;
   filter.older = std::exchange(newest_[client], index);
@@ -72,6 +45,38 @@ Filters::Index Filters::enlist(ClientSlot client, Time end) {
   filter.turn = kNone;
   if (filter.older == kNone || ends_[filter.older] != end) push_turn(index);
   return index;
+}
+
+const Resources& Filters::add(ClientSlot client, AgentSlot agent, const Resources& refused,
+                              Time end, const Resources& free, bool whole) {
+  if (spare_ == kNone || agents_.size() <= agent || newest_.size() <= client) grow(client, agent);
+  const Index index = enlist(client, end);
+  Filter& filter = filters_[index];
+  filter.agent = agent;
+  ++count_;
+  Agent& record = agents_[agent];
+  filter.refused = record.latest = refusals_.acquire(refused, record.latest);
+  if (record.crowded || record.listed == kListedMax) {
+    add_to_crowd(index, free, whole);
+  } else {
+    filter.next = std::exchange(record.first, index);
+    ++record.listed;
+  }
+  return refusals_[filter.refused];
+}
+
+[[gnu::noinline]] void Filters::add_to_crowd(Index index, const Resources& free, bool whole) {
+  Filter& filter = filters_[index];
+  Agent& record = agents_[filter.agent];
+  if (!record.crowded) gather(record);
+  Crowd& crowd = crowds_[record.first];
+  filter.next = static_cast<Index>(crowd.members.size());
+  join(crowd, {filter.client, index});
+  if (!whole || crowd.known_for != free) {
+    record.known = false;
+  } else if (refusals_[filter.refused].contains(free)) {
+    crowd.refusing.set(filter.client);
+  }
 }
 
 std::uint64_t Filters::count(ClientSlot client) const {
@@ -122,6 +127,10 @@ void Filters::leave_agent(Index index) {
     --agent.listed;
     return;
   }
+  leave_crowd(filter, agent);
+}
+
+[[gnu::noinline]] void Filters::leave_crowd(const Filter& filter, Agent& agent) {
   std::vector<Member>& members = crowds_[agent.first].members;
   members[filter.next] = members.back();
   filters_[members[filter.next].filter].next = filter.next;

@@ -107,10 +107,13 @@ class Filters {
     std::uint8_t listed = 0;
   };
 
+  void grow(ClientSlot client, AgentSlot agent);
   Index enlist(ClientSlot client, Time end);
+  void add_to_crowd(Index index, const Resources& free, bool whole);
   void remove(Index index);
   void leave_client(Index index);
   void leave_agent(Index index);
+  void leave_crowd(const Filter& filter, Agent& agent);
   void retire(Index index);
   void gather(Agent& agent);
   void scatter(Agent& agent);

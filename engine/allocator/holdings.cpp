@@ -7,11 +7,9 @@ namespace meseta {
 
 using Part = SharedVolumes::Part;
 
-constexpr std::size_t kDeclinesAhead = 4;
-
 // The part of giving an offer back that concerns the agent. discharge() must follow.
-void Allocator::State::free_offer(const Holder& holder, const Resources& resources,
-                                  OfferSums& sums) {
+[[gnu::flatten]] void Allocator::State::free_offer(const Holder& holder, const Resources& resources,
+                                                   OfferSums& sums) {
   Agent& agent = agents[holder.agent];
   const Resources& taken = unshared(holder.agent, resources);
   taken.add_scalars_to(sums.scalars);
@@ -73,9 +71,9 @@ void Allocator::decline(FrameworkId framework, const Text& role, AgentId agent,
   decline(framework, role, {&offer, 1}, now, refuse);
 }
 
-void Allocator::decline(FrameworkId framework, const Text& role,
-                        std::span<const DeclinedOffer> offers, Time now,
-                        std::optional<Duration> refuse) {
+[[gnu::flatten]] void Allocator::decline(FrameworkId framework, const Text& role,
+                                         std::span<const DeclinedOffer> offers, Time now,
+                                         std::optional<Duration> refuse) {
   State& state = *state_;
   state.see(now);
   const ClientSlot client = state.client_slot(framework, role);
@@ -83,9 +81,7 @@ void Allocator::decline(FrameworkId framework, const Text& role,
   const Time grid = state.turns.end();
   const bool alone = state.active_clients.count() == (state.open_clients.test(client) ? 1 : 0);
   OfferSums sums;
-  for (std::size_t i = 0; i < offers.size(); ++i) {
-    if (i + kDeclinesAhead < offers.size()) prefetch(offers[i + kDeclinesAhead].agent);
-    const auto& [agent, resources] = offers[i];
+  for (const auto& [agent, resources] : offers) {
     const AgentSlot slot = state.agent_slot(agent);
     const bool all = state.agents[slot].free.empty();
     state.free_offer({client, slot}, *resources, sums);

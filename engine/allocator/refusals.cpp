@@ -1,6 +1,7 @@
 #include "engine/allocator/refusals.hpp"
 
 #include "engine/base/digest.hpp"
+#include "engine/base/vectors.hpp"
 
 namespace meseta {
 
@@ -69,9 +70,7 @@ Refusals::Number Refusals::make(const Resources& resources, std::uint64_t hash) 
   Number number = spare_;
   if (number == kNone) {
     number = static_cast<Number>(refusals_.size());
-    if (number == refusals_.capacity()) {  // Doubling would waste memory.
-      refusals_.reserve(number + number / 8 + 1);
-    }
+    make_room(refusals_, refusals_.size() + 1);
     refusals_.emplace_back();
   } else {
     spare_ = refusals_[number].next;

@@ -4,6 +4,7 @@
 
 #include "engine/allocator/state.hpp"
 #include "engine/base/prefetch.hpp"
+#include "engine/base/vectors.hpp"
 
 namespace meseta {
 
@@ -54,8 +55,9 @@ void Allocator::State::grant(ClientSlot client, AgentSlot slot, Resources offer,
   Client& record = clients[client];
   quotas.charge(record.quota, offer.simple() ? scalars : offer.ordinary());
   record.offered += scalars;
-  grants.push_back(
-      {frameworks[record.framework].id, agent_ids[slot], record.role, std::move(offer)});
+  append_made(grants, [&] {
+    return Grant{frameworks[record.framework].id, agent_ids[slot], record.role, std::move(offer)};
+  });
   refresh_idle(slot);
 }
 
@@ -126,21 +128,17 @@ void Allocator::State::examine_for(ClientSlot client, std::vector<Grant>& grants
   const bool choosy = !exclusions.none() || filters.any_of(client);
   Quantities sum;
   bool granted = false;
-  for (std::size_t i = 0; i < notes.visiting.size(); ++i) {
-    if (i + kAhead < notes.visiting.size())
-      prefetch_lines(&agents[notes.visiting[i + kAhead]], 2 * kCacheLine);
-    const AgentSlot slot = notes.visiting[i];
+  for (const AgentSlot slot : notes.visiting) {
     Agent& agent = agents[slot];
     if (agent.mixed || agent.sharing || turns.any(slot)) {
       examine(slot, grants);
     } else if (candidates.idle(slot) && !(choosy && eligible(slot).empty())) {
       granted = true;
       agent.free.add_scalars_to(sum);
-      Grant& grant = grants.emplace_back();
-      grant.framework = framework;
-      grant.agent = agent_ids[slot];
-      grant.role = record.role;
-      grant.resources = std::exchange(agent.free, Resources{});
+      append_made(grants, [&] {
+        return Grant{framework, agent_ids[slot], record.role, std::move(agent.free)};
+      });
+      agent.free = Resources{};
       candidates.set_idle(slot, false);
       demands.touch(slot);
     }

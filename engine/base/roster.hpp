@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "engine/base/check.hpp"
+#include "engine/base/vectors.hpp"
 
 namespace meseta {
 
@@ -28,6 +29,7 @@ class Roster {
       std::erase_if(entries_, [&](const Entry& old) { return !alive(old); });
       CHECK(entries_.size() == size_);
     }
+    if (size_ >= kDoubledMax) make_room(entries_, entries_.size() + 1);
     entries_.push_back(entry);
     ++size_;
   }
@@ -53,7 +55,8 @@ class Roster {
   [[nodiscard]] bool empty() const { return size_ == 0; }
 
  private:
-  static constexpr std::size_t kDeadMin = 8;  // Fewer dead entries are not worth a cleanup.
+  static constexpr std::size_t kDeadMin = 8;       // Fewer dead entries are not worth a cleanup.
+  static constexpr std::size_t kDoubledMax = 128;  // Smaller rosters waste little by doubling.
 
   std::vector<Entry> entries_;
   std::uint32_t size_ = 0;

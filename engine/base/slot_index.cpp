@@ -9,7 +9,7 @@ constexpr std::size_t kEntriesMin = 16;
 }  // namespace
 
 void SlotIndex::insert(Tag tag, Slot slot) {
-  if ((size_ + 1) * 2 > entries_.size()) grow();
+  if ((size_ + 1) * 3 > entries_.size() * 2) grow();
   put({slot, tag});
   ++size_;
 }

@@ -57,7 +57,7 @@ class SlotIndex {
   void put(Entry entry);
   void grow();
 
-  std::vector<Entry> entries_;  // The size is a power of two. At most half are in use.
+  std::vector<Entry> entries_;  // The size is a power of two. At most 2/3 are in use.
   std::size_t size_ = 0;
 };
 

@@ -12,6 +12,7 @@
 
 #include "engine/base/id.hpp"
 #include "engine/base/time.hpp"
+#include "engine/base/vectors.hpp"
 #include "engine/event/bodies.hpp"
 #include "engine/event/records.hpp"
 
@@ -61,7 +62,9 @@ class Outbox {
 
   template <EventType T>
   void send(SessionId session, T message) {
-    wants_.push_back({.verb = Want::Verb::Send, .session = session, .body = bodies_.take(message)});
+    append_made(wants_, [&] {
+      return Want{.verb = Want::Verb::Send, .session = session, .body = bodies_.take(message)};
+    });
   }
   // Opens a session to `peer`. Answered by SessionOpened or SessionClosed.
   void open(NodeId peer) { wants_.push_back({.verb = Want::Verb::Open, .peer = peer}); }

@@ -15,6 +15,8 @@ constexpr std::uint64_t kTimerTag = std::uint64_t{1} << 63U;
 constexpr std::size_t kPrefetchStride = 6;
 // With fewer waiting events prefetching does not help.
 constexpr std::size_t kPrefetchMin = 64;
+// With fewer nodes it is no large simulation, and memory is not what takes the time.
+constexpr std::size_t kPrefetchNodesMin = 32;
 
 std::uint64_t to_handle(BodyHeader* node) {
   const auto address = reinterpret_cast<std::uintptr_t>(node);
@@ -108,7 +110,7 @@ void Loop::push_timer(NodeId node, const Timers::Queue& queue) {
 }
 
 void Loop::prefetch() const {
-  if (queue_.size() < kPrefetchMin) return;
+  if (queue_.size() < kPrefetchMin || dispatcher_.nodes() < kPrefetchNodesMin) return;
   const auto upcoming = queue_.upcoming();
   std::size_t ahead = Component::kPrefetchSteps * kPrefetchStride;
   if (ahead + kPrefetchStride < upcoming.size()) prefetch(upcoming[ahead + kPrefetchStride]);

@@ -1,10 +1,12 @@
 #include "engine/master/offers.hpp"
 
+#include <boost/container/small_vector.hpp>
 #include <cstdint>
 #include <utility>
 #include <vector>
 
 #include "engine/base/check.hpp"
+#include "engine/base/vectors.hpp"
 #include "engine/master/batches.hpp"
 #include "engine/master/inverse_offers.hpp"
 
@@ -12,21 +14,15 @@ namespace meseta::master {
 
 namespace {
 
-constexpr std::size_t kOffersAhead = 4;  // The distance of prefetching steps.
-
-// Calls `visit(grants)` for each series of grants to one client.
-template <class Visit>
-void for_each_series(std::span<Grant> grants, Visit&& visit) {
-  while (!grants.empty()) {
-    const Grant& first = grants.front();
-    std::size_t size = 1;
-    while (size < grants.size() && grants[size].framework == first.framework &&
-           grants[size].role == first.role) {
-      ++size;
-    }
-    visit(grants.first(size));
-    grants = grants.subspan(size);
+// The number of grants at the front that are for the same client.
+std::size_t series_size(std::span<const Grant> grants) {
+  const Grant& first = grants.front();
+  std::size_t size = 1;
+  while (size < grants.size() && grants[size].framework == first.framework &&
+         grants[size].role == first.role) {
+    ++size;
   }
+  return size;
 }
 
 void add_offers(State& m, std::span<Grant> grants, Batches<Offers>& batches, Time now) {
@@ -35,14 +31,7 @@ void add_offers(State& m, std::span<Grant> grants, Batches<Offers>& batches, Tim
   CHECK(client.state == FrameworkState::Connected);
   const std::uint16_t role = client.place_of(grants.front().role);
   std::vector<Offer>& offers = batches.list(framework);
-  for (std::size_t i = 0; i < grants.size(); ++i) {
-    if (i + 2 * kOffersAhead < grants.size()) {
-      const AgentRecord& later = m.agents[m.agents.find(grants[i + 2 * kOffersAhead].agent)];
-      __builtin_prefetch(&later.info);
-      __builtin_prefetch(&later.offers);
-      m.agents[m.agents.find(grants[i + kOffersAhead].agent)].info.prefetch();
-    }
-    Grant& grant = grants[i];
+  for (Grant& grant : grants) {
     const Slot slot = m.agents.find(grant.agent);
     AgentRecord& agent = m.agents[slot];
     const OfferTable::Number number = m.offers.add();
@@ -54,16 +43,18 @@ void add_offers(State& m, std::span<Grant> grants, Batches<Offers>& batches, Tim
     record.mark = 0;
     record.role = role;
     record.copies = grant.copies;
-    record.shape = grant.shape;
+    if (grant.copies > 0) record.shape = grant.shape;
     append<&OfferRecord::of_agent>(m.offers, agent.offers, number);
     append<&OfferRecord::of_framework>(m.offers, client.offers, number);
-    offers.push_back({.id = m.offers.id(number),
-                      .agent = grant.agent,
-                      .info = agent.info,
-                      .role = std::move(grant.role),
-                      .resources = std::move(grant.resources),
-                      .unavailability = agent.unavailability,
-                      .shape = std::move(grant.shape)});
+    append_made(offers, [&] {
+      return Offer{.id = m.offers.id(number),
+                   .agent = grant.agent,
+                   .info = agent.info,
+                   .role = std::move(grant.role),
+                   .resources = std::move(grant.resources),
+                   .unavailability = agent.unavailability,
+                   .shape = std::move(grant.shape)};
+    });
   }
   m.stats.offers_made += grants.size();
 }
@@ -88,12 +79,14 @@ void make_offers(State& m, const Turn& turn) {
   m.grants.clear();
   m.allocator->run(turn.now, m.grants);
   Batches<Offers> batches(m);
-  for_each_series(m.grants, [&](std::span<Grant> series) {
+  boost::container::small_vector<std::span<Grant>, 8> all_series;
+  for (std::span<Grant> rest = m.grants; !rest.empty();) {
+    const std::span<Grant> series = all_series.emplace_back(rest.first(series_size(rest)));
     batches.expect(m.frameworks.find(series.front().framework),
                    static_cast<std::uint32_t>(series.size()));
-  });
-  for_each_series(m.grants,
-                  [&](std::span<Grant> series) { add_offers(m, series, batches, turn.now); });
+    rest = rest.subspan(series.size());
+  }
+  for (const std::span<Grant> series : all_series) add_offers(m, series, batches, turn.now);
   batches.send(turn.out);
   make_inverse_offers(m, turn);
 }
@@ -102,8 +95,8 @@ void on(State& m, const Decline& call, Slot framework, const Turn& turn) {
   decline(m, framework, call.offers, call.refuse, turn);
 }
 
-void decline(State& m, Slot framework, std::span<const OfferId> offers,
-             std::optional<Duration> refuse, const Turn& turn) {
+[[gnu::flatten]] void decline(State& m, Slot framework, std::span<const OfferId> offers,
+                              std::optional<Duration> refuse, const Turn& turn) {
   if (offers.size() > m.options.offers_per_call_max) {
     ++m.stats.refusals;
     return;

@@ -105,9 +105,7 @@ class Resources {
   friend Resources operator-(Resources a, const Resources& b) { return a -= b; }
   Resources& operator+=(const Resources& other) { return add(other), *this; }
   Resources& operator-=(const Resources& other) { return subtract(other), *this; }
-  friend bool operator==(const Resources& a, const Resources& b) {
-    return a.plain_ == b.plain_ && a.cards_ == b.cards_ && a.rest_ == b.rest_;
-  }
+  friend bool operator==(const Resources& a, const Resources& b);
   friend std::strong_ordering operator<=>(const Resources& a, const Resources& b);
   // Refuses invalid entries, values of different kinds for one name, two volumes with the same role
   // and id, and more than 1000 thousandths of a card.

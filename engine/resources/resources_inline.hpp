@@ -19,6 +19,12 @@ inline bool Resources::empty() const {
   return any == 0 && !rest_;
 }
 
+inline bool operator==(const Resources& a, const Resources& b) {
+  std::int64_t differ = 0;
+  for (std::size_t i = 0; i < a.plain_.size(); ++i) differ |= a.plain_[i].milli ^ b.plain_[i].milli;
+  return differ == 0 && a.cards_ == b.cards_ && a.rest_ == b.rest_;
+}
+
 inline void Resources::add(const Resources& other) {
   std::int64_t most = 0;
   for (std::size_t i = 0; i < plain_.size(); ++i) {

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "engine/base/check.hpp"
+#include "engine/base/vectors.hpp"
 
 namespace meseta {
 
@@ -20,7 +21,7 @@ void Reconciliation::begin(std::vector<Reconcile::Claim> claims) {
 }
 
 void Reconciliation::stop() {
-  claims_ = {};
+  discard(claims_);
   indices_ = {};
   backoff_ = options_.backoff;
 }

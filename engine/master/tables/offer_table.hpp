@@ -33,7 +33,7 @@ struct OfferRecord {
   std::uint32_t mark = 0;    // Used to find offers that a call lists twice.
   std::uint16_t role = 0;    // An index into FrameworkRecord::roles.
   std::uint32_t copies = 0;  // Of `shape`. 0 if it was not made on demand.
-  Text shape;
+  Text shape;                // Valid only if there are copies.
 };
 
 class OfferTable {
