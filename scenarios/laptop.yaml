@@ -12,6 +12,7 @@ cluster:
 
 frameworks:
   - name: builds
+    offers: on_demand
     batch:
       tasks: 30
       task: {resources: "cpus:1;mem:512"}
@@ -19,6 +20,7 @@ frameworks:
       duration: {min: 100ms, max: 1s}
 
   - name: tests
+    offers: on_demand
     batch:
       tasks: 10
       task: {resources: "cpus:2;mem:1024"}

@@ -45,6 +45,7 @@ policy:
       - {principal: production}
       - {principal: development, qps: 50, capacity: 1000000}
 
+# They get all offers, as frameworks for Mesos do. The answers to offers are part of the load.
 frameworks:
   - name: production
     role: production

@@ -47,6 +47,7 @@ frameworks:
   # A service keeps its tasks running. Lost tasks are replaced.
   - name: web
     role: web
+    offers: on_demand   # It is offered only what its tasks need. The default is all that is free.
     service:
       instances: 120
       task: {resources: "cpus:2;mem:4096"}
@@ -54,6 +55,7 @@ frameworks:
   # A batch has tasks that end. These are submitted at random times, 400 ms apart on average.
   - name: etl
     role: data
+    offers: on_demand
     batch:
       tasks: 2000
       task: {resources: "cpus:1;mem:2048"}
@@ -63,6 +65,7 @@ frameworks:
   # Tasks that need GPU cards. Most are short, some are long, and 1 % fail.
   - name: training
     role: ml
+    offers: on_demand
     batch:
       tasks: 150
       task:

@@ -21,6 +21,7 @@ traces:
     cpus_per_processor: 1
     mem_per_processor: 1024
 
+# Only a framework that gets all offers sees which resource a waiting job lacks.
 frameworks:
   - name: hpc
     refuse_seconds: 1m
