@@ -9,3 +9,12 @@ target_link_libraries(bench_allocator PRIVATE OpenSSL::Crypto)
 
 # The other programs in peers/ need SimGrid and ns-3, so peers/compare.py builds them.
 meseta_bench(peers_engine peers/engine.cpp DEPS engine_loop workload)
+
+meseta_add_module(bench_by_share modules/by_share.cpp)
+meseta_compile_options(bench_by_share)
+target_compile_definitions(bench_policies PRIVATE "BY_SHARE_MODULE=\"$<TARGET_FILE:bench_by_share>\"")
+add_dependencies(bench_policies bench_by_share)
+if(TARGET meseta_lua)
+  target_compile_definitions(bench_policies PRIVATE "LUA_MODULE=\"$<TARGET_FILE:meseta_lua>\"")
+  add_dependencies(bench_policies meseta_lua)
+endif()

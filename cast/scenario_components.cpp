@@ -4,6 +4,7 @@
 
 #include "cast/unwrap.hpp"
 #include "engine/base/check.hpp"
+#include "loader/modules.hpp"
 #include "regex/re2_matchers.hpp"
 #include "services/policy.hpp"
 
@@ -34,6 +35,7 @@ struct Scheduler final : Component {
 MasterOptions master_options(const PolicySpec& policy) {
   MasterOptions options;
   options.allocator.policy = Text(policy.allocator);
+  options.allocator.policy_maker = process_modules().policy_maker(policy.allocator);
   options.allocator.interval = policy.allocation_interval;
   options.allocator.batch = policy.allocation_batch;
   options.allocator.smallest_offers =

@@ -6,7 +6,6 @@ file(GLOB daemons CONFIGURE_DEPENDS cluster/*.cpp cluster/*.hpp services/*.cpp s
      flags/*_options.cpp flags/option_flags.* flags/security_flags.* run/real_run.* terminal/temporary_folder.*)
 list(TRANSFORM daemons REPLACE "^.*/([^/]+)[.][^.]+$" "\\1")
 meseta_library(cli EXCEPT memory ${daemons} DEPS backends_sim scenarios Boost::program_options)
-target_compile_definitions(cli PRIVATE "MESETA_VERSION=\"${PROJECT_VERSION}\"")
 
 # The type Wide of the allocator, which this file sees, is not the one of the reports.
 set_source_files_properties("${CMAKE_CURRENT_SOURCE_DIR}/flags/offer_options.cpp"
@@ -21,5 +20,8 @@ meseta_link(meseta_simulator PRIVATE cli)
 foreach(program meseta meseta_simulator)
   meseta_compile_options(${program})
   meseta_memory(${program})
+  if(TARGET meseta_lua)
+    add_dependencies(${program} meseta_lua)
+  endif()
   set_target_properties(${program} PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}")
 endforeach()

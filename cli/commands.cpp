@@ -7,7 +7,9 @@
 #include "cli/check/worker.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/flags/flag_sources.hpp"
+#include "cli/flags/module_flags.hpp"
 #include "cli/meseta.hpp"
+#include "cli/module/module_commands.hpp"
 #include "cli/replay/replay.hpp"
 #include "cli/run/run.hpp"
 #include "report/closest.hpp"
@@ -18,7 +20,8 @@ namespace {
 
 std::vector<Command>& known() {
   static std::vector<Command> commands{
-      run_command(), check_command(), replay_command(), help_command(), version_command(),
+      run_command(),        check_command(), replay_command(),  module_list_command(),
+      module_new_command(), help_command(),  version_command(),
   };
   return commands;
 }
@@ -33,6 +36,13 @@ void join_name(std::vector<std::string>& arguments) {
   if (!has_verbs) return;
   if (first[1] != "list") *first += " " + first[1];  // The first word alone lists.
   arguments.erase(first + 1);
+}
+
+// Only `check` uses it, for its workers.
+int serve_as_worker(std::span<const std::string> arguments) {
+  const auto loaded =
+      parse_flags(with_module_flags({.command = "serve-trials"}), arguments).and_then(load_modules);
+  return loaded ? serve_trials() : bad_input(loaded.error().message);
 }
 
 }  // namespace
@@ -57,7 +67,7 @@ int run_meseta(int argc, char** argv) {
   if (arguments.empty()) return bad_input("missing subcommand\n\n" + overview());
   join_name(arguments);
   std::string name = arguments.front();
-  if (name == "serve-trials") return serve_trials();  // Only `check` uses it, for its workers.
+  if (name == "serve-trials") return serve_as_worker(std::span(arguments).subspan(1));
   if (name == "--help" || name == "-h") name = "help";
   if (name == "--version") name = "version";
   for (const Command& command : commands()) {
@@ -73,6 +83,9 @@ int run_meseta(int argc, char** argv) {
     }
     for (const std::string& warning : unknown_variables(*command.line, lines)) {
       complain("warning: " + warning);
+    }
+    if (const auto loaded = load_modules(*flags); !loaded) {
+      return bad_input(flags->placed(loaded.error().message));
     }
     return command.run(*flags);
   }

@@ -3,8 +3,9 @@
 #   find_package(meseta)                   the engine: link meseta::engine_limiter
 #   find_package(meseta COMPONENTS cli)    the simulator and the program too: link meseta::cli, and
 #                                          call meseta::cli::run_meseta() (docs/frameworks/policies.md)
+#   find_package(meseta COMPONENTS module) modules: call meseta_add_module() (docs/modules.md)
 #
-# tests/install checks both.
+# tests/install checks all of them.
 
 include(CMakePackageConfigHelpers)
 include(GNUInstallDirs)
@@ -22,18 +23,24 @@ endfunction()
 
 get_property(libraries GLOBAL PROPERTY meseta_libraries)
 list(FILTER libraries INCLUDE REGEX "^engine_")
-meseta_install(engine ${libraries})
+meseta_install(engine ${libraries} module)
+install(FILES cmake/MesetaModule.cmake DESTINATION "${package_dir}" COMPONENT engine)
 if(TARGET cli)
-  meseta_install(cli api_scenario_proto backends_sim cast cli regex report scenario scenarios services workload)
+  meseta_install(cli api_scenario_proto backends_sim cast cli loader regex report scenario scenarios services workload)
 endif()
 
 configure_package_config_file(cmake/Config.cmake.in "${PROJECT_BINARY_DIR}/meseta-config.cmake"
-  INSTALL_DESTINATION "${package_dir}")
+  INSTALL_DESTINATION "${package_dir}" PATH_VARS CMAKE_INSTALL_BINDIR)
 write_basic_package_version_file("${PROJECT_BINARY_DIR}/meseta-config-version.cmake"
   COMPATIBILITY SameMinorVersion)
 install(FILES "${PROJECT_BINARY_DIR}/meseta-config.cmake"
               "${PROJECT_BINARY_DIR}/meseta-config-version.cmake"
   DESTINATION "${package_dir}" COMPONENT engine)
+
+if(TARGET meseta_lua)
+  install(TARGETS meseta_lua LIBRARY DESTINATION lib/meseta/modules COMPONENT program)
+  install(DIRECTORY modules/policies DESTINATION "${CMAKE_INSTALL_DATADIR}/meseta" COMPONENT program)
+endif()
 
 if(TARGET meseta)
   install(TARGETS meseta meseta_init meseta_fetch meseta_pull meseta_docker COMPONENT program)

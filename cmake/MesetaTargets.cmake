@@ -114,12 +114,13 @@ function(meseta_join target)
   target_include_directories(${target} PRIVATE "${PROJECT_SOURCE_DIR}")
 endfunction()
 
-# meseta_library(NAME [APART] [FOLDER folder] [ONLY names...] [EXCEPT names...] [DEPS libraries...])
+# meseta_library(NAME [APART] [OWN_FLAGS] [FOLDER folder] [ONLY names...] [EXCEPT names...] [DEPS libraries...])
 # The .cpp and .hpp files below this folder as one static library; of headers only, an interface one.
 # main.cpp never belongs to a library, nor does a folder with a CMakeLists.txt of its own. ONLY and
 # EXCEPT, names without suffix, cut a folder in two. APART: its files repeat each other's names.
+# OWN_FLAGS: its flags differ from those of the precompiled headers.
 function(meseta_library name)
-  cmake_parse_arguments(PARSE_ARGV 1 arg "APART" "FOLDER" "ONLY;EXCEPT;DEPS")
+  cmake_parse_arguments(PARSE_ARGV 1 arg "APART;OWN_FLAGS" "FOLDER" "ONLY;EXCEPT;DEPS")
   cmake_path(APPEND CMAKE_CURRENT_SOURCE_DIR ${arg_FOLDER} OUTPUT_VARIABLE folder)
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS "${folder}/*.cpp")
   file(GLOB_RECURSE headers CONFIGURE_DEPENDS "${folder}/*.hpp")
@@ -142,7 +143,7 @@ function(meseta_library name)
       meseta_join(${name})
     endif()
     # Folders below engine/event, which come before it, must not see it.
-    if(TARGET engine_event)
+    if(TARGET engine_event AND NOT arg_OWN_FLAGS)
       if(folder MATCHES "^${PROJECT_SOURCE_DIR}/engine/")
         meseta_precompile(${name} engine)
       else()

@@ -7,6 +7,6 @@ meseta_wants(reader all)
 if(reader AND TARGET meseta::api_scenario_proto)
   find_package(yaml-cpp REQUIRED)
   find_package(ZLIB REQUIRED)
-  meseta_library(scenarios EXCEPT ${plain} DEPS scenario engine_authorizer engine_limiter regex api_scenario_proto yaml-cpp
+  meseta_library(scenarios EXCEPT ${plain} DEPS scenario engine_authorizer engine_limiter regex loader api_scenario_proto yaml-cpp
                            ZLIB::ZLIB)
 endif()

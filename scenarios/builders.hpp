@@ -47,6 +47,10 @@ struct LoadedTrace {
 [[nodiscard]] NetworkSpec build_network(const scenario::Network& from, const Building& building);
 [[nodiscard]] CostSpec build_costs(const scenario::Costs& from);
 [[nodiscard]] PolicySpec build_policy(const scenario::Policy& from, const Building& building);
+// `allocator` and then `compare_with`. The paths of scripts become absolute.
+[[nodiscard]] std::vector<std::string> build_allocators(const scenario::Policy& from,
+                                                        FileReader& files,
+                                                        const Building& building);
 
 [[nodiscard]] std::vector<LoadedTrace> load_traces(const scenario::Scenario& from,
                                                    FileReader& files, const Building& building);

@@ -57,11 +57,8 @@ void add_missing_parts(YamlNode& root) {
   }
 }
 
-}  // namespace
-
-Result<Scenario> parse_scenario(std::string_view yaml, std::string_view file_name,
-                                const std::vector<std::string>& overrides, FileReader& files,
-                                std::vector<std::string>* warnings) {
+Result<ScenarioFile> parse_file(std::string_view yaml, std::string_view file_name,
+                                const std::vector<std::string>& overrides, FileReader& files) {
   const Sources sources{.file = std::string(file_name), .overrides = overrides};
   auto root = scenario_tree(yaml, sources);
   if (!root) return tl::unexpected(root.error());
@@ -72,18 +69,41 @@ Result<Scenario> parse_scenario(std::string_view yaml, std::string_view file_nam
   scenario::Scenario message;
   read_message(*root, message, places, findings);
   if (findings.any()) return tl::unexpected(*findings.error());
-  Scenario made = build(message, files, {places, findings});
+  const Building building{places, findings};
+  const std::vector<std::string> allocators = build_allocators(message.policy(), files, building);
+  ScenarioFile made{.scenario = build(message, files, building),
+                    .compare_with = {allocators.begin() + 1, allocators.end()}};
   if (findings.any()) return tl::unexpected(*findings.error());
-  if (warnings != nullptr) *warnings = findings.warnings();
+  made.scenario.policy.allocator = allocators.front();
+  made.warnings = findings.warnings();
   return made;
+}
+
+Result<Scenario> scenario_in(Result<ScenarioFile> file, std::vector<std::string>* warnings) {
+  if (!file) return tl::unexpected(file.error());
+  if (warnings != nullptr) *warnings = std::move(file->warnings);
+  return std::move(file->scenario);
+}
+
+}  // namespace
+
+Result<Scenario> parse_scenario(std::string_view yaml, std::string_view file_name,
+                                const std::vector<std::string>& overrides, FileReader& files,
+                                std::vector<std::string>* warnings) {
+  return scenario_in(parse_file(yaml, file_name, overrides, files), warnings);
+}
+
+Result<ScenarioFile> read_scenario_file(const std::string& path,
+                                        const std::vector<std::string>& overrides) {
+  DiskFiles files;
+  const auto text = files.read(path);
+  if (!text) return tl::unexpected(text.error());
+  return parse_file(*text, path, overrides, files);
 }
 
 Result<Scenario> read_scenario(const std::string& path, const std::vector<std::string>& overrides,
                                std::vector<std::string>* warnings) {
-  DiskFiles files;
-  const auto text = files.read(path);
-  if (!text) return tl::unexpected(text.error());
-  return parse_scenario(*text, path, overrides, files, warnings);
+  return scenario_in(read_scenario_file(path, overrides), warnings);
 }
 
 }  // namespace meseta

@@ -27,6 +27,15 @@ namespace meseta {
                                              const std::vector<std::string>& overrides,
                                              std::vector<std::string>* warnings = nullptr);
 
+// The same, with the parts of a file that no single run depends on.
+struct ScenarioFile {
+  Scenario scenario;
+  std::vector<std::string> compare_with;  // Other values of PolicySpec::allocator.
+  std::vector<std::string> warnings;
+};
+[[nodiscard]] Result<ScenarioFile> read_scenario_file(const std::string& path,
+                                                      const std::vector<std::string>& overrides);
+
 // Reads a text. `file_name` is its name in errors. Traces are read from `files`.
 [[nodiscard]] Result<Scenario> parse_scenario(std::string_view yaml, std::string_view file_name,
                                               const std::vector<std::string>& overrides,

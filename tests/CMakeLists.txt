@@ -33,6 +33,16 @@ meseta_library(bench_allocator_workloads APART FOLDER ../bench/allocator
                EXCEPT machine_speed DEPS engine_allocator)
 meseta_test(bench/allocator DEPS bench_allocator_workloads tests_builders tests_oracles)
 
+# Modules that the loader and the program are tested with.
+add_subdirectory(sample_modules)
+target_compile_definitions(loader_test PRIVATE "SAMPLE_MODULES=\"$<TARGET_FILE_DIR:samples>\"")
+add_dependencies(loader_test samples other_samples crashing_sample)
+if(TARGET meseta_lua)
+  meseta_test(modules DEPS loader ${support})
+  target_compile_definitions(modules_test PRIVATE "LUA_MODULE=\"$<TARGET_FILE:meseta_lua>\"")
+  add_dependencies(modules_test meseta_lua)
+endif()
+
 # The command line is tested from outside.
 if(TARGET cli_test AND TARGET meseta)
   target_compile_definitions(cli_test PRIVATE "MESETA_BINARY=\"$<TARGET_FILE:meseta>\"")

@@ -6,6 +6,7 @@
 #include "cli/check/explain.hpp"
 #include "cli/check/verdict.hpp"
 #include "cli/flags/exit_status.hpp"
+#include "cli/flags/module_flags.hpp"
 #include "cli/terminal/output_file.hpp"
 #include "cli/terminal/progress.hpp"
 #include "cli/terminal/terminal.hpp"
@@ -61,53 +62,53 @@ int check(const Flags& flags) {
 }  // namespace
 
 Command check_command() {
-  static const CommandLine kLine{
-      .command = "check",
-      .argument = "SCENARIO",
-      .summary = "Run a scenario under random faults, with many seeds.",
-      .about =
-          "Each seed draws other faults. At the end of the scenario's duration they are healed. "
-          "Then, within some time, a master must lead, all views of the cluster must agree, and no "
-          "task may wait. Each seed runs twice, and must give the same results. Failing scenarios "
-          "are shrunk.\n\n"
-          "The exit status is 0 if no seed failed, 2 for invalid input, 3 if a seed failed, and 4 "
-          "if --require-coverage found that something did not occur.",
-      .flags = {
-          {.name = "seeds",
-           .value = "A..B",
-           .help = "Seeds to run, or a single one.",
-           .standard = "1..100"},
-          {.name = "for",
-           .value = std::string(kDuration),
-           .help = "Time for which to start new seeds.",
-           .standard = "until the last seed"},
-          {.name = "jobs",
-           .value = "N",
-           .help = "Number of runs at the same time.",
-           .range = "1 to 1024",
-           .standard = "the number of processors"},
-          {.name = "faults",
-           .value = "KIND,...",
-           .help = "Kinds of random faults to add to those of the scenario, or all, or none.",
-           .standard = "all"},
-          {.name = "set",
-           .value = "PATH=VALUE",
-           .help = "Replace a value of the scenario, such as cluster.rack-a.count=20.",
-           .repeatable = true},
-          {.name = "out",
-           .value = "DIR",
-           .help = "Folder for shrunk scenarios, which repeat a failure.",
-           .standard = "the current folder"},
-          {.name = "history",
-           .value = "FILE",
-           .help = "Write all events to this file, for `meseta replay`. Needs a single seed.",
-           .standard = "none"},
-          {.name = "fail-fast", .help = "Stop at the first failure, and do not shrink it."},
-          {.name = "require-coverage",
-           .help = "Exit with status 4 if a kind of fault never occurred, or a probe in the code "
-                   "was never reached."},
-          {.name = "json", .help = "Print the results as one JSON object."},
-      }};
+  static const CommandLine kLine = with_module_flags(
+      {.command = "check",
+       .argument = "SCENARIO",
+       .summary = "Run a scenario under random faults, with many seeds.",
+       .about =
+           "Each seed draws other faults. At the end of the scenario's duration they are healed. "
+           "Then, within some time, a master must lead, all views of the cluster must agree, and "
+           "no task may wait. Each seed runs twice, and must give the same results. Failing "
+           "scenarios are shrunk.\n\n"
+           "The exit status is 0 if no seed failed, 2 for invalid input, 3 if a seed failed, and 4 "
+           "if --require-coverage found that something did not occur.",
+       .flags = {
+           {.name = "seeds",
+            .value = "A..B",
+            .help = "Seeds to run, or a single one.",
+            .standard = "1..100"},
+           {.name = "for",
+            .value = std::string(kDuration),
+            .help = "Time for which to start new seeds.",
+            .standard = "until the last seed"},
+           {.name = "jobs",
+            .value = "N",
+            .help = "Number of runs at the same time.",
+            .range = "1 to 1024",
+            .standard = "the number of processors"},
+           {.name = "faults",
+            .value = "KIND,...",
+            .help = "Kinds of random faults to add to those of the scenario, or all, or none.",
+            .standard = "all"},
+           {.name = "set",
+            .value = "PATH=VALUE",
+            .help = "Replace a value of the scenario, such as cluster.rack-a.count=20.",
+            .repeatable = true},
+           {.name = "out",
+            .value = "DIR",
+            .help = "Folder for shrunk scenarios, which repeat a failure.",
+            .standard = "the current folder"},
+           {.name = "history",
+            .value = "FILE",
+            .help = "Write all events to this file, for `meseta replay`. Needs a single seed.",
+            .standard = "none"},
+           {.name = "fail-fast", .help = "Stop at the first failure, and do not shrink it."},
+           {.name = "require-coverage",
+            .help = "Exit with status 4 if a kind of fault never occurred, or a probe in the code "
+                    "was never reached."},
+           {.name = "json", .help = "Print the results as one JSON object."},
+       }});
   return {Purpose::Simulate, &kLine, check};
 }
 

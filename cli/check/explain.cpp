@@ -1,13 +1,14 @@
 #include "cli/check/explain.hpp"
 
 #include <algorithm>
-#include <boost/algorithm/string/replace.hpp>
 #include <cerrno>
 #include <string>
 #include <utility>
 
 #include "cli/check/shrink.hpp"
 #include "cli/flags/exit_status.hpp"
+#include "cli/flags/module_flags.hpp"
+#include "cli/flags/shell_word.hpp"
 #include "cli/terminal/output_file.hpp"
 
 namespace meseta::cli {
@@ -17,23 +18,16 @@ namespace {
 constexpr Duration kShrinkingLasts = seconds(60);
 constexpr std::size_t kShrunkMax = 3;  // Further failures are reported as they were found.
 
-// Quoted for a shell, if necessary.
-std::string word(const std::string& text) {
-  constexpr const char* kPlain =
-      "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789+,-./:=@_";
-  if (!text.empty() && text.find_first_not_of(kPlain) == std::string::npos) return text;
-  return "'" + boost::replace_all_copy(text, "'", "'\\''") + "'";
-}
-
 std::string check_command_for(const std::string& path, const std::string& more,
                               const std::string& seeds) {
-  return word(program_invocation_name) + " check " + word(path) + more + " --seeds " + seeds;
+  return shell_word(program_invocation_name) + " check " + shell_word(path) + more +
+         shell_words(module_arguments()) + " --seeds " + seeds;
 }
 
 // The flags that change the scenario, except --seeds.
 std::string scenario_flags(const CheckPlan& plan) {
   std::string more;
-  for (const std::string& text : plan.overrides) more += " --set " + word(text);
+  for (const std::string& text : plan.overrides) more += " --set " + shell_word(text);
   if (plan.faults != "all") more += " --faults " + plan.faults;
   return more;
 }

@@ -6,6 +6,7 @@
 
 #include "cli/flags/exit_status.hpp"
 #include "cli/terminal/output_file.hpp"
+#include "loader/modules.hpp"
 #include "report/closest.hpp"
 #include "scenarios/fault_kinds.hpp"
 #include "scenarios/forms.hpp"
@@ -115,6 +116,9 @@ Result<CheckPlan> plan_check(const Flags& flags) {
   if (!scenario->duration) {
     return refuse(plan.scenario_path +
                   ":1:1: missing duration; `check` needs one, as faults are healed at its end");
+  }
+  if (auto policy = process_modules().check_policy(scenario->policy.allocator); !policy) {
+    return tl::unexpected(policy.error());
   }
   campaign.request.scenario = std::move(*scenario);
   if (auto checked = check_folder("--out", plan.out); !checked) {

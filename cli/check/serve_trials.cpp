@@ -9,6 +9,7 @@
 #include "cli/check/frames.hpp"
 #include "cli/check/worker.hpp"
 #include "cli/terminal/crash_report.hpp"
+#include "loader/modules.hpp"
 
 namespace meseta::cli {
 
@@ -18,7 +19,11 @@ Trial run(const TrialRequest& request) {
   std::optional<CrashReport> crash;
   const std::string what =
       request.scenario.name + ", seed " + std::to_string(request.scenario.seed);
-  return run_trial(request, [&](const Dispatcher& dispatcher) { crash.emplace(what, dispatcher); });
+  const auto policy_failure = process_modules().note_policy_failure();
+  Trial trial =
+      run_trial(request, [&](const Dispatcher& dispatcher) { crash.emplace(what, dispatcher); });
+  if (!policy_failure->empty()) trial.failures.insert(trial.failures.begin(), *policy_failure);
+  return trial;
 }
 
 bool serve(TrialRequest& request, const std::vector<Turn>& turns) {

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "cli/check/worker.hpp"
+#include "loader/modules.hpp"
 #include "scenarios/fault_kinds.hpp"
 #include "scenarios/fault_size.hpp"
 #include "scenarios/file.hpp"
@@ -54,16 +55,29 @@ YamlNode yaml_of(const FaultSpec& fault) {
   return map;
 }
 
+void anchor_path(YamlNode& path, const std::filesystem::path& file) {
+  const auto from = path.place.overridden() ? std::filesystem::path() : file.parent_path();
+  path.text = std::filesystem::absolute(from / path.text).lexically_normal().string();
+}
+
 // Makes the paths of traces absolute, as the shrunk scenario may be in another folder.
 void anchor_traces(YamlNode& root, const std::filesystem::path& file) {
   YamlNode* const traces = root.find("traces");
   if (traces == nullptr) return;
   for (YamlNode& trace : traces->items) {
     YamlNode* const folder = trace.find("dir");
-    if (folder == nullptr) continue;
-    const auto from = folder->place.overridden() ? std::filesystem::path() : file.parent_path();
-    folder->text = std::filesystem::absolute(from / folder->text).lexically_normal().string();
+    if (folder != nullptr) anchor_path(*folder, file);
   }
+}
+
+// The same for the script of the policy. The policies that it is compared with are left out.
+void anchor_policy(YamlNode& root, const std::filesystem::path& file) {
+  YamlNode* const policy = root.find("policy");
+  if (policy == nullptr) return;
+  std::erase_if(policy->entries,
+                [](const YamlEntry& entry) { return entry.key == "compare_with"; });
+  YamlNode* const name = policy->find("allocator");
+  if (name != nullptr && is_policy_script(name->text)) anchor_path(*name, file);
 }
 
 // Whether all faults are healed by the end of the scenario's duration.
@@ -120,6 +134,7 @@ class Shrinker {
     auto root = scenario_tree(*text, sources);
     if (!root) return root;
     anchor_traces(*root, culprit_.path);
+    anchor_policy(*root, culprit_.path);
     auto scenario = parse(*root);
     if (!scenario) return tl::unexpected(scenario.error());
     scenario->seed = culprit_.trial.seed;

@@ -14,6 +14,7 @@
 #include <utility>
 
 #include "cli/check/frames.hpp"
+#include "cli/flags/module_flags.hpp"
 
 namespace meseta::cli {
 
@@ -62,7 +63,10 @@ Result<std::unique_ptr<Worker>> Worker::start() {
   posix_spawn_file_actions_adddup2(&actions, errors, STDERR_FILENO);
   std::string program = "/proc/self/exe";
   std::string command = "serve-trials";
-  const std::array<char*, 3> arguments{program.data(), command.data(), nullptr};
+  std::vector<std::string> modules = module_arguments();
+  std::vector<char*> arguments{program.data(), command.data()};
+  for (std::string& argument : modules) arguments.push_back(argument.data());
+  arguments.push_back(nullptr);
   pid_t process = 0;
   const int error =
       posix_spawn(&process, program.c_str(), &actions, nullptr, arguments.data(), environ);

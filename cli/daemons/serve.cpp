@@ -6,15 +6,18 @@
 
 #include "backends/linux/daemon/daemon.hpp"
 #include "backends/linux/launcher/agent_cleanup.hpp"
+#include "backends/linux/log/event_log.hpp"
 #include "backends/linux/net/address.hpp"
 #include "cli/daemons/detected_resources.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/flags/init_path.hpp"
 #include "cli/flags/json_flag.hpp"
+#include "cli/flags/module_flags.hpp"
 #include "cli/flags/option_flags.hpp"
 #include "cli/flags/security_flags.hpp"
 #include "cli/terminal/output_file.hpp"
 #include "engine/resources/text_form.hpp"
+#include "loader/modules.hpp"
 
 namespace meseta::cli {
 
@@ -86,37 +89,44 @@ const Kind& agent_kind() {
 
 const CommandLine& local_line() {
   static const CommandLine kLine = with_container_access(with_master_security(with_options(
-      {.command = "local",
-       .summary = "Run a master and agents in one process on this computer.",
-       .about =
-           "Frameworks subscribe at http://IP:PORT/api/v1/scheduler. Ctrl-C stops the cluster. "
-           "If it is started again with the same --work-dir, it continues where it stopped.",
-       .flags = {kConfig, kAgents},
-       .configurable = true},
+      with_module_flags(
+          {.command = "local",
+           .summary = "Run a master and agents in one process on this computer.",
+           .about =
+               "Frameworks subscribe at http://IP:PORT/api/v1/scheduler. Ctrl-C stops the cluster. "
+               "If it is started again with the same --work-dir, it continues where it stopped.",
+           .flags = {kConfig, kAgents},
+           .configurable = true},
+          "General"),
       local_kind().table, local_kind().options)));
   return kLine;
 }
 
 const CommandLine& master_line() {
   static const CommandLine kLine = with_master_security(with_options(
-      {.command = "master",
-       .summary = "Run a master.",
-       .about = "Agents and frameworks connect to the same port. Ctrl-C stops the master. If it is "
-                "started again with the same --work-dir, it continues where it stopped.",
-       .flags = {kConfig, kStandby},
-       .configurable = true},
+      with_module_flags(
+          {.command = "master",
+           .summary = "Run a master.",
+           .about =
+               "Agents and frameworks connect to the same port. Ctrl-C stops the master. If it is "
+               "started again with the same --work-dir, it continues where it stopped.",
+           .flags = {kConfig, kStandby},
+           .configurable = true},
+          "General"),
       master_kind().table, master_kind().options));
   return kLine;
 }
 
 const CommandLine& agent_line() {
   static const CommandLine kLine = with_container_access(with_agent_security(with_options(
-      {.command = "agent",
-       .summary = "Run an agent, which runs tasks on this computer.",
-       .about = "Ctrl-C stops the agent. Checkpointed tasks keep running, and an agent that is "
-                "started again with the same --work-dir recovers them.",
-       .flags = {kConfig, kMaster, kRecover},
-       .configurable = true},
+      with_module_flags(
+          {.command = "agent",
+           .summary = "Run an agent, which runs tasks on this computer.",
+           .about = "Ctrl-C stops the agent. Checkpointed tasks keep running, and an agent that is "
+                    "started again with the same --work-dir recovers them.",
+           .flags = {kConfig, kMaster, kRecover},
+           .configurable = true},
+          "General"),
       agent_kind().table, agent_kind().options)));
   return kLine;
 }
@@ -147,6 +157,12 @@ int serve(const Flags& flags, const std::string& what, Daemon::Options options) 
   if (const auto added = add_detected(flags, options); !added) {
     return refused_flag(flags, added.error());
   }
+  process_modules().on_policy_failure(
+      [level = options.log_level](const std::string& policy, const std::string& why) {
+        EventLog(level).write(LogLevel::Error, "policy_failed", {{"policy", policy}, {"why", why}});
+      });
+  const auto anonymous = process_modules().start_anonymous();
+  if (!anonymous) return bad_input("cannot start the " + what + ": " + anonymous.error().message);
   const auto daemon = Daemon::start(options);
   if (!daemon && daemon.error().message.starts_with("--"))
     return refused_flag(flags, daemon.error());

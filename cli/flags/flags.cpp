@@ -206,7 +206,8 @@ Result<Flags> parse_flags(const CommandLine& line, std::span<const std::string> 
   const std::vector<std::string> positionals = flags.all(kArgument);
   flags.given_.erase(kArgument);
   if (flags.has("help")) return flags;
-  const std::size_t most = line.argument.empty() ? 0 : 1;
+  const std::size_t most =
+      line.argument.empty() ? 0 : 1 + std::count(line.argument.begin(), line.argument.end(), ' ');
   if (line.takes_command) {
     if (positionals.size() <= most) {
       return refuse("missing COMMAND; expected `meseta " + line.command + " " + line.argument +
@@ -216,12 +217,13 @@ Result<Flags> parse_flags(const CommandLine& line, std::span<const std::string> 
                           positionals.end());
   } else if (positionals.size() > most) {
     return refuse("unexpected argument '" + positionals[most] + "'; expected " +
-                  (most == 0 ? "only flags" : "one " + line.argument));
+                  (most == 0 ? "only flags" : (most == 1 ? "one " : "") + line.argument));
   }
-  if (positionals.empty() && most == 1 && !line.argument_optional) {
+  if (positionals.size() < most && !line.argument_optional) {
     return refuse("missing " + line.argument + "; expected `meseta " + line.command + " " +
                   line.argument + "`");
   }
+  if (most > 1) flags.command_.assign(positionals.begin() + 1, positionals.end());
   if (!positionals.empty()) flags.argument_ = positionals.front();
   return flags;
 }

@@ -39,7 +39,7 @@ struct Flag {
 
 struct CommandLine {
   std::string command;
-  std::string argument;  // The name of the positional argument in help. Empty: there is none.
+  std::string argument;  // The names of the positional arguments in help. Empty: there are none.
   bool argument_optional = false;
   std::string summary;  // One sentence, also shown in `meseta help`.
   std::string about;    // What else a user has to know. May be empty.
@@ -59,7 +59,7 @@ class Flags {
   // The value, if the flag was given.
   [[nodiscard]] std::optional<std::string> get(const std::string& name) const;
   [[nodiscard]] std::vector<std::string> all(const std::string& name) const;
-  // The positional argument. Empty: not given.
+  // The first positional argument, empty if it was not given, and those after it.
   [[nodiscard]] const std::string& argument() const { return argument_; }
   [[nodiscard]] const std::vector<std::string>& command() const { return command_; }
 

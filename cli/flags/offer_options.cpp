@@ -4,9 +4,9 @@
 #include <string_view>
 
 #include "cli/flags/option_flags.hpp"
-#include "engine/allocator/client_order.hpp"
 #include "engine/allocator/exclusion.hpp"
 #include "engine/resources/role.hpp"
+#include "loader/modules.hpp"
 #include "regex/re2_matchers.hpp"
 #include "scenarios/file.hpp"
 #include "scenarios/forms.hpp"
@@ -83,10 +83,11 @@ Result<void> read_excluded_names(const std::string& text, Options& to) {
 }
 
 Result<void> read_allocation_policy(const std::string& text, Options& to) {
-  if (const auto order = make_client_order(text, {}); !order) {
-    return refuse("--allocation-policy: " + order.error().message);
+  if (const auto policy = process_modules().check_policy(text); !policy) {
+    return refuse("--allocation-policy: " + policy.error().message);
   }
   to.policy.allocator.policy = Text(text);
+  to.policy.allocator.policy_maker = process_modules().policy_maker(text);
   return {};
 }
 
@@ -120,8 +121,8 @@ OptionFlags allocation_options() {
                     allocation_interval, {milliseconds(1), hours(1)}),
       parsed_flag({.name = "allocation-policy",
                    .value = "NAME",
-                   .help = "Order in which frameworks get offers: drf (dominant resource fairness) "
-                           "or random."},
+                   .help = "Policy that decides who gets which offers: drf (dominant resource "
+                           "fairness), random, a FILE.lua, or the name of a module."},
                   read_allocation_policy,
                   [](const Options& o) { return o.policy.allocator.policy.str(); }),
       parsed_flag({.name = "weights",

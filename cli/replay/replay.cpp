@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "cli/flags/exit_status.hpp"
+#include "cli/flags/module_flags.hpp"
 #include "cli/replay/history_diff.hpp"
 #include "cli/replay/mapped_file.hpp"
 #include "cli/replay/replay.hpp"
@@ -15,6 +16,7 @@
 #include "cli/terminal/terminal.hpp"
 #include "engine/event/decoder.hpp"
 #include "engine/event/history.hpp"
+#include "loader/modules.hpp"
 #include "report/measure.hpp"
 #include "workload/custom_policies.hpp"
 
@@ -42,6 +44,9 @@ Result<Scenario> scenario_of(const HistoryHead& head) {
   decoder.decode(scenario);
   if (!decoder.done())
     return refuse("cannot read the scenario in it; replay it with the version that wrote it");
+  if (auto policy = process_modules().check_policy(scenario.policy.allocator); !policy) {
+    return tl::unexpected(policy.error());
+  }
   const std::vector<std::string> known = custom_policies();
   for (const FrameworkSpec& framework : scenario.frameworks) {
     if (framework.policy.empty() || framework.runs_services()) continue;
@@ -136,25 +141,25 @@ int replay(const Flags& flags) {
 }  // namespace
 
 Command replay_command() {
-  static const CommandLine kLine{
-      .command = "replay",
-      .argument = "HISTORY",
-      .summary = "Replay the history of a run, and compare the digests.",
-      .about =
-          "HISTORY is a file that `meseta run --history` has written. The exit status is 0 if "
-          "the digests are equal, 1 if --diff found a difference, 2 for invalid input such as "
-          "a damaged history, and 3 if the digests differ.",
-      .flags = {
-          {.name = "until",
-           .value = "N",
-           .help = "Stop after event N, and print the digest at that point.",
-           .standard = "the last event"},
-          {.name = "print", .help = "Print each event."},
-          {.name = "diff",
-           .value = "FILE",
-           .help = "Compare with another history instead, and print the first event that differs.",
-           .standard = "none"},
-      }};
+  static const CommandLine kLine = with_module_flags(
+      {.command = "replay",
+       .argument = "HISTORY",
+       .summary = "Replay the history of a run, and compare the digests.",
+       .about =
+           "HISTORY is a file that `meseta run --history` has written. The exit status is 0 if "
+           "the digests are equal, 1 if --diff found a difference, 2 for invalid input such as "
+           "a damaged history, and 3 if the digests differ.",
+       .flags = {
+           {.name = "until",
+            .value = "N",
+            .help = "Stop after event N, and print the digest at that point.",
+            .standard = "the last event"},
+           {.name = "print", .help = "Print each event."},
+           {.name = "diff",
+            .value = "FILE",
+            .help = "Compare with another history instead, and print the first event that differs.",
+            .standard = "none"},
+       }});
   return {Purpose::Simulate, &kLine, replay};
 }
 

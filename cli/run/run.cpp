@@ -1,6 +1,7 @@
 #include "cli/run/run.hpp"
 
 #include "cli/flags/exit_status.hpp"
+#include "cli/flags/module_flags.hpp"
 #include "cli/run/run_scenario.hpp"
 
 namespace meseta::cli {
@@ -16,42 +17,41 @@ int run(const Flags& flags) {
 }  // namespace
 
 Command run_command() {
-  static const CommandLine kLine{
-      .command = "run",
-      .argument = "SCENARIO",
-      .summary = "Run a scenario and report the results.",
-      .about =
-          "The exit status is 0 if all goals were met, 1 if a goal was missed, 2 for invalid "
-          "input, and 3 if an invariant was violated.",
-      .flags = {
-          {.name = "backend",
-           .value = "sim|linux",
-           .help = "How to run the scenario: sim simulates it, linux runs real tasks on this "
-                   "computer.",
-           .standard = "sim"},
-          {.name = "skip-unsupported",
-           .help = "Leave out what the backend does not support, such as faults with linux, and "
-                   "report it."},
-          {.name = "seed",
-           .value = "N",
-           .help = "Seed of all random choices.",
-           .standard = "the scenario's"},
-          {.name = "set",
-           .value = "PATH=VALUE",
-           .help = "Replace a value of the scenario, such as cluster.rack-a.count=20.",
-           .repeatable = true},
-          {.name = "out",
-           .value = "DIR",
-           .help = "Folder for the results: summary.json, summary.txt, timeseries.csv, waits.csv "
-                   "and, for runs with fewer than 5 million events, history.bin.",
-           .standard = "none"},
-          {.name = "json", .help = "Print the results as one JSON object."},
-          {.name = "history",
-           .value = "FILE",
-           .help = "Write all events to this file, for `meseta replay`.",
-           .standard = "none"},
-          {.name = "chart", .help = "Draw the chart even if the output is not a terminal."},
-      }};
+  static const CommandLine kLine = with_module_flags(
+      {.command = "run",
+       .argument = "SCENARIO",
+       .summary = "Run a scenario and report the results.",
+       .about = "The exit status is 0 if all goals were met, 1 if a goal was missed, 2 for invalid "
+                "input, and 3 if an invariant was violated.",
+       .flags = {
+           {.name = "backend",
+            .value = "sim|linux",
+            .help = "How to run the scenario: sim simulates it, linux runs real tasks on this "
+                    "computer.",
+            .standard = "sim"},
+           {.name = "skip-unsupported",
+            .help = "Leave out what the backend does not support, such as faults with linux, and "
+                    "report it."},
+           {.name = "seed",
+            .value = "N",
+            .help = "Seed of all random choices.",
+            .standard = "the scenario's"},
+           {.name = "set",
+            .value = "PATH=VALUE",
+            .help = "Replace a value of the scenario, such as cluster.rack-a.count=20.",
+            .repeatable = true},
+           {.name = "out",
+            .value = "DIR",
+            .help = "Folder for the results: summary.json, summary.txt, timeseries.csv, waits.csv "
+                    "and, for runs with fewer than 5 million events, history.bin.",
+            .standard = "none"},
+           {.name = "json", .help = "Print the results as one JSON object."},
+           {.name = "history",
+            .value = "FILE",
+            .help = "Write all events to this file, for `meseta replay`.",
+            .standard = "none"},
+           {.name = "chart", .help = "Draw the chart even if the output is not a terminal."},
+       }});
   return {Purpose::Simulate, &kLine, run};
 }
 

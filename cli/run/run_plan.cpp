@@ -4,10 +4,13 @@
 #include <utility>
 
 #include "cli/flags/exit_status.hpp"
+#include "cli/flags/module_flags.hpp"
+#include "cli/flags/shell_word.hpp"
 #include "cli/run/backend.hpp"
 #include "cli/terminal/output_file.hpp"
 #include "engine/event/encoder.hpp"
 #include "engine/event/history.hpp"
+#include "loader/modules.hpp"
 #include "scenarios/part_place.hpp"
 #include "scenarios/reader.hpp"
 
@@ -82,6 +85,22 @@ Result<void> fit_to_backend(const Flags& flags, RunPlan& plan) {
   return {};
 }
 
+Result<void> check_policies(const RunPlan& plan) {
+  for (const auto& [flag, given] : {std::pair{"--out", plan.out.has_value()},
+                                    {"--history", plan.history.has_value()},
+                                    {"--chart", plan.chart}}) {
+    if (!given || plan.compare_with.empty()) continue;
+    return refuse(
+        std::string(flag) +
+        ": the scenario compares several policies; add --set policy.compare_with=[] to run one");
+  }
+  Result<void> checked = process_modules().check_policy(plan.scenario.policy.allocator);
+  for (const std::string& name : plan.compare_with) {
+    if (checked) checked = process_modules().check_policy(name);
+  }
+  return checked;
+}
+
 Result<void> check_outputs(const RunPlan& plan) {
   if (plan.out) {
     if (auto checked = check_folder("--out", *plan.out); !checked) return checked;
@@ -98,6 +117,7 @@ std::string repeat_command(const RunPlan& plan, const std::vector<std::string>& 
   if (plan.backend->name != "sim") command += " --backend " + plan.backend->name;
   if (!plan.left_out.empty()) command += " --skip-unsupported";
   for (const std::string& text : overrides) command += " --set '" + text + "'";
+  command += shell_words(module_arguments());
   return command + " --seed " + std::to_string(plan.scenario.seed);
 }
 
@@ -128,11 +148,12 @@ Result<RunPlan> plan_run(const Flags& flags) {
     seed = *number;
   }
   const std::vector<std::string> overrides = flags.all("set");
-  std::vector<std::string> warnings;
-  auto scenario = read_scenario(plan.scenario_path, overrides, &warnings);
-  if (!scenario) return tl::unexpected(scenario.error());
-  for (const std::string& warning : warnings) complain("warning: " + warning);
-  plan.scenario = std::move(*scenario);
+  auto file = read_scenario_file(plan.scenario_path, overrides);
+  if (!file) return tl::unexpected(file.error());
+  for (const std::string& warning : file->warnings) complain("warning: " + warning);
+  plan.scenario = std::move(file->scenario);
+  plan.compare_with = std::move(file->compare_with);
+  if (auto checked = check_policies(plan); !checked) return tl::unexpected(checked.error());
   if (seed) plan.scenario.seed = *seed;
   if (auto fits = fit_to_backend(flags, plan); !fits) return tl::unexpected(fits.error());
   auto goals = parse_goals(plan.scenario_path, plan.scenario);

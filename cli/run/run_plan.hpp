@@ -26,6 +26,7 @@ struct RunPlan {
   std::optional<std::string> history;
   bool json = false;
   bool chart = false;
+  std::vector<std::string> compare_with;  // Allocation policies besides that of the scenario.
 };
 
 // Writes nothing. Errors about the scenario begin with FILE:LINE:COLUMN.

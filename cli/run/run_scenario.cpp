@@ -13,6 +13,8 @@
 #include "cli/terminal/crash_report.hpp"
 #include "cli/terminal/output_file.hpp"
 #include "cli/terminal/stopwatch.hpp"
+#include "loader/modules.hpp"
+#include "report/comparison.hpp"
 #include "report/csv.hpp"
 #include "report/summary_json.hpp"
 #include "report/summary_text.hpp"
@@ -33,11 +35,13 @@ Result<Report> run_by_backend(const RunPlan& plan, const RunOptions& options) {
   auto histories = RunHistories::create(plan, options.out_history_events_max);
   if (!histories) return tl::unexpected(histories.error());
   Progress progress(screen.err, screen.width);
+  const auto policy_failure = process_modules().note_policy_failure();
   auto outcome = plan.backend->run(plan, options, **histories, progress);
   if (!outcome) return tl::unexpected(outcome.error());
 
   Report report{.summary = std::move(outcome->summary), .interrupted = outcome->interrupted};
   Summary& summary = report.summary;
+  if (!policy_failure->empty()) summary.warnings.push_back(*policy_failure + "; then drf decided");
   summary.peak_rss_bytes = peak_rss_bytes();
   for (std::size_t i = 0; i < plan.goals.size(); ++i) {
     const Goal& goal = plan.goals[i];
@@ -62,6 +66,27 @@ Result<void> write_folder(const std::string& folder, const Report& report) {
     if (auto written = write_file(folder + "/" + name, bytes); !written) return written;
   }
   return {};
+}
+
+// Runs the scenario with each allocation policy. The exit status is the worst of theirs.
+int compare_policies(RunPlan plan, const RunOptions& options) {
+  std::vector<std::string> names = plan.compare_with;
+  names.insert(names.begin(), plan.scenario.policy.allocator);
+  std::vector<ComparedRun> runs;
+  int status = Met;
+  for (const std::string& name : names) {
+    plan.scenario.policy.allocator = name;
+    auto report = run_by_backend(plan, options);
+    if (!report) return bad_input(report.error().message);
+    status = std::max(status, status_of(report->summary));
+    runs.push_back({name, std::move(report->summary)});
+    if (report->interrupted) {
+      complain("the comparison was interrupted; the results are incomplete");
+      status = std::max<int>(status, Missed);
+      break;
+    }
+  }
+  return print_out(plan.json ? comparison_json(runs) : comparison_text(runs), status);
 }
 
 }  // namespace
@@ -96,6 +121,7 @@ int run_scenario(const RunPlan& plan, const RunOptions& options) {
   for (const std::string& what : plan.left_out) {
     std::fprintf(stderr, "meseta: left out: %s\n", what.c_str());
   }
+  if (!plan.compare_with.empty()) return compare_policies(plan, options);
   if (plan.out) {
     if (auto made = make_folder(*plan.out); !made) return bad_input(made.error().message);
   }

@@ -8,6 +8,7 @@ void Allocator::State::set_total(AgentSlot slot, const Resources& total) {
   Agent& agent = agents[slot];
   change_total(agent.total, total);
   agent.total = total;
+  exclusions.admissions().set_total(slot, total);
   agent.sharing = volumes.any(slot);
   classify(slot);
 }

@@ -9,12 +9,15 @@ namespace meseta {
 
 Allocator::State::State(AllocatorOptions given)
     : options(std::move(given)),
-      order(*make_client_order(options.policy.view(), {.weights = options.weights,
-                                                       .excluded_names = options.excluded_names,
-                                                       .seed = options.seed})),
+      policy(options.policy_maker.get()),
+      order(*make_client_order(options.policy_maker ? "drf" : options.policy.view(),
+                               {.weights = options.weights,
+                                .excluded_names = options.excluded_names,
+                                .seed = options.seed,
+                                .ranks = &policy})),
       volumes(*order),
       candidates(options.interval, options.batch),
-      exclusions({options.filter_gpu_resources, options.region}),
+      exclusions({options.filter_gpu_resources, options.region}, &policy),
       maintenance(options.batch) {
   exclusions.set_whitelist(options.whitelist);
   Quantity least = options.smallest_offers.empty() ? Quantity{1} : kQuantityMax;
@@ -42,6 +45,7 @@ std::optional<Time> Allocator::next_run(Time now) const {
   std::optional<Time> next = state.maintenance.next();
   if (next) next = std::max(*next, now);
   if (state.active_clients.empty()) return next;
+  if (state.policy.withheld()) return now;
   if (!state.demands.due.empty() && !state.candidates.none_idle()) return now;
   const auto offers = state.candidates.next(now, state.filters.next_end());
   return next && offers ? std::min(next, offers) : next ? next : offers;

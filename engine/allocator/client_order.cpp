@@ -12,7 +12,8 @@ Result<std::unique_ptr<ClientOrder>> make_client_order(std::string_view policy,
                                                        ClientOrderOptions options) {
   std::unique_ptr<ClientOrder> order;
   if (policy == "drf") {
-    order = std::make_unique<FairOrder>(options.weights, std::move(options.excluded_names));
+    order = std::make_unique<FairOrder>(options.weights, std::move(options.excluded_names),
+                                        options.ranks);
   } else if (policy == "random") {
     order = std::make_unique<RandomOrder>(std::move(options));
   } else {

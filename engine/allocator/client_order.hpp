@@ -25,10 +25,13 @@
 
 namespace meseta {
 
+class PolicyInForce;
+
 struct ClientOrderOptions {
   std::vector<RoleWeight> weights;
   std::vector<ResourceName> excluded_names;  // Resources that do not count for shares.
   std::uint64_t seed = 0;                    // The seed of random choices.
+  PolicyInForce* ranks = nullptr;  // If set, `drf` orders by its ranks instead of by shares.
 };
 
 class ClientOrder {
@@ -42,6 +45,8 @@ class ClientOrder {
   virtual void add(ClientSlot client, const Text& role, const Text& name,
                    FrameworkId framework) = 0;
   virtual void remove(ClientSlot client) = 0;  // CHECKs that it holds nothing.
+  // The name that a policy sees from now on. Ties still go by the first name.
+  virtual void rename(ClientSlot /*client*/, const Text& /*name*/) {}
   virtual void set_active(ClientSlot client, bool active) = 0;
 
   // A blocked client can get no more resources, as the owner has found. It need not be active.

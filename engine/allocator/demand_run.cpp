@@ -101,6 +101,8 @@ void Allocator::State::serve_demands(std::vector<Grant>& grants) {
     serve(order->first_of(owed ? notes.owed_demands : demands.due), owed, grants);
   }
   demands.due.clear();  // Forgets its range of words.
+  notes.ranked.clear();
+  notes.granted.clear();
 }
 
 }  // namespace meseta

@@ -148,11 +148,73 @@ std::optional<Allocator::DemandSearch::Offer> Allocator::DemandSearch::next_list
   return std::nullopt;
 }
 
+Rank Allocator::DemandSearch::rank_for(const ShapeEntry& shape, AgentSlot agent,
+                                       const Resources& free) {
+  const PolicyTask task{shape.shape->resources, shape.shape->cards};
+  return state_.rank_of(agent, free, &task);
+}
+
+// Of equal ranks, packing prefers the agent of the latest grant, and spreading all others.
+void Allocator::DemandSearch::add_ranked(RankedAgents& ranked, const ShapeEntry& shape,
+                                         AgentSlot agent, bool granted) {
+  const Resources& free = state_.agents[agent].free;
+  ++ranked.ties;
+  ranked.push({rank_for(shape, agent, free), granted && !spread_ ? -ranked.ties : ranked.ties,
+               agent, free});
+}
+
+// The first agent gets copies for as long as it would stay the first.
+std::optional<Allocator::DemandSearch::Offer> Allocator::DemandSearch::first_ranked(
+    RankedAgents& ranked, const ShapeEntry& shape) {
+  const auto current = [&](const RankedAgents::Entry& entry) {
+    return entry.free == state_.agents[entry.agent].free && passes(on(entry.agent, shape));
+  };
+  if (ranked.first(current) == nullptr) return std::nullopt;
+  RankedAgents::Entry best = ranked.pop();
+  Offer most = on(best.agent, shape);
+  if (const RankedAgents::Entry* const second = ranked.first(current)) {
+    for (std::uint32_t copies = 1; copies < most.copies; ++copies) {
+      Offer fewer = cut(best.agent, shape, copies);
+      const Rank then = rank_for(shape, best.agent, best.free - fewer.resources);
+      if (then <= second->rank || !passes(fewer)) continue;
+      most = std::move(fewer);
+    }
+  }
+  ranked.push(std::move(best));  // Another client may come first for the agent.
+  return most;
+}
+
+std::optional<Allocator::DemandSearch::Offer> Allocator::DemandSearch::best_ranked(
+    ShapeEntry& shape) {
+  shape.agents.clear();
+  const std::vector<AgentSlot>& granted = state_.notes.granted;
+  const auto [place, fresh] = state_.notes.ranked.try_emplace({client_, shape.shape->name});
+  RankedAgents& ranked = place->second;
+  if (!fresh) {
+    for (; ranked.grants_seen < granted.size(); ++ranked.grants_seen) {
+      const AgentSlot agent = granted[ranked.grants_seen];
+      if (has_room(agent, shape)) add_ranked(ranked, shape, agent, true);
+    }
+    if (auto offer = first_ranked(ranked, shape)) return offer;
+  }
+  // Also if no entry is left, as only a whole search tells why the shape is stuck.
+  ranked.grants_seen = granted.size();
+  search(shape, [&](const Offer& offer) {
+    add_ranked(ranked, shape, offer.agent, false);
+    return false;
+  });
+  return first_ranked(ranked, shape);
+}
+
 std::optional<Allocator::DemandSearch::Offer> Allocator::DemandSearch::next(ShapeEntry& shape) {
   held_back_ = false;
-  std::optional<Offer> found = next_listed(shape);
-  if (!found) found = find_agents(shape);
-  if (!found) found = next_listed(shape);
+  std::optional<Offer> found;
+  if (state_.policy.decisions().rank_agent) found = best_ranked(shape);
+  if (!state_.policy.decisions().rank_agent) {  // Also if the policy has just failed.
+    found = next_listed(shape);
+    if (!found) found = find_agents(shape);
+    if (!found) found = next_listed(shape);
+  }
   if (!found) shape.stuck = held_back_ ? ShapeEntry::Stuck::HeldBack : ShapeEntry::Stuck::NoRoom;
   return found;
 }

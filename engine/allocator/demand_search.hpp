@@ -45,6 +45,11 @@ class AllocatorBooks::DemandSearch {
   void search(const ShapeEntry& shape, Take&& take);
   [[nodiscard]] std::optional<Offer> find_agents(ShapeEntry& shape);
   [[nodiscard]] std::optional<Offer> next_listed(ShapeEntry& shape);
+  // With a policy that ranks agents.
+  [[nodiscard]] Rank rank_for(const ShapeEntry& shape, AgentSlot agent, const Resources& free);
+  void add_ranked(RankedAgents& ranked, const ShapeEntry& shape, AgentSlot agent, bool granted);
+  [[nodiscard]] std::optional<Offer> first_ranked(RankedAgents& ranked, const ShapeEntry& shape);
+  [[nodiscard]] std::optional<Offer> best_ranked(ShapeEntry& shape);
 
   State& state_;
   ClientSlot client_;

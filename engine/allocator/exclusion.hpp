@@ -7,7 +7,7 @@
 
 namespace meseta {
 
-enum class Exclusion : std::uint8_t { NotWhitelisted, GpuAgent, RemoteRegion, Constraints };
+enum class Exclusion : std::uint8_t { NotWhitelisted, GpuAgent, RemoteRegion, Constraints, Policy };
 
 // A phrase such as `GPU agent`. See exclusions.hpp for the meaning of each.
 [[nodiscard]] std::string_view to_string(Exclusion exclusion);

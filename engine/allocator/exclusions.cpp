@@ -17,6 +17,8 @@ std::string_view to_string(Exclusion exclusion) {
       return "remote region";
     case Exclusion::Constraints:
       return "offer constraints";
+    case Exclusion::Policy:
+      return "allocation policy";
   }
   return "unknown";
 }
@@ -106,6 +108,7 @@ void Exclusions::move(AgentSlot slot, Kind kind) {
 void Exclusions::set_agent(AgentSlot slot, const AgentFacts& facts, bool gpus) {
   if (slot >= agents_.size()) agents_.resize(slot + 1);
   agents_[slot].hostname = facts.hostname;
+  admissions_.forget_agent(slot);
   move(slot, {facts, gpus, whitelisted(facts.hostname)});
 }
 
@@ -156,6 +159,7 @@ bool Exclusions::set_client(ClientSlot client, const Terms& terms) {
 
 void Exclusions::drop_client(ClientSlot client) {
   clients_.clear(client);
+  admissions_.drop_client(client);
   if (client >= terms_.size()) return;
   terms_[client] = Terms{};
   if (!restricted_.test(client)) return;
@@ -187,6 +191,12 @@ std::vector<AgentSlot> Exclusions::set_whitelist(
 }
 
 const Bits& Exclusions::excluded(AgentSlot slot) {
+  if (!admissions_.any()) return excluded_by_terms(slot);
+  excluded_ = excluded_by_terms(slot);
+  return excluded_ |= admissions_.refused(slot, facts(slot));
+}
+
+const Bits& Exclusions::excluded_by_terms(AgentSlot slot) {
   Agent& agent = agents_[slot];
   const Class& known = classes_[agent.in];
   if (!known.kind.whitelisted) return clients_;
@@ -207,8 +217,10 @@ std::optional<Exclusion> Exclusions::why(ClientSlot client, AgentSlot slot) {
   const Terms& terms = terms_[client];
   const AgentFacts& about = facts(slot);
   if (const auto rule = by_rule(terms, classes_[agents_[slot].in].kind)) return rule;
-  if (!terms.constraints || !terms.constraints->excludes(terms.role, about)) return std::nullopt;
-  return Exclusion::Constraints;
+  if (terms.constraints && terms.constraints->excludes(terms.role, about))
+    return Exclusion::Constraints;
+  if (admissions_.any() && admissions_.refused(slot, about).test(client)) return Exclusion::Policy;
+  return std::nullopt;
 }
 
 }  // namespace meseta

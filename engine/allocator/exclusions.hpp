@@ -5,6 +5,7 @@
 //     remote region       it is in another region than the masters, and the client lacks the
 //                         capability REGION_AWARE; an agent without a region is never remote
 //     offer constraints   the client's offer constraints exclude it
+//     allocation policy   the policy of a module does not admit the client (admissions.hpp)
 //
 // Agents with equal properties form a class. The excluded clients of a class are computed when it
 // is created and when the terms of a client change. Hostnames are not part of a class, as each
@@ -19,6 +20,7 @@
 #include <utility>
 #include <vector>
 
+#include "engine/allocator/admissions.hpp"
 #include "engine/allocator/bits.hpp"
 #include "engine/allocator/exclusion.hpp"
 #include "engine/allocator/filters.hpp"
@@ -45,10 +47,16 @@ class Exclusions {
     friend bool operator==(const Terms&, const Terms&) = default;
   };
 
-  explicit Exclusions(Rules rules) : rules_(std::move(rules)) {}
+  explicit Exclusions(Rules rules, PolicyInForce* policy = nullptr)
+      : rules_(std::move(rules)), admissions_(policy) {}
 
   // Whether no client can be excluded from any agent.
-  [[nodiscard]] bool none() const { return restricted_.empty() && !whitelist_; }
+  [[nodiscard]] bool none() const {
+    return restricted_.empty() && !whitelist_ && !admissions_.any();
+  }
+
+  // Must be told of new totals and clients, too.
+  [[nodiscard]] Admissions& admissions() { return admissions_; }
 
   // Adds or changes an agent.
   void set_agent(AgentSlot agent, const AgentFacts& facts, bool gpus);
@@ -98,6 +106,7 @@ class Exclusions {
 
   [[nodiscard]] bool restricts(const Terms& terms) const;
   [[nodiscard]] bool whitelisted(const Text& hostname) const;
+  [[nodiscard]] const Bits& excluded_by_terms(AgentSlot agent);
   Slot acquire(Kind kind);
   void release(Slot slot);
   void move(AgentSlot agent, Kind kind);
@@ -115,6 +124,8 @@ class Exclusions {
   Bits restricted_;              // Clients that could be excluded from some agent.
   Bits asking_;                  // The part of these with constraints on hostnames.
   std::uint64_t terms_set_ = 1;  // Grows with each change of terms.
+  Admissions admissions_;
+  Bits excluded_;  // The latest result, if a policy admits clients.
 };
 
 }  // namespace meseta

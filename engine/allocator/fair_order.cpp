@@ -30,8 +30,20 @@ void ShareTotals::set(const Quantities& totals) {
   });
 }
 
-FairOrder::FairOrder(const std::vector<RoleWeight>& weights, std::vector<ResourceName> excluded)
-    : parts_(std::move(excluded)), nodes_(1), keys_(1), held_(1) {
+Quantities ShareTotals::counted() const {
+  Quantities totals;
+  for (std::size_t i = 0; i < known_count_; ++i) totals.add(known_[i].name, {known_[i].whole});
+  for (const Quantities::Amount& total : others_) totals.add(total.name, total.quantity);
+  return totals;
+}
+
+FairOrder::FairOrder(const std::vector<RoleWeight>& weights, std::vector<ResourceName> excluded,
+                     PolicyInForce* policy)
+    : parts_(std::move(excluded)),
+      nodes_(1),
+      keys_(1),
+      held_(1),
+      policy_(policy != nullptr && policy->decisions().rank_client ? policy : nullptr) {
   for (const RoleWeight& weight : weights) set_weight(weight.role, weight.weight_milli);
 }
 
@@ -42,6 +54,7 @@ FairOrder::Index FairOrder::make(Index parent, Text name, FrameworkId framework)
     nodes_.emplace_back();
     keys_.emplace_back();
     held_.emplace_back();
+    if (policy_ != nullptr) ranks_.resize(nodes_.size());
   } else {
     index = spare_.back();
     spare_.pop_back();
@@ -145,6 +158,14 @@ void FairOrder::add(ClientSlot client, const Text& role, const Text& name, Frame
   nodes_[leaf].client = client;
   if (leaves_.size() <= client) leaves_.resize(client + 1, kNoSlot);
   leaves_[client] = leaf;
+  rename(client, name);
+}
+
+void FairOrder::rename(ClientSlot client, const Text& name) {
+  if (policy_ == nullptr) return;
+  names_.resize(leaves_.size());
+  names_[client] = name;
+  mark(leaves_[client]);
 }
 
 void FairOrder::remove(ClientSlot client) {

@@ -28,6 +28,8 @@
 // many the list is sorted. New totals change all shares, but rarely the order. So siblings are
 // compared again only when the order of their parent is needed. If only the first of them is, as
 // when agents join one by one, it is found in one pass that computes hardly any share.
+//
+// If a policy ranks clients, its ranks take the place of the shares.
 #pragma once
 
 #include <cstdint>
@@ -37,6 +39,7 @@
 #include "engine/allocator/client_order.hpp"
 #include "engine/allocator/fair_node.hpp"
 #include "engine/allocator/options.hpp"
+#include "engine/allocator/policy_in_force.hpp"
 #include "engine/allocator/share.hpp"
 #include "engine/allocator/taker.hpp"
 #include "engine/base/id.hpp"
@@ -49,10 +52,12 @@ namespace meseta {
 
 class FairOrder final : public ClientOrder {
  public:
-  FairOrder(const std::vector<RoleWeight>& weights, std::vector<ResourceName> excluded);
+  FairOrder(const std::vector<RoleWeight>& weights, std::vector<ResourceName> excluded,
+            PolicyInForce* policy = nullptr);
 
   void add(ClientSlot client, const Text& role, const Text& name, FrameworkId framework) override;
   void remove(ClientSlot client) override;
+  void rename(ClientSlot client, const Text& name) override;
   void set_active(ClientSlot client, bool active) override;
   void set_blocked(ClientSlot client, bool blocked) override;
   [[nodiscard]] bool blocked(ClientSlot client) const override;
@@ -100,7 +105,10 @@ class FairOrder final : public ClientOrder {
   [[nodiscard]] bool alone(const Node& node) const;
   [[nodiscard]] bool settled(const Node& parent) const { return parent.ordered_for == totals_set_; }
   void update_parts();
-  const Key& update_key(Index index);
+  void update_key(Index index);
+  void update_rank(Index index);
+  bool drop_failed_policy();
+  void move_dirty();
   [[nodiscard]] bool before(Index a, Index b) const;
   [[nodiscard]] bool in_order(const std::vector<Index>& nodes) const;
   [[nodiscard]] bool precedes(Index a, Index b);
@@ -132,6 +140,10 @@ class FairOrder final : public ClientOrder {
   std::vector<Index> dirty_;
   std::uint64_t grants_ = 0;
   std::uint32_t contested_ = 0;
+  PolicyInForce* policy_;    // Null unless it ranks clients.
+  std::vector<Rank> ranks_;  // By node, like keys_. Used only with a policy.
+  std::vector<Text> names_;  // By client. Used only with a policy.
+  Quantities counted_;       // The totals of `parts_`. Used only with a policy.
 };
 
 }  // namespace meseta

@@ -32,17 +32,35 @@ void FairOrder::update_parts() {
   if (parts_of_ == totals_set_) return;
   parts_of_ = totals_set_;
   parts_.set(totals_);
+  if (policy_ != nullptr) counted_ = parts_.counted();
 }
 
-const FairOrder::Key& FairOrder::update_key(Index index) {
+void FairOrder::update_key(Index index) {
   Key& key = keys_[index];
   const DominantShare dominant = parts_.dominant(held_[index]);
   key.share.part = dominant.part;
   key.share.whole = dominant.whole;
-  return key;
+  if (policy_ != nullptr) update_rank(index);
 }
 
-bool FairOrder::before(Index a, Index b) const { return keys_[a] < keys_[b]; }
+void FairOrder::update_rank(Index index) {
+  const Node& node = nodes_[index];
+  const bool leaf = node.client != kNoSlot;
+  const DominantShare& share = keys_[index].share;
+  ranks_[index] =
+      policy_->rank_client({.role = nodes_[leaf ? nodes_[node.parent].parent : index].name.view(),
+                            .framework = leaf ? &names_[node.client] : nullptr,
+                            .weight_milli = share.weight_milli,
+                            .held = held_[index],
+                            .cluster = counted_,
+                            .share = {share.part, share.whole, share.weight_milli}});
+}
+
+bool FairOrder::before(Index a, Index b) const {
+  if (policy_ == nullptr) return keys_[a] < keys_[b];
+  if (const auto by_rank = ranks_[a] <=> ranks_[b]; by_rank != 0) return by_rank < 0;
+  return std::tie(keys_[a].granted, keys_[a].rank) < std::tie(keys_[b].granted, keys_[b].rank);
+}
 
 void FairOrder::insert(Index index) {
   std::vector<Index>& order = nodes_[nodes_[index].parent].order;
@@ -83,19 +101,33 @@ const std::vector<FairOrder::Index>& FairOrder::order_of(Index index) {
   update_parts();
   if (first) list_by_name(parent);
   bool sorted = true;
-  const Key* last = &update_key(parent.order.front());
+  Index last = parent.order.front();
+  update_key(last);
   for (const Index i : std::span(parent.order).subspan(1)) {
-    const Key* const key = &update_key(i);
-    sorted = sorted && *last < *key;
-    last = key;
+    update_key(i);
+    sorted = sorted && before(last, i);
+    last = i;
   }
+  if (drop_failed_policy()) return order_of(index);
   // New totals rarely change the order.
   if (!sorted) sort(parent);
   return parent.order;
 }
 
+// Returns whether the policy has failed. Then all orders are made again, by shares.
+bool FairOrder::drop_failed_policy() {
+  if (policy_ == nullptr || policy_->decisions().rank_client) return false;
+  policy_ = nullptr;
+  ++totals_set_;
+  return true;
+}
+
 void FairOrder::refresh() {
-  if (dirty_.empty()) return;
+  if (!dirty_.empty()) move_dirty();
+  drop_failed_policy();
+}
+
+void FairOrder::move_dirty() {
   std::erase_if(dirty_, [&](Index i) {
     const Node& node = nodes_[i];
     keys_[i].dirty = !alone(node) && settled(nodes_[node.parent]);
@@ -131,9 +163,12 @@ bool FairOrder::precedes(Index a, Index b) {
     a = nodes_[a].parent;
     b = nodes_[b].parent;
   }
+  if (policy_ != nullptr) order_of(nodes_[a].parent);  // Asks once for each sibling.
   if (settled(nodes_[nodes_[a].parent])) return before(a, b);
   update_parts();
-  return update_key(a) < update_key(b);
+  update_key(a);
+  update_key(b);
+  return before(a, b);
 }
 
 // The first of the children that may have an eligible client. A child that has more than the best
@@ -167,7 +202,7 @@ ClientSlot FairOrder::first_below(Index index, const Bits& eligible) {
     return eligible.test(client) ? client : kNoSlot;
   };
   Node& parent = nodes_[index];
-  if (!settled(parent) && parent.order.size() > 1) {
+  if (!settled(parent) && parent.order.size() > 1 && policy_ == nullptr) {
     if (std::exchange(parent.scanned_for, totals_set_) != totals_set_) parent.scans = 0;
     if (++parent.scans <= kScansMax) {
       const Index child = least_child(parent, eligible);

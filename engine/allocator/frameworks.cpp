@@ -67,7 +67,9 @@ void Allocator::State::subscribe(std::uint32_t slot, const Subscription& subscri
     record.subscribed = contains(subscription.roles, record.role);
     record.suppressed = contains(subscription.suppressed, record.role);
     if (!record.subscribed || !subscription.active) filters.drop_client(client);
-    const bool admitted = set_terms(client, subscription);
+    order->rename(client, subscription.name);
+    const bool renamed = exclusions.admissions().set_client(client, record.role, subscription.name);
+    const bool admitted = set_terms(client, subscription) || renamed;
     const bool fresh = refresh_client(client);
     if (fresh || (admitted && active_clients.test(client))) wake(client);
   }

@@ -19,6 +19,8 @@ OfferObstacle obstacle_of(Exclusion exclusion) {
       return OfferObstacle::RemoteRegion;
     case Exclusion::Constraints:
       return OfferObstacle::Constraints;
+    case Exclusion::Policy:
+      return OfferObstacle::Policy;
   }
   return OfferObstacle::Constraints;
 }

@@ -9,15 +9,30 @@ namespace meseta {
 
 namespace {
 
-constexpr std::array<std::string_view, 23> kObstacles{
-    "not connected",      "not subscribed",     "suppressed",
-    "deactivated",        "not whitelisted",    "GPU agent",
-    "remote region",      "offer constraints",  "agent too small",
-    "nothing free",       "not enough free",    "reserved for other roles",
-    "missing capability", "refused before",     "recently offered",
-    "quota limit",        "maximum offer size", "held for quota guarantees",
-    "waiting for a run",  "other client first", "random order",
-    "next in order",      "demand is met"};
+constexpr std::array<std::string_view, 24> kObstacles{"not connected",
+                                                      "not subscribed",
+                                                      "suppressed",
+                                                      "deactivated",
+                                                      "not whitelisted",
+                                                      "GPU agent",
+                                                      "remote region",
+                                                      "offer constraints",
+                                                      "allocation policy",
+                                                      "agent too small",
+                                                      "nothing free",
+                                                      "not enough free",
+                                                      "reserved for other roles",
+                                                      "missing capability",
+                                                      "refused before",
+                                                      "recently offered",
+                                                      "quota limit",
+                                                      "maximum offer size",
+                                                      "held for quota guarantees",
+                                                      "waiting for a run",
+                                                      "other client first",
+                                                      "random order",
+                                                      "next in order",
+                                                      "demand is met"};
 
 // Text such as `1.5s`.
 std::string seconds_of(Duration span) {

@@ -26,8 +26,7 @@ namespace meseta {
 
 // "Wanted" is the client's shapes if it has any, else the query's demand and the smallest offer.
 enum class OfferObstacle : std::uint8_t {
-  // Obstacles of the client. Agents are not examined then.
-  NotConnected,
+  NotConnected,  // The first three are obstacles of the client. Agents are not examined then.
   NotSubscribed,
   Suppressed,
   // Obstacles of the agent, independent of what is free there. See exclusions.hpp.
@@ -36,6 +35,7 @@ enum class OfferObstacle : std::uint8_t {
   GpuAgent,
   RemoteRegion,
   Constraints,
+  Policy,
   // Not enough resources for what is wanted.
   TooSmall,       // The agent's total is less, so it never fits.
   NothingFree,    // Nothing of the agent is free.

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string_view>
 #include <vector>
@@ -22,6 +23,8 @@ inline constexpr Duration kRefuseDefault = seconds(5);
 inline constexpr Duration kRefuseMax = days(365);
 
 inline constexpr Duration kAllocationBatchMax = seconds(1);
+
+class AllocationPolicyMaker;
 
 struct AllocatorOptions {
   // The order of clients. See client_order.hpp for the names.
@@ -64,6 +67,9 @@ struct AllocatorOptions {
 
   // The hostnames of the agents to offer, at most kWhitelistMax. If absent, all agents are offered.
   std::optional<std::vector<Text>> whitelist;
+
+  // The maker of a module's policy. If it is set, `policy` is only its name.
+  std::shared_ptr<const AllocationPolicyMaker> policy_maker;
 };
 
 // Reads a text such as `cpus:4;mem:8192`. Each amount must be more than 0. Empty: no limits.

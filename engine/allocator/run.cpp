@@ -58,6 +58,7 @@ void Allocator::State::grant(ClientSlot client, AgentSlot slot, Resources offer,
   append_made(grants, [&] {
     return Grant{frameworks[record.framework].id, agent_ids[slot], record.role, std::move(offer)};
   });
+  if (!notes.ranked.empty()) notes.granted.push_back(slot);
   refresh_idle(slot);
 }
 
@@ -155,6 +156,9 @@ void Allocator::run(Time now, std::vector<Grant>& grants) {
   ++state.stats.runs;
   if (state.paused || state.active_clients.empty()) return;
 
+  if (state.policy.take_withheld()) {
+    state.active_clients.for_each([&](ClientSlot client) { state.wake(client); });
+  }
   state.notes.visiting.clear();
   state.candidates.take(now, state.notes.visiting);
   const auto by_id = [&](AgentSlot a, AgentSlot b) {
@@ -169,6 +173,9 @@ void Allocator::run(Time now, std::vector<Grant>& grants) {
   state.order->begin_run();
   const std::size_t granted = grants.size();
   if (!state.demands.hungry.empty()) state.serve_demands(grants);
+  if (state.policy.decisions().rank_agent && !state.open_clients.empty()) {
+    state.sort_by_rank(state.notes.visiting);
+  }
   if (state.open_clients.count() == 1 && !state.cuts() && state.particular.empty() &&
       !state.order->by_lot()) {
     state.examine_for(*state.open_clients.first_where([](ClientSlot) { return true; }), grants);

@@ -4,10 +4,13 @@
 // clients and the witnesses also make the next search for blocked clients shorter.
 #pragma once
 
+#include <map>
+#include <utility>
 #include <vector>
 
 #include "engine/allocator/bits.hpp"
 #include "engine/allocator/entries.hpp"
+#include "engine/allocator/ranked_agents.hpp"
 #include "engine/resources/resources.hpp"
 
 namespace meseta {
@@ -19,6 +22,7 @@ struct RunNotes {
   Bits blocked;
   std::vector<AgentSlot> witnesses;  // By client; see blocked.cpp.
 
+  // The following are about the present agent.
   std::vector<RoleOffer> role_offers;
   Bits admitted;  // Active clients that are not excluded.
   Bits may_have;
@@ -30,7 +34,9 @@ struct RunNotes {
 
   Bits owed_demands;  // Clients whose next copies may help to satisfy a guarantee.
 
-  // The following are about the present agent.
+  // Used only with a policy that ranks agents, and emptied when the demands are served.
+  std::map<std::pair<ClientSlot, Text>, RankedAgents> ranked;  // By client and name of the shape.
+  std::vector<AgentSlot> granted;                              // Since the first of these was made.
 };
 
 }  // namespace meseta

@@ -47,6 +47,7 @@ class ShareTotals {
   explicit ShareTotals(std::vector<ResourceName> excluded) : excluded_(std::move(excluded)) {}
 
   void set(const Quantities& totals);
+  [[nodiscard]] Quantities counted() const;  // Without the excluded names.
 
   // A known resource of which `share` is the share, for a client that holds `held`.
   [[nodiscard]] std::optional<KnownName> name_of(const DominantShare& share,

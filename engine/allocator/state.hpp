@@ -74,12 +74,12 @@ class AllocatorBooks::State {
   void examine(AgentSlot agent, std::vector<Grant>& grants);
   void examine_for(ClientSlot client, std::vector<Grant>& grants);
   void finish(AgentSlot agent);  // Must be called after the grants of an agent.
-
-  // See demand_run.cpp.
+  // See demand_run.cpp and ranked_agents.cpp.
+  [[nodiscard]] Rank rank_of(AgentSlot agent, const Resources& free, const PolicyTask* task);
+  void sort_by_rank(std::vector<AgentSlot>& slots);
   void loosen_shapes();
   void serve(ClientSlot client, bool owed, std::vector<Grant>& grants);
   void serve_demands(std::vector<Grant>& grants);
-
   // See sharing.cpp.
   const Resources& unshared(AgentSlot agent, const Resources& resources);
   const Resources& counting(AgentSlot agent, const Resources& offer);
@@ -93,7 +93,6 @@ class AllocatorBooks::State {
   void ask_framework(std::uint32_t framework);  // At once, even if it has refused before.
   void leave_agent_alone(AgentSlot agent);
   void set_active(std::uint32_t framework, bool active);
-
   // Quotas and the maximum offer size. See cuts.cpp.
   [[nodiscard]] bool cuts() const { return quotas.any() || has_max_offer; }
   void count_reserved(const Resources& total, bool there);
@@ -103,13 +102,13 @@ class AllocatorBooks::State {
   [[nodiscard]] bool within_reach(ClientSlot client, const Limits& most) const;
   std::optional<Resources> offer(AgentSlot agent, ClientSlot client);
   std::optional<Resources> owed_offer(AgentSlot agent, ClientSlot client);
-
   // See blocked.cpp.
   bool could_have(ClientSlot client, AgentSlot agent);
   bool find_witness(ClientSlot client);
   void find_blocked();
 
   AllocatorOptions options;
+  PolicyInForce policy;
   std::unique_ptr<ClientOrder> order;
   SharedVolumes volumes;
   Filters filters;

@@ -1,6 +1,5 @@
 #include "engine/master/offers.hpp"
 
-#include <boost/container/small_vector.hpp>
 #include <cstdint>
 #include <utility>
 #include <vector>
@@ -79,7 +78,7 @@ void make_offers(State& m, const Turn& turn) {
   m.grants.clear();
   m.allocator->run(turn.now, m.grants);
   Batches<Offers> batches(m);
-  boost::container::small_vector<std::span<Grant>, 8> all_series;
+  std::vector<std::span<Grant>> all_series;
   for (std::span<Grant> rest = m.grants; !rest.empty();) {
     const std::span<Grant> series = all_series.emplace_back(rest.first(series_size(rest)));
     batches.expect(m.frameworks.find(series.front().framework),

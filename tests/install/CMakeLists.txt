@@ -31,6 +31,15 @@ if(TARGET cli)
     ENVIRONMENT "CXX=${CMAKE_CXX_COMPILER};CXXFLAGS=${flags};CMAKE_GENERATOR=${CMAKE_GENERATOR}")
 endif()
 
+# What docs/modules.md says, with only the installed package.
+if(TARGET meseta AND TARGET meseta_lua)
+  add_test(NAME install.modules
+    COMMAND python3 tests/install/modules_test.py "${PROJECT_BINARY_DIR}" "${CMAKE_CURRENT_BINARY_DIR}/modules"
+    WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
+  set_tests_properties(install.modules PROPERTIES LABELS install TIMEOUT 600
+    ENVIRONMENT "CXX=${CMAKE_CXX_COMPILER};CXXFLAGS=${flags};CMAKE_GENERATOR=${CMAKE_GENERATOR}")
+endif()
+
 if(TARGET meseta)
   add_test(NAME install.units
     COMMAND python3 tests/install/units_test.py "${PROJECT_BINARY_DIR}" "${CMAKE_CURRENT_BINARY_DIR}/units"

@@ -105,7 +105,9 @@ TEST(Refusals, WhatHasTheWrongType) {
   EXPECT_EQ(refusal_of_load("placement: worst"),
             "dir/s.yaml:4:35: placement is 'worst'; expected one of first_fit, best_fit");
   EXPECT_EQ(refusal_after_head("policy: {allocator: lottery}\n"),
-            "dir/s.yaml:4:21: allocator is 'lottery'; expected one of drf, random");
+            "dir/s.yaml:4:21: there is no allocator 'lottery'; expected one of drf, random, a "
+            "FILE.lua, or "
+            "a module that --modules loads");
   EXPECT_EQ(refusal_after_head("goals: [{a: b}]\n"),
             "dir/s.yaml:4:9: goals[0] is a map; expected a text of one line, at most 255 bytes");
 }

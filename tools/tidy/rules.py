@@ -16,7 +16,8 @@ _POLICIES = [
 _BELOW_POLICIES = ["engine/base", "engine/resources", "engine/constraints", "engine/demand"]
 _BELOW_COMPONENTS = _BELOW_POLICIES + ["engine/event"] + _POLICIES
 _ENGINE = ["engine"]
-_SIM = _ENGINE + ["workload", "services", "report", "scenarios", "regex", "cast"]
+_LOADER = ["modules", "loader"]
+_SIM = _ENGINE + ["workload", "services", "report", "scenarios", "regex", "cast"] + _LOADER
 
 # The rooms of the daemons and of the program, the lowest first: each may include those before it.
 _LINUX = [
@@ -24,7 +25,7 @@ _LINUX = [
     "containerizers", "launcher", "log", "election", "metrics", "pages", "transport", "endpoints", "daemon",
     "scenario", "services",
 ]
-_CLI = ["flags", "terminal", "run", "replay", "check", "cluster", "services", "daemons"]
+_CLI = ["flags", "terminal", "run", "replay", "check", "module", "cluster", "services", "daemons"]
 
 
 def _floors(house: str, rooms: list[str], below: list[str]) -> dict[str, list[str]]:
@@ -48,13 +49,15 @@ LAYERS: dict[str, list[str]] = {
     "engine/agent": _BELOW_COMPONENTS,
     "engine/scheduler": _BELOW_COMPONENTS,
     "engine/loop": _BELOW_POLICIES + ["engine/event", "engine/ports"],
+    "modules": _ENGINE,
+    "loader": _ENGINE + ["modules"],
     "workload": _ENGINE,
     "services": _ENGINE,
     "report": _ENGINE,
     "regex": ["engine/base", "engine/constraints"],
     "api": _ENGINE + ["services"],
-    "scenarios": _ENGINE + ["api", "workload", "services", "regex"],
-    "cast": _ENGINE + ["workload", "services", "scenarios", "regex"],
+    "scenarios": _ENGINE + ["api", "workload", "services", "regex"] + _LOADER,
+    "cast": _ENGINE + ["workload", "services", "scenarios", "regex"] + _LOADER,
     "backends/sim": _SIM,
     "backends/linux": [],  # Each file belongs in a room.
     **_floors("backends/linux", _LINUX, _SIM + ["api"]),
@@ -76,6 +79,7 @@ CONFINED: dict[str, tuple[list[str], str]] = {
     "backends/linux/net/socket.hpp": (["backends/linux/net"], "backends/linux/net/frame_stream.hpp or http.hpp"),
     "netlink": (["backends/linux/netlink"], "a header of backends/linux/netlink"),
     "backends/linux/netlink/libnl.hpp": (["backends/linux/netlink"], "another header of that folder"),
+    "lua.hpp": (["modules/lua"], "engine/allocator/allocation_policy.hpp"),
     "kainjow": (["backends/linux/services"], "backends/linux/services/listing_text.hpp"),
     "spdlog": (["backends/linux/log"], "backends/linux/log/event_log.hpp"),
 }
@@ -164,7 +168,7 @@ LINES_MAX = {".hpp": 150, ".cpp": 400}
 FUNCTION_LINES_MAX = 70
 
 TEXT_SUFFIXES = set(
-    ".cpp .hpp .py .sh .cmake .txt .md .yaml .yml .json .proto .in .toml .csv".split()
+    ".cpp .hpp .py .sh .cmake .txt .md .yaml .yml .json .proto .lua .in .toml .csv".split()
 )
 TEXT_NAMES = {"dev", ".ci/run", ".clang-tidy", ".clang-format", ".editorconfig", ".gitignore"}
 

@@ -23,6 +23,7 @@ constexpr std::array<ObstacleWords, static_cast<std::size_t>(OfferObstacle::Wait
     {"gpu_agent", "it lacks the capability GPU_RESOURCES, which it needs for"},
     {"remote_region", "it lacks the capability REGION_AWARE, which it needs for"},
     {"constraints", "its offer constraints exclude"},
+    {"allocation_policy", "the allocation policy does not admit it to"},
     {"too_small", "the minimum offer size exceeds the total resources of",
      "each task that it asks for exceeds the total resources of"},
     {"nothing_free", "tasks and unanswered offers hold all resources of"},

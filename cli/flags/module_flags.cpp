@@ -1,0 +1,77 @@
+#include "cli/flags/module_flags.hpp"
+
+#include <algorithm>
+#include <filesystem>
+#include <utility>
+
+#include "cli/flags/json_flag.hpp"
+#include "loader/modules.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+std::vector<std::string> loaded_by;
+
+// Hidden files and folders are left out.
+Result<std::vector<std::string>> manifests_in(const std::string& folder) {
+  std::vector<std::string> files;
+  std::error_code error;
+  for (std::filesystem::directory_iterator entry(folder, error), end; !error && entry != end;
+       entry.increment(error)) {
+    std::error_code unknown;
+    if (entry->path().filename().string().starts_with('.') || entry->is_directory(unknown))
+      continue;
+    files.push_back("file://" + entry->path().string());
+  }
+  if (error) {
+    return refuse(quoted_value("--modules-dir", folder) + ": " + error.message() +
+                  "; expected a folder of JSON files");
+  }
+  std::sort(files.begin(), files.end());
+  return files;
+}
+
+}  // namespace
+
+CommandLine with_module_flags(CommandLine line, const std::string& group) {
+  line.flags.push_back({.name = "modules",
+                        .value = std::string(kJson),
+                        .help = "Libraries and the modules to load from them.",
+                        .standard = "none",
+                        .group = group});
+  line.flags.push_back({.name = "modules-dir",
+                        .value = "DIR",
+                        .help = "Folder of files for --modules, which are read in the order of "
+                                "their names.",
+                        .standard = "none",
+                        .group = group});
+  return line;
+}
+
+Result<void> load_modules(const Flags& flags) {
+  const auto list = flags.get("modules");
+  const auto folder = flags.get("modules-dir");
+  if (!list && !folder) return {};
+  if (list && folder) return refuse("--modules: cannot be combined with --modules-dir; give one");
+  const std::string flag = list ? "modules" : "modules-dir";
+  const auto values = list ? std::vector{*list} : manifests_in(*folder);
+  if (!values) return tl::unexpected(values.error());
+  std::vector<LibraryRequest> libraries;
+  for (const std::string& value : *values) {
+    const auto json = json_of_flag(flag, value);
+    if (!json) return tl::unexpected(json.error());
+    std::vector<LibraryRequest> more;
+    if (auto read = store(*json, parse_manifest(json->text), more); !read) return read;
+    libraries.insert(libraries.end(), more.begin(), more.end());
+  }
+  if (auto loaded = process_modules().load(libraries); !loaded) {
+    return refuse("--" + flag + ": " + loaded.error().message);
+  }
+  loaded_by = {"--" + flag, list ? *list : *folder};
+  return {};
+}
+
+const std::vector<std::string>& module_arguments() { return loaded_by; }
+
+}  // namespace meseta::cli

@@ -1,0 +1,20 @@
+// Module flags: --modules and --modules-dir, which load modules into the process.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "cli/flags/flags.hpp"
+
+namespace meseta::cli {
+
+// The line with both flags added, under this heading in help.
+[[nodiscard]] CommandLine with_module_flags(CommandLine line, const std::string& group = {});
+
+// Loads what the flags name into process_modules(). Errors begin with the flag.
+[[nodiscard]] Result<void> load_modules(const Flags& flags);
+
+// The arguments with which another process loads the same modules.
+[[nodiscard]] const std::vector<std::string>& module_arguments();
+
+}  // namespace meseta::cli

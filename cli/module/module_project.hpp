@@ -1,0 +1,20 @@
+// module_project() is the set of files with which a new module begins.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "engine/base/result.hpp"
+
+namespace meseta::cli {
+
+struct ProjectFile {
+  std::string name;
+  std::string text;
+};
+
+// Refuses an unknown kind, and a name that no module can have.
+[[nodiscard]] Result<std::vector<ProjectFile>> module_project(const std::string& kind,
+                                                              const std::string& name);
+
+}  // namespace meseta::cli

@@ -1,0 +1,17 @@
+// The arguments of a script's functions are tables, which docs/modules.md describes.
+#pragma once
+
+#include <lua.hpp>
+
+#include "engine/allocator/allocation_policy.hpp"
+
+namespace meseta::lua {
+
+void push_client(lua_State* state, const PolicyClient& client);
+void push_cluster(lua_State* state, const Quantities& total);
+void push_framework(lua_State* state, const Text& role, const Text& framework);
+// Without `free` it has only the fields that do not change with each task.
+void push_agent(lua_State* state, const PolicyAgent& agent, const Resources* free);
+void push_task(lua_State* state, const PolicyTask* task);  // nil for null.
+
+}  // namespace meseta::lua
