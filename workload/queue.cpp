@@ -60,9 +60,9 @@ void Runner::show_first(std::uint32_t demand) {
   requests_ ? requests_->set_first(demand, turn) : turns_.set(demand, turn);
 }
 
-// Without tasks that are too large for every agent.
+// Without tasks that are too large for every agent. After a refusal none is launched any more.
 std::string Runner::unsettled() const {
-  return waiting_ == 0 ? "" : std::to_string(waiting_) + " of its tasks wait for room";
+  return waiting_ == 0 || refused_ ? "" : std::to_string(waiting_) + " of its tasks wait for room";
 }
 
 void Runner::tell_wait(std::uint32_t task, bool launched) {

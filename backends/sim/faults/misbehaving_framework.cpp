@@ -97,17 +97,20 @@ bool MisbehavingFramework::ask(Time now, Calls& calls) const {
 }
 
 bool MisbehavingFramework::misuse(const Offer& offer, Time now, Calls& calls) {
-  const bool reuses = spell(Trouble::ReuseNames, now) != nullptr;
+  // A task that runs would use up a copy of the real policy's demand, which cannot know of it.
+  const bool ordinary = offer.shape.empty();
+  const bool reuses = ordinary && spell(Trouble::ReuseNames, now) != nullptr;
   if (reuses && !lost_.empty()) {
     launch_what_it_lost(offer, calls);
   } else if (reuses && !policy_->claims().empty()) {
     launch_what_it_has(offer, calls);
   } else if (spell(Trouble::Overdraw, now) != nullptr) {
     launch_too_much(offer, calls);
-  } else if (const Spell* const large = spell(Trouble::LargeTasks, now)) {
+  } else if (const Spell* const large = spell(Trouble::LargeTasks, now);
+             ordinary && large != nullptr) {
     launch_large(offer, large->size, calls);
   } else if (const Spell* const burst = spell(Trouble::Burst, now);
-             burst != nullptr && own_.size() < kTasksMax) {
+             ordinary && burst != nullptr && own_.size() < kTasksMax) {
     launch_many(offer, burst->size, calls);
   } else {
     return false;
