@@ -162,7 +162,8 @@ class Networks(CniTest):
     def test_other_tasks_get_port_mapping(self) -> None:
         shell("ip link add public type veth peer name outside && ip address add 10.77.0.1/24 dev public && "
               "ip link set public up && ip link set outside up && ip route add default via 10.77.0.2")
-        self.start("--isolation=network/port_mapping,network/cni", *self.flags[1:], more=";ephemeral_ports:[16384-20479]")
+        # Below the ports of the daemons, as a container gets all traffic to its ports.
+        self.start("--isolation=network/port_mapping,network/cni", *self.flags[1:], more=";ephemeral_ports:[4096-8191]")
         self.assertIn("10.88.0.2/24", self.output("named", "ip address", joining("blue")))
         mapped = self.output("unnamed", "ip address", joining())
         self.assertIn("10.77.0.1/24", mapped)
