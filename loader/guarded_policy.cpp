@@ -12,7 +12,7 @@ class GuardedPolicy final : public AllocationPolicy {
   GuardedPolicy(const LoadedModule& from, std::unique_ptr<AllocationPolicy> policy,
                 Decisions decisions, PolicyFailed failed)
       : name_(from.name),
-        library_(from.library),
+        library_(from.shared_library),
         policy_(std::move(policy)),
         decisions_(decisions),
         failed_(std::move(failed)) {}

@@ -14,7 +14,7 @@ namespace meseta {
 
 struct LoadedModule {
   std::string name;
-  std::shared_ptr<SharedLibrary> library;  // Must outlive all that the module creates.
+  std::shared_ptr<SharedLibrary> shared_library;  // Must outlive all that the module creates.
   const ModuleHead* head = nullptr;
   ModuleParameters parameters;
 

@@ -1,5 +1,7 @@
 #include "loader/modules.hpp"
 
+#include <algorithm>
+#include <array>
 #include <cstdio>
 #include <set>
 #include <utility>
@@ -12,8 +14,12 @@ namespace meseta {
 namespace {
 
 constexpr const char* kLuaModule = "meseta_lua";
+constexpr std::array<std::string_view, 2> kBuiltInPolicies{"drf", "random"};
 
-bool is_built_in_policy(std::string_view name) { return name == "drf" || name == "random"; }
+bool is_built_in_policy(std::string_view name) {
+  return std::find(kBuiltInPolicies.begin(), kBuiltInPolicies.end(), name) !=
+         kBuiltInPolicies.end();
+}
 
 tl::unexpected<Refusal> refuse_module(const std::string& name, const std::string& why) {
   return refuse("module '" + name + "': " + why);
@@ -62,7 +68,7 @@ Result<void> Modules::load(std::span<const LibraryRequest> libraries) {
       const LoadedModule& first =
           modules.try_emplace(name, LoadedModule{name, *library, *head, parameters}).first->second;
       if (first.head != *head) {
-        return refuse_module(name, "it is in both " + first.library->path() + " and " +
+        return refuse_module(name, "it is in both " + first.shared_library->path() + " and " +
                                        (*library)->path() + "; load it once");
       }
       if (first.parameters != parameters) {
@@ -75,7 +81,7 @@ Result<void> Modules::load(std::span<const LibraryRequest> libraries) {
 }
 
 std::vector<std::string> Modules::policy_names() const {
-  std::vector<std::string> names{"drf", "random"};
+  std::vector<std::string> names(kBuiltInPolicies.begin(), kBuiltInPolicies.end());
   for (const auto& [name, loaded] : modules_) {
     if (loaded.is<AllocationPolicy>()) names.push_back(name);
   }
@@ -84,14 +90,14 @@ std::vector<std::string> Modules::policy_names() const {
 
 Result<LoadedModule> Modules::find_policy(const std::string& name) {
   if (is_policy_script(name)) {
-    if (!lua_.library) {
+    if (!lua_.shared_library) {
       const auto library = SharedLibrary::open({.name = kLuaModule});
       if (!library) return refuse("scripts need the Lua module: " + library.error().message);
       const auto head = (*library)->descriptor(kLuaModule);
       if (!head) return refuse_module(kLuaModule, head.error().message);
-      lua_ = {.library = *library, .head = *head};
+      lua_ = {.shared_library = *library, .head = *head};
     }
-    return LoadedModule{name, lua_.library, lua_.head, {{"script", name}}};
+    return LoadedModule{name, lua_.shared_library, lua_.head, {{"script", name}}};
   }
   const auto found = modules_.find(name);
   if (found == modules_.end()) {
@@ -136,7 +142,7 @@ Result<std::vector<Modules::Started>> Modules::start_anonymous() const {
     const CrashGuard guard("module '" + name + "' crashed in create()");
     auto instance = loaded.create<AnonymousModule>();
     if (!instance) return refuse_module(name, instance.error().message);
-    started.push_back({loaded.library, *std::move(instance)});
+    started.push_back({loaded.shared_library, *std::move(instance)});
   }
   return started;
 }

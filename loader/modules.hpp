@@ -24,7 +24,7 @@ class Modules {
  public:
   // An anonymous module that runs.
   struct Started {
-    std::shared_ptr<SharedLibrary> library;
+    std::shared_ptr<SharedLibrary> shared_library;
     std::unique_ptr<AnonymousModule> instance;
   };
 

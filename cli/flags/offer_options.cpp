@@ -121,8 +121,8 @@ OptionFlags allocation_options() {
                     allocation_interval, {milliseconds(1), hours(1)}),
       parsed_flag({.name = "allocation-policy",
                    .value = "NAME",
-                   .help = "Policy that decides who gets which offers: drf (dominant resource "
-                           "fairness), random, a FILE.lua, or the name of a module."},
+                   .help = "Allocation policy: drf (dominant resource fairness), random, a "
+                           "FILE.lua, or the name of a module."},
                   read_allocation_policy,
                   [](const Options& o) { return o.policy.allocator.policy.str(); }),
       parsed_flag({.name = "weights",

@@ -100,7 +100,7 @@ class AllocationPolicy {
 
   [[nodiscard]] virtual Decisions decisions() const = 0;
 
-  // Of equal ranks, the one that was served least recently comes first.
+  // If ranks are equal, the least recently served client comes first.
   virtual Result<Rank> rank_client(const PolicyClient& client) { return Rank{{client.share}}; }
 
   // `task` is null for ordinary offers. Equal ranks keep the order that they have without a policy.

@@ -3,7 +3,6 @@
 #include <span>
 
 #include "engine/allocator/state.hpp"
-#include "engine/base/prefetch.hpp"
 #include "engine/base/vectors.hpp"
 
 namespace meseta {
