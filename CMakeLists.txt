@@ -4,9 +4,6 @@ project(meseta VERSION 0.1.0 DESCRIPTION "A deterministic cluster scheduler core
 option(BUILD_TESTING "Build the tests" ${PROJECT_IS_TOP_LEVEL})
 option(BUILD_BENCHMARKS "Build the benchmarks" ${PROJECT_IS_TOP_LEVEL})
 option(DEVELOPER "Warnings are errors, headers are checked to compile alone" OFF)
-option(MESETA_JEMALLOC
-       "Link meseta with jemalloc; without it, simulating a million tasks takes a fifth longer" ON)
-option(MESETA_LUA "Build the module for allocation policies in Lua, if liblua5.4-dev is installed" ON)
 set(MESETA_SANITIZE "" CACHE STRING "Sanitizers for the libraries, such as address,undefined")
 set(MESETA_PARTS all CACHE STRING "What to build, a list of: engine sim linux all")
 
@@ -15,6 +12,27 @@ include(MesetaSetup)
 include(MesetaPrecompile)
 include(MesetaTargets)
 include(MesetaModule)
+include(MesetaParts)
+
+# Each is an option, such as MESETA_LINUX. docs/installing.md lists them.
+meseta_part(LINUX "Linux backend" FOR linux PACKAGES
+  "libarchive-dev PKG_CONFIG libarchive libarchive"
+  "libcrypt-dev PKG_CONFIG libcrypt libcrypt"
+  "libcurl4-openssl-dev PKG_CONFIG libcurl libcurl>=7.85"
+  "libjwt-dev PKG_CONFIG libjwt libjwt"
+  "libkainjow-mustache-dev HEADER MUSTACHE_INCLUDE_DIR kainjow/mustache.hpp"
+  "libnl-idiag-3-dev PKG_CONFIG libnl_idiag libnl-idiag-3.0"
+  "libnl-route-3-dev PKG_CONFIG libnl_route libnl-route-3.0>=3.7"
+  "libseccomp-dev PKG_CONFIG libseccomp libseccomp"
+  "libsimdjson-dev CMAKE simdjson"
+  "libspdlog-dev CMAKE spdlog"
+  "libsqlite3-dev PKG_CONFIG sqlite3 sqlite3"
+  "libssl-dev CMAKE OpenSSL 3")
+meseta_part(DOCKER "Docker containerizer" NEEDS LINUX PACKAGES "libprotobuf-dev LIBRARY protobuf_lite libprotobuf-lite.a")
+# The build of Lua for C++ raises errors as exceptions, so destructors run.
+meseta_part(LUA "Lua module" PACKAGES "liblua5.4-dev PKG_CONFIG lua lua5.4-c++")
+# Without it, simulating a million tasks takes a fifth longer.
+meseta_part(JEMALLOC "jemalloc" FOR all PACKAGES "libjemalloc-dev PKG_CONFIG jemalloc jemalloc")
 
 add_subdirectory(engine)
 add_subdirectory(modules)
@@ -23,7 +41,7 @@ add_subdirectory(workload)
 add_subdirectory(services)
 add_subdirectory(report)
 meseta_subdirectory(regex FOR sim linux)
-meseta_subdirectory(api FOR linux)
+meseta_subdirectory(api FOR linux all)
 add_subdirectory(scenarios)
 meseta_subdirectory(cast FOR sim linux)
 meseta_subdirectory(backends/sim FOR sim)
@@ -40,3 +58,4 @@ if(BUILD_BENCHMARKS)
 endif()
 
 include(MesetaInstall)
+meseta_print_parts()

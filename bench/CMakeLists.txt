@@ -1,11 +1,25 @@
 find_package(benchmark REQUIRED)
-find_package(OpenSSL 3 REQUIRED)
+
+set(left_out)
+if(NOT MESETA_WITH_LINUX)
+  list(APPEND left_out containers daemon network pages)
+endif()
+if(NOT MESETA_WITH_DOCKER)
+  list(APPEND left_out docker)
+endif()
+meseta_find(missing libssl-dev CMAKE OpenSSL 3)
+if(missing)
+  message(STATUS "Benchmark of the allocator: not built (missing ${missing})")
+  list(APPEND left_out allocator)
+endif()
 
 get_property(libraries GLOBAL PROPERTY meseta_libraries)
 list(REMOVE_ITEM libraries cli)
-meseta_benches(DEPS ${libraries})
+meseta_benches(EXCEPT ${left_out} DEPS ${libraries})
 
-target_link_libraries(bench_allocator PRIVATE OpenSSL::Crypto)
+if(TARGET bench_allocator)
+  target_link_libraries(bench_allocator PRIVATE OpenSSL::Crypto)
+endif()
 
 # The other programs in peers/ need SimGrid and ns-3, so peers/compare.py builds them.
 meseta_bench(peers_engine peers/engine.cpp DEPS engine_loop workload)

@@ -7,21 +7,28 @@ file(GLOB daemons CONFIGURE_DEPENDS cluster/*.cpp cluster/*.hpp services/*.cpp s
 list(TRANSFORM daemons REPLACE "^.*/([^/]+)[.][^.]+$" "\\1")
 meseta_library(cli EXCEPT memory ${daemons} DEPS backends_sim scenarios Boost::program_options)
 
-# The type Wide of the allocator, which this file sees, is not the one of the reports.
-set_source_files_properties("${CMAKE_CURRENT_SOURCE_DIR}/flags/offer_options.cpp"
-  PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
-meseta_library(cli_daemons ONLY ${daemons} DEPS cli backends_linux)
+if(MESETA_WITH_LINUX)
+  # The type Wide of the allocator, which this file sees, is not the one of the reports.
+  set_source_files_properties("${CMAKE_CURRENT_SOURCE_DIR}/flags/offer_options.cpp"
+    PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+  meseta_library(cli_daemons ONLY ${daemons} DEPS cli backends_linux)
 
-add_executable(meseta main.cpp)
-meseta_link(meseta PRIVATE cli cli_daemons)
-add_dependencies(meseta meseta_init meseta_fetch meseta_pull meseta_docker)
+  add_executable(meseta main.cpp)
+  meseta_link(meseta PRIVATE cli cli_daemons)
+  get_property(helpers GLOBAL PROPERTY meseta_helpers)
+  add_dependencies(meseta ${helpers})
+else()
+  add_executable(meseta simulator/main.cpp)
+  meseta_link(meseta PRIVATE cli)
+endif()
 add_executable(meseta_simulator simulator/main.cpp)
 meseta_link(meseta_simulator PRIVATE cli)
+get_property(modules GLOBAL PROPERTY meseta_modules)
 foreach(program meseta meseta_simulator)
   meseta_compile_options(${program})
   meseta_memory(${program})
-  if(TARGET meseta_lua)
-    add_dependencies(${program} meseta_lua)
+  if(modules)
+    add_dependencies(${program} ${modules})
   endif()
   set_target_properties(${program} PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}")
 endforeach()

@@ -37,13 +37,19 @@ install(FILES "${PROJECT_BINARY_DIR}/meseta-config.cmake"
               "${PROJECT_BINARY_DIR}/meseta-config-version.cmake"
   DESTINATION "${package_dir}" COMPONENT engine)
 
-if(TARGET meseta_lua)
-  install(TARGETS meseta_lua LIBRARY DESTINATION lib/meseta/modules COMPONENT program)
+get_property(modules GLOBAL PROPERTY meseta_modules)
+if(modules)
+  install(TARGETS ${modules} LIBRARY DESTINATION lib/meseta/modules COMPONENT program)
+endif()
+if(MESETA_WITH_LUA)
   install(DIRECTORY modules/policies DESTINATION "${CMAKE_INSTALL_DATADIR}/meseta" COMPONENT program)
 endif()
 
 if(TARGET meseta)
-  install(TARGETS meseta meseta_init meseta_fetch meseta_pull meseta_docker COMPONENT program)
+  get_property(helpers GLOBAL PROPERTY meseta_helpers)
+  install(TARGETS meseta ${helpers} COMPONENT program)
+endif()
+if(TARGET cli_daemons)
   # The units name the program, whose folder is known only when it is installed (cmake --install --prefix).
   foreach(unit meseta-master.service meseta-agent.service)
     install(CODE "

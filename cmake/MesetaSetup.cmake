@@ -40,9 +40,13 @@ foreach(part IN LISTS MESETA_PARTS)
   endif()
 endforeach()
 
-# meseta_wants(OUT part): whether MESETA_PARTS asks for `part`. The engine is always built.
+# meseta_wants(OUT part): whether MESETA_PARTS asks for `part`. The engine is always built. An optional
+# part that is left out (MesetaParts.cmake) is not wanted.
 function(meseta_wants out part)
-  if(part IN_LIST MESETA_PARTS OR "all" IN_LIST MESETA_PARTS)
+  string(TOUPPER "MESETA_WITH_${part}" built)
+  if(DEFINED ${built} AND NOT ${built})
+    set(${out} FALSE PARENT_SCOPE)
+  elseif(part IN_LIST MESETA_PARTS OR "all" IN_LIST MESETA_PARTS)
     set(${out} TRUE PARENT_SCOPE)
   else()
     set(${out} FALSE PARENT_SCOPE)

@@ -204,15 +204,19 @@ function(meseta_proto name)
   meseta_link(${name} PUBLIC ${arg_DEPS})
 endfunction()
 
-# meseta_test(FOLDER [LABEL label] [DEPS libraries...])
+# meseta_test(FOLDER [LABEL label] [EXCEPT files...] [EXCEPT_TESTS patterns...] [DEPS libraries...])
 # The .cpp files below tests/FOLDER as one binary, each TEST a ctest. Without any it is skipped.
-# Tests run from the root of the repository, so they name its files by relative paths.
+# Tests run from the root of the repository, so they name its files by relative paths. EXCEPT: paths
+# below tests/ that are not compiled. EXCEPT_TESTS: names, as for --gtest_filter, that ctest does not run.
 #
 # Tests are compiled more often than run, so they are not optimised: that saves a third of the time.
 # Nor are they sanitized, so the compiler cache has them for the sanitized libraries too.
 function(meseta_test folder)
-  cmake_parse_arguments(PARSE_ARGV 1 arg "" "LABEL" "DEPS")
+  cmake_parse_arguments(PARSE_ARGV 1 arg "" "LABEL" "EXCEPT;EXCEPT_TESTS;DEPS")
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/tests/${folder}/*.cpp")
+  foreach(file IN LISTS arg_EXCEPT)
+    list(REMOVE_ITEM sources "${PROJECT_SOURCE_DIR}/tests/${file}")
+  endforeach()
   if(NOT sources)
     return()
   endif()
@@ -228,7 +232,12 @@ function(meseta_test folder)
   meseta_link(${name} PRIVATE ${arg_DEPS})
   target_include_directories(${name} PRIVATE "${PROJECT_SOURCE_DIR}")
   target_link_libraries(${name} PRIVATE GTest::gmock GTest::gtest_main rapidcheck_gtest rapidcheck)
-  gtest_discover_tests(${name}
+  set(filter)
+  if(arg_EXCEPT_TESTS)
+    list(JOIN arg_EXCEPT_TESTS ":" patterns)
+    set(filter TEST_FILTER "-${patterns}")
+  endif()
+  gtest_discover_tests(${name} ${filter}
     DISCOVERY_MODE PRE_TEST DISCOVERY_TIMEOUT 60
     WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}"
     PROPERTIES LABELS ${arg_LABEL} TIMEOUT 300)
@@ -236,29 +245,31 @@ endfunction()
 
 # How the program allocates memory: see cli/memory.cpp.
 function(meseta_memory target)
-  if(MESETA_JEMALLOC)
-    find_package(PkgConfig REQUIRED)
-    pkg_check_modules(jemalloc REQUIRED IMPORTED_TARGET jemalloc)
+  if(MESETA_WITH_JEMALLOC)
     target_sources(${target} PRIVATE "${PROJECT_SOURCE_DIR}/cli/memory.cpp")
     target_link_libraries(${target} PRIVATE PkgConfig::jemalloc)
   endif()
 endfunction()
 
-# meseta_benches([DEPS libraries...]): every .cpp of this folder, and every folder in it with a
-# main.cpp, is a program of its own. ctest runs each with --tiny, so that all keep working.
+# meseta_benches([EXCEPT names...] [DEPS libraries...]): every .cpp of this folder, and every folder in it
+# with a main.cpp, is a program of its own. ctest runs each with --tiny, so that all keep working.
 function(meseta_benches)
-  cmake_parse_arguments(PARSE_ARGV 0 arg "" "" "DEPS")
+  cmake_parse_arguments(PARSE_ARGV 0 arg "" "" "EXCEPT;DEPS")
   file(GLOB files CONFIGURE_DEPENDS *.cpp)
   foreach(file IN LISTS files)
     cmake_path(GET file STEM name)
-    meseta_bench(${name} "${file}" DEPS ${arg_DEPS})
+    if(NOT name IN_LIST arg_EXCEPT)
+      meseta_bench(${name} "${file}" DEPS ${arg_DEPS})
+    endif()
   endforeach()
   file(GLOB mains CONFIGURE_DEPENDS */main.cpp)
   foreach(main IN LISTS mains)
     cmake_path(GET main PARENT_PATH folder)
     cmake_path(GET folder FILENAME name)
     file(GLOB sources CONFIGURE_DEPENDS "${folder}/*.cpp")
-    meseta_bench(${name} ${sources} DEPS ${arg_DEPS})
+    if(NOT name IN_LIST arg_EXCEPT)
+      meseta_bench(${name} ${sources} DEPS ${arg_DEPS})
+    endif()
   endforeach()
 endfunction()
 

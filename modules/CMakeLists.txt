@@ -6,14 +6,6 @@ foreach(library engine_base engine_resources)
   target_compile_options(${library} PRIVATE -fno-semantic-interposition)
 endforeach()
 
-if(MESETA_LUA)
-  find_package(PkgConfig REQUIRED)
-  # The build for C++ raises errors as exceptions, so destructors run.
-  pkg_check_modules(lua IMPORTED_TARGET lua5.4-c++)
-  if(lua_FOUND)
-    add_subdirectory(lua)
-  else()
-    message(WARNING "Allocation policies in Lua are left out: liblua5.4-dev is missing. "
-                    "Install it, or set -DMESETA_LUA=OFF.")
-  endif()
+if(MESETA_WITH_LUA)
+  add_subdirectory(lua)
 endif()

@@ -14,6 +14,17 @@ foreach(folder builders fakes oracles)
   list(APPEND support tests_${folder})
 endforeach()
 
+# What needs an optional part, in folders that do not.
+set(files_left_out)
+set(tests_left_out)
+if(NOT MESETA_WITH_LINUX)
+  list(APPEND files_left_out cli/daemons/detected_resources_test.cpp cli/flags/option_flags_test.cpp cli/help_test.cpp)
+  list(APPEND tests_left_out MesetaRun.UnsupportedPartsAreRefusedAtTheirPlace MesetaRun.AnUnknownBackendIsRefusedWithTheKnownOnes)
+endif()
+if(NOT MESETA_WITH_LINUX OR NOT MESETA_WITH_LUA)
+  list(APPEND tests_left_out Readme.EachCommandInItWorks)
+endif()
+
 # The mirror: tests/engine/limiter is the test of engine/limiter, and linked with it. Those of the
 # daemons have a label, by which they are run where only they can find anything.
 foreach(library IN LISTS libraries)
@@ -24,7 +35,8 @@ foreach(library IN LISTS libraries)
     if(folder MATCHES "^(api|backends/linux)$")
       set(label linux)
     endif()
-    meseta_test(${folder} LABEL ${label} DEPS ${library} ${support})
+    meseta_test(${folder} LABEL ${label} EXCEPT ${files_left_out} EXCEPT_TESTS ${tests_left_out}
+                DEPS ${library} ${support})
   endif()
 endforeach()
 
@@ -47,12 +59,15 @@ endif()
 if(TARGET cli_test AND TARGET meseta)
   target_compile_definitions(cli_test PRIVATE "MESETA_BINARY=\"$<TARGET_FILE:meseta>\"")
   add_dependencies(cli_test meseta)
-  target_link_libraries(cli_test PRIVATE meseta::cli_daemons)
+  if(TARGET cli_daemons)
+    target_link_libraries(cli_test PRIVATE meseta::cli_daemons)
+  endif()
 endif()
 
 if(TARGET backends_linux_test)
   target_compile_definitions(backends_linux_test PRIVATE "MESETA_INIT=\"$<TARGET_FILE:meseta_init>\"")
-  add_dependencies(backends_linux_test meseta_init meseta_fetch meseta_pull meseta_docker)
+  get_property(helpers GLOBAL PROPERTY meseta_helpers)
+  add_dependencies(backends_linux_test ${helpers})
 endif()
 
 # Frameworks as their authors write them, against the program. On an idle machine none of them takes more
@@ -60,15 +75,30 @@ endif()
 # that, so that other work beside the tests does no harm.
 if(TARGET meseta)
   file(GLOB tests RELATIVE "${PROJECT_SOURCE_DIR}/tests/clients" CONFIGURE_DEPENDS clients/*_test.py)
+  if(NOT MESETA_WITH_LINUX)
+    set(tests check_test.py modules_test.py)
+  elseif(NOT MESETA_WITH_DOCKER)
+    list(FILTER tests EXCLUDE REGEX "^(docker.*|podman|up_proxy)_test.py$")
+  endif()
   foreach(file IN LISTS tests)
     string(REPLACE "_test.py" "" test "${file}")
-    add_test(NAME clients.${test} COMMAND python3 tests/clients/${file}
+    set(classes "")
+    if(test STREQUAL "exec" AND NOT MESETA_WITH_DOCKER)
+      set(classes Plain Isolated Targets)
+    elseif(test STREQUAL "modules" AND NOT MESETA_WITH_LINUX)
+      set(classes Flags Simulations)
+    endif()
+    set(timeout 300)
+    if(test MATCHES "^(survival|docker|docker_faults)$")
+      set(timeout 900)
+    elseif(test STREQUAL "up_proxy")
+      set(timeout 1200)
+    endif()
+    add_test(NAME clients.${test} COMMAND python3 tests/clients/${file} ${classes}
              WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
-    set_tests_properties(clients.${test} PROPERTIES LABELS linux TIMEOUT 300
+    set_tests_properties(clients.${test} PROPERTIES LABELS linux TIMEOUT ${timeout}
                          ENVIRONMENT "MESETA=$<TARGET_FILE:meseta>")
   endforeach()
-  set_tests_properties(clients.survival clients.docker clients.docker_faults PROPERTIES TIMEOUT 900)
-  set_tests_properties(clients.up_proxy PROPERTIES TIMEOUT 1200)
 endif()
 
 # Tests of more than one folder.
@@ -90,7 +120,9 @@ add_test(NAME mutants_test COMMAND python3 tools/mutants/mutants_test.py
 set_tests_properties(rules rules_test mutants_test PROPERTIES LABELS tidy)
 
 add_subdirectory(determinism)
-add_subdirectory(fuzz)
+if(MESETA_WITH_LINUX)
+  add_subdirectory(fuzz)
+endif()
 add_subdirectory(seeds)
 add_subdirectory(transcripts)
 add_subdirectory(install)

@@ -1,12 +1,5 @@
-find_package(OpenSSL 3 REQUIRED)
-find_package(PkgConfig REQUIRED)
+# meseta_part(LINUX) in the root's CMakeLists.txt finds the packages that only this backend needs.
 find_package(ZLIB REQUIRED)
-pkg_check_modules(sqlite3 REQUIRED IMPORTED_TARGET sqlite3)
-pkg_check_modules(libcrypt REQUIRED IMPORTED_TARGET libcrypt)
-pkg_check_modules(libseccomp REQUIRED IMPORTED_TARGET libseccomp)
-pkg_check_modules(libjwt REQUIRED IMPORTED_TARGET libjwt)
-find_package(spdlog REQUIRED)
-find_path(MUSTACHE_INCLUDE_DIR kainjow/mustache.hpp REQUIRED)
 
 add_subdirectory(netlink)
 meseta_library(backends_linux DEPS netlink api engine_loop engine_master engine_agent regex report scenarios cast PkgConfig::sqlite3
@@ -17,4 +10,10 @@ target_include_directories(backends_linux SYSTEM PRIVATE "${MUSTACHE_INCLUDE_DIR
 add_subdirectory(fetch)
 add_subdirectory(init)
 add_subdirectory(pull)
-add_subdirectory(containerizers/docker/keeper)
+set(helpers meseta_init meseta_fetch meseta_pull)
+if(MESETA_WITH_DOCKER)
+  add_subdirectory(containerizers/docker/keeper)
+  list(APPEND helpers meseta_docker)
+endif()
+# The programs that an agent expects beside `meseta`.
+set_property(GLOBAL PROPERTY meseta_helpers ${helpers})

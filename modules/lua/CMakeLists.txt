@@ -5,3 +5,4 @@ meseta_join(meseta_lua)
 target_link_libraries(meseta_lua PRIVATE PkgConfig::lua)
 # The program looks for modules in the folder `modules` beside it.
 set_target_properties(meseta_lua PROPERTIES LIBRARY_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}/modules")
+set_property(GLOBAL APPEND PROPERTY meseta_modules meseta_lua)

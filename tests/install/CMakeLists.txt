@@ -32,7 +32,7 @@ if(TARGET cli)
 endif()
 
 # What docs/modules.md says, with only the installed package.
-if(TARGET meseta AND TARGET meseta_lua)
+if(TARGET cli_daemons AND TARGET meseta_lua)
   add_test(NAME install.modules
     COMMAND python3 tests/install/modules_test.py "${PROJECT_BINARY_DIR}" "${CMAKE_CURRENT_BINARY_DIR}/modules"
     WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
@@ -40,9 +40,17 @@ if(TARGET meseta AND TARGET meseta_lua)
     ENVIRONMENT "CXX=${CMAKE_CXX_COMPILER};CXXFLAGS=${flags};CMAKE_GENERATOR=${CMAKE_GENERATOR}")
 endif()
 
-if(TARGET meseta)
+if(TARGET cli_daemons)
   add_test(NAME install.units
     COMMAND python3 tests/install/units_test.py "${PROJECT_BINARY_DIR}" "${CMAKE_CURRENT_BINARY_DIR}/units"
     WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
   set_tests_properties(install.units PROPERTIES LABELS install TIMEOUT 300)
+endif()
+
+# The tests of a part are left out with it. So a developer's tests must not pass if a package is missing.
+get_property(missing GLOBAL PROPERTY meseta_parts_missing)
+if(DEVELOPER AND missing)
+  add_test(NAME install.no_package_is_missing
+    COMMAND sh -c "printf '%s\\n' \"$@\"; exit 1" sh ${missing} "Run ./dev setup, or turn the option of the part off.")
+  set_tests_properties(install.no_package_is_missing PROPERTIES LABELS install)
 endif()

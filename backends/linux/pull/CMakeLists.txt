@@ -1,8 +1,3 @@
-find_package(OpenSSL 3 REQUIRED)
-find_package(PkgConfig REQUIRED)
-pkg_check_modules(libarchive REQUIRED IMPORTED_TARGET libarchive)
-pkg_check_modules(libcurl REQUIRED IMPORTED_TARGET libcurl>=7.85)
-
 # A separate program, so that no agent ever waits for a registry or unpacks an image.
 file(GLOB sources CONFIGURE_DEPENDS *.cpp)
 set(linux "${PROJECT_SOURCE_DIR}/backends/linux")
@@ -19,8 +14,13 @@ set_source_files_properties("${linux}/container/unused_layers.cpp" PROPERTIES
 meseta_compile_options(meseta_pull)
 target_compile_features(meseta_pull PRIVATE cxx_std_20)
 target_include_directories(meseta_pull PRIVATE "${PROJECT_SOURCE_DIR}")
-find_library(protobuf_lite libprotobuf-lite.a REQUIRED)  # For base64.
-target_link_libraries(meseta_pull PRIVATE PkgConfig::libarchive PkgConfig::libcurl OpenSSL::Crypto
-                                          "${protobuf_lite}")
+target_link_libraries(meseta_pull PRIVATE PkgConfig::libarchive PkgConfig::libcurl OpenSSL::Crypto)
+# For base64. The static library saves loading all of protobuf at each start.
+meseta_find(missing libprotobuf-dev LIBRARY protobuf_lite libprotobuf-lite.a)
+if(missing)
+  target_link_libraries(meseta_pull PRIVATE protobuf::libprotobuf)
+else()
+  target_link_libraries(meseta_pull PRIVATE "${protobuf_lite}")
+endif()
 set_target_properties(meseta_pull PROPERTIES OUTPUT_NAME meseta-pull
                       RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}")

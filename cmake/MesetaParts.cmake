@@ -1,0 +1,112 @@
+# Optional parts. A missing package never stops the configuration: its part is left out, with a warning.
+#
+#   meseta_part(LUA "Lua policies" PACKAGES "liblua5.4-dev PKG_CONFIG lua lua5.4-c++")
+#
+# declares the option MESETA_LUA, which is on by default, and sets MESETA_WITH_LUA if the part is built.
+
+# CMake's cache keeps a library that was found once, also after its package is removed.
+function(meseta_forget_removed name)
+  string(TOUPPER ${name} upper)
+  get_cmake_property(variables CACHE_VARIABLES)
+  list(FILTER variables INCLUDE REGEX "^(pkgcfg_lib_)?(${name}|${upper})(_|$)")
+  foreach(variable IN LISTS variables)
+    get_property(type CACHE ${variable} PROPERTY TYPE)
+    if(type STREQUAL "FILEPATH" AND IS_ABSOLUTE "${${variable}}" AND NOT EXISTS "${${variable}}")
+      unset(${variable} CACHE)
+      unset(${name}_FOUND CACHE)
+    endif()
+  endforeach()
+endfunction()
+
+# meseta_find(OUT DEBIAN_PACKAGE HOW NAME arguments...): OUT is the package to install, or empty.
+#
+#   PKG_CONFIG NAME modules...   defines the target PkgConfig::NAME
+#   CMAKE NAME [version]         defines the targets of find_package(NAME)
+#   HEADER NAME file             sets NAME to the folder for the include path
+#   LIBRARY NAME file            sets NAME to the library's path
+function(meseta_find out package how name)
+  meseta_forget_removed(${name})
+  if(how STREQUAL "PKG_CONFIG")
+    find_package(PkgConfig QUIET)
+    if(PKG_CONFIG_FOUND)
+      pkg_check_modules(${name} QUIET IMPORTED_TARGET ${ARGN})
+      set(found ${${name}_FOUND})
+    else()
+      set(found FALSE)
+      set(package pkg-config)
+    endif()
+  elseif(how STREQUAL "CMAKE")
+    find_package(${name} ${ARGN} QUIET)
+    set(found ${${name}_FOUND})
+  elseif(how STREQUAL "HEADER")
+    if(NOT EXISTS "${${name}}/${ARGN}")
+      unset(${name} CACHE)
+    endif()
+    find_path(${name} ${ARGN})
+    set(found ${${name}})
+  elseif(how STREQUAL "LIBRARY")
+    find_library(${name} ${ARGN})
+    set(found ${${name}})
+  else()
+    message(FATAL_ERROR "meseta_part: '${how}': expected PKG_CONFIG, CMAKE, HEADER or LIBRARY")
+  endif()
+  if(found)
+    set(package "")
+  endif()
+  set(${out} "${package}" PARENT_SCOPE)
+endfunction()
+
+# meseta_part(NAME TITLE [FOR word] [NEEDS part] [PACKAGES packages...])
+# FOR: the word in MESETA_PARTS that asks for it. NEEDS: the NAME of an earlier part. Each package is one
+# string with the arguments of meseta_find().
+function(meseta_part name title)
+  cmake_parse_arguments(PARSE_ARGV 2 arg "" "FOR;NEEDS" "PACKAGES")
+  option(MESETA_${name} "${title}: build it if its packages are installed" ON)
+  set(wanted TRUE)
+  if(arg_FOR)
+    meseta_wants(wanted ${arg_FOR})
+  endif()
+
+  set(reason "")
+  if(NOT MESETA_${name})
+    set(reason "MESETA_${name} is OFF")
+  elseif(NOT wanted)
+    set(reason "MESETA_PARTS does not have '${arg_FOR}'")
+  elseif(arg_NEEDS AND NOT MESETA_WITH_${arg_NEEDS})
+    set(reason "needs MESETA_${arg_NEEDS}")
+  else()
+    set(missing "")
+    foreach(package IN LISTS arg_PACKAGES)
+      separate_arguments(package)
+      meseta_find(package ${package})
+      list(APPEND missing ${package})
+    endforeach()
+    if(missing)
+      list(REMOVE_DUPLICATES missing)
+      list(JOIN missing " " missing)
+      set(reason "missing ${missing}")
+      # Indented lines are not wrapped, so the command can be copied.
+      message(WARNING "${title}: not built, because packages are missing. Install them:\n"
+                      "  apt-get install ${missing}\n"
+                      "or configure with -DMESETA_${name}=OFF.")
+      set_property(GLOBAL APPEND PROPERTY meseta_parts_missing "${title}: ${reason}")
+    endif()
+  endif()
+
+  if(reason)
+    set(MESETA_WITH_${name} FALSE PARENT_SCOPE)
+    set_property(GLOBAL APPEND PROPERTY meseta_parts_left_out "${title}: ${reason}")
+    set_property(GLOBAL APPEND PROPERTY meseta_parts_summary "${title}: not built (${reason})")
+  else()
+    set(MESETA_WITH_${name} TRUE PARENT_SCOPE)
+    set_property(GLOBAL APPEND PROPERTY meseta_parts_summary "${title}: built")
+  endif()
+endfunction()
+
+function(meseta_print_parts)
+  get_property(lines GLOBAL PROPERTY meseta_parts_summary)
+  message(STATUS "Optional parts of Meseta:")
+  foreach(line IN LISTS lines)
+    message(STATUS "  ${line}")
+  endforeach()
+endfunction()
