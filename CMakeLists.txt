@@ -58,4 +58,7 @@ if(BUILD_BENCHMARKS)
 endif()
 
 include(MesetaInstall)
+if(PROJECT_IS_TOP_LEVEL)
+  include(MesetaPackage)
+endif()
 meseta_print_parts()

@@ -12,8 +12,12 @@ include(GNUInstallDirs)
 
 set(package_dir "${CMAKE_INSTALL_LIBDIR}/cmake/meseta")
 
+# Builds what is installed, and no tests.
+add_custom_target(installable)
+
 # meseta_install(COMPONENT libraries...): with their headers, as targets that the package can load.
 function(meseta_install component)
+  add_dependencies(installable ${ARGN})
   install(TARGETS ${ARGN} EXPORT meseta-${component}-targets
     ARCHIVE DESTINATION "${CMAKE_INSTALL_LIBDIR}/meseta" COMPONENT ${component}
     FILE_SET HEADERS DESTINATION "${CMAKE_INSTALL_INCLUDEDIR}/meseta" COMPONENT ${component})
@@ -37,25 +41,46 @@ install(FILES "${PROJECT_BINARY_DIR}/meseta-config.cmake"
               "${PROJECT_BINARY_DIR}/meseta-config-version.cmake"
   DESTINATION "${package_dir}" COMPONENT engine)
 
+# Both functions take the last arguments of install(), such as COMPONENT program.
+function(meseta_install_modules)
+  get_property(modules GLOBAL PROPERTY meseta_modules)
+  if(modules)
+    install(TARGETS ${modules} LIBRARY DESTINATION lib/meseta/modules ${ARGN})
+  endif()
+  if(MESETA_WITH_LUA)
+    install(DIRECTORY modules/policies DESTINATION "${CMAKE_INSTALL_DATADIR}/meseta" ${ARGN})
+  endif()
+endfunction()
+
+function(meseta_install_programs)
+  if(TARGET meseta)
+    get_property(helpers GLOBAL PROPERTY meseta_helpers)
+    install(TARGETS meseta ${helpers} ${ARGN})
+  endif()
+  if(NOT TARGET cli_daemons)
+    return()
+  endif()
+  # The units name the program, whose folder is known only when it is installed (cmake --install --prefix).
+  # They are written in a folder for each destination, so that installations can run at the same time.
+  string(CONFIGURE [[
+    get_filename_component(meseta_program "${CMAKE_INSTALL_PREFIX}/@CMAKE_INSTALL_BINDIR@/meseta" ABSOLUTE)
+    string(MD5 meseta_units "$ENV{DESTDIR}${meseta_program}")
+    set(meseta_units "@PROJECT_BINARY_DIR@/units-${meseta_units}")
+    foreach(unit meseta-master.service meseta-agent.service)
+      configure_file("@PROJECT_SOURCE_DIR@/systemd/${unit}.in" "${meseta_units}/${unit}" @ONLY)
+      file(INSTALL DESTINATION "${CMAKE_INSTALL_PREFIX}/lib/systemd/system" TYPE FILE FILES "${meseta_units}/${unit}")
+    endforeach()
+    file(REMOVE_RECURSE "${meseta_units}")]] code @ONLY)
+  install(CODE "${code}" ${ARGN})
+endfunction()
+
+meseta_install_modules(COMPONENT program)
+meseta_install_programs(COMPONENT program)
+
 get_property(modules GLOBAL PROPERTY meseta_modules)
 if(modules)
-  install(TARGETS ${modules} LIBRARY DESTINATION lib/meseta/modules COMPONENT program)
+  add_dependencies(installable ${modules})
 endif()
-if(MESETA_WITH_LUA)
-  install(DIRECTORY modules/policies DESTINATION "${CMAKE_INSTALL_DATADIR}/meseta" COMPONENT program)
-endif()
-
 if(TARGET meseta)
-  get_property(helpers GLOBAL PROPERTY meseta_helpers)
-  install(TARGETS meseta ${helpers} COMPONENT program)
-endif()
-if(TARGET cli_daemons)
-  # The units name the program, whose folder is known only when it is installed (cmake --install --prefix).
-  foreach(unit meseta-master.service meseta-agent.service)
-    install(CODE "
-      get_filename_component(meseta_program \"\${CMAKE_INSTALL_PREFIX}/${CMAKE_INSTALL_BINDIR}/meseta\" ABSOLUTE)
-      configure_file(\"${PROJECT_SOURCE_DIR}/systemd/${unit}.in\" \"${PROJECT_BINARY_DIR}/${unit}\" @ONLY)"
-      COMPONENT program)
-    install(FILES "${PROJECT_BINARY_DIR}/${unit}" DESTINATION lib/systemd/system COMPONENT program)
-  endforeach()
+  add_dependencies(installable meseta)
 endif()

@@ -54,3 +54,11 @@ if(DEVELOPER AND missing)
     COMMAND sh -c "printf '%s\\n' \"$@\"; exit 1" sh ${missing} "Run ./dev setup, or turn the option of the part off.")
   set_tests_properties(install.no_package_is_missing PROPERTIES LABELS install)
 endif()
+
+get_property(left_out GLOBAL PROPERTY meseta_parts_left_out)
+if(NOT left_out AND PROJECT_IS_TOP_LEVEL)
+  add_test(NAME install.packages COMMAND python3 tests/install/packages_test.py "${PROJECT_BINARY_DIR}"
+           WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
+  set_tests_properties(install.packages PROPERTIES LABELS install TIMEOUT 600
+    ENVIRONMENT "CXX=${CMAKE_CXX_COMPILER};CXXFLAGS=${flags};CMAKE_GENERATOR=${CMAKE_GENERATOR}")
+endif()

@@ -1,0 +1,54 @@
+# The Debian packages meseta, meseta-modules and meseta-dev: `./dev package`. Each is a group of install
+# components, so together they have the files of `cmake --install` with the prefix /usr.
+
+set(CPACK_GENERATOR DEB)
+set(CPACK_VERBATIM_VARIABLES ON)
+set(CPACK_PACKAGE_DIRECTORY "${PROJECT_BINARY_DIR}/packages")
+set(CPACK_PACKAGING_INSTALL_PREFIX /usr)
+set(CPACK_PACKAGE_CONTACT "The Meseta authors <meseta@example.org>")
+set(CPACK_DEB_COMPONENT_INSTALL ON)
+set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
+set(CPACK_DEBIAN_COMPRESSION_TYPE zstd)
+set(CPACK_DEBIAN_PACKAGE_CONTROL_STRICT_PERMISSION ON)
+set(CPACK_DEBIAN_PACKAGE_SECTION admin)
+
+# meseta_package(GROUP PACKAGE components...): the variables CPACK_DEBIAN_GROUP_* describe it.
+macro(meseta_package group package)
+  set(CPACK_DEBIAN_${group}_PACKAGE_NAME ${package})
+  install(FILES cmake/copyright DESTINATION "${CMAKE_INSTALL_DATAROOTDIR}/doc/${package}" COMPONENT copyright_${group})
+  foreach(component ${ARGN} copyright_${group})
+    list(APPEND CPACK_COMPONENTS_ALL ${component})
+    string(TOUPPER ${component} component)
+    set(CPACK_COMPONENT_${component}_GROUP ${group})
+  endforeach()
+endmacro()
+
+# The component `program` is split in two. A plain `cmake --install` skips the halves.
+meseta_install_programs(COMPONENT package_programs EXCLUDE_FROM_ALL)
+meseta_install_modules(COMPONENT package_modules EXCLUDE_FROM_ALL)
+
+set(CPACK_COMPONENTS_ALL "")
+set(same_meseta "meseta (= ${PROJECT_VERSION})")
+
+meseta_package(PROGRAMS meseta package_programs)
+set(CPACK_DEBIAN_PROGRAMS_DESCRIPTION "The master, the agent, the simulator and the command line, with systemd units.")
+set(CPACK_DEBIAN_PROGRAMS_PACKAGE_SHLIBDEPS ON)
+set(CPACK_DEBIAN_PROGRAMS_PACKAGE_RECOMMENDS "meseta-modules, ca-certificates")
+
+meseta_package(MODULES meseta-modules package_modules)
+set(CPACK_DEBIAN_MODULES_DESCRIPTION "The modules that come with Meseta, and examples of allocation policies in Lua.")
+set(CPACK_DEBIAN_MODULES_PACKAGE_SHLIBDEPS ON)
+set(CPACK_DEBIAN_MODULES_PACKAGE_DEPENDS "${same_meseta}")
+
+meseta_package(DEV meseta-dev engine cli)
+set(CPACK_DEBIAN_DEV_DESCRIPTION "Headers, static libraries and the CMake package, to build modules and frameworks.")
+set(CPACK_DEBIAN_DEV_PACKAGE_SECTION libdevel)
+# What Config.cmake.in names and looks for.
+string(JOIN ", " CPACK_DEBIAN_DEV_PACKAGE_DEPENDS "${same_meseta}" libboost1.81-dev libboost-program-options1.81-dev
+       libexpected-dev libprotobuf-dev libre2-dev libyaml-cpp-dev pkg-config zlib1g-dev)
+set(CPACK_DEBIAN_DEV_PACKAGE_RECOMMENDS "cmake (>= 3.25), g++ | clang, make | ninja-build")
+
+get_property(CPACK_MESETA_LEFT_OUT GLOBAL PROPERTY meseta_parts_left_out)
+set(CPACK_PROJECT_CONFIG_FILE "${PROJECT_SOURCE_DIR}/cmake/MesetaPackageCheck.cmake")
+set(CPACK_PRE_BUILD_SCRIPTS "${PROJECT_SOURCE_DIR}/cmake/MesetaPackageModes.cmake")
+include(CPack)
