@@ -56,6 +56,11 @@ if(DEVELOPER AND missing)
 endif()
 
 get_property(left_out GLOBAL PROPERTY meseta_parts_left_out)
+if(NOT left_out)
+  add_test(NAME install.parts COMMAND python3 tests/install/parts_test.py WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
+  set_tests_properties(install.parts PROPERTIES LABELS install TIMEOUT 600 ENVIRONMENT "CXX=${CMAKE_CXX_COMPILER}")
+endif()
+
 if(NOT left_out AND PROJECT_IS_TOP_LEVEL)
   add_test(NAME install.packages COMMAND python3 tests/install/packages_test.py "${PROJECT_BINARY_DIR}"
            WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")

@@ -1,0 +1,191 @@
+#!/usr/bin/env python3
+"""Configures Meseta without each optional part and without each package of a part. Compiles nothing.
+
+    tests/install/parts_test.py       from the root of the repository
+"""
+
+import json
+import os
+import re
+import shutil
+import subprocess
+import tempfile
+import unittest
+from collections.abc import Iterable
+from dataclasses import dataclass
+from pathlib import Path
+
+PAGE = Path("docs/installing.md").read_text(encoding="utf-8")
+TITLES = {"LINUX": "Linux backend", "DOCKER": "Docker containerizer", "LUA": "Lua module", "JEMALLOC": "jemalloc"}
+DEVELOPER = ("-DDEVELOPER=ON", "-DBUILD_TESTING=ON", "-DBUILD_BENCHMARKS=ON")
+SIMULATOR = {"meseta", "meseta_simulator", "cli", "backends_sim"}
+DAEMONS = {"api", "backends_linux", "cli_daemons", "meseta_init", "meseta_fetch", "meseta_pull"}
+TARGETS = {"LINUX": DAEMONS, "DOCKER": {"meseta_docker"}, "LUA": {"meseta_lua"}}
+# The targets and tests that need a part, by example.
+DEVELOPER_TARGETS = {"LINUX": {"backends_linux_test", "api_test", "fuzzers", "bench_daemon", "bench_pages"},
+                     "DOCKER": {"bench_docker"}, "LUA": {"modules_test"}}
+TESTS = {"LINUX": {"clients.framework", "install.units", "bench.network"}, "DOCKER": {"clients.docker", "clients.podman"},
+         "LUA": {"install.modules"}}
+
+
+def packages_of(part: str) -> list[str]:
+    """From the table of the page, so that the page is tested too."""
+    row = next(line for line in PAGE.splitlines() if line.startswith(f"| `MESETA_{part}` |"))
+    return re.findall(r"`(lib[\w.-]+-dev)`", row)
+
+
+def files_of(*packages: str) -> list[Path]:
+    listed = subprocess.run(["dpkg-query", "--listfiles", *packages], check=True, text=True, capture_output=True).stdout
+    paths = (Path(re.sub("^/lib/", "/usr/lib/", line)) for line in listed.splitlines() if line.startswith("/"))
+    return [path for path in paths if path.is_file() and path.parts[:3] in (("/", "usr", "include"), ("/", "usr", "lib"))]
+
+
+class Mirror:
+    """A folder whose usr/ has links to everything in /usr except the hidden files."""
+
+    def __init__(self, root: Path) -> None:
+        self.root = root
+        self.hidden: list[Path] = []
+        root.mkdir()
+        (root / "usr").symlink_to("/usr")
+
+    def link_of(self, path: Path) -> Path:
+        return self.root / path.relative_to("/")
+
+    def hide_only(self, files: Iterable[Path]) -> None:
+        for file in self.hidden:
+            self.link_of(file).symlink_to(file)
+        self.hidden = list(files)
+        for file in self.hidden:
+            # From the top down, so that no link is followed into /usr.
+            for folder in reversed(file.parents):
+                if (link := self.link_of(folder)).is_symlink():
+                    link.unlink()
+                    link.mkdir()
+                    for entry in folder.iterdir():
+                        self.link_of(entry).symlink_to(entry)
+            assert self.link_of(file).parent.resolve().is_relative_to(self.root), file
+            self.link_of(file).unlink()
+
+
+@dataclass
+class Configured:
+    build: Path
+    summary: dict[str, str]
+    warnings: list[str]
+    targets: dict[str, Path]
+
+    def target(self, name: str) -> str:
+        """All that CMake says about it: sources, libraries and where it is installed."""
+        return self.targets[name].read_text(encoding="utf-8")
+
+    def tests(self) -> set[str]:
+        return set(re.findall(r"Test +#\d+: (\S+)", self.ctest("--show-only").stdout))
+
+    def ctest(self, *arguments: str) -> "subprocess.CompletedProcess[str]":
+        return subprocess.run(["ctest", "--test-dir", self.build, *arguments], check=False, text=True, capture_output=True)
+
+
+class Case(unittest.TestCase):
+    def setUp(self) -> None:
+        self.build = Path(self.enterContext(tempfile.TemporaryDirectory(prefix="meseta-"))).resolve() / "build"
+        self.mirror = Mirror(self.build.parent / "root")
+
+    def configure(self, *options: str, hidden: Iterable[Path] = ()) -> Configured:
+        """All calls of a test use one build folder, as a user does after installing or removing a package."""
+        build, root = self.build, self.mirror.root
+        self.mirror.hide_only(hidden)
+        api = build / ".cmake/api/v1"
+        (api / "query").mkdir(parents=True, exist_ok=True)
+        (api / "query/codemodel-v2").touch()
+        search = subprocess.check_output(["pkg-config", "--variable=pc_path", "pkg-config"], text=True).strip().split(":")
+        done = subprocess.run(
+            ["cmake", "-S", ".", "-B", str(build), "-G", "Ninja", "-DBUILD_TESTING=OFF", "-DBUILD_BENCHMARKS=OFF",
+             f"-DCMAKE_FIND_ROOT_PATH={root}", *(f"-DCMAKE_FIND_ROOT_PATH_MODE_{kind}=ONLY" for kind in ("INCLUDE", "LIBRARY", "PACKAGE")),
+             *options],
+            env={**os.environ, "PKG_CONFIG_PATH": "", "PKG_CONFIG_LIBDIR": ":".join(f"{root}{folder}" for folder in search)},
+            check=False, text=True, capture_output=True)
+        self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
+        model = json.loads(next(api.glob("reply/codemodel-v2-*.json")).read_text(encoding="utf-8"))
+        summary = done.stdout.partition("-- Optional parts of Meseta:\n")[2]
+        return Configured(build, dict(re.findall(r"^--   (.*?): (.*)$", summary, re.MULTILINE)), done.stderr.split("CMake Warning")[1:],
+                          {target["name"]: api / "reply" / target["jsonFile"] for target in model["configurations"][0]["targets"]})
+
+    def expect(self, configured: Configured, **reasons: str) -> None:
+        """The named parts are left out for these reasons, and all others are built."""
+        if "LINUX" in reasons:
+            reasons["DOCKER"] = "needs MESETA_LINUX"
+        self.assertEqual(configured.summary,
+                         {title: f"not built ({reasons[part]})" if part in reasons else "built" for part, title in TITLES.items()})
+        self.assertLessEqual(SIMULATOR, set(configured.targets))
+        self.expect_names(set(configured.targets), TARGETS, reasons)
+        program = configured.target("meseta")
+        self.assertIn("install", json.loads(program))
+        self.assertEqual('"cli/simulator/main.cpp"' in program, "LINUX" in reasons)
+        self.assertEqual("libjemalloc" not in program, "JEMALLOC" in reasons)
+        if "cli_test" in configured.targets:
+            self.expect_names(set(configured.targets), DEVELOPER_TARGETS, reasons)
+            tests = configured.tests()
+            self.assertLessEqual({"clients.check", "install.tutorial", "bench.policies"}, tests)
+            self.expect_names(tests, TESTS, {*reasons, *(["LUA"] if "LINUX" in reasons else [])})
+            self.assertEqual("option_flags_test.cpp" not in configured.target("cli_test"), "LINUX" in reasons)
+            discovery = (configured.build / "tests/cli_test[1]_include.cmake").read_text(encoding="utf-8")
+            self.assertEqual("Readme.EachCommandInItWorks" in discovery, "LINUX" in reasons or "LUA" in reasons)
+            self.assertEqual("install.no_package_is_missing" in tests, bool(configured.warnings))
+
+    def expect_names(self, found: set[str], names: dict[str, set[str]], left_out: Iterable[str]) -> None:
+        for part, own in names.items():
+            self.assertEqual(found & own, set() if part in left_out else own, part)
+
+    def expect_missing(self, configured: Configured, part: str, *packages: str) -> None:
+        listed = " ".join(packages)
+        self.expect(configured, **{part: f"missing {listed}"})
+        self.assertEqual(len(configured.warnings), 1, configured.warnings)
+        self.assertIn(f" apt-get install {listed}\n", configured.warnings[0])
+        self.assertIn(f"-DMESETA_{part}=OFF", configured.warnings[0])
+
+
+class Options(Case):
+    def test_a_part_is_built_unless_it_is_off(self) -> None:
+        configured = self.configure(*DEVELOPER)
+        self.expect(configured)
+        self.assertEqual(configured.warnings, [])
+        for part in TITLES:
+            with self.subTest(part):
+                configured = self.configure(*DEVELOPER, *(f"-DMESETA_{one}={'OFF' if one == part else 'ON'}" for one in TITLES))
+                self.expect(configured, **{part: f"MESETA_{part} is OFF"})
+                self.assertEqual(configured.warnings, [])
+
+
+@unittest.skipUnless(shutil.which("dpkg-query"), "needs dpkg-query to find the files of packages")
+class Packages(Case):
+    def test_each_missing_package_is_named(self) -> None:
+        self.expect(self.configure())
+        for part in ("LINUX", "LUA", "JEMALLOC"):
+            for package in packages_of(part):
+                with self.subTest(package):
+                    self.expect_missing(self.configure(hidden=files_of(package)), part, package)
+        # The simulator needs the other files of this package.
+        static = [file for file in files_of("libprotobuf-dev") if file.name == "libprotobuf-lite.a"]
+        self.expect_missing(self.configure(hidden=static), "DOCKER", *packages_of("DOCKER"))
+
+    def test_packages_of_parts_that_are_not_asked_for_are_not_missed(self) -> None:
+        configured = self.configure("-DMESETA_PARTS=engine;sim", hidden=files_of(*packages_of("LINUX"), *packages_of("JEMALLOC")))
+        self.assertEqual(configured.summary[TITLES["LINUX"]], "not built (MESETA_PARTS does not have 'linux')")
+        self.assertEqual(configured.warnings, [])
+
+    def test_a_developer_learns_of_all_missing_packages_and_gets_the_part_with_them(self) -> None:
+        packages = packages_of("LINUX")
+        configured = self.configure(*DEVELOPER, hidden=files_of(*packages))
+        self.expect_missing(configured, "LINUX", *packages)
+        tested = configured.ctest("--output-on-failure", "-R", "no_package_is_missing")
+        self.assertNotEqual(tested.returncode, 0)
+        self.assertIn(f"Linux backend: missing {' '.join(packages)}\n", tested.stdout)
+        packed = subprocess.run(["cpack"], cwd=self.build, check=False, text=True, capture_output=True)
+        self.assertNotEqual(packed.returncode, 0)
+        self.assertRegex(packed.stderr, r"Cannot make the Debian packages.*\s+Linux backend: missing libarchive-dev ")
+        self.expect(self.configure(*DEVELOPER))
+
+
+if __name__ == "__main__":
+    unittest.main()
