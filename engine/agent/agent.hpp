@@ -13,7 +13,7 @@
 //     registration.cpp  the session, the id      updates.cpp     send, send again, acknowledged
 //     launch.cpp        from RunTask to launch   operations.cpp  reservations and volumes
 //     reports.cpp       from the launcher        recovery.cpp    restarts, durable records
-//     tasks.cpp         kill, end, forget
+//     tasks.cpp         kill, end, forget        lending.cpp     revocable resources
 #pragma once
 
 #include <cstddef>

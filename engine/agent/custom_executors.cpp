@@ -65,6 +65,7 @@ TaskStatus end_of(const CustomExecutor& executor, const CustomExecutor::Task& ta
     status.message = Text("The task's executor did not register in time");
     status.reason = StatusReason::ExecutorRegistrationTimeout;
   } else {
+    if (ended.reason == StatusReason::ContainerPreempted) status.state = TaskState::Gone;
     status.reason =
         ended.reason == StatusReason::None ? StatusReason::ExecutorTerminated : ended.reason;
   }

@@ -2,6 +2,7 @@
 
 #include "engine/agent/executors.hpp"
 #include "engine/agent/launch.hpp"
+#include "engine/agent/lending.hpp"
 #include "engine/agent/operations.hpp"
 #include "engine/agent/recovery.hpp"
 #include "engine/agent/registration.hpp"
@@ -101,6 +102,9 @@ void dispatch(State& a, const Turn& turn) {
       return on_task_ended(a, event.as<TaskEnded>(), turn);
     case kind_of<TaskChecked>:
       return on_task_checked(a, event.as<TaskChecked>(), turn);
+    case kind_of<AgentTotal>:
+      if (!event.session.valid()) lend(a, event.as<AgentTotal>().total, turn);
+      return;
     default:
       // Another session is an executor's, or an earlier one with a master, whose late messages the
       // switch for executors ignores.

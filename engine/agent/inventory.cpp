@@ -44,6 +44,16 @@ void Inventory::set_total(const Resources& total) {
   space_ = bare(total.non_shared());
 }
 
+bool Inventory::lend(const Resources& revocable) {
+  const Resources in_use = allocated_.revocable();
+  Resources lent = revocable;
+  lent.subtract_saturating(in_use);
+  lent += in_use;
+  if (lent == total_.revocable()) return false;
+  set_total(total_.non_revocable() + lent);
+  return true;
+}
+
 Resources Inventory::free() const {
   Resources left = space_;
   left.subtract_saturating(allocated_);

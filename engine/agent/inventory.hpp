@@ -36,6 +36,8 @@ class Inventory {
   void release(const Resources& needed);
 
   void set_total(const Resources& total);
+  // Sets the revocable part of the total, to no less than is in use. False: it stays as it is.
+  [[nodiscard]] bool lend(const Resources& revocable);
   [[nodiscard]] const Resources& total() const { return total_; }
   // What no task uses, without reservations and volumes; and all that is shared.
   [[nodiscard]] Resources free() const;

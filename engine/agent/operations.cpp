@@ -11,7 +11,8 @@ namespace {
 
 void persist_resources(State& a, const Turn& turn) {
   a.journal.drop(Journal::kResources);  // The newest record replaces all before it.
-  a.journal.save(Journal::kResources, AgentResources{a.inventory.total(), a.outcomes.statuses()},
+  a.journal.save(Journal::kResources,
+                 AgentResources{a.inventory.total().non_revocable(), a.outcomes.statuses()},
                  turn.out);
   a.resources_storing = true;
 }

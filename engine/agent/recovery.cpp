@@ -6,6 +6,7 @@
 #include "engine/agent/checkpoint.hpp"
 #include "engine/agent/executors.hpp"
 #include "engine/agent/launch.hpp"
+#include "engine/agent/lending.hpp"
 #include "engine/agent/operations.hpp"
 #include "engine/agent/registration.hpp"
 #include "engine/agent/tasks.hpp"
@@ -41,6 +42,7 @@ void take_over(State& a, Slot slot, const Checkpoint::Task& known, const Turn& t
       a.supervisor.recover(slot, {.framework = task.framework, .task = known.info}, known.started);
     }
   }
+  lend_again(a, *known.info);
   // The agent may have less than the process before, so that not all tasks fit.
   const LaunchError error =
       launch_error(a, task.framework, known.info->executor, true, *known.info->resources);
@@ -93,6 +95,7 @@ void on_boot(State& a, const Boot& boot, const Turn& turn) {
   if (checkpoint.resources()) recover_resources(a, *checkpoint.resources());
   for (const ExecutorAccepted& known : checkpoint.executors()) recover_executor(a, known, turn);
   for (const auto& [id, known] : checkpoint.tasks()) recover_task(a, id, known, turn);
+  lend(a, {}, turn);
   if (a.id_durable) return;
   // The process before was shut down, and some of its tasks had not ended.
   kill_silently(a, {}, turn);

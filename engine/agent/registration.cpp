@@ -4,6 +4,7 @@
 
 #include "engine/agent/dispatch.hpp"
 #include "engine/agent/executors.hpp"
+#include "engine/agent/lending.hpp"
 #include "engine/agent/operations.hpp"
 #include "engine/agent/tasks.hpp"
 #include "engine/agent/updates.hpp"
@@ -84,6 +85,7 @@ void finish_registration(State& a, const Turn& turn) {
   a.updates.resume();
   send_due_updates(a, turn);
   send_exited_executors(a, turn);
+  send_lent(a, turn);
   if (!a.resources_storing) send_new_outcomes(a, turn);
   for (const Event& event : std::exchange(a.held, {})) {
     // One of them may have ended the session.

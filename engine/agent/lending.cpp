@@ -1,0 +1,25 @@
+#include "engine/agent/lending.hpp"
+
+#include <utility>
+
+namespace meseta::agent {
+
+void lend(State& a, const Resources& wanted, const Turn& turn) {
+  if (!a.inventory.lend(wanted.revocable())) return;
+  a.lent_unsent = true;
+  if (a.standing == Standing::Registered) send_lent(a, turn);
+}
+
+void lend_again(State& a, const TaskInfo& task) {
+  Resources borrowed = task.resources->revocable();
+  if (task.executor) borrowed += task.executor->resources.revocable();
+  static_cast<void>(a.inventory.lend({}));
+  static_cast<void>(a.inventory.lend(a.inventory.total().revocable() + borrowed));
+}
+
+void send_lent(State& a, const Turn& turn) {
+  if (!std::exchange(a.lent_unsent, false)) return;
+  turn.out.send(a.link.session(), AgentTotal{a.inventory.total()});
+}
+
+}  // namespace meseta::agent
