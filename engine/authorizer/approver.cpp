@@ -15,6 +15,10 @@ Approver::Approver(const Rules& rules, const Subject& subject, bool permissive)
 }
 
 bool Approver::permits(const Object& object) const {
+  return acls_permit(object) && (!question_ || question_->permits(object.value));
+}
+
+bool Approver::acls_permit(const Object& object) const {
   for (const Ref<Rule>& rule : rules_) {
     if (rule->objects.match(object.value)) {
       return rule->principals.allow() && rule->objects.allow();
@@ -24,7 +28,7 @@ bool Approver::permits(const Object& object) const {
 }
 
 bool Approver::permits_all(const std::vector<Text>& values) const {
-  if (values.empty()) return permissive_;
+  if (values.empty()) return permissive_ && (!question_ || question_->permits(std::nullopt));
   return std::all_of(values.begin(), values.end(), [this](const Text& value) {
     return permits({value, {}});
   });
@@ -32,6 +36,7 @@ bool Approver::permits_all(const std::vector<Text>& values) const {
 
 bool Approver::same_as(const Approver& other) const {
   return permissive_ == other.permissive_ && scope_ == other.scope_ &&
+         question_ == other.question_ &&
          std::equal(rules_.begin(), rules_.end(), other.rules_.begin(), other.rules_.end(),
                     [](const Ref<Rule>& a, const Ref<Rule>& b) { return &*a == &*b; });
 }

@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "engine/authorizer/claims.hpp"
+#include "engine/authorizer/policy_question.hpp"
 #include "engine/authorizer/rule.hpp"
 #include "engine/authorizer/subject.hpp"
 #include "engine/base/ref.hpp"
@@ -29,7 +30,8 @@ class Approver {
   // matching ACL.
   [[nodiscard]] bool permits_all(const std::vector<Text>& values) const;
 
-  // Whether the very same ACLs decide for both. Other approvers may permit the same nevertheless.
+  // Whether the very same ACLs decide for both, and a policy is asked the same. Other approvers may
+  // permit the same nevertheless.
   [[nodiscard]] bool same_as(const Approver& other) const;
 
  private:
@@ -38,9 +40,12 @@ class Approver {
   explicit Approver(ClaimScope scope) : scope_(std::move(scope)) {}
   Approver(const Rules& rules, const Subject& subject, bool permissive);
 
+  [[nodiscard]] bool acls_permit(const Object& object) const;
+
   ClaimScope scope_;  // Permits some objects independent of the rules.
   bool permissive_ = false;
-  Rules rules_;  // The rules whose principals match.
+  Rules rules_;                   // The rules whose principals match.
+  Ref<PolicyQuestion> question_;  // Null without a policy.
 };
 
 }  // namespace meseta

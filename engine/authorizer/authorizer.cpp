@@ -24,6 +24,11 @@ Result<void> Authorizer::set(const Acls& acls) {
 
 bool Authorizer::permits(const Subject& subject, Action action, const Object& object) const {
   if (has_claims_only(subject)) return ClaimScope(subject, action).contains(object);
+  return acls_permit(subject, action, object) &&
+         PolicyQuestion{policy_, subject.principal, action}.permits(object.value);
+}
+
+bool Authorizer::acls_permit(const Subject& subject, Action action, const Object& object) const {
   for (const Ref<Rule>& rule : rules_[static_cast<std::size_t>(action)]) {
     if (rule->principals.match(subject.principal) && rule->objects.match(object.value)) {
       return rule->principals.allow() && rule->objects.allow();
@@ -34,7 +39,9 @@ bool Authorizer::permits(const Subject& subject, Action action, const Object& ob
 
 Approver Authorizer::approver(const Subject& subject, Action action) const {
   if (has_claims_only(subject)) return Approver(ClaimScope(subject, action));
-  return {rules_[static_cast<std::size_t>(action)], subject, permissive_};
+  Approver approver(rules_[static_cast<std::size_t>(action)], subject, permissive_);
+  if (policy_) approver.question_ = make_ref(PolicyQuestion{policy_, subject.principal, action});
+  return approver;
 }
 
 }  // namespace meseta

@@ -17,6 +17,8 @@
 
 #include <array>
 #include <cstdint>
+#include <memory>
+#include <utility>
 
 #include "engine/authorizer/acls.hpp"
 #include "engine/authorizer/approver.hpp"
@@ -29,7 +31,10 @@ namespace meseta {
 
 class Authorizer {
  public:
-  explicit Authorizer(const AclLimits& limits = {}) : limits_(limits) {}
+  // What the ACLs permit, `policy` must permit as well.
+  explicit Authorizer(const AclLimits& limits = {},
+                      std::shared_ptr<const AuthorizationPolicy> policy = nullptr)
+      : limits_(limits), policy_(std::move(policy)) {}
 
   // Refuses ACLs that validate_acls() refuses. Then nothing changes.
   [[nodiscard]] Result<void> set(const Acls& acls);
@@ -42,7 +47,10 @@ class Authorizer {
   [[nodiscard]] std::uint64_t version() const { return version_; }
 
  private:
+  [[nodiscard]] bool acls_permit(const Subject& subject, Action action, const Object& object) const;
+
   AclLimits limits_;
+  std::shared_ptr<const AuthorizationPolicy> policy_;
   bool permissive_ = true;
   std::uint64_t version_ = 0;
   std::array<Rules, kActions> rules_;  // By action, in order.

@@ -7,6 +7,7 @@
 
 #include "engine/allocator/options.hpp"
 #include "engine/authorizer/acls.hpp"
+#include "engine/authorizer/authorization_policy.hpp"
 #include "engine/authorizer/limits.hpp"
 #include "engine/base/time.hpp"
 #include "engine/constraints/text_matchers.hpp"
@@ -78,6 +79,9 @@ struct MasterOptions {
   std::uint32_t maintenance_windows_max = 10'000;    // The most windows in the schedule.
   std::uint32_t maintenance_machines_max = 100'000;  // The most machines in the schedule or a call.
   std::uint32_t machine_name_size_max = 255;         // The longest hostname or ip, in bytes.
+
+  // The authorizer of a module, which is asked in addition to the ACLs. May be null.
+  std::shared_ptr<const AuthorizationPolicy> authorization_policy;
 };
 
 }  // namespace meseta

@@ -90,7 +90,7 @@ struct Peer {
 struct State {
   explicit State(MasterOptions chosen)
       : options(std::move(chosen)),
-        authorizer(options.acl_limits),
+        authorizer(options.acl_limits, options.authorization_policy),
         registry({.removed_frameworks_max = options.completed_frameworks_max,
                   .gone_agents_max = options.gone_agents_max}) {
     CHECK(authorizer.set(options.acls).has_value());
