@@ -140,10 +140,11 @@ class FairOrder final : public ClientOrder {
   std::vector<Index> dirty_;
   std::uint64_t grants_ = 0;
   std::uint32_t contested_ = 0;
-  PolicyInForce* policy_;    // Null unless it ranks clients.
-  std::vector<Rank> ranks_;  // By node, like keys_. Used only with a policy.
-  std::vector<Text> names_;  // By client. Used only with a policy.
-  Quantities counted_;       // The totals of `parts_`. Used only with a policy.
+  PolicyInForce* policy_;      // Null unless it ranks clients.
+  std::vector<Rank> ranks_;    // By node, like keys_. Used only with a policy.
+  std::size_t rank_keys_ = 1;  // The keys after these are 0 in all ranks.
+  std::vector<Text> names_;    // By client. Used only with a policy.
+  Quantities counted_;         // The totals of `parts_`. Used only with a policy.
 };
 
 }  // namespace meseta

@@ -21,6 +21,13 @@ constexpr std::uint32_t kFewEligible = 8;
 // If the first child is needed more often for the same totals, the children are sorted.
 constexpr std::uint32_t kScansMax = 4;
 
+// Most siblings have equal weights, and then each side takes a single multiplication.
+std::weak_ordering compare_ratios(const Ratio& a, const Ratio& b) {
+  __extension__ using Product = __int128;
+  if (a.weight_milli != b.weight_milli) return a <=> b;
+  return Product{a.part} * b.whole <=> Product{b.part} * a.whole;
+}
+
 }  // namespace
 
 // Whether the node is not in the order or has no siblings there.
@@ -54,11 +61,17 @@ void FairOrder::update_rank(Index index) {
                             .held = held_[index],
                             .cluster = counted_,
                             .share = {share.part, share.whole, share.weight_milli}});
+  for (std::size_t key = rank_keys_; key < Rank::kKeys; ++key) {
+    if (ranks_[index].keys[key].part != 0) rank_keys_ = key + 1;
+  }
 }
 
 bool FairOrder::before(Index a, Index b) const {
   if (policy_ == nullptr) return keys_[a] < keys_[b];
-  if (const auto by_rank = ranks_[a] <=> ranks_[b]; by_rank != 0) return by_rank < 0;
+  for (std::size_t key = 0; key < rank_keys_; ++key) {
+    const auto order = compare_ratios(ranks_[a].keys[key], ranks_[b].keys[key]);
+    if (order != 0) return order < 0;
+  }
   return std::tie(keys_[a].granted, keys_[a].rank) < std::tie(keys_[b].granted, keys_[b].rank);
 }
 
