@@ -11,6 +11,7 @@ list(APPEND CMAKE_MODULE_PATH "${PROJECT_SOURCE_DIR}/cmake")
 include(MesetaSetup)
 include(MesetaPrecompile)
 include(MesetaTargets)
+include(MesetaEmbed)
 include(MesetaModule)
 include(MesetaParts)
 

@@ -211,6 +211,9 @@ std::string subscribe_call(const ClientFramework& framework, Encoding encoding) 
   if (framework.gpus) {
     info.add_capabilities()->set_type(mesos::v1::FrameworkInfo::Capability::GPU_RESOURCES);
   }
+  if (framework.revocable) {
+    info.add_capabilities()->set_type(mesos::v1::FrameworkInfo::Capability::REVOCABLE_RESOURCES);
+  }
   return serialize(call, encoding);
 }
 

@@ -51,6 +51,7 @@ struct ClientFramework {
   double failover_timeout = 0;  // Seconds.
   bool checkpoint = false;
   bool gpus = false;
+  bool revocable = false;  // It takes revocable resources.
 };
 
 struct ClientTask {

@@ -60,6 +60,7 @@ MasterOptions master_options(const PolicySpec& policy) {
   options.agent_reregister_timeout = policy.agent_reregister_timeout;
   options.rate_limits = policy.rate_limits;
   options.acls = policy.acls;
+  options.authorization_policy = process_modules().authorizer();
   options.recovery_agent_removals_per_million = policy.recovery_agent_removals_per_million;
   options.agent_removal_interval = policy.agent_removal_interval;
   options.text_matchers = std::make_shared<Re2Matchers>();

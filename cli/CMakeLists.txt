@@ -6,6 +6,7 @@ file(GLOB daemons CONFIGURE_DEPENDS cluster/*.cpp cluster/*.hpp services/*.cpp s
      flags/*_options.cpp flags/option_flags.* flags/security_flags.* run/real_run.* terminal/temporary_folder.*)
 list(TRANSFORM daemons REPLACE "^.*/([^/]+)[.][^.]+$" "\\1")
 meseta_library(cli EXCEPT memory ${daemons} DEPS backends_sim scenarios Boost::program_options)
+meseta_embed(cli module_templates "${PROJECT_SOURCE_DIR}/modules/templates")
 
 if(MESETA_WITH_LINUX)
   # The type Wide of the allocator, which this file sees, is not the one of the reports.

@@ -40,8 +40,8 @@ void join_name(std::vector<std::string>& arguments) {
 
 // Only `check` uses it, for its workers.
 int serve_as_worker(std::span<const std::string> arguments) {
-  const auto loaded =
-      parse_flags(with_module_flags({.command = "serve-trials"}), arguments).and_then(load_modules);
+  const auto loaded = parse_flags(with_authorizer_flag({.command = "serve-trials"}), arguments)
+                          .and_then(load_modules);
   return loaded ? serve_trials() : bad_input(loaded.error().message);
 }
 

@@ -26,13 +26,16 @@ int help(const Flags& flags) {
   const std::size_t width = help_width();
   const std::string& name = flags.argument();
   if (name.empty()) {
+    const bool runs_tasks =
+        std::any_of(commands().begin(), commands().end(),
+                    [](const Command& one) { return one.line->command == "execute"; });
     return print_out("Usage: meseta SUBCOMMAND [FLAGS]\n\n" +
                          wrapped("Meseta is a cluster scheduler. It simulates clusters, and runs "
                                  "tasks on real ones.",
                                  {.width = width}) +
                          "\n" + overview() +
-                         "\n`meseta help SUBCOMMAND` describes a subcommand and its flags.\n"
-                         "To begin: meseta execute --command 'echo hello'\n",
+                         "\n`meseta help SUBCOMMAND` describes a subcommand and its flags.\n" +
+                         (runs_tasks ? "To begin: meseta execute --command 'echo hello'\n" : ""),
                      Met);
   }
   const auto known = std::find_if(commands().begin(), commands().end(),

@@ -22,8 +22,15 @@ struct KnownKind {
   std::string_view name;
   std::string_view since;  // The first version with its present interface.
 };
-constexpr std::array<KnownKind, 2> kKnownKinds{{
+constexpr std::array<KnownKind, 9> kKnownKinds{{
     {module_kind_of<AllocationPolicy>, "0.1.0"},
+    {module_kind_of<AuthorizationPolicy>, "0.1.0"},
+    {module_kind_of<HttpAuthenticator>, "0.1.0"},
+    {module_kind_of<IsolatorModule>, "0.1.0"},
+    {module_kind_of<ContainerizerModule>, "0.1.0"},
+    {module_kind_of<Hook>, "0.1.0"},
+    {module_kind_of<ResourceEstimator>, "0.1.0"},
+    {module_kind_of<QosController>, "0.1.0"},
     {module_kind_of<AnonymousModule>, "0.1.0"},
 }};
 

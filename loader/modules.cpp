@@ -3,11 +3,12 @@
 #include <algorithm>
 #include <array>
 #include <cstdio>
+#include <mutex>
 #include <set>
 #include <utility>
 
 #include "engine/resources/text_cursor.hpp"
-#include "loader/crash_guard.hpp"
+#include "loader/guards.hpp"
 
 namespace meseta {
 
@@ -23,6 +24,39 @@ bool is_built_in_policy(std::string_view name) {
 
 tl::unexpected<Refusal> refuse_module(const std::string& name, const std::string& why) {
   return refuse("module '" + name + "': " + why);
+}
+
+std::string policy_failure(const std::string& /*policy*/, const std::string& why) {
+  return "the allocation policy failed: " + why + "; then drf decided";
+}
+
+std::string module_failure(const std::string& name, const std::string& why) {
+  return "module '" + name + "' failed: " + why;
+}
+
+// Each leader of a simulation would repeat the message.
+ModuleFailed warn_once(std::string (*sentence)(const std::string&, const std::string&)) {
+  struct Told {
+    std::mutex mutex;
+    std::set<std::string> names;
+  };
+  return
+      [sentence, told = std::make_shared<Told>()](const std::string& name, const std::string& why) {
+        const std::scoped_lock lock(told->mutex);
+        if (!told->names.insert(name).second) return;
+        std::fprintf(stderr, "meseta: warning: %s\n", sentence(name, why).c_str());
+      };
+}
+
+// Creates the module if it has one of these interfaces.
+template <class... Interface>
+Result<void> create_once(const Modules& modules, const LoadedModule& loaded) {
+  Result<void> made;
+  const auto create = [&]<class One>(const One*) {
+    if (loaded.is<One>()) made = modules.create<One>(loaded.name).map([](const auto&) {});
+  };
+  (create(static_cast<const Interface*>(nullptr)), ...);
+  return made;
 }
 
 }  // namespace
@@ -47,14 +81,8 @@ class Modules::Maker final : public AllocationPolicyMaker {
   std::string name_;
 };
 
-// Each leader of a simulation would repeat the message.
 Modules::Modules()
-    : policy_failed_([told = std::make_shared<std::set<std::string>>()](const std::string& policy,
-                                                                        const std::string& why) {
-        if (!told->insert(policy).second) return;
-        std::fprintf(stderr, "meseta: warning: the allocation policy failed, so drf decides: %s\n",
-                     why.c_str());
-      }) {}
+    : policy_failed_(warn_once(policy_failure)), failed_(warn_once(module_failure)) {}
 
 Result<void> Modules::load(std::span<const LibraryRequest> libraries) {
   std::map<std::string, LoadedModule> modules = modules_;
@@ -99,16 +127,35 @@ Result<LoadedModule> Modules::find_policy(const std::string& name) {
     }
     return LoadedModule{name, lua_.shared_library, lua_.head, {{"script", name}}};
   }
-  const auto found = modules_.find(name);
-  if (found == modules_.end()) {
+  if (!modules_.contains(name)) {
     std::string known;
     for (const std::string& other : policy_names()) known += other + ", ";
     return refuse("unknown allocation policy " + meseta::quoted(name) + "; expected " + known +
                   "a FILE.lua, or a module that --modules loads");
   }
-  if (found->second.is<AllocationPolicy>()) return found->second;
+  return find(name, module_kind_of<AllocationPolicy>);
+}
+
+Result<LoadedModule> Modules::find(const std::string& name, std::string_view kind) const {
+  const auto found = modules_.find(name);
+  if (found == modules_.end()) {
+    std::string known;
+    for (const auto& [other, loaded] : modules_) {
+      if (loaded.head->kind == kind) known += other + " or ";
+    }
+    return refuse("unknown module " + meseta::quoted(name) + "; expected " + known +
+                  "a module of the kind " + std::string(kind) + " that --modules loads");
+  }
+  if (found->second.head->kind == kind) return found->second;
   return refuse_module(name, std::string("its kind is ") + found->second.head->kind +
-                                 "; expected the kind " + module_kind_of<AllocationPolicy>);
+                                 "; expected the kind " + std::string(kind));
+}
+
+Result<void> Modules::check(const std::string& name) {
+  const LoadedModule& loaded = modules_.at(name);
+  if (loaded.is<AllocationPolicy>()) return check_policy(name);
+  return create_once<AuthorizationPolicy, HttpAuthenticator, IsolatorModule, ContainerizerModule,
+                     Hook, ResourceEstimator, QosController>(*this, loaded);
 }
 
 Result<void> Modules::check_policy(const std::string& name) {
@@ -127,22 +174,32 @@ std::shared_ptr<const AllocationPolicyMaker> Modules::policy_maker(const std::st
   return std::make_shared<Maker>(*this, name);
 }
 
-std::shared_ptr<const std::string> Modules::note_policy_failure() {
+Result<void> Modules::select_authorizer(const std::string& name) {
+  authorizer_ = nullptr;
+  if (name == "local") return {};
+  return create<AuthorizationPolicy>(name).map(
+      [&](auto one) { authorizer_ = guarded(std::move(one)); });
+}
+
+std::shared_ptr<const std::string> Modules::note_failure() {
   auto note = std::make_shared<std::string>();
-  on_policy_failure([note](const std::string&, const std::string& why) {
-    if (note->empty()) *note = "the allocation policy failed: " + why;
-  });
+  const auto noting = [note](auto sentence) {
+    return [note, sentence](const std::string& name, const std::string& why) {
+      if (note->empty()) *note = sentence(name, why);
+    };
+  };
+  on_policy_failure(noting(policy_failure));
+  on_failure(noting(module_failure));
   return note;
 }
 
-Result<std::vector<Modules::Started>> Modules::start_anonymous() const {
-  std::vector<Started> started;
+Result<std::vector<ModuleInstance<AnonymousModule>>> Modules::start_anonymous() const {
+  std::vector<ModuleInstance<AnonymousModule>> started;
   for (const auto& [name, loaded] : modules_) {
     if (!loaded.is<AnonymousModule>()) continue;
-    const CrashGuard guard("module '" + name + "' crashed in create()");
-    auto instance = loaded.create<AnonymousModule>();
-    if (!instance) return refuse_module(name, instance.error().message);
-    started.push_back({loaded.shared_library, *std::move(instance)});
+    auto made = create<AnonymousModule>(name);
+    if (!made) return tl::unexpected(made.error());
+    started.push_back(*std::move(made));
   }
   return started;
 }

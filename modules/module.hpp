@@ -16,7 +16,12 @@
 #include <vector>
 
 #include "engine/allocator/allocation_policy.hpp"
+#include "engine/authorizer/authorization_policy.hpp"
 #include "engine/base/result.hpp"
+#include "modules/containers.hpp"
+#include "modules/hook.hpp"
+#include "modules/http_authenticator.hpp"
+#include "modules/oversubscription.hpp"
 
 namespace meseta {
 
@@ -45,6 +50,20 @@ template <class Interface>
 inline constexpr const char* module_kind_of = nullptr;
 template <>
 inline constexpr const char* module_kind_of<AllocationPolicy> = "allocator";
+template <>
+inline constexpr const char* module_kind_of<AuthorizationPolicy> = "authorizer";
+template <>
+inline constexpr const char* module_kind_of<HttpAuthenticator> = "authenticator";
+template <>
+inline constexpr const char* module_kind_of<IsolatorModule> = "isolator";
+template <>
+inline constexpr const char* module_kind_of<ContainerizerModule> = "containerizer";
+template <>
+inline constexpr const char* module_kind_of<Hook> = "hook";
+template <>
+inline constexpr const char* module_kind_of<ResourceEstimator> = "estimator";
+template <>
+inline constexpr const char* module_kind_of<QosController> = "qos_controller";
 template <>
 inline constexpr const char* module_kind_of<AnonymousModule> = "anonymous";
 

@@ -48,7 +48,7 @@ meseta_test(bench/allocator DEPS bench_allocator_workloads tests_builders tests_
 # Modules that the loader and the program are tested with.
 add_subdirectory(sample_modules)
 target_compile_definitions(loader_test PRIVATE "SAMPLE_MODULES=\"$<TARGET_FILE_DIR:samples>\"")
-add_dependencies(loader_test samples other_samples crashing_sample)
+add_dependencies(loader_test samples kind_samples other_samples crashing_sample)
 if(TARGET meseta_lua)
   meseta_test(modules DEPS loader ${support})
   target_compile_definitions(modules_test PRIVATE "LUA_MODULE=\"$<TARGET_FILE:meseta_lua>\"")

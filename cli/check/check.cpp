@@ -62,7 +62,7 @@ int check(const Flags& flags) {
 }  // namespace
 
 Command check_command() {
-  static const CommandLine kLine = with_module_flags(
+  static const CommandLine kLine = with_authorizer_flag(
       {.command = "check",
        .argument = "SCENARIO",
        .summary = "Run a scenario under random faults, with many seeds.",

@@ -19,10 +19,10 @@ Trial run(const TrialRequest& request) {
   std::optional<CrashReport> crash;
   const std::string what =
       request.scenario.name + ", seed " + std::to_string(request.scenario.seed);
-  const auto policy_failure = process_modules().note_policy_failure();
+  const auto module_failure = process_modules().note_failure();
   Trial trial =
       run_trial(request, [&](const Dispatcher& dispatcher) { crash.emplace(what, dispatcher); });
-  if (!policy_failure->empty()) trial.failures.insert(trial.failures.begin(), *policy_failure);
+  if (!module_failure->empty()) trial.failures.insert(trial.failures.begin(), *module_failure);
   return trial;
 }
 

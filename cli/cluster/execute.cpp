@@ -14,6 +14,7 @@
 #include "cli/flags/exit_status.hpp"
 #include "cli/flags/init_path.hpp"
 #include "cli/flags/json_flag.hpp"
+#include "cli/flags/module_flags.hpp"
 #include "cli/flags/option_flags.hpp"
 #include "cli/flags/security_flags.hpp"
 #include "cli/terminal/temporary_folder.hpp"
@@ -97,6 +98,7 @@ Result<int> run_task(Result<MasterQuery> masters, const api::DescribedTask& task
                      SingleTask::Options options) {
   if (!masters) return tl::unexpected(masters.error());
   options.framework.gpus = task.resources.gpus() > Quantity{};
+  options.framework.revocable = !task.resources.revocable().empty();
   SingleTask framework(*std::move(masters), task, std::move(options));
   const std::jthread signal_handler([&framework](const std::stop_token& stop) {
     const sigset_t signals = termination_signals();
@@ -119,6 +121,7 @@ Result<int> run_in_own_cluster(const Flags& flags, const api::DescribedTask& tas
   if (auto read = read_options(flags, container_options(), options); !read) {
     return tl::unexpected(read.error());
   }
+  if (auto added = add_container_modules(options); !added) return tl::unexpected(added.error());
   if (task.docker && !flags.has("containerizers")) options.containerizers = "docker";
   const auto work = TemporaryFolder::make();
   if (!work) return tl::unexpected(work.error());
@@ -193,8 +196,9 @@ Result<api::DescribedTask> task_of(const Flags& flags) {
 
 // The options of containers are for a cluster of its own: other agents have theirs.
 Result<void> check_no_options(const Flags& flags) {
-  for (const OptionFlag& option : container_options()) {
-    const std::string& name = option.flag.name;
+  std::vector<std::string> names{"modules", "modules-dir"};
+  for (const OptionFlag& option : container_options()) names.push_back(option.flag.name);
+  for (const std::string& name : names) {
     if (flags.has(name)) {
       return refuse(flags.placed("--master") + " and --" + name +
                     " cannot be combined; set it for the agents instead");
@@ -261,8 +265,8 @@ int execute(const Flags& flags) {
 }  // namespace
 
 Command execute_command() {
-  static const CommandLine kWhole =
-      with_options(with_client_security(kExecuteLine), container_options(), {});
+  static const CommandLine kWhole = with_module_flags(
+      with_options(with_client_security(kExecuteLine), container_options(), {}), "Containers");
   return {Purpose::RunTasks, &kWhole, execute};
 }
 

@@ -6,9 +6,9 @@
 
 #include "backends/linux/daemon/daemon.hpp"
 #include "backends/linux/launcher/agent_cleanup.hpp"
-#include "backends/linux/log/event_log.hpp"
 #include "backends/linux/net/address.hpp"
 #include "cli/daemons/detected_resources.hpp"
+#include "cli/daemons/module_failures.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/flags/init_path.hpp"
 #include "cli/flags/json_flag.hpp"
@@ -89,7 +89,7 @@ const Kind& agent_kind() {
 
 const CommandLine& local_line() {
   static const CommandLine kLine = with_container_access(with_master_security(with_options(
-      with_module_flags(
+      with_authorizer_flag(
           {.command = "local",
            .summary = "Run a master and agents in one process on this computer.",
            .about =
@@ -97,14 +97,14 @@ const CommandLine& local_line() {
                "If it is started again with the same --work-dir, it continues where it stopped.",
            .flags = {kConfig, kAgents},
            .configurable = true},
-          "General"),
+          "Modules"),
       local_kind().table, local_kind().options)));
   return kLine;
 }
 
 const CommandLine& master_line() {
   static const CommandLine kLine = with_master_security(with_options(
-      with_module_flags(
+      with_authorizer_flag(
           {.command = "master",
            .summary = "Run a master.",
            .about =
@@ -112,21 +112,21 @@ const CommandLine& master_line() {
                "started again with the same --work-dir, it continues where it stopped.",
            .flags = {kConfig, kStandby},
            .configurable = true},
-          "General"),
+          "Modules"),
       master_kind().table, master_kind().options));
   return kLine;
 }
 
 const CommandLine& agent_line() {
   static const CommandLine kLine = with_container_access(with_agent_security(with_options(
-      with_module_flags(
+      with_authorizer_flag(
           {.command = "agent",
            .summary = "Run an agent, which runs tasks on this computer.",
            .about = "Ctrl-C stops the agent. Checkpointed tasks keep running, and an agent that is "
                     "started again with the same --work-dir recovers them.",
            .flags = {kConfig, kMaster, kRecover},
            .configurable = true},
-          "General"),
+          "Modules"),
       agent_kind().table, agent_kind().options)));
   return kLine;
 }
@@ -139,6 +139,8 @@ Result<Daemon::Options> options_of(const Flags& flags, const Kind& kind, const C
   if (auto read = read_options(flags, kind.table, options); !read) {
     return tl::unexpected(read.error());
   }
+  if (auto added = add_container_modules(options); !added) return tl::unexpected(added.error());
+  options.policy.authorization_policy = process_modules().authorizer();
   if (auto read = read_security(flags, options); !read) return tl::unexpected(read.error());
   show_other_flags(line, flags, options);
   return options;
@@ -157,10 +159,7 @@ int serve(const Flags& flags, const std::string& what, Daemon::Options options) 
   if (const auto added = add_detected(flags, options); !added) {
     return refused_flag(flags, added.error());
   }
-  process_modules().on_policy_failure(
-      [level = options.log_level](const std::string& policy, const std::string& why) {
-        EventLog(level).write(LogLevel::Error, "policy_failed", {{"policy", policy}, {"why", why}});
-      });
+  log_module_failures(options.log_level);
   const auto anonymous = process_modules().start_anonymous();
   if (!anonymous) return bad_input("cannot start the " + what + ": " + anonymous.error().message);
   const auto daemon = Daemon::start(options);
@@ -195,8 +194,8 @@ int master(const Flags& flags) {
   return serve(flags, "master", *std::move(options));
 }
 
-int clean_up(const std::string& work) {
-  const auto ended = clean_up_agents(work);
+int clean_up(const Daemon::Options& options) {
+  const auto ended = clean_up_agents(options.work, options.containers);
   if (!ended) return bad_input(ended.error().message);
   return print_out(std::to_string(*ended) + (*ended == 1 ? " task" : " tasks") + " ended\n", Met);
 }
@@ -205,7 +204,7 @@ int agent(const Flags& flags) {
   auto options = options_of(flags, agent_kind(), agent_line());
   if (!options) return refused_flag(flags, options.error());
   const std::string recover = flags.get("recover").value_or("reconnect");
-  if (recover == "cleanup") return clean_up(options->work);
+  if (recover == "cleanup") return clean_up(*options);
   if (recover != "reconnect") {
     return refused_flag(flags, invalid_value("--recover", recover, "reconnect or cleanup").value());
   }

@@ -114,7 +114,7 @@ OptionFlags executor_options() {
 OptionFlags agent_options() {
   return joined({in_group("Agent", general_options_of_agent()),
                  in_group("Executors", executor_options()), container_options(),
-                 port_mapping_options(), sandbox_options()});
+                 port_mapping_options(), sandbox_options(), agent_module_options()});
 }
 
 }  // namespace meseta::cli

@@ -82,7 +82,7 @@ OptionFlags daemon_options() {
                         read_acls,
                         show_nothing};
   return joined({in_group("General", general), network_options(),
-                 in_group("Authentication and authorization", {acls})});
+                 in_group("Authentication and authorization", {acls}), daemon_module_options()});
 }
 
 }  // namespace meseta::cli

@@ -23,14 +23,10 @@ struct Protection {
   std::string_view harmless;  // The value that changes nothing.
   std::string_view why;
 };
-constexpr std::string_view kOnlyAcls =
-    "authorizers of modules are not supported, and everything would be allowed; use --acls";
-constexpr std::array<Protection, 4> kProtections{{
+constexpr std::array<Protection, 2> kProtections{{
     {"zk", "",
      "election with ZooKeeper is not supported, and several masters would lead; use --standby and "
      "a --work-dir that the masters share"},
-    {"authorizers", "local", kOnlyAcls},
-    {"authorizer", "local", kOnlyAcls},
     {"firewall-rules", "",
      "rules for endpoints are not supported, and all would be open; use get_endpoints in --acls"},
 }};

@@ -32,24 +32,7 @@ Result<std::vector<std::string>> manifests_in(const std::string& folder) {
   return files;
 }
 
-}  // namespace
-
-CommandLine with_module_flags(CommandLine line, const std::string& group) {
-  line.flags.push_back({.name = "modules",
-                        .value = std::string(kJson),
-                        .help = "Libraries and the modules to load from them.",
-                        .standard = "none",
-                        .group = group});
-  line.flags.push_back({.name = "modules-dir",
-                        .value = "DIR",
-                        .help = "Folder of files for --modules, which are read in the order of "
-                                "their names.",
-                        .standard = "none",
-                        .group = group});
-  return line;
-}
-
-Result<void> load_modules(const Flags& flags) {
+Result<void> load_libraries(const Flags& flags) {
   const auto list = flags.get("modules");
   const auto folder = flags.get("modules-dir");
   if (!list && !folder) return {};
@@ -69,6 +52,44 @@ Result<void> load_modules(const Flags& flags) {
     return refuse("--" + flag + ": " + loaded.error().message);
   }
   loaded_by = {"--" + flag, list ? *list : *folder};
+  return {};
+}
+
+}  // namespace
+
+CommandLine with_module_flags(CommandLine line, const std::string& group) {
+  line.flags.push_back({.name = "modules",
+                        .value = std::string(kJson),
+                        .help = "Libraries and the modules to load from them.",
+                        .standard = "none",
+                        .group = group});
+  line.flags.push_back({.name = "modules-dir",
+                        .value = "DIR",
+                        .help = "Folder of files for --modules, which are read in the order of "
+                                "their names.",
+                        .standard = "none",
+                        .group = group});
+  return line;
+}
+
+CommandLine with_authorizer_flag(CommandLine line, const std::string& group) {
+  line.flags.push_back({.name = "authorizer",
+                        .value = "NAME",
+                        .help = "Module that must permit each request, in addition to the ACLs.",
+                        .alias = "authorizers",
+                        .standard = "local, which is only the ACLs",
+                        .group = group});
+  return with_module_flags(std::move(line), group);
+}
+
+Result<void> load_modules(const Flags& flags) {
+  if (auto loaded = load_libraries(flags); !loaded) return loaded;
+  const auto authorizer = flags.get("authorizer");
+  if (!authorizer) return {};
+  if (auto selected = process_modules().select_authorizer(*authorizer); !selected) {
+    return refuse("--authorizer: " + selected.error().message);
+  }
+  loaded_by.insert(loaded_by.end(), {"--authorizer", *authorizer});
   return {};
 }
 

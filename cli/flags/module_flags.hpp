@@ -11,7 +11,11 @@ namespace meseta::cli {
 // The line with both flags added, under this heading in help.
 [[nodiscard]] CommandLine with_module_flags(CommandLine line, const std::string& group = {});
 
-// Loads what the flags name into process_modules(). Errors begin with the flag.
+// The same with --authorizer, for commands that have a master or an agent.
+[[nodiscard]] CommandLine with_authorizer_flag(CommandLine line, const std::string& group = {});
+
+// Loads what the flags name into process_modules(), and selects its authorizer. Errors begin with
+// the flag.
 [[nodiscard]] Result<void> load_modules(const Flags& flags);
 
 // The arguments with which another process loads the same modules.

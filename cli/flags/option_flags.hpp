@@ -99,5 +99,10 @@ void show_other_flags(const CommandLine& line, const Flags& flags, Daemon::Optio
 [[nodiscard]] OptionFlags container_network_options();
 [[nodiscard]] OptionFlags port_mapping_options();
 [[nodiscard]] OptionFlags sandbox_options();
+// Also parts of the above: the flags that select modules.
+[[nodiscard]] OptionFlags daemon_module_options();
+[[nodiscard]] OptionFlags agent_module_options();
+// Creates the modules that `isolation` and `containerizers` name.
+[[nodiscard]] Result<void> add_container_modules(Daemon::Options& options);
 
 }  // namespace meseta::cli

@@ -80,14 +80,14 @@ CommandLine with(CommandLine line, std::initializer_list<List> lists) {
 tl::unexpected<Refusal> without_credentials(const std::string& flag) {
   return refuse("--" + flag +
                 ": no client could authenticate; add --credentials, or for an agent "
-                "--http-credentials");
+                "--http-credentials, or a module with --http-authenticators");
 }
 
-Result<void> read_principals(const Flags& flags, const std::string& flag,
-                             const Credentials& credentials, std::set<std::string>& to) {
+Result<void> read_principals(const Flags& flags, const std::string& flag, const Security& security,
+                             std::set<std::string>& to) {
   const auto names = flags.get(flag);
   if (!names) return {};
-  if (credentials.empty()) return without_credentials(flag);
+  if (!security.can_authenticate()) return without_credentials(flag);
   std::istringstream list(*names + ",");
   for (std::string name; std::getline(list, name, ',');) {
     if (name.empty()) return invalid_value("--" + flag, *names, "principals, as in 'ann,bob'");
@@ -97,12 +97,11 @@ Result<void> read_principals(const Flags& flags, const std::string& flag,
 }
 
 Result<void> read_admins(const Flags& flags, Security& security) {
-  TRY(read_principals(flags, "acl-admins", security.credentials, security.acl_admins));
+  TRY(read_principals(flags, "acl-admins", security, security.acl_admins));
   security.containers.executors = flags.has("executor-containers");
   security.containers.all = flags.get("container-admins") == "*";
   if (security.containers.all) return {};
-  return read_principals(flags, "container-admins", security.credentials,
-                         security.containers.admins);
+  return read_principals(flags, "container-admins", security, security.containers.admins);
 }
 
 // Refuses a daemon that other computers can reach if it would not authenticate all clients that can
@@ -239,7 +238,7 @@ Result<void> read_security(const Flags& flags, Daemon::Options& options) {
   security.writers = flags.has("authenticate-http-readwrite");
   for (const char* const name : {"authenticate-frameworks", "authenticate-agents",
                                  "authenticate-http-readonly", "authenticate-http-readwrite"}) {
-    if (flags.has(name) && security.credentials.empty()) return without_credentials(name);
+    if (flags.has(name) && !security.can_authenticate()) return without_credentials(name);
   }
   TRY(read_admins(flags, security));
   auto caller = caller_of(flags);

@@ -18,10 +18,7 @@ int list_modules(const Flags& /*flags*/) {
   std::vector<std::vector<std::string>> rows{
       {"NAME", "KIND", "BUILT WITH", "AUTHOR", "DESCRIPTION"}};
   for (const auto& [name, loaded] : modules.all()) {
-    if (loaded.is<AllocationPolicy>()) {
-      if (const auto made = modules.check_policy(name); !made)
-        return bad_input(made.error().message);
-    }
+    if (const auto made = modules.check(name); !made) return bad_input(made.error().message);
     const ModuleHead& head = *loaded.head;
     rows.push_back({name, head.kind, head.program_version, head.author, head.description});
   }
@@ -53,11 +50,10 @@ int new_module(const Flags& flags) {
 }  // namespace
 
 Command module_list_command() {
-  static const CommandLine kLine = with_module_flags(
-      {.command = "module",
-       .summary = "Load and list modules, or start a new one.",
-       .about =
-           "The exit status is 2 if a module cannot be loaded, or a policy cannot be created."});
+  static const CommandLine kLine =
+      with_module_flags({.command = "module",
+                         .summary = "Load and list modules, or start a new one.",
+                         .about = "The exit status is 2 if a module cannot be loaded or created."});
   return {Purpose::Simulate, &kLine, list_modules};
 }
 
@@ -66,7 +62,7 @@ Command module_new_command() {
       .command = "module new",
       .argument = "KIND NAME",
       .summary = "Create the folder NAME with the project of a module and its test.",
-      .about = "KIND is allocator or anonymous. The project needs CMake and an installed Meseta."};
+      .about = "KIND is " + module_kinds() + ". The project needs CMake and an installed Meseta."};
   return {Purpose::Simulate, &kLine, new_module};
 }
 

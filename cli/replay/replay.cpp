@@ -141,7 +141,7 @@ int replay(const Flags& flags) {
 }  // namespace
 
 Command replay_command() {
-  static const CommandLine kLine = with_module_flags(
+  static const CommandLine kLine = with_authorizer_flag(
       {.command = "replay",
        .argument = "HISTORY",
        .summary = "Replay the history of a run, and compare the digests.",

@@ -17,7 +17,7 @@ int run(const Flags& flags) {
 }  // namespace
 
 Command run_command() {
-  static const CommandLine kLine = with_module_flags(
+  static const CommandLine kLine = with_authorizer_flag(
       {.command = "run",
        .argument = "SCENARIO",
        .summary = "Run a scenario and report the results.",

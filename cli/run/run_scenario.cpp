@@ -35,13 +35,13 @@ Result<Report> run_by_backend(const RunPlan& plan, const RunOptions& options) {
   auto histories = RunHistories::create(plan, options.out_history_events_max);
   if (!histories) return tl::unexpected(histories.error());
   Progress progress(screen.err, screen.width);
-  const auto policy_failure = process_modules().note_policy_failure();
+  const auto module_failure = process_modules().note_failure();
   auto outcome = plan.backend->run(plan, options, **histories, progress);
   if (!outcome) return tl::unexpected(outcome.error());
 
   Report report{.summary = std::move(outcome->summary), .interrupted = outcome->interrupted};
   Summary& summary = report.summary;
-  if (!policy_failure->empty()) summary.warnings.push_back(*policy_failure + "; then drf decided");
+  if (!module_failure->empty()) summary.warnings.push_back(*module_failure);
   summary.peak_rss_bytes = peak_rss_bytes();
   for (std::size_t i = 0; i < plan.goals.size(); ++i) {
     const Goal& goal = plan.goals[i];

@@ -6,16 +6,14 @@ import os
 import re
 import subprocess
 import sys
-import tempfile
 import unittest
-from pathlib import Path
 
 sys.path.insert(0, os.path.dirname(__file__))
 
-from cluster import MESETA, RESOURCES, Daemon, meseta, started, wait_until
+from cluster import meseta, wait_until
 from master_client import MasterClient, offer_to, subscribed
+from module_case import BUILD, ModuleCase
 
-BUILD = Path(MESETA).resolve().parent
 SCENARIO = """name: two
 duration: 2m
 cluster: [{name: agent, count: 6, resources: "cpus:4;mem:4096"}]
@@ -37,20 +35,10 @@ def digest(ran: "subprocess.CompletedProcess[str]") -> str:
     return ran.stdout.split()[-1]
 
 
-class WithFolder(unittest.TestCase):
+class WithFolder(ModuleCase):
     def setUp(self) -> None:
-        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory(prefix="meseta-")))
+        super().setUp()
         self.scenario = self.write("two.yaml", SCENARIO)
-
-    def write(self, name: str, text: str) -> str:
-        (self.folder / name).parent.mkdir(exist_ok=True)
-        (self.folder / name).write_text(text, encoding="utf-8")
-        return str(self.folder / name)
-
-    def refused(self, message: str, *arguments: str) -> None:
-        ran = meseta(*arguments)
-        self.assertEqual((ran.returncode, ran.stdout), (2, ""), ran.stderr)
-        self.assertIn(message, ran.stderr)
 
 
 class Flags(WithFolder):
@@ -72,7 +60,7 @@ class Flags(WithFolder):
 
     def test_a_new_module_needs_a_kind_and_a_free_name(self) -> None:
         self.refused("missing KIND NAME", "module", "new", "allocator")
-        self.refused("expected allocator or anonymous", "module", "new", "sorter", "a")
+        self.refused("expected allocator, anonymous, authenticator, ", "module", "new", "sorter", "a")
         self.refused("expected letters, digits", "module", "new", "allocator", "../a")
         self.refused("'docs' exists already", "module", "new", "allocator", "docs")
 
@@ -129,13 +117,6 @@ class Simulations(WithFolder):
 
 
 class Daemons(WithFolder):
-    def logging(self, *flags: str) -> Daemon:
-        log = self.enterContext((self.folder / "log").open("w", encoding="utf-8"))
-        return started(self, Daemon("local", *RESOURCES, *flags, log=log))
-
-    def log(self) -> str:
-        return (self.folder / "log").read_text(encoding="utf-8")
-
     def test_one_does_not_start_with_a_broken_module(self) -> None:
         master = ("master", "--port", "0", "--work-dir", str(self.folder / "master"))
         for does, message in {"crash": "meseta: module 'sample' crashed in create() (Segmentation fault)",

@@ -38,10 +38,8 @@ class Installed(unittest.TestCase):
         # Each on a line of its own, as the shell would go on after a failure before `&&`.
         printed = shell("\n".join(re.findall(r"^    \$ (.*)$", PAGE, re.MULTILINE)).replace(" && ", "\n"))
         self.assertRegex(printed, r"drf +ssd\.lua\n")
-        self.assertIn("100% tests passed, 0 tests failed out of 2", printed)
-        self.assertRegex(printed, r"urgent_first +allocator")
-        without = shell("meseta run urgent_first/test.yaml --set policy.allocator=drf --json || true")
-        self.assertFalse(json.loads(without)["goals"][1]["met"], "the test of a new module must be able to fail")
+        self.assertIn("100% tests passed, 0 tests failed out of 1", printed)
+        self.assertTrue(printed.endswith("\nup to 200 files\n"), printed)
 
     def test_the_script_of_the_page_keeps_agents_for_db(self) -> None:
         runs = json.loads(shell("meseta run ssd.yaml --json"))["runs"]
@@ -57,9 +55,26 @@ class Installed(unittest.TestCase):
         self.assertEqual(sorted(os.listdir(PREFIX / "share/meseta/policies")),
                          sorted(re.findall(r"^\| `(\w+\.lua)` \|", PAGE, re.MULTILINE)))
 
-    def test_a_new_anonymous_module_passes_its_test(self) -> None:
-        shell("meseta module new anonymous companion; cd companion; cmake -B build; cmake --build build\n"
-              "ctest --test-dir build --output-on-failure --no-tests=error")
+    def test_the_json_of_the_other_pages_loads_the_installed_modules(self) -> None:
+        shell("openssl genpkey -algorithm RSA 2>/dev/null | openssl pkey -pubout >issuer.pem")
+        for page, listed in {"access": "meseta_jwt +authenticator", "hooks": "meseta_log_hook +hook"}.items():
+            text = Path(f"docs/modules/{page}.md").read_text(encoding="utf-8").split("```json\n")[1].split("```")[0]
+            (SCRATCH / "other.json").write_text(text.replace("/etc/meseta/", ""), encoding="utf-8")
+            self.assertRegex(shell("meseta module --modules other.json"), listed)
+
+    def test_a_new_module_of_each_kind_passes_its_test(self) -> None:
+        kinds = re.findall(r"^\| \[?`(\w+)`", PAGE.split("| kind |")[1].split("\n\n")[0], re.MULTILINE)
+        self.assertEqual(sorted(kinds), sorted(set(os.listdir("modules/templates")) - {"common"}))
+        # One build for all of them: to configure takes longer than to compile.
+        (SCRATCH / "all").mkdir()
+        (SCRATCH / "all/CMakeLists.txt").write_text(
+            "cmake_minimum_required(VERSION 3.25)\nproject(all CXX)\nenable_testing()\n" +
+            "".join(f"add_subdirectory(my_{kind})\n" for kind in kinds), encoding="utf-8")
+        printed = shell("cd all\n" + "".join(f"meseta module new {kind} my_{kind}\n" for kind in kinds) +
+                        "cmake -B build -DCMAKE_BUILD_TYPE=None; cmake --build build\nctest --test-dir build --output-on-failure")
+        self.assertIn(f"0 tests failed out of {len(kinds)}", printed)
+        without = shell("meseta run all/my_allocator/test.yaml --set policy.allocator=drf --json || true")
+        self.assertFalse(json.loads(without)["goals"][1]["met"], "the test of a new module must be able to fail")
 
 
 if __name__ == "__main__":

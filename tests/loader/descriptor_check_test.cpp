@@ -43,7 +43,8 @@ TEST(DescriptorCheck, RefusesAnotherApiAndUnknownKinds) {
   EXPECT_EQ(checked([](ModuleHead& head) { head.api_version = "2"; }),
             "it has the API version '2', and this program has 1; build it with Meseta 1.2.3");
   EXPECT_EQ(checked([](ModuleHead& head) { head.kind = "sorter"; }),
-            "it has the unknown kind 'sorter'; expected one of allocator, anonymous");
+            "it has the unknown kind 'sorter'; expected one of allocator, authorizer, "
+            "authenticator, isolator, containerizer, hook, estimator, qos_controller, anonymous");
 }
 
 TEST(DescriptorCheck, AVersionHasThreeNumbers) {

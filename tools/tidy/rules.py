@@ -22,8 +22,8 @@ _SIM = _ENGINE + ["workload", "services", "report", "scenarios", "regex", "cast"
 # The rooms of the daemons and of the program, the lowest first: each may include those before it.
 _LINUX = [
     "os", "reactor", "net", "store", "fetch", "netlink", "container", "pull", "isolators", "init",
-    "containerizers", "launcher", "log", "election", "metrics", "pages", "transport", "endpoints", "daemon",
-    "scenario", "services",
+    "containerizers", "hooks", "launcher", "log", "election", "metrics", "pages", "transport", "endpoints",
+    "daemon", "scenario", "services",
 ]
 _CLI = ["flags", "terminal", "run", "replay", "check", "module", "cluster", "services", "daemons"]
 

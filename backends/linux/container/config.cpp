@@ -1,5 +1,7 @@
 #include "backends/linux/container/config.hpp"
 
+#include "api/command.hpp"
+
 namespace meseta {
 
 namespace {
@@ -15,7 +17,8 @@ ContainerConfig config_of(const Resources& resources) {
           .mem_bytes = whole_bytes(amounts.get(KnownName::Mem)),
           .disk_bytes =
               whole_bytes(amounts.get(KnownName::Disk) - resources.persistent_volumes().disk()),
-          .ports = resources.ports().list()};
+          .ports = resources.ports().list(),
+          .revocable_cpus = resources.revocable().cpus() > Quantity{}};
 }
 
 ContainerConfig config_of(const TaskInfo& task, const api::Container& otherwise) {
@@ -23,6 +26,17 @@ ContainerConfig config_of(const TaskInfo& task, const api::Container& otherwise)
   if (task.command && task.executor)
     config.executor_ports = task.executor->resources.ports().list();
   config.wants = api::container_of(task, otherwise);
+  config.labels = api::labels_of_process(task);
+  if (auto command = api::command_of(task)) {
+    if (!command->program.empty()) command->argv.front() = command->program;
+    config.command = std::move(command->by_image ? command->words : command->argv);
+    config.by_image = command->by_image;
+  }
+  for (const CheckPurpose purpose : {CheckPurpose::Status, CheckPurpose::Health}) {
+    if (task.supervision && task.supervision->check(purpose).kind == CheckKind::Command) {
+      config.checks_by_command = true;
+    }
+  }
   return config;
 }
 

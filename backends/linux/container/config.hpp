@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "api/container.hpp"
+#include "api/task_labels.hpp"
 #include "backends/linux/container/plan.hpp"
 #include "backends/linux/os/owner.hpp"
 #include "engine/event/info.hpp"
@@ -27,6 +28,13 @@ struct ContainerConfig {
   // Of the executor, if the task is in a group.
   std::vector<Range> executor_ports;
   api::Container wants;
+  bool revocable_cpus = false;  // Other containers come first.
+
+  // For modules: see NewContainer.
+  api::Labels labels;
+  std::vector<std::string> command;
+  bool by_image = false;
+  bool checks_by_command = false;  // A health check or a check of the task runs a command.
 };
 
 // The resources that a container can be limited to.

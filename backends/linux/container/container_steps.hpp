@@ -11,6 +11,7 @@
 //     wait       from the start of the program to the end of the container
 //     destroy    ends processes that are left
 //     cleanup    removes what was made for the container, in reverse order
+//     modules    lets modules remove what they have made; only if it has any
 //
 // Any thread that does a step records it here; the launcher then reports it, on the reactor's
 // thread. A step that was under way when the agent's process ended is not reported by the next

@@ -2,10 +2,12 @@
 //
 // Isolators plan, and the container's init acts: they write into the plan what to make, mount and
 // limit. So preparing a container changes nothing, and after a crash the next agent can remove a
-// container by its plan. Only a network is made by the agent itself, when the plan is stored.
+// container by its plan. The agent itself makes networks and calls modules, when the plan is
+// stored.
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -18,6 +20,7 @@
 #include "engine/base/result.hpp"
 #include "engine/base/time.hpp"
 #include "engine/event/task_state.hpp"
+#include "modules/containers.hpp"
 
 namespace meseta {
 
@@ -41,7 +44,10 @@ class Isolator {
   // Connects the container's network namespace, which is new. It is called if the plan has a
   // network folder, after the plan is stored and before the init starts.
   [[nodiscard]] virtual Result<void> connect(const ContainerPlan& /*plan*/) const { return {}; }
-  // Makes that network follow the plan, after an update of the resources and after a recovery.
+  // Makes what a plan cannot say, after the network is connected, and removes it again.
+  [[nodiscard]] virtual Result<void> create(const ContainerPlan& /*plan*/) const { return {}; }
+  [[nodiscard]] virtual Result<void> clean_up(const ContainerPlan& /*plan*/) const { return {}; }
+  // Makes the network follow the plan, after an update of the resources and after a recovery.
   [[nodiscard]] virtual Result<void> reconnect(const ContainerPlan& /*plan*/) const { return {}; }
   // Changes the resources of a running container. `container` has nothing but resources.
   virtual void resize(const ContainerPlan& /*plan*/, const ContainerConfig& /*container*/) const {}
@@ -86,6 +92,9 @@ struct IsolationOptions {
   PortMappingOptions port_mapping;
   CniOptions cni;
   PortWatchOptions port_watch;
+  // Modules that can be selected, by name.
+  std::map<std::string, std::shared_ptr<const IsolatorModule>, std::less<>> isolators;
+  std::map<std::string, std::shared_ptr<const ContainerizerModule>, std::less<>> containerizers;
 };
 
 }  // namespace meseta

@@ -17,14 +17,20 @@ constexpr std::array<std::string_view, 8> kMounts{"host",    "sandbox", "proc", 
                                                   "devices", "memory",  "shared", "agent"};
 
 // Lists of texts, with a line for each text.
-constexpr std::array<std::string_view, 7> kLists{
-    "layer",         "fetch",         "pull", "pull_variable", "image_entrypoint",
-    "image_command", "image_variable"};
+constexpr std::array<std::string_view, 9> kLists{
+    "layer",         "fetch",          "pull",   "pull_variable", "image_entrypoint",
+    "image_command", "image_variable", "module", "variable"};
 template <class Plan>
 auto lists_of(Plan& plan) {
-  return std::array{
-      &plan.layers,           &plan.fetch,         &plan.pull,           &plan.pull_variables,
-      &plan.image.entrypoint, &plan.image.command, &plan.image.variables};
+  return std::array{&plan.layers,
+                    &plan.fetch,
+                    &plan.pull,
+                    &plan.pull_variables,
+                    &plan.image.entrypoint,
+                    &plan.image.command,
+                    &plan.image.variables,
+                    &plan.modules,
+                    &plan.variables};
 }
 
 // The words of one line, each taken in its turn.
@@ -113,6 +119,22 @@ std::string cni_text(const ContainerPlan::Cni& cni) {
   return text;
 }
 
+// False: the line is about something else.
+bool read_image(std::string_view name, Words& words, ContainerPlan& plan) {
+  if (name == "image_owner") {
+    plan.image.owner = words.text();
+  } else if (name == "image_use") {
+    plan.image_use = words.text();
+  } else if (name == "image_folder") {
+    plan.image.folder = words.text();
+  } else if (name == "by_image") {
+    plan.by_image = true;
+  } else {
+    return false;
+  }
+  return true;
+}
+
 void read_line(ContainerPlan& plan, Words& words) {
   const std::string_view name = words.word();
   for (std::size_t kind = 0; kind < kMounts.size(); ++kind) {
@@ -124,14 +146,9 @@ void read_line(ContainerPlan& plan, Words& words) {
   for (std::size_t list = 0; list < kLists.size(); ++list) {
     if (name == kLists[list]) return lists_of(plan)[list]->push_back(words.text());
   }
-  if (name == "image_owner") {
-    plan.image.owner = words.text();
-  } else if (name == "image_use") {
-    plan.image_use = words.text();
-  } else if (name == "image_folder") {
-    plan.image.folder = words.text();
-  } else if (name == "by_image") {
-    plan.by_image = true;
+  if (read_image(name, words, plan)) return;
+  if (name == "module_sandbox") {
+    plan.module_sandbox = words.text();
   } else if (name == "scratch") {
     plan.scratch = words.text();
   } else if (name == "namespaces") {
@@ -202,6 +219,7 @@ std::string to_text(const ContainerPlan& plan) {
   word("image_folder", plan.image.folder);
   word("image_use", plan.image_use);
   if (plan.by_image) line("by_image", "");
+  word("module_sandbox", plan.module_sandbox);
   word("scratch", plan.scratch);
   line("namespaces", std::to_string(plan.namespaces));
   for (const ContainerPlan::Cgroup& cgroup : plan.cgroups) {

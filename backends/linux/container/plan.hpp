@@ -3,11 +3,7 @@
 // Each isolator adds its part, and the agent writes the plan as text into the task's folder, where
 // the init reads it. Nothing is made before the plan is there, and it stays until all of that is
 // removed: so after a crash, the plan says what may be left.
-//
-//     namespaces 671219712
-//     cgroup %2Fsys%2Ffs%2Fcgroup%2Fmemory%2Fmeseta%2F4ce0     one line a step; see plan.cpp
-//     set memory.limit_in_bytes 33554432
-//     ...
+// The text has a line for each step, such as `set memory.limit_in_bytes 33554432`.
 //
 // Part of meseta-init: standard library only.
 #pragma once
@@ -136,6 +132,10 @@ struct ContainerPlan {
   std::uint64_t inspection_ms = 0;  // Interval between two checks; 0: no checks.
   std::string disk_folder;          // The sandbox, on the host; empty: no limit.
   std::uint64_t disk_max = 0;       // Bytes.
+
+  std::vector<std::string> modules;    // Names of those that have prepared the container,
+  std::string module_sandbox;          // the sandbox that they were shown,
+  std::vector<std::string> variables;  // and what they add to the environment: `NAME=value`.
 
   friend bool operator==(const ContainerPlan&, const ContainerPlan&) = default;
 };

@@ -50,14 +50,19 @@ ContainerEnd read_end(const InitFolder& folder, const std::string& sandbox, int 
   return end;
 }
 
-ContainerSteps remove_ended(const TaskFolder& task) {
+ContainerSteps remove_ended(const TaskFolder& task, const Isolation& isolation) {
   const InitFolder folder(task.path());
   // Without a status, the container was removed when its end was read, or there never was one.
   const bool has_status = folder.status().has_value();
-  ContainerSteps steps = remove_container(folder.plan());
+  const ContainerPlan plan = folder.plan();
+  ContainerSteps steps = remove_container(plan);
+  if (!has_status) steps = {};
+  if (!plan.modules.empty()) {
+    static_cast<void>(steps.take("modules", [&] { return isolation.clean_up(plan); }));
+  }
   fault_point("end: container removed");
   task.remove();
-  return has_status ? std::move(steps) : ContainerSteps();
+  return steps;
 }
 
 }  // namespace meseta

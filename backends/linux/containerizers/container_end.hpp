@@ -14,6 +14,6 @@ namespace meseta {
                                     const Isolation& isolation, bool alarmed);
 
 // Of a container that has ended.
-ContainerSteps remove_ended(const TaskFolder& task);
+ContainerSteps remove_ended(const TaskFolder& task, const Isolation& isolation);
 
 }  // namespace meseta

@@ -1,12 +1,15 @@
 #include "backends/linux/containerizers/containerizers.hpp"
 
+#include <unistd.h>
+
 #include <algorithm>
 #include <array>
-#include <iterator>
 #include <utility>
 
 #include "backends/linux/containerizers/docker/docker_containerizer.hpp"
 #include "backends/linux/containerizers/init_containerizer.hpp"
+#include "backends/linux/containerizers/module_containerizer.hpp"
+#include "backends/linux/os/read_file.hpp"
 
 namespace meseta {
 
@@ -14,8 +17,10 @@ namespace {
 
 constexpr const char* kMesos = "mesos";
 constexpr const char* kDocker = "docker";
+constexpr const char* kDockerKeeper = "meseta-docker";
 constexpr std::array kNames{kMesos, "process", kDocker};
-constexpr const char* kExpected = "expected some of mesos, process and docker";
+constexpr const char* kExpected =
+    "expected some of mesos, process and docker, or modules that --modules loads";
 
 // The path of another program that is installed beside meseta-init.
 std::string beside(const std::string& init, const char* name) {
@@ -33,7 +38,8 @@ Result<Containerizers::Factory> Containerizers::make(std::string_view names,
     const std::size_t end = std::min(names.find(','), names.size());
     const std::string name(names.substr(0, end));
     names.remove_prefix(std::min(end + 1, names.size()));
-    if (std::find(kNames.begin(), kNames.end(), name) == kNames.end()) {
+    if (std::find(kNames.begin(), kNames.end(), name) == kNames.end() &&
+        !options.containerizers.contains(name)) {
       return refuse("--containerizers: '" + name + "': " + kExpected);
     }
     tried.push_back(name);
@@ -48,27 +54,36 @@ Result<Containerizers::Factory> Containerizers::make(std::string_view names,
   if (!process) return tl::unexpected(process.error());
   DockerOptions engine = docker;
   engine.cfs_quota = options.cfs_quota;
-  return [tried, isolations = std::array{*std::move(mesos), *std::move(process)},
-          container = options.otherwise, engine](Reactor& reactor, const std::string& init) {
+  return [tried, isolations = std::array{*std::move(mesos), *std::move(process)}, options, engine](
+             Reactor& reactor, const std::string& init) {
     auto made = std::make_shared<Containerizers>();
-    made->default_container_ = container;
+    made->default_container_ = options.otherwise;
     for (std::size_t i = 0; i < isolations.size(); ++i) {
       made->all_.push_back(
           std::make_unique<InitContainerizer>(reactor, kNames[i], init, isolations[i]));
     }
     made->all_.push_back(
-        std::make_unique<DockerContainerizer>(reactor, beside(init, "meseta-docker"), engine));
+        std::make_unique<DockerContainerizer>(reactor, beside(init, kDockerKeeper), engine));
     made->sweeps_ = std::find(tried.begin(), tried.end(), kDocker) != tried.end();
-    for (const std::string& name : tried) {
-      const auto* const place = std::find(kNames.begin(), kNames.end(), name);
-      made->tried_.push_back(
-          made->all_[static_cast<std::size_t>(std::distance(kNames.begin(), place))].get());
+    for (const auto& [name, its] : options.containerizers) {
+      const Cgroups cgroups(read_file("/proc/self/mountinfo").value_or(""), options.cgroups_root);
+      made->all_.push_back(
+          std::make_unique<ModuleContainerizer>(reactor, name, init, its, cgroups));
     }
+    for (const std::string& name : tried) made->tried_.push_back(&made->named(name));
     return made;
   };
 }
 
 Containerizers::Factory Containerizers::plain_processes() { return *make("process", "", {}); }
+
+Result<void> Containerizers::check_programs(const std::string& names, const std::string& init) {
+  const std::string keeper = beside(init, kDockerKeeper);
+  const bool needed = ("," + names + ",").find(",docker,") != std::string::npos;
+  if (!needed || access(keeper.c_str(), X_OK) == 0) return {};
+  return refuse("--containerizers: docker needs " + keeper +
+                ", which is missing; build Meseta with -DMESETA_DOCKER=ON");
+}
 
 Result<Containerizers::Accepted> Containerizers::prepare(const ContainerConfig& container) const {
   std::string why;
@@ -87,9 +102,13 @@ void Containerizers::sweep(const std::string& work) const {
   for (const Containerizer* const each : tried_) each->sweep(work);
 }
 
-// A folder without a name is from an earlier version. `mesos` can recover all containers of those.
 Containerizer& Containerizers::of(const TaskFolder& folder) const {
-  const std::string name = folder.containerizer();
+  return named(folder.containerizer());
+}
+
+// `mesos` can also recover the containers of an earlier version, which have no name, and those of a
+// module that is no longer loaded.
+Containerizer& Containerizers::named(const std::string& name) const {
   const auto found = std::find_if(all_.begin(), all_.end(),
                                   [&](const auto& each) { return each->name() == name; });
   return found == all_.end() ? *all_.front() : **found;

@@ -3,6 +3,7 @@
 //     mesos      in a container, isolated from others by the isolators of --isolation
 //     process    as a plain process; passes on tasks that ask for more
 //     docker     by the Docker engine, for tasks that ask for it
+//     a module   by a command that the module chooses
 //
 // A containerizer that lacks what a task asks for passes it on to the next. What it refuses for
 // another reason is refused: the next would run the task with less isolation.
@@ -35,6 +36,9 @@ class Containerizers {
                                             const IsolationOptions& options,
                                             const DockerOptions& docker = {});
   [[nodiscard]] static Factory plain_processes();
+  // Refused: `names` has `docker`, and this installation is without that part.
+  [[nodiscard]] static Result<void> check_programs(const std::string& names,
+                                                   const std::string& init);
 
   struct Accepted {
     Containerizer* containerizer = nullptr;
@@ -51,6 +55,8 @@ class Containerizers {
   [[nodiscard]] const api::Container& default_container() const { return default_container_; }
 
  private:
+  [[nodiscard]] Containerizer& named(const std::string& name) const;
+
   std::vector<std::unique_ptr<Containerizer>> all_;
   std::vector<Containerizer*> tried_;
   api::Container default_container_;

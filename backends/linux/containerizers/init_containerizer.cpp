@@ -356,7 +356,8 @@ void InitContainerizer::destroy(const TaskFolder& folder, Callback<const Contain
   if (waiting.size() > 1) return;
   const auto steps = std::make_shared<ContainerSteps>();
   reactor_.run_in_background(
-      Reactor::BackgroundQueue::General, [folder, steps] { *steps = remove_ended(folder); },
+      Reactor::BackgroundQueue::General,
+      [folder, steps, isolation = isolation_] { *steps = remove_ended(folder, *isolation); },
       [this, id, steps] {
         const auto removed = removing_.extract(id);
         for (const auto& tell : removed.mapped()) tell(*steps);
@@ -375,7 +376,7 @@ void InitContainerizer::destroy_now(const TaskFolder& folder) const {
     std::this_thread::sleep_for(std::chrono::milliseconds(5));
   }
   if (!its.status()) kill_leftover_processes(folder.sandbox(), init);
-  remove_ended(folder);
+  remove_ended(folder, *isolation_);
 }
 
 void InitContainerizer::forget(const std::string& id) {

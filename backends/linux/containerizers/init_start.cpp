@@ -132,6 +132,7 @@ Result<InitStart::Process> InitStart::run(const Isolation& isolation) {
   if (!plan.pull.empty()) {  // The image's own path counts before that of the agent.
     std::erase_if(launch.variables, [](const auto& each) { return each.starts_with("PATH="); });
   }
+  launch.variables.insert(launch.variables.end(), plan.variables.begin(), plan.variables.end());
   if (auto written = write_plan(); !written) return tl::unexpected(written.error());
   const Result<int> locked = InitFolder(launch.folder.path()).lock();
   if (!locked) return tl::unexpected(locked.error());

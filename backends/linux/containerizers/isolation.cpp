@@ -1,7 +1,5 @@
 #include "backends/linux/containerizers/isolation.hpp"
 
-#include <linux/capability.h>
-#include <sys/prctl.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -11,167 +9,16 @@
 #include <thread>
 #include <utility>
 
-#include "backends/linux/container/image_reference.hpp"
 #include "backends/linux/container/kill_cgroup.hpp"
 #include "backends/linux/containerizers/container_network.hpp"
-#include "backends/linux/isolators/blkio_cgroup.hpp"
-#include "backends/linux/isolators/capabilities.hpp"
-#include "backends/linux/isolators/cpu_cgroup.hpp"
-#include "backends/linux/isolators/devices_cgroup.hpp"
-#include "backends/linux/isolators/disk_quota.hpp"
-#include "backends/linux/isolators/ipc_namespace.hpp"
-#include "backends/linux/isolators/memory_cgroup.hpp"
-#include "backends/linux/isolators/network/cni/cni.hpp"
+#include "backends/linux/containerizers/known_isolators.hpp"
 #include "backends/linux/isolators/network/listening_ports.hpp"
-#include "backends/linux/isolators/network/port_mapping/port_mapping.hpp"
-#include "backends/linux/isolators/no_new_privileges.hpp"
-#include "backends/linux/isolators/own_file_system.hpp"
-#include "backends/linux/isolators/pid_namespace.hpp"
-#include "backends/linux/isolators/pids_cgroup.hpp"
-#include "backends/linux/isolators/process_limits.hpp"
-#include "backends/linux/isolators/seccomp.hpp"
-#include "backends/linux/isolators/shared_file_system.hpp"
 #include "backends/linux/os/folder_tree.hpp"
 #include "backends/linux/os/read_file.hpp"
 
 namespace meseta {
 
 namespace {
-
-using Made = Result<std::unique_ptr<const Isolator>>;
-
-struct Tools {
-  const IsolationOptions& options;
-  Cgroups cgroups;
-};
-
-template <class T>
-Made simply(const Tools& /*tools*/) {
-  return std::make_unique<T>();
-}
-
-Made make_cpu(const Tools& tools) {
-  auto controller = tools.cgroups.enable("cpu");
-  if (!controller) return tl::unexpected(controller.error());
-  auto accounts = controller->version == 1 ? tools.cgroups.enable("cpuacct") : controller;
-  if (!accounts) return tl::unexpected(accounts.error());
-  return std::make_unique<CpuCgroup>(*controller, *accounts, tools.options.cfs_quota);
-}
-
-Made make_memory(const Tools& tools) {
-  auto controller = tools.cgroups.enable("memory");
-  if (!controller) return tl::unexpected(controller.error());
-  const bool swap_limited = tools.options.swap_limited;
-  if (swap_limited) {
-    if (auto can = MemoryCgroup::check_swap_limit(*controller); !can) {
-      return tl::unexpected(can.error());
-    }
-  }
-  return std::make_unique<MemoryCgroup>(*controller, swap_limited);
-}
-
-Made make_pids(const Tools& tools) {
-  auto controller = tools.cgroups.enable("pids");
-  if (!controller) return tl::unexpected(controller.error());
-  return std::make_unique<PidsCgroup>(*controller, tools.options.pids_max);
-}
-
-Made make_blkio(const Tools& tools) {
-  auto controller = tools.cgroups.enable("blkio");
-  if (!controller) controller = tools.cgroups.enable("io");  // As version 2 calls it.
-  if (!controller) return tl::unexpected(controller.error());
-  return std::make_unique<BlkioCgroup>(*controller);
-}
-
-Made make_devices(const Tools& tools) {
-  auto controller = tools.cgroups.enable("devices");
-  if (!controller) return tl::unexpected(controller.error());
-  return std::make_unique<DevicesCgroup>(*controller);
-}
-
-Made make_disk_quota(const Tools& tools) {
-  const IsolationOptions& options = tools.options;
-  return std::make_unique<DiskQuota>(options.disk_enforced ? std::optional(options.disk_interval)
-                                                           : std::nullopt);
-}
-
-Made make_own_file_system(const Tools& tools) {
-  const IsolationOptions& options = tools.options;
-  auto registry = parse_registry(options.registry);
-  if (!registry) return refuse("--docker-registry: " + registry.error().message);
-  return std::make_unique<OwnFileSystem>(
-      ImageOptions{options.images, *std::move(registry), options.logins});
-}
-
-Made make_capabilities(const Tools& tools) {
-  return std::make_unique<CapabilitySets>(tools.options.capabilities, tools.options.bounding);
-}
-
-Made make_seccomp(const Tools& tools) {
-  return std::make_unique<Seccomp>(tools.options.seccomp_folder, tools.options.seccomp_profile);
-}
-
-Made make_port_mapping(const Tools& tools) {
-  return port_mapping::PortMapping::make(tools.options.port_mapping);
-}
-
-Made make_cni(const Tools& tools) { return Cni::make(tools.options.cni); }
-
-Made make_ports(const Tools& tools) { return ListeningPorts::make(tools.options.port_watch); }
-
-// Root can mount, but mostly not if the agent itself runs in a container.
-enum class Needs : std::uint8_t { Nothing, Root, Mounting };
-
-struct KnownIsolator {
-  std::string_view name;
-  Made (*make)(const Tools&);
-  Needs needs = Needs::Root;
-};
-
-constexpr KnownIsolator kIsolators[]{
-    {"namespaces/pid", simply<PidNamespace>, Needs::Mounting},
-    {"namespaces/ipc", simply<IpcNamespace>, Needs::Mounting},
-    {"filesystem/shared", simply<SharedFileSystem>, Needs::Mounting},
-    {"filesystem/linux", make_own_file_system, Needs::Mounting},
-    {"network/cni", make_cni, Needs::Mounting},
-    {"network/port_mapping", make_port_mapping, Needs::Mounting},
-    {"network/ports", make_ports},
-    {"cgroups/cpu", make_cpu},
-    {"cgroups/mem", make_memory},
-    {"cgroups/pids", make_pids},
-    {"cgroups/blkio", make_blkio},
-    {"cgroups/devices", make_devices},
-    {"disk/du", make_disk_quota, Needs::Nothing},
-    {"posix/rlimits", simply<ProcessLimits>, Needs::Nothing},
-    {"linux/capabilities", make_capabilities},
-    {"linux/seccomp", make_seccomp, Needs::Nothing},
-    {"linux/nnp", simply<NoNewPrivileges>, Needs::Nothing}};
-
-// The order in which they plan.
-const KnownIsolator* place_of(std::string_view name) {
-  return std::find_if(std::begin(kIsolators), std::end(kIsolators),
-                      [&](const KnownIsolator& each) { return each.name == name; });
-}
-
-Made make_isolator(std::string_view name, const Tools& tools) {
-  const KnownIsolator* const kind = place_of(name);
-  if (kind == std::end(kIsolators)) {
-    std::string names;
-    for (const KnownIsolator& each : kIsolators)
-      names.append(names.empty() ? "" : ", ").append(each.name);
-    return refuse("unknown isolator '" + std::string(name) + "'; expected some of " + names);
-  }
-  if (kind->needs != Needs::Nothing && geteuid() != 0) {
-    return refuse(std::string(name) + " needs root: leave it out, or run the agent as root");
-  }
-  if (kind->needs == Needs::Mounting && prctl(PR_CAPBSET_READ, CAP_SYS_ADMIN) != 1) {
-    return refuse(std::string(name) +
-                  " needs CAP_SYS_ADMIN: leave it out, or run the agent with it");
-  }
-  auto made = kind->make(tools);
-  if (!made) return refuse(std::string(name) + ": " + made.error().message);
-  return made;
-}
 
 Result<void> remove_cgroup(const std::string& folder) {
   constexpr int kTries = 100;
@@ -193,8 +40,8 @@ Result<std::shared_ptr<const Isolation>> Isolation::make(std::string_view names,
     return refuse("invalid cgroup name '" + root +
                   "'; expected a name without / that does not begin with .");
   }
-  const Tools tools{options,
-                    Cgroups(read_file("/proc/self/mountinfo").value_or(""), options.cgroups_root)};
+  const IsolatorTools tools{
+      options, Cgroups(read_file("/proc/self/mountinfo").value_or(""), options.cgroups_root)};
   const auto isolation = std::make_shared<Isolation>();
   isolation->networks_defined_ = !options.cni.config_folder.empty();
   while (!names.empty()) {
@@ -207,8 +54,10 @@ Result<std::shared_ptr<const Isolation>> Isolation::make(std::string_view names,
     isolation->isolators_.push_back({std::string(name), *std::move(made)});
   }
   // Some need what others have planned, such as the task's capabilities.
-  std::sort(isolation->isolators_.begin(), isolation->isolators_.end(),
-            [](const Named& a, const Named& b) { return place_of(a.name) < place_of(b.name); });
+  std::stable_sort(isolation->isolators_.begin(), isolation->isolators_.end(),
+                   [](const Named& a, const Named& b) {
+                     return planning_order(a.name) < planning_order(b.name);
+                   });
   if (isolation->isolators_.empty() || geteuid() != 0) return isolation;
   if (auto freezer = tools.cgroups.enable("freezer")) isolation->freezer_ = *std::move(freezer);
   return isolation;
@@ -276,6 +125,30 @@ Result<ContainerPlan> Isolation::prepare(const ContainerConfig& container) const
 }
 
 Result<void> Isolation::connect(const ContainerPlan& plan, const std::string& task) const {
+  TRY(connect_network(plan, task));
+  for (const Named& each : isolators_) {
+    if (auto made = each.isolator->create(plan); !made) {
+      static_cast<void>(disconnect_network(plan));
+      return refuse(each.name + ": " + made.error().message);
+    }
+  }
+  return {};
+}
+
+Result<void> Isolation::clean_up(const ContainerPlan& plan) const {
+  Result<void> result;
+  for (auto name = plan.modules.rbegin(); name != plan.modules.rend(); ++name) {
+    const auto found = std::find_if(isolators_.begin(), isolators_.end(),
+                                    [&](const Named& each) { return each.name == *name; });
+    const Result<void> removed = found == isolators_.end()
+                                     ? refuse("the agent no longer uses it, so what it made stays")
+                                     : found->isolator->clean_up(plan);
+    if (!removed) result = refuse(*name + ": " + removed.error().message);
+  }
+  return result;
+}
+
+Result<void> Isolation::connect_network(const ContainerPlan& plan, const std::string& task) const {
   if (plan.network.folder.empty()) return {};
   TRY(NetworkFolder(plan.network.folder).make(task));
   for (const Named& each : isolators_) {

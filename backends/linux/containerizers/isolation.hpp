@@ -30,8 +30,11 @@ class Isolation {
   // Refused: as check(), or an isolator refuses what the container asks for.
   [[nodiscard]] Result<ContainerPlan> prepare(const ContainerConfig& container) const;
   [[nodiscard]] std::optional<Limitation> limitation(const ContainerPlan& plan, bool alarmed) const;
-  // Makes the network of the plan, if it has one. `task`: the path of the task's folder.
+  // Makes the network of the plan, if it has one, and then what modules make. `task`: the path of
+  // the task's folder.
   [[nodiscard]] Result<void> connect(const ContainerPlan& plan, const std::string& task) const;
+  // Lets the modules of the plan remove what they have made, in reverse order.
+  [[nodiscard]] Result<void> clean_up(const ContainerPlan& plan) const;
   // See Isolator.
   [[nodiscard]] Result<void> reconnect(const ContainerPlan& plan) const;
   void resize(const ContainerPlan& plan, const ContainerConfig& container) const;
@@ -44,6 +47,8 @@ class Isolation {
 
  private:
   [[nodiscard]] Result<void> check_group(const ContainerConfig& container) const;
+  [[nodiscard]] Result<void> connect_network(const ContainerPlan& plan,
+                                             const std::string& task) const;
   [[nodiscard]] bool has(std::string_view name) const;
 
   struct Named {

@@ -38,6 +38,11 @@ std::string_view route(std::string_view path) {
   return path;
 }
 
+// Pages that need no authentication.
+bool is_open_page(std::string_view path) {
+  return path == "/health" || path == "/healthz" || path == "/readyz" || path == "/version";
+}
+
 // To change the cluster must not be easier than to launch a task.
 Login operator_login(const DaemonOptions& options) {
   return {.realm = options.master.empty() ? "mesos-master-readwrite" : "mesos-agent-readwrite",
@@ -110,6 +115,9 @@ Result<std::unique_ptr<Daemon>> Daemon::start(Options options) {
   auto containerizers = Containerizers::make(options.containerizers, options.isolation,
                                              options.containers, options.docker);
   if (!containerizers) return tl::unexpected(containerizers.error());
+  if (auto found = Containerizers::check_programs(options.containerizers, options.init); !found) {
+    return tl::unexpected(found.error());
+  }
   std::unique_ptr<Daemon> daemon(new Daemon(std::move(options), *containerizers));
   if (auto begun = daemon->begin(); !begun) return tl::unexpected(begun.error());
   return daemon;
@@ -175,7 +183,7 @@ Result<void> Daemon::listen() {
 }
 
 Result<void> Daemon::add_master() {
-  Observer& observer = pages_.agent_observer(engine_observer_);
+  Observer& observer = pages_.agent_observer(lost_agents_);
   reactor_.loop().dispatcher().observe(&observer);
   if (election_) {
     reactor_.loop().dispatcher().observe(&pages_.add_master(observer));
@@ -240,16 +248,28 @@ void Daemon::announce_leader(Epoch epoch) {
 void Daemon::authenticate(HttpRequest& head,
                           const std::function<void(HttpServer::Admission)>& decided) {
   authenticator_.identify(head, [=, this, &head](const Authenticator::Identity& identity) {
-    HttpServer::Admission admission{.refusal = {}};
-    if (identity) {
-      head.principal = *identity;
-      admission = this->admission(head);
-    } else {
-      admission.refusal = identity.error();
+    const bool unknown = identity && !identity->has_value() && options_.security.authenticator;
+    // A probe of the daemon's health must not depend on the server that a module asks.
+    if (!unknown || is_open_page(route(head.path)) || agents_.executors().knows(head)) {
+      return admit(head, identity, decided);
     }
-    if (admission.refusal) log_refusal(log_, head, *admission.refusal);
-    decided(admission);
+    module_authenticator_.identify(head, [=, this, &head](const Authenticator::Identity& found) {
+      admit(head, found, decided);
+    });
   });
+}
+
+void Daemon::admit(HttpRequest& head, const Authenticator::Identity& identity,
+                   const std::function<void(HttpServer::Admission)>& decided) {
+  HttpServer::Admission admission{.refusal = {}};
+  if (identity) {
+    head.principal = *identity;
+    admission = this->admission(head);
+  } else {
+    admission.refusal = identity.error();
+  }
+  if (admission.refusal) log_refusal(log_, head, *admission.refusal);
+  decided(admission);
 }
 
 HttpServer::Admission Daemon::admission(const HttpRequest& head) {
@@ -280,7 +300,7 @@ void Daemon::serve(const HttpRequest& request, const std::shared_ptr<HttpExchang
 void Daemon::show(std::string_view path, const HttpRequest& request,
                   const std::shared_ptr<HttpExchange>& exchange) {
   Subject subject;
-  if (path != "/health" && path != "/healthz" && path != "/readyz" && path != "/version") {
+  if (!is_open_page(path)) {
     const Login::Identity reader = readers_.authenticate(request);
     if (!reader) return exchange->answer(reader.error());
     if (*reader) subject.principal = Text(**reader);

@@ -18,9 +18,11 @@
 #include "backends/linux/daemon/local_master.hpp"
 #include "backends/linux/endpoints/agent/agent_api.hpp"
 #include "backends/linux/endpoints/daemon_calls.hpp"
+#include "backends/linux/hooks/lost_agent_hook.hpp"
 #include "backends/linux/log/engine_observer.hpp"
 #include "backends/linux/net/authenticator.hpp"
 #include "backends/linux/net/http_server.hpp"
+#include "backends/linux/net/module_authenticator.hpp"
 #include "backends/linux/os/file_lock.hpp"
 #include "backends/linux/pages/daemon_pages.hpp"
 #include "backends/linux/transport/remote_master.hpp"
@@ -58,6 +60,8 @@ class Daemon {
   [[nodiscard]] Result<void> add_frameworks();
   void announce_leader(Epoch epoch);
   void authenticate(HttpRequest& head, const std::function<void(HttpServer::Admission)>& decided);
+  void admit(HttpRequest& head, const Authenticator::Identity& identity,
+             const std::function<void(HttpServer::Admission)>& decided);
   // Whether to read the body of a request.
   [[nodiscard]] HttpServer::Admission admission(const HttpRequest& head);
   void serve(const HttpRequest& request, const std::shared_ptr<HttpExchange>& exchange);
@@ -74,12 +78,14 @@ class Daemon {
   EventLog log_{options_.log_level};
   Master master_;  // Not part of the loop if the master is remote.
   EngineObserver engine_observer_{log_, master_};
+  LostAgentHook lost_agents_{options_.hook.get(), master_, engine_observer_};
   NodeId master_node_;  // Of the local or the remote master.
   std::vector<NodeId> framework_nodes_;
   std::unique_ptr<RemoteMaster> remote_master_;
   std::unique_ptr<LocalMaster> local_master_;
   LocalAgents agents_;
   Authenticator authenticator_;
+  ModuleAuthenticator module_authenticator_{reactor_, options_.security.authenticator};
   Login readers_;
   DaemonPages pages_;
   DaemonCalls daemon_calls_;

@@ -3,11 +3,13 @@
 
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <string>
 #include <vector>
 
 #include "backends/linux/container/sandbox.hpp"
 #include "backends/linux/containerizers/containerizers.hpp"
+#include "backends/linux/daemon/oversubscription.hpp"
 #include "backends/linux/daemon/whitelist_watch.hpp"
 #include "backends/linux/launcher/host_launcher.hpp"
 #include "backends/linux/launcher/sandbox_gc.hpp"
@@ -15,6 +17,7 @@
 #include "backends/linux/net/security.hpp"
 #include "engine/agent/agent.hpp"
 #include "engine/master/master.hpp"
+#include "modules/hook.hpp"
 #include "regex/re2_matchers.hpp"
 
 namespace meseta {
@@ -57,6 +60,9 @@ struct DaemonOptions {
   SandboxGc::Options sandbox_gc;
   DockerOptions docker;
   MakeLauncher launcher;  // Replaces the containerizers.
+  OversubscriptionOptions oversubscription;
+
+  std::shared_ptr<Hook> hook;  // Of the master and the agents here, or null.
 
   LogLevel log_level = LogLevel::Off;
   std::map<std::string, std::string> flags;  // Shown on the page /flags.

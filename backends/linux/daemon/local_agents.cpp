@@ -13,6 +13,7 @@
 #include "backends/linux/launcher/service_unit.hpp"
 #include "backends/linux/os/folder_tree.hpp"
 #include "backends/linux/os/read_file.hpp"
+#include "backends/linux/os/try.hpp"
 #include "backends/linux/store/cluster_identity.hpp"
 #include "engine/agent/checkpoint.hpp"
 
@@ -114,7 +115,7 @@ LocalAgents::LocalAgents(const DaemonServices& services, const DaemonOptions& op
                     ? options.launcher(services.reactor)
                     : std::make_unique<ContainerLauncher>(
                           services.reactor, options.init, options.recovery_timeout, containerizers,
-                          sandboxes_of(options), counting(std::move(observe)))),
+                          sandboxes_of(options), counting(std::move(observe)), options.hook)),
       transport_(services.router, services.reactor.loop().dispatcher().bodies(), *launcher_),
       sandbox_gc_(services.reactor, options.sandbox_gc,
                   [this](const SandboxGc::Run& run) {
@@ -179,7 +180,10 @@ Result<std::string> LocalAgents::add(const DaemonInfo& info) {
       node,
       Boot{Boot::Role::Agent, static_cast<std::uint32_t>(index), openings, *std::move(records)},
       services_.reactor.clock().now());
-  return folder;
+  return oversubscriptions_
+      .emplace_back(services_, *launcher_, agent, node, options_.oversubscription)
+      .start()
+      .map([&] { return std::string(folder); });
 }
 
 ContainerObserver LocalAgents::counting(ContainerObserver next) {
@@ -225,11 +229,18 @@ std::uint32_t LocalAgents::number_of(AgentId agent) const {
 
 Result<Ref<AgentInfo>> LocalAgents::agent_info(std::size_t index, const DaemonInfo& info) const {
   if (!options_.infos.empty()) return options_.infos[index];
-  auto resources = own_share(options_.resources, index, options_.agents).with_whole_cards();
+  Resources own = own_share(options_.resources, index, options_.agents);
+  Attributes attributes = options_.attributes;
+  if (options_.hook) {
+    const HookAgent starting{.hostname = info.agent_hostname};
+    TRY(options_.hook->agent_resources(starting, own));
+    TRY(options_.hook->agent_attributes(starting, attributes));
+  }
+  auto resources = own.with_whole_cards();
   if (!resources) return tl::unexpected(resources.error());
   return make_ref(AgentInfo{.hostname = Text(info.agent_hostname),
                             .resources = *std::move(resources),
-                            .attributes = options_.attributes,
+                            .attributes = std::move(attributes),
                             .domain = options_.domain,
                             .ip = Text(info.ip),
                             .port = Text(std::to_string(info.port))});

@@ -6,6 +6,7 @@
 #pragma once
 
 #include <cstdint>
+#include <deque>
 #include <functional>
 #include <memory>
 #include <set>
@@ -65,6 +66,7 @@ class LocalAgents {
   ExecutorEndpoint executors_;
   std::vector<std::unique_ptr<Agent>> agents_;
   std::vector<NodeId> nodes_;
+  std::deque<Oversubscription> oversubscriptions_;
 };
 
 }  // namespace meseta

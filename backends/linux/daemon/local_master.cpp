@@ -36,7 +36,7 @@ LocalMaster::LocalMaster(const DaemonServices& services, const DaemonOptions& op
       node_(services.reactor.loop().add(master)),
       schedulers_(services.reactor, services.router, master, node_, api_address(pages.info()),
                   {.realm = "mesos-master-scheduler", .required = options.security.frameworks},
-                  pages.info().agent_number),
+                  pages.info().agent_number, options.hook.get()),
       changes_(services.reactor, services.router, services.log, master, node_),
       settings_(services.reactor, master, node_, changes_,
                 {.folder = options.work, .acl_admins = options.security.acl_admins}),

@@ -4,6 +4,7 @@
 #include <utility>
 #include <variant>
 
+#include "backends/linux/hooks/task_hooks.hpp"
 #include "backends/linux/net/media_types.hpp"
 #include "backends/linux/net/record_io.hpp"
 #include "backends/linux/os/owner.hpp"
@@ -75,6 +76,7 @@ class SchedulerEndpoint::Subscription final : public RemoteSession {
   [[nodiscard]] const std::string& id() const { return id_; }  // Of the stream.
   [[nodiscard]] FrameworkId framework() const { return subscriber_.framework; }
   [[nodiscard]] const FrameworkInfo& info() const { return *info_; }
+  [[nodiscard]] const Ref<FrameworkInfo>& shared_info() const { return info_; }
 
   SessionId session;
 
@@ -123,7 +125,7 @@ class SchedulerEndpoint::Subscription final : public RemoteSession {
 
 SchedulerEndpoint::SchedulerEndpoint(Reactor& reactor, SessionRouter& router, const Master& master,
                                      NodeId node, api::MasterAddress address, Login login,
-                                     std::function<std::uint32_t(AgentId)> agent_number)
+                                     std::function<std::uint32_t(AgentId)> agent_number, Hook* hook)
     : reactor_(reactor),
       router_(router),
       master_(master),
@@ -132,7 +134,8 @@ SchedulerEndpoint::SchedulerEndpoint(Reactor& reactor, SessionRouter& router, co
       agent_number_(std::move(agent_number)),
       describe_(
           [this](FrameworkId framework, AgentId agent) { return describe(framework, agent); }),
-      login_(std::move(login)) {
+      login_(std::move(login)),
+      hook_(hook) {
   send_heartbeats();
 }
 
@@ -278,6 +281,10 @@ HttpResponse SchedulerEndpoint::handle_call(api::SchedulerCall call, Subscriptio
       request->demand.role = info.roles[0];
     const auto valid = master::validate_request(request->demand, info, master_.options());
     if (!valid) return refused(400, "request.demand." + valid.error().message);
+  }
+  if (auto* const accept = std::get_if<Accept>(&call.content);
+      accept != nullptr && hook_ != nullptr) {
+    decorate_tasks(*hook_, call.framework, caller.shared_info(), *accept);
   }
   for (OperationStatus& status : call.refused) {
     status.framework = call.framework;

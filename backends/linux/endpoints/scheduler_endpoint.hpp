@@ -22,15 +22,16 @@
 #include "backends/linux/reactor/reactor.hpp"
 #include "backends/linux/transport/session_router.hpp"
 #include "engine/master/master.hpp"
+#include "modules/hook.hpp"
 
 namespace meseta {
 
 class SchedulerEndpoint {
  public:
-  // The master, which is `node`, must outlive the endpoint. `agent_number`: see DaemonInfo.
+  // The master, which is `node`, and the hook must outlive it. `agent_number`: see DaemonInfo.
   SchedulerEndpoint(Reactor& reactor, SessionRouter& router, const Master& master, NodeId node,
                     api::MasterAddress address, Login login,
-                    std::function<std::uint32_t(AgentId)> agent_number = {});
+                    std::function<std::uint32_t(AgentId)> agent_number = {}, Hook* hook = nullptr);
   ~SchedulerEndpoint();
 
   // The answer to a framework that must authenticate and has not, before its call is read.
@@ -71,6 +72,7 @@ class SchedulerEndpoint {
   std::function<std::uint32_t(AgentId)> agent_number_;
   api::DescribeAgent describe_;
   Login login_;
+  Hook* hook_;
   std::map<FrameworkId, Subscription*> latest_;  // The latest of each subscribed framework.
   std::map<std::string, std::unique_ptr<Subscription>> subscriptions_;  // By stream id.
 };

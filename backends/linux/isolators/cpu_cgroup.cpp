@@ -10,6 +10,7 @@ namespace meseta {
 namespace {
 
 constexpr std::int64_t kSharesPerCpu = 1024;
+constexpr std::int64_t kSharesPerRevocableCpu = 10;  // As in Mesos.
 constexpr std::int64_t kSharesMin = 2;
 constexpr std::int64_t kSharesMax = 262'144;
 constexpr std::int64_t kPeriodMicros = 100'000;
@@ -24,8 +25,9 @@ std::int64_t weight_of(std::int64_t shares) {
 }  // namespace
 
 CpuCgroup::Settings CpuCgroup::settings_of(const ContainerConfig& container) const {
+  const std::int64_t per_cpu = container.revocable_cpus ? kSharesPerRevocableCpu : kSharesPerCpu;
   const std::int64_t shares =
-      std::clamp(container.cpus_milli * kSharesPerCpu / 1'000, kSharesMin, kSharesMax);
+      std::clamp(container.cpus_milli * per_cpu / 1'000, kSharesMin, kSharesMax);
   const bool first = controller_.version == 1;
   Settings settings{
       {first ? "cpu.shares" : "cpu.weight", std::to_string(first ? shares : weight_of(shares))}};

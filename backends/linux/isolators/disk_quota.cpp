@@ -48,7 +48,8 @@ Result<void> DiskQuota::prepare(const ContainerConfig& container, ContainerPlan&
 }
 
 std::optional<Limitation> DiskQuota::inspect(const ContainerPlan& plan) const {
-  if (plan.disk_folder.empty()) return std::nullopt;
+  // A module may have asked for the inspection.
+  if (plan.disk_folder.empty() || !interval_) return std::nullopt;
   const std::uint64_t used = used_by(plan);
   if (used <= plan.disk_max) return std::nullopt;
   return Limitation{.reason = StatusReason::ContainerLimitationDisk,

@@ -11,13 +11,19 @@ namespace meseta {
 
 namespace fs = std::filesystem;
 
-Result<std::size_t> clean_up_agents(const std::string& work) {
+Result<std::size_t> clean_up_agents(const std::string& work, const IsolationOptions& modules) {
   std::error_code error;
   if (!fs::is_directory(work, error)) return refuse(work + ": no such folder");
   const auto lock = lock_work(work);
   if (!lock) return tl::unexpected(lock.error());
   Reactor reactor;  // It never runs: nothing here is asynchronous.
-  const auto containerizers = Containerizers::plain_processes()(reactor, "");
+  std::string names = "mesos";
+  for (const auto& [name, its] : modules.containerizers) names.append(",").append(name);
+  std::string isolation;
+  for (const auto& [name, its] : modules.isolators) isolation.append(name).append(",");
+  const auto make = Containerizers::make(names, isolation, modules);
+  if (!make) return tl::unexpected(make.error());
+  const auto containerizers = (*make)(reactor, "");
   std::size_t ended = 0;
   for (const auto& agent : fs::directory_iterator(work + "/agents", error)) {
     TaskFolder::drop_copies(agent.path().string());

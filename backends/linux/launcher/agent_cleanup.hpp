@@ -5,13 +5,15 @@
 #include <cstddef>
 #include <string>
 
+#include "backends/linux/container/isolator.hpp"
 #include "engine/base/result.hpp"
 
 namespace meseta {
 
 // `work`: the folder of an agent's process. Returns the number of tasks, among them tasks that had
 // ended and were not acknowledged yet. Sandboxes stay. Refused: a process works in the folder, or
-// the disk refuses.
-[[nodiscard]] Result<std::size_t> clean_up_agents(const std::string& work);
+// the disk refuses. The isolators and containerizers of `modules` remove what they have made.
+[[nodiscard]] Result<std::size_t> clean_up_agents(const std::string& work,
+                                                  const IsolationOptions& modules = {});
 
 }  // namespace meseta

@@ -9,6 +9,8 @@
 #include "api/framework_file.hpp"
 #include "backends/linux/container/unused_layers.hpp"
 #include "backends/linux/containerizers/container_network.hpp"
+#include "backends/linux/hooks/task_hooks.hpp"
+#include "backends/linux/launcher/describe_containers.hpp"
 #include "backends/linux/launcher/task_report.hpp"
 #include "backends/linux/launcher/task_variables.hpp"
 #include "backends/linux/os/fault_point.hpp"
@@ -120,6 +122,7 @@ Result<TaskLaunch> ContainerLauncher::describe_launch(NodeId agent, const RunTas
   if (!run.task->command && !host.access) {
     return refuse("this agent cannot run executors of frameworks");
   }
+  if (hook_) decorate_environment(*hook_, run, command->environment);
   const SandboxPlace place = sandbox_place(host.work, run);
   ContainerLaunch launch{.container = config_of(*run.task, containerizers_->default_container()),
                          .folder = TaskFolder(host.work, run.framework, run.task->name),
@@ -200,10 +203,10 @@ void ContainerLauncher::tell(const Key& key, const std::string& container,
   }
 }
 
-void ContainerLauncher::ended(const Key& key, const std::string& container,
-                              const ContainerEnd& end) {
+void ContainerLauncher::ended(const Key& key, const std::string& container, ContainerEnd end) {
   if (find(key, container) == nullptr) return;
   const Task task = std::move(tasks_.extract(key).mapped());
+  if (task.eviction && end.killed) end.limitation = task.eviction;
   if (task.started) {
     const Duration ran = reactor_.clock().now() - task.since;
     tell(key, container, {.container = {}, .list = {{"wait", ran, end_failure(end)}}});
@@ -248,6 +251,16 @@ void ContainerLauncher::kill(NodeId agent, FrameworkId framework, const Text& ta
   Task& its = found->second;
   if (its.containerizer != nullptr) return its.containerizer->kill(its.container, grace);
   its.killed = std::min(its.killed.value_or(grace), grace);
+}
+
+bool ContainerLauncher::evict(NodeId agent, const TaskId& task, const std::string& container,
+                              const std::string& why) {
+  Task* const its = find({agent, task.framework, task.name}, container);
+  if (its == nullptr || its->containerizer == nullptr || its->eviction) return false;
+  constexpr std::size_t kWhyBytesMax = 1024;
+  its->eviction = {StatusReason::ContainerPreempted, "Evicted: " + why.substr(0, kWhyBytesMax)};
+  its->containerizer->kill(container, {});
+  return true;
 }
 
 void ContainerLauncher::recover(NodeId agent, FrameworkId framework, const Text& task) {
@@ -333,52 +346,15 @@ std::map<std::string, std::string> ContainerLauncher::networks(NodeId agent) con
   return all;
 }
 
-namespace {
-
-// Containers of several containerizers, which answer one after the other.
-struct Description {
-  HostLauncher::RunningContainers containers;
-  std::size_t awaited = 0;  // Containerizers that have not answered.
-  std::function<void(HostLauncher::RunningContainers)> done;
-};
-
-// `places`: of `ids` in the description.
-void add_containers(Containerizer& containerizer, const Containerizer::Ids& ids,
-                    const std::vector<std::size_t>& places,
-                    const std::shared_ptr<Description>& to) {
-  containerizer.status(ids, [&containerizer, ids, places, to](const auto& statuses) {
-    containerizer.usage(ids, [ids, places, to, statuses](auto usages) {
-      for (std::size_t i = 0; i < ids.size(); ++i) {
-        if (!statuses[i] || !usages[i]) continue;
-        to->containers[places[i]] = {ids[i], *statuses[i], *std::move(usages[i])};
-      }
-      if (--to->awaited == 0) to->done(std::move(to->containers));
-    });
-  });
-}
-
-}  // namespace
-
 void ContainerLauncher::describe(NodeId agent, const std::vector<TaskId>& tasks,
                                  std::function<void(RunningContainers)> done) {
-  struct Asked {
-    Containerizer::Ids ids;
-    std::vector<std::size_t> places;
-  };
-  std::map<Containerizer*, Asked> asked;
+  std::vector<std::pair<Containerizer*, std::string>> containers(tasks.size());
   for (std::size_t i = 0; i < tasks.size(); ++i) {
     const auto found = tasks_.find({agent, tasks[i].framework, tasks[i].name});
-    if (found == tasks_.end() || found->second.containerizer == nullptr) continue;
-    Asked& its = asked[found->second.containerizer];
-    its.ids.push_back(found->second.container);
-    its.places.push_back(i);
+    if (found != tasks_.end())
+      containers[i] = {found->second.containerizer, found->second.container};
   }
-  const auto all = std::make_shared<Description>(
-      Description{RunningContainers(tasks.size()), asked.size(), std::move(done)});
-  if (asked.empty()) return reactor_.after({}, [all] { all->done(std::move(all->containers)); });
-  for (const auto& [containerizer, its] : asked) {
-    add_containers(*containerizer, its.ids, its.places, all);
-  }
+  describe_containers(reactor_, containers, std::move(done));
 }
 
 }  // namespace meseta

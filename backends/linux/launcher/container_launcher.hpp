@@ -18,6 +18,7 @@
 #include "backends/linux/launcher/parent_sandboxes.hpp"
 #include "backends/linux/launcher/task_launch.hpp"
 #include "backends/linux/reactor/reactor.hpp"
+#include "modules/hook.hpp"
 
 namespace meseta {
 
@@ -28,12 +29,14 @@ class ContainerLauncher final : public HostLauncher {
   ContainerLauncher(
       Reactor& reactor, std::string init, Duration recovery_timeout = minutes(15),
       const Containerizers::Factory& containerizers = Containerizers::plain_processes(),
-      SandboxOptions sandboxes = {}, ContainerObserver observer = {})
+      SandboxOptions sandboxes = {}, ContainerObserver observer = {},
+      std::shared_ptr<Hook> hook = nullptr)
       : reactor_(reactor),
         recovery_timeout_(recovery_timeout),
         containerizers_(containerizers(reactor, init)),
         sandboxes_(std::move(sandboxes)),
-        observer_(std::move(observer)) {}
+        observer_(std::move(observer)),
+        hook_(std::move(hook)) {}
 
   // The folder of the fetcher cache for an agent with the folder `work`.
   [[nodiscard]] static std::string fetch_cache(const SandboxOptions& options,
@@ -61,6 +64,8 @@ class ContainerLauncher final : public HostLauncher {
       NodeId agent, const TaskId& task, const std::string& executor) const override;
   [[nodiscard]] std::optional<StartedContainer> find_started(NodeId agent,
                                                              const TaskId& task) const override;
+  bool evict(NodeId agent, const TaskId& task, const std::string& container,
+             const std::string& why) override;
   void listen(const Listener& listener) override { listener_ = listener; }
 
  private:
@@ -90,6 +95,7 @@ class ContainerLauncher final : public HostLauncher {
     std::string executor;                          // Id; empty if the task was recovered.
     Time since;                                    // When the program started, or was recovered.
     bool started = false;                          // Whether its program runs.
+    std::optional<Limitation> eviction;
   };
 
   [[nodiscard]] Result<TaskLaunch> describe_launch(NodeId agent, const RunTask& run) const;
@@ -98,7 +104,7 @@ class ContainerLauncher final : public HostLauncher {
   [[nodiscard]] Containerizer::Callbacks callbacks(const Key& key, const std::string& container);
   void watch(const Key& key, const Task& its);
   void started(const Key& key, const std::string& container);
-  void ended(const Key& key, const std::string& container, const ContainerEnd& end);
+  void ended(const Key& key, const std::string& container, ContainerEnd end);
   void report(const Key& key, const ContainerEnd& end);
   void tell(const Key& key, const std::string& container, const ContainerSteps& steps) const;
   // Null: the task is unknown, or has another container.
@@ -109,6 +115,7 @@ class ContainerLauncher final : public HostLauncher {
   std::shared_ptr<Containerizers> containerizers_;
   SandboxOptions sandboxes_;
   ContainerObserver observer_;
+  std::shared_ptr<Hook> hook_;
   Listener listener_;
   std::map<NodeId, Agent> agents_;
   std::map<Key, Task> tasks_;

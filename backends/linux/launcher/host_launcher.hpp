@@ -63,6 +63,13 @@ class HostLauncher : public Launcher {
     return std::nullopt;
   }
 
+  // Kills the task's container at once, to take back its revocable resources. False: the task has
+  // no container with this id, or it is being evicted already.
+  virtual bool evict(NodeId /*agent*/, const TaskId& /*task*/, const std::string& /*container*/,
+                     const std::string& /*why*/) {
+    return false;
+  }
+
   // A container whose program runs.
   struct StartedContainer {
     int init = 0;         // The process id of its init,

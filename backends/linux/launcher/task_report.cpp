@@ -20,6 +20,7 @@ TaskEnded task_report(FrameworkId framework, const Text& task, const ContainerEn
     report.state = TaskState::Gone;
   } else if (end.limitation) {
     report.reason = end.limitation->reason;
+    if (report.reason == StatusReason::ContainerPreempted) report.state = TaskState::Gone;
     report.message = Text(end.limitation->message);
   } else if (end.how == How::Unknown) {
     report.reason = StatusReason::ExecutorTerminated;

@@ -10,6 +10,12 @@
 
 namespace meseta {
 
+HttpResponse too_many_logins() {
+  HttpResponse busy = refused(503, "Too many clients are authenticating; try again later");
+  busy.headers.emplace_back("Retry-After", "1");
+  return busy;
+}
+
 Authenticator::Authenticator(Reactor& reactor, Credentials credentials)
     : reactor_(reactor),
       credentials_(std::make_shared<const Credentials>(std::move(credentials))),
@@ -36,11 +42,7 @@ void Authenticator::identify(const HttpRequest& request, Identified identified) 
   const auto known = known_.find(credential->principal);
   if (known != known_.end() && known->second == digest) return identified(credential->principal);
   if (!attempts_.contains(digest)) {
-    if (queue_.size() == kWaitingMax) {
-      HttpResponse busy = refused(503, "Too many clients are authenticating; try again later");
-      busy.headers.emplace_back("Retry-After", "1");
-      return identified(tl::unexpected(std::move(busy)));
-    }
+    if (queue_.size() == kWaitingMax) return identified(tl::unexpected(too_many_logins()));
     attempts_[digest].credential = *credential;
     queue_.push_back(digest);
     if (queue_.size() == 1) verify_next();

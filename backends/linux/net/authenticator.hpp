@@ -20,6 +20,9 @@
 
 namespace meseta {
 
+// The answer to a request that would have to wait for too many others.
+[[nodiscard]] HttpResponse too_many_logins();
+
 class Authenticator {
  public:
   // Credentials that wait to be verified. Requests with further ones are refused.

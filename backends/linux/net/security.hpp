@@ -1,11 +1,13 @@
 // Security is which clients a daemon authenticates, and how it authenticates as a client.
 #pragma once
 
+#include <memory>
 #include <set>
 #include <string>
 
 #include "backends/linux/net/caller.hpp"
 #include "backends/linux/net/credentials.hpp"
+#include "modules/http_authenticator.hpp"
 
 namespace meseta {
 
@@ -27,6 +29,10 @@ struct Security {
     bool executors = false;        // Custom executors may, inside their own containers.
   };
   ContainerClients containers;
+
+  std::shared_ptr<const HttpAuthenticator> authenticator;  // Of modules, or null.
+
+  [[nodiscard]] bool can_authenticate() const { return !credentials.empty() || authenticator; }
 };
 
 }  // namespace meseta

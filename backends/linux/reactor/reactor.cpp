@@ -57,6 +57,7 @@ struct Reactor::Asio {
     for (asio::thread_pool* const threads : {&store, &disk_usage, &ordered, &general}) {
       threads->join();
     }
+    logins.reset();  // Stops and joins its threads.
   }
   asio::thread_pool& threads_of(BackgroundQueue queue) {
     switch (queue) {
@@ -66,6 +67,8 @@ struct Reactor::Asio {
         return disk_usage;
       case BackgroundQueue::Ordered:
         return ordered;
+      case BackgroundQueue::Logins:
+        return logins ? *logins : logins.emplace(kThreads);
       case BackgroundQueue::General:
         break;
     }
@@ -77,6 +80,7 @@ struct Reactor::Asio {
   asio::thread_pool disk_usage{1};
   asio::thread_pool general{kThreads};
   asio::thread_pool ordered{1};
+  std::optional<asio::thread_pool> logins;  // Few daemons need them.
   asio::steady_timer alarm{io};
   std::int64_t turns_asked = 0;  // Since the last spin.
 };

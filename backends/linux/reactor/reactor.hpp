@@ -53,6 +53,7 @@ class Reactor {
     Store,
     DiskUsage,  // One at a time, so that walks through sandboxes leave the disk to others.
     Ordered,    // One at a time, in order.
+    Logins,     // Any client can fill it.
   };
   // Runs `work` in a thread of the queue, then `done` in this one.
   void run_in_background(BackgroundQueue queue, std::function<void()> work,

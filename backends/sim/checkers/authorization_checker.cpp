@@ -3,6 +3,7 @@
 #include <string>
 
 #include "backends/sim/checkers/naive_acls.hpp"
+#include "engine/authorizer/policy_question.hpp"
 
 namespace meseta {
 
@@ -27,10 +28,12 @@ const Text& user_of(const FrameworkInfo& framework, const TaskInfo& task) {
 void AuthorizationChecker::ask(const Text& principal, Action action,
                                const std::optional<Text>& object, const char* what,
                                Time now) const {
-  if (naively_permits(acls_, named(principal), action, object)) return;
+  const bool by_acls = naively_permits(acls_, named(principal), action, object);
+  if (by_acls && PolicyQuestion{policy_, named(principal), action}.permits(object)) return;
   violated(now, books_.leader(),
            "authorization: the master let '" + principal.str() + "' " + what +
-               (object ? " '" + object->str() + "'" : "") + ", but the ACLs deny that");
+               (object ? " '" + object->str() + "'" : "") +
+               (by_acls ? ", but the authorizer denies that" : ", but the ACLs deny that"));
 }
 
 void AuthorizationChecker::runs(FrameworkId framework, const TaskInfo& task, Time now) const {

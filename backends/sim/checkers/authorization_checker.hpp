@@ -1,4 +1,4 @@
-// AuthorizationChecker is the check that a master does nothing that the ACLs deny.
+// AuthorizationChecker is the check that a master does nothing that ACLs or a module deny.
 //
 // It does not look at refusals, but at what a master does: it sends a task to an agent, registers a
 // framework or an agent, lets an agent convert resources, or writes a record for an operator's
@@ -6,10 +6,12 @@
 #pragma once
 
 #include <map>
+#include <memory>
 #include <utility>
 
 #include "backends/sim/checkers/leader_books.hpp"
 #include "engine/authorizer/acls.hpp"
+#include "engine/authorizer/authorization_policy.hpp"
 #include "engine/event/operation_messages.hpp"
 
 namespace meseta {
@@ -17,8 +19,9 @@ namespace meseta {
 class AuthorizationChecker final : public Checker {
  public:
   // The books are shown each event first.
-  AuthorizationChecker(const LeaderBooks& books, Acls acls)
-      : books_(books), acls_(std::move(acls)) {}
+  AuthorizationChecker(const LeaderBooks& books, Acls acls,
+                       std::shared_ptr<const AuthorizationPolicy> policy = nullptr)
+      : books_(books), acls_(std::move(acls)), policy_(std::move(policy)) {}
 
   [[nodiscard]] Happenings watched() const override;
   void handled(const Handled& what, std::span<const Want> wants, Time now) override;
@@ -33,7 +36,8 @@ class AuthorizationChecker final : public Checker {
 
   const LeaderBooks& books_;
   Acls acls_;
-  std::map<SessionId, Text> agents_;  // The principals of RegisterAgent.
+  std::shared_ptr<const AuthorizationPolicy> policy_;  // Of a module, or null.
+  std::map<SessionId, Text> agents_;                   // The principals of RegisterAgent.
 };
 
 }  // namespace meseta

@@ -16,6 +16,7 @@
 #include "backends/sim/checkers/service_checker.hpp"
 #include "backends/sim/checkers/succession_checker.hpp"
 #include "backends/sim/checkers/update_checker.hpp"
+#include "loader/modules.hpp"
 
 namespace meseta {
 
@@ -55,7 +56,7 @@ void Checkers::watch(Dispatcher& dispatcher, const SimClock& clock, const Scenar
   own(std::make_unique<MemoryChecker>(books));
   own(std::make_unique<RecognitionChecker>(books));
   own(std::make_unique<QuotaChecker>(books, policy.quotas));
-  own(std::make_unique<AuthorizationChecker>(books, policy.acls));
+  own(std::make_unique<AuthorizationChecker>(books, policy.acls, process_modules().authorizer()));
   own(std::make_unique<RateChecker>(books, policy.rate_limits));
   own(std::make_unique<PresenceChecker>(
       dispatcher, books,

@@ -123,17 +123,11 @@ TEST(FlagSources, AMasterRefusesToLeadWithoutItsElection) {
   EXPECT_TRUE(parse({}));
 }
 
-// An authorizer or a rule that is ignored would leave the cluster open.
+// A rule that is ignored would leave the cluster open.
 TEST(FlagSources, WhatProtectsTheClusterIsNotIgnored) {
   {
     const Variable rules("MESOS_FIREWALL_RULES", "{}");
     EXPECT_THAT(parse({}).error().message, testing::StartsWith("MESOS_FIREWALL_RULES: rules for"));
-  }
-  {
-    const Variable standard("MESOS_AUTHORIZERS", "local");
-    EXPECT_TRUE(parse({}));
-    const Variable of_a_module("MESOS_AUTHORIZERS", "com_example_Authorizer");
-    EXPECT_THAT(parse({}).error().message, testing::EndsWith("use --acls"));
   }
   for (const std::vector<std::string>& zk :
        {std::vector<std::string>{"--zk", "zk://127.0.0.1:2181/mesos"}, {"--zk=zk://127.0.0.1"}}) {

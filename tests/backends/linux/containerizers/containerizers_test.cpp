@@ -45,5 +45,12 @@ TEST(Containerizers, WhatOneForbidsTheNextDoesNotRunWithoutIsolation) {
               HasSubstr("SHARE_PARENT"));
 }
 
+TEST(Containerizers, DockerNeedsItsProgram) {
+  EXPECT_TRUE(Containerizers::check_programs("mesos,my_docker", "/nowhere/meseta-init"));
+  EXPECT_THAT(
+      Containerizers::check_programs("docker,mesos", "/nowhere/meseta-init").error().message,
+      HasSubstr("docker needs /nowhere/meseta-docker, which is missing"));
+}
+
 }  // namespace
 }  // namespace meseta

@@ -1,0 +1,25 @@
+// The known isolators are those that --isolation can name: the built-in ones, and modules.
+#pragma once
+
+#include <cstddef>
+#include <memory>
+#include <string_view>
+
+#include "backends/linux/container/cgroups.hpp"
+#include "backends/linux/container/isolator.hpp"
+
+namespace meseta {
+
+struct IsolatorTools {
+  const IsolationOptions& options;
+  Cgroups cgroups;
+};
+
+// Refused: unknown name, or this computer lacks what the isolator needs.
+[[nodiscard]] Result<std::unique_ptr<const Isolator>> make_isolator(std::string_view name,
+                                                                    const IsolatorTools& tools);
+
+// Smaller ones plan first. All modules have the largest number.
+[[nodiscard]] std::size_t planning_order(std::string_view name);
+
+}  // namespace meseta

@@ -1,0 +1,1 @@
+meseta_own_module(meseta_jwt PkgConfig::libjwt)

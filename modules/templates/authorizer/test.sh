@@ -1,0 +1,7 @@
+#!/usr/bin/env bash
+# shellcheck source=/dev/null
+source "$(dirname "$0")/testing.sh"
+
+"$MESETA" run test.yaml --modules "$MODULES" --authorizer @NAME@
+# Under faults, and twice for each seed, which must give the same digest.
+"$MESETA" check test.yaml --modules "$MODULES" --authorizer @NAME@ --seeds 1..10 --out "$WORK"

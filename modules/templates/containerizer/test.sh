@@ -1,0 +1,5 @@
+#!/usr/bin/env bash
+# shellcheck source=/dev/null
+source "$(dirname "$0")/testing.sh"
+
+expect '^19$' "$MESETA" execute --modules "$MODULES" --containerizers @NAME@,mesos --command nice
