@@ -2,11 +2,17 @@
 #include "cli/commands.hpp"
 #include "cli/daemons/serve.hpp"
 #include "cli/meseta.hpp"
+#include "cli/mesos/mesos_programs.hpp"
 #include "cli/run/real_run.hpp"
 #include "cli/services/services.hpp"
 
 int main(int argc, char** argv) {
   namespace cli = meseta::cli;
+  const std::vector<std::string> words(argv, argv + argc);
+  if (const auto status =
+          cli::run_mesos_program(words, cli::master_command(), cli::agent_command())) {
+    return *status;
+  }
   for (const cli::Command& command :
        {cli::local_command(), cli::master_command(), cli::agent_command(), cli::execute_command(),
         cli::logs_command(), cli::exec_command(), cli::kill_command(), cli::state_command(),

@@ -25,6 +25,9 @@ if(NOT MESETA_WITH_LINUX OR NOT MESETA_WITH_LUA)
   list(APPEND tests_left_out Readme.EachCommandInItWorks)
 endif()
 
+# It has the namespace meseta::testing, which would hide ::testing from the files after it.
+set_source_files_properties("${CMAKE_CURRENT_SOURCE_DIR}/cli/flags/mesos_flags_test.cpp" PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+
 # The mirror: tests/engine/limiter is the test of engine/limiter, and linked with it. Those of the
 # daemons have a label, by which they are run where only they can find anything.
 foreach(library IN LISTS libraries)

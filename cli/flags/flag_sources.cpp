@@ -93,16 +93,15 @@ Result<void> add_variables(const CommandLine& line, Flags& flags) {
     }
     // Only masters that can be standbys take part in an election.
     if (!line.configurable || (variable.name == "zk" && line.find("standby") == nullptr)) continue;
-    const std::string why = unsupported_reason(variable.name, variable.value);
-    if (!why.empty()) return refuse(variable.variable + ": " + why);
+    if (protects_cluster(variable.name)) {
+      return refuse(variable.variable + ": " + mesos_advice(variable.name));
+    }
   }
   return {};
 }
 
 std::string unknown_key(const CommandLine& line, const std::string& key) {
-  std::string name = key;
-  std::replace(name.begin(), name.end(), '_', '-');
-  if (const std::string why = unsupported_reason(name, "?"); !why.empty()) return key + ": " + why;
+  if (const std::string why = mesos_advice(key); !why.empty()) return key + ": " + why;
   const std::string near = line.nearest(key);
   return "unknown flag '" + key + "'; " +
          (near.empty() ? "see `meseta help " + line.command + "`" : "did you mean " + near + "?");
@@ -181,6 +180,10 @@ std::vector<std::string> unknown_variables(const CommandLine& line,
   const CommandLine part = settable(line);
   for (const auto& [variable, name, value] : variables()) {
     if (part.find(name) != nullptr || is_set_by_mesos(name) || known(others, name)) continue;
+    if (const std::string advice = mesos_advice(name); line.configurable && !advice.empty()) {
+      warnings.push_back(std::string(variable).append(": ignored: ").append(advice));
+      continue;
+    }
     const std::string near = part.nearest(name);
     if (near.empty() && !line.configurable) continue;
     warnings.push_back(

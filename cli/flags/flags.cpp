@@ -81,7 +81,7 @@ std::string unknown_flag(const CommandLine& line, const std::string& option) {
   std::string plain = name.substr(std::min(name.size(), std::size_t{2}));
   const std::string near = line.nearest(plain);
   std::replace(plain.begin(), plain.end(), '_', '-');
-  const std::string why = line.configurable ? unsupported_reason(plain, "?") : "";
+  const std::string why = line.configurable ? mesos_advice(plain) : "";
   if (!why.empty()) return name + ": " + why;
   return "unknown flag " + name + "; " +
          (near.empty() ? see_help(line) : "did you mean --" + near + "?");

@@ -5,6 +5,8 @@
 #include <string_view>
 #include <utility>
 
+#include "cli/flags/mesos_flags.hpp"
+
 namespace meseta::cli {
 
 namespace {
@@ -15,20 +17,6 @@ constexpr std::array<std::pair<std::string_view, std::string_view>, 5> kRenamed{
     {"authenticate-http-frameworks", "authenticate-frameworks"},
     {"ssl-require-cert", "ssl-require-client-cert"},
     {"ssl-verify-cert", "ssl-verify-server-cert"},
-}};
-
-// Flags without which several masters would lead, or clients could do more than they are allowed.
-struct Protection {
-  std::string_view name;
-  std::string_view harmless;  // The value that changes nothing.
-  std::string_view why;
-};
-constexpr std::array<Protection, 2> kProtections{{
-    {"zk", "",
-     "election with ZooKeeper is not supported, and several masters would lead; use --standby and "
-     "a --work-dir that the masters share"},
-    {"firewall-rules", "",
-     "rules for endpoints are not supported, and all would be open; use get_endpoints in --acls"},
 }};
 
 constexpr std::array<std::string_view, 16> kOfTasks{"agent-endpoint",
@@ -61,12 +49,17 @@ std::string present_name(const std::string& name) {
   return present;
 }
 
-std::string unsupported_reason(const std::string& name, const std::string& value) {
-  for (const Protection& flag : kProtections) {
-    if (name == flag.name && value != flag.harmless) return std::string(flag.why);
+std::string mesos_advice(const std::string& name) {
+  for (const MesosDaemon daemon : {MesosDaemon::Master, MesosDaemon::Agent}) {
+    const MesosFlag* const flag = find_mesos_flag(daemon, name);
+    if (flag == nullptr) continue;
+    if (flag->fate != MesosFlag::Fate::Applied) return std::string(flag->words);
+    if (!flag->target.empty()) return "use --" + flag->meseta_name();
   }
   return {};
 }
+
+bool protects_cluster(const std::string& name) { return name == "zk" || name == "firewall-rules"; }
 
 bool is_set_by_mesos(const std::string& name) {
   return std::find(kOfTasks.begin(), kOfTasks.end(), name) != kOfTasks.end();

@@ -9,8 +9,11 @@ namespace meseta::cli {
 // written with `-`. The same name if it never was another.
 [[nodiscard]] std::string present_name(const std::string& name);
 
-// Why a daemon must not ignore this flag of Mesos with this value. Empty: it can.
-[[nodiscard]] std::string unsupported_reason(const std::string& name, const std::string& value);
+// What to do instead of this flag of Mesos. Empty: it is none, or Meseta has it, too.
+[[nodiscard]] std::string mesos_advice(const std::string& name);
+
+// Whether several masters would lead, or clients could do more, if this flag were ignored.
+[[nodiscard]] bool protects_cluster(const std::string& name);
 
 // Whether Mesos sets this variable, written like a flag, for tasks and frameworks.
 [[nodiscard]] bool is_set_by_mesos(const std::string& name);

@@ -1,0 +1,295 @@
+#include "cli/flags/mesos_flags.hpp"
+
+#include <algorithm>
+#include <boost/algorithm/string/replace.hpp>
+
+namespace meseta::cli {
+
+namespace {
+
+using Words = std::string_view;
+
+constexpr MesosFlag applied(Words name, Words remark = {}, Words usual = {}) {
+  return {name, MesosFlag::Fate::Applied, remark, usual, {}};
+}
+constexpr MesosFlag renamed(Words name, Words target, Words remark = {}, Words usual = {}) {
+  return {name, MesosFlag::Fate::Applied, remark, usual, target};
+}
+constexpr MesosFlag ignored(Words name, Words instead, Words usual = {}) {
+  return {name, MesosFlag::Fate::Ignored, instead, usual, {}};
+}
+constexpr MesosFlag not_taken(Words name, Words why, Words usual = {}) {
+  return {name, MesosFlag::Fate::Refused, why, usual, {}};
+}
+
+// One line for each flag.
+// clang-format off
+constexpr Words kAdvertising = "a daemon cannot name another address than its own; use --hostname with a name that clients can reach";
+constexpr Words kZooKeeper = "there is no ZooKeeper; masters use --standby with a shared --work-dir, and agents --master HOST:PORT,...";
+constexpr Words kBasicOnly = "agents and frameworks use HTTP authentication, not SASL; use --credentials or --http-authenticators";
+constexpr Words kRegistry = "the registry is a SQLite file in --work-dir";
+constexpr Words kOnePolicy = "one policy orders both roles and frameworks";
+constexpr Words kRetries = "authentication is part of the registration; use --registration-backoff-factor";
+constexpr Words kAppc = "appc images are not pulled; unpack them into --images-dir";
+constexpr Words kOldPuller = "a registry names its own login server; use --docker-registry and --docker-config";
+constexpr Words kNoProviders = "there are no resource providers and no CSI; use --resources, and host volumes";
+constexpr Words kNoNetCls = "there is no isolator cgroups/net_cls; network/port_mapping limits and counts traffic";
+constexpr Words kNoPerf = "there is no isolator cgroups/perf_event; /monitor/statistics has the other statistics";
+constexpr Words kAllStatistics = "network/port_mapping always reports all statistics in /monitor/statistics";
+constexpr Words kNoCapabilities = "an agent cannot set or bound the capabilities of all tasks; use linux_info in --default-container-info, or an isolator module";
+constexpr Words kNoSystemd = "tasks stay in the agent's service; use KillMode=process and Delegate=yes, as meseta-agent.service does";
+constexpr Words kOwnTokenKey = "each agent makes its own key in --work-dir";
+constexpr Words kNoXfs = "there is no isolator disk/xfs; use disk/du with --enforce-container-disk-quota";
+constexpr Words kNoIpv6 = "daemons have only an IPv4 address; use --ip";
+constexpr Words kNoFlows = "containers share one queue; use --egress-rate-limit-per-container";
+constexpr Words kFoundCgroups = "cgroups are found where they are mounted; use --isolation and --cgroups-root";
+
+constexpr MesosFlag kCommon[]{
+    applied("acls"),
+    not_taken("advertise_ip", kAdvertising),
+    not_taken("advertise_port", kAdvertising),
+    applied("authenticate_http_readonly"),
+    applied("authenticate_http_readwrite"),
+    applied("domain"),
+    ignored("external_log_file", "the log is not served over HTTP; read it on stderr or in --log-dir"),
+    not_taken("firewall_rules", "rules for endpoints are not supported, and all would be open; use get_endpoints in --acls"),
+    applied("hooks", "modules must be built for Meseta"),
+    applied("hostname"),
+    ignored("hostname_lookup", "names are not looked up; use --hostname"),
+    applied("http_authenticators", "modules must be built for Meseta", "basic"),
+    ignored("initialize_driver_logging", "there are no drivers of libmesos; frameworks use the HTTP API"),
+    applied("ip", "the default is 0.0.0.0, as in Mesos"),
+    renamed("ip_discovery_command", "ip", "the shell runs the command at the start"),
+    applied("log_dir"),
+    ignored("logbufsecs", "each line is written at once; use --logging-level to write less", "0"),
+    applied("logging_level"),
+    not_taken("master_detector", kZooKeeper),
+    ignored("memory_profiling", "there is no /memory-profiler; use heaptrack", "false"),
+    applied("modules", "modules must be built for Meseta"),
+    applied("modules_dir", "modules must be built for Meseta"),
+    applied("port"),
+    ignored("quiet", "use --logging-level error", "false"),
+    applied("work_dir", "the files of Mesos in it are neither read nor changed"),
+    ignored("zk_session_timeout", "there is no ZooKeeper; use --leader-timeout of the masters"),
+};
+
+constexpr MesosFlag kOfMaster[]{
+    applied("agent_ping_timeout"),
+    applied("agent_removal_rate_limit"),
+    applied("agent_reregister_timeout"),
+    applied("allocation_interval"),
+    renamed("allocator", "allocation-policy", "modules must be built for Meseta", "HierarchicalDRF"),
+    renamed("authenticate", "authenticate-frameworks", "it applies to the HTTP API"),
+    applied("authenticate_agents"),
+    applied("authenticate_frameworks", "it applies to the HTTP API"),
+    renamed("authenticate_http", "authenticate-http-readwrite"),
+    renamed("authenticate_http_frameworks", "authenticate-frameworks"),
+    ignored("authentication_v0_timeout", "there is no v0 API; frameworks use the HTTP API with --credentials"),
+    not_taken("authenticators", kBasicOnly, "crammd5"),
+    renamed("authorizers", "authorizer", "a module is asked in addition to --acls, not instead", "local"),
+    applied("cluster"),
+    applied("credentials", "only in JSON"),
+    applied("fair_sharing_excluded_resource_names"),
+    applied("filter_gpu_resources"),
+    renamed("framework_sorter", "allocation-policy", kOnePolicy),
+    renamed("http_framework_authenticators", "http-authenticators", "they apply to all clients", "basic"),
+    ignored("log_auto_initialize", kRegistry),
+    not_taken("master_contender", kZooKeeper),
+    applied("max_agent_ping_timeouts"),
+    applied("max_completed_frameworks"),
+    applied("max_completed_tasks_per_framework"),
+    ignored("max_executors_per_agent", "executors are not counted; ephemeral_ports in an agent's --resources limit its containers"),
+    ignored("max_operator_event_stream_subscribers", "the limit is fixed; --max-connections limits all clients"),
+    ignored("max_unreachable_tasks_per_framework", "unreachable tasks are kept with their agent; use --registry-max-agent-count"),
+    applied("min_allocatable_resources"),
+    applied("offer_constraints_re2_max_mem"),
+    applied("offer_constraints_re2_max_program_size"),
+    applied("offer_timeout"),
+    ignored("publish_per_framework_metrics", "/metrics/snapshot always has them", "true"),
+    not_taken("quorum", "there is no replicated log, and several masters would lead; use --standby and a --work-dir that the masters share", "1"),
+    applied("rate_limits"),
+    applied("recovery_agent_removal_limit"),
+    ignored("registry", kRegistry),
+    ignored("registry_fetch_timeout", kRegistry),
+    ignored("registry_gc_interval", "old agents are forgotten by number; use --registry-max-agent-count"),
+    ignored("registry_max_agent_age", "old agents are forgotten by number; use --registry-max-agent-count"),
+    applied("registry_max_agent_count"),
+    ignored("registry_store_timeout", "a leader whose disk hangs is replaced after --leader-timeout"),
+    ignored("registry_strict", "agents of another cluster are always refused; see --cluster-id"),
+    not_taken("require_agent_domain", "agents without a domain would be admitted; start all agents with --domain, and leave this out", "false"),
+    renamed("role_sorter", "allocation-policy", kOnePolicy),
+    not_taken("roles", "any role would be allowed; use register_frameworks in --acls"),
+    not_taken("root_submissions", "tasks could run as root; use run_tasks in --acls", "true"),
+    renamed("user_sorter", "allocation-policy", kOnePolicy),
+    applied("webui_dir"),
+    applied("weights"),
+    applied("whitelist", {}, "*"),
+    not_taken("zk", "election with ZooKeeper is not supported, and several masters would lead; use --standby and a --work-dir that the masters share, or start mesos-master with --quorum=1"),
+};
+
+constexpr MesosFlag kOfAgent[]{
+    ignored("agent_features", "all agents have the same features; frameworks choose by their capabilities"),
+    ignored("agent_subsystems", "the agent stays in its own cgroup; use the accounting of systemd"),
+    not_taken("allowed_capabilities", kNoCapabilities),
+    not_taken("allowed_devices", "cgroups/devices allows only its own list; leave that isolator out"),
+    ignored("appc_simple_discovery_uri_prefix", kAppc),
+    ignored("appc_store_dir", kAppc),
+    applied("attributes"),
+    applied("authenticate_http_executors"),
+    not_taken("authenticatee", "agents use HTTP authentication, not SASL; use --credential", "crammd5"),
+    ignored("authentication_backoff_factor", kRetries),
+    ignored("authentication_timeout_max", kRetries),
+    ignored("authentication_timeout_min", kRetries),
+    applied("authorizer", "a module is asked in addition to --acls, not instead", "local"),
+    not_taken("bounding_capabilities", kNoCapabilities),
+    ignored("cgroups_cpu_enable_pids_and_tids_count", "/monitor/statistics always has processes and threads"),
+    ignored("cgroups_destroy_timeout", "the time is fixed; the log has container_failed if a cgroup stays"),
+    applied("cgroups_enable_cfs"),
+    ignored("cgroups_hierarchy", kFoundCgroups),
+    applied("cgroups_limit_swap"),
+    not_taken("cgroups_net_cls_primary_handle", kNoNetCls),
+    not_taken("cgroups_net_cls_secondary_handles", kNoNetCls),
+    applied("cgroups_root", "the default is meseta"),
+    ignored("cgroups_subsystems", kFoundCgroups),
+    applied("check_agent_port_range_only"),
+    ignored("checkpoint", "each framework decides by its field checkpoint", "true"),
+    applied("container_disk_watch_interval"),
+    ignored("container_logger", "output goes to the sandbox; use --max-stdout-size and --max-stderr-size"),
+    applied("container_ports_isolated_range"),
+    applied("container_ports_watch_interval"),
+    not_taken("containerizer_path", "there is no external containerizer; use a module in --containerizers"),
+    applied("containerizers"),
+    applied("credential", "only in JSON"),
+    not_taken("csi_plugin_config_dir", kNoProviders),
+    not_taken("default_container_dns", "containers would use other name servers; use dns in a CNI network, or the parameter dns of a Docker task"),
+    not_taken("default_container_image", "there is no external containerizer; use --default-container-info"),
+    applied("default_container_info"),
+    ignored("default_container_shm_size", "use linux_info.shm_size in --default-container-info"),
+    applied("default_role"),
+    not_taken("disallow_sharing_agent_ipc_namespace", "tasks could still ask to share it; leave this out if you trust your frameworks", "false"),
+    not_taken("disallow_sharing_agent_pid_namespace", "tasks could still ask to share it; leave this out if you trust your frameworks", "false"),
+    not_taken("disk_profile_adaptor", kNoProviders),
+    applied("disk_watch_interval"),
+    ignored("docker", "the agent talks to the engine itself; use --docker-socket"),
+    ignored("docker_auth_server", kOldPuller),
+    ignored("docker_auth_server_port", kOldPuller),
+    applied("docker_config"),
+    not_taken("docker_ignore_runtime", "the entrypoint, variables and folder of an image always apply; set them in the task", "false"),
+    applied("docker_kill_orphans"),
+    renamed("docker_local_archives_dir", "images-dir"),
+    ignored("docker_mesos_image", "meseta-docker runs beside the agent; keep it alive as meseta-agent.service does"),
+    ignored("docker_puller", "images are taken from --images-dir, or else from --docker-registry"),
+    ignored("docker_puller_timeout", "a kill of the task ends its pull; use max_completion_time of the task"),
+    applied("docker_registry", "an absolute path sets --images-dir"),
+    not_taken("docker_registry_port", "images would come from another port; use --docker-registry HOST:PORT", "443"),
+    ignored("docker_remove_delay", "containers are removed at their end; their output stays in the sandbox for --gc-delay"),
+    renamed("docker_sandbox_directory", "sandbox-directory"),
+    applied("docker_socket"),
+    ignored("docker_stop_timeout", "use kill_policy of the task"),
+    applied("docker_store_dir"),
+    ignored("docker_volume_checkpoint_dir", "there is no isolator docker/volume; Docker containers can have such volumes"),
+    ignored("docker_volume_chown", "there is no isolator docker/volume; Docker containers can have such volumes", "false"),
+    applied("domain_socket_location", "it serves all APIs, and only to the agent's user"),
+    not_taken("effective_capabilities", kNoCapabilities),
+    ignored("egress_flow_classifier_parent", kNoFlows),
+    applied("egress_rate_limit_per_container"),
+    ignored("egress_unique_flow_per_container", kNoFlows, "false"),
+    applied("enforce_container_disk_quota"),
+    applied("enforce_container_ports"),
+    applied("ephemeral_ports_per_container"),
+    applied("eth0_name"),
+    not_taken("executor_environment_variables", "tasks would lack these variables; set them in the task, or with a module in --hooks"),
+    applied("executor_registration_timeout"),
+    ignored("executor_reregistration_retry_interval", "executors reconnect by themselves; use --executor-reregistration-timeout"),
+    applied("executor_reregistration_timeout"),
+    ignored("executor_secret_key", kOwnTokenKey),
+    applied("executor_shutdown_grace_period"),
+    applied("fetcher_cache_dir"),
+    applied("fetcher_cache_size"),
+    ignored("fetcher_stall_timeout", "the time is fixed; a kill of the task ends its downloads"),
+    not_taken("frameworks_home", "relative URIs would not be found; use absolute ones"),
+    applied("gc_delay"),
+    applied("gc_disk_headroom"),
+    ignored("gc_non_executor_container_sandboxes", "sandboxes are removed with that of their executor, after --gc-delay"),
+    ignored("hadoop_home", "hdfs:// URIs cannot be fetched; use HTTP"),
+    not_taken("host_path_volume_force_creation", "missing host paths are not created; create them before"),
+    ignored("http_command_executor", "commands need no executor; custom ones use the HTTP API"),
+    applied("http_credentials"),
+    not_taken("http_executor_domain_sockets", "executors get no socket in their sandbox; they use MESOS_AGENT_ENDPOINT", "false"),
+    ignored("http_heartbeat_interval", "the interval is fixed; executors need no setting"),
+    ignored("image_gc_config", "unused layers are removed with sandboxes; use --gc-disk-headroom"),
+    ignored("image_providers", "--isolation=filesystem/linux is enough for images"),
+    ignored("image_provisioner_backend", "images always use overlayfs; --docker-store-dir has their layers", "overlay"),
+    ignored("ip6", kNoIpv6),
+    ignored("ip6_discovery_command", kNoIpv6),
+    applied("isolation", "isolators whose work is built in are left out; those that Meseta lacks are refused"),
+    ignored("jwt_secret_key", kOwnTokenKey),
+    ignored("launcher", "meseta-init starts all containers; use --isolation"),
+    ignored("launcher_dir", "meseta-init and the other programs are beside meseta"),
+    ignored("lo_name", "the loopback device is always lo; see --eth0-name", "lo"),
+    applied("master", "zk:// is refused; list all masters instead"),
+    ignored("max_completed_executors_per_framework", "the number is fixed; the master has --max-completed-tasks-per-framework"),
+    applied("network_cni_config_dir"),
+    ignored("network_cni_metrics", "/monitor/statistics always has them", "true"),
+    applied("network_cni_plugins_dir"),
+    ignored("network_cni_root_dir_persist", "what is needed to leave a network is in --work-dir"),
+    ignored("network_enable_snmp_statistics", kAllStatistics, "true"),
+    ignored("network_enable_socket_statistics", kAllStatistics, "true"),
+    ignored("network_enable_socket_statistics_details", kAllStatistics, "true"),
+    ignored("network_enable_socket_statistics_summary", kAllStatistics, "true"),
+    not_taken("nvidia_gpu_devices", "GPUs are accounted for, but tasks would see all of them; use gpus in --resources, and leave this out"),
+    applied("oversubscribed_resources_interval"),
+    ignored("perf_duration", kNoPerf),
+    ignored("perf_events", kNoPerf),
+    ignored("perf_interval", kNoPerf),
+    applied("qos_controller", "modules must be built for Meseta"),
+    applied("qos_correction_interval_min", "0ns, the default of Mesos, selects the default of Meseta", "0ns"),
+    ignored("reconfiguration_policy", "an agent can restart with any --resources and --attributes"),
+    applied("recover"),
+    applied("recovery_timeout"),
+    applied("registration_backoff_factor"),
+    applied("resource_estimator", "modules must be built for Meseta"),
+    ignored("resource_monitoring_interval", "containers are measured when /monitor/statistics is read"),
+    not_taken("resource_provider_config_dir", kNoProviders),
+    applied("resources"),
+    ignored("revocable_cpu_low_priority", "cgroups/cpu always gives revocable CPUs a low weight", "true"),
+    ignored("runtime_dir", "all state is in --work-dir"),
+    applied("sandbox_directory", "it applies to Docker containers"),
+    applied("seccomp_config_dir"),
+    applied("seccomp_profile_name"),
+    not_taken("secret_resolver", "tasks would run without their secrets; add them with a module in --hooks"),
+    applied("strict"),
+    not_taken("switch_user", "tasks always run as the user that they name; let frameworks name the agent's user", "true"),
+    ignored("systemd_enable_support", kNoSystemd),
+    ignored("systemd_runtime_directory", kNoSystemd),
+    ignored("volume_gid_range", "volumes of the type PARENT can be used by all tasks of a group; no range is needed"),
+    ignored("xfs_kill_containers", kNoXfs, "false"),
+    ignored("xfs_project_range", kNoXfs),
+};
+// clang-format on
+
+}  // namespace
+
+std::string MesosFlag::meseta_name() const {
+  return boost::replace_all_copy(std::string(target.empty() ? name : target), "_", "-");
+}
+
+std::span<const MesosFlag> common_mesos_flags() { return kCommon; }
+
+std::span<const MesosFlag> own_mesos_flags(MesosDaemon daemon) {
+  if (daemon == MesosDaemon::Master) return kOfMaster;
+  return kOfAgent;
+}
+
+const MesosFlag* find_mesos_flag(MesosDaemon daemon, std::string name) {
+  std::replace(name.begin(), name.end(), '-', '_');
+  boost::replace_first(name, "slave", "agent");
+  for (const std::span<const MesosFlag> table : {common_mesos_flags(), own_mesos_flags(daemon)}) {
+    const auto found = std::find_if(table.begin(), table.end(),
+                                    [&](const MesosFlag& flag) { return flag.name == name; });
+    if (found != table.end()) return &*found;
+  }
+  return nullptr;
+}
+
+}  // namespace meseta::cli
