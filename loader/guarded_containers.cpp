@@ -27,8 +27,9 @@ Result<void> check_setup(const ContainerSetup& setup) {
 }
 
 Result<void> check_launch(const ContainerizerModule::Launch& launch) {
-  if (launch.command.empty() || launch.command.front().empty()) {
-    return refuse("prepare() returned no command");
+  if (launch.command.empty() || !launch.command.front().starts_with('/')) {
+    // The task could put a program of that name into its sandbox.
+    return refuse("prepare(): expected a command that begins with an absolute path");
   }
   return check_setup(launch.setup);
 }

@@ -1,4 +1,7 @@
 // The guard of hooks. Each works on a copy, which counts only if the call succeeds.
+#include <algorithm>
+#include <iterator>
+#include <set>
 #include <utility>
 
 #include "engine/resources/bare.hpp"
@@ -35,6 +38,21 @@ Result<void> check_agent_resources(const Resources& resources) {
 Result<void> check_attributes(const Attributes& attributes) {
   const auto read = parse_attributes(to_string(attributes));
   return read ? Result<void>() : refuse("invalid attributes: " + read.error().message);
+}
+
+// What a hook answers for. Otherwise a framework could make it fail by an invalid entry.
+NamedValues own_part(const NamedValues& before, const NamedValues& after) {
+  std::set<std::pair<std::string_view, std::string_view>> known;
+  for (const NamedValue& each : before) known.emplace(each.name, each.value);
+  NamedValues added;
+  std::copy_if(after.begin(), after.end(), std::back_inserter(added), [&](const NamedValue& each) {
+    return !known.contains({each.name, each.value});
+  });
+  return added;
+}
+template <class Value>
+const Value& own_part(const Value& /*before*/, const Value& after) {
+  return after;
 }
 
 class HookChain final : public Hook {
@@ -74,7 +92,7 @@ class HookChain final : public Hook {
       Value changed = value;
       const auto done = each.call_reported(function, [&](Hook& its) {
         const Result<void> own = (its.*change)(owner, changed);
-        return own && changed != value ? check(changed) : own;
+        return own && changed != value ? check(own_part(value, changed)) : own;
       });
       if (done) value = std::move(changed);
     }

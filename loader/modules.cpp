@@ -16,6 +16,9 @@ namespace {
 
 constexpr const char* kLuaModule = "meseta_lua";
 constexpr std::array<std::string_view, 2> kBuiltInPolicies{"drf", "random"};
+// An authorizer, an authenticator and containerizers.
+constexpr std::array<std::string_view, 5> kBuiltInParts{"local", "basic", "mesos", "process",
+                                                        "docker"};
 
 bool is_built_in_policy(std::string_view name) {
   return std::find(kBuiltInPolicies.begin(), kBuiltInPolicies.end(), name) !=
@@ -91,6 +94,9 @@ Result<void> Modules::load(std::span<const LibraryRequest> libraries) {
     if (!library) return tl::unexpected(library.error());
     for (const auto& [name, parameters] : wanted.modules) {
       if (is_built_in_policy(name)) return refuse_module(name, "a built-in policy has this name");
+      if (std::count(kBuiltInParts.begin(), kBuiltInParts.end(), name) > 0) {
+        return refuse_module(name, "a built-in part has this name");
+      }
       const auto head = (*library)->descriptor(name);
       if (!head) return refuse_module(name, head.error().message);
       const LoadedModule& first =

@@ -44,6 +44,7 @@ struct NewContainer {
   std::vector<ContainerMount> volumes;  // Those from the host.
   std::vector<std::string> command;     // The program and its arguments.
   bool by_image = false;                // `command` has only arguments, for the image's program.
+  NamedValues environment;              // The variables of that command.
 };
 
 // Mounts, cgroups and the hostname need an agent that runs as root.
@@ -65,7 +66,7 @@ struct ContainerSetup {
   std::vector<CgroupSetting> cgroups;
   std::string hostname;  // Empty: unchanged.
   bool no_new_privileges = false;
-  Duration inspect_interval;  // The longest time between calls of inspect(): 1 ms to 1 day. 0: any.
+  Duration inspect_interval;  // Between calls of inspect(): 1 ms to 1 day. 0: it needs none.
 };
 
 // What both kinds of modules do for a container that they have prepared.
@@ -95,16 +96,16 @@ class IsolatorModule : public ContainerModule {
 };
 
 // Runs tasks by a command of its choice, such as a container runtime. That command runs on the
-// host as the task's user, with the task's variables, in the sandbox. Its output, its exit status
-// and the signals that it gets are those of the task.
+// host as the task's user, in the sandbox, with the variables of the agent and of the setup. Its
+// output, its exit status and the signals that it gets are those of the task.
 class ContainerizerModule : public ContainerModule {
  public:
   struct Launch {
-    std::vector<std::string> command;  // The program and its arguments.
+    std::vector<std::string> command;  // The absolute path of a program, and its arguments.
     ContainerSetup setup;
   };
-  // Must change nothing. It has to provide the container's image and volumes. None: the next
-  // containerizer is tried. Refused: the task fails with that message.
+  // Must change nothing. It has to provide the container's image, volumes and environment. None:
+  // the next containerizer is tried. Refused: the task fails with that message.
   [[nodiscard]] virtual Result<std::optional<Launch>> prepare(
       const NewContainer& container) const = 0;
 };

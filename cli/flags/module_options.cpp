@@ -67,7 +67,7 @@ OptionFlag per_agent(const std::string& flag, std::string help,
       return created<Interface>(flag, name).map([](auto one) { return guarded(std::move(one)); });
     };
     field(to) = make;
-    return {};
+    return make().map([](const auto&) {});  // Shows its errors before the daemon makes anything.
   };
   return parsed_flag({.name = flag, .value = "NAME", .help = std::move(help), .standard = "none"},
                      read, show_nothing);
@@ -116,12 +116,12 @@ OptionFlags agent_module_options() {
            [](Daemon::Options & o) -> auto& { return o.oversubscription.estimator; }),
        duration_flag("oversubscribed-resources-interval",
                      "Interval between calls of the resource estimator.", estimate_interval,
-                     {milliseconds(10), days(1)}),
+                     {Duration{}, days(1)}),
        per_agent<QosController>(
            "qos-controller", "Module that kills tasks with revocable resources to protect others.",
            [](Daemon::Options & o) -> auto& { return o.oversubscription.controller; }),
        duration_flag("qos-correction-interval-min", "Interval between calls of the QoS controller.",
-                     correction_interval, {milliseconds(10), days(1)})});
+                     correction_interval, {Duration{}, days(1)})});
 }
 
 Result<void> add_container_modules(Daemon::Options& options) {

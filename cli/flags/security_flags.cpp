@@ -164,7 +164,7 @@ CommandLine with_container_access(CommandLine line) {
        .help = "Principals that may run programs through the agent's operator API, as 'meseta "
                "exec' does, separated by commas. '*' is every client. Only --acls keep them from "
                "running programs as root.",
-       .standard = "none, but '*' for 'meseta local' without authentication and ACLs",
+       .standard = "none, but '*' for 'meseta local' without authentication and authorization",
        .group = kAccess},
       {.name = "executor-containers",
        .help = "Let custom executors launch and use containers that are nested in their own.",

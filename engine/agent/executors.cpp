@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "engine/agent/launch.hpp"
+#include "engine/agent/lending.hpp"
 #include "engine/agent/registration.hpp"
 #include "engine/agent/tasks.hpp"
 #include "engine/agent/updates.hpp"
@@ -72,6 +73,7 @@ void recover_executor(State& a, const ExecutorAccepted& known, const Turn& turn)
 void leave_executor(State& a, const CustomExecutors::Exit& exit, const Turn& turn) {
   if (!a.executors.leave(exit.framework, exit.executor->name, exit.status)) return;
   a.inventory.release(exit.executor->resources);
+  take_back_unused(a, turn);
   a.custom_executors.cancel(exit.framework, exit.executor->name);
   if (a.standing == Standing::Registered) send_exited_executors(a, turn);
 }

@@ -5,7 +5,12 @@
 namespace meseta::agent {
 
 void lend(State& a, const Resources& wanted, const Turn& turn) {
-  if (!a.inventory.lend(wanted.revocable())) return;
+  a.to_lend = wanted.revocable();
+  take_back_unused(a, turn);
+}
+
+void take_back_unused(State& a, const Turn& turn) {
+  if (!a.inventory.lend(a.to_lend)) return;
   a.lent_unsent = true;
   if (a.standing == Standing::Registered) send_lent(a, turn);
 }

@@ -12,6 +12,8 @@ namespace meseta::agent {
 
 // Lends the revocable part of `wanted`, and tells the master if that is a change.
 void lend(State& a, const Resources& wanted, const Turn& turn);
+// After resources were released: otherwise the next task could borrow them again.
+void take_back_unused(State& a, const Turn& turn);
 // Lends what is in use, and what a task that is being recovered has borrowed.
 void lend_again(State& a, const TaskInfo& task);
 // Tells the master of a change that its registration may not have had.

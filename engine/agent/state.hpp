@@ -82,6 +82,7 @@ struct State {
   std::optional<DrainTerms> drain;  // Set while the agent is draining.
   Journal journal;
   Inventory inventory;
+  Resources to_lend;         // As the backend has last said.
   bool lent_unsent = false;  // What it lends has changed while it was not registered.
   HostedExecutors executors;
   CustomExecutors custom_executors;

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "engine/agent/executors.hpp"
+#include "engine/agent/lending.hpp"
 #include "engine/agent/registration.hpp"
 #include "engine/agent/updates.hpp"
 
@@ -30,6 +31,7 @@ void release(State& a, HostedTask& task, const Turn& turn) {
   if (!task.holds) return;
   task.holds = false;
   a.inventory.release(*task.info->resources);
+  if (!task.info->resources->simple()) take_back_unused(a, turn);
   if (task.info->executor) leave_executor(a, {task.framework, task.info->executor, 0}, turn);
 }
 

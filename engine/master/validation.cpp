@@ -225,7 +225,14 @@ Result<void> validate_taken(const Ref<Resources>& resources) {
   if (auto valid = validate(*resources); !valid) {
     return refuse("Task uses invalid resources: " + valid.error().message);
   }
-  return {};
+  if (resources->simple()) return {};
+  Result<void> apart;
+  resources->revocable().for_each([&](const Resource& lent) {
+    if (resources->non_revocable().total(lent.name) == Quantity{}) return;
+    apart = refuse("Task uses revocable and other " + std::string(lent.name.view()) +
+                   "; expected only one of them");
+  });
+  return apart;
 }
 
 }  // namespace meseta::master

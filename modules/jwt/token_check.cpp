@@ -12,6 +12,8 @@ namespace meseta::jwt {
 
 namespace {
 
+using OwnedText = std::unique_ptr<char, decltype(&std::free)>;
+
 // Of a token with a valid signature.
 Result<JsonValue> claims_of(const std::string& token, const TokenCheck& check) {
   jwt_t* read = nullptr;
@@ -21,11 +23,13 @@ Result<JsonValue> claims_of(const std::string& token, const TokenCheck& check) {
   const std::unique_ptr<jwt_t, decltype(&jwt_free)> owned(read, jwt_free);
   // Otherwise a public key could serve as the secret of HS256.
   if (error != 0 || jwt_get_alg(read) != check.algorithm) {
-    return refuse(std::string("the token has no valid signature; expected ") +
-                  jwt_alg_str(check.algorithm));
+    return refuse(std::string("the token has no valid signature of ") +
+                  jwt_alg_str(check.algorithm) + ", or a typ other than JWT");
   }
-  const std::unique_ptr<char, decltype(&std::free)> text(jwt_get_grants_json(read, nullptr),
-                                                         std::free);
+  if (OwnedText(jwt_get_headers_json(read, "crit"), std::free)) {
+    return refuse("the token needs extensions that are not supported: crit");
+  }
+  const OwnedText text(jwt_get_grants_json(read, nullptr), std::free);
   auto claims = parse_json(text ? text.get() : "");
   return claims ? claims : refuse("the token's claims are not valid JSON");
 }

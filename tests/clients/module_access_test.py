@@ -10,10 +10,12 @@ import subprocess
 import sys
 import time
 import unittest
+from pathlib import Path
 
 sys.path.insert(0, os.path.dirname(__file__))
 
 from cluster import Daemon, meseta, started
+from framework import scalar
 from master_client import Json, MasterClient, credentials, offer_to, subscribed, with_task
 from module_case import BUILD, ModuleCase, loading
 
@@ -57,6 +59,12 @@ class Authorizers(ModuleCase):
         framework.launch(offer_to(framework), "job", "true")
         self.assertEqual(framework.state_of("job", "TASK_ERROR")["reason"], "REASON_TASK_UNAUTHORIZED")
 
+    def test_with_one_not_every_client_can_launch_containers(self) -> None:
+        call = {"type": "LAUNCH_CONTAINER", "launch_container": {
+            "container_id": {"value": "own"}, "command": {"value": "true"}, "resources": [scalar("cpus", 1), scalar("mem", 32)]}}
+        for flags, status in (((), 200), (rules("register_frameworks"), 403)):
+            self.assertEqual(MasterClient(self.logging(*flags)).send("POST", "/slave(1)/api/v1", call).status, status)
+
     def test_it_filters_pages_for_each_reader(self) -> None:
         cluster = self.logging(*rules("view_tasks", deny="bob"), *credentials("ann", "bob"))
         with_task(self, cluster)
@@ -98,10 +106,10 @@ def encoded(data: bytes) -> str:
     return base64.urlsafe_b64encode(data).decode().rstrip("=")
 
 
-def unsigned(algorithm: str, **claims: Json) -> str:
+def unsigned(algorithm: str, header: Json = None, **claims: Json) -> str:
     """It is for `ann` and valid for ten minutes, unless `claims` say otherwise. None leaves a claim out."""
     claims = {name: value for name, value in {"sub": "ann", "exp": time.time() + 600, **claims}.items() if value is not None}
-    return ".".join(encoded(json.dumps(part).encode()) for part in ({"alg": algorithm, "typ": "JWT"}, claims))
+    return ".".join(encoded(json.dumps(part).encode()) for part in ({"alg": algorithm, "typ": "JWT", **(header or {})}, claims))
 
 
 def token(secret: str = SECRET, **claims: Json) -> str:
@@ -134,8 +142,9 @@ class Tokens(ModuleCase):
 
     def test_the_signature_is_checked(self) -> None:
         cluster = self.logging(*self.flags(), kind="master")
-        for wrong in (token("x" * 32), unsigned("none") + ".", token()[:-4], "ey.!.!"):
-            self.assertEqual(self.why_not(cluster, wrong), "has no valid signature; expected HS256", wrong)
+        for wrong in (token("x" * 32), unsigned("none") + ".", token()[:-4], "ey.!.!", token(header={"typ": "at+jwt"})):
+            self.assertEqual(self.why_not(cluster, wrong), "has no valid signature of HS256, or a typ other than JWT", wrong)
+        self.assertEqual(self.why_not(cluster, token(header={"crit": ["x"], "x": 1})), "needs extensions that are not supported: crit")
         self.assertEqual(self.why_not(cluster, token(aud="another service")), "is for another audience")
 
     def test_a_public_key_verifies_and_is_no_secret(self) -> None:
@@ -146,8 +155,10 @@ class Tokens(ModuleCase):
         public = openssl("pkey", "-pubout", "-in", private).decode()
         cluster = self.logging(*self.flags(public, algorithm="RS256", principal_claim="email"), kind="master")
         text = unsigned("RS256", email="ann@example.org")
-        self.assertEqual(self.why_not(cluster, text + "." + encoded(openssl("dgst", "-sha256", "-sign", private, given=text.encode()))), "")
-        self.assertEqual(self.why_not(cluster, token(public.rstrip(), email="ann@example.org")), "has no valid signature; expected RS256")
+        signature = openssl("dgst", "-sha256", "-sign", private, given=text.encode())
+        self.assertEqual(self.why_not(cluster, f"{text}.{encoded(signature)}"), "")
+        self.assertEqual(self.why_not(cluster, token(public.rstrip(), email="ann@example.org")),
+                         "has no valid signature of RS256, or a typ other than JWT")
         self.refused_start("it has a key in PEM, but HS256 needs a secret", *self.flags(public))
 
     def test_frameworks_agents_and_commands_send_it_as_their_secret(self) -> None:
@@ -161,10 +172,12 @@ class Tokens(ModuleCase):
     def test_executors_keep_their_own_tokens(self) -> None:
         framework = subscribed(self, self.logging(*self.flags(), "--authenticate-http-executors"))
         offer = offer_to(framework)
-        executor = {"executor_id": {"value": "own"}, "command": {"value": f"{sys.executable} {os.path.abspath('tests/clients/executor.py')}"}}
+        executor = {"executor_id": {"value": "own"},
+                    "command": {"value": f"{sys.executable} {Path(__file__).resolve().with_name('executor.py')}"}}
         task = {"name": "job", "task_id": {"value": "job"}, "agent_id": offer["agent_id"], "executor": executor,
-                "resources": [{"name": "cpus", "type": "SCALAR", "scalar": {"value": 1}}]}
-        framework.call("ACCEPT", accept={"offer_ids": [offer["id"]], "operations": [{"type": "LAUNCH", "launch": {"task_infos": [task]}}]})
+                "resources": [scalar("cpus", 1)]}
+        framework.call("ACCEPT", accept={"offer_ids": [offer["id"]],
+                                         "operations": [{"type": "LAUNCH", "launch": {"task_infos": [task]}}]})
         self.assertEqual(framework.state_of("job", "TASK_RUNNING", "TASK_FAILED")["state"], "TASK_RUNNING")
 
     def test_parameters_have_bounds(self) -> None:

@@ -74,7 +74,8 @@ class Hooks(ModuleCase):
     def test_their_names_are_checked(self) -> None:
         self.refused_start("--hooks: marker is given twice", *loading(marker={}), "--hooks", "marker,marker")
         self.refused_start("--hooks: module 'lender': its kind is estimator", *loading(lender={}), "--hooks", "lender")
-        self.refused_start("cannot write /no/log", *loading("meseta_log_hook", meseta_log_hook={"file": "/no/log"}), "--hooks", "meseta_log_hook")
+        self.refused_start("cannot write /no/log", *loading("meseta_log_hook", meseta_log_hook={"file": "/no/log"}),
+                           "--hooks", "meseta_log_hook")
 
     def test_the_log_hook_writes_launches_and_lost_agents(self) -> None:
         file = self.folder / "events"
@@ -89,7 +90,8 @@ class Hooks(ModuleCase):
         MasterClient(master).change("MARK_AGENT_GONE", agent_id=identity)
         self.assertNotIn("hidden", file.read_text(encoding="utf-8"))
         lines = [json.loads(line) for line in file.read_text(encoding="utf-8").splitlines()]
-        self.assertEqual([line["event"] for line in lines], ["agent_starting", "task_requested", "task_starting", "agent_lost", "agent_lost"])
+        self.assertEqual([line["event"] for line in lines],
+                         ["agent_starting", "task_requested", "task_starting", "agent_lost", "agent_lost"])
         for line in lines[1:3]:
             self.assertEqual([line[key] for key in ("task", "framework_name", "role", "agent", "labels")],
                              ["job", "nightly", "eng", identity["value"], {"team": 'a "b"\n'}])
@@ -170,13 +172,20 @@ class Containers(ModuleCase):
         status = launch(framework, "checked", "true", health_check={"type": "COMMAND", "command": {"value": "true"}}, **IMAGE)
         self.assertIn("wrapper: a module cannot provide checks by a command; mesos: images need", status["message"])
 
+    def test_only_the_containerizer_passes_on_the_variables_of_a_task(self) -> None:
+        cluster = self.logging(*self.modules, "--containerizers", "wrapper")
+        command = {"value": "echo ${KEY:-unset} $GIVEN_KEY", "environment": {"variables": [{"name": "KEY", "value": "a=b"}]}}
+        launch(subscribed(self, cluster), "a", command, **IMAGE)
+        self.assertEqual(cluster.first_line("a"), "unset a=b")
+
     @needs_root
     def test_a_setup_has_mounts_cgroups_and_a_hostname(self) -> None:
         target = self.folder / "target"
         target.mkdir()
         cluster = self.logging(*self.modules, "--isolation", "keeper,namespaces/pid", "--cgroups-root", "meseta-modules")
         launch(subscribed(self, cluster), "a", f"""echo $(hostname) $(ls {target} | wc -l) $(touch {target}/x || echo read-only) \
-            $(grep NoNewPrivs /proc/self/status) $(find /sys/fs/cgroup -path "*/${{PWD##*/}}/pids.max" | xargs cat)""", **labels(mount=str(target)))
+            $(grep NoNewPrivs /proc/self/status) $(find /sys/fs/cgroup -path "*/${{PWD##*/}}/pids.max" | xargs cat)""",
+               **labels(mount=str(target)))
         self.assertEqual(cluster.first_line("a"), "kept 1 read-only NoNewPrivs: 1 33")
 
     def test_execute_loads_them_for_a_cluster_of_its_own(self) -> None:
@@ -244,9 +253,9 @@ class Oversubscription(ModuleCase):
         self.refused_start("--resource-estimator: unknown module 'lender'", "--resource-estimator", "lender")
         self.refused_start("module 'evictor' crashed in create()", *loading(evictor={"does": "crash"}), "--qos-controller", "evictor")
         for flag in ("--oversubscribed-resources-interval", "--qos-correction-interval-min"):
-            self.logging(flag, "1d")
-            for value in ("9ms", "25h"):
-                self.refused_start(flag, flag, value)
+            for value in ("0ns", "1d"):
+                self.logging(flag, value)
+            self.refused_start(flag, flag, "25h")
 
 
 if __name__ == "__main__":

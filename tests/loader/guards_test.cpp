@@ -127,6 +127,12 @@ TEST_F(Guards, InvalidChangesOfAHookAreDropped) {
                                      HasSubstr("invalid attributes")));
 }
 
+TEST_F(Guards, AFrameworkCannotMakeAHookFail) {
+  NamedValues variables{{"", std::string(2U << 20U, 'x')}};
+  EXPECT_TRUE(three_hooks("")->task_environment({}, variables));
+  EXPECT_EQ(variables.size(), 4U);
+}
+
 TEST(CheckVariables, TheyHaveAtMostOneMebibyte) {
   EXPECT_TRUE(check_variables({{"A", std::string((1U << 20U) - 2, 'x')}}));
   EXPECT_FALSE(check_variables({{"A", std::string((1U << 20U) - 1, 'x')}}));
@@ -162,6 +168,11 @@ TEST_F(Guards, ExceptionsOfContainerModulesBecomeRefusals) {
   EXPECT_EQ(
       refusal(guarded(sample<ContainerizerModule>("wrapper", {{"does", "throw"}}))->prepare({})),
       why);
+}
+
+TEST_F(Guards, AContainerizersProgramIsNotSearchedFor) {
+  const auto wrapper = guarded(sample<ContainerizerModule>("wrapper", {{"does", "search"}}));
+  EXPECT_THAT(refusal(wrapper->prepare({.image = "alpine"})), HasSubstr("an absolute path"));
 }
 
 struct FixedEstimate final : ResourceEstimator {

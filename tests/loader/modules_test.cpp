@@ -74,6 +74,7 @@ TEST_F(LoadedModules, AnErrorLeavesNothingLoaded) {
         {"malloc", "the symbol is not a module of Meseta"},
         {"without_author", "its descriptor has no author"},
         {"from_the_future", "it was built with Meseta 99.0.0, which is newer"},
+        {"local", "a built-in part has this name"},
         {"drf", "a built-in policy has this name"}}) {
     const std::string error = load({sample("sample"), sample(name)});
     EXPECT_TRUE(error.starts_with(std::string("module '") + name + "': ")) << error;

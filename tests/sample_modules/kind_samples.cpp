@@ -162,7 +162,10 @@ class Wrapper final : public Keeper<ContainerizerModule> {
     auto made = setup(container);
     if (!made) return tl::unexpected(made.error());
     if (container.image.empty()) return std::nullopt;
-    Launch launch{{"env", "IMAGE=" + container.image}, *std::move(made)};
+    Launch launch{{get("does") == "search" ? "env" : "/usr/bin/env", "IMAGE=" + container.image},
+                  *std::move(made)};
+    for (const auto& [name, value] : container.environment)
+      launch.command.emplace_back("GIVEN_").append(name).append("=").append(value);
     launch.command.insert(launch.command.end(), container.command.begin(), container.command.end());
     return launch;
   }

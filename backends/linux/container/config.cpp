@@ -18,7 +18,7 @@ ContainerConfig config_of(const Resources& resources) {
           .disk_bytes =
               whole_bytes(amounts.get(KnownName::Disk) - resources.persistent_volumes().disk()),
           .ports = resources.ports().list(),
-          .revocable_cpus = resources.revocable().cpus() > Quantity{}};
+          .revocable_cpus_milli = resources.revocable().cpus().milli};
 }
 
 ContainerConfig config_of(const TaskInfo& task, const api::Container& otherwise) {

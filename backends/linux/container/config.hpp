@@ -28,13 +28,14 @@ struct ContainerConfig {
   // Of the executor, if the task is in a group.
   std::vector<Range> executor_ports;
   api::Container wants;
-  bool revocable_cpus = false;  // Other containers come first.
+  std::int64_t revocable_cpus_milli = 0;  // A part of `cpus_milli`.
 
   // For modules: see NewContainer.
   api::Labels labels;
   std::vector<std::string> command;
   bool by_image = false;
-  bool checks_by_command = false;  // A health check or a check of the task runs a command.
+  std::vector<std::string> variables;  // Of the command: `NAME=value`.
+  bool checks_by_command = false;      // A health check or a check of the task runs a command.
 };
 
 // The resources that a container can be limited to.

@@ -17,9 +17,9 @@ constexpr std::array<std::string_view, 8> kMounts{"host",    "sandbox", "proc", 
                                                   "devices", "memory",  "shared", "agent"};
 
 // Lists of texts, with a line for each text.
-constexpr std::array<std::string_view, 9> kLists{
-    "layer",         "fetch",          "pull",   "pull_variable", "image_entrypoint",
-    "image_command", "image_variable", "module", "variable"};
+constexpr std::array<std::string_view, 8> kLists{
+    "layer",         "fetch",          "pull",  "pull_variable", "image_entrypoint",
+    "image_command", "image_variable", "module"};
 template <class Plan>
 auto lists_of(Plan& plan) {
   return std::array{&plan.layers,
@@ -29,8 +29,7 @@ auto lists_of(Plan& plan) {
                     &plan.image.entrypoint,
                     &plan.image.command,
                     &plan.image.variables,
-                    &plan.modules,
-                    &plan.variables};
+                    &plan.modules};
 }
 
 // The words of one line, each taken in its turn.

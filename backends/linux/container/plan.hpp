@@ -135,7 +135,7 @@ struct ContainerPlan {
 
   std::vector<std::string> modules;    // Names of those that have prepared the container,
   std::string module_sandbox;          // the sandbox that they were shown,
-  std::vector<std::string> variables;  // and what they add to the environment: `NAME=value`.
+  std::vector<std::string> variables;  // and their `NAME=value`, which are not stored.
 
   friend bool operator==(const ContainerPlan&, const ContainerPlan&) = default;
 };

@@ -10,11 +10,13 @@
 #include <utility>
 
 #include "backends/linux/container/kill_cgroup.hpp"
+#include "backends/linux/container/network_folder.hpp"
 #include "backends/linux/containerizers/container_network.hpp"
 #include "backends/linux/containerizers/known_isolators.hpp"
 #include "backends/linux/isolators/network/listening_ports.hpp"
 #include "backends/linux/os/folder_tree.hpp"
 #include "backends/linux/os/read_file.hpp"
+#include "backends/linux/os/try.hpp"
 
 namespace meseta {
 

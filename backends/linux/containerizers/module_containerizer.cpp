@@ -62,6 +62,7 @@ void ModuleContainerizer::launch(ContainerLaunch launch, std::any plan, Callback
   auto planned = std::any_cast<ModuleLaunch>(std::move(plan));
   launch.command.argv = std::move(planned.command);
   launch.command.program.clear();
+  launch.command.environment.clear();  // By LD_PRELOAD the task could replace the command.
   InitContainerizer::launch(std::move(launch), std::move(planned.plan), std::move(callbacks));
 }
 

@@ -49,6 +49,11 @@ Login operator_login(const DaemonOptions& options) {
           .required = options.security.writers || options.security.frameworks};
 }
 
+// Whether the ACLs of this process alone say which clients can launch tasks.
+bool decided_by_acls(const DaemonOptions& options) {
+  return options.master.empty() && !options.policy.authorization_policy;
+}
+
 // Tasks need the other half of the files.
 std::size_t connections_max(const DaemonOptions& options) {
   return std::clamp<std::size_t>(file_limit() / 2, 1, options.connections_max);
@@ -92,7 +97,7 @@ Daemon::Daemon(Options options, const Containerizers::Factory& containerizers)
       daemon_calls_(reactor_, pages_, master_.authorizer(), {readers_, operator_login(options_)}),
       agent_api_({reactor_, log_, agents_.launcher(), agents_.executors(), master_.authorizer(),
                   daemon_calls_, pages_.info(), options_.security,
-                  options_.master.empty() ? &master_.options().acls : nullptr}),
+                  decided_by_acls(options_) ? &master_.options().acls : nullptr}),
       http_(
           reactor_,
           [this](const HttpRequest& request, const std::shared_ptr<HttpExchange>& exchange) {

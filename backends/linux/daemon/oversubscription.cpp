@@ -8,6 +8,8 @@ namespace meseta {
 
 namespace {
 
+constexpr Duration kIntervalMin = milliseconds(10);  // Mesos has 0 as a default.
+
 AgentLoad::Container container_load(const RunTask& run,
                                     const HostLauncher::RunningContainer& container) {
   constexpr double kNanosPerSecond = 1e9;
@@ -72,7 +74,8 @@ void Oversubscription::measure(Measured done) {
 void Oversubscription::estimate() {
   measure([this](const AgentLoad& load, const std::vector<TaskId>&) {
     const Resources lent = as_revocable(estimator_->estimate(load).value_or(Quantities()));
-    services_.reactor.after(options_.estimate_interval, [this] { estimate(); });
+    services_.reactor.after(std::max(options_.estimate_interval, kIntervalMin),
+                            [this] { estimate(); });
     services_.reactor.loop().post(node_, AgentTotal{lent}, services_.reactor.clock().now());
     services_.reactor.turn();
   });
@@ -80,7 +83,8 @@ void Oversubscription::estimate() {
 
 void Oversubscription::correct() {
   measure([this](const AgentLoad& load, const std::vector<TaskId>& tasks) {
-    services_.reactor.after(options_.correction_interval, [this] { correct(); });
+    services_.reactor.after(std::max(options_.correction_interval, kIntervalMin),
+                            [this] { correct(); });
     const auto evictions = controller_->evictions(load);
     if (!evictions) return;
     for (std::size_t i = 0; i < tasks.size(); ++i) {

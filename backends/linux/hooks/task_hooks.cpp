@@ -1,10 +1,10 @@
 #include "backends/linux/hooks/task_hooks.hpp"
 
-#include <algorithm>
 #include <utility>
 #include <variant>
 
 #include "api/task_labels.hpp"
+#include "backends/linux/container/variables.hpp"
 
 namespace meseta {
 
@@ -62,14 +62,8 @@ void decorate_environment(Hook& hook, const RunTask& run, std::vector<std::strin
   const TaskInfo& task = *run.task;
   HookTask facts = hook_task(run.framework, run.owner, task, api::labels_of_process(task));
   if (!task.command && task.executor) facts.id = task.executor->name.str();
-  NamedValues values;
-  for (const std::string& variable : variables) {
-    const std::size_t end = std::min(variable.find('='), variable.size() - 1);
-    values.push_back({variable.substr(0, end), variable.substr(end + 1)});
-  }
-  if (!hook.task_environment(facts, values)) return;
-  variables.clear();
-  for (auto& [name, value] : values) variables.push_back(name.append("=").append(value));
+  NamedValues values = split_variables(variables);
+  if (hook.task_environment(facts, values)) variables = joined_variables(values);
 }
 
 }  // namespace meseta

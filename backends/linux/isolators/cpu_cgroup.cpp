@@ -25,9 +25,10 @@ std::int64_t weight_of(std::int64_t shares) {
 }  // namespace
 
 CpuCgroup::Settings CpuCgroup::settings_of(const ContainerConfig& container) const {
-  const std::int64_t per_cpu = container.revocable_cpus ? kSharesPerRevocableCpu : kSharesPerCpu;
-  const std::int64_t shares =
-      std::clamp(container.cpus_milli * per_cpu / 1'000, kSharesMin, kSharesMax);
+  const std::int64_t lent = container.revocable_cpus_milli;
+  const std::int64_t shares_milli =
+      (container.cpus_milli - lent) * kSharesPerCpu + lent * kSharesPerRevocableCpu;
+  const std::int64_t shares = std::clamp(shares_milli / 1'000, kSharesMin, kSharesMax);
   const bool first = controller_.version == 1;
   Settings settings{
       {first ? "cpu.shares" : "cpu.weight", std::to_string(first ? shares : weight_of(shares))}};

@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "backends/linux/container/sandbox.hpp"
+#include "backends/linux/container/variables.hpp"
 
 namespace meseta {
 
@@ -25,7 +26,8 @@ NewContainer new_container(const ContainerConfig& container) {
                      .disk_bytes = container.disk_bytes,
                      .image = container.wants.image,
                      .command = container.command,
-                     .by_image = container.by_image};
+                     .by_image = container.by_image,
+                     .environment = split_variables(container.variables)};
   for (const auto& [name, value] : container.labels) shown.labels.push_back({name, value});
   for (const api::Container::Volume& volume : container.wants.volumes) {
     if (volume.from != api::Container::Volume::From::Host) continue;
@@ -49,9 +51,8 @@ Result<void> ModuleIsolator::add(const ContainerSetup& setup, const ContainerCon
   }
   plan.modules.push_back(name_);
   plan.module_sandbox = container.sandbox;
-  for (const auto& [name, value] : setup.environment) {
-    plan.variables.push_back(std::string(name).append("=").append(value));
-  }
+  for (std::string& each : joined_variables(setup.environment))
+    plan.variables.push_back(std::move(each));
   for (const ContainerSetup::Limit& limit : setup.limits) {
     plan.limits.push_back({limit.resource, limit.soft, limit.hard});
   }

@@ -68,7 +68,6 @@ TEST_F(AgentLending, WhatIsInUseStaysLentUntilItsTaskEnds) {
   run("c");
   EXPECT_EQ(stage_.count(Want::Verb::Launch), 1U);
   finish("a");
-  lend("cpus:1");
   EXPECT_EQ(told(), std::vector{lent("cpus:1")});
 }
 

@@ -1,3 +1,4 @@
+#include "engine/master/validation.hpp"
 #include "tests/engine/master/harness.hpp"
 
 namespace meseta {
@@ -63,6 +64,13 @@ TEST_F(MasterOversubscription, AnOperationOnItsWayToTheAgentStillCounts) {
   EXPECT_EQ(m.stats().refusals, 0);
   EXPECT_EQ(m.master().allocator()->total(agent),
             resources("cpus:3;mem:4096") + reserved + revocable(resources("cpus:1")));
+}
+
+TEST(MasterValidation, ATaskTakesEachResourceEitherAsRevocableOrNot) {
+  const Resources lent = revocable(resources("cpus:1"));
+  EXPECT_TRUE(master::validate_taken(make_ref(lent + resources("mem:32"))));
+  EXPECT_EQ(master::validate_taken(make_ref(lent + resources("cpus:1"))).error().message,
+            "Task uses revocable and other cpus; expected only one of them");
 }
 
 TEST_F(MasterOversubscription, OnlyWhatIsLentMayChange) {

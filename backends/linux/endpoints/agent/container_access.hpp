@@ -21,7 +21,8 @@ namespace meseta {
 
 class ContainerAccess {
  public:
-  // All must outlive it. `master_acls`: the present ones of the master; null if that is remote.
+  // All must outlive it. `master_acls`: the present ones of the master; null if that is remote,
+  // or if a module decides, too.
   ContainerAccess(const Security& security, const Acls* master_acls,
                   const ExecutorEndpoint& executors, const Authorizer& authorizer)
       : security_(security),

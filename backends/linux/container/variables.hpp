@@ -1,0 +1,14 @@
+// Environment variables as texts of the form `NAME=value`, and as modules see them.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "modules/named_values.hpp"
+
+namespace meseta {
+
+[[nodiscard]] NamedValues split_variables(const std::vector<std::string>& variables);
+[[nodiscard]] std::vector<std::string> joined_variables(const NamedValues& variables);
+
+}  // namespace meseta
