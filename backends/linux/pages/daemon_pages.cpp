@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <charconv>
 
+#include "backends/linux/net/request_origin.hpp"
 #include "engine/authorizer/validation.hpp"
 #include "report/json_writer.hpp"
 
@@ -137,7 +138,9 @@ std::optional<AnyPage> DaemonPages::find(std::string_view path, std::optional<st
   if (path == "/health") return HttpResponse();
   if (path == "/healthz") return readiness(true, {});
   if (path == "/version") return version_page();
-  if (path == "/logging/toggle") return log_toggle_.handle(request);
+  if (path == "/logging/toggle") {
+    return is_from_other_site(request) ? other_site_refusal() : log_toggle_.handle(request);
+  }
   if (path.starts_with("/files/")) return files(path, request, reader);
   if (path == "/flags") {
     return authorizer.permits(reader, Action::ViewFlags, {})

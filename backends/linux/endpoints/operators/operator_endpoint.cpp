@@ -7,6 +7,7 @@
 
 #include "api/codec/ids.hpp"
 #include "backends/linux/endpoints/operators/why_page.hpp"
+#include "backends/linux/net/request_origin.hpp"
 #include "backends/linux/os/percent.hpp"
 
 namespace meseta {
@@ -61,12 +62,6 @@ const OperatorRoute* find_operator_route(std::string_view path, const HttpReques
 bool allows_method(const OperatorRoute& route, const std::string& method) {
   return route.methods == method || route.methods.starts_with(method + ",") ||
          route.methods.ends_with(" " + method);
-}
-
-// A browser posts the form of any web page, even to localhost and with a remembered credential.
-bool is_from_other_site(const HttpRequest& request) {
-  const std::string_view origin = request.header("Origin");
-  return !origin.empty() && !origin.ends_with("://" + std::string(request.header("Host")));
 }
 
 Result<api::MasterChange> kill_in(const HttpRequest& request) {
@@ -181,9 +176,7 @@ void OperatorEndpoint::change(const OperatorRoute& route, std::string_view path,
   const bool kills = route.path == "/tasks/kill";
   const Login& login = kills ? parts_.killers : parts_.daemon_calls.logins().writers;
   if (const auto identity = login.authenticate(request); !identity) return answer(identity.error());
-  if (!kills && is_from_other_site(request)) {
-    return answer(refused(403, "Web pages of other sites may not change the cluster"));
-  }
+  if (is_from_other_site(request)) return answer(other_site_refusal());
   const Subject client = subject_of(request);
   if (!kills && route.call.empty())
     return parts_.settings.put(route.path, request.body, client, answer);
