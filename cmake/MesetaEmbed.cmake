@@ -1,16 +1,27 @@
-# meseta_embed(TARGET FUNCTION FOLDER): compiles all files below FOLDER into the target, which declares
+# meseta_embed(TARGET FUNCTION [FOLDER] [KEY=FILE...]): compiles all files below FOLDER, and the other files,
+# into the target, which declares
 #
 #   namespace meseta { const std::map<std::string_view, std::string_view>& FUNCTION(); }
 #
 # The keys are the paths below FOLDER. A change of a file configures the build again.
-function(meseta_embed target function folder)
-  file(GLOB_RECURSE files CONFIGURE_DEPENDS RELATIVE "${folder}" "${folder}/*")
+function(meseta_embed target function)
+  set(files ${ARGN})
+  list(POP_FRONT files folder)
+  if(folder)
+    file(GLOB_RECURSE keys CONFIGURE_DEPENDS RELATIVE "${folder}" "${folder}/*")
+    foreach(key IN LISTS keys)
+      list(APPEND files "${key}=${folder}/${key}")
+    endforeach()
+  endif()
   set(entries "")
   foreach(file IN LISTS files)
-    set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS "${folder}/${file}")
-    file(READ "${folder}/${file}" bytes HEX)
+    string(REGEX MATCH "^([^=]+)=(.+)$" file "${file}")
+    set(key "${CMAKE_MATCH_1}")
+    set(path "${CMAKE_MATCH_2}")
+    set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS "${path}")
+    file(READ "${path}" bytes HEX)
     string(REGEX REPLACE "(..)" "\\\\x\\1" bytes "${bytes}")
-    string(APPEND entries "      {\"${file}\", \"${bytes}\"sv},\n")
+    string(APPEND entries "      {\"${key}\", \"${bytes}\"sv},\n")
   endforeach()
   set(source "${CMAKE_CURRENT_BINARY_DIR}/embedded/${function}.cpp")
   file(CONFIGURE OUTPUT "${source}" @ONLY CONTENT [[

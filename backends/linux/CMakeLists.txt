@@ -6,6 +6,12 @@ meseta_library(backends_linux DEPS netlink api engine_loop engine_master engine_
                                    PkgConfig::libcrypt PkgConfig::libjwt PkgConfig::libseccomp OpenSSL::SSL ZLIB::ZLIB spdlog::spdlog)
 target_compile_definitions(backends_linux PRIVATE "MESETA_VERSION=\"${PROJECT_VERSION}\"")
 target_include_directories(backends_linux SYSTEM PRIVATE "${MUSTACHE_INCLUDE_DIR}")
+if(MESETA_WITH_WEB)
+  meseta_embed(backends_linux embedded_web_files "${PROJECT_SOURCE_DIR}/web"
+    "assets/dygraphs/dygraph.min.js=${DYGRAPHS_DIR}/javascript/dygraphs/dygraph.min.js")
+else()
+  meseta_embed(backends_linux embedded_web_files)
+endif()
 
 add_subdirectory(fetch)
 add_subdirectory(init)

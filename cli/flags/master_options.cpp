@@ -2,6 +2,8 @@
 // the same.
 #include <algorithm>
 #include <charconv>
+#include <filesystem>
+#include <system_error>
 
 #include "cli/flags/json_flag.hpp"
 #include "cli/flags/option_flags.hpp"
@@ -61,6 +63,16 @@ Result<void> read_cluster_id(const std::string& text, Options& to) {
   return invalid_value("--cluster-id", text, "8 hexadecimal digits, such as c0ffee01");
 }
 
+Result<void> read_webui_dir(const std::string& text, Options& to) {
+  std::error_code error;
+  if (!std::filesystem::is_regular_file(text + "/index.html", error) &&
+      !std::filesystem::is_regular_file(text + "/master/static/index.html", error)) {
+    return invalid_value("--webui-dir", text, "a folder with an index.html");
+  }
+  to.webui_dir = text;
+  return {};
+}
+
 Duration& leader_timeout(Options& o) { return o.leader_timeout; }
 bool& registry_upgrade(Options& o) { return o.upgrade_registry; }
 std::string& cluster_name(Options& o) { return o.cluster; }
@@ -84,6 +96,11 @@ OptionFlags general_options_of_master() {
                            "directory of its masters was lost: agents refuse another cluster.",
                    .standard = "the stored one, or a random one"},
                   read_cluster_id, show_nothing),
+      parsed_flag({.name = "webui-dir",
+                   .value = "DIR",
+                   .help = "Folder with the files of the web page, such as those of Mesos.",
+                   .standard = "the built-in page"},
+                  read_webui_dir, [](const Options& options) { return options.webui_dir; }),
       duration_flag("leader-timeout",
                     "With --standby, replace a leader that hangs for this long. That takes a "
                     "little more than twice the time.",

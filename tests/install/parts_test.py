@@ -16,7 +16,8 @@ from dataclasses import dataclass
 from pathlib import Path
 
 PAGE = Path("docs/installing.md").read_text(encoding="utf-8")
-TITLES = {"LINUX": "Linux backend", "DOCKER": "Docker containerizer", "LUA": "Lua module", "JEMALLOC": "jemalloc"}
+TITLES = {"LINUX": "Linux backend", "DOCKER": "Docker containerizer", "WEB": "Web page", "LUA": "Lua module",
+          "JEMALLOC": "jemalloc"}
 DEVELOPER = ("-DDEVELOPER=ON", "-DBUILD_TESTING=ON", "-DBUILD_BENCHMARKS=ON")
 SIMULATOR = {"meseta", "meseta_simulator", "cli", "backends_sim"}
 DAEMONS = {"api", "backends_linux", "cli_daemons", "meseta_init", "meseta_fetch", "meseta_pull"}
@@ -25,19 +26,19 @@ TARGETS = {"LINUX": DAEMONS, "DOCKER": {"meseta_docker"}, "LUA": {"meseta_lua"}}
 DEVELOPER_TARGETS = {"LINUX": {"backends_linux_test", "api_test", "fuzzers", "bench_daemon", "bench_pages"},
                      "DOCKER": {"bench_docker"}, "LUA": {"modules_test"}}
 TESTS = {"LINUX": {"clients.framework", "install.units", "bench.network"}, "DOCKER": {"clients.docker", "clients.podman"},
-         "LUA": {"install.modules"}}
+         "WEB": {"clients.web_files"}, "LUA": {"install.modules"}}
 
 
 def packages_of(part: str) -> list[str]:
     """From the table of the page, so that the page is tested too."""
     row = next(line for line in PAGE.splitlines() if line.startswith(f"| `MESETA_{part}` |"))
-    return re.findall(r"`(lib[\w.-]+-dev)`", row)
+    return re.findall(r"`(lib[\w.-]+-dev|libjs-[\w-]+)`", row)
 
 
 def files_of(*packages: str) -> list[Path]:
     listed = subprocess.run(["dpkg-query", "--listfiles", *packages], check=True, text=True, capture_output=True).stdout
     paths = (Path(re.sub("^/lib/", "/usr/lib/", line)) for line in listed.splitlines() if line.startswith("/"))
-    return [path for path in paths if path.is_file() and path.parts[:3] in (("/", "usr", "include"), ("/", "usr", "lib"))]
+    return [path for path in paths if path.is_file() and str(path).startswith(("/usr/include/", "/usr/lib/", "/usr/share/javascript/"))]
 
 
 class Mirror:
@@ -114,7 +115,7 @@ class Case(unittest.TestCase):
     def expect(self, configured: Configured, **reasons: str) -> None:
         """The named parts are left out for these reasons, and all others are built."""
         if "LINUX" in reasons:
-            reasons["DOCKER"] = "needs MESETA_LINUX"
+            reasons["DOCKER"] = reasons["WEB"] = "needs MESETA_LINUX"
         self.assertEqual(configured.summary,
                          {title: f"not built ({reasons[part]})" if part in reasons else "built" for part, title in TITLES.items()})
         self.assertLessEqual(SIMULATOR, set(configured.targets))
@@ -123,6 +124,9 @@ class Case(unittest.TestCase):
         self.assertIn("install", json.loads(program))
         self.assertEqual('"cli/simulator/main.cpp"' in program, "LINUX" in reasons)
         self.assertEqual("libjemalloc" not in program, "JEMALLOC" in reasons)
+        if "LINUX" not in reasons:
+            embedded = (configured.build / "backends/linux/embedded/embedded_web_files.cpp").read_text(encoding="utf-8")
+            self.assertEqual(['"index.html"' in embedded, "/dygraph.min.js" in embedded], ["WEB" not in reasons] * 2)
         if "cli_test" in configured.targets:
             self.expect_names(set(configured.targets), DEVELOPER_TARGETS, reasons)
             tests = configured.tests()
@@ -161,7 +165,7 @@ class Options(Case):
 class Packages(Case):
     def test_each_missing_package_is_named(self) -> None:
         self.expect(self.configure())
-        for part in ("LINUX", "LUA", "JEMALLOC"):
+        for part in ("LINUX", "WEB", "LUA", "JEMALLOC"):
             for package in packages_of(part):
                 with self.subTest(package):
                     self.expect_missing(self.configure(hidden=files_of(package)), part, package)

@@ -23,7 +23,7 @@ _SIM = _ENGINE + ["workload", "services", "report", "scenarios", "regex", "cast"
 _LINUX = [
     "os", "reactor", "net", "store", "fetch", "netlink", "container", "pull", "isolators", "init",
     "containerizers", "hooks", "launcher", "log", "election", "metrics", "pages", "transport", "endpoints",
-    "daemon", "scenario", "services",
+    "web", "daemon", "scenario", "services",
 ]
 _CLI = ["flags", "terminal", "run", "replay", "check", "module", "cluster", "services", "daemons", "mesos"]
 

@@ -37,6 +37,7 @@ struct DaemonOptions {
   Duration leader_timeout = seconds(10);  // With `standby`: a leader that hangs is replaced.
   std::string cluster;                    // The name of the cluster, for the master here.
   ClusterId cluster_id;                   // Unknown: the stored one, or a new one.
+  std::string webui_dir;                  // Files of the web page; empty: the embedded ones.
   // Ends an upgrade: with `standby` the registry else keeps the format of an earlier release.
   bool upgrade_registry = false;
   MasterOptions policy;     // Of the master here.

@@ -45,7 +45,9 @@ LocalMaster::LocalMaster(const DaemonServices& services, const DaemonOptions& op
                  {master, pages.chronicle(), pages.info(), api_address(pages.info()),
                   services.reactor.clock().now()}),
       agents_(services.reactor, services.router, master, node_,
-              {.realm = "mesos-master-agent", .required = options.security.agents}) {
+              {.realm = "mesos-master-agent", .required = options.security.agents}),
+      web_(daemon_calls.logins().readers, WebFiles(services.reactor, options.webui_dir),
+           AgentFiles(services.reactor, master, pages, options.security.caller.tls)) {
   pages.chronicle().follow_news(master);
   services_.store.on_step_down([this](NodeId) { election_.resign(); });
   services_.reactor.before_turns([this] {
@@ -144,7 +146,7 @@ bool LocalMaster::handle(std::string_view path, const HttpRequest& request,
                          const std::shared_ptr<HttpExchange>& exchange) {
   if (path == "/api/v1/scheduler") return schedulers_.handle(request, exchange), true;
   if (path == "/peer") return agents_.handle(request, exchange), true;
-  return operators_.handle(path, request, exchange);
+  return web_.handle(request, exchange) || operators_.handle(path, request, exchange);
 }
 
 }  // namespace meseta

@@ -20,6 +20,7 @@
 #include "backends/linux/net/http_exchange.hpp"
 #include "backends/linux/pages/daemon_info.hpp"
 #include "backends/linux/transport/agent_endpoint.hpp"
+#include "backends/linux/web/web_endpoint.hpp"
 
 namespace meseta {
 
@@ -60,6 +61,7 @@ class LocalMaster {
   MasterSettings settings_;
   OperatorEndpoint operators_;
   AgentEndpoint agents_;
+  WebEndpoint web_;
   std::unique_ptr<WhitelistWatch> whitelist_;  // Null if the whitelist never changes.
   std::function<void(Epoch)> elected_;
   Duration registry_read_;
