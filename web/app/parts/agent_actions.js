@@ -1,0 +1,42 @@
+// The buttons that take an agent out of service and back, each with a confirmation.
+import {element} from '../common/dom.js';
+import {number} from '../common/format.js';
+import {call} from '../data/api.js';
+import {confirmChange} from './dialog.js';
+
+const GRACE_MAX_SECONDS = 7 * 86400;
+
+export function agentActions({cluster, connection}, id) {
+  const change = async (type, fields) => {
+    await call(type, {agent_id: {value: id}, ...fields});
+    await connection.pollAgent(id);
+  };
+  const hostname = () => cluster.agents.get(id).hostname;
+  const buttonFor = (action, type, text) => element('button',
+    {onclick: () => confirmChange(`${action} ${hostname()}?`, element('p', {}, text), action, () => change(type))}, action);
+
+  function askToDrain() {
+    const {tasks} = cluster.usageOfAgent(id);
+    const grace = element('input', {type: 'number', min: 0, max: GRACE_MAX_SECONDS, placeholder: 'That of each task'});
+    confirmChange(`Drain ${hostname()}?`, [
+      element('p', {}, `This kills ${number(tasks)} ${tasks === 1 ? 'task' : 'tasks'}. The agent is not offered until it is reactivated.`),
+      element('label', {}, 'Longest grace period in seconds', grace),
+    ], 'Drain', () => {
+      if (!grace.validity.valid) throw new Error(`Grace period: expected whole seconds from 0 to ${GRACE_MAX_SECONDS}`);
+      return change('DRAIN_AGENT', grace.value === '' ? {} : {max_grace_period: {seconds: Number(grace.value)}});
+    });
+  }
+
+  const deactivate = buttonFor('Deactivate', 'DEACTIVATE_AGENT', 'The agent is not offered until it is reactivated. Its tasks keep running.');
+  const reactivate = buttonFor('Reactivate', 'REACTIVATE_AGENT', 'The agent is offered again.');
+  const drain = element('button', {class: 'danger', onclick: askToDrain}, 'Drain');
+  return {
+    nodes: [deactivate, reactivate, drain],
+    // `state`: empty if the agent is not registered.
+    update(state) {
+      deactivate.hidden = !['active', 'disconnected'].includes(state);
+      reactivate.hidden = !['deactivated', 'drained'].includes(state);
+      drain.hidden = !['active', 'disconnected', 'deactivated'].includes(state);
+    },
+  };
+}

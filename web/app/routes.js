@@ -1,0 +1,42 @@
+// The sections of the page, and which view an address such as `#/tasks/FRAMEWORK/TASK?file=stderr` means.
+//
+// A view is a function of the app and the ids in the address. It returns a `title`, a `node` and `update()`, and ends what it
+// has started when `app.signal` is aborted.
+import {heading, stack} from './parts/widgets.js';
+import {agent, agents} from './views/agents.js';
+import {framework, frameworks} from './views/frameworks.js';
+import {maintenance} from './views/maintenance.js';
+import {overview} from './views/overview.js';
+import {roles} from './views/roles.js';
+import {service, services} from './views/services.js';
+import {task, tasks} from './views/tasks.js';
+import {waiting} from './views/waiting.js';
+
+// `views`: by the number of ids.
+export const SECTIONS = [
+  {name: '', title: 'Overview', views: {0: overview}},
+  {name: 'agents', title: 'Agents', views: {0: agents, 1: agent}},
+  {name: 'frameworks', title: 'Frameworks', views: {0: frameworks, 1: framework}},
+  {name: 'roles', title: 'Roles', views: {0: roles}},
+  {name: 'services', title: 'Services', views: {0: services, 2: service}},
+  {name: 'tasks', title: 'Tasks', views: {0: tasks, 2: task}},
+  {name: 'waiting', title: 'Waiting', views: {0: waiting}},
+  {name: 'maintenance', title: 'Maintenance', views: {0: maintenance}},
+];
+
+const unknown = () => ({title: 'Unknown address', node: stack(heading('Unknown address')), update() {}});
+
+function decoded(text) {
+  try {
+    return decodeURIComponent(text);
+  } catch {
+    return text;
+  }
+}
+
+export function routeOf(hash) {
+  const [path, query] = hash.replace(/^#\/?/, '').split('?');
+  const [name, ...ids] = path.split('/').map(decoded);
+  const section = SECTIONS.find(one => one.name === name);
+  return {path, section, view: section && section.views[ids.length] || unknown, ids, parameters: new URLSearchParams(query)};
+}

@@ -1,0 +1,52 @@
+// All tasks, and one task with its sandbox.
+import {element, fill} from '../common/dom.js';
+import {time} from '../common/format.js';
+import {RESOURCES, taskKey, waits} from '../data/records.js';
+import {sandboxBrowser} from '../parts/sandbox_browser.js';
+import {taskState, taskTables} from '../parts/task_table.js';
+import {agentLink, amount, badge, frameworkLink, heading, notice, RESOURCE_TITLES, sentence, showFacts, stack} from '../parts/widgets.js';
+
+export function tasks(app) {
+  const {node, update} = taskTables(app, () => true);
+  return {title: 'Tasks', node: stack(heading('Tasks'), node), update};
+}
+
+function factsOf(cluster, found) {
+  return {
+    State: [badge(taskState(found)), found.state === 'running' && found.healthy === true && ', healthy'],
+    Name: found.name !== found.id && found.name,
+    Agent: agentLink(cluster, found.agent),
+    Framework: frameworkLink(cluster, found.framework),
+    Role: found.role,
+    Executor: found.executor,
+    Resources: RESOURCES.filter(name => found.resources[name] > 0)
+      .map(name => `${RESOURCE_TITLES[name]} ${amount(name, found.resources[name])}`).join(', '),
+    Ports: found.ports,
+    Labels: found.labels.join(', '),
+  };
+}
+
+export function task(app, framework, id) {
+  const {cluster, explanations} = app;
+  const why = notice('warn');
+  const facts = element('dl', {class: 'card'});
+  const history = element('dl', {class: 'card', 'aria-label': 'History'});
+  const details = element('div', {class: 'pair'}, facts, history);
+  const node = stack(heading(`Task ${id}`), why, details);
+  let sandbox = null;
+  return {
+    title: `Task ${id}`,
+    node,
+    update() {
+      const found = cluster.tasks.get(taskKey(framework, id));
+      details.hidden = !found;
+      if (!found) return fill(why, 'The master knows no task with this id.');
+      fill(why, waits(found) && sentence(explanations.ofTask(found)));
+      showFacts(facts, factsOf(cluster, found));
+      history.hidden = found.statuses.length === 0;
+      fill(history, found.statuses.map(status =>
+        [element('dt', {}, time(status.time)), element('dd', {}, badge(status.state), ` ${status.message}`)]));
+      if (!sandbox) node.append(sandbox = sandboxBrowser(found, app.parameters, app.signal));
+    },
+  };
+}

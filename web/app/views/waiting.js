@@ -1,0 +1,30 @@
+// What waits, and why. The master knows a task only after its launch, so before that its framework stands for it.
+import {waits} from '../data/records.js';
+import {taskTable} from '../parts/task_table.js';
+import {frameworkLink, heading, sentence, stack, table} from '../parts/widgets.js';
+
+// `withTasks`: whether to list frameworks that have tasks too, and may want more.
+export function waitingTables(app, {withTasks = false, ...options}) {
+  const {cluster, explanations} = app;
+  const tasks = taskTable(app, {title: 'Waiting tasks', sort: 'Since', empty: 'No launched task waits.',
+    without: ['Name', 'Agent', 'CPUs', 'Memory'], ...options});
+  const tasksOf = framework => cluster.usageOfFramework(framework.id).tasks;
+  const frameworks = table({title: withTasks ? 'Offers to frameworks' : 'Frameworks without tasks', key: framework => framework.id,
+    sort: 'Tasks', empty: 'No frameworks.', ...options, columns: [
+      {title: 'Framework', value: framework => framework.name, cell: framework => frameworkLink(cluster, framework.id)},
+      {title: 'Tasks', number: true, minor: true, value: tasksOf},
+      {title: 'Why', cell: framework => sentence(explanations.ofFramework(framework))},
+    ]});
+  return {
+    tables: [tasks, frameworks],
+    update() {
+      tasks.show(cluster.tasksWhere(waits));
+      frameworks.show([...cluster.frameworks.values()].filter(one => one.state !== 'completed' && (withTasks || tasksOf(one) === 0)));
+    },
+  };
+}
+
+export function waiting(app) {
+  const {tables, update} = waitingTables(app, {withTasks: true, pageSize: 20});
+  return {title: 'Waiting', node: stack(heading('Waiting'), tables.map(one => one.node)), update};
+}
