@@ -74,8 +74,8 @@ if(TARGET backends_linux_test)
 endif()
 
 # Frameworks as their authors write them, against the program. On an idle machine none of them takes more
-# than 15 s, but `survival`, `docker`, `docker_faults` and `up_proxy`, which take a minute or two; limits are ten times
-# that, so that other work beside the tests does no harm.
+# than 15 s, but `survival`, `docker`, `docker_faults`, `web_page` and `up_proxy`, which take a minute or two; limits
+# are ten times that, so that other work beside the tests does no harm.
 if(TARGET meseta)
   file(GLOB tests RELATIVE "${PROJECT_SOURCE_DIR}/tests/clients" CONFIGURE_DEPENDS clients/*_test.py)
   if(NOT MESETA_WITH_LINUX)
@@ -95,7 +95,7 @@ if(TARGET meseta)
       set(classes Flags Simulations)
     endif()
     set(timeout 300)
-    if(test MATCHES "^(survival|docker|docker_faults)$")
+    if(test MATCHES "^(survival|docker|docker_faults|web_page)$")
       set(timeout 900)
     elseif(test STREQUAL "up_proxy")
       set(timeout 1200)

@@ -1,0 +1,143 @@
+"""A test case with headless Chromium. A test fails if the console has an error, or if the page asks another host."""
+
+import importlib.util
+import os
+import shutil
+import sys
+import time
+import unittest
+from collections.abc import Callable
+from pathlib import Path
+from typing import Any
+
+from cluster import MESETA, Daemon
+
+DEBIAN_PYTHON = "/usr/bin/python3"
+SCREENSHOTS = Path(MESETA).parent / "screenshots"
+DESKTOP, PHONE = (1360, 900), (390, 844)
+# Makes the page's own requests visible, also those that a policy stops.
+WATCH = """
+window.fetched = [];
+const fetchBefore = window.fetch;
+window.fetch = (address, options) => (fetched.push(`${address} ${options && options.body || ''}`), fetchBefore(address, options));
+"""
+
+
+def main() -> None:
+    """Debian installs Selenium only for its own Python, which may not be the first in the PATH."""
+    if not importlib.util.find_spec("selenium") and sys.executable != DEBIAN_PYTHON and os.path.exists(DEBIAN_PYTHON):
+        os.execv(DEBIAN_PYTHON, [DEBIAN_PYTHON, *sys.argv])
+    unittest.main()
+
+
+def start_chromium() -> Any:
+    found = {"chromium": shutil.which("chromium"), "chromium-driver": shutil.which("chromedriver"),
+             "python3-selenium": importlib.util.find_spec("selenium")}
+    if missing := [package for package, there in found.items() if not there]:
+        raise (RuntimeError if "REQUIRE_LINUX" in os.environ else unittest.SkipTest)("needs " + ", ".join(missing))
+    from selenium import webdriver
+    from selenium.webdriver.chrome.service import Service
+    options = webdriver.ChromeOptions()
+    options.binary_location = found["chromium"]
+    for flag in ("headless=new", "no-sandbox", "disable-gpu", "disable-dev-shm-usage", "disable-background-networking", "no-proxy-server",
+                 "disable-component-update", "host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"):
+        options.add_argument(f"--{flag}")
+    options.set_capability("goog:loggingPrefs", {"browser": "ALL"})
+    driver = webdriver.Chrome(service=Service(found["chromium-driver"]), options=options)
+    driver.execute_cdp_cmd("Page.addScriptToEvaluateOnNewDocument", {"source": WATCH})
+    return driver
+
+
+class BrowserCase(unittest.TestCase):
+    driver: Any
+    single_host = True
+
+    @classmethod
+    def setUpClass(cls) -> None:
+        cls.driver = start_chromium()
+        cls.addClassCleanup(cls.driver.quit)
+
+    def setUp(self) -> None:
+        self.expected_errors: list[str] = []  # Parts of messages.
+        self.emulate(DESKTOP, "light")
+        self.driver.get_log("browser")
+
+    def tearDown(self) -> None:
+        """It runs before the daemons are stopped."""
+        elsewhere = self.script("""return [...performance.getEntriesByType('resource').map(entry => entry.name), ...window.fetched]
+            .filter(address => !address.startsWith(location.origin + '/') && !address.includes('@' + location.host))""")
+        errors = [entry["message"] for entry in self.driver.get_log("browser") if entry["level"] in ("SEVERE", "WARNING")]
+        self.driver.get("about:blank")
+        self.assertEqual([error for error in errors if not any(part in error for part in self.expected_errors)], [])
+        if self.single_host:
+            self.assertEqual(elsewhere, [])
+
+    def emulate(self, size: tuple[int, int], scheme: str) -> None:
+        self.driver.execute_cdp_cmd("Emulation.setDeviceMetricsOverride",
+                                    {"width": size[0], "height": size[1], "deviceScaleFactor": 1, "mobile": size == PHONE})
+        self.driver.execute_cdp_cmd("Emulation.setEmulatedMedia", {"features": [{"name": "prefers-color-scheme", "value": scheme}]})
+
+    def open(self, master: Daemon, view: str = "", login: str = "") -> None:
+        self.driver.get(f"http://{login}127.0.0.1:{master.port}/#/{view}")
+        self.until(lambda: self.text("#connection"), "live")
+        self.until(lambda: bool(self.text("h1")), True)
+
+    def go(self, view: str) -> None:
+        self.driver.execute_async_script("""const [hash, done] = arguments;
+            if (location.hash === hash) return done();
+            addEventListener('hashchange', () => done(), {once: true});
+            location.hash = hash""", f"#/{view}")
+
+    def script(self, code: str, *arguments: Any) -> Any:
+        return self.driver.execute_script(code, *arguments)
+
+    def text(self, selector: str) -> str:
+        return self.script("return [...document.querySelectorAll(arguments[0])].map(node => node.textContent).join('\\n')", selector)
+
+    def figure(self, title: str) -> str:
+        return self.text(f"[data-figure='{title}'] strong")
+
+    def rows(self, table: str, *columns: str) -> list[list[str]]:
+        """The cells of these columns, in the table with this accessible name."""
+        return self.script("""const [name, columns] = arguments;
+            const table = [...document.querySelectorAll('table')].find(one => one.ariaLabel === name);
+            if (!table) return [];
+            const titles = [...table.tHead.rows[0].cells].map(cell => cell.textContent);
+            return [...table.tBodies[0].rows].map(row => columns.map(title => row.cells[titles.indexOf(title)].textContent))""",
+                           table, columns)
+
+    def click(self, label: str, within: str = "main") -> None:
+        """Waits for a visible link or button."""
+        path = f"//{within}//*[(self::a or self::button) and .='{label}' and not(ancestor-or-self::*[@hidden])]"
+        self.until(lambda: bool(self.driver.find_elements("xpath", path)), True)
+        self.driver.find_element("xpath", path).click()
+
+    def press(self, *keys: str) -> None:
+        for key in keys:
+            self.driver.switch_to.active_element.send_keys(key)
+
+    def until(self, read: Callable[[], Any], expected: Any, patience: float = 60) -> None:
+        """`expected` can be a function, for a value that changes too."""
+        deadline = time.monotonic() + patience
+        while (found := read()) != (wanted := expected() if callable(expected) else expected):
+            if time.monotonic() > deadline:
+                self.screenshot(f"failed-{self._testMethodName}")
+                self.assertEqual(found, wanted, self.text("main")[:2000])
+            time.sleep(0.03)
+
+    def shows(self, selector: str, part: str) -> None:
+        self.until(lambda: part in self.text(selector), True)
+
+    def screenshot(self, name: str) -> None:
+        SCREENSHOTS.mkdir(exist_ok=True)
+        self.driver.save_screenshot(str(SCREENSHOTS / f"{name}.png"))
+
+    def note_appearance(self, selector: str) -> None:
+        """Sets `window.appeared` to the time, in seconds since 1970, when the page first has such an element."""
+        self.script("""window.appeared = 0;
+            new MutationObserver(() => window.appeared ||= document.querySelector(arguments[0]) ? Date.now() / 1000 : 0)
+              .observe(document.body, {childList: true, subtree: true})""", selector)
+
+    def appearance(self) -> float:
+        self.until(lambda: self.script("return window.appeared > 0"), True)
+        return self.script("return window.appeared")
