@@ -89,7 +89,7 @@ class Pages(unittest.TestCase):
     def test_paths_are_found_by_the_longest_name_that_there_is(self):
         for path in ("/master/state", "/state.json", "/state/", "/state/x", "/master/roles"):
             self.assertEqual(self.answer(path).status, 200, path)
-        for path in ("/", "/master/", "/states", "/slave(0)/state", "/slave(9)/state"):
+        for path in ("/master/", "/states", "/slave(0)/state", "/slave(9)/state"):
             self.assertEqual(self.answer(path).status, 404, path)
         self.assertIn("slaves", self.cluster.page("/master/state"))
         self.assertIn("registered", self.cluster.page("/slave(1)/state"))

@@ -71,6 +71,7 @@ const std::vector<Bounds> kBounds{
     {"offer-timeout", {"1ms", "365days"}, {"999us", "366days", "0secs"}},
     {"fair-sharing-excluded-resource-names", {"gpus", "gpus,disk"}, {"a:b", "gpus,,disk"}},
     {"filter-gpu-resources", {"true", "false"}, {"yes", ""}},
+    {"webui-dir", {"web"}, {"none", "docs"}},
     {"whitelist", {"*"}, {"none"}},
     {"leader-timeout", {"1secs", "1days"}, {"999ms", "25hrs"}},
     {"agent-ping-timeout", {"1ms", "1days"}, {"999us", "25hrs"}},

@@ -27,7 +27,7 @@ export function agentActions({cluster, connection}, id) {
     });
   }
 
-  const deactivate = buttonFor('Deactivate', 'DEACTIVATE_AGENT', 'The agent is not offered until it is reactivated. Its tasks keep running.');
+  const deactivate = buttonFor('Deactivate', 'DEACTIVATE_AGENT', 'Its tasks keep running. It is not offered until it is reactivated.');
   const reactivate = buttonFor('Reactivate', 'REACTIVATE_AGENT', 'The agent is offered again.');
   const drain = element('button', {class: 'danger', onclick: askToDrain}, 'Drain');
   return {
