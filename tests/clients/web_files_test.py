@@ -180,6 +180,21 @@ class MockAgent(unittest.TestCase):
             self.assertEqual({one.result().status for one in waiting}, {200})
             self.assertEqual(self.client.send("GET", f"{self.files}/{page}").status, 200)
 
+    def test_readers_can_leave_and_the_master_can_stop_while_it_waits(self) -> None:
+        self.answer = (200, bytes(2**24))
+        for _ in range(8):
+            wait_until(lambda: self.client.send("HEAD", f"{self.files}/download").status == 200)
+            with contextlib.closing(self.client.connect()) as connection:
+                connection.request("GET", f"{self.files}/download", headers=self.client.headers)
+                connection.getresponse().close()
+        self.release.clear()
+        self.addCleanup(self.release.set)
+        self.asked.clear()
+        connection = self.enterContext(contextlib.closing(self.client.connect()))
+        connection.request("GET", f"{self.files}/read", headers=self.client.headers)
+        wait_until(lambda: self.asked)
+        self.assertEqual(self.master.stop(), 0)
+
 
 if __name__ == "__main__":
     unittest.main()
