@@ -22,6 +22,7 @@ class Page(BrowserCase):
     def pair(self, *flags: str) -> Daemon:
         master = started(self, Daemon("master", "--allocation-interval", "50ms", *flags))
         started(self, Daemon("agent", "--master", f"127.0.0.1:{master.port}", "--hostname", "node-1", *RESOURCES,
+                             "--recovery-timeout", "1s",  # Services are checkpointed, and must end with the test.
                              *(flag.replace("--credentials", "--http-credentials") for flag in flags)))
         return master
 
