@@ -120,7 +120,6 @@ class Translator {
     if (flag->fate == MesosFlag::Fate::Ignored) return warn(setting, flag->words);
     const auto own = converted(*flag, setting);
     if (!own) return tl::unexpected(own.error());
-    if (line_.find(own->name) == nullptr) return warn(setting, "this build lacks that part");
     return own->value.empty() ? Result<void>() : set(*own);
   }
 

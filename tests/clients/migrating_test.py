@@ -58,6 +58,7 @@ class Flags(ModuleCase):
 
         logins = "file://" + self.write("logins", credentials("ops")[1])
         os.chmod(logins[7:], 0o600)
+        page = os.path.dirname(self.write("page/index.html", "A page"))
         return {
             **same("", "hooks resource_estimator qos_controller"),
             **same("true", "authenticate authenticate_agents authenticate_frameworks authenticate_http authenticate_http_frameworks "
@@ -74,7 +75,7 @@ class Flags(ModuleCase):
             **same("random", "framework_sorter role_sorter user_sorter"), **same("local", "authorizer authorizers"),
             **same("basic", "http_authenticators http_framework_authenticators"), **same(logins, "credentials http_credentials"),
             **same("/mnt/mesos/sandbox", "sandbox_directory docker_sandbox_directory"),
-            **{name: folder(name) for name in ("log_dir", "modules_dir", "webui_dir", "docker_local_archives_dir", "docker_store_dir",
+            **{name: folder(name) for name in ("log_dir", "modules_dir", "docker_local_archives_dir", "docker_store_dir",
                                                "fetcher_cache_dir", "network_cni_config_dir", "network_cni_plugins_dir",
                                                "seccomp_config_dir")},
             "acls": '{"permissive": true}', "hostname": "localhost", "ip": "127.0.0.1", "ip_discovery_command": "echo 127.0.0.1",
@@ -87,7 +88,7 @@ class Flags(ModuleCase):
             "docker_config": '{"auths": {}}', "docker_registry": "https://registry.example", "docker_socket": str(self.folder / "none"),
             "domain_socket_location": str(self.folder / "socket"), "ephemeral_ports_per_container": "1024", "eth0_name": "eth0",
             "gc_delay": "1weeks", "gc_disk_headroom": "0.1", "isolation": "posix/cpu,posix/mem,posix/disk", "recover": "reconnect",
-            "resources": "cpus:2;mem:512;ports:[31000-31009]", "seccomp_profile_name": "default.json"}
+            "resources": "cpus:2;mem:512;ports:[31000-31009]", "seccomp_profile_name": "default.json", "webui_dir": page}
 
     def test_a_cluster_runs_with_all_flags_that_are_applied(self) -> None:
         values = self.values()
