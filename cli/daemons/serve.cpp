@@ -8,6 +8,7 @@
 #include "backends/linux/launcher/agent_cleanup.hpp"
 #include "backends/linux/net/address.hpp"
 #include "cli/daemons/detected_resources.hpp"
+#include "cli/daemons/log_folder.hpp"
 #include "cli/daemons/module_failures.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/flags/init_path.hpp"
@@ -95,7 +96,7 @@ const CommandLine& local_line() {
            .about =
                "Frameworks subscribe at http://IP:PORT/api/v1/scheduler. Ctrl-C stops the cluster. "
                "If it is started again with the same --work-dir, it continues where it stopped.",
-           .flags = {kConfig, kAgents},
+           .flags = {kConfig, kAgents, log_dir_flag()},
            .configurable = true},
           "Modules"),
       local_kind().table, local_kind().options)));
@@ -110,7 +111,7 @@ const CommandLine& master_line() {
            .about =
                "Agents and frameworks connect to the same port. Ctrl-C stops the master. If it is "
                "started again with the same --work-dir, it continues where it stopped.",
-           .flags = {kConfig, kStandby},
+           .flags = {kConfig, kStandby, log_dir_flag()},
            .configurable = true},
           "Modules"),
       master_kind().table, master_kind().options));
@@ -124,7 +125,7 @@ const CommandLine& agent_line() {
            .summary = "Run an agent, which runs tasks on this computer.",
            .about = "Ctrl-C stops the agent. Checkpointed tasks keep running, and an agent that is "
                     "started again with the same --work-dir recovers them.",
-           .flags = {kConfig, kMaster, kRecover},
+           .flags = {kConfig, kMaster, kRecover, log_dir_flag()},
            .configurable = true},
           "Modules"),
       agent_kind().table, agent_kind().options)));
@@ -142,6 +143,7 @@ Result<Daemon::Options> options_of(const Flags& flags, const Kind& kind, const C
   if (auto added = add_container_modules(options); !added) return tl::unexpected(added.error());
   options.policy.authorization_policy = process_modules().authorizer();
   if (auto read = read_security(flags, options); !read) return tl::unexpected(read.error());
+  if (auto opened = open_log_in(flags, line); !opened) return tl::unexpected(opened.error());
   show_other_flags(line, flags, options);
   return options;
 }

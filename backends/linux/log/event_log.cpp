@@ -2,11 +2,14 @@
 
 #include <spdlog/logger.h>
 #include <spdlog/pattern_formatter.h>
+#include <spdlog/sinks/base_sink.h>
 #include <spdlog/sinks/stdout_sinks.h>
 
 #include <algorithm>
 #include <array>
+#include <mutex>
 
+#include "backends/linux/log/log_file.hpp"
 #include "engine/resources/json_value.hpp"
 
 namespace meseta {
@@ -41,6 +44,15 @@ std::string log_value(std::string value) {
   return plain ? value : json_quoted(value);
 }
 
+class LogFileSink final : public spdlog::sinks::base_sink<std::mutex> {
+  void sink_it_(const spdlog::details::log_msg& message) override {
+    spdlog::memory_buf_t line;
+    formatter_->format(message, line);
+    append_to_log_file({line.data(), line.size()});
+  }
+  void flush_() override {}
+};
+
 }  // namespace
 
 std::optional<LogLevel> log_level_named(std::string_view name) {
@@ -59,6 +71,7 @@ EventLog::EventLog(LogLevel level)
     : logger_(std::make_unique<spdlog::logger>("meseta",
                                                std::make_shared<spdlog::sinks::stderr_sink_mt>())),
       level_(level) {
+  if (has_log_file()) logger_->sinks().push_back(std::make_shared<LogFileSink>());
   logger_->set_formatter(std::make_unique<spdlog::pattern_formatter>(
       "%Y-%m-%dT%H:%M:%S.%eZ %l %v", spdlog::pattern_time_type::utc));
   set_level(level);
