@@ -20,8 +20,9 @@ namespace {
 
 std::vector<Command>& known() {
   static std::vector<Command> commands{
-      run_command(),        check_command(), replay_command(),  module_list_command(),
-      module_new_command(), help_command(),  version_command(),
+      run_command(),         check_command(),      replay_command(),
+      module_list_command(), module_new_command(), completion_command(),
+      manual_command(),      help_command(),       version_command(),
   };
   return commands;
 }

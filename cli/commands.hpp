@@ -12,6 +12,8 @@ namespace meseta::cli {
 // Adds a subcommand before `help` and `version`. Call it before run_meseta().
 void add_command(const Command& command);
 
+Command completion_command();
+Command manual_command();
 Command help_command();
 Command version_command();
 

@@ -1,26 +1,14 @@
 #include <algorithm>
-#include <array>
 
 #include "cli/commands.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/flags/help_text.hpp"
+#include "cli/manual/command_list.hpp"
 #include "cli/terminal/terminal.hpp"
 
 namespace meseta::cli {
 
 namespace {
-
-struct Section {
-  Purpose purpose;
-  const char* heading;
-};
-constexpr std::array<Section, 7> kSections{{{Purpose::Simulate, "Simulate a cluster"},
-                                            {Purpose::Start, "Start a cluster"},
-                                            {Purpose::RunTasks, "Run tasks"},
-                                            {Purpose::Services, "Keep services running"},
-                                            {Purpose::Inspect, "Inspect a cluster"},
-                                            {Purpose::Operate, "Change a cluster"},
-                                            {Purpose::Help, "Help"}}};
 
 int help(const Flags& flags) {
   const std::size_t width = help_width();
@@ -30,10 +18,7 @@ int help(const Flags& flags) {
         std::any_of(commands().begin(), commands().end(),
                     [](const Command& one) { return one.line->command == "execute"; });
     return print_out("Usage: meseta SUBCOMMAND [FLAGS]\n\n" +
-                         wrapped("Meseta is a cluster scheduler. It simulates clusters, and runs "
-                                 "tasks on real ones.",
-                                 {.width = width}) +
-                         "\n" + overview() +
+                         wrapped(kIntroduction, {.width = width}) + "\n" + overview() +
                          "\n`meseta help SUBCOMMAND` describes a subcommand and its flags.\n" +
                          (runs_tasks ? "To begin: meseta execute --command 'echo hello'\n" : ""),
                      Met);
@@ -51,9 +36,8 @@ std::size_t help_width() { return std::min<std::size_t>(terminal().width, 100); 
 std::string help_of(const Command& command) {
   std::vector<HelpEntry> entries;
   std::size_t longest = 0;
-  for (const Command& other : commands()) {
-    if (!other.line->command.starts_with(command.line->command + " ")) continue;
-    entries.push_back({other.line->command + " " + other.line->argument, other.line->summary});
+  for (const CommandLine* verb : verbs_of(*command.line, commands())) {
+    entries.push_back({verb->command + " " + verb->argument, verb->summary});
     longest = std::max(longest, entries.back().name.size());
   }
   std::string text = help_text(*command.line, help_width());
@@ -65,14 +49,7 @@ std::string help_of(const Command& command) {
 
 std::string overview() {
   std::string text;
-  for (const auto& [purpose, heading] : kSections) {
-    std::vector<HelpEntry> entries;
-    for (const Command& command : commands()) {
-      if (command.purpose == purpose && command.line->command.find(' ') == std::string::npos) {
-        entries.push_back({command.line->command, command.line->summary});
-      }
-    }
-    if (entries.empty()) continue;
+  for (const auto& [heading, entries] : by_purpose(commands())) {
     text += std::string(text.empty() ? "" : "\n") + heading + ":\n" +
             two_columns(entries, {.column = 16, .width = help_width()});
   }

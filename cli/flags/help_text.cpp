@@ -1,7 +1,6 @@
 #include "cli/flags/help_text.hpp"
 
 #include <algorithm>
-#include <utility>
 
 #include "cli/flags/flag_sources.hpp"
 
@@ -29,44 +28,11 @@ std::string description(const Flag& flag) {
   return text;
 }
 
-// The headings of flags, in the order in which they first occur, with what is below each.
-using Groups = std::vector<std::pair<std::string, std::vector<HelpEntry>>>;
-
-Groups grouped(const std::vector<Flag>& flags) {
-  Groups groups;
-  for (const Flag& flag : flags) {
-    const std::string heading = flag.group.empty() ? "Flags" : flag.group;
-    auto group = std::find_if(groups.begin(), groups.end(),
-                              [&](const auto& known) { return known.first == heading; });
-    if (group == groups.end()) group = groups.insert(group, {heading, {}});
-    group->second.push_back({label(flag), description(flag)});
-  }
-  return groups;
-}
-
 std::size_t column_beside(const std::vector<Flag>& flags) {
   std::size_t longest = 0;
   for (const Flag& flag : flags) longest = std::max(longest, label(flag).size());
   const std::size_t column = kIndent + longest + 2;
   return column > kColumnMax ? kColumnBelow : column;
-}
-
-// What the names of values mean, of those that occur.
-std::string values_text(const CommandLine& line, std::size_t width) {
-  const std::vector<HelpEntry> kinds{
-      {std::string(kBool), "true or false. --no-X is the same as --X=false."},
-      {std::string(kBytes), "A size such as 4096, 512KB or 1GB. 1KB is 1024 bytes."},
-      {std::string(kDuration), "A number with a unit, such as 500ms, 10s, 5m, 2h or 7d."},
-      {std::string(kEntries), "NAME:VALUE entries, separated by ';'."},
-      {std::string(kJson), "JSON text, or the path of a file that contains it."}};
-  std::vector<HelpEntry> used;
-  for (const HelpEntry& kind : kinds) {
-    const bool occurs = std::any_of(line.flags.begin(), line.flags.end(),
-                                    [&](const Flag& flag) { return flag.value == kind.name; });
-    if (occurs) used.push_back(kind);
-  }
-  if (used.empty()) return {};
-  return "\nValues:\n" + two_columns(used, {.column = 12, .width = width});
 }
 
 }  // namespace
@@ -107,40 +73,77 @@ std::string two_columns(const std::vector<HelpEntry>& entries, TextLayout texts)
   return lines;
 }
 
-std::string help_text(const CommandLine& line, std::size_t width) {
-  std::string usage = "Usage: meseta " + line.command;
+std::string usage_of(const CommandLine& line) {
+  std::string usage = "meseta " + line.command;
   if (!line.argument.empty()) {
     usage += line.argument_optional ? " [" + line.argument + "]" : " " + line.argument;
   }
-  usage += line.takes_command ? " [FLAGS] -- COMMAND [ARGUMENT...]" : " [FLAGS]";
-  std::string text = usage + "\n\n" + wrapped(line.summary, {.width = width});
-  if (!line.about.empty()) text += "\n" + wrapped(line.about, {.width = width});
+  return usage + (line.takes_command ? " [FLAGS] -- COMMAND [ARGUMENT...]" : " [FLAGS]");
+}
 
+std::vector<Flag> flags_with_help(const CommandLine& line) {
   std::vector<Flag> flags = line.flags;
   flags.push_back({.name = "help",
                    .help = "Print this help.",
                    .letter = "h",
                    .group = flags.empty() ? "" : flags.front().group});
-  const std::size_t column = column_beside(flags);
-  for (const auto& [heading, entries] : grouped(flags)) {
+  return flags;
+}
+
+std::vector<HelpGroup> flag_groups(const CommandLine& line) {
+  std::vector<HelpGroup> groups;
+  for (const Flag& flag : flags_with_help(line)) {
+    const std::string heading = flag.group.empty() ? "Flags" : flag.group;
+    auto group = std::find_if(groups.begin(), groups.end(),
+                              [&](const HelpGroup& known) { return known.heading == heading; });
+    if (group == groups.end()) group = groups.insert(group, {heading, {}});
+    group->entries.push_back({label(flag), description(flag)});
+  }
+  return groups;
+}
+
+std::vector<HelpEntry> value_kinds(const CommandLine& line) {
+  const std::vector<HelpEntry> kinds{
+      {std::string(kBool), "true or false. --no-X is the same as --X=false."},
+      {std::string(kBytes), "A size such as 4096, 512KB or 1GB. 1KB is 1024 bytes."},
+      {std::string(kDuration), "A number with a unit, such as 500ms, 10s, 5m, 2h or 7d."},
+      {std::string(kEntries), "NAME:VALUE entries, separated by ';'."},
+      {std::string(kJson), "JSON text, or the path of a file that contains it."}};
+  std::vector<HelpEntry> used;
+  for (const HelpEntry& kind : kinds) {
+    const bool occurs = std::any_of(line.flags.begin(), line.flags.end(),
+                                    [&](const Flag& flag) { return flag.value == kind.name; });
+    if (occurs) used.push_back(kind);
+  }
+  return used;
+}
+
+std::string other_sources(const CommandLine& line) {
+  if (is_client(line)) {
+    return "--master, --credential and the TLS flags can also be set in the environment, such as "
+           "--master by MESETA_MASTER or MESOS_MASTER, and in the file given by --config, such as "
+           "`master: 127.0.0.1:5050`. The command line takes precedence over the environment, and "
+           "the environment over the file.";
+  }
+  if (!line.configurable) return {};
+  return "Flags can also be set in the environment, such as --work-dir by MESETA_WORK_DIR or "
+         "MESOS_WORK_DIR, and in the file given by --config, such as `work-dir: DIR`. The command "
+         "line takes precedence over the environment, and the environment over the file.";
+}
+
+std::string help_text(const CommandLine& line, std::size_t width) {
+  std::string text = "Usage: " + usage_of(line) + "\n\n" + wrapped(line.summary, {.width = width});
+  if (!line.about.empty()) text += "\n" + wrapped(line.about, {.width = width});
+
+  const std::size_t column = column_beside(flags_with_help(line));
+  for (const auto& [heading, entries] : flag_groups(line)) {
     text += "\n" + heading + ":\n" + two_columns(entries, {.column = column, .width = width});
   }
-  text += values_text(line, width);
-  if (is_client(line)) {
-    text += "\n" + wrapped(
-                       "--master, --credential and the TLS flags can also be set in the "
-                       "environment, such as --master by MESETA_MASTER or MESOS_MASTER, and in the "
-                       "file given by --config, such as `master: 127.0.0.1:5050`. The command line "
-                       "takes precedence over the environment, and the environment over the file.",
-                       {.width = width});
+  if (const auto kinds = value_kinds(line); !kinds.empty()) {
+    text += "\nValues:\n" + two_columns(kinds, {.column = 12, .width = width});
   }
-  if (line.configurable) {
-    text += "\n" + wrapped(
-                       "Flags can also be set in the environment, such as --work-dir by "
-                       "MESETA_WORK_DIR or MESOS_WORK_DIR, and in the file given by --config, "
-                       "such as `work-dir: DIR`. The command line takes precedence over the "
-                       "environment, and the environment over the file.",
-                       {.width = width});
+  if (const std::string sources = other_sources(line); !sources.empty()) {
+    text += "\n" + wrapped(sources, {.width = width});
   }
   return text;
 }

@@ -26,6 +26,26 @@ struct HelpEntry {
 // The names, indented by two, and the texts beside them.
 [[nodiscard]] std::string two_columns(const std::vector<HelpEntry>& entries, TextLayout texts);
 
+// `meseta logs TASK [FLAGS]`
+[[nodiscard]] std::string usage_of(const CommandLine& line);
+
+// The flags of the table, and `--help`.
+[[nodiscard]] std::vector<Flag> flags_with_help(const CommandLine& line);
+
+struct HelpGroup {
+  std::string heading;
+  std::vector<HelpEntry> entries;
+};
+
+// The flags below their headings, in the order in which the headings first occur.
+[[nodiscard]] std::vector<HelpGroup> flag_groups(const CommandLine& line);
+
+// What the names of values mean, of those that occur.
+[[nodiscard]] std::vector<HelpEntry> value_kinds(const CommandLine& line);
+
+// A paragraph on where else flags can be set. Empty: only on the command line.
+[[nodiscard]] std::string other_sources(const CommandLine& line);
+
 // Usage, description and flags.
 [[nodiscard]] std::string help_text(const CommandLine& line, std::size_t width = 80);
 

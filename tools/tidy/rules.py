@@ -25,7 +25,7 @@ _LINUX = [
     "containerizers", "hooks", "launcher", "log", "election", "metrics", "pages", "transport", "endpoints",
     "web", "daemon", "scenario", "services",
 ]
-_CLI = ["flags", "terminal", "run", "replay", "check", "module", "cluster", "services", "daemons", "mesos"]
+_CLI = ["flags", "terminal", "manual", "run", "replay", "check", "module", "cluster", "services", "daemons", "mesos"]
 
 
 def _floors(house: str, rooms: list[str], below: list[str]) -> dict[str, list[str]]:

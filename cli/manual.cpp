@@ -1,0 +1,31 @@
+// `meseta manual`: writes the man pages.
+#include "cli/commands.hpp"
+#include "cli/flags/exit_status.hpp"
+#include "cli/manual/man_pages.hpp"
+#include "cli/terminal/output_file.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+int write_manual(const Flags& flags) {
+  const std::string& folder = flags.argument();
+  if (const auto made = make_folder(folder); !made) return bad_input(made.error().message);
+  for (const ManPage& page : man_pages(commands(), MESETA_VERSION)) {
+    const auto written = write_file(folder + "/" + page.file, page.text);
+    if (!written) return bad_input(written.error().message);
+  }
+  return Met;
+}
+
+}  // namespace
+
+Command manual_command() {
+  static const CommandLine kLine{.command = "manual",
+                                 .argument = "DIR",
+                                 .summary = "Write the man pages into a folder.",
+                                 .about = "An installation has them: man meseta"};
+  return {Purpose::Help, &kLine, write_manual};
+}
+
+}  // namespace meseta::cli
