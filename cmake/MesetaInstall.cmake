@@ -1,4 +1,4 @@
-# Installs the libraries and headers as the CMake package `meseta`, the program, and its systemd units.
+# Installs the libraries and headers as the CMake package `meseta`, and the program with its man pages and units.
 #
 #   find_package(meseta)                   the engine: link meseta::engine_limiter
 #   find_package(meseta COMPONENTS cli)    the simulator and the program too: link meseta::cli, and
@@ -53,24 +53,35 @@ function(meseta_install_modules)
 endfunction()
 
 function(meseta_install_programs)
-  if(TARGET meseta)
-    get_property(helpers GLOBAL PROPERTY meseta_helpers)
-    install(TARGETS meseta ${helpers} ${ARGN})
-  endif()
-  if(NOT TARGET cli_daemons)
+  if(NOT TARGET meseta)
     return()
   endif()
-  # The units name the program, whose folder is known only when it is installed (cmake --install --prefix).
+  get_property(helpers GLOBAL PROPERTY meseta_helpers)
+  install(TARGETS meseta ${helpers} ${ARGN})
+  set(scripts Manual)
+  if(TARGET cli_daemons)
+    list(APPEND scripts System)
+    install(FILES systemd/users.conf DESTINATION lib/sysusers.d RENAME meseta.conf ${ARGN})
+  endif()
+  # These files depend on the prefix, which is known only when they are installed (cmake --install --prefix).
   # They are written in a folder for each destination, so that installations can run at the same time.
   string(CONFIGURE [[
-    get_filename_component(meseta_program "${CMAKE_INSTALL_PREFIX}/@CMAKE_INSTALL_BINDIR@/meseta" ABSOLUTE)
-    string(MD5 meseta_units "$ENV{DESTDIR}${meseta_program}")
-    set(meseta_units "@PROJECT_BINARY_DIR@/units-${meseta_units}")
-    foreach(unit meseta-master.service meseta-agent.service)
-      configure_file("@PROJECT_SOURCE_DIR@/systemd/${unit}.in" "${meseta_units}/${unit}" @ONLY)
-      file(INSTALL DESTINATION "${CMAKE_INSTALL_PREFIX}/lib/systemd/system" TYPE FILE FILES "${meseta_units}/${unit}")
-    endforeach()
-    file(REMOVE_RECURSE "${meseta_units}")]] code @ONLY)
+    block()
+      set(source "@PROJECT_SOURCE_DIR@")
+      set(built_program "$<TARGET_FILE:meseta>")
+      get_filename_component(prefix "${CMAKE_INSTALL_PREFIX}/" ABSOLUTE)
+      get_filename_component(meseta_program "@CMAKE_INSTALL_BINDIR@/meseta" ABSOLUTE BASE_DIR "${prefix}")
+      get_filename_component(data "@CMAKE_INSTALL_DATADIR@" ABSOLUTE BASE_DIR "${prefix}")
+      get_filename_component(man "@CMAKE_INSTALL_MANDIR@" ABSOLUTE BASE_DIR "${prefix}")
+      string(MD5 scratch "$ENV{DESTDIR}${prefix}")
+      set(scratch "@PROJECT_BINARY_DIR@/installing-${scratch}")
+      file(REMOVE_RECURSE "${scratch}")
+      foreach(script @scripts@)
+        include("${source}/cmake/MesetaInstall${script}.cmake")
+      endforeach()
+      file(REMOVE_RECURSE "${scratch}")
+      set(CMAKE_INSTALL_MANIFEST_FILES "${CMAKE_INSTALL_MANIFEST_FILES}" PARENT_SCOPE)
+    endblock()]] code @ONLY)
   install(CODE "${code}" ${ARGN})
 endfunction()
 

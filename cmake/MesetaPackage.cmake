@@ -1,22 +1,29 @@
 # The Debian packages meseta, meseta-modules and meseta-dev: `./dev package`. Each is a group of install
-# components, so together they have the files of `cmake --install` with the prefix /usr.
+# components, so together they have the files of `cmake --install --strip` with the prefix /usr.
 
 set(CPACK_GENERATOR DEB)
 set(CPACK_VERBATIM_VARIABLES ON)
 set(CPACK_PACKAGE_DIRECTORY "${PROJECT_BINARY_DIR}/packages")
 set(CPACK_PACKAGING_INSTALL_PREFIX /usr)
 set(CPACK_PACKAGE_CONTACT "The Meseta authors <meseta@example.org>")
+set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "cluster scheduler and simulator")
 set(CPACK_DEB_COMPONENT_INSTALL ON)
 set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
-set(CPACK_DEBIAN_COMPRESSION_TYPE zstd)
+set(CPACK_DEBIAN_COMPRESSION_TYPE gzip)  # Debian allows no zstd, and xz is slow.
+set(CPACK_STRIP_FILES ON)
 set(CPACK_DEBIAN_PACKAGE_CONTROL_STRICT_PERMISSION ON)
 set(CPACK_DEBIAN_PACKAGE_SECTION admin)
+
+set(debian "${PROJECT_SOURCE_DIR}/packaging/debian")
+configure_file("${debian}/changelog.in" packaging/changelog @ONLY)
+execute_process(COMMAND gzip -9nkf "${PROJECT_BINARY_DIR}/packaging/changelog" COMMAND_ERROR_IS_FATAL ANY)
 
 # meseta_package(GROUP PACKAGE components...): the variables CPACK_DEBIAN_GROUP_* describe it.
 macro(meseta_package group package)
   set(CPACK_DEBIAN_${group}_PACKAGE_NAME ${package})
-  install(FILES cmake/copyright DESTINATION "${CMAKE_INSTALL_DATAROOTDIR}/doc/${package}" COMPONENT copyright_${group})
-  foreach(component ${ARGN} copyright_${group})
+  install(FILES "${debian}/copyright" "${PROJECT_BINARY_DIR}/packaging/changelog.gz"
+          DESTINATION "${CMAKE_INSTALL_DATAROOTDIR}/doc/${package}" COMPONENT debian_${group})
+  foreach(component ${ARGN} debian_${group})
     list(APPEND CPACK_COMPONENTS_ALL ${component})
     string(TOUPPER ${component} component)
     set(CPACK_COMPONENT_${component}_GROUP ${group})
@@ -31,9 +38,13 @@ set(CPACK_COMPONENTS_ALL "")
 set(same_meseta "meseta (= ${PROJECT_VERSION})")
 
 meseta_package(PROGRAMS meseta package_programs)
+install(FILES "${debian}/lintian-overrides" RENAME meseta DESTINATION "${CMAKE_INSTALL_DATAROOTDIR}/lintian/overrides"
+        COMPONENT debian_PROGRAMS)
 set(CPACK_DEBIAN_PROGRAMS_DESCRIPTION "The master, the agent, the simulator and the command line, with systemd units.")
 set(CPACK_DEBIAN_PROGRAMS_PACKAGE_SHLIBDEPS ON)
-set(CPACK_DEBIAN_PROGRAMS_PACKAGE_RECOMMENDS "meseta-modules, ca-certificates")
+set(CPACK_DEBIAN_PROGRAMS_PACKAGE_DEPENDS "systemd | systemd-standalone-sysusers | systemd-sysusers")
+set(CPACK_DEBIAN_PROGRAMS_PACKAGE_RECOMMENDS "meseta-modules, ca-certificates, logrotate")
+set(CPACK_DEBIAN_PROGRAMS_PACKAGE_CONTROL_EXTRA "${debian}/conffiles" "${debian}/postinst" "${debian}/prerm" "${debian}/postrm")
 
 meseta_package(MODULES meseta-modules package_modules)
 set(CPACK_DEBIAN_MODULES_DESCRIPTION "The modules that come with Meseta, and examples of allocation policies in Lua.")
@@ -41,7 +52,7 @@ set(CPACK_DEBIAN_MODULES_PACKAGE_SHLIBDEPS ON)
 set(CPACK_DEBIAN_MODULES_PACKAGE_DEPENDS "${same_meseta}")
 
 meseta_package(DEV meseta-dev engine cli)
-set(CPACK_DEBIAN_DEV_DESCRIPTION "Headers, static libraries and the CMake package, to build modules and frameworks.")
+set(CPACK_DEBIAN_DEV_DESCRIPTION "Headers, static libraries and the CMake package for modules and frameworks.")
 set(CPACK_DEBIAN_DEV_PACKAGE_SECTION libdevel)
 # What Config.cmake.in names and looks for.
 string(JOIN ", " CPACK_DEBIAN_DEV_PACKAGE_DEPENDS "${same_meseta}" libboost1.81-dev libboost-program-options1.81-dev

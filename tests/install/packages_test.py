@@ -7,30 +7,25 @@
 import hashlib
 import os
 import re
-import shutil
 import stat
-import subprocess
 import sys
 import tempfile
 import unittest
 from pathlib import Path
 
+from commands import make_packages, require_program, run
+
 BUILD = Path(sys.argv[1]).resolve()
-# Where each package has files, except its copyright file.
-FOLDERS = {"meseta": r"bin|lib/systemd/system",
+# Where each package has files below /usr, except those about the package itself.
+FOLDERS = {"meseta": r"bin|lib/(systemd/system|sysusers.d|meseta/mesos)|"
+                     r"share/(man/man1|bash-completion/completions|zsh/vendor-completions)",
            "meseta-modules": r"lib/meseta/modules|share/meseta/policies",
            "meseta-dev": r"include/meseta/.*|lib/meseta|lib/cmake/meseta"}
+SETTINGS = {"etc/meseta/master.yaml", "etc/meseta/agent.yaml", "etc/meseta/up.yaml", "etc/logrotate.d/meseta"}
 # What the CMake package looks for, and the Debian package that has it.
 DEPENDENCIES = {"Boost": "libboost1.81-dev", "program_options": "libboost-program-options1.81-dev", "tl-expected": "libexpected-dev",
                 "Protobuf": "libprotobuf-dev", "ZLIB": "zlib1g-dev", "yaml-cpp": "libyaml-cpp-dev", "PkgConfig": "pkg-config",
                 "RE2": "libre2-dev"}
-
-
-def run(*command: str | Path, cwd: Path | None = None, umask: int = 0o022, **variables: str) -> str:
-    done = subprocess.run(command, cwd=cwd, env={**os.environ, **variables}, umask=umask, text=True, check=False,
-                          stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
-    assert done.returncode == 0, f"{command}\n{done.stdout}"
-    return done.stdout
 
 
 def tree(root: Path) -> dict[str, str]:
@@ -43,7 +38,11 @@ def files(root: Path) -> set[str]:
     return {str(path.relative_to(root)) for path in root.rglob("*") if not path.is_dir()}
 
 
-@unittest.skipUnless(shutil.which("dpkg-shlibdeps") and shutil.which("file"), "needs the packages dpkg-dev and file")
+def about(package: str) -> set[str]:
+    return {f"usr/share/doc/{package}/copyright", f"usr/share/doc/{package}/changelog.gz"} | (
+        {"usr/share/lintian/overrides/meseta"} if package == "meseta" else set())
+
+
 class Packages(unittest.TestCase):
     maxDiff = None
     scratch: Path
@@ -54,15 +53,13 @@ class Packages(unittest.TestCase):
     def setUpClass(cls) -> None:
         cls.scratch = Path(cls.enterClassContext(tempfile.TemporaryDirectory(prefix="meseta-"))).resolve()
         cls.unpacked = cls.scratch / "unpacked"
-        # The umask of the packager must not matter.
-        run("cpack", "--config", BUILD / "CPackConfig.cmake", "-B", cls.scratch, umask=0o077)
-        cls.packages = {run("dpkg-deb", "--field", file, "Package").strip(): file for file in cls.scratch.glob("*.deb")}
+        cls.packages = make_packages(BUILD, cls.scratch)
         for name, file in cls.packages.items():
             run("dpkg-deb", "-x", file, cls.unpacked)
             run("dpkg-deb", "-x", file, cls.scratch / name)
 
     def install(self, name: str, *flags: str) -> Path:
-        run("cmake", "--install", BUILD, "--prefix", "/usr", *flags, DESTDIR=str(self.scratch / name))
+        run("cmake", "--install", BUILD, "--strip", "--prefix", "/usr", *flags, DESTDIR=str(self.scratch / name))
         return self.scratch / name
 
     def depends(self, package: str) -> list[str]:
@@ -77,20 +74,39 @@ class Packages(unittest.TestCase):
         self.assertEqual(set(self.packages), set(FOLDERS))
         for name, folders in FOLDERS.items():
             others = {file for file in files(self.scratch / name) if not re.fullmatch(f"usr/({folders})/[^/]+", file)}
-            self.assertEqual(others, {f"usr/share/doc/{name}/copyright"})
+            self.assertEqual(others, about(name) | (SETTINGS if name == "meseta" else set()))
+
+    def test_dpkg_keeps_edits_of_each_file_in_etc(self) -> None:
+        self.assertEqual(set(run("dpkg-deb", "--info", self.packages["meseta"], "conffiles").split()), {f"/{file}" for file in SETTINGS})
+
+    def test_a_second_installation_keeps_them_too(self) -> None:
+        root = self.install("twice", "--component", "program")
+        for file in SETTINGS:
+            (root / file).write_text("# Edited.\n", encoding="utf-8")
+            os.utime(root / file, (0, 0))
+        self.install("twice", "--component", "program")
+        self.assertEqual({(root / file).read_text(encoding="utf-8") for file in SETTINGS}, {"# Edited.\n"})
+
+    def test_the_names_of_mesos_lead_to_the_program(self) -> None:
+        for name in ("mesos-master", "mesos-agent", "mesos-slave"):
+            self.assertEqual((self.unpacked / "usr/lib/meseta/mesos" / name).resolve(), self.unpacked / "usr/bin/meseta")
+
+    def test_lintian_reports_no_error(self) -> None:
+        require_program("lintian", "lintian")
+        run("lintian", "--fail-on", "error", *self.packages.values())
 
     def test_root_owns_all_and_nobody_else_can_write(self) -> None:
         for file in self.packages.values():
             for line in run("dpkg-deb", "--contents", file).splitlines():
-                self.assertRegex(line, r"^(drwxr-xr-x|-rwxr-xr-x|-rw-r--r--) root/root ")
+                self.assertRegex(line, r"^(drwxr-xr-x|-rwxr-xr-x|-rw-r--r--|lrwxrwxrwx) root/root ")
 
     def test_the_component_program_has_the_programs_and_the_modules(self) -> None:
         packed = files(self.scratch / "meseta") | files(self.scratch / "meseta-modules")
         self.assertEqual(files(self.install("program", "--component", "program")),
-                         {file for file in packed if not file.endswith("/copyright")})
+                         packed - about("meseta") - about("meseta-modules"))
 
     def test_the_units_start_the_program_in_usr_bin(self) -> None:
-        for name in ("master", "agent"):
+        for name in ("master", "agent", "up"):
             unit = (self.unpacked / f"usr/lib/systemd/system/meseta-{name}.service").read_text(encoding="utf-8")
             self.assertIn(f"\nExecStart=/usr/bin/meseta {name} ", unit)
 
@@ -115,7 +131,7 @@ class Packages(unittest.TestCase):
         self.assertIn(f"meseta_DIR:PATH={prefix}/", (project / "build/CMakeCache.txt").read_text(encoding="utf-8"))
         run("cmake", "--build", "build", cwd=project)
         tested = run("ctest", "--test-dir", "build", "--verbose", "--no-tests=error", cwd=project)
-        self.assertIn(f"Test command: {prefix}/bin/meseta ", tested)
+        self.assertIn(f" MESETA={prefix}/bin/meseta\n", tested)
 
 
 if __name__ == "__main__":

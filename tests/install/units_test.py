@@ -28,17 +28,20 @@ class Units(unittest.TestCase):
         return f"{self.prefix}/lib/systemd/system/meseta-{name}.service"
 
     def service(self, name):
-        unit = configparser.ConfigParser(interpolation=None)
+        unit = configparser.ConfigParser(interpolation=None, strict=False)
         unit.optionxform = str  # Names have upper case letters.
         with open(self.path(name), encoding="utf-8") as file:
             unit.read_file(file)
         return unit["Service"]
 
     def test_they_start_the_program_that_was_installed_with_them(self):
-        for name in ("master", "agent"):
+        for name in ("master", "agent", "up"):
             program, command, *_ = self.service(name)["ExecStart"].split()
             self.assertEqual((program, command), (f"{self.prefix}/bin/meseta", name))
             self.assertTrue(os.access(program, os.X_OK))
+
+    def test_the_settings_of_a_private_installation_are_in_its_folder(self):
+        self.assertEqual(sorted(os.listdir(f"{self.prefix}/etc/meseta")), ["agent.yaml", "master.yaml", "up.yaml"])
 
     def test_an_agent_is_stopped_without_its_tasks(self):
         agent = self.service("agent")
@@ -46,7 +49,7 @@ class Units(unittest.TestCase):
 
     @unittest.skipUnless(shutil.which("systemd-analyze"), "needs systemd-analyze (package systemd)")
     def test_systemd_understands_them(self):
-        checked = subprocess.run(["systemd-analyze", "verify", self.path("master"), self.path("agent")],
+        checked = subprocess.run(["systemd-analyze", "verify", "--man=no", *map(self.path, ("master", "agent", "up"))],
                                  capture_output=True, text=True, check=False)
         # It also reports mistakes in other units of this computer.
         told = [line for line in checked.stderr.splitlines() if "meseta" in line]

@@ -1,0 +1,28 @@
+# Runs during the installation (MesetaInstall.cmake): installs what makes the daemons services of a system.
+
+foreach(unit meseta-master.service meseta-agent.service meseta-up.service)
+  configure_file("${source}/systemd/${unit}.in" "${scratch}/${unit}" @ONLY)
+  file(INSTALL DESTINATION "${prefix}/lib/systemd/system" TYPE FILE FILES "${scratch}/${unit}")
+endforeach()
+
+# Not in bin, where they would collide with the packages of Mesos.
+file(RELATIVE_PATH target "${prefix}/lib/meseta/mesos" "${meseta_program}")
+foreach(name mesos-master mesos-agent mesos-slave)
+  file(CREATE_LINK "${target}" "${scratch}/${name}" SYMBOLIC)
+  file(INSTALL DESTINATION "${prefix}/lib/meseta/mesos" TYPE FILE FILES "${scratch}/${name}")
+endforeach()
+
+# An installation into a private folder changes nothing outside of it.
+set(etc "${prefix}/etc")
+if(prefix MATCHES "^/(usr|usr/local)?$")
+  set(etc /etc)
+endif()
+file(GLOB_RECURSE settings RELATIVE "${source}/packaging/etc" "${source}/packaging/etc/*")
+foreach(file IN LISTS settings)
+  if(EXISTS "$ENV{DESTDIR}${etc}/${file}" OR IS_SYMLINK "$ENV{DESTDIR}${etc}/${file}")
+    message(STATUS "Keeping: $ENV{DESTDIR}${etc}/${file}")
+  else()
+    get_filename_component(folder "${etc}/${file}" DIRECTORY)
+    file(INSTALL DESTINATION "${folder}" TYPE FILE FILES "${source}/packaging/etc/${file}")
+  endif()
+endforeach()

@@ -1,0 +1,34 @@
+"""Runs the programs that the tests of the installation need."""
+
+import os
+import shutil
+import subprocess
+import unittest
+from pathlib import Path
+
+
+def run(*command: str | Path, cwd: Path | None = None, umask: int = 0o022, **variables: str) -> str:
+    """What it prints. It must succeed."""
+    done = subprocess.run(command, cwd=cwd, env={**os.environ, **variables}, umask=umask, text=True, check=False,
+                          stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
+    assert done.returncode == 0, f"{command}\n{done.stdout}"
+    return done.stdout
+
+
+def require(present: object, what: str) -> None:
+    """Skips the test if something is missing. With REQUIRE_LINUX the test fails instead."""
+    if not present:
+        raise (AssertionError if os.environ.get("REQUIRE_LINUX") else unittest.SkipTest)(f"needs {what}")
+
+
+def require_program(program: str, package: str) -> None:
+    require(shutil.which(program), f"{program} (package {package})")
+
+
+def make_packages(build: Path, folder: Path) -> dict[str, Path]:
+    """The files of the Debian packages, by name."""
+    require_program("dpkg-shlibdeps", "dpkg-dev")
+    require_program("file", "file")
+    # The umask of the packager must not matter.
+    run("cpack", "--config", build / "CPackConfig.cmake", "-B", folder, umask=0o077)
+    return {run("dpkg-deb", "--field", file, "Package").strip(): file for file in folder.glob("*.deb")}
