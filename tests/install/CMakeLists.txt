@@ -45,6 +45,15 @@ if(TARGET cli_daemons)
     COMMAND python3 tests/install/units_test.py "${PROJECT_BINARY_DIR}" "${CMAKE_CURRENT_BINARY_DIR}/units"
     WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
   set_tests_properties(install.units PROPERTIES LABELS install TIMEOUT 300)
+
+  add_test(NAME install.capabilities COMMAND python3 tests/install/capabilities_test.py WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
+  set_tests_properties(install.capabilities PROPERTIES LABELS install TIMEOUT 300 ENVIRONMENT "MESETA=$<TARGET_FILE:meseta>")
+endif()
+
+if(TARGET meseta)
+  add_test(NAME install.manual COMMAND python3 tests/install/manual_test.py "${PROJECT_BINARY_DIR}"
+           WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
+  set_tests_properties(install.manual PROPERTIES LABELS install TIMEOUT 300)
 endif()
 
 # The tests of a part are left out with it. So a developer's tests must not pass if a package is missing.
@@ -66,4 +75,9 @@ if(NOT left_out AND PROJECT_IS_TOP_LEVEL)
            WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
   set_tests_properties(install.packages PROPERTIES LABELS install TIMEOUT 600
     ENVIRONMENT "CXX=${CMAKE_CXX_COMPILER};CXXFLAGS=${flags};CMAKE_GENERATOR=${CMAKE_GENERATOR}")
+
+  # The longest test of this folder, so it starts first.
+  add_test(NAME install.chroot COMMAND python3 tests/install/chroot_test.py "${PROJECT_BINARY_DIR}"
+           WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
+  set_tests_properties(install.chroot PROPERTIES LABELS install TIMEOUT 1800 COST 180)
 endif()

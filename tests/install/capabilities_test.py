@@ -1,0 +1,40 @@
+#!/usr/bin/env python3
+"""Runs tests of containers with only the capabilities that the agent's unit has.
+
+    tests/install/capabilities_test.py                 from the root of the repository
+    tests/install/capabilities_test.py COMMAND...      runs any other test in this way
+"""
+
+import os
+import re
+import sys
+import unittest
+from pathlib import Path
+
+from commands import require, require_program, run
+
+UNIT = Path("systemd/meseta-agent.service.in").read_text(encoding="utf-8")
+CAPABILITIES = " ".join(re.findall(r"(?m)^CapabilityBoundingSet=(.*)", UNIT)).split()
+BOUNDED = ["setpriv", "--bounding-set=-all" + "".join(f",+{name.removeprefix('CAP_').lower()}" for name in CAPABILITIES)]
+TESTS = {"docs": "Docs.test_containers", "exec": "Isolated", "images": "Images", "ports": "Ports", "cni": "Networks",
+         "port_mapping": "Connectivity"}
+
+
+class Capabilities(unittest.TestCase):
+    def test_they_are_enough_for_the_isolators(self) -> None:
+        require(os.geteuid() == 0, "root")
+        require_program("setpriv", "util-linux")
+        for file, tests in TESTS.items():
+            with self.subTest(file):
+                run(*BOUNDED, sys.executable, f"tests/clients/{file}_test.py", tests)
+
+    def test_the_page_names_each(self) -> None:
+        section = Path("docs/operators/systemd.md").read_text(encoding="utf-8").split("\n## Capabilities of the agent\n")[1]
+        table = "".join(re.findall(r"(?m)^\|.*", section.split("\n## ")[0]))
+        self.assertEqual(set(re.findall(r"CAP_\w+", table)), set(CAPABILITIES))
+
+
+if __name__ == "__main__":
+    if sys.argv[1:]:
+        os.execvp(BOUNDED[0], BOUNDED + sys.argv[1:])
+    unittest.main()

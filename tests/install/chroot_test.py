@@ -1,0 +1,167 @@
+#!/usr/bin/env python3
+"""Installs, uses, upgrades and removes the Debian packages in a clean Debian, which runs systemd.
+
+    tests/install/chroot_test.py BUILD [TEST...]      as root, from the root of the repository
+"""
+
+import re
+import shlex
+import shutil
+import signal
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+from commands import make_packages
+from debian_system import DebianSystem
+from previous_package import make_previous
+
+BUILD = Path(sys.argv[1]).resolve()
+CLONE = "/srv/meseta"
+PACKAGES = f"{CLONE}/build/packages"
+UNITS = "meseta-master meseta-agent meseta-up"
+MARK = "-- next --"
+# The task prints its pid. The client is apart from the packages, as that of the release cannot checkpoint.
+SLEEPER = "exec /srv/client execute --master 127.0.0.1:5050 --name sleeper --user nobody --checkpoint " \
+          "--command 'echo $$; exec sleep 3600' 2> /srv/sleeper.log"
+
+
+def first_steps() -> list[tuple[str, str]]:
+    """The commands of docs/installing.md, each with its output. `...` stands for anything."""
+    page = Path("docs/installing.md").read_text(encoding="utf-8")
+    return [(command, re.sub(r"(?m)^    ", "", output).strip())
+            for command, output in re.findall(r"(?m)^    \$ (.*)\n((?:    (?!\$ ).*\n)*)", page)]
+
+
+class CleanDebian(unittest.TestCase):
+    system: DebianSystem
+    previous: str
+
+    @classmethod
+    def setUpClass(cls) -> None:
+        scratch = Path(cls.enterClassContext(tempfile.TemporaryDirectory(prefix="meseta-")))
+        cls.system = DebianSystem(scratch / "system")
+        packages = make_packages(BUILD, scratch / "packages")
+        cls.system.bootstrap()
+        folder = cls.system.root / PACKAGES[1:]
+        folder.mkdir(parents=True)
+        for file in packages.values():
+            shutil.copy(file, folder)
+        cls.previous = make_previous(packages["meseta"], scratch / "previous", cls.system.root / "srv/previous.deb")
+        # The booted system has no network, so what the packages depend on stays.
+        cls.system.chroot(f"""apt-get install {PACKAGES}/*.deb
+                              meseta version
+                              cp /usr/bin/meseta /srv/client
+                              dpkg --purge meseta-dev meseta-modules meseta
+                              apt-get install sudo logrotate
+                              useradd --create-home newcomer
+                              echo 'newcomer ALL=(ALL) NOPASSWD: ALL' > /etc/sudoers.d/newcomer""")
+        cls.enterClassContext(cls.system.booted())
+
+    def tearDown(self) -> None:
+        self.system.shell("""systemctl stop 'test-*'
+                             dpkg --purge meseta-dev meseta-modules meseta
+                             systemctl reset-failed
+                             rm -rf /var/lib/meseta""")
+
+    def start(self, package: str = f"{PACKAGES}/meseta_*.deb", units: str = UNITS) -> None:
+        self.system.shell(f"dpkg --install {package}; systemctl enable --now {units}")
+        self.system.wait_for("meseta agents | grep -w active")
+
+    def start_sleeper(self) -> str:
+        """Returns the pid of a checkpointed task."""
+        self.system.shell(f"echo {shlex.quote(SLEEPER)} > /srv/sleeper; systemd-run --unit test-sleeper sh /srv/sleeper")
+        self.system.wait_for("meseta logs sleeper | grep '[0-9]'")
+        return self.system.shell("meseta logs sleeper")
+
+    def main_pid(self, name: str) -> str:
+        return self.system.shell(f"systemctl show --value --property=MainPID meseta-{name}")
+
+    def status_of(self, name: str, field: str) -> str:
+        return self.system.shell(f"grep ^{field}: /proc/{self.main_pid(name)}/status").split()[1]
+
+    def test_a_new_user_follows_the_page(self) -> None:
+        steps = first_steps()
+        self.assertGreaterEqual(len(steps), 8)
+        script = f"cd {CLONE}\n" + "".join(f"{command}\necho '{MARK}'\n" for command, _ in steps)
+        printed = self.system.shell(f"runuser -u newcomer -- bash -ec {shlex.quote(script)}").split(MARK)
+        self.assertEqual(len(printed), len(steps) + 1)
+        for (command, expected), output in zip(steps, printed):
+            self.assertRegex(output.strip(), "(?s)^" + re.escape(expected).replace(re.escape("..."), ".*") + "$", command)
+
+    def test_meseta_local_runs_a_task_and_the_packages_start_no_service(self) -> None:
+        self.system.shell(f"dpkg --install {PACKAGES}/*.deb")
+        self.assertFalse(self.system.succeeds(f"systemctl is-active {UNITS} || systemctl is-enabled {UNITS}"))
+        self.system.shell("systemd-run --unit test-local --uid newcomer -p WorkingDirectory='~' meseta local --agents 2")
+        self.system.wait_for("meseta agents | grep -cw active | grep -x 2")
+        self.assertEqual(self.system.shell("runuser -u newcomer -- meseta execute --master 127.0.0.1:5050 --command whoami"), "newcomer")
+
+    def test_only_the_agent_runs_as_root(self) -> None:
+        self.start()
+        for name, user in (("master", "meseta"), ("up", "meseta-up"), ("agent", "root")):
+            self.assertEqual(self.status_of(name, "Uid"), self.system.shell(f"id -u {user}"), name)
+        self.assertEqual(int(self.status_of("master", "CapBnd"), 16), 0)
+        self.assertLessEqual(int(self.status_of("agent", "CapBnd"), 16).bit_count(), 16)
+        self.assertFalse(self.system.succeeds("runuser -u meseta -- test -w /var/lib/meseta"))
+
+    def test_the_scheduler_of_services_takes_a_file_and_continues_after_a_restart(self) -> None:
+        self.start()
+        self.system.wait_for("sudo -u meseta-up meseta ps")
+        self.system.shell("""echo 'services: [{name: idle, command: whoami; exec sleep 3600, resources: "cpus:0.1;mem:32"}]' >/srv/idle.yaml
+                             sudo -u meseta-up meseta up /srv/idle.yaml
+                             systemctl restart meseta-up
+                             sudo -u meseta-up meseta scale idle=2""")
+        self.assertEqual(self.system.shell("meseta tasks --all | grep -o 'TASK_[A-Z]*'").split(), ["TASK_RUNNING"] * 2)
+        self.system.wait_for("sudo -u meseta-up meseta logs idle | grep meseta-up")
+
+    def test_logs_continue_in_new_files_after_a_rotation(self) -> None:
+        self.start()
+        self.system.shell("logrotate --force /etc/logrotate.d/meseta")
+        for name, port in (("master", 5050), ("agent", 5051)):
+            log = f"/var/log/meseta/{name}/meseta-{name}.log"
+            self.system.shell(rf"exec 3<>/dev/tcp/127.0.0.1/{port}; printf 'GET /after HTTP/1.0\r\n\r\n' >&3; head -n 1 <&3")
+            self.system.wait_for(f"grep path=/after {log}")
+            self.assertNotIn("path=/after", self.system.shell(f"test -s {log}.1; cat {log}.1"))
+
+    def test_a_checkpointed_task_runs_on_during_an_upgrade_and_a_restart(self) -> None:
+        print(f"The previous package has {self.previous}.", file=sys.stderr)
+        self.start("/srv/previous.deb", "meseta-master meseta-agent")
+        pid = self.start_sleeper()
+        owners = "find /var/lib/meseta/meseta-agent -name stdout -o -name checkpoint.db | sort | xargs stat -c '%U %n'"
+        ids = "meseta agents --json | grep -o '\"id\": *\"[^\"]*\"'"
+        kept = self.system.shell(f"{owners}; {ids}")
+        self.assertEqual(self.status_of("master", "Uid"), "0")
+        self.system.shell("echo '# Edited.' >> /etc/meseta/up.yaml")
+
+        for change in (f"apt-get install {PACKAGES}/meseta_*.deb", "systemctl restart meseta-agent"):
+            agent = self.main_pid("agent")
+            self.system.shell(change)
+            self.assertNotEqual(self.main_pid("agent"), agent)
+            self.system.wait_for(f"journalctl _PID={self.main_pid('agent')} | grep agent_registered")
+            self.system.wait_for("meseta tasks | grep 'sleeper *TASK_RUNNING'")
+            self.assertEqual(self.system.shell(f"cat /proc/{pid}/comm; meseta logs sleeper"), f"sleep\n{pid}")
+            self.assertEqual(self.system.shell(f"{owners}; {ids}"), kept)
+
+        self.assertEqual(self.status_of("master", "Uid"), self.system.shell("id -u meseta"))
+        self.assertEqual(self.system.shell("tail -n 1 /etc/meseta/up.yaml"), "# Edited.")
+        # The new agent controls the task, and its framework learns how it ends.
+        self.system.shell("meseta kill sleeper")
+        self.system.wait_for(f"test ! -e /proc/{pid} && grep TASK_KILLED /srv/sleeper.log")
+
+    def test_a_removal_ends_all_processes_and_a_purge_leaves_only_the_state(self) -> None:
+        self.start(f"{PACKAGES}/*.deb")
+        pid = self.start_sleeper()
+        self.system.shell("apt-get remove meseta; systemctl stop test-sleeper")
+        self.system.wait_for(f"test ! -e /proc/{pid} && ! grep ^meseta /proc/[0-9]*/comm")
+        self.system.shell("test -e /etc/meseta/master.yaml; apt-get purge meseta")
+        left = self.system.shell("find / -xdev -path /srv -prune -o -name '*meseta*' -print -prune")
+        self.assertEqual(left, "/var/lib/meseta")
+
+
+if __name__ == "__main__":
+    signal.signal(signal.SIGTERM, signal.default_int_handler)
+    try:
+        unittest.main(argv=sys.argv[:1] + sys.argv[2:], verbosity=2)
+    finally:
+        CleanDebian.doClassCleanups()  # unittest omits them after an interrupt.

@@ -1,0 +1,119 @@
+"""A minimal Debian in a folder, which systemd-nspawn boots with a network of its own.
+
+All mounts are made in namespaces that end with their processes, so none is left on this computer.
+"""
+
+import contextlib
+import os
+import platform
+import subprocess
+import time
+from collections.abc import Callable, Iterator
+from pathlib import Path
+
+from commands import require, require_program, run
+
+PATIENCE = 120  # Seconds for one step in the booted system.
+OWN_MOUNTS = ("unshare", "--mount", "--pid", "--fork", "--kill-child", "--mount-proc")
+ENVIRONMENT = ("env", "-i", "PATH=/usr/sbin:/usr/bin", "DEBIAN_FRONTEND=noninteractive")
+SETTINGS = {"etc/apt/apt.conf.d/test": 'APT::Get::Assume-Yes "true";\nAPT::Install-Recommends "false";\nAcquire::Languages "none";\n',
+            "etc/dpkg/dpkg.cfg.d/test": "force-unsafe-io\n",
+            "etc/hostname": "node-1\n"}
+
+
+def wait_until(what: str, holds: Callable[[], object]) -> None:
+    deadline = time.monotonic() + PATIENCE
+    while not holds():
+        assert time.monotonic() < deadline, f"waited in vain until {what}"
+        time.sleep(0.2)
+
+
+def mirror_of(release: str) -> str:
+    """From the configuration of this computer's apt."""
+    sources = run("apt-get", "indextargets", "--no-release-info", "--format", "$(RELEASE) $(REPO_URI)")
+    mirrors = [line.split()[1] for line in sources.splitlines() if line.startswith(f"{release} ")]
+    require(mirrors, f"a source of apt for {release}")
+    return mirrors[0]
+
+
+def proxy_variables() -> list[str]:
+    proxies = {f"{scheme}_proxy": run("apt-config", "dump", "--format", "%v", f"Acquire::{scheme}::Proxy") or os.getenv(f"{scheme}_proxy")
+               for scheme in ("http", "https")}
+    return [f"{name}={value}" for name, value in proxies.items() if value and "://" in value]
+
+
+@contextlib.contextmanager
+def own_cgroups() -> Iterator[list[Path]]:
+    """One below this process's cgroup in each hierarchy that systemd manages."""
+    own = dict(line.split(":", 2)[1:] for line in Path("/proc/self/cgroup").read_text(encoding="utf-8").splitlines())
+    mounts = [Path("/sys/fs/cgroup", name, own.get(key, "/")[1:]) for name, key in (("", ""), ("unified", ""), ("systemd", "name=systemd"))]
+    folders = [mount / f"meseta-system-{os.getpid()}" for mount in mounts if os.access(mount / "cgroup.procs", os.W_OK)]
+    require(folders, "a cgroup hierarchy for systemd")
+    with contextlib.ExitStack() as stack:
+        for folder in folders:
+            folder.mkdir()
+            stack.callback(run, "find", folder, "-depth", "-type", "d", "-delete")
+        yield folders
+
+
+class DebianSystem:
+    def __init__(self, root: Path) -> None:
+        require(os.geteuid() == 0, "root")
+        require_program("debootstrap", "debootstrap")
+        require_program("systemd-nspawn", "systemd-container")
+        require(subprocess.run([*OWN_MOUNTS, "true"], check=False).returncode == 0, "the right to make namespaces")
+        self.root = root
+        self.init = ""  # The pid of its systemd.
+
+    def bootstrap(self) -> None:
+        release = platform.freedesktop_os_release()["VERSION_CODENAME"]
+        run(*OWN_MOUNTS, "env", *proxy_variables(), "debootstrap", "--variant=minbase", release, self.root, mirror_of(release))
+        for path, text in SETTINGS.items():
+            (self.root / path).write_text(text, encoding="utf-8")
+
+    def chroot(self, script: str) -> str:
+        """Runs it in the system before that is booted, with the network of this computer."""
+        return run(*OWN_MOUNTS, "chroot", self.root, *ENVIRONMENT, *proxy_variables(), "sh", "-ec", f"mount -t proc proc /proc\n{script}")
+
+    @contextlib.contextmanager
+    def booted(self) -> Iterator[None]:
+        (self.root / "etc/hosts").write_text("127.0.0.1 localhost node-1\n", encoding="utf-8")
+        with own_cgroups() as cgroups:
+            enter = "".join(f"echo $$ > '{cgroup}/cgroup.procs'; " for cgroup in cgroups)
+            # systemd-nspawn keeps its own files in /run.
+            with subprocess.Popen(["unshare", "--mount", "sh", "-ec", f'{enter}mount -t tmpfs run /run; exec "$@"', "sh", "systemd-nspawn",
+                                   "--quiet", "--boot", f"--directory={self.root}", "--register=no", "--keep-unit", "--private-network",
+                                   "--link-journal=no", "--resolv-conf=off", "--console=pipe"], stdin=subprocess.DEVNULL) as nspawn:
+                try:
+                    wait_until("systemd runs", lambda: self.find_init(nspawn))
+                    yield
+                finally:
+                    nspawn.terminate()  # It shuts the system down.
+                    try:
+                        nspawn.wait(PATIENCE)
+                    except subprocess.TimeoutExpired:
+                        run("kill", "-KILL", self.init or str(nspawn.pid))
+
+    def find_init(self, nspawn: "subprocess.Popen[bytes]") -> bool:
+        assert nspawn.poll() is None, "systemd-nspawn has ended"
+        for child in Path(f"/proc/{nspawn.pid}/task/{nspawn.pid}/children").read_text(encoding="utf-8").split():
+            if Path(f"/proc/{child}/root/run/systemd/private").exists():
+                self.init = child
+        return bool(self.init) and self.succeeds("systemctl is-active multi-user.target")
+
+    def command(self, script: str) -> list[str]:
+        return ["nsenter", "--all", "--target", self.init, *ENVIRONMENT, "timeout", str(PATIENCE), "bash", "-ec", script]
+
+    def shell(self, script: str) -> str:
+        """Runs it as root in the booted system."""
+        return run(*self.command(script)).strip()
+
+    def succeeds(self, script: str) -> bool:
+        return subprocess.run(self.command(script), stdin=subprocess.DEVNULL, capture_output=True, check=False).returncode == 0
+
+    def wait_for(self, script: str) -> None:
+        try:
+            wait_until(f"this succeeds: {script}", lambda: self.succeeds(script))
+        except AssertionError as failure:
+            failure.add_note(self.shell("journalctl --lines=40"))
+            raise

@@ -1,0 +1,120 @@
+#!/usr/bin/env python3
+"""Reads the installed man pages with man, and types into bash and zsh with the installed completion.
+
+    tests/install/manual_test.py BUILD
+"""
+
+import os
+import pty
+import re
+import select
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+from commands import require_program, run
+
+BUILD = Path(sys.argv[1]).resolve()
+PREFIX = Path(unittest.enterModuleContext(tempfile.TemporaryDirectory(prefix="meseta-")))
+PATIENCE = 60  # Seconds.
+
+# What is typed, and what the program then gets.
+COMPLETED = {"repl\t": "replay",
+             "help repl\t": "help replay",
+             "module n\t": "module new",
+             "module new --he\t": "module new --help",
+             "completion z\t": "completion zsh",
+             "run sce\t": "run scene.yaml",
+             "run scene.yaml --backe\t": "run scene.yaml --backend",
+             "run --backend s\t": "run --backend sim",
+             "run --backend=s\t": "run --backend=sim",
+             "run --seed sce\t": "run --seed sce",
+             "nothing --he\t": "nothing --he"}
+WITH_DAEMONS = {"agent --config sce\t": "agent --config scene.yaml",
+                "agent --log-dir s\t": "agent --log-dir store",
+                "agent --no-stri\t": "agent --no-strict",
+                "quota se\t--mast\t": "quota set --master"}
+
+
+def setUpModule() -> None:
+    run("cmake", "--install", BUILD, "--prefix", PREFIX, "--component", "program")
+
+
+def help_of(command: str) -> str:
+    return run(PREFIX / "bin/meseta", "help", *command.split())
+
+
+def subcommands() -> list[str]:
+    first = re.findall(r"(?m)^  ([\w-]+) ", help_of(""))
+    return first + [name for command in first for name in re.findall(rf"(?m)^  ({command} [a-z]+) ", help_of(command))]
+
+
+class ManPages(unittest.TestCase):
+    def page(self, name: str) -> str:
+        """With single blanks between its words. groff must have no warning."""
+        require_program("man", "man-db")
+        shown = subprocess.run(["man", "--warnings=w", "-M", PREFIX / "share/man", name], capture_output=True, text=True, check=False,
+                               env={"PATH": os.environ["PATH"], "LC_ALL": "C.UTF-8", "MANWIDTH": "80"})
+        self.assertEqual((shown.returncode, shown.stderr), (0, ""), name)
+        return " ".join(shown.stdout.split())
+
+    def test_each_has_all_that_the_help_says(self) -> None:
+        for command in subcommands():
+            page = self.page("meseta-" + command.replace(" ", "-"))
+            # Without the headings and the list of further subcommands, which have another form.
+            text = re.sub(r"(?m)^Usage: |^Subcommands:\n(  .*\n)*|^\w[\w ,]*:$", "", help_of(command))
+            for line in text.splitlines():
+                self.assertIn(" ".join(line.split()), page, command)
+
+    def test_the_first_leads_to_all_others(self) -> None:
+        for command in subcommands():
+            above = ["meseta", *command.split()[:-1]]
+            if len(above) > 1 or command in ("run", "version"):
+                self.assertIn(f"meseta-{command.replace(' ', '-')}(1)", self.page("-".join(above)))
+
+
+class Completion(unittest.TestCase):
+    def check(self, shell: list[str], setup: str) -> None:
+        folder = Path(self.enterContext(tempfile.TemporaryDirectory(prefix="meseta-")))
+        (folder / "scene.yaml").touch()
+        (folder / "store").mkdir()
+        terminal, inside = pty.openpty()
+        process = subprocess.Popen(["setsid", "--ctty", *shell], stdin=inside, stdout=inside, stderr=inside, cwd=folder,
+                                   env={"PATH": os.environ["PATH"], "HOME": str(folder), "TERM": "dumb", "PS1": "ready> "})
+        os.close(inside)
+        self.addCleanup(os.close, terminal)
+        self.addCleanup(process.wait)
+        self.addCleanup(process.kill)
+
+        def enter(line: str) -> str:
+            os.write(terminal, f"{line}\n".encode())
+            shown = ""
+            while not (found := re.search(r"(?s)got<([^%]*?)>.*ready> ", shown)):
+                self.assertTrue(select.select([terminal], [], [], PATIENCE)[0], shown)
+                shown += os.read(terminal, 4096).decode()
+            self.assertNotRegex(shown, "_meseta|_arguments|bash:|zsh:")
+            return found[1]
+
+        (folder / ".setup").write_text(f"{setup}\nmeseta() {{ printf 'got<%s>\\n' \"$*\"; }}\n", encoding="utf-8")
+        enter("source ./.setup; meseta")
+        for typed, expected in (COMPLETED | (WITH_DAEMONS if "agent" in subcommands() else {})).items():
+            self.assertEqual(enter(f"meseta {typed}").rstrip("/="), expected)
+        for command in subcommands():
+            self.assertEqual(enter(f"meseta {command} --hel\t"), f"{command} --help")
+
+    def test_bash(self) -> None:
+        self.check(["bash", "--norc", "-i"], f"source {PREFIX}/share/bash-completion/completions/meseta")
+
+    def test_zsh(self) -> None:
+        require_program("zsh", "zsh")
+        self.check(["zsh", "-f", "-i"], f"fpath+={PREFIX}/share/zsh/site-functions; autoload compinit; compinit -u -D")
+
+    def test_another_shell_is_refused(self) -> None:
+        refused = subprocess.run([PREFIX / "bin/meseta", "completion", "fish"], capture_output=True, text=True, check=False)
+        self.assertEqual((refused.returncode, refused.stderr), (2, "meseta: completion: 'fish': expected bash or zsh\n"))
+
+
+if __name__ == "__main__":
+    unittest.main(argv=sys.argv[:1])
