@@ -7,7 +7,7 @@ endforeach()
 
 # Not in bin, where they would collide with the packages of Mesos.
 file(RELATIVE_PATH target "${prefix}/lib/meseta/mesos" "${meseta_program}")
-foreach(name mesos-master mesos-agent mesos-slave)
+foreach(name mesos-master mesos-agent mesos-slave mesos-init-wrapper)
   file(CREATE_LINK "${target}" "${scratch}/${name}" SYMBOLIC)
   file(INSTALL DESTINATION "${prefix}/lib/meseta/mesos" TYPE FILE FILES "${scratch}/${name}")
 endforeach()

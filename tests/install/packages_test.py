@@ -88,7 +88,7 @@ class Packages(unittest.TestCase):
         self.assertEqual({(root / file).read_text(encoding="utf-8") for file in SETTINGS}, {"# Edited.\n"})
 
     def test_the_names_of_mesos_lead_to_the_program(self) -> None:
-        for name in ("mesos-master", "mesos-agent", "mesos-slave"):
+        for name in ("mesos-master", "mesos-agent", "mesos-slave", "mesos-init-wrapper"):
             self.assertEqual((self.unpacked / "usr/lib/meseta/mesos" / name).resolve(), self.unpacked / "usr/bin/meseta")
 
     def test_lintian_reports_no_error(self) -> None:
