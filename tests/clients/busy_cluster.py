@@ -48,13 +48,13 @@ class BusyCluster:
     It holds the offers of all the rest.
     """
 
-    def __init__(self, test: unittest.TestCase, *master_flags: str) -> None:
+    def __init__(self, test: unittest.TestCase, *master_flags: str, agent_flags: tuple[str, ...] = ()) -> None:
         flags = ("--standby", "--cluster", "busy", "--domain", "eu/a", *master_flags)
         self.master = started(test, Daemon("master", *flags))
         self.standby = started(test, Daemon("master", *flags, beside=self.master))
         self.agent = started(test, Daemon(
             "agent", "--master", f"127.0.0.1:{self.master.port}", "--domain", "eu/a", "--attributes", "rack:a1",
-            "--executor-registration-timeout", "10mins",
+            "--executor-registration-timeout", "10mins", *agent_flags,
             "--resources", "cpus:4;mem:1024;disk:1024;disk(db):100;ports:[31000-31009];colors:{red,blue}"))
         run_task(self.master, "earlier")
         self.operate("UPDATE_QUOTA", quota_configs=[

@@ -6,8 +6,11 @@ It is not part of Meseta. MESOS_WEBUI_DIR names a copy, such as src/webui of Mes
 
 import json
 import os
+import re
 import unittest
+from pathlib import Path
 from typing import Any
+from urllib.parse import parse_qs, urlsplit
 
 import browser
 from browser import BrowserCase
@@ -45,13 +48,67 @@ class Requests(unittest.TestCase):
 class Copy(BrowserCase):
     single_host = False  # It asks the agents.
 
-    def test_its_pages_show_the_cluster(self) -> None:
-        cluster = BusyCluster(self, "--webui_dir", COPY)
-        self.driver.get(f"http://127.0.0.1:{cluster.master.port}/")
-        for view, text in (("", "hosted"), ("frameworks", "alice"), ("roles", "eng"), ("agents", cluster.agent_id["value"][-2:])):
-            self.go(view)
-            self.shows("[ng-view]", text)
-            self.screenshot(f"mesos-{view or 'home'}")
+    def setUp(self) -> None:
+        super().setUp()
+        self.cluster = BusyCluster(self, "--webui_dir", COPY, agent_flags=("--hostname", "127.0.0.1"))
+        self.driver.get(f"http://127.0.0.1:{self.cluster.master.port}/")
+        self.sees("home", "Cluster: busy", "web web eng RUNNING healthy", "done done eng FINISHED", "Running 1", "Total 4 0 1.0 GB 1.1 GB")
+
+    def words(self) -> str:
+        """What the reader sees, with single spaces."""
+        return " ".join(self.script("return document.body.innerText").lower().split())
+
+    def sees(self, name: str, *parts: str) -> None:
+        self.until(lambda: [part for part in parts if part.lower() not in self.words()], [])
+        self.screenshot(f"mesos-{name}")
+
+    def follow(self, label: str) -> None:
+        self.driver.find_element("link text", label).click()
+
+    def test_the_views_of_the_master(self) -> None:
+        self.go("frameworks")
+        self.sees("frameworks", "eng alice 2")
+        self.go(f"frameworks/{self.cluster.framework_id}")
+        self.sees("framework", "Principal: alice", "hosted hosted eng STAGING", "broken broken eng FAILED")
+        self.go("roles")
+        self.sees("roles", "db - - - - - - - 100 MB", "8 - - -")
+        self.go("offers")
+        self.sees("offers", "Outstanding Offers", "eng web", "127.0.0.1")
+        self.cluster.operate("UPDATE_MAINTENANCE_SCHEDULE", schedule={"windows": [{
+            "machine_ids": [{"hostname": "rack-7"}], "unavailability": {"start": {"nanoseconds": 1}, "duration": {"nanoseconds": 1}}}]})
+        self.go("maintenance")
+        self.sees("maintenance", "years ago rack-7")
+        self.go("agents")
+        self.sees("agents", "127.0.0.1 Active")
+
+    def test_the_views_of_an_agent(self) -> None:
+        agent = f"agents/{self.cluster.agent_id['value']}"
+        self.go(agent)
+        self.sees("agent", "Agent: 127.0.0.1", "Master: 127.0.0.1", "Running 1", "db 0 / 0 0 / 0 0 B / 0 B 0 B / 100 MB")
+        self.go(f"{agent}/frameworks/{self.cluster.framework_id}")
+        self.sees("agent-framework", "Roles: eng", "Completed Executors", "Sandbox")
+        self.follow("web")
+        self.sees("executor", "Executor Role: eng", "web web eng TASK_RUNNING healthy 0.5 0 32 MB")
+        self.until(lambda: bool(re.search(r"cpus [\d.]+ [\d.]+ gpus n/a 0 mem [\d.]+ [km]b \d+ mb", self.words())), True)
+
+    def test_the_sandbox_and_a_growing_log(self) -> None:
+        self.expected_errors = ["/favicon.ico"]  # The window of the log names no icon.
+        self.driver.find_element("css selector", "a[href$='/tasks/web/browse']").click()
+        self.sees("sandbox", "stdout Download", "stderr Download")
+        link = urlsplit(self.driver.find_element("css selector", "a[href*=download][href$=stdout]").get_attribute("href"))
+        self.assertEqual(get(self.cluster.agent, f"{link.path}?{link.query}").body, b"42\n")
+        first = self.driver.current_window_handle
+        self.follow("stdout")
+        self.until(lambda: len(self.driver.window_handles), 2)
+        self.driver.switch_to.window(next(window for window in self.driver.window_handles if window != first))
+        try:
+            self.shows("#data", "42")
+            with Path(parse_qs(link.query)["path"][0]).open("a") as log:
+                log.write("<b>more</b>\n")
+            self.sees("log", "42 <b>more</b>")
+        finally:
+            self.driver.close()
+            self.driver.switch_to.window(first)
 
 
 if __name__ == "__main__":
