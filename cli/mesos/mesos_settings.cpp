@@ -105,7 +105,6 @@ Result<void> run_defaults(const std::string& file) {
 Result<std::string> output_of_script(const std::string& script, const std::string& argument) {
   const std::string command =
       "exec bash -c " + shell_word(script) + " bash " + shell_word(argument) + " </dev/null";
-  // NOLINTNEXTLINE(cert-env33-c): the script is the operator's configuration.
   std::FILE* const pipe = popen(command.c_str(), "re");
   if (pipe == nullptr) return refuse("cannot run bash");
   std::string printed(kScriptOutputMax + 1, '\0');

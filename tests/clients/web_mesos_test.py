@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """The web interface of Apache Mesos with --webui-dir.
 
-It is not part of Meseta. MESOS_WEBUI_DIR names a copy, such as src/webui of Mesos 1.11. Without one, only its requests are tested.
+It is not part of Meseta. WEBUI_OF_MESOS names a copy, such as src/webui of Mesos 1.11. Without one, only its requests are tested.
 """
 
 import json
@@ -17,7 +17,7 @@ from browser import BrowserCase
 from busy_cluster import BusyCluster, get
 from cluster import Daemon
 
-COPY = os.environ.get("MESOS_WEBUI_DIR", "")
+COPY = os.environ.get("WEBUI_OF_MESOS", "")
 CALLBACK = "angular.callbacks._1a"
 
 
@@ -44,7 +44,7 @@ class Requests(unittest.TestCase):
         self.assertEqual(self.script(cluster.agent, f"/files/read?path={folder}/stdout&offset=0&length=2")["data"], "42")
 
 
-@unittest.skipUnless(COPY, "needs the web interface of Mesos in the folder MESOS_WEBUI_DIR")
+@unittest.skipUnless(COPY, "needs the web interface of Mesos in the folder WEBUI_OF_MESOS")
 class Copy(BrowserCase):
     single_host = False  # It asks the agents.
 
