@@ -1,4 +1,4 @@
-// The guards of authorizers and authenticators. If a module fails, nobody gets in by it.
+// The guards of authorizers and authenticators. A module that fails admits no client.
 #include <algorithm>
 #include <utility>
 

@@ -10,7 +10,7 @@
 
 namespace meseta {
 
-// Told of a call that failed and whose failure nobody else sees. Any thread may call it.
+// Reports a failed call that no status or answer shows. Any thread may call it.
 using ModuleFailed = std::function<void(const std::string& module, const std::string& why)>;
 
 template <class Interface>

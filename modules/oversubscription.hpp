@@ -37,7 +37,7 @@ class ResourceEstimator {
   ResourceEstimator& operator=(const ResourceEstimator&) = delete;
   virtual ~ResourceEstimator() = default;
 
-  // The amounts to lend, including those that revocable tasks have already. No `gpus`, and only
+  // The amounts to lend, including what revocable tasks use already. No `gpus`, and only
   // scalars that the agent has. After a refusal the agent lends no more than is in use.
   [[nodiscard]] virtual Result<Quantities> estimate(const AgentLoad& load) = 0;
 };

@@ -70,7 +70,7 @@ std::string value_of(const Flag& flag, std::string value) {
   if (value.ends_with('\r')) value.pop_back();
   value = unquoted(std::move(value));
   if (!flag.value.empty() && flag.value != kBool) return value;
-  return value == "1" ? "true" : value == "0" ? "false" : value;
+  return bool_text(value);
 }
 
 Result<void> add_variables(const CommandLine& line, Flags& flags) {

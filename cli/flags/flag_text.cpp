@@ -1,5 +1,7 @@
 #include "cli/flags/flag_text.hpp"
 
+#include <algorithm>
+#include <filesystem>
 #include <string_view>
 
 #include "scenarios/file.hpp"
@@ -20,6 +22,24 @@ std::string unquoted(std::string text) {
   if (text.size() < 2 || (text.front() != '"' && text.front() != '\'')) return text;
   if (text.find(text.front(), 1) != text.size() - 1) return text;
   return text.substr(1, text.size() - 2);
+}
+
+std::string bool_text(const std::string& text) {
+  return text == "1" ? "true" : text == "0" ? "false" : text;
+}
+
+Result<std::vector<std::string>> setting_files(const std::string& folder) {
+  std::vector<std::string> files;
+  std::error_code error;
+  for (std::filesystem::directory_iterator entry(folder, error), end; !error && entry != end;
+       entry.increment(error)) {
+    std::error_code unknown;
+    const bool hidden = entry->path().filename().string().starts_with('.');
+    if (!hidden && !entry->is_directory(unknown)) files.push_back(entry->path().string());
+  }
+  if (error) return refuse(error.message());
+  std::sort(files.begin(), files.end());
+  return files;
 }
 
 }  // namespace meseta::cli

@@ -6,6 +6,7 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
 #include "engine/base/result.hpp"
 
@@ -16,5 +17,12 @@ namespace meseta::cli {
 
 // The text without quotes around it. Unchanged if there are others between them.
 [[nodiscard]] std::string unquoted(std::string text);
+
+// `true` for `1` and `false` for `0`, as Mesos reads them. Other texts are unchanged.
+[[nodiscard]] std::string bool_text(const std::string& text);
+
+// The paths in a folder of settings, sorted, without hidden files and without folders. An error
+// has only the reason.
+[[nodiscard]] Result<std::vector<std::string>> setting_files(const std::string& folder);
 
 }  // namespace meseta::cli

@@ -29,7 +29,7 @@ struct MesosFlag {
 };
 
 [[nodiscard]] std::span<const MesosFlag> common_mesos_flags();
-// Those that the other daemon does not have.
+// The flags that only this daemon has.
 [[nodiscard]] std::span<const MesosFlag> own_mesos_flags(MesosDaemon daemon);
 
 // By its name in any release, with `-` or `_`. Null: the daemon has no such flag.

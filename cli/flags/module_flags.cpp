@@ -1,9 +1,8 @@
 #include "cli/flags/module_flags.hpp"
 
-#include <algorithm>
-#include <filesystem>
 #include <utility>
 
+#include "cli/flags/flag_text.hpp"
 #include "cli/flags/json_flag.hpp"
 #include "loader/modules.hpp"
 
@@ -13,22 +12,13 @@ namespace {
 
 std::vector<std::string> loaded_by;
 
-// Hidden files and folders are left out.
 Result<std::vector<std::string>> manifests_in(const std::string& folder) {
-  std::vector<std::string> files;
-  std::error_code error;
-  for (std::filesystem::directory_iterator entry(folder, error), end; !error && entry != end;
-       entry.increment(error)) {
-    std::error_code unknown;
-    if (entry->path().filename().string().starts_with('.') || entry->is_directory(unknown))
-      continue;
-    files.push_back("file://" + entry->path().string());
-  }
-  if (error) {
-    return refuse(quoted_value("--modules-dir", folder) + ": " + error.message() +
+  auto files = setting_files(folder);
+  if (!files) {
+    return refuse(quoted_value("--modules-dir", folder) + ": " + files.error().message +
                   "; expected a folder of JSON files");
   }
-  std::sort(files.begin(), files.end());
+  for (std::string& file : *files) file.insert(0, "file://");
   return files;
 }
 

@@ -30,20 +30,12 @@ MesosSetting without_value(const std::string& word, std::string place) {
   return {word.substr(denied ? 3 : 0), denied ? "false" : "true", std::move(place)};
 }
 
-// The files of a folder in the order of their names, without hidden ones. None if it is missing.
-Result<std::vector<fs::path>> files_in(const fs::path& folder) {
-  std::vector<fs::path> files;
+// A missing folder has no files.
+Result<std::vector<std::string>> files_in(const fs::path& folder) {
   std::error_code error;
-  if (!fs::is_directory(folder, error)) return files;
-  for (fs::directory_iterator entry(folder, error), end; !error && entry != end;
-       entry.increment(error)) {
-    std::error_code unknown;
-    const bool hidden = entry->path().filename().string().starts_with('.');
-    if (!hidden && entry->is_regular_file(unknown)) files.push_back(entry->path());
-  }
-  if (error) return refuse(folder.string() + ": " + error.message());
-  std::sort(files.begin(), files.end());
-  return files;
+  if (!fs::is_directory(folder, error)) return {};
+  auto files = setting_files(folder);
+  return files ? files : refuse(folder.string() + ": " + files.error().message);
 }
 
 Result<std::string> text_in(const fs::path& file) {
@@ -58,7 +50,7 @@ Result<void> read_entries(const fs::path& folder, MesosSettings& to) {
   const auto files = files_in(folder);
   if (!files) return tl::unexpected(files.error());
   std::string entries;
-  for (const fs::path& file : *files) {
+  for (const fs::path file : *files) {
     const auto text = text_in(file);
     if (!text) return tl::unexpected(text.error());
     if (text->empty()) continue;
@@ -71,7 +63,7 @@ Result<void> read_entries(const fs::path& folder, MesosSettings& to) {
 Result<void> read_flag_folder(const fs::path& folder, MesosSettings& to) {
   const auto files = files_in(folder);
   if (!files) return tl::unexpected(files.error());
-  for (const fs::path& file : *files) {
+  for (const fs::path file : *files) {
     const std::string name = file.filename();
     if (name.starts_with('?')) {
       to.push_back(without_value(name.substr(1), file));

@@ -72,12 +72,8 @@ Result<MesosSetting> converted(const MesosFlag& flag, MesosSetting setting) {
   return setting;
 }
 
-std::string as_bool(const std::string& value) {
-  return value == "1" ? "true" : value == "0" ? "false" : value;
-}
-
 bool is_usual(const MesosFlag& flag, const std::string& value) {
-  return !flag.usual.empty() && (value == flag.usual || as_bool(value) == flag.usual);
+  return !flag.usual.empty() && (value == flag.usual || bool_text(value) == flag.usual);
 }
 
 class Translator {
@@ -137,7 +133,7 @@ class Translator {
     }
     const bool is_bool = flag->value.empty() || flag->value == kBool;
     setting.name = flag->name;
-    if (is_bool) setting.value = as_bool(setting.value);
+    if (is_bool) setting.value = bool_text(setting.value);
     const auto other =
         std::find_if(made_.flags.begin(), made_.flags.end(),
                      [&](const MesosSetting& one) { return one.name == flag->name; });

@@ -15,7 +15,7 @@ from cluster import MESETA, Daemon
 DEBIAN_PYTHON = "/usr/bin/python3"
 SCREENSHOTS = Path(MESETA).parent / "screenshots"
 DESKTOP, PHONE = (1360, 900), (390, 844)
-# Makes the page's own requests visible, also those that a policy stops.
+# Makes the page's own requests visible, also the requests that a policy stops.
 WATCH = """
 window.fetched = [];
 const fetchBefore = window.fetch;

@@ -133,9 +133,9 @@ struct ContainerPlan {
   std::string disk_folder;          // The sandbox, on the host; empty: no limit.
   std::uint64_t disk_max = 0;       // Bytes.
 
-  std::vector<std::string> modules;    // Names of those that have prepared the container,
-  std::string module_sandbox;          // the sandbox that they were shown,
-  std::vector<std::string> variables;  // and their `NAME=value`, which are not stored.
+  std::vector<std::string> modules;    // The modules that have prepared the container.
+  std::string module_sandbox;          // The sandbox, as these modules know it.
+  std::vector<std::string> variables;  // The modules add these `NAME=value`. Not stored.
 
   friend bool operator==(const ContainerPlan&, const ContainerPlan&) = default;
 };

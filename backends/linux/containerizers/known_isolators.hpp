@@ -1,4 +1,4 @@
-// The known isolators are those that --isolation can name: the built-in ones, and modules.
+// A known isolator is a name for --isolation: a built-in isolator, or a module.
 #pragma once
 
 #include <cstddef>
