@@ -5,6 +5,8 @@ find_package(Boost 1.81 REQUIRED COMPONENTS program_options)
 file(GLOB daemons CONFIGURE_DEPENDS cluster/*.cpp cluster/*.hpp services/*.cpp services/*.hpp daemons/*.cpp daemons/*.hpp mesos/*
      flags/*_options.cpp flags/option_flags.* flags/security_flags.* run/real_run.* terminal/temporary_folder.*)
 list(TRANSFORM daemons REPLACE "^.*/([^/]+)[.][^.]+$" "\\1")
+# Boost.Math takes long to compile.
+set_source_files_properties("${CMAKE_CURRENT_SOURCE_DIR}/trials/confidence.cpp" PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 meseta_library(cli EXCEPT memory ${daemons} DEPS backends_sim scenarios Boost::program_options)
 meseta_embed(cli module_templates "${PROJECT_SOURCE_DIR}/modules/templates")
 

@@ -9,6 +9,7 @@
 #include "engine/resources/text_cursor.hpp"
 #include "scenarios/builders.hpp"
 #include "scenarios/known_names.hpp"
+#include "workload/trace/task_list.hpp"
 
 namespace meseta {
 
@@ -25,6 +26,8 @@ class TraceLoader {
     loaded_.endless = from_.end() == scenario::Trace::NEVER;
     if (from_.format() == scenario::Trace::OPENB) {
       load_openb();
+    } else if (from_.format() == scenario::Trace::TASKS) {
+      load_tasks();
     } else {
       load_swf();
     }
@@ -67,6 +70,14 @@ class TraceLoader {
     const SwfProcessor processor{.cpus_milli = from_.cpus_per_processor(),
                                  .mem_mib = from_.mem_per_processor()};
     for (const SwfJob& job : loaded_.swf) add(job_of(job, processor));
+  }
+
+  void load_tasks() {
+    TaskList list = parsed(from_.jobs(), "jobs", read_task_list);
+    loaded_.frameworks = std::move(list.frameworks);
+    for (TraceJob& job : list.jobs) add(std::move(job));
+    for (const TraceJob& job : loaded_.spec.jobs)
+      loaded_.endless = loaded_.endless || !job.duration;
   }
 
   void drop_jobs_without_run_time() {
@@ -243,6 +254,11 @@ TraceLoad build_trace_load(const scenario::TracePart& from, const std::vector<Lo
   }
   made.trace = static_cast<std::uint32_t>(found - traces.begin());
   for (std::uint32_t i = 0; i < found->spec.jobs.size(); ++i) made.jobs.push_back(i);
+  if (!found->frameworks.empty() && !from.select().framework().empty()) {
+    std::erase_if(made.jobs,
+                  [&](auto job) { return found->frameworks[job] != from.select().framework(); });
+    return made;
+  }
   for (const Criterion& criterion : criteria_of(from.select())) {
     keep(made.jobs, *found, criterion, from.select(), building);
   }

@@ -36,10 +36,11 @@ struct Building {
 struct LoadedTrace {
   TraceSpec spec;
   std::vector<TraceNode> nodes;
-  std::vector<OpenbPod> pods;     // Rows of an openb trace, else empty.
-  std::vector<SwfJob> swf;        // Rows of an SWF trace, else empty.
-  bool endless = false;           // Its jobs never end.
-  const scenario::Trace* source;  // For error messages.
+  std::vector<OpenbPod> pods;           // Rows of an openb trace, else empty.
+  std::vector<SwfJob> swf;              // Rows of an SWF trace, else empty.
+  std::vector<std::string> frameworks;  // Of the jobs of a task list, else empty.
+  bool endless = false;                 // Its jobs never end.
+  const scenario::Trace* source;        // For error messages.
 };
 
 [[nodiscard]] Distribution build_distribution(const scenario::Distribution& from,

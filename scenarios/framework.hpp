@@ -16,6 +16,19 @@
 
 namespace meseta {
 
+// A setting of a custom policy.
+struct PolicyParameter {
+  std::string name;
+  std::string value;
+
+  friend bool operator==(const PolicyParameter&, const PolicyParameter&) = default;
+  template <class Self, class V>
+  static void visit_fields(Self& self, V&& v) {
+    v("name", self.name);
+    v("value", self.value);
+  }
+};
+
 struct FrameworkSpec {
   // How a framework chooses among the agents that it is offered.
   enum class Placement : std::uint8_t {
@@ -57,6 +70,7 @@ struct FrameworkSpec {
   // With kServices: the first change brings up the file, and the others follow in time.
   std::vector<services::Change> changes;
   bool on_demand = false;  // It asks for what its tasks need, instead of getting all offers.
+  std::vector<PolicyParameter> parameters;  // Of `policy`, sorted by name.
 
   [[nodiscard]] bool runs_services() const { return policy == kServices; }
 
@@ -86,6 +100,7 @@ struct FrameworkSpec {
     v("policy", self.policy);
     if (self.runs_services()) v("changes", self.changes);  // So other histories stay as they are.
     visit_since(9, v, "on_demand", self.on_demand);
+    visit_since(10, v, "parameters", self.parameters);
   }
 };
 

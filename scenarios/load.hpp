@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "engine/base/time.hpp"
+#include "engine/event/fields.hpp"
 #include "workload/arrivals.hpp"
 #include "workload/distribution.hpp"
 
@@ -74,14 +75,23 @@ struct BatchLoad {
 
 // Submits jobs of a trace at their recorded times.
 struct TraceLoad {
+  // How the tasks of a job start.
+  enum class Start : std::uint8_t {
+    Apart,  // Each as soon as it finds room.
+    Fcfs,   // All together, and no job before an earlier one.
+    Easy,   // All together. A job can pass the first one if that does not delay it.
+  };
+
   std::uint32_t trace = 0;          // Index in Scenario::traces.
   std::vector<std::uint32_t> jobs;  // Indices of its jobs, increasing.
+  Start start = Start::Apart;
 
   friend bool operator==(const TraceLoad&, const TraceLoad&) = default;
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     v("trace", self.trace);
     v("jobs", self.jobs);
+    visit_since(10, v, "start", self.start);
   }
 };
 

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "engine/base/time.hpp"
+#include "engine/event/fields.hpp"
 #include "workload/distribution.hpp"
 
 namespace meseta {
@@ -48,10 +49,28 @@ struct CostSpec {
     }
   };
 
+  // What a message costs a master besides, from a profile.
+  struct OfMaster {
+    std::string type;
+    Duration base;
+    Duration per_item;         // For each task, offer or the like that the message names.
+    Duration per_1000_agents;  // Of the cluster.
+
+    friend bool operator==(const OfMaster&, const OfMaster&) = default;
+    template <class Self, class V>
+    static void visit_fields(Self& self, V&& v) {
+      v("type", self.type);
+      v("base", self.base);
+      v("per_item", self.per_item);
+      v("per_1000_agents", self.per_1000_agents);
+    }
+  };
+
   Duration receive;
   std::vector<PerType> handle;  // Types with a cost, sorted.
   std::uint32_t inbox_max = 1'000'000;
   std::uint32_t inbox_per_session_max = 1'000'000;
+  std::vector<OfMaster> master;  // Sorted by type.
 
   friend bool operator==(const CostSpec&, const CostSpec&) = default;
   template <class Self, class V>
@@ -60,6 +79,7 @@ struct CostSpec {
     v("handle", self.handle);
     v("inbox_max", self.inbox_max);
     v("inbox_per_session_max", self.inbox_per_session_max);
+    visit_since(10, v, "master", self.master);
   }
 };
 

@@ -21,14 +21,27 @@
 namespace meseta {
 
 struct TraceSpec {
+  // What a run makes of the recorded jobs.
+  enum class Use : std::uint8_t {
+    Recorded,
+    Shuffled,  // The same jobs, which trade their times of submission.
+    Model,     // New jobs, drawn from a model of the recorded ones.
+  };
+
   std::string name;
   std::vector<TraceJob> jobs;  // Ordered by time of submission, then as in the file.
+  Use use = Use::Recorded;
+  std::optional<std::int64_t> scale_milli;  // Factor of the number of jobs. Without: 1.
+  std::optional<Duration> length;           // Of the arrivals of a model. Without: as recorded.
 
   friend bool operator==(const TraceSpec&, const TraceSpec&) = default;
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     v("name", self.name);
     v("jobs", self.jobs);
+    visit_since(10, v, "use", self.use);
+    visit_since(10, v, "scale_milli", self.scale_milli);
+    visit_since(10, v, "length", self.length);
   }
 };
 

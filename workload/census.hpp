@@ -53,6 +53,9 @@ class Census {
     std::uint32_t demand = 0;  // Index in Runner::demands().
   };
 
+  // What a framework does with a task that no master has seen yet.
+  enum class Wish : std::uint8_t { Submitted, Withdrawn };
+
   explicit Census(std::uint32_t frameworks)
       : of_(frameworks), busy_of_(frameworks), stuck_of_(frameworks), removed_of_(frameworks) {}
   Census(const Census&) = delete;
@@ -71,6 +74,12 @@ class Census {
   }
   void ended(std::uint32_t framework, TaskState state);
   void waited(const Wait& wait) { on_wait(wait); }
+  // Whether the census wants wished(). Names cost time, so frameworks ask first.
+  [[nodiscard]] bool follows_tasks() const { return follows_tasks_; }
+  // In addition to submitted() and withdrawn(). `task` is the name that its launch will have.
+  void wished(std::uint32_t framework, const Text& task, Wish wish) {
+    on_wish(framework, task, wish);
+  }
   // Says whether the framework has, or will have, tasks that can still run.
   void busy(std::uint32_t framework, bool is);
   // Says whether a busy framework has only waiting tasks, and nothing but an offer changes that.
@@ -89,6 +98,9 @@ class Census {
   // In the order of the removals, each framework once.
   [[nodiscard]] const std::vector<Removal>& removals() const { return removals_; }
 
+ protected:
+  void follow_tasks() { follows_tasks_ = true; }
+
  private:
   // `waited`: from submission to launch. `latency`: from submission until the framework handled
   // RUNNING.
@@ -97,6 +109,7 @@ class Census {
   virtual void on_start(std::uint32_t /*framework*/, Duration /*latency*/) {}
   virtual void on_never_start(std::uint32_t /*framework*/, Duration /*latency*/) {}
   virtual void on_wait(const Wait& /*wait*/) {}
+  virtual void on_wish(std::uint32_t /*framework*/, const Text& /*task*/, Wish /*wish*/) {}
 
   template <class Change>
   void change(std::uint32_t framework, Change change) {
@@ -111,6 +124,7 @@ class Census {
   std::vector<bool> removed_of_;
   std::uint32_t busy_ = 0;   // Number of frameworks.
   std::uint32_t stuck_ = 0;  // Number of frameworks, all of them busy.
+  bool follows_tasks_ = false;
   std::vector<Removal> removals_;
   Lookup<FrameworkId, std::uint32_t> framework_of_;
 };

@@ -23,6 +23,9 @@ void Runner::submit(std::uint32_t task, std::uint32_t demand) {
   (first ? queue.first : tasks_[queue.last].next) = task;
   queue.last = task;
   census_.submitted(options_.framework);
+  if (census_.follows_tasks()) {
+    census_.wished(options_.framework, load_->name(task, fresh.attempt), Census::Wish::Submitted);
+  }
   if (queue.hopeless) return;
   ++waiting_;
   if (requests_) requests_->submitted(demand);
@@ -40,6 +43,10 @@ void Runner::withdraw(std::uint32_t task) {
   unlink(task);
   tasks_[task].phase = Phase::Over;
   census_.withdrawn(options_.framework, now_ - tasks_[task].since);
+  if (census_.follows_tasks()) {
+    census_.wished(options_.framework, load_->name(task, tasks_[task].attempt),
+                   Census::Wish::Withdrawn);
+  }
 }
 
 void Runner::unlink(std::uint32_t task) {

@@ -22,6 +22,8 @@ Demand demand_of(const TraceJob& job) {
   if (job.cpus_milli > 0) demand.resources.add(Resource::of(KnownName::Cpus, {job.cpus_milli}));
   if (job.mem_mib > 0)
     demand.resources.add(Resource::of(KnownName::Mem, Quantity::whole(job.mem_mib)));
+  if (job.disk_mib > 0)
+    demand.resources.add(Resource::of(KnownName::Disk, Quantity::whole(job.disk_mib)));
   for (const std::string& model : job.models) demand.models.emplace_back(model);
   std::sort(demand.models.begin(), demand.models.end());
   return demand;
@@ -32,7 +34,7 @@ Demand demand_of(const TraceJob& job) {
 TraceReplay::TraceReplay(std::span<const TraceJob> jobs, std::vector<std::uint32_t> which)
     : jobs_(jobs), which_(std::move(which)) {
   const auto key = [](const TraceJob& of) {
-    return std::tie(of.cpus_milli, of.mem_mib, of.cards, of.card_milli, of.models);
+    return std::tie(of.cpus_milli, of.mem_mib, of.disk_mib, of.cards, of.card_milli, of.models);
   };
   std::map<decltype(key(jobs[0])), std::uint32_t> known;
   for (std::uint32_t i = 0; i < which_.size(); ++i) {

@@ -1,11 +1,12 @@
 #include "cli/check/plan.hpp"
 
 #include <algorithm>
-#include <thread>
 #include <utility>
 
 #include "cli/flags/exit_status.hpp"
 #include "cli/terminal/output_file.hpp"
+#include "cli/trials/in_parallel.hpp"
+#include "cli/trials/seeds.hpp"
 #include "loader/modules.hpp"
 #include "report/closest.hpp"
 #include "scenarios/fault_kinds.hpp"
@@ -17,8 +18,6 @@ namespace meseta::cli {
 namespace {
 
 constexpr std::uint64_t kSeeds = 100;  // If neither --seeds nor --for is given.
-constexpr std::uint64_t kSeedMax = UINT64_MAX - 1;
-constexpr std::uint32_t kJobsMax = 1024;
 
 Result<void> read_seeds(const Flags& flags, Campaign::Options& campaign) {
   if (const auto text = flags.get("for")) {
@@ -31,18 +30,10 @@ Result<void> read_seeds(const Flags& flags, Campaign::Options& campaign) {
   }
   const auto text = flags.get("seeds");
   if (!text) return {};
-  const std::size_t dots = text->find("..");
-  const auto first = parse_number("--seeds", text->substr(0, dots), 0, kSeedMax);
-  if (!first) return tl::unexpected(first.error());
-  auto last = first;
-  if (dots != std::string::npos)
-    last = parse_number("--seeds", text->substr(dots + 2), 0, kSeedMax);
-  if (!last) return tl::unexpected(last.error());
-  if (*last < *first) {
-    return invalid_value("--seeds", *text, "A..B with A not greater than B");
-  }
-  campaign.first_seed = *first;
-  campaign.last_seed = *last;
+  const auto seeds = parse_seeds(*text);
+  if (!seeds) return tl::unexpected(seeds.error());
+  campaign.first_seed = seeds->first;
+  campaign.last_seed = seeds->last;
   return {};
 }
 
@@ -77,16 +68,6 @@ Result<std::vector<FaultSpec::Kind>> read_kinds(const std::string& text) {
   return kinds;
 }
 
-Result<void> read_jobs(const Flags& flags, Campaign::Options& campaign) {
-  campaign.jobs = std::max(std::thread::hardware_concurrency(), 1U);
-  const auto text = flags.get("jobs");
-  if (!text) return {};
-  const auto jobs = parse_number("--jobs", *text, 1, kJobsMax);
-  if (!jobs) return tl::unexpected(jobs.error());
-  campaign.jobs = static_cast<std::uint32_t>(*jobs);
-  return {};
-}
-
 }  // namespace
 
 Result<CheckPlan> plan_check(const Flags& flags) {
@@ -104,7 +85,9 @@ Result<CheckPlan> plan_check(const Flags& flags) {
   if (plan.history && campaign.first_seed != campaign.last_seed) {
     return refuse("--history: needs a single seed; add --seeds N");
   }
-  if (auto read = read_jobs(flags, campaign); !read) return tl::unexpected(read.error());
+  const auto jobs = jobs_of(flags);
+  if (!jobs) return tl::unexpected(jobs.error());
+  campaign.jobs = *jobs;
   auto kinds = read_kinds(plan.faults);
   if (!kinds) return tl::unexpected(kinds.error());
   campaign.request.kinds = std::move(*kinds);

@@ -113,6 +113,13 @@ std::vector<RunPoint> points_of(const EndedRun& run) {
 
 }  // namespace
 
+void add_goal_results(std::span<const Goal> goals, RunOutcome& outcome) {
+  for (std::size_t i = 0; i < goals.size(); ++i) {
+    outcome.summary.goals.push_back(goals[i].partial() ? outcome.goals[i]
+                                                       : evaluate(goals[i], outcome.summary));
+  }
+}
+
 RunOutcome outcome_of(const EndedRun& run, Tally& tally) {
   add_waiting(run, tally);
   const Usage::Amounts& total = run.usage.total();

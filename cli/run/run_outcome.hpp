@@ -41,4 +41,7 @@ struct EndedRun {
 // Without the wall time. Adds the tasks that still wait to the tally.
 [[nodiscard]] RunOutcome outcome_of(const EndedRun& run, Tally& tally);
 
+// Adds the result of each goal to the summary.
+void add_goal_results(std::span<const Goal> goals, RunOutcome& outcome);
+
 }  // namespace meseta::cli

@@ -39,23 +39,6 @@ std::string place_of(const std::string& path, const GoalSpec& goal, std::size_t 
   return path + ":" + std::to_string(goal.line) + ":" + std::to_string(column);
 }
 
-Result<std::vector<Goal>> parse_goals(const std::string& path, const Scenario& scenario) {
-  const std::vector<std::string> frameworks = framework_names(scenario);
-  std::vector<Goal> goals;
-  for (const GoalSpec& spec : scenario.goals) {
-    auto goal = parse_goal(spec.expr, frameworks);
-    if (!goal) {
-      return refuse(place_of(path, spec, goal.error().offset) + ": " + goal.error().message);
-    }
-    if (scenario.duration && goal->from >= *scenario.duration) {
-      return refuse(place_of(path, spec, 0) +
-                    ": the run ends before the time after 'from'; expected an earlier one");
-    }
-    goals.push_back(std::move(*goal));
-  }
-  return goals;
-}
-
 std::string encoded(const Scenario& scenario) {
   std::string bytes;
   Encoder(bytes).encode(scenario);
@@ -112,15 +95,6 @@ Result<void> check_outputs(const RunPlan& plan) {
   return check_file("--history", *plan.history);
 }
 
-std::string repeat_command(const RunPlan& plan, const std::vector<std::string>& overrides) {
-  std::string command = "meseta run " + plan.scenario_path;
-  if (plan.backend->name != "sim") command += " --backend " + plan.backend->name;
-  if (!plan.left_out.empty()) command += " --skip-unsupported";
-  for (const std::string& text : overrides) command += " --set '" + text + "'";
-  command += shell_words(module_arguments());
-  return command + " --seed " + std::to_string(plan.scenario.seed);
-}
-
 }  // namespace
 
 std::vector<std::string> framework_names(const Scenario& scenario) {
@@ -130,6 +104,32 @@ std::vector<std::string> framework_names(const Scenario& scenario) {
       names.push_back(framework_name(framework, i));
   }
   return names;
+}
+
+Result<std::vector<Goal>> goals_of(const std::string& path, const Scenario& scenario) {
+  const std::vector<std::string> frameworks = framework_names(scenario);
+  std::vector<Goal> goals;
+  for (const GoalSpec& spec : scenario.goals) {
+    auto goal = parse_goal(spec.expr, frameworks);
+    if (!goal) {
+      return refuse(place_of(path, spec, goal.error().offset) + ": " + goal.error().message);
+    }
+    if (scenario.duration && goal->from >= *scenario.duration) {
+      return refuse(place_of(path, spec, 0) +
+                    ": the run ends before the time after 'from'; expected an earlier one");
+    }
+    goals.push_back(std::move(*goal));
+  }
+  return goals;
+}
+
+std::string command_without_seed(const RunPlan& plan, const std::vector<std::string>& overrides) {
+  std::string command = "meseta run " + plan.scenario_path;
+  if (plan.backend != nullptr && plan.backend->name != "sim")
+    command += " --backend " + plan.backend->name;
+  if (!plan.left_out.empty()) command += " --skip-unsupported";
+  for (const std::string& text : overrides) command += " --set '" + text + "'";
+  return command + shell_words(module_arguments());
 }
 
 Result<RunPlan> plan_run(const Flags& flags) {
@@ -156,12 +156,13 @@ Result<RunPlan> plan_run(const Flags& flags) {
   if (auto checked = check_policies(plan); !checked) return tl::unexpected(checked.error());
   if (seed) plan.scenario.seed = *seed;
   if (auto fits = fit_to_backend(flags, plan); !fits) return tl::unexpected(fits.error());
-  auto goals = parse_goals(plan.scenario_path, plan.scenario);
+  auto goals = goals_of(plan.scenario_path, plan.scenario);
   if (!goals) return tl::unexpected(goals.error());
   plan.goals = std::move(*goals);
   if (plan.out || plan.history) plan.configuration = encoded(plan.scenario);
   if (auto checked = check_outputs(plan); !checked) return tl::unexpected(checked.error());
-  plan.again = repeat_command(plan, overrides);
+  plan.again =
+      command_without_seed(plan, overrides) + " --seed " + std::to_string(plan.scenario.seed);
   return plan;
 }
 

@@ -32,6 +32,12 @@ struct RunPlan {
 // Writes nothing. Errors about the scenario begin with FILE:LINE:COLUMN.
 [[nodiscard]] Result<RunPlan> plan_run(const Flags& flags);
 
+// The goals of the scenario that was read from `path`.
+[[nodiscard]] Result<std::vector<Goal>> goals_of(const std::string& path, const Scenario& scenario);
+
+// `meseta run` with all that repeats the plan, except its seed.
+std::string command_without_seed(const RunPlan& plan, const std::vector<std::string>& overrides);
+
 std::vector<std::string> framework_names(const Scenario& scenario);
 
 }  // namespace meseta::cli

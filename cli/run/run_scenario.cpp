@@ -39,14 +39,12 @@ Result<Report> run_by_backend(const RunPlan& plan, const RunOptions& options) {
   auto outcome = plan.backend->run(plan, options, **histories, progress);
   if (!outcome) return tl::unexpected(outcome.error());
 
+  outcome->summary.peak_rss_bytes = peak_rss_bytes();
+  add_goal_results(plan.goals, *outcome);
+
   Report report{.summary = std::move(outcome->summary), .interrupted = outcome->interrupted};
   Summary& summary = report.summary;
   if (!module_failure->empty()) summary.warnings.push_back(*module_failure);
-  summary.peak_rss_bytes = peak_rss_bytes();
-  for (std::size_t i = 0; i < plan.goals.size(); ++i) {
-    const Goal& goal = plan.goals[i];
-    summary.goals.push_back(goal.partial() ? outcome->goals[i] : evaluate(goal, summary));
-  }
   if (screen.out || plan.chart) {
     report.chart = run_chart(outcome->points, outcome->capacity,
                              {.width = screen.width, .ascii = !screen.utf8});

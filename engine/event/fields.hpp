@@ -22,7 +22,7 @@
 namespace meseta {
 
 // Version of histories, stores and messages. All from kOldestEncoding on can be read and written.
-inline constexpr std::uint32_t kEncoding = 9;
+inline constexpr std::uint32_t kEncoding = 10;
 inline constexpr std::uint32_t kOldestEncoding = 4;
 inline constexpr std::uint32_t kClusterIdsEncoding = 8;  // From then on ids name their cluster.
 

@@ -25,7 +25,10 @@ _LINUX = [
     "containerizers", "hooks", "launcher", "log", "election", "metrics", "pages", "transport", "endpoints",
     "web", "daemon", "scenario", "services",
 ]
-_CLI = ["flags", "terminal", "manual", "run", "replay", "check", "module", "cluster", "services", "daemons", "mesos"]
+_CLI = [
+    "flags", "terminal", "manual", "html", "run", "replay", "trials", "check", "sweep", "plan", "module", "cluster", "import", "services",
+    "daemons", "calibrate", "mesos",
+]
 
 
 def _floors(house: str, rooms: list[str], below: list[str]) -> dict[str, list[str]]:

@@ -94,6 +94,10 @@ class Csv {
                                              std::int64_t max) const {
     return rows_.integer(field(column), columns_[column], min, max);
   }
+  [[nodiscard]] Result<TraceNumber> decimal(std::size_t column, std::int64_t min,
+                                            std::int64_t max) const {
+    return rows_.decimal(field(column), columns_[column], min, max);
+  }
   // The field as a name of 1 to 255 printable ASCII characters without spaces.
   [[nodiscard]] Result<std::string> name(std::size_t column) const;
   [[nodiscard]] tl::unexpected<Refusal> refuse_field(std::size_t column,

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "engine/base/time.hpp"
+#include "engine/event/fields.hpp"
 
 namespace meseta {
 
@@ -35,7 +36,7 @@ enum class TraceOutcome : std::uint8_t { Finished, Failed };
 struct TraceJob {
   std::string name;
   Duration submit;
-  std::uint32_t tasks = 1;  // They start independently. Each needs the resources below.
+  std::uint32_t tasks = 1;  // Each needs the resources below.
   std::int64_t cpus_milli = 0;
   std::int64_t mem_mib = 0;
   std::uint32_t cards = 0;
@@ -45,6 +46,10 @@ struct TraceJob {
   std::optional<Duration> duration;  // Running time. Without: it never ends.
   TraceOutcome outcome = TraceOutcome::Finished;
   std::optional<Duration> deadline;  // Tasks that still wait at this time are withdrawn.
+
+  std::optional<Duration> estimate;  // The running time that its user asked for.
+  std::string agent;                 // Where it runs when the trace begins. Empty: it waits.
+  std::int64_t disk_mib = 0;
 
   friend bool operator==(const TraceJob&, const TraceJob&) = default;
   template <class Self, class V>
@@ -60,6 +65,9 @@ struct TraceJob {
     v("duration", self.duration);
     v("outcome", self.outcome);
     v("deadline", self.deadline);
+    visit_since(10, v, "estimate", self.estimate);
+    visit_since(10, v, "agent", self.agent);
+    visit_since(10, v, "disk_mib", self.disk_mib);
   }
 };
 

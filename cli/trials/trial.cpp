@@ -1,0 +1,43 @@
+#include "cli/trials/trial.hpp"
+
+#include <utility>
+
+#include "cli/run/simulation.hpp"
+#include "cli/terminal/crash_report.hpp"
+#include "loader/modules.hpp"
+#include "scenarios/reader.hpp"
+
+namespace meseta::cli {
+
+Result<RunPlan> plan_trial(const std::string& path, const std::vector<std::string>& overrides,
+                           std::vector<std::string>* warnings) {
+  auto file = read_scenario_file(path, overrides);
+  if (!file) return tl::unexpected(file.error());
+  if (warnings != nullptr) *warnings = std::move(file->warnings);
+  RunPlan plan{.scenario_path = path, .scenario = std::move(file->scenario)};
+  if (auto checked = process_modules().check_policy(plan.scenario.policy.allocator); !checked) {
+    return tl::unexpected(checked.error());
+  }
+  auto goals = goals_of(path, plan.scenario);
+  if (!goals) return tl::unexpected(goals.error());
+  plan.goals = std::move(*goals);
+  plan.again = command_without_seed(plan, overrides);
+  return plan;
+}
+
+RunOutcome run_trial(RunPlan plan, std::uint64_t seed) {
+  plan.scenario.seed = seed;
+  Progress silent(false, 0);
+  const auto module_failure = process_modules().note_failure();
+  Simulation simulation(plan.scenario, {.goals = plan.goals}, silent);
+  const CrashReport crash(plan.again + " --seed " + std::to_string(seed), simulation.dispatcher());
+  simulation.run();
+  RunOutcome outcome = simulation.outcome();
+  Summary& summary = outcome.summary;
+  summary.failover.wall = {};
+  if (!module_failure->empty()) summary.warnings.push_back(*module_failure);
+  add_goal_results(plan.goals, outcome);
+  return outcome;
+}
+
+}  // namespace meseta::cli
