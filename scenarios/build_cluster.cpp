@@ -1,6 +1,8 @@
 // The agents of a scenario.
+#include <algorithm>
 #include <map>
 #include <set>
+#include <string_view>
 #include <tuple>
 
 #include "engine/resources/text_cursor.hpp"
@@ -23,13 +25,45 @@ AgentClass build_class(const scenario::AgentClass& from, const Building& buildin
     building.refuse(from, "devices",
                     "the agents have no GPUs; expected them in resources, such as gpus:4");
   }
+  const auto named = std::min(from.names_size(), static_cast<int>(from.count()));
   return {.name = from.name(),
           .count = from.count(),
           .resources = from.resources(),
           .gpu_model = from.devices().model(),
           .attributes = from.attributes(),
           .domain = from.domain(),
-          .agent_names = {}};
+          .agent_names = {from.names().begin(), from.names().begin() + named}};
+}
+
+// Whether `name` is that of a numbered agent, such as `rack-0007`.
+bool is_numbered_agent(const std::string& name,
+                       const std::map<std::string_view, const AgentClass*>& classes) {
+  const auto found = classes.find(std::string_view(name).substr(0, name.rfind('-')));
+  if (found == classes.end()) return false;
+  const AgentClass numbered{.name = found->second->name, .count = found->second->count};
+  const auto index = find_agent(numbered, name);
+  return index && *index >= found->second->agent_names.size();
+}
+
+// Tasks and faults refer to agents by name. The classes of the file are the first of `cluster`.
+void check_agent_names(const scenario::Scenario& from, const std::vector<AgentClass>& cluster,
+                       const Building& building) {
+  std::map<std::string_view, const AgentClass*> classes;
+  for (const AgentClass& agents : cluster) classes.emplace(agents.name, &agents);
+  std::set<std::string_view> seen;
+  for (int of = 0; of < from.cluster_size(); ++of) {
+    int item = 0;
+    for (const std::string& name : cluster[static_cast<std::size_t>(of)].agent_names) {
+      if (name.empty() || !seen.insert(name).second || is_numbered_agent(name, classes)) {
+        return building.findings.refuse(
+            building.places.of_item(from.cluster(of), "names", item),
+            name.empty()
+                ? "the name of an agent is empty; expected a host name"
+                : "two agents have the name " + meseta::quoted(name) + "; expected unique names");
+      }
+      ++item;
+    }
+  }
 }
 
 std::string mem_text(std::int64_t mib) {
@@ -99,6 +133,7 @@ std::vector<AgentClass> build_cluster(const scenario::Scenario& from,
   for (const LoadedTrace& trace : traces) {
     for (AgentClass& made : classes_of_nodes(trace.nodes)) add(std::move(made), *trace.source);
   }
+  check_agent_names(from, cluster, building);
   if (agents == 0) {
     building.refuse(from, "cluster",
                     "the cluster has no agents; expected at least one, as in "

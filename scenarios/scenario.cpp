@@ -19,17 +19,15 @@ std::string numbered(const std::string& name, std::uint32_t index) {
 
 std::string agent_name(const AgentClass& agents, std::uint32_t index) {
   CHECK(index < agents.count);
-  return agents.agent_names.empty() ? numbered(agents.name, index) : agents.agent_names[index];
+  const std::vector<std::string>& names = agents.agent_names;
+  return index < names.size() ? names[index] : numbered(agents.name, index);
 }
 
 std::optional<std::uint32_t> find_agent(const AgentClass& agents, const std::string& name) {
   const std::vector<std::string>& names = agents.agent_names;
-  if (!names.empty()) {
-    const auto found = std::find(names.begin(), names.end(), name);
-    if (found == names.end()) return std::nullopt;
-    return static_cast<std::uint32_t>(found - names.begin());
-  }
-  std::uint32_t index = 0;
+  auto index =
+      static_cast<std::uint32_t>(std::find(names.begin(), names.end(), name) - names.begin());
+  if (index < names.size() && index < agents.count) return index;
   const std::size_t dash = name.rfind('-');
   if (dash == std::string::npos) return std::nullopt;
   const char* const end = name.data() + name.size();
