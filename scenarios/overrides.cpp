@@ -1,5 +1,7 @@
 #include "scenarios/overrides.hpp"
 
+#include <fnmatch.h>
+
 #include <cstddef>
 #include <optional>
 #include <string>
@@ -16,6 +18,11 @@ namespace {
 
 constexpr std::size_t kOverrideBytesMax = 65'536;
 
+// `*` in the pattern stands for any text.
+bool name_matches(std::string_view pattern, std::string_view name) {
+  return ::fnmatch(std::string(pattern).c_str(), std::string(name).c_str(), FNM_NOESCAPE) == 0;
+}
+
 // One override. Each step takes the front of its path and returns the node that it leads to, or
 // null after an error.
 class Override {
@@ -25,21 +32,54 @@ class Override {
     place_.override_index = index;
   }
 
-  YamlNode* descend(YamlNode* node) {
+  // Returns the number of places that got the value.
+  std::size_t set(YamlNode* node, const YamlNode& value) {
     do {
-      if (node->kind == YamlNode::Kind::List) {
-        node = rest_.starts_with('[') ? item_by_index(*node) : item_by_name(*node);
-      } else {
+      if (node->kind != YamlNode::Kind::List) {
         node = value_of_key(*node);
+      } else if (front().find('*') != std::string_view::npos) {
+        return set_in_each(*node, value);
+      } else {
+        node = rest_.starts_with('[') ? item_by_index(*node) : item_by_name(*node);
       }
     } while (node != nullptr && !rest_.empty());
-    return node;
+    if (node == nullptr) return 0;
+    *node = value;
+    return 1;
   }
 
  private:
   YamlNode* refuse(const std::string& message) {
     findings_.refuse(place_, message);
     return nullptr;
+  }
+
+  [[nodiscard]] std::string_view front() const {
+    return rest_.substr(0, rest_.find_first_of(".["));
+  }
+
+  std::size_t set_in_each(YamlNode& list, const YamlNode& value) {
+    const std::string_view pattern = front();
+    rest_.remove_prefix(pattern.size());
+    if (!take_separator()) return 0;
+    std::size_t matched = 0;
+    std::size_t changed = 0;
+    for (YamlNode& item : list.items) {
+      const YamlNode* const name = item.find("name");
+      if (!name_matches(pattern, name == nullptr ? "" : name->text)) continue;
+      ++matched;
+      Override inner = *this;
+      inner.creates_maps_ = false;
+      if (rest_.empty()) item = value;
+      changed += rest_.empty() ? 1 : inner.set(&item, value);
+    }
+    if (changed > 0 || !creates_maps_) return changed;
+    refuse(matched == 0 ? "no item matches " + meseta::quoted(pattern) +
+                              known_names(pattern, names(list), indices(list))
+                        : "no item that matches " + meseta::quoted(pattern) +
+                              " has the parts before the last one of " + meseta::quoted(rest_) +
+                              "; expected a path that exists in at least one");
+    return 0;
   }
 
   // Takes a dot if another part follows. Only a bracket or the end may come instead.
@@ -80,7 +120,7 @@ class Override {
     }
     if (found == nullptr) {
       if (list.items.size() == 1) return &list.items[0];  // The only item needs no name.
-      const std::string_view name = rest_.substr(0, rest_.find_first_of(".["));
+      const std::string_view name = front();
       return refuse("there is no item " + meseta::quoted(name) +
                     known_names(name, names(list), indices(list)));
     }
@@ -89,7 +129,7 @@ class Override {
   }
 
   YamlNode* value_of_key(YamlNode& node) {
-    const std::string key(rest_.substr(0, rest_.find_first_of(".[")));
+    const std::string key(front());
     if (key.empty()) {
       return refuse("the path has an empty part before " + meseta::quoted(rest_) +
                     "; expected a path such as cluster.name.count");
@@ -105,6 +145,7 @@ class Override {
       node.place = place_;
     }
     if (YamlNode* const value = node.find(key)) return value;
+    if (!creates_maps_ && !rest_.empty()) return nullptr;
     node.entries.push_back({.key = key, .place = place_});
     node.entries.back().value.place = place_;
     return &node.entries.back().value;
@@ -126,6 +167,7 @@ class Override {
   std::string_view rest_;
   Findings& findings_;
   TextPlace place_;
+  bool creates_maps_ = true;  // False behind a wildcard.
 };
 
 }  // namespace
@@ -150,9 +192,7 @@ Result<void> apply_overrides(YamlNode& root, const Sources& sources) {
     }
     auto value = parse_override(text.substr(equals + 1), index, sources);
     if (!value) return tl::unexpected(value.error());
-    if (YamlNode* const node = Override(text.substr(0, equals), index, findings).descend(&root)) {
-      *node = *std::move(value);
-    }
+    Override(text.substr(0, equals), index, findings).set(&root, *value);
     if (findings.any()) break;
   }
   if (findings.any()) return tl::unexpected(*findings.error());

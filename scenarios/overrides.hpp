@@ -4,10 +4,11 @@
 //     cluster.rack-a.count=20      the item of a list whose `name` is rack-a
 //     frameworks[0].role=web       the first item
 //     traces.dir=../traces         the only item
+//     cluster.rack-*.count=20      all items whose names match
 //     goals=["tasks.lost == 0"]    a whole list
 //
 // Names can contain dots: the longest name that fits is used. Missing maps on the path are created,
-// missing items of lists are not.
+// missing items of lists are not. A wildcard passes over items that lack a map of the path.
 #pragma once
 
 #include "engine/base/result.hpp"

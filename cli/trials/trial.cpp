@@ -14,7 +14,9 @@ Result<RunPlan> plan_trial(const std::string& path, const std::vector<std::strin
   auto file = read_scenario_file(path, overrides);
   if (!file) return tl::unexpected(file.error());
   if (warnings != nullptr) *warnings = std::move(file->warnings);
-  RunPlan plan{.scenario_path = path, .scenario = std::move(file->scenario)};
+  RunPlan plan{.scenario_path = path,
+               .scenario = std::move(file->scenario),
+               .compare_with = std::move(file->compare_with)};
   if (auto checked = process_modules().check_policy(plan.scenario.policy.allocator); !checked) {
     return tl::unexpected(checked.error());
   }

@@ -205,6 +205,27 @@ TEST(Reader, OverridesReplaceWhatTheirPathNames) {
   EXPECT_EQ(made->costs.handle.size(), 3);
 }
 
+TEST(Reader, AWildcardChangesEachItemThatMatchesAndHasTheRestOfThePath) {
+  const auto made = parse(kScenario, {"cluster.*.count=7", "cluster.*-a.domain=us/x",
+                                      "frameworks.*.service.instances=9", "faults[0].domain=us",
+                                      "policy.weights.*.weight=3"});
+  ASSERT_TRUE(made) << made.error().message;
+  EXPECT_EQ(made->cluster[0].count, 7);
+  EXPECT_EQ(made->cluster[1].count, 7);
+  EXPECT_EQ(made->cluster[0].domain, "us/x");
+  EXPECT_EQ(made->cluster[1].domain, "");
+  EXPECT_EQ(made->frameworks[0].service->instances, 9);
+  EXPECT_FALSE(made->frameworks[1].service.has_value());
+}
+
+TEST(Reader, AWildcardThatChangesNothingIsRefused) {
+  EXPECT_EQ(error_of(kScenario, {"cluster.gpu-*.count=1"}),
+            "--set cluster.gpu-*.count=1: no item matches 'gpu-*'; expected one of rack-a, rack.b");
+  EXPECT_EQ(error_of(kScenario, {"frameworks.*.servise.instances=1"}),
+            "--set frameworks.*.servise.instances=1: no item that matches '*' has the parts before "
+            "the last one of 'servise.instances'; expected a path that exists in at least one");
+}
+
 TEST(Reader, AnOverrideCanEmptyAListAndMakeAPart) {
   const auto made =
       parse("name: s\ncluster: [{name: a, count: 1, resources: cpus:1}]\ngoals: [x]\n",
