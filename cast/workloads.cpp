@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "cast/simulated_services.hpp"
+#include "cast/trace_jobs.hpp"
 #include "cast/unwrap.hpp"
 #include "engine/base/check.hpp"
 #include "engine/resources/text_form.hpp"
@@ -50,7 +51,8 @@ std::unique_ptr<Load> make_load(const Scenario& scenario, const FrameworkSpec& s
                                                   .hang_per_million = from.hang_per_million},
                                    choices, framework);
   }
-  return std::make_unique<TraceReplay>(scenario.traces[spec.trace->trace].jobs, spec.trace->jobs);
+  TraceJobs from = trace_jobs(scenario, *spec.trace, choices);
+  return std::make_unique<TraceReplay>(from.jobs, std::move(from.which), std::move(from.drawn));
 }
 
 Placement placement_of(FrameworkSpec::Placement placement) {

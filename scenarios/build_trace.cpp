@@ -9,6 +9,7 @@
 #include "engine/resources/text_cursor.hpp"
 #include "scenarios/builders.hpp"
 #include "scenarios/known_names.hpp"
+#include "workload/trace/scaling.hpp"
 #include "workload/trace/task_list.hpp"
 
 namespace meseta {
@@ -24,6 +25,9 @@ class TraceLoader {
     loaded_.source = &from_;
     loaded_.spec.name = from_.name();
     loaded_.endless = from_.end() == scenario::Trace::NEVER;
+    loaded_.parallel = from_.format() == scenario::Trace::SWF;
+    if (from_.use() == scenario::Trace::SHUFFLED) loaded_.spec.use = TraceSpec::Use::Shuffled;
+    if (from_.scale() != 1000) loaded_.spec.scale_milli = from_.scale();
     if (from_.format() == scenario::Trace::OPENB) {
       load_openb();
     } else if (from_.format() == scenario::Trace::TASKS) {
@@ -135,8 +139,7 @@ class TraceLoader {
   }
 
   void count_tasks() {
-    std::uint64_t tasks = 0;
-    for (const TraceJob& job : loaded_.spec.jobs) tasks += job.tasks;
+    const std::uint64_t tasks = scaled_tasks_max(loaded_.spec.jobs, from_.scale());
     if (tasks > kTasksMax) {
       building_.refuse(
           from_, "jobs",

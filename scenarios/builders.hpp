@@ -40,6 +40,7 @@ struct LoadedTrace {
   std::vector<SwfJob> swf;              // Rows of an SWF trace, else empty.
   std::vector<std::string> frameworks;  // Of the jobs of a task list, else empty.
   bool endless = false;                 // Its jobs never end.
+  bool parallel = false;                // In its format, the tasks of a job start together.
   const scenario::Trace* source;        // For error messages.
 };
 

@@ -31,8 +31,9 @@ Demand demand_of(const TraceJob& job) {
 
 }  // namespace
 
-TraceReplay::TraceReplay(std::span<const TraceJob> jobs, std::vector<std::uint32_t> which)
-    : jobs_(jobs), which_(std::move(which)) {
+TraceReplay::TraceReplay(std::span<const TraceJob> jobs, std::vector<std::uint32_t> which,
+                         std::shared_ptr<const void> owner)
+    : jobs_(jobs), which_(std::move(which)), owner_(std::move(owner)) {
   const auto key = [](const TraceJob& of) {
     return std::tie(of.cpus_milli, of.mem_mib, of.disk_mib, of.cards, of.card_milli, of.models);
   };

@@ -7,6 +7,7 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <span>
 #include <vector>
 
@@ -18,8 +19,10 @@ namespace meseta {
 
 class TraceReplay final : public Load {
  public:
-  // `which` are indices of `jobs`, ordered by time of submission. The jobs must outlive the replay.
-  TraceReplay(std::span<const TraceJob> jobs, std::vector<std::uint32_t> which);
+  // `which` are indices of `jobs`, ordered by time of submission. The jobs must outlive the replay,
+  // or belong to `owner`.
+  TraceReplay(std::span<const TraceJob> jobs, std::vector<std::uint32_t> which,
+              std::shared_ptr<const void> owner = nullptr);
 
   [[nodiscard]] const std::vector<Demand>& demands() const override { return demands_; }
   void begin(Time start) override { start_ = start; }
@@ -60,6 +63,7 @@ class TraceReplay final : public Load {
 
   std::span<const TraceJob> jobs_;
   std::vector<std::uint32_t> which_;
+  std::shared_ptr<const void> owner_;
   std::vector<Demand> demands_;
   std::vector<std::uint32_t> demand_of_;  // By position in which_.
   Time start_;

@@ -139,7 +139,8 @@ SwfJob make_job(const Values& values) {
           .partition = values[Partition].whole,
           .submit_fraction = nanoseconds(submit.billionths),
           .wait_fraction = nanoseconds(wait.billionths),
-          .run_fraction = nanoseconds(run.billionths)};
+          .run_fraction = nanoseconds(run.billionths),
+          .time_requested = values[TimeRequested].whole};
 }
 
 // Adds a later part of the same job.
@@ -260,6 +261,9 @@ class LogReader {
         values[i] = {*value, 0};
       }
     }
+    // Logs have all kinds of marks for "no limit" here, so nothing is an error.
+    const auto asked = read_trace_number(texts_[TimeRequested]).value_or(kUnknownValue);
+    if (0 < asked.whole && asked.whole <= kTraceSecondsMax) values[TimeRequested] = asked;
     return values;
   }
 
@@ -346,6 +350,7 @@ TraceJob job_of(const SwfJob& job, const SwfProcessor& processor) {
   // Rounded up: a task that used 1 KB needs more than nothing.
   made.mem_mib = job.memory_kb > 0 ? (job.memory_kb + 1023) / 1024 : processor.mem_mib;
   made.duration = seconds(std::max<std::int64_t>(job.run_time, 0)) + job.run_fraction;
+  if (job.time_requested > 0) made.estimate = seconds(job.time_requested);
   const bool failed = job.status == 0 || job.status == 4 || is_exit_code(job.status);
   made.outcome = failed ? TraceOutcome::Failed : TraceOutcome::Finished;
   const bool never_ran = job.run_time < 0 || (job.status == 5 && made.duration == Duration{});

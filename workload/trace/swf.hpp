@@ -44,6 +44,7 @@ struct SwfJob {
   Duration submit_fraction;
   Duration wait_fraction;
   Duration run_fraction;
+  std::int64_t time_requested = -1;
 
   friend bool operator==(const SwfJob&, const SwfJob&) = default;
 };

@@ -34,7 +34,8 @@ TEST(Swf, AJobIsWhatItsRowSaysAndCommentsAreNone) {
                                         .user = 3,
                                         .group = 2,
                                         .queue = 1,
-                                        .partition = 9}));
+                                        .partition = 9,
+                                        .time_requested = 3600}));
 }
 
 TEST(Swf, PartsOfAJobArePassedOverSinceItIsAlsoToldAsAWhole) {
