@@ -10,6 +10,16 @@ set_source_files_properties("${CMAKE_CURRENT_SOURCE_DIR}/trials/confidence.cpp" 
 meseta_library(cli EXCEPT memory ${daemons} DEPS backends_sim scenarios Boost::program_options)
 meseta_embed(cli module_templates "${PROJECT_SOURCE_DIR}/modules/templates")
 
+# Reports need no Linux backend, so they look for dygraphs themselves.
+include(MesetaBundle)
+meseta_find(dygraphs_missing libjs-dygraphs DATA DYGRAPHS_DIR javascript/dygraphs/dygraph.min.js)
+set(dygraphs "")
+if(MESETA_WEB AND NOT dygraphs_missing)
+  set(dygraphs "${DYGRAPHS_DIR}/javascript/dygraphs/dygraph.min.js")
+endif()
+meseta_bundle_report("${PROJECT_SOURCE_DIR}/web" "${CMAKE_CURRENT_BINARY_DIR}/report_files" ${dygraphs})
+meseta_embed(cli report_files "${CMAKE_CURRENT_BINARY_DIR}/report_files" "icon.svg=${PROJECT_SOURCE_DIR}/web/assets/icon.svg")
+
 if(MESETA_WITH_LINUX)
   # The type Wide of the allocator, which this file sees, is not the one of the reports.
   set_source_files_properties("${CMAKE_CURRENT_SOURCE_DIR}/flags/offer_options.cpp"

@@ -1,0 +1,29 @@
+// Page JSON is JSON that is safe inside a script element: no text of a user can end the element.
+// Each function returns one whole value.
+#pragma once
+
+#include <initializer_list>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+
+namespace meseta::cli::page_json {
+
+std::string text(std::string_view value);
+// null if it is absent or not finite.
+std::string number(std::optional<double> value);
+std::string object(std::initializer_list<std::pair<std::string_view, std::string_view>> members);
+
+template <class Items, class ToJson>
+std::string list(const Items& items, ToJson to_json) {
+  std::string json = "[";
+  for (const auto& item : items) {
+    if (json.size() > 1) json += ',';
+    json += to_json(item);
+  }
+  json += ']';
+  return json;
+}
+
+}  // namespace meseta::cli::page_json

@@ -1,0 +1,67 @@
+# meseta_bundle_report(WEB FOLDER [DYGRAPHS]): writes what each report contains into FOLDER: report.js, report.css,
+# dygraphs.js if its path is given, and beside each a file *.sha256 for the page's Content-Security-Policy.
+#
+# Modules in one HTML file cannot import each other. So each becomes a function that returns its exports.
+# That needs imports of the form `import {a, b} from './file.js';` and exports that declare one name each.
+
+function(meseta_bundle_read out path)
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS "${path}")
+  file(READ "${path}" text)
+  set(${out} "${text}" PARENT_SCOPE)
+endfunction()
+
+# Appends the module NAME to the variable `script`, after the modules that it imports.
+function(meseta_bundle_module web name)
+  string(FIND "${script}" "modules['${name}'] = " found)
+  if(found GREATER_EQUAL 0)
+    return()
+  endif()
+  meseta_bundle_read(text "${web}/${name}")
+  cmake_path(GET name PARENT_PATH folder)
+  while(text MATCHES "\nimport ({[^}]+}) from '([^']+)'")
+    set(statement "${CMAKE_MATCH_0}")
+    set(names "${CMAKE_MATCH_1}")
+    cmake_path(SET imported NORMALIZE "${folder}/${CMAKE_MATCH_2}")
+    string(REPLACE "${statement}" "\nconst ${names} = modules['${imported}']" text "${text}")
+    meseta_bundle_module("${web}" "${imported}")
+  endwhile()
+  string(REGEX MATCHALL "\nexport (const|function|class) [A-Za-z0-9_]+" exports "${text}")
+  list(TRANSFORM exports REPLACE "^.* " "")
+  list(JOIN exports ", " exports)
+  string(REPLACE "\nexport " "\n" text "${text}")
+  set(script "${script}modules['${name}'] = (() => {\n${text}return {${exports}};\n})();\n" PARENT_SCOPE)
+endfunction()
+
+function(meseta_bundle_write path text)
+  string(SHA256 hash "${text}")
+  if(EXISTS "${path}" AND EXISTS "${path}.sha256")
+    file(SHA256 "${path}" before)
+    if(before STREQUAL hash)
+      return()
+    endif()
+  endif()
+  file(WRITE "${path}" "${text}")
+  file(WRITE "${path}.sha256" "${hash}")
+endfunction()
+
+function(meseta_bundle_report web folder)
+  set(script "const modules = {};\n")
+  meseta_bundle_module("${web}" report/main.js)
+  meseta_bundle_write("${folder}/report.js" "${script}")
+
+  set(style "")
+  foreach(name assets/colours.css assets/page.css assets/table.css assets/chart.css report/report.css)
+    meseta_bundle_read(text "${web}/${name}")
+    string(APPEND style "${text}")
+  endforeach()
+  meseta_bundle_write("${folder}/report.css" "${style}")
+
+  if(ARGN)
+    meseta_bundle_read(notice "${web}/report/dygraphs_licence.txt")
+    meseta_bundle_read(text "${ARGN}")
+    string(REGEX REPLACE "\n//# sourceMappingURL=[^\n]*" "" text "${text}")
+    meseta_bundle_write("${folder}/dygraphs.js" "/*\n${notice}*/\n${text}")
+  else()
+    file(REMOVE "${folder}/dygraphs.js" "${folder}/dygraphs.js.sha256")
+  endif()
+endfunction()

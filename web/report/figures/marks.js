@@ -1,0 +1,55 @@
+// The lines and bars of a chart. A series is a few paths, however many steps it has.
+import {barPath, classOf, linePath, markerAt} from '../parts/styles.js';
+import {svg} from '../parts/svg.js';
+import {UNITS} from '../parts/units.js';
+
+const MARKED_STEPS_MAX = 40;
+
+// The stretches of steps without a gap.
+function stretches(steps, present) {
+  const found = [];
+  for (const step of steps.filter(present)) {
+    if (step === steps[0] || !present(step - 1)) found.push([]);
+    found[found.length - 1].push(step);
+  }
+  return found;
+}
+
+const hasInterval = ({lows, highs}, step) => Number.isFinite(lows[step]) && Number.isFinite(highs[step]);
+const whisker = (x, low, high, half) => `M${x - half} ${low}h${2 * half}M${x} ${low}V${high}M${x - half} ${high}h${2 * half}`;
+
+export function lines(series, {steps, x, y}) {
+  const through = (some, values) => some.map(step => `${x(step)} ${y(values[step])}`).join('L');
+  const bands = series.map(one => svg('g', {class: classOf(one.index)},
+    stretches(steps, step => hasInterval(one, step)).map(some => some.length > 1
+      ? svg('path', {class: 'band', d: `M${through(some, one.highs)}L${through([...some].reverse(), one.lows)}z`})
+      : svg('path', {class: 'line', d: whisker(x(some[0]), y(one.lows[some[0]]), y(one.highs[some[0]]), 4)}))));
+  return [bands, series.map(({index, name, values}) => {
+    const parts = stretches(steps, step => Number.isFinite(values[step]));
+    const marked = parts.filter(some => some.length === 1 || steps.length <= MARKED_STEPS_MAX).flat();
+    return svg('g', {class: classOf(index), 'data-series': name},
+      linePath(index, parts.map(some => `M${through(some, values)}`).join('')),
+      svg('path', {class: 'solid', d: marked.map(step => markerAt(index, x(step), y(values[step]))).join('')}));
+  })];
+}
+
+export function bars(series, {steps, x, y, slot, unit}) {
+  const width = Math.min(72, 0.8 * slot / series.length);
+  const half = width > 6 ? width / 2 - 1 : width / 2;
+  const {text} = UNITS[unit];
+  const labelled = width > 16 && series.every(({values}) => steps.every(step => 6.2 * text(values[step] || 0).length <
+    (series.length === 1 ? slot : width)));
+  return series.map((one, place) => {
+    const {index, name, values, lows, highs} = one;
+    const middle = step => x(step) + (place - (series.length - 1) / 2) * width;
+    const present = steps.filter(step => Number.isFinite(values[step]));
+    const uncertain = width < 3 ? [] : present.filter(step => hasInterval(one, step) && lows[step] < highs[step]);
+    return svg('g', {class: classOf(index), 'data-series': name},
+      barPath(index, present.map(step => `M${middle(step) - half} ${y(0)}V${y(values[step])}h${2 * half}V${y(0)}z`).join('')),
+      svg('path', {class: 'whisker', d: uncertain.map(step =>
+        whisker(middle(step), y(lows[step]), y(highs[step]), Math.min(5, half / 2))).join('')}),
+      labelled && present.map(step => svg('text', {
+        class: 'value', x: middle(step), y: y(Math.max(0, values[step], highs[step] || 0)) - 5, 'text-anchor': 'middle',
+      }, text(values[step]))));
+  });
+}
