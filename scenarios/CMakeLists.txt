@@ -9,4 +9,5 @@ if(reader AND TARGET meseta::api_scenario_proto)
   find_package(ZLIB REQUIRED)
   meseta_library(scenarios EXCEPT ${plain} DEPS scenario engine_authorizer engine_limiter regex loader api_scenario_proto yaml-cpp
                            ZLIB::ZLIB)
+  meseta_embed(scenarios embedded_cost_profiles "${CMAKE_CURRENT_SOURCE_DIR}/profiles")
 endif()

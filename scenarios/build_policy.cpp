@@ -1,4 +1,4 @@
-// The network, costs and policy of a scenario.
+// The network and the policy of a scenario.
 #include <google/protobuf/descriptor.h>
 
 #include <algorithm>
@@ -186,22 +186,6 @@ NetworkSpec build_network(const scenario::Network& from, const Building& buildin
   made.break_detected_within = nanoseconds(from.break_detected_within());
   made.clock_offset_max = nanoseconds(from.clocks().offset_max());
   made.clock_drift_ppm_max = from.clocks().drift_ppm_max();
-  return made;
-}
-
-CostSpec build_costs(const scenario::Costs& from) {
-  CostSpec made;
-  made.receive = nanoseconds(from.receive());
-  made.inbox_max = from.inbox_max();
-  made.inbox_per_session_max = from.inbox_per_session_max();
-  const auto& type = *scenario::MessageCosts::descriptor();
-  for (int i = 0; i < type.field_count(); ++i) {
-    const auto& field = *type.field(i);
-    const std::int64_t cost = from.handle().GetReflection()->GetInt64(from.handle(), &field);
-    if (cost > 0) made.handle.push_back({.type = field.name(), .cost = nanoseconds(cost)});
-  }
-  std::sort(made.handle.begin(), made.handle.end(),
-            [](const auto& a, const auto& b) { return a.type < b.type; });
   return made;
 }
 

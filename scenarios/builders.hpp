@@ -47,7 +47,8 @@ struct LoadedTrace {
 [[nodiscard]] Distribution build_distribution(const scenario::Distribution& from,
                                               const Building& building);
 [[nodiscard]] NetworkSpec build_network(const scenario::Network& from, const Building& building);
-[[nodiscard]] CostSpec build_costs(const scenario::Costs& from);
+[[nodiscard]] CostSpec build_costs(const scenario::Costs& from, FileReader& files,
+                                   const Building& building);
 [[nodiscard]] PolicySpec build_policy(const scenario::Policy& from, const Building& building);
 // `allocator` and then `compare_with`. The paths of scripts become absolute.
 [[nodiscard]] std::vector<std::string> build_allocators(const scenario::Policy& from,

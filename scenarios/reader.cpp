@@ -28,7 +28,7 @@ Scenario build(const scenario::Scenario& from, FileReader& files, const Building
   made.seed = from.seed();
   if (from.has_duration()) made.duration = nanoseconds(from.duration());
   made.network = build_network(from.network(), building);
-  made.costs = build_costs(from.costs());
+  made.costs = build_costs(from.costs(), files, building);
   made.policy = build_policy(from.policy(), building);
   if (building.findings.any()) return made;
 

@@ -7,10 +7,11 @@
 
 namespace meseta {
 
-Inboxes::Inboxes(Loop& loop, Agenda& agenda, const CostSpec& costs)
+Inboxes::Inboxes(Loop& loop, Agenda& agenda, const CostSpec& costs, MasterCosts& master_costs)
     : loop_(loop),
       agenda_(agenda),
       doer_(agenda.enroll(*this)),
+      master_costs_(master_costs),
       receive_(costs.receive),
       inbox_max_(costs.inbox_max),
       inbox_per_session_max_(costs.inbox_per_session_max) {
@@ -23,6 +24,7 @@ Inboxes::Inboxes(Loop& loop, Agenda& agenda, const CostSpec& costs)
   }
   used_ = receive_ > Duration{} || std::any_of(handle_.begin(), handle_.end(),
                                                [](Duration cost) { return cost > Duration{}; });
+  used_ = used_ || (!costs.master.empty() && inbox_per_session_max_ < inbox_max_);
 }
 
 bool Inboxes::admit(Message message, Time now) {
@@ -34,15 +36,18 @@ bool Inboxes::admit(Message message, Time now) {
     if (server.messages.size() >= inbox_max_ || waiting >= inbox_per_session_max_) return false;
     ++waiting;
   }
+  message.arrived = now;
   server.messages.push_back(std::move(message));
   if (!server.working) begin(node, now);
   return true;
 }
 
-void Inboxes::charge(NodeId node, Kind kind, Time now) {
+void Inboxes::charge(NodeId node, Kind kind, Time now) { occupy(node, handle_[kind], now); }
+
+void Inboxes::occupy(NodeId node, Duration work, Time now) {
   if (node.value >= servers_.size()) servers_.resize(node.value + 1);
   Server& server = servers_[node.value];
-  server.free = std::max(server.free, now) + handle_[kind];
+  server.free = std::max(server.free, now) + work;
 }
 
 Inboxes::Message Inboxes::pop(Server& server) {
@@ -66,9 +71,15 @@ void Inboxes::begin(NodeId node, Time now) {
   }
   server.working = !server.messages.empty();
   if (!server.working) return;
-  const bool ends = !server.messages.front().session.valid();
-  const Duration cost = ends ? Duration{} : std::max(receive_, Duration{gate_ == nullptr ? 0 : 1});
-  agenda_.add(doer_, std::max(server.free, now) + cost, node.value, Read);
+  const Message& message = server.messages.front();
+  const bool ends = !message.session.valid();
+  const Time start = std::max(server.free, now);
+  Duration cost = ends ? Duration{} : std::max(receive_, Duration{gate_ == nullptr ? 0 : 1});
+  if (!ends && master_costs_.used() && master_costs_.is_master(node)) {
+    master_costs_.note_wait(start - message.arrived);
+    cost = cost + master_costs_.spend(message.body);
+  }
+  agenda_.add(doer_, start + cost, node.value, Read);
 }
 
 void Inboxes::due(std::uint64_t what, std::uint32_t mark, Time now) {

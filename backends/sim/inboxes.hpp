@@ -13,7 +13,8 @@
 // `inbox_per_session_max` of its own session. The end of a session is always admitted, and takes no
 // time; nor do messages of a session that the process has closed.
 //
-// If no message takes any time, this class is not used.
+// To read a message takes a master also what MasterCosts says. If messages have no other costs and
+// sessions no limit of their own, this class is not used.
 #pragma once
 
 #include <array>
@@ -21,6 +22,7 @@
 #include <vector>
 
 #include "backends/sim/agenda.hpp"
+#include "backends/sim/master_costs.hpp"
 #include "engine/base/id.hpp"
 #include "engine/base/lookup.hpp"
 #include "engine/event/kind.hpp"
@@ -35,6 +37,7 @@ class Inboxes final : private Agenda::Doer {
     NodeId target;
     SessionId session;  // Invalid for the end of a session.
     Body body;
+    Time arrived = {};
   };
 
   // Tells which calls a master would serve at once.
@@ -46,9 +49,8 @@ class Inboxes final : private Agenda::Doer {
     ~Gate() = default;
   };
 
-  Inboxes(Loop& loop, Agenda& agenda, const CostSpec& costs);
+  Inboxes(Loop& loop, Agenda& agenda, const CostSpec& costs, MasterCosts& master_costs);
 
-  // Whether any message takes time.
   [[nodiscard]] bool used() const { return used_; }
 
   // Without a gate all calls are served at once.
@@ -59,6 +61,8 @@ class Inboxes final : private Agenda::Doer {
 
   // The process has handled a message of this kind that did not come through its inbox.
   void charge(NodeId node, Kind kind, Time now);
+  // The process has other work to do.
+  void occupy(NodeId node, Duration work, Time now);
 
  private:
   enum Mark : std::uint32_t { Read, Handled };
@@ -78,6 +82,7 @@ class Inboxes final : private Agenda::Doer {
   Loop& loop_;
   Agenda& agenda_;
   Agenda::DoerId doer_;
+  MasterCosts& master_costs_;
   const Gate* gate_ = nullptr;
   bool used_ = false;
   Duration receive_;

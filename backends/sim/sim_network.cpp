@@ -1,6 +1,7 @@
 #include "backends/sim/sim_network.hpp"
 
 #include <algorithm>
+#include <optional>
 #include <utility>
 
 #include "backends/sim/previous_release.hpp"
@@ -33,7 +34,7 @@ SimNetwork::SimNetwork(Loop& loop, const SimClock& clock, Agenda& agenda, const 
       latency_(network.latency, choices),
       detected_within_(network.break_detected_within),
       watches_(loop, agenda, round_trip_of(network.latency)),
-      inboxes_(loop, agenda, costs),
+      inboxes_(loop, agenda, costs, master_costs_),
       sessions_(1) {
   CHECK(detected_within_ > Duration{});
   if (network.session_breaks_per_hour_milli > 0) {
@@ -109,6 +110,7 @@ void SimNetwork::send(NodeId from, SessionId id, Body message) {
   const Duration latency = latency_.draw(kMessage, session.entity, ordinal);
   Time at = clock_.now() + latency;
   if (troubles_->any() && !impede(session, ordinal, at)) return lose(id);
+  if (master_costs_.used() && !add_costs(from, session.ends[to], message, at)) return lose(id);
   at = std::max(session.last[to], at);
   session.last[to] = at;
   if (troubles_->any() && has_previous_release(session)) {
@@ -120,6 +122,26 @@ void SimNetwork::send(NodeId from, SessionId id, Body message) {
   } else {
     deliver({session.ends[to], id, std::move(message)}, at);
   }
+}
+
+// False: the queue of the master is full.
+bool SimNetwork::add_costs(NodeId from, NodeId to, const Body& message, Time& arrival) {
+  const Time now = clock_.now();
+  if (master_costs_.is_master(from)) {
+    const Duration cost = master_costs_.spend(message);
+    if (cost == Duration{}) return true;
+    arrival = arrival + cost;
+    if (inboxes_.used()) {
+      inboxes_.occupy(from, cost, now);
+    } else {
+      master_costs_.occupy(from, cost, now);
+    }
+  } else if (!inboxes_.used() && master_costs_.is_master(to)) {
+    const std::optional<Time> done = master_costs_.queue(to, message, now);
+    if (!done) return false;
+    arrival = arrival + (*done - now);
+  }
+  return true;
 }
 
 void SimNetwork::close(NodeId from, SessionId id) {

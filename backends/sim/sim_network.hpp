@@ -21,6 +21,7 @@
 #include "backends/sim/inboxes.hpp"
 #include "backends/sim/latency.hpp"
 #include "backends/sim/links.hpp"
+#include "backends/sim/master_costs.hpp"
 #include "backends/sim/sim_clock.hpp"
 #include "backends/sim/watches.hpp"
 #include "engine/ports/transport.hpp"
@@ -58,6 +59,8 @@ class SimNetwork final : public Transport, private Agenda::Doer {
   void lose_all(NodeId node, bool late);
   // The time that processes need for messages.
   [[nodiscard]] Inboxes& inboxes() { return inboxes_; }
+  [[nodiscard]] MasterCosts& master_costs() { return master_costs_; }
+  [[nodiscard]] const MasterCosts& master_costs() const { return master_costs_; }
 
   [[nodiscard]] bool is_open(SessionId session) const { return sessions_[session.value].open; }
 
@@ -83,6 +86,7 @@ class SimNetwork final : public Transport, private Agenda::Doer {
   [[nodiscard]] bool answers(NodeId from, NodeId peer) const;
   [[nodiscard]] bool has_previous_release(const Session& session) const;
   [[nodiscard]] bool impede(const Session& session, std::uint64_t ordinal, Time& arrival) const;
+  [[nodiscard]] bool add_costs(NodeId from, NodeId to, const Body& message, Time& arrival);
   [[nodiscard]] bool refuses(NodeId from, NodeId peer, Time& answered) const;
   [[nodiscard]] Side side_of(const Session& session, NodeId node) const;
   void enlist(NodeId node, SessionId session);
@@ -104,6 +108,7 @@ class SimNetwork final : public Transport, private Agenda::Doer {
   Links links_;
   const Troubles* troubles_ = &Troubles::none();
   Watches watches_;
+  MasterCosts master_costs_;
   Inboxes inboxes_;
   std::vector<Node> nodes_;
   std::vector<Session> sessions_;

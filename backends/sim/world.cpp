@@ -94,6 +94,8 @@ void World::assemble() {
 }
 
 void World::begin() {
+  // The assembly of a cluster is no part of the run, and takes its masters no time.
+  network_.master_costs().begin(scenario_.costs, cast_.count(Boot::Role::Agent));
   if (scenario_.duration) last_ = options_.start + *scenario_.duration;
   for (std::uint32_t i = 0; i < cast_.count(Boot::Role::Scheduler); ++i) {
     boot(Boot::Role::Scheduler, i);
@@ -145,6 +147,7 @@ void World::boot(Boot::Role role, std::uint32_t index) {
   clock_.set_skew(booted.node, skew(role, index));
   network_.join(booted.node, where);
   if (role == Boot::Role::Master) {
+    network_.master_costs().join(index, booted.node);
     store_.join_master(booted.node, where);
   } else {
     store_.join(booted.node, where, role == Boot::Role::Agent ? compact_checkpoint : nullptr);

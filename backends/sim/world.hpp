@@ -81,10 +81,10 @@ class World final : private Hands, private Inboxes::Gate {
   [[nodiscard]] const Master* leader() const override;
   // The sum over all masters' processes of the run.
   [[nodiscard]] MasterStats master_stats() const;
+  [[nodiscard]] const MasterLoad& master_load() const { return network_.master_costs().load(); }
   [[nodiscard]] std::uint32_t agents_up() const { return agents_up_; }
 
-  // What the checkers found.
-  [[nodiscard]] std::vector<std::string> violations() const {
+  [[nodiscard]] std::vector<std::string> violations() const {  // What the checkers found.
     return checkers_.violations().texts();
   }
 

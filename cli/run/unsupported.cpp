@@ -41,6 +41,7 @@ class Stripper {
   std::vector<Unsupported> run() {
     leave_out(scenario_.network, {}, "network",
               "the backend linux uses the real network and clocks");
+    scenario_.costs.master.clear();  // A real master needs no profile to have these costs.
     leave_out(scenario_.costs, {}, "costs", "the backend linux cannot simulate costs");
     leave_out(scenario_.faults, {}, "faults", "the backend linux cannot inject faults");
     leave_out(scenario_.policy.masters, 1, "policy.masters",

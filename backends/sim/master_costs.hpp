@@ -1,0 +1,83 @@
+// MasterCosts is the time that masters spend on messages, by the profile of a scenario.
+//
+// A master is a single server. A message to it is queued when it is sent, and travels when the
+// master has done all work up to and including it:
+//
+//     sent      A B   C                 each costs |---|, and travels |-------|
+//     done          A   B   C
+//     handled               A   B   C
+//
+// A queue before the latency has the same capacity as one after it, and needs no event of its own.
+// A message from a master adds its cost to the work, and leaves that much later.
+//
+// If processes have inboxes, those do the queueing and ask here only for the costs.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <deque>
+#include <optional>
+#include <vector>
+
+#include "engine/base/id.hpp"
+#include "engine/event/body.hpp"
+#include "scenarios/network.hpp"
+
+namespace meseta {
+
+// What the masters of a run have done.
+struct MasterLoad {
+  std::array<Duration, kKinds> busy{};  // By the kind of the message.
+  Duration wait_max;                    // Of a message, behind others.
+};
+
+class MasterCosts {
+ public:
+  // Nothing has a cost before this call.
+  void begin(const CostSpec& costs, std::uint32_t agents);
+  [[nodiscard]] bool used() const { return used_; }
+
+  // A process of the master with this index starts.
+  void join(std::uint32_t index, NodeId node);
+  [[nodiscard]] bool is_master(NodeId node) const {
+    for (const Server& server : servers_) {
+      if (server.node == node) return true;
+    }
+    return false;
+  }
+
+  // The cost of a message to or from a master. It counts as spent.
+  [[nodiscard]] Duration spend(const Body& message);
+  void note_wait(Duration wait);
+
+  // When the master is done with a message that is sent now. Empty: `inbox_max` others wait.
+  [[nodiscard]] std::optional<Time> queue(NodeId master, const Body& message, Time now);
+  // Adds work that no message waits for.
+  void occupy(NodeId master, Duration work, Time now);
+
+  [[nodiscard]] const MasterLoad& load() const { return load_; }
+
+ private:
+  struct Price {
+    Duration base;  // With the part for the size of the cluster.
+    Duration per_item;
+  };
+  struct Server {
+    NodeId node;
+    Time free;              // When it has done all its work.
+    std::deque<Time> done;  // Of the messages that were waiting when the last one came.
+  };
+
+  [[nodiscard]] Server& server_of(NodeId master);
+
+  bool used_ = false;
+  std::uint32_t inbox_max_ = 0;
+  std::vector<Server> servers_;  // By index of the master.
+  std::array<Price, kKinds> prices_{};
+  MasterLoad load_;
+};
+
+// The number of tasks, offers or shapes that a message names. 0 if it has no such list.
+[[nodiscard]] std::int64_t items_of(const Body& message);
+
+}  // namespace meseta

@@ -1,0 +1,60 @@
+// The costs of a scenario, with those of its profile.
+#include <google/protobuf/descriptor.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <utility>
+
+#include "scenarios/builders.hpp"
+#include "scenarios/cost_profile.hpp"
+
+namespace meseta {
+
+namespace {
+
+CostProfile build_profile(const scenario::Costs& from, FileReader& files,
+                          const Building& building) {
+  const auto& [places, findings] = building;
+  if (!from.has_profile()) {
+    const bool has_own = places.given(from, "receive") || places.given(from, "handle");
+    return has_own ? CostProfile{} : default_cost_profile();
+  }
+  if (from.profile() == "default") return default_cost_profile();
+  if (from.profile() == "none") return {};
+  const TextPlace place = places.of(from, "profile");
+  std::filesystem::path path(from.profile());
+  if (!place.overridden()) {
+    path = std::filesystem::path(findings.sources().file).parent_path() / path;
+  }
+  const std::string name = path.lexically_normal().string();
+  const auto text = files.read(name);
+  if (!text) {
+    findings.refuse(place, text.error().message + " (profile is default, none or a file)");
+    return {};
+  }
+  auto profile = parse_cost_profile(*text, name);
+  if (profile) return *std::move(profile);
+  findings.refuse(profile.error());
+  return {};
+}
+
+}  // namespace
+
+CostSpec build_costs(const scenario::Costs& from, FileReader& files, const Building& building) {
+  CostSpec made;
+  made.receive = nanoseconds(from.receive());
+  made.inbox_max = from.inbox_max();
+  made.inbox_per_session_max = from.inbox_per_session_max();
+  const auto& type = *scenario::MessageCosts::descriptor();
+  for (int i = 0; i < type.field_count(); ++i) {
+    const auto& field = *type.field(i);
+    const std::int64_t cost = from.handle().GetReflection()->GetInt64(from.handle(), &field);
+    if (cost > 0) made.handle.push_back({.type = field.name(), .cost = nanoseconds(cost)});
+  }
+  std::sort(made.handle.begin(), made.handle.end(),
+            [](const auto& a, const auto& b) { return a.type < b.type; });
+  made.master = build_profile(from, files, building);
+  return made;
+}
+
+}  // namespace meseta
