@@ -12,6 +12,7 @@
 #include "cli/module/module_commands.hpp"
 #include "cli/replay/replay.hpp"
 #include "cli/run/run.hpp"
+#include "cli/sweep/sweep.hpp"
 #include "report/closest.hpp"
 
 namespace meseta::cli {
@@ -20,9 +21,9 @@ namespace {
 
 std::vector<Command>& known() {
   static std::vector<Command> commands{
-      run_command(),         check_command(),      replay_command(),
-      module_list_command(), module_new_command(), completion_command(),
-      manual_command(),      help_command(),       version_command(),
+      run_command(),         sweep_command(),      check_command(),      replay_command(),
+      module_list_command(), module_new_command(), completion_command(), manual_command(),
+      help_command(),        version_command(),
   };
   return commands;
 }

@@ -1,0 +1,46 @@
+// Grid is all combinations of the values of `--vary`. Each combination is a cell.
+//
+// Cells are numbered like the digits of a number: the last axis changes fastest.
+#pragma once
+
+#include <cstddef>
+#include <string>
+#include <vector>
+
+#include "engine/base/result.hpp"
+
+namespace meseta::cli {
+
+inline constexpr std::size_t kCellsMax = 10'000;
+
+struct Axis {
+  std::string path;
+  std::vector<std::string> values;  // At least one, all different.
+  std::vector<std::string> labels;  // Of the values, in results.
+};
+
+// `PATH=A,B,C`. A value can be a range, `1..5` or `0.5..2:0.25`. Commas in brackets and quotes are
+// a part of their value.
+[[nodiscard]] Result<Axis> parse_axis(const std::string& text);
+
+class Grid {
+ public:
+  [[nodiscard]] Result<void> add(Axis axis);
+
+  [[nodiscard]] const std::vector<Axis>& axes() const { return axes_; }
+  [[nodiscard]] std::size_t cells() const { return cells_; }
+  // The index of the cell's value on this axis.
+  [[nodiscard]] std::size_t step(std::size_t cell, std::size_t axis) const;
+  // One for each axis.
+  [[nodiscard]] std::vector<std::string> labels(std::size_t cell) const;
+  [[nodiscard]] std::vector<std::string> overrides(std::size_t cell) const;
+
+ private:
+  std::vector<Axis> axes_;
+  std::size_t cells_ = 1;
+};
+
+// `a, b, c`
+std::string listed_labels(const std::vector<std::string>& labels);
+
+}  // namespace meseta::cli

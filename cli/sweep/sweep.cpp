@@ -1,0 +1,151 @@
+#include "cli/sweep/sweep.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <set>
+#include <thread>
+#include <utility>
+
+#include "cli/flags/exit_status.hpp"
+#include "cli/flags/module_flags.hpp"
+#include "cli/sweep/sweep_files.hpp"
+#include "cli/sweep/sweep_page.hpp"
+#include "cli/sweep/sweep_text.hpp"
+#include "cli/sweep/sweeper.hpp"
+#include "cli/terminal/output_file.hpp"
+#include "cli/trials/in_parallel.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+std::string sweep_html(const SweepFindings& findings) {
+  return figure_page_html(sweep_page(findings));
+}
+
+// Equal for processes that would write the same files.
+std::string identity_of_results(const SweepFindings& findings) {
+  Digest digest;
+  const auto fold = [&](const std::string& text) { digest.fold_bytes(text.data(), text.size()); };
+  fold(findings.plan().command);
+  for (const Cell& cell : findings.plan().cells) fold(cell.key);
+  for (const Row& row : findings.rows()) fold(row.error);
+  return digest.hex();
+}
+
+// One process at a time. The first rank always writes; the others only if none has yet, so that the
+// files exist even if the first rank has died.
+Result<void> write_results(const SweepFindings& findings, WorkFolder& folder) {
+  const std::string claim = "results";
+  const std::string written_path = folder.path() + "/" + claim;
+  const std::string identity = identity_of_results(findings);
+  for (;;) {
+    if (!findings.plan().speaks && bytes_of_file(written_path) == identity) return {};
+    const Result<bool> own = folder.claims().take(claim);
+    if (!own) return tl::unexpected(own.error());
+    if (*own) break;
+    std::this_thread::sleep_for(std::chrono::milliseconds(100));
+  }
+  for (const auto& [name, bytes_of] : {std::pair{"runs.csv", &runs_csv},
+                                       {"runs.jsonl", &runs_json_lines},
+                                       {"cells.csv", &cells_csv},
+                                       {"cells.jsonl", &cells_json_lines},
+                                       {"report.html", &sweep_html}}) {
+    folder.claims().beat();
+    auto written = write_file(findings.plan().out.value_or("") + "/" + name, bytes_of(findings));
+    if (!written) return written;
+  }
+  auto noted = write_file(written_path, identity);
+  folder.claims().release(claim);
+  return noted;
+}
+
+void warn_of_cells(const SweepPlan& plan) {
+  std::set<std::string> told;
+  for (const Cell& cell : plan.cells) {
+    for (const std::string& warning : cell.warnings) {
+      if (told.insert(warning).second) complain("warning: " + warning);
+    }
+  }
+}
+
+int sweep(const Flags& flags) {
+  const auto plan = plan_sweep(flags);
+  if (!plan) return bad_input(plan.error().message);
+  if (plan->speaks) warn_of_cells(*plan);
+  std::optional<WorkFolder> folder;
+  if (plan->out) {
+    if (auto made = make_folder(folder.emplace(*plan).path()); !made)
+      return bad_input(made.error().message);
+  }
+  auto swept = sweep_rows(*plan, folder ? &*folder : nullptr);
+  if (!swept) return bad_input(swept.error().message);
+  const SweepFindings findings(*plan, std::move(swept->rows));
+  if (folder) {
+    if (auto written = write_results(findings, *folder); !written)
+      return bad_input(written.error().message);
+  }
+  if (swept->simulated < plan->runs()) {
+    complain("this process has simulated " + with_separators(swept->simulated) + " of " +
+             with_separators(plan->runs()) + " runs, and found the others in " +
+             plan->out.value_or(""));
+  }
+  // mpirun ends all ranks as soon as one has another status than 0.
+  if (!plan->speaks) return Met;
+  const bool failed =
+      std::any_of(findings.rows().begin(), findings.rows().end(),
+                  [](const Row& row) { return !row.error.empty() || !row.violations.empty(); });
+  return print_out(plan->json ? cells_json_lines(findings) : sweep_text(findings),
+                   failed ? Violated : Met);
+}
+
+}  // namespace
+
+Command sweep_command() {
+  static const CommandLine kLine = with_authorizer_flag(
+      {.command = "sweep",
+       .argument = "SCENARIO",
+       .summary = "Run a scenario with many values and seeds, and compare the results.",
+       .about =
+           "Each combination of values is a cell, and each cell runs with each seed. With --out, "
+           "the same command continues an interrupted sweep, and several processes share the "
+           "runs, for example those of mpirun or srun.\n\n"
+           "The exit status is 0 even if cells miss goals, 2 for invalid input, and 3 if a run "
+           "crashed or violated an invariant.",
+       .flags = {
+           {.name = "vary",
+            .value = "PATH=A,B,C",
+            .help = "Values to try, such as cluster.*.count=10,20,40 or traces.scale=0.5..2:0.25.",
+            .repeatable = true},
+           {.name = "seeds",
+            .value = "A..B",
+            .help = "Seeds of each cell, or a single one. A sweep has at most 100,000 runs.",
+            .standard = "1..10"},
+           {.name = "set",
+            .value = "PATH=VALUE",
+            .help = "Replace a value of the scenario in all cells.",
+            .repeatable = true},
+           {.name = "show",
+            .value = "FIGURE",
+            .help =
+                "Figure for the table and the charts, named as in goals: 'waiting.p99 for web'.",
+            .repeatable = true,
+            .standard = "waiting times and utilization"},
+           {.name = "out",
+            .value = "DIR",
+            .help =
+                "Folder for the results: report.html, and runs and cells as CSV and JSON lines.",
+            .standard = "none"},
+           {.name = "json", .help = "Print one JSON object for each cell."},
+           jobs_flag(),
+           {.name = "take-over-after",
+            .value = std::string(kDuration),
+            .help = "Time without a sign of life after which the runs of another process are taken "
+                    "over.",
+            .range = "2s to 24h",
+            .standard = "1m"},
+       }});
+  return {Purpose::Simulate, &kLine, sweep};
+}
+
+}  // namespace meseta::cli

@@ -1,0 +1,45 @@
+// SweepPlan is the valid command line of `meseta sweep`.
+//
+// Runs are numbered by cell, then by seed.
+#pragma once
+
+#include <cstddef>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "cli/flags/flags.hpp"
+#include "cli/sweep/cell.hpp"
+#include "cli/sweep/grid.hpp"
+#include "cli/trials/seeds.hpp"
+
+namespace meseta::cli {
+
+inline constexpr std::size_t kSweepRunsMax = 100'000;
+
+struct SweepPlan {
+  std::string scenario_path;
+  std::string command;  // With the flags that the results depend on.
+  Grid grid;
+  std::vector<std::vector<std::string>> overrides;  // By cell.
+  std::vector<Cell> cells;
+  std::vector<Column> columns;     // Of all cells, each once.
+  std::vector<std::string> shown;  // Names of columns. Empty: the usual ones.
+  Seeds seeds;
+  unsigned jobs = 1;
+  std::optional<std::string> out;
+  Duration take_over_after;
+  bool json = false;
+  bool speaks = true;  // False for all ranks but the first.
+
+  [[nodiscard]] std::size_t runs() const { return cells.size() * seeds.count(); }
+  [[nodiscard]] std::size_t cell_of(std::size_t run) const { return run / seeds.count(); }
+  [[nodiscard]] std::uint64_t seed_of(std::size_t run) const {
+    return seeds.first + run % seeds.count();
+  }
+};
+
+// Reads the scenario of each cell, and writes nothing.
+[[nodiscard]] Result<SweepPlan> plan_sweep(const Flags& flags);
+
+}  // namespace meseta::cli
