@@ -30,7 +30,10 @@ policy:
 
 # On demand, because then the allocator chooses the agent of each pod.
 frameworks:
-  - {name: pods, offers: on_demand, trace: {}}
+  - {name: LS, offers: on_demand, trace: {select: {qos: LS}}}
+  - {name: Burstable, offers: on_demand, trace: {select: {qos: Burstable}}}
+  - {name: Guaranteed, offers: on_demand, trace: {select: {qos: Guaranteed}}}
+  - {name: BE, offers: on_demand, trace: {select: {qos: BE}}}
 
 goals:
   - violations == 0

@@ -54,13 +54,24 @@ std::optional<CellFigure> SweepFindings::figure(std::size_t cell, std::size_t co
   return figure;
 }
 
-std::optional<MeanOfSeeds> SweepFindings::difference(std::size_t cell, std::size_t other,
+std::optional<MeanOfSeeds> SweepFindings::difference(std::span<const std::size_t> cells,
+                                                     std::span<const std::size_t> others,
                                                      std::size_t column) const {
   std::vector<double> differences;
-  for (std::size_t i = 0; i < plan_.seeds.count(); ++i) {
-    const auto own = value(cell * plan_.seeds.count() + i, column);
-    const auto others = value(other * plan_.seeds.count() + i, column);
-    if (own && others) differences.push_back(*own - *others);
+  for (std::size_t seed = 0; seed < plan_.seeds.count(); ++seed) {
+    const auto of = [&](std::size_t cell) {
+      return value(cell * plan_.seeds.count() + seed, column);
+    };
+    double sum = 0;
+    std::size_t pairs = 0;
+    for (std::size_t i = 0; i < cells.size(); ++i) {
+      const auto own = of(cells[i]);
+      const auto other = others.empty() ? 0.0 : of(others[i]);
+      if (!own || !other) continue;
+      sum += *own - *other;
+      ++pairs;
+    }
+    if (pairs > 0) differences.push_back(sum / static_cast<double>(pairs));
   }
   if (differences.empty()) return std::nullopt;
   return mean_of_seeds(differences);

@@ -6,6 +6,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -35,8 +36,10 @@ class SweepFindings {
   // Over the first `seeds` seeds. None: no run has the figure.
   [[nodiscard]] std::optional<CellFigure> figure(std::size_t cell, std::size_t column,
                                                  std::size_t seeds = SIZE_MAX) const;
-  // `cell` minus `other`, seed by seed: what the seeds have in common is no uncertainty.
-  [[nodiscard]] std::optional<MeanOfSeeds> difference(std::size_t cell, std::size_t other,
+  // The mean of `cells` minus that of as many `others`, seed by seed: what the runs of a seed have
+  // in common is no uncertainty. Without `others`: minus 0.
+  [[nodiscard]] std::optional<MeanOfSeeds> difference(std::span<const std::size_t> cells,
+                                                      std::span<const std::size_t> others,
                                                       std::size_t column) const;
 
   // The columns of --show, or the usual ones.

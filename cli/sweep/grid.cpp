@@ -84,6 +84,20 @@ Result<Axis> parse_axis(const std::string& text) {
   return axis;
 }
 
+std::vector<double> positions_on(const Axis& axis) {
+  for (const auto parse : {parse_thousandths, parse_duration, parse_odds}) {
+    std::vector<double> positions;
+    for (const std::string& value : axis.values) {
+      const auto number = parse(value);
+      if (!number || (!positions.empty() && static_cast<double>(*number) <= positions.back()))
+        break;
+      positions.push_back(static_cast<double>(*number));
+    }
+    if (positions.size() == axis.values.size() && positions.size() > 1) return positions;
+  }
+  return {};
+}
+
 Result<void> Grid::add(Axis axis) {
   if (std::any_of(axes_.begin(), axes_.end(),
                   [&](const Axis& one) { return one.path == axis.path; })) {
@@ -116,6 +130,31 @@ std::vector<std::string> Grid::overrides(std::size_t cell) const {
     overrides.push_back(axes_[i].path + "=" + axes_[i].values[step(cell, i)]);
   }
   return overrides;
+}
+
+std::size_t Grid::main_axis() const {
+  const auto rank = [](const Axis& axis) {
+    return std::pair(!positions_on(axis).empty(), axis.values.size());
+  };
+  const auto best = std::max_element(
+      axes_.begin(), axes_.end(), [&](const Axis& a, const Axis& b) { return rank(a) < rank(b); });
+  return static_cast<std::size_t>(best - axes_.begin());
+}
+
+std::vector<CellGroup> Grid::lines() const {
+  const std::size_t along = main_axis();
+  std::size_t stride = 1;
+  for (std::size_t later = along + 1; later < axes_.size(); ++later)
+    stride *= axes_[later].values.size();
+  std::vector<CellGroup> lines;
+  for (std::size_t first = 0; first < cells_; ++first) {
+    if (step(first, along) != 0) continue;
+    CellGroup& line = lines.emplace_back(CellGroup{.labels = labels(first)});
+    line.labels.erase(line.labels.begin() + static_cast<std::ptrdiff_t>(along));
+    for (std::size_t i = 0; i < axes_[along].values.size(); ++i)
+      line.cells.push_back(first + i * stride);
+  }
+  return lines;
 }
 
 std::string listed_labels(const std::vector<std::string>& labels) {

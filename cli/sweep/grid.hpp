@@ -23,6 +23,14 @@ struct Axis {
 // a part of their value.
 [[nodiscard]] Result<Axis> parse_axis(const std::string& text);
 
+// Empty unless all values are numbers, durations or percentages, and rise.
+std::vector<double> positions_on(const Axis& axis);
+
+struct CellGroup {
+  std::vector<std::string> labels;  // That its cells have in common.
+  std::vector<std::size_t> cells;
+};
+
 class Grid {
  public:
   [[nodiscard]] Result<void> add(Axis axis);
@@ -34,6 +42,11 @@ class Grid {
   // One for each axis.
   [[nodiscard]] std::vector<std::string> labels(std::size_t cell) const;
   [[nodiscard]] std::vector<std::string> overrides(std::size_t cell) const;
+
+  // These two need an axis. The main one has the most values, and is numeric if any is.
+  [[nodiscard]] std::size_t main_axis() const;
+  // For each combination of the other axes: the cells along the main one.
+  [[nodiscard]] std::vector<CellGroup> lines() const;
 
  private:
   std::vector<Axis> axes_;

@@ -33,7 +33,7 @@ std::optional<Statistics> statistics_of(const SweepFindings& findings, std::size
   const auto high = [](const std::optional<Interval>& of) {
     return of ? statistic_text(of->high) : "";
   };
-  const auto difference = findings.difference(cell, 0, column);
+  const auto difference = findings.difference(std::array{cell}, std::array{std::size_t{0}}, column);
   const std::optional<Interval> spread = difference ? difference->interval : std::nullopt;
   return Statistics{std::to_string(figure->runs),
                     statistic_text(figure->mean),

@@ -1,11 +1,8 @@
 #include "cli/sweep/sweep_page.hpp"
 
 #include <algorithm>
-#include <map>
-#include <utility>
 
 #include "cli/sweep/sweep_text.hpp"
-#include "engine/base/number_text.hpp"
 
 namespace meseta::cli {
 
@@ -14,31 +11,6 @@ namespace {
 constexpr std::size_t kLinesOfChartMax = 24;
 constexpr std::size_t kSeedsInChartMax = 1000;
 constexpr std::size_t kPointsOfPageMax = 200'000;
-
-// Empty unless all values are numbers, durations or percentages, and rise.
-std::vector<double> positions_on(const Axis& axis) {
-  for (const auto parse : {parse_thousandths, parse_duration, parse_odds}) {
-    std::vector<double> positions;
-    for (const std::string& value : axis.values) {
-      const auto number = parse(value);
-      if (!number || (!positions.empty() && static_cast<double>(*number) <= positions.back()))
-        break;
-      positions.push_back(static_cast<double>(*number));
-    }
-    if (positions.size() == axis.values.size() && positions.size() > 1) return positions;
-  }
-  return {};
-}
-
-std::size_t horizontal_axis(const Grid& grid) {
-  const auto rank = [](const Axis& axis) {
-    return std::pair(!positions_on(axis).empty(), axis.values.size());
-  };
-  const auto& axes = grid.axes();
-  const auto best = std::max_element(
-      axes.begin(), axes.end(), [&](const Axis& a, const Axis& b) { return rank(a) < rank(b); });
-  return static_cast<std::size_t>(best - axes.begin());
-}
 
 // No figure is negative, although the interval of few seeds can reach below 0.
 PageChart::Point point_of_figure(const std::optional<CellFigure>& figure) {
@@ -65,25 +37,17 @@ void draw_seeds(const SweepFindings& findings, std::size_t column, PageChart& ch
 
 void draw_cells(const SweepFindings& findings, std::size_t column, PageChart& chart) {
   const Grid& grid = findings.plan().grid;
-  const std::size_t along = horizontal_axis(grid);
+  const std::size_t along = grid.main_axis();
   chart.steps_title = grid.axes()[along].path;
   chart.steps = grid.axes()[along].labels;
   chart.positions = positions_on(grid.axes()[along]);
   chart.kind = chart.positions.empty() ? PageChart::Kind::Bars : PageChart::Kind::Lines;
-  std::map<std::vector<std::string>, std::size_t> lines;  // By the values of the other axes.
-  for (std::size_t cell = 0; cell < grid.cells(); ++cell) {
-    const auto without_axis = [along](std::vector<std::string> texts) {
-      texts.erase(texts.begin() + static_cast<std::ptrdiff_t>(along));
-      return texts;
-    };
-    const std::size_t line =
-        lines.try_emplace(without_axis(grid.overrides(cell)), lines.size()).first->second;
-    if (line >= kLinesOfChartMax) continue;
-    if (line == chart.series.size()) {
-      const std::string name = listed_labels(without_axis(grid.labels(cell)));
-      chart.series.push_back({.name = name.empty() ? "mean" : name});
+  for (const CellGroup& line : grid.lines()) {
+    if (chart.series.size() == kLinesOfChartMax) break;
+    chart.series.push_back({.name = line.labels.empty() ? "mean" : listed_labels(line.labels)});
+    for (const std::size_t cell : line.cells) {
+      chart.series.back().points.push_back(point_of_figure(findings.figure(cell, column)));
     }
-    chart.series[line].points.push_back(point_of_figure(findings.figure(cell, column)));
   }
 }
 
@@ -123,9 +87,7 @@ FigurePage sweep_page(const SweepFindings& findings) {
     }
     page.more_charts.push_back(chart_of_figure(findings, column));
   }
-  if (plan.cells.size() > 1 &&
-      plan.cells.size() >
-          kLinesOfChartMax * plan.grid.axes()[horizontal_axis(plan.grid)].values.size()) {
+  if (plan.cells.size() > 1 && plan.grid.lines().size() > kLinesOfChartMax) {
     page.notes.push_back("The charts show the first " + std::to_string(kLinesOfChartMax) +
                          " combinations. The table has all.");
   }

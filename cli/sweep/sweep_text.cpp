@@ -25,39 +25,50 @@ bool more_is_better(const std::string& name) {
          begins("tasks.running") || begins("dominant_share") || name == kGoalsMet;
 }
 
-std::string name_of_cell(const Grid& grid, std::size_t cell) {
-  const std::string labels = listed_labels(grid.labels(cell));
-  return grid.axes().size() > 1 ? "(" + labels + ")" : labels;
+// With one axis its cells, and with more the lines.
+std::vector<CellGroup> rivals_in(const Grid& grid) {
+  if (grid.axes().size() > 1 && grid.lines().size() > 1) return grid.lines();
+  std::vector<CellGroup> rivals;
+  for (std::size_t cell = 0; cell < grid.cells(); ++cell)
+    rivals.push_back({grid.labels(cell), {cell}});
+  return rivals;
 }
 
-// Names the cell with the best mean, and those that these seeds cannot tell from it.
+std::string name_of_rival(const CellGroup& rival) {
+  const std::string labels = listed_labels(rival.labels);
+  return rival.labels.size() > 1 ? "(" + labels + ")" : labels;
+}
+
+// Names the rival with the best mean, and those that these seeds cannot tell from it.
 std::string verdict_on_figure(const SweepFindings& findings, std::size_t column) {
   const SweepPlan& plan = findings.plan();
-  const std::string& name = plan.columns[column].name;
-  const double sign = more_is_better(name) ? -1 : 1;
+  const std::vector<CellGroup> rivals = rivals_in(plan.grid);
+  std::string text = plan.columns[column].name;
+  const double sign = more_is_better(text) ? -1 : 1;
+  if (rivals.front().cells.size() > 1)
+    text = "Over all values of " + plan.grid.axes()[plan.grid.main_axis()].path + ", " + text;
   std::vector<std::pair<double, std::size_t>> means;
-  for (std::size_t cell = 0; cell < plan.cells.size(); ++cell) {
-    if (const auto figure = findings.figure(cell, column))
-      means.emplace_back(sign * figure->mean, cell);
+  for (std::size_t i = 0; i < rivals.size(); ++i) {
+    if (const auto own = findings.difference(rivals[i].cells, {}, column))
+      means.emplace_back(sign * own->mean, i);
   }
   std::sort(means.begin(), means.end());
   if (means.size() < 2 || means.front().first == means.back().first)
-    return name + " does not differ between the cells.";
-  const std::size_t best = means.front().second;
+    return text + " does not differ.";
+  const CellGroup& best = rivals[means.front().second];
   std::vector<std::string> close;
-  for (const auto& [mean, cell] : std::span(means).subspan(1)) {
-    const auto difference = findings.difference(cell, best, column);
+  for (const auto& [mean, rival] : std::span(means).subspan(1)) {
+    const auto difference = findings.difference(rivals[rival].cells, best.cells, column);
     const bool clear = difference && difference->interval &&
                        (difference->interval->low > 0 || difference->interval->high < 0);
-    if (!clear) close.push_back(name_of_cell(plan.grid, cell));
+    if (!clear) close.push_back(name_of_rival(rivals[rival]));
   }
-  const std::string text =
-      name + " is " + (sign > 0 ? "lowest" : "highest") + " with " + name_of_cell(plan.grid, best);
+  text += (sign > 0 ? " is lowest with " : " is highest with ") + name_of_rival(best);
   if (plan.seeds.count() == 1) return text + ".";
   if (close.empty()) return text + ", clearly.";
-  if (close.size() + 1 == means.size()) return text + ", but no cell is clearly different.";
+  if (close.size() + 1 == means.size()) return text + ", but no difference is clear.";
   if (close.size() > kNamedInNotesMax) {
-    return text + ". " + with_separators(close.size()) + " other cells are not clearly different.";
+    return text + ". " + with_separators(close.size()) + " others are not clearly different.";
   }
   return text + ". Not clearly different: " + listed_labels(close) + ".";
 }
