@@ -25,7 +25,6 @@ meseta_part(LINUX "Linux backend" FOR linux PACKAGES
   "libnl-idiag-3-dev PKG_CONFIG libnl_idiag libnl-idiag-3.0"
   "libnl-route-3-dev PKG_CONFIG libnl_route libnl-route-3.0>=3.7"
   "libseccomp-dev PKG_CONFIG libseccomp libseccomp"
-  "libsimdjson-dev CMAKE simdjson"
   "libspdlog-dev CMAKE spdlog"
   "libsqlite3-dev PKG_CONFIG sqlite3 sqlite3"
   "libssl-dev CMAKE OpenSSL 3")

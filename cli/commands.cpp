@@ -13,6 +13,7 @@
 #include "cli/replay/replay.hpp"
 #include "cli/run/run.hpp"
 #include "cli/sweep/sweep.hpp"
+#include "cli/trace/trace.hpp"
 #include "report/closest.hpp"
 
 namespace meseta::cli {
@@ -21,9 +22,9 @@ namespace {
 
 std::vector<Command>& known() {
   static std::vector<Command> commands{
-      run_command(),         sweep_command(),      check_command(),      replay_command(),
-      module_list_command(), module_new_command(), completion_command(), manual_command(),
-      help_command(),        version_command(),
+      run_command(),    sweep_command(),       check_command(),      replay_command(),
+      trace_command(),  module_list_command(), module_new_command(), completion_command(),
+      manual_command(), help_command(),        version_command(),
   };
   return commands;
 }

@@ -56,7 +56,7 @@ set(CPACK_DEBIAN_DEV_DESCRIPTION "Headers, static libraries and the CMake packag
 set(CPACK_DEBIAN_DEV_PACKAGE_SECTION libdevel)
 # What Config.cmake.in names and looks for.
 string(JOIN ", " CPACK_DEBIAN_DEV_PACKAGE_DEPENDS "${same_meseta}" libboost1.81-dev libboost-program-options1.81-dev
-       libexpected-dev libprotobuf-dev libre2-dev libyaml-cpp-dev pkg-config zlib1g-dev)
+       libexpected-dev libprotobuf-dev libre2-dev libsimdjson-dev libyaml-cpp-dev pkg-config zlib1g-dev)
 set(CPACK_DEBIAN_DEV_PACKAGE_RECOMMENDS "cmake (>= 3.25), g++ | clang, make | ninja-build")
 
 get_property(CPACK_MESETA_LEFT_OUT GLOBAL PROPERTY meseta_parts_left_out)

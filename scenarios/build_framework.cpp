@@ -155,7 +155,9 @@ void check_ends(const FrameworkSpec& made, const scenario::Framework& from,
   } else if (made.batch && made.batch->hang_per_million > 0) {
     field = "batch", why = "has tasks that hang";
   } else if (made.trace && traces[made.trace->trace].endless) {
-    field = "trace", why = "has a trace with end: never";
+    field = "trace", why = traces[made.trace->trace].source->end() == scenario::Trace::NEVER
+                               ? "has a trace with end: never"
+                               : "has a trace with tasks without a duration";
   } else if (!made.policy.empty()) {
     field = "policy", why = "has a custom policy";
   }

@@ -12,8 +12,7 @@
 #include "scenarios/message_reader.hpp"
 #include "scenarios/place.hpp"
 #include "scenarios/scenario.hpp"
-#include "workload/trace/openb.hpp"
-#include "workload/trace/swf.hpp"
+#include "workload/trace/recording.hpp"
 
 namespace meseta {
 
@@ -32,16 +31,14 @@ struct Building {
   }
 };
 
-// A trace and its rows. Jobs and rows have the same indices. Frameworks select jobs by their rows.
+// A trace whose files have been read.
 struct LoadedTrace {
   TraceSpec spec;
   std::vector<TraceNode> nodes;
-  std::vector<OpenbPod> pods;           // Rows of an openb trace, else empty.
-  std::vector<SwfJob> swf;              // Rows of an SWF trace, else empty.
-  std::vector<std::string> frameworks;  // Of the jobs of a task list, else empty.
-  bool endless = false;                 // Its jobs never end.
-  bool parallel = false;                // In its format, the tasks of a job start together.
-  const scenario::Trace* source;        // For error messages.
+  std::vector<TraceLabel> labels;  // By which frameworks select jobs.
+  bool endless = false;            // Some of its jobs never end.
+  bool parallel = false;           // In its format, the tasks of a job start together.
+  const scenario::Trace* source;   // For error messages.
 };
 
 [[nodiscard]] Distribution build_distribution(const scenario::Distribution& from,
@@ -57,6 +54,9 @@ struct LoadedTrace {
 
 [[nodiscard]] std::vector<LoadedTrace> load_traces(const scenario::Scenario& from,
                                                    FileReader& files, const Building& building);
+// Of jobs that name an agent that is not in the cluster.
+void warn_of_unknown_agents(const std::vector<LoadedTrace>& traces,
+                            const std::vector<AgentClass>& cluster, const Building& building);
 
 // The classes of the file, and a class for each shape of nodes in the traces.
 [[nodiscard]] std::vector<AgentClass> build_cluster(const scenario::Scenario& from,

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Makes the sample traces of this folder: made-up data in the formats of openb and SWF.
+"""Makes the sample traces of this folder: made-up data in each format that Meseta reads.
 
 Run it in this folder. It has no input and no chance in it, so it always writes the same bytes.
 Among the pods are the rare ones of the real trace: created and deleted in the same second, alive
@@ -7,7 +7,11 @@ for one second, too large for any node, several created at once, a model named t
 scheduled.
 """
 
+import base64
+import datetime
 import gzip
+import json
+from collections.abc import Iterator
 
 MODELS = [  # model, nodes, cpu_milli, memory_mib, cards
     ("", 9, 32000, 262144, 0), ("", 3, 96000, 524288, 0),
@@ -105,6 +109,111 @@ def swf():
                f"{1 + draw.below(7)} 1 -1 {draw.below(3)} 1 -1 -1")
 
 
+def batsim() -> Iterator[str]:
+    draw = Numbers(3)
+    profiles = {
+        "short": {"type": "delay", "delay": 45.5},
+        "long": {"type": "delay", "delay": 1800},
+        "crash": {"type": "delay", "delay": 10, "ret": 1},
+        "compute": {"type": "parallel_homogeneous", "cpu": 6e11, "com": 0},
+        "steps": {"type": "composed", "seq": ["short", "compute"], "repeat": 2},
+    }
+    jobs, submit = [], 0
+    for number in range(1, 41):
+        submit += draw.one_of([0, 15, 90, 400, 900])
+        jobs.append({"id": number, "subtime": submit, "walltime": draw.one_of([1500, 2000, 3600]),
+                     "res": draw.one_of([1, 1, 2, 4, 8, 16]), "profile": draw.one_of(list(profiles))})
+    yield '{"nb_res": 16, "jobs": ['
+    yield ",\n".join("  " + json.dumps(job) for job in jobs)
+    yield '], "profiles": {'
+    yield ",\n".join(f'  "{name}": {json.dumps(profile)}' for name, profile in profiles.items())
+    yield "}}"
+
+
+def google_row(**fields: object) -> str:
+    """Integers are texts, as BigQuery writes them."""
+    return json.dumps({key: str(value) if isinstance(value, int) else value for key, value in fields.items()},
+                      separators=(",", ":"))
+
+
+def google_machines() -> Iterator[str]:
+    for number, (cpus, memory) in enumerate([(1, 1), (1, 0.5), (0.5, 0.25), (0.5, 0.25)]):
+        yield google_row(time=0, machine_id=9000 + number, type=1, capacity={"cpus": cpus, "memory": memory})
+    yield google_row(time=4_000_000_000, machine_id=9003, type=2)
+
+
+def google_instances() -> Iterator[str]:
+    submit, schedule, evict, fail, finish, kill = 0, 3, 4, 5, 6, 7
+    draw = Numbers(4)
+    rows, at = [], 0
+    for collection in range(7001, 7021):
+        priority = draw.one_of([0, 25, 105, 110, 117, 200, 200, 360])
+        request = {"cpus": draw.one_of([0.0156, 0.0625, 0.125]), "memory": draw.one_of([0.0039, 0.0312])}
+        ran = draw.one_of([120, 900, 3600])
+        events = draw.one_of([
+            [(0, submit), (2, schedule), (2 + ran, finish)],
+            [(0, submit), (2, schedule), (2 + ran, finish)],
+            [(0, submit), (1, schedule), (1 + ran, fail)],
+            [(0, submit), (1, schedule), (60, evict), (61, submit), (90, schedule), (90 + ran, finish)],
+            [(0, submit), (30, kill)],
+            [(0, submit), (0, schedule)]])
+        for index in range(draw.one_of([1, 1, 2, 4])):
+            rows += [google_row(time=(at + after) * 1_000_000 if at + after >= 600 else 0, type=kind,
+                                collection_id=collection, priority=priority, alloc_collection_id=0,
+                                instance_index=index, resource_request=request) for after, kind in events]
+        at = max(at, 600) + draw.one_of([0, 20, 300, 700])
+    while rows:  # The published files have no order.
+        yield rows.pop(draw.below(len(rows)))
+
+
+def azure() -> Iterator[str]:
+    """Four days, with most machines created in the middle of a day."""
+    draw = Numbers(5)
+
+    def hashed() -> str:
+        return base64.b64encode(bytes(draw.below(256) for _ in range(12))).decode()
+
+    subscriptions = [hashed() for _ in range(5)]
+    end = 4 * 86400
+    for number in range(160):
+        created = 0 if number < 12 else draw.below(4) * 86400 + 300 * (draw.below(144) + draw.below(144))
+        deleted = end if number < 8 else min(end, created + 300 * draw.one_of([1, 3, 12, 48, 200]))
+        cores, memory = draw.one_of([(2, 4), (2, 4), (2, 8), (4, 8), (4, 32), (8, 32), (24, 64), (">24", ">64")])
+        category = draw.one_of(["Interactive", "Delay-insensitive"]) if number < 40 else "Unknown"
+        yield (f"{hashed()},{draw.one_of(subscriptions)},{hashed()},{created},{deleted},"
+               f"9{draw.below(10)}.5,{draw.below(30)}.25,7{draw.below(10)}.0,{category},{cores},{memory}")
+
+
+def philly_machines() -> Iterator[str]:
+    yield "machineId,number of GPUs,single GPU mem"
+    for number in range(8):
+        yield f"m{number},8, 24GB" if number < 4 else f"m{number},2, 12GB"
+
+
+def philly_jobs() -> Iterator[str]:
+    def stamp(seconds: int) -> str:
+        return str(datetime.datetime(2017, 10, 2, 22) + datetime.timedelta(seconds=seconds))
+
+    draw = Numbers(6)
+    jobs, submit = [], 0
+    for number in range(30):
+        submit += draw.one_of([0, 40, 600, 2400])
+        detail = [{"ip": f"m{machine}", "gpus": [f"gpu{card}" for card in range(cards)]}
+                  for machine, cards in enumerate(draw.one_of([[1], [1], [1], [2], [4], [8], [8, 8], [8, 4]]))]
+        status = draw.one_of(["Pass", "Pass", "Pass", "Killed", "Failed"])
+        attempts, at = [], submit
+        for _ in range(2 if status == "Failed" else 1):
+            start = at + draw.one_of([5, 30, 300])
+            at = start + draw.one_of([60, 900, 7200, 20000])
+            attempts.append({"start_time": stamp(start), "end_time": stamp(at) if number < 29 else None,
+                             "detail": detail})
+        jobs.append({"status": status, "vc": draw.one_of(["a1b2c3", "d4e5f6"]), "jobid": f"sample_{number:03}",
+                     "attempts": attempts, "submitted_time": stamp(submit), "user": f"00aa0{draw.below(6)}"})
+    yield "["
+    yield ",\n".join(json.dumps(job) for job in jobs)
+    yield "]"
+
+
 def write(name, lines):
     text = "".join(line + "\n" for line in lines).encode()
     with open(name, "wb") as file:
@@ -117,3 +226,9 @@ if __name__ == "__main__":
     write("openb_pod_list_default.csv", pod_rows(with_spec=False))
     write("sample.swf", swf())
     write("sample.swf.gz", swf())
+    write("batsim_workload.json", batsim())
+    write("google_machine_events.json", google_machines())
+    write("google_instance_events.json", google_instances())
+    write("azure_vmtable.csv", azure())
+    write("philly_machine_list.csv", philly_machines())
+    write("philly_job_log.json", philly_jobs())

@@ -26,7 +26,7 @@ _LINUX = [
     "web", "daemon", "scenario", "services",
 ]
 _CLI = [
-    "flags", "terminal", "manual", "html", "run", "replay", "trials", "check", "sweep", "plan", "module", "cluster", "import", "services",
+    "flags", "terminal", "manual", "html", "run", "replay", "trace", "trials", "check", "sweep", "plan", "module", "cluster", "import", "services",
     "daemons", "calibrate", "mesos",
 ]
 

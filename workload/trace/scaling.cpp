@@ -42,9 +42,8 @@ std::uint64_t scaled_count(std::uint64_t jobs, std::int64_t scale_milli) {
   return std::max<std::uint64_t>((jobs * static_cast<std::uint64_t>(scale_milli) + 500) / 1000, 1);
 }
 
-std::uint64_t scaled_tasks_max(std::span<const TraceJob> jobs, std::int64_t scale_milli) {
+std::uint64_t tasks_max(std::span<const TraceJob> jobs, std::uint64_t count) {
   if (jobs.empty()) return 0;
-  const std::uint64_t count = scaled_count(jobs.size(), scale_milli);
   const std::uint64_t once_more = count % jobs.size();
   std::vector<std::uint32_t> sizes;
   sizes.reserve(jobs.size());

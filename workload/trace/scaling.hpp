@@ -33,9 +33,9 @@ inline void submit_at(TraceJob& job, Duration time) {
 // The number of jobs that `jobs` recorded ones become.
 [[nodiscard]] std::uint64_t scaled_count(std::uint64_t jobs, std::int64_t scale_milli);
 
-// The most tasks that the scaled jobs can have, whatever the seed.
-[[nodiscard]] std::uint64_t scaled_tasks_max(std::span<const TraceJob> jobs,
-                                             std::int64_t scale_milli);
+// The most tasks that `count` jobs can have, if each of `jobs` is used once before any is used
+// again.
+[[nodiscard]] std::uint64_t tasks_max(std::span<const TraceJob> jobs, std::uint64_t count);
 
 // What the jobs with the indices `which` become. `jobs` and the result are ordered by submission.
 [[nodiscard]] std::vector<TraceJob> scaled_jobs(std::span<const TraceJob> jobs,

@@ -123,6 +123,27 @@ Result<Csv> Csv::open(std::string_view bytes, std::string_view file,
   return csv;
 }
 
+Result<Csv> Csv::open_by_position(std::string_view bytes, std::string_view file,
+                                  std::span<const std::string_view> columns) {
+  Csv csv(Rows(bytes, file), columns);
+  csv.width_ = columns.size();
+  for (std::size_t i = 0; i < columns.size(); ++i) csv.places_.push_back(i);
+  const auto is_number = [](std::string_view field) {
+    return read_trace_number(field).has_value();
+  };
+  for (bool first = true;; first = false) {
+    Csv ahead = csv;
+    const auto more = ahead.next();
+    if (!more) return tl::unexpected(more.error());
+    if (!*more) {
+      return refuse(std::string(file) + ":1: the file has no data; expected rows with " +
+                    joined(columns));
+    }
+    if (!first || std::any_of(ahead.fields_.begin(), ahead.fields_.end(), is_number)) return csv;
+    csv = ahead;
+  }
+}
+
 Result<void> Csv::find_columns(std::size_t required) {
   const auto expected = [&] { return "; expected " + joined(columns_.first(required)); };
   for (std::size_t i = 0; i < columns_.size(); ++i) {

@@ -80,6 +80,11 @@ class Csv {
                                         std::span<const std::string_view> columns,
                                         std::size_t required = SIZE_MAX);
 
+  // The same for a file that has exactly these columns, in this order, and at least one row. Its
+  // first row has names only if none of its fields is a number.
+  [[nodiscard]] static Result<Csv> open_by_position(std::string_view bytes, std::string_view file,
+                                                    std::span<const std::string_view> columns);
+
   // Goes to the next row, which must have one field for each column. False at the end.
   [[nodiscard]] Result<bool> next();
 

@@ -1,0 +1,176 @@
+#include "cli/trace/trace.hpp"
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <cstdio>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "cast/trace_jobs.hpp"
+#include "cli/flags/exit_status.hpp"
+#include "cli/flags/module_flags.hpp"
+#include "cli/trace/workload_figures.hpp"
+#include "report/json_writer.hpp"
+#include "report/table.hpp"
+#include "scenarios/reader.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+struct TraceDescription {
+  std::string name;
+  std::vector<WorkloadFigure> recorded;
+  std::vector<WorkloadFigure> drawn;  // Empty if a run submits the recorded jobs.
+  std::vector<WorkloadFigure> distances;
+};
+
+// Of the jobs that frameworks select, or of all if no framework uses the trace.
+TraceDescription describe_trace(const Scenario& scenario, std::uint32_t index) {
+  const TraceSpec& trace = scenario.traces[index];
+  std::vector<TraceLoad> loads;
+  for (const FrameworkSpec& framework : scenario.frameworks) {
+    if (framework.trace && framework.trace->trace == index) loads.push_back(*framework.trace);
+  }
+  if (loads.empty()) {
+    loads.push_back({.trace = index});
+    for (std::uint32_t job = 0; job < trace.jobs.size(); ++job) loads[0].jobs.push_back(job);
+  }
+  std::vector<TraceJobs> owners;
+  std::vector<const TraceJob*> recorded;
+  std::vector<const TraceJob*> drawn;
+  for (const TraceLoad& load : loads) {
+    const TraceJobs& made = owners.emplace_back(trace_jobs(scenario, load, Choices(scenario.seed)));
+    for (const std::uint32_t job : load.jobs) recorded.push_back(&trace.jobs[job]);
+    for (const std::uint32_t job : made.which) drawn.push_back(&made.jobs[job]);
+  }
+  const auto earlier = [](const TraceJob* a, const TraceJob* b) { return a->submit < b->submit; };
+  std::stable_sort(recorded.begin(), recorded.end(), earlier);
+  std::stable_sort(drawn.begin(), drawn.end(), earlier);
+  const Duration start = trace.jobs.empty() ? Duration{} : trace.jobs[0].submit;
+  TraceDescription made{.name = trace.name, .recorded = workload_figures(recorded, start)};
+  if (owners[0].drawn) {
+    made.drawn = workload_figures(drawn, start);
+    made.distances = workload_distances(recorded, drawn);
+  }
+  return made;
+}
+
+// Three digits, or all before the point.
+std::string three_digits(double number) {
+  const double size = std::abs(number);
+  const int decimals = size >= 100 || size == std::floor(size) ? 0
+                       : size >= 10                            ? 1
+                       : size >= 1                             ? 2
+                                                               : 3;
+  std::array<char, 64> text{};
+  std::snprintf(text.data(), text.size(), "%.*f", decimals, number);
+  return text.data();
+}
+
+std::string workload_figure_text(const WorkloadFigure& figure) {
+  if (!figure.value) return "-";
+  const double value = *figure.value;
+  if (figure.unit == WorkloadFigure::Unit::Number) return three_digits(value);
+  if (figure.unit == WorkloadFigure::Unit::Fraction) return three_digits(value * 100) + " %";
+  if (value >= 2 * 86'400) return three_digits(value / 86'400) + " d";
+  if (value >= 2 * 3600) return three_digits(value / 3600) + " h";
+  return value >= 120 ? three_digits(value / 60) + " min" : three_digits(value) + " s";
+}
+
+std::string description_text(const TraceDescription& trace, std::uint64_t seed) {
+  std::vector<std::vector<std::string>> rows{{"trace " + trace.name, "recorded"}};
+  if (!trace.drawn.empty()) rows[0].push_back("seed " + std::to_string(seed));
+  for (std::size_t i = 0; i < trace.recorded.size(); ++i) {
+    const WorkloadFigure& figure = trace.recorded[i];
+    if (!figure.value && (trace.drawn.empty() || !trace.drawn[i].value)) continue;
+    rows.push_back({"  " + figure.label, workload_figure_text(figure)});
+    if (!trace.drawn.empty()) rows.back().push_back(workload_figure_text(trace.drawn[i]));
+  }
+  for (const WorkloadFigure& distance : trace.distances) {
+    if (!distance.value) continue;
+    rows.push_back(
+        {"  distance of " + distance.label + ", 0 to 1", "", workload_figure_text(distance)});
+  }
+  return table(rows, 1, 0);
+}
+
+void write_workload_figures(JsonWriter& json, const char* key,
+                            const std::vector<WorkloadFigure>& figures) {
+  if (figures.empty()) return json.key(key).null();
+  json.key(key).open_object();
+  for (const WorkloadFigure& figure : figures) {
+    std::array<char, 64> text{};
+    std::snprintf(text.data(), text.size(), "%.10g", figure.value.value_or(0));
+    json.key(figure.key).raw(figure.value ? text.data() : "null");
+  }
+  json.close();
+}
+
+std::string descriptions_json(const std::vector<TraceDescription>& traces, std::uint64_t seed) {
+  std::string text;
+  JsonWriter json(text);
+  json.open_object();
+  json.key("seed").number(seed);
+  json.key("traces").open_array();
+  for (const TraceDescription& trace : traces) {
+    json.open_object();
+    json.key("name").text(trace.name);
+    write_workload_figures(json, "recorded", trace.recorded);
+    write_workload_figures(json, "drawn", trace.drawn);
+    write_workload_figures(json, "distances", trace.distances);
+    json.close();
+  }
+  json.close();
+  json.close();
+  return text.ends_with('\n') ? text : text + "\n";
+}
+
+int describe_traces(const Flags& flags) {
+  const auto seed = parse_number("--seed", flags.get("seed").value_or("0"));
+  if (!seed) return bad_input(seed.error().message);
+  auto file = read_scenario_file(flags.argument(), flags.all("set"));
+  if (!file) return bad_input(file.error().message);
+  for (const std::string& warning : file->warnings) complain("warning: " + warning);
+  Scenario& scenario = file->scenario;
+  if (scenario.traces.empty()) {
+    return bad_input(flags.argument() + ": the scenario has no traces; expected at least one");
+  }
+  if (flags.has("seed")) scenario.seed = *seed;
+  std::vector<TraceDescription> traces;
+  traces.reserve(scenario.traces.size());
+  for (std::uint32_t i = 0; i < scenario.traces.size(); ++i) {
+    traces.push_back(describe_trace(scenario, i));
+  }
+  if (flags.has("json")) return print_out(descriptions_json(traces, scenario.seed), Met);
+  std::string text;
+  for (const TraceDescription& trace : traces) {
+    text += (text.empty() ? "" : "\n") + description_text(trace, scenario.seed);
+  }
+  return print_out(text, Met);
+}
+
+}  // namespace
+
+Command trace_command() {
+  static const CommandLine kLine = with_authorizer_flag(
+      {.command = "trace",
+       .argument = "SCENARIO",
+       .summary = "Describe the jobs in the traces of a scenario.",
+       .about = "If a trace is scaled, shuffled or used as a model, the jobs of one seed are "
+                "compared with the recorded ones. Nothing is simulated.",
+       .flags = {{.name = "seed",
+                  .value = "N",
+                  .help = "Seed from which jobs are drawn.",
+                  .standard = "the scenario's"},
+                 {.name = "set",
+                  .value = "PATH=VALUE",
+                  .help = "Replace a value of the scenario, such as traces.use=model.",
+                  .repeatable = true},
+                 {.name = "json", .help = "Print the figures as one JSON object."}}});
+  return {Purpose::Simulate, &kLine, describe_traces};
+}
+
+}  // namespace meseta::cli

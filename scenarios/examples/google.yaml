@@ -1,0 +1,27 @@
+# Replays Google's cluster trace of 2019 (https://github.com/google/cluster-data), with one framework for
+# each tier of priorities.
+#
+#     build/meseta run scenarios/examples/google.yaml
+#
+# The sample is made by make_samples.py. For a part of the real trace, set traces.dir, traces.nodes and
+# traces.jobs.
+name: google
+
+traces:
+  - format: google
+    dir: ../traces
+    nodes: google_machine_events.json
+    jobs: google_instance_events.json
+    # The trace has fractions of its largest machine, and does not say how large that is.
+    machine_cpus: 64
+    machine_mem: 262144
+
+frameworks:
+  - {name: free, trace: {select: {tier: free}}}
+  - {name: batch, trace: {select: {tier: batch}}}
+  - {name: mid, trace: {select: {tier: mid}}}
+  - {name: production, trace: {select: {tier: production}}}
+  - {name: monitoring, trace: {select: {tier: monitoring}}}
+
+goals:
+  - violations == 0
