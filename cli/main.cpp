@@ -1,3 +1,4 @@
+#include "cli/calibrate/calibrate.hpp"
 #include "cli/cluster/cluster.hpp"
 #include "cli/commands.hpp"
 #include "cli/daemons/serve.hpp"
@@ -28,6 +29,7 @@ int main(int argc, char** argv) {
                     cli::why_command()}}) {
     for (const cli::Command& command : group) cli::add_command(command);
   }
+  cli::add_command(cli::calibrate_command());
   cli::add_backend(cli::linux_backend());
   return cli::run_meseta(argc, argv);
 }

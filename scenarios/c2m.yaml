@@ -11,6 +11,10 @@ name: c2m
 cluster:
   - {name: agent, count: 6100, resources: "cpus:64;mem:262144"}
 
+# The question is about the size of the state and the speed of the simulator. With the default profile, a
+# master cannot launch 33,000 tasks a second from offers of whole agents to 1,000 frameworks.
+costs: {profile: none}
+
 network:
   latency: {min: 500us, max: 1500us}
 

@@ -16,6 +16,9 @@ duration: 10m
 cluster:
   - {name: agent, count: 40000, resources: "cpus:16;mem:65536"}
 
+# The goal is about the wall time of the engine, so messages take no simulated time.
+costs: {profile: none}
+
 policy:
   masters: 3
 

@@ -76,8 +76,7 @@ void Inboxes::begin(NodeId node, Time now) {
   const Time start = std::max(server.free, now);
   Duration cost = ends ? Duration{} : std::max(receive_, Duration{gate_ == nullptr ? 0 : 1});
   if (!ends && master_costs_.used() && master_costs_.is_master(node)) {
-    master_costs_.note_wait(start - message.arrived);
-    cost = cost + master_costs_.spend(message.body);
+    cost = cost + master_costs_.receive(message.body, message.arrived, start);
   }
   agenda_.add(doer_, start + cost, node.value, Read);
 }

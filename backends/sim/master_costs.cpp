@@ -24,6 +24,11 @@ std::int64_t items_of_accept(const Accept& call) {
   return items;
 }
 
+bool follows_transition(const StatusUpdate& status) {
+  return status.state == TaskState::Killed ||
+         (status.state == TaskState::Running && status.reason == StatusReason::None);
+}
+
 }  // namespace
 
 std::int64_t items_of(const Body& message) {
@@ -52,9 +57,13 @@ void MasterCosts::begin(const CostSpec& costs, std::uint32_t agents) {
     Kind kind = 0;
     while (kind < kKinds && cost.type != kind_name(kind)) ++kind;
     CHECK(kind < kKinds);
-    prices_[kind] = {.base = cost.base + cost.per_1000_agents * std::int64_t{agents} / 1000,
-                     .per_item = cost.per_item};
+    const Duration for_size = cost.per_1000_agents * std::int64_t{agents} / 1000;
+    const bool shared = kind == kind_of<Revive>;
+    if (shared) run_ = for_size;
+    prices_[kind] = {.base = shared ? cost.base : cost.base + for_size, .per_item = cost.per_item};
   }
+  transition_ = prices_[kind_of<Update>].base + prices_[kind_of<UpdateForward>].base +
+                prices_[kind_of<Ack>].base;
   inbox_max_ = costs.inbox_max;
   used_ = !costs.master.empty();
 }
@@ -71,24 +80,33 @@ MasterCosts::Server& MasterCosts::server_of(NodeId master) {
   return *found;
 }
 
-Duration MasterCosts::spend(const Body& message) {
+Duration MasterCosts::spend(const Body& message, Duration more) {
   const Price& price = prices_[message.kind()];
-  Duration cost = price.base;
+  Duration cost = price.base + more;
   if (price.per_item > Duration{}) cost = cost + price.per_item * items_of(message);
   Duration& busy = load_.busy[message.kind()];
   busy = busy + cost;
   return cost;
 }
 
-void MasterCosts::note_wait(Duration wait) { load_.wait_max = std::max(load_.wait_max, wait); }
+Duration MasterCosts::send(const Body& message) { return spend(message, {}); }
+
+Duration MasterCosts::receive(const Body& message, Time arrived, Time start) {
+  load_.wait_max = std::max(load_.wait_max, start - arrived);
+  if (message.is<Update>() && follows_transition(message.as<Update>().status)) {
+    return spend(message, transition_);
+  }
+  if (!message.is<Revive>() || arrived < latest_run_) return spend(message, {});
+  latest_run_ = start + prices_[kind_of<Revive>].base;
+  return spend(message, run_);
+}
 
 std::optional<Time> MasterCosts::queue(NodeId master, const Body& message, Time now) {
   Server& server = server_of(master);
   while (!server.done.empty() && server.done.front() <= now) server.done.pop_front();
   if (server.done.size() >= inbox_max_) return std::nullopt;
   const Time start = std::max(server.free, now);
-  note_wait(start - now);
-  server.free = start + spend(message);
+  server.free = start + receive(message, now, start);
   server.done.push_back(server.free);
   return server.free;
 }

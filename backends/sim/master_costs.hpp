@@ -10,6 +10,11 @@
 // A queue before the latency has the same capacity as one after it, and needs no event of its own.
 // A message from a master adds its cost to the work, and leaves that much later.
 //
+// Two things that a real master does are not seen in the messages. REVIVE calls that wait together
+// share one run of the allocator, which is their cost for the size of the cluster. And real agents
+// report TASK_STARTING and TASK_KILLING, which simulated ones leave out: the update after such a
+// state costs that update and its acknowledgement, too.
+//
 // If processes have inboxes, those do the queueing and ask here only for the costs.
 #pragma once
 
@@ -46,9 +51,10 @@ class MasterCosts {
     return false;
   }
 
-  // The cost of a message to or from a master. It counts as spent.
-  [[nodiscard]] Duration spend(const Body& message);
-  void note_wait(Duration wait);
+  // The cost of a message from a master. It counts as spent.
+  [[nodiscard]] Duration send(const Body& message);
+  // The same for a message to a master, which has waited from `arrived` to `start`.
+  [[nodiscard]] Duration receive(const Body& message, Time arrived, Time start);
 
   // When the master is done with a message that is sent now. Empty: `inbox_max` others wait.
   [[nodiscard]] std::optional<Time> queue(NodeId master, const Body& message, Time now);
@@ -68,12 +74,16 @@ class MasterCosts {
     std::deque<Time> done;  // Of the messages that were waiting when the last one came.
   };
 
+  [[nodiscard]] Duration spend(const Body& message, Duration more);
   [[nodiscard]] Server& server_of(NodeId master);
 
   bool used_ = false;
   std::uint32_t inbox_max_ = 0;
   std::vector<Server> servers_;  // By index of the master.
   std::array<Price, kKinds> prices_{};
+  Duration transition_;  // The cost of an update that is left out.
+  Duration run_;         // Of the allocator, after REVIVE.
+  Time latest_run_;
   MasterLoad load_;
 };
 

@@ -128,7 +128,7 @@ void SimNetwork::send(NodeId from, SessionId id, Body message) {
 bool SimNetwork::add_costs(NodeId from, NodeId to, const Body& message, Time& arrival) {
   const Time now = clock_.now();
   if (master_costs_.is_master(from)) {
-    const Duration cost = master_costs_.spend(message);
+    const Duration cost = master_costs_.send(message);
     if (cost == Duration{}) return true;
     arrival = arrival + cost;
     if (inboxes_.used()) {

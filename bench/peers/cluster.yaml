@@ -12,6 +12,8 @@ cluster:
 network:
   latency: 1us
 
+costs: {profile: none}   # The bare model has no master.
+
 policy:
   allocation_batch: 0s
 

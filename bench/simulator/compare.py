@@ -49,7 +49,8 @@ def rows_of(name: str, flags: argparse.Namespace, folder: Path) -> list[Row]:
     more = ["--json"] + (["--set", f"traces.dir={flags.traces.resolve()}"] if name == "openb" else [])
     plain = folder / path.name
     text, asks = ON_DEMAND.subn("", path.read_text(encoding="utf-8"))
-    plain.write_text(text, encoding="utf-8")
+    # That is the same, and an earlier program knows it.
+    plain.write_text(text.replace("costs: {profile: none}", "costs: {receive: 0s}"), encoding="utf-8")
     program = str(flags.meseta.resolve())
     rows = [Row(f"{name}, on demand", [program, "run", str(path), *more])] if asks else []
     rows.append(Row(f"{name}, all offers", [program, "run", str(plain), *more]))

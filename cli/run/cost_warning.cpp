@@ -1,26 +1,34 @@
 #include "cli/run/cost_warning.hpp"
 
 #include <algorithm>
-#include <array>
 #include <string_view>
 
 #include "report/measure.hpp"
+#include "scenarios/cost_profile.hpp"
 
 namespace meseta::cli {
 
 namespace {
 
-struct UsualCost {
-  std::string_view type;
-  Duration cost;
-};
+// Less than this is a burst, as at the start of each run.
+constexpr Duration kSaturationMin = seconds(1);
 
-// Of messages to the master, as in scenarios/noisy-neighbour.yaml.
-constexpr std::array kUsualCosts{
-    UsualCost{"accept", microseconds(200)},  UsualCost{"ack", microseconds(20)},
-    UsualCost{"decline", microseconds(100)}, UsualCost{"reconcile", milliseconds(1)},
-    UsualCost{"revive", microseconds(100)},  UsualCost{"subscribe", milliseconds(1)},
-    UsualCost{"suppress", microseconds(50)}, UsualCost{"update", microseconds(50)}};
+// Work of a master, and the type of message that made the most of it.
+struct MasterWork {
+  Wide all = 0;
+  Wide most = 0;
+  std::string worst;
+
+  void add(std::string_view type, Wide time) {
+    all += time;
+    if (time > most) worst = type;
+    most = std::max(most, time);
+  }
+  [[nodiscard]] std::string part_of(Duration span) const {
+    return to_text(Measure::fraction(
+        fraction_of(static_cast<UnsignedWide>(all), static_cast<std::uint64_t>(span.ns))));
+  }
+};
 
 bool has_cost(const Scenario& scenario, std::string_view type) {
   const auto& costs = scenario.costs.handle;
@@ -28,29 +36,37 @@ bool has_cost(const Scenario& scenario, std::string_view type) {
                      [type](const CostSpec::PerType& one) { return one.type == type; });
 }
 
-}  // namespace
+std::string saturation_warning(const MasterLoad& load) {
+  if (load.wait_max < kSaturationMin) return {};
+  MasterWork work;
+  for (Kind kind = 0; kind < kKinds; ++kind) work.add(kind_name(kind), load.busy[kind].ns);
+  return "the master was saturated: messages waited up to " + to_text(load.wait_max) +
+         " for it, and most of its work was for " + work.worst +
+         "; set costs.profile=none for a master without this limit";
+}
 
-std::string cost_warning(const Scenario& scenario, const Summary& summary) {
-  Wide busy = 0;
-  Wide most = 0;
-  std::string_view worst;
-  for (const auto& [type, cost] : kUsualCosts) {
-    if (has_cost(scenario, type)) continue;
+std::string estimate_warning(const Scenario& scenario, const Summary& summary) {
+  MasterWork work;
+  for (const CostSpec::OfMaster& cost : default_cost_profile()) {
+    // The counts include the registrations before the run.
+    if (has_cost(scenario, cost.type) || cost.type == RegisterAgent::kName) continue;
     for (const MessageCount& message : summary.messages) {
-      if (message.type != type) continue;
-      const Wide time = Wide{cost.ns} * static_cast<std::int64_t>(message.count);
-      busy += time;
-      if (time > most) worst = type;
-      most = std::max(most, time);
+      if (message.type != cost.type) continue;
+      work.add(cost.type,
+               Wide{(cost.base + cost.per_item).ns} * static_cast<std::int64_t>(message.count));
     }
   }
-  if (busy * 2 < summary.simulated.ns || busy == 0) return {};
-  const Fraction part = fraction_of(static_cast<UnsignedWide>(busy),
-                                    static_cast<std::uint64_t>(summary.simulated.ns));
-  return "a real master would need " + to_text(Measure::fraction(part)) +
-         " of the time for these messages, mostly for " + std::string(worst) +
-         ", but the scenario gives them no costs; set costs.handle." + std::string(worst) +
-         " to see the effect, as scenarios/noisy-neighbour.yaml does";
+  if (work.all < kSaturationMin.ns || work.all * 2 < summary.simulated.ns) return {};
+  return "a real master would need about " + work.part_of(summary.simulated) +
+         " of the time for these messages, mostly for " + work.worst +
+         ", but the scenario gives them no costs; set costs.profile=default to see the effect";
+}
+
+}  // namespace
+
+std::string cost_warning(const Scenario& scenario, const Summary& summary, const MasterLoad& load) {
+  return scenario.costs.master.empty() ? estimate_warning(scenario, summary)
+                                       : saturation_warning(load);
 }
 
 }  // namespace meseta::cli

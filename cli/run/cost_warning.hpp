@@ -1,17 +1,19 @@
-// cost_warning() says that a simulated master had more to do than a real one could.
+// cost_warning() says that the master was the limit of a run, or that a real one would have been.
 //
-// Messages cost no time unless the scenario says so. Then a framework that floods the master with
-// calls disturbs nobody.
+// With a profile, the master was saturated if a message waited a second for it. Without one, the
+// default profile gives an estimate for the messages that the scenario gives no costs.
 #pragma once
 
 #include <string>
 
+#include "backends/sim/master_costs.hpp"
 #include "report/summary.hpp"
 #include "scenarios/scenario.hpp"
 
 namespace meseta::cli {
 
-// Empty if the messages without a cost would keep a master busy for less than half of the time.
-[[nodiscard]] std::string cost_warning(const Scenario& scenario, const Summary& summary);
+// Empty if there is nothing to say.
+[[nodiscard]] std::string cost_warning(const Scenario& scenario, const Summary& summary,
+                                       const MasterLoad& load);
 
 }  // namespace meseta::cli

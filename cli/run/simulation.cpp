@@ -164,7 +164,7 @@ void Simulation::fill_more(Summary& summary) const {
       summary.warnings.push_back("the latest run of " + job.name + " has failed: " + job.failure);
     }
   }
-  const std::string warning = cost_warning(scenario_, summary);
+  const std::string warning = cost_warning(scenario_, summary, world_.master_load());
   if (!warning.empty()) summary.warnings.push_back(warning);
   if (cards_) summary.gpu = cards_->use(world_.now());
   const Failover& failover = world_.failover();

@@ -8,6 +8,7 @@
 
 #include "engine/event/decoder.hpp"
 #include "engine/event/encoder.hpp"
+#include "scenarios/cost_profile.hpp"
 #include "tests/scenarios/memory_files.hpp"
 
 namespace meseta {
@@ -156,7 +157,7 @@ TEST(Reader, WhatIsLeftOutHasTheValueThatTheStructsHave) {
   EXPECT_EQ(made->seed, 1);
   EXPECT_EQ(made->duration, std::nullopt);
   EXPECT_EQ(made->network, NetworkSpec{});
-  EXPECT_EQ(made->costs, CostSpec{});
+  EXPECT_EQ(made->costs, CostSpec{.master = default_cost_profile()});
   EXPECT_EQ(made->policy, PolicySpec{});
 
   const auto with = parse(

@@ -1,5 +1,6 @@
 # A misbehaving framework must not spend the offer that its policy has asked for on a task of its own.
 name: swarm
+costs: {profile: none}
 duration: 30ms
 cluster:
   - {name: small, count: 1, resources: "cpus:4;mem:4096"}

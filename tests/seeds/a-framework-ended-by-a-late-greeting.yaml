@@ -1,5 +1,6 @@
 # Subscriptions of two processes of a framework arrived in the wrong order, and the framework was removed.
 name: swarm
+costs: {profile: none}
 duration: 300ms
 cluster:
   - {name: small, count: 1, resources: "cpus:4;mem:4096"}

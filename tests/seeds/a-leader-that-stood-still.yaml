@@ -1,5 +1,6 @@
 # A paused leader learned of its election after the next one, which was treated as an older epoch.
 name: swarm
+costs: {profile: none}
 duration: 15s
 cluster:
   - {name: small, count: 1, resources: "cpus:4;mem:4096"}

@@ -1,5 +1,6 @@
 # A master acknowledged an update of the first of two tasks with the same id before the second had sent any.
 name: swarm
+costs: {profile: none}
 duration: 600s
 cluster:
   - {name: big, count: 1, resources: "cpus:8;mem:8192"}

@@ -1,5 +1,6 @@
 # An operator removed a quota before it was durable, and did not check the result.
 name: swarm-small
+costs: {profile: none}
 duration: 15s
 cluster:
   - {name: b, count: 33, resources: "cpus:4;mem:4096", domain: eu/hall-b}

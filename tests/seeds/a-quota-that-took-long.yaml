@@ -1,5 +1,6 @@
 # An operator removed a quota while a blocked disk delayed its record, and checked the result only once.
 name: swarm-tiny
+costs: {profile: none}
 duration: 1m
 cluster:
   - {name: b, count: 1, resources: "cpus:4;mem:4096"}

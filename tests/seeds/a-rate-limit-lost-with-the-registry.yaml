@@ -1,6 +1,7 @@
 # The registry was lost, and agents of the previous release did not know the principal of a framework.
 # Its rate limit did not apply after that.
 name: swarm
+costs: {profile: none}
 duration: 30s
 cluster:
   - {name: big, count: 1, resources: "cpus:8;mem:8192"}

@@ -1,6 +1,7 @@
 # The registry was lost, and agents of the previous release did not know the roles of a framework. Its
 # task counted for no quota.
 name: swarm
+costs: {profile: none}
 duration: 20m
 cluster:
   - {name: big, count: 2, resources: "cpus:8;mem:8192"}

@@ -1,6 +1,7 @@
 # A master acknowledged an update for a framework that has another task with the same id. It forwarded the
 # next update, although the framework had not received the first.
 name: small
+costs: {profile: none}
 duration: 6s
 cluster:
   - {name: a, count: 50, resources: "cpus:4;mem:4096"}

@@ -1,5 +1,6 @@
 # A disk lost the acknowledgements of updates, and the repeated updates were treated as new.
 name: swarm
+costs: {profile: none}
 duration: 120s
 cluster:
   - {name: big, count: 2, resources: "cpus:8;mem:8192"}

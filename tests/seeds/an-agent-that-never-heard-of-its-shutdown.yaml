@@ -1,5 +1,6 @@
 # An agent reregistered with its tasks, as the message to shut down was lost with its session.
 name: swarm
+costs: {profile: none}
 duration: 600s
 cluster:
   - {name: big, count: 1, resources: "cpus:8;mem:8192", domain: eu/hall-a}

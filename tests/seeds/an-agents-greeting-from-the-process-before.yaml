@@ -1,5 +1,6 @@
 # The registration of an agent's old process arrived after that of the new one, and its tasks were accepted.
 name: swarm-tiny
+costs: {profile: none}
 duration: 1m
 cluster:
   - {name: a, count: 2, resources: "cpus:4;mem:4096"}

@@ -1,5 +1,6 @@
 # The same with two sessions of one process.
 name: swarm-tiny
+costs: {profile: none}
 duration: 25ms
 cluster:
   - {name: a, count: 3, resources: "cpus:4;mem:4096"}

@@ -1,5 +1,6 @@
 # A late reconciliation reported a finished task as unreachable, and that was taken for its state.
 name: swarm
+costs: {profile: none}
 duration: 600s
 cluster:
   - {name: big, count: 1, resources: "cpus:8;mem:8192", domain: eu/hall-a}

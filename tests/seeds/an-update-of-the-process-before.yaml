@@ -1,5 +1,6 @@
 # An update of an agent's old process arrived late, and no sender was found for it.
 name: swarm
+costs: {profile: none}
 duration: 15s
 cluster:
   - {name: small, count: 2, resources: "cpus:4;mem:4096"}

@@ -1,6 +1,7 @@
 # A restarted framework reconciled a task whose terminal update it had acknowledged, but the agent's disk
 # had lost that.
 name: swarm-tiny
+costs: {profile: none}
 duration: 30s
 cluster:
   - {name: a, count: 1, resources: "cpus:4;mem:4096"}

@@ -1,5 +1,6 @@
 # An agent that was refused because of maintenance registers later as a new agent.
 name: swarm-tiny
+costs: {profile: none}
 duration: 30s
 cluster:
   - {name: a, count: 1, resources: "cpus:4;mem:4096"}

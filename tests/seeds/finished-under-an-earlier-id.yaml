@@ -1,5 +1,6 @@
 # When a framework restarted with a new id, the tasks of its old id counted as never run.
 name: swarm
+costs: {profile: none}
 duration: 75s
 cluster:
   - {name: big, count: 1, resources: "cpus:8;mem:8192"}

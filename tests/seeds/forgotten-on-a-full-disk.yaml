@@ -1,5 +1,6 @@
 # An agent with a full disk removed a task and got a new id. Its next process reported that task again.
 name: swarm-tiny
+costs: {profile: none}
 duration: 15ms
 cluster:
   - {name: a, count: 1, resources: "cpus:4;mem:4096", domain: eu/hall-a}

@@ -1,5 +1,6 @@
 # A drained agent was reactivated and still dropped all tasks.
 name: swarm
+costs: {profile: none}
 duration: 3m
 cluster:
   - {name: big, count: 1, resources: "cpus:8;mem:8192"}

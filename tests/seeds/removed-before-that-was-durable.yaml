@@ -1,5 +1,6 @@
 # A framework was told that it is removed, but the master's disk lost the record, and its task kept running.
 name: swarm-tiny
+costs: {profile: none}
 duration: 1m
 cluster:
   - {name: a, count: 3, resources: "cpus:4;mem:4096"}

@@ -1,5 +1,6 @@
 # A framework that was refused launches nothing after a restart either, so its tasks do not wait for room.
 name: swarm
+costs: {profile: none}
 duration: 6s
 cluster:
   - {name: small, count: 1, resources: "cpus:4;mem:4096"}

@@ -1,4 +1,5 @@
 # A task was taken for ended when another one of its name ended, on another agent.
+costs: {profile: none}
 services:
   - {name: web, instances: 10, image: nginx}
 faults:

@@ -1,5 +1,6 @@
 # A master was elected again before it had learned of its first election, and could not write.
 name: swarm
+costs: {profile: none}
 duration: 12s
 cluster:
   - {name: small, count: 1, resources: "cpus:4;mem:4096"}

@@ -21,9 +21,11 @@ Scenario read(const std::string& name, const std::vector<std::string>& overrides
   return read_scenario("scenarios/" + name + ".yaml", overrides).value();
 }
 
-TEST(Unsupported, ASupportedScenarioIsUnchanged) {
+TEST(Unsupported, ASupportedScenarioLosesOnlyItsProfile) {
   Scenario laptop = read("laptop");
-  const Scenario before = laptop;
+  ASSERT_FALSE(laptop.costs.master.empty());
+  Scenario before = laptop;
+  before.costs.master.clear();
   EXPECT_THAT(strip_for_one_computer(laptop), IsEmpty());
   EXPECT_EQ(laptop, before);
 }
