@@ -10,6 +10,7 @@
 #include "cli/flags/module_flags.hpp"
 #include "cli/meseta.hpp"
 #include "cli/module/module_commands.hpp"
+#include "cli/plan/plan_commands.hpp"
 #include "cli/replay/replay.hpp"
 #include "cli/run/run.hpp"
 #include "cli/sweep/sweep.hpp"
@@ -22,9 +23,10 @@ namespace {
 
 std::vector<Command>& known() {
   static std::vector<Command> commands{
-      run_command(),    sweep_command(),       check_command(),      replay_command(),
-      trace_command(),  module_list_command(), module_new_command(), completion_command(),
-      manual_command(), help_command(),        version_command(),
+      run_command(),        plan_command(),         plan_fit_command(),    plan_size_command(),
+      plan_drain_command(), plan_compact_command(), sweep_command(),       check_command(),
+      replay_command(),     trace_command(),        module_list_command(), module_new_command(),
+      completion_command(), manual_command(),       help_command(),        version_command(),
   };
   return commands;
 }

@@ -1,0 +1,97 @@
+#include "cli/plan/answer.hpp"
+
+#include <algorithm>
+#include <cctype>
+
+#include "cli/flags/help_text.hpp"
+#include "cli/plan/estimate.hpp"
+#include "cli/terminal/output_file.hpp"
+#include "report/table.hpp"
+
+namespace meseta::cli::planning {
+
+namespace {
+
+constexpr std::size_t kPrintedRowsMax = 12;
+
+std::string answer_text(const Answer& answer) {
+  // The first line is not wrapped, so that scripts can take it.
+  std::string text = answer.sentence + "\n\n" + wrapped(answer.certainty, {.width = 100});
+  for (const Answer::Table& one : answer.tables) {
+    if (one.rows.size() < 2) continue;
+    const auto shown = static_cast<std::ptrdiff_t>(std::min(one.rows.size(), kPrintedRowsMax + 1));
+    text +=
+        "\n" + one.title + "\n" + table({one.rows.begin(), one.rows.begin() + shown}, one.left, 2);
+    const std::size_t more = one.rows.size() - static_cast<std::size_t>(shown) + one.left_out;
+    if (more > 0) text += "  and " + counted(more, "more row") + "; --json has all\n";
+  }
+  if (!answer.notes.empty()) text += "\n";
+  for (const std::string& note : answer.notes) text += wrapped(note, {.width = 100});
+  return text;
+}
+
+std::string answer_json(const Question& question, const Answer& answer,
+                        const std::function<void(JsonWriter&)>& figures) {
+  std::string text;
+  JsonWriter json(text);
+  json.open_object();
+  json.key("question").text(answer.question);
+  json.key("scenario").text(question.plan.scenario.name);
+  json.key("command").text(question.command);
+  json.key("answer").text(answer.sentence);
+  json.key("certainty").text(answer.certainty);
+  json.key("seeds").open_array(JsonWriter::Shape::Flat);
+  for (std::uint64_t i = 0; answer.simulated && i < question.seeds.count(); ++i) {
+    json.number(question.seeds.first + i);
+  }
+  json.close();
+  figures(json);
+  json.key("notes").open_array();
+  for (const std::string& note : answer.notes) json.text(note);
+  json.close();
+  json.close();
+  if (!text.ends_with('\n')) text += '\n';
+  return text;
+}
+
+std::string answer_page(const Question& question, const Answer& answer) {
+  FigurePage page{.title = question.plan.scenario.name + ": " + answer.question,
+                  .command = question.command,
+                  .headlines = answer.headlines,
+                  .notes = {answer.sentence, answer.certainty},
+                  .charts = answer.charts,
+                  .more_charts = answer.more_charts};
+  page.notes.insert(page.notes.end(), answer.notes.begin(), answer.notes.end());
+  for (const Answer::Table& one : answer.tables) {
+    if (one.rows.size() < 2) continue;
+    const std::string more = " (answer.json has " + counted(one.left_out, "more row") + ")";
+    page.tables.push_back({one.title + (one.left_out > 0 ? more : ""), one.rows});
+  }
+  return figure_page_html(page);
+}
+
+}  // namespace
+
+void Answer::Table::add(const std::function<std::vector<std::string>()>& make) {
+  if (rows.size() > kRowsMax) {
+    ++left_out;
+  } else {
+    rows.push_back(make());
+  }
+}
+
+int deliver(const Question& question, Answer answer,
+            const std::function<void(JsonWriter&)>& figures) {
+  answer.sentence[0] = static_cast<char>(std::toupper(answer.sentence[0]));
+  const std::string json =
+      question.json || question.out ? answer_json(question, answer, figures) : "";
+  // A long search is not lost if a file cannot be written.
+  const int status = print_out(question.json ? json : answer_text(answer), answer.status);
+  if (!question.out) return status;
+  Result<void> written = make_folder(*question.out);
+  if (written) written = write_file(*question.out + "/answer.json", json);
+  if (written) written = write_file(*question.out + "/report.html", answer_page(question, answer));
+  return written ? status : bad_input(written.error().message);
+}
+
+}  // namespace meseta::cli::planning

@@ -1,0 +1,45 @@
+// Answer is the result of a question, from which its text, its JSON and its page are made.
+#pragma once
+
+#include <cstddef>
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "cli/flags/exit_status.hpp"
+#include "cli/html/figure_page.hpp"
+#include "cli/plan/question.hpp"
+#include "report/json_writer.hpp"
+
+namespace meseta::cli::planning {
+
+struct Answer {
+  struct Table {
+    std::string title;
+    std::size_t left = 1;                        // Columns with words. Numbers follow.
+    std::vector<std::vector<std::string>> rows;  // The first has the names of the columns.
+    std::size_t left_out = 0;                    // Rows that only the JSON has.
+
+    static constexpr std::size_t kRowsMax = 1000;
+    // Calls `make` only if the row is shown.
+    void add(const std::function<std::vector<std::string>()>& make);
+  };
+
+  std::string question;
+  std::string sentence;
+  std::string certainty;
+  bool simulated = true;  // If not, it depends on no seed.
+  std::vector<std::string> notes;
+  std::vector<Table> tables;
+  std::vector<FigurePage::Headline> headlines;
+  std::vector<PageChart> charts;
+  std::vector<PageChart> more_charts;
+  ExitStatus status = Met;
+};
+
+// Writes the files of `--out`, prints the answer, and returns the exit status. `figures` adds keys
+// to the JSON object.
+[[nodiscard]] int deliver(const Question& question, Answer answer,
+                          const std::function<void(JsonWriter&)>& figures);
+
+}  // namespace meseta::cli::planning

@@ -1,0 +1,263 @@
+// `meseta plan compact`: what is the smallest cluster that still holds the workload?
+#include <algorithm>
+#include <numeric>
+
+#include "cli/plan/agent_selection.hpp"
+#include "cli/plan/compaction.hpp"
+#include "cli/plan/estimate.hpp"
+#include "cli/plan/plan_commands.hpp"
+#include "cli/plan/recorded_state.hpp"
+#include "cli/plan/state_source.hpp"
+#include "engine/base/number_text.hpp"
+
+namespace meseta::cli::planning {
+
+namespace {
+
+constexpr std::uint64_t kClusterCopiesMax = 100;
+constexpr std::uint64_t kCopiedAgentsMax = 1'000'000;
+constexpr std::size_t kChartedClassesMax = 15;
+
+struct CompactFigures {
+  const Question& question;
+  CompactionRules rules;
+  bool recorded = false;
+  std::uint32_t present = 0;
+  std::vector<Compaction> seeds;
+  std::vector<std::size_t> order;  // Of `seeds`, by their agents. Those without an answer are last.
+
+  // The 90th percentile, by the nearest rank.
+  [[nodiscard]] const Compaction& chosen() const {
+    return seeds[order[(9 * order.size() + 9) / 10 - 1]];
+  }
+  [[nodiscard]] const Compaction& least() const { return seeds[order.front()]; }
+  [[nodiscard]] const Compaction& most() const { return seeds[order.back()]; }
+  [[nodiscard]] std::string text(const Compaction& one) const {
+    return one.agents > 0
+               ? with_separators(one.agents)
+               : "more than " + with_separators(std::uint64_t{rules.copies_max} * present);
+  }
+  [[nodiscard]] std::string share(const Compaction& one) const {
+    return one.agents > 0 ? percent_text(static_cast<double>(one.agents) / present) : "-";
+  }
+};
+
+std::string sentence_of_compact(const CompactFigures& figures) {
+  const Compaction& chosen = figures.chosen();
+  if (chosen.agents == 0) {
+    return "No cluster of up to " +
+           counted(std::uint64_t{figures.rules.copies_max} * figures.present, "agent") +
+           " of this mix holds the workload.";
+  }
+  return "The workload needs " + counted(chosen.agents, "agent") + ", " + figures.share(chosen) +
+         " of the present " + with_separators(figures.present) + ".";
+}
+
+std::string certainty_of_compact(const CompactFigures& figures) {
+  const std::size_t seeds = figures.seeds.size();
+  std::string text =
+      "One seed gives one random order of the agents, and no range; use more --seeds.";
+  if (seeds > 1) {
+    text = "This is the 90th percentile of " + counted(seeds, "random order") +
+           " in which agents are removed. They need from " + figures.text(figures.least()) +
+           " to " + figures.text(figures.most()) +
+           " agents. Another order needs no more than that " + "with a chance of at least " +
+           percent_text(static_cast<double>(seeds) / static_cast<double>(seeds + 1)) + ".";
+  }
+  text += " Up to " + with_separators(figures.chosen().allowed) + " of " +
+          counted(figures.chosen().tasks, "task");
+  return text + (figures.recorded
+                     ? " may find no place. The recorded tasks are placed from scratch."
+                     : " may wait for more than " + print_duration(figures.rules.wait.ns) +
+                           " in a simulation.");
+}
+
+void add_compact_notes(const CompactFigures& figures, Answer& answer) {
+  const Compaction& chosen = figures.chosen();
+  if (chosen.pending > chosen.allowed) {
+    answer.notes.push_back("The present cluster is too small, with " +
+                           counted(chosen.pending, "pending task") + ". Copies of it were tried.");
+  }
+  if (chosen.agents == 0) {
+    answer.notes.emplace_back(
+        "Raise --copies-max, --pending or --wait. If a quota or a constraint holds tasks back, "
+        "more "
+        "agents do not help; `meseta run` shows what they wait for.");
+  }
+  if (chosen.hopeless > 0) {
+    answer.notes.push_back("Not counted: " + counted(chosen.hopeless, "task") +
+                           " that no agent can run, even if it is empty.");
+  }
+}
+
+Answer answer_of_compact(const CompactFigures& figures) {
+  const Compaction& chosen = figures.chosen();
+  Answer answer{
+      .question = "compact",
+      .sentence = sentence_of_compact(figures),
+      .certainty = certainty_of_compact(figures),
+      .headlines = {{"Agents needed", figures.text(chosen), "90th percentile"},
+                    {"Of the present cluster", figures.share(chosen),
+                     counted(figures.present, "agent")},
+                    {"All seeds",
+                     figures.text(figures.least()) + " to " + figures.text(figures.most()), ""}},
+      .status = chosen.agents == 0 ? Missed : Met};
+  add_compact_notes(figures, answer);
+  Answer::Table seeds{.title = "Seeds", .rows = {{"seed", "agents", "of the present"}}};
+  PageChart by_seed{.kind = PageChart::Kind::Bars,
+                    .title = "Agents needed; the line is the 90th percentile",
+                    .steps_title = "seed",
+                    .series = {{.name = "agents"}}};
+  if (chosen.agents > 0) by_seed.goal = chosen.agents;
+  for (const std::size_t i : figures.order) {
+    const Compaction& one = figures.seeds[i];
+    const std::string seed = std::to_string(figures.question.seeds.first + i);
+    seeds.add([&] { return std::vector{seed, figures.text(one), figures.share(one)}; });
+    by_seed.steps.push_back(seed);
+    by_seed.series[0].points.emplace_back();
+    if (one.agents > 0) by_seed.series[0].points.back().value = one.agents;
+  }
+  answer.tables = {seeds};
+  answer.charts = {by_seed};
+  if (chosen.agents == 0) return answer;
+
+  const std::vector<AgentClass>& cluster = figures.question.plan.scenario.cluster;
+  std::vector<std::size_t> classes(cluster.size());
+  std::iota(classes.begin(), classes.end(), 0);
+  std::ranges::stable_sort(classes, std::greater<>(), [&](std::size_t i) {
+    return std::pair(chosen.by_class[i], cluster[i].count);
+  });
+  Answer::Table mix{.title = "Agents at the 90th percentile",
+                    .rows = {{"class", "present", "needed"}}};
+  PageChart by_class{.kind = PageChart::Kind::Bars,
+                     .title = "Agents of the largest classes",
+                     .steps_title = "class",
+                     .series = {{.name = "present"}, {.name = "needed"}}};
+  for (const std::size_t i : classes) {
+    mix.add([&] {
+      return std::vector{cluster[i].name, with_separators(cluster[i].count),
+                         with_separators(chosen.by_class[i])};
+    });
+    if (by_class.steps.size() == kChartedClassesMax) continue;
+    by_class.steps.push_back(cluster[i].name);
+    by_class.series[0].points.push_back({.value = cluster[i].count});
+    by_class.series[1].points.push_back({.value = chosen.by_class[i]});
+  }
+  answer.tables.push_back(mix);
+  answer.charts.push_back(by_class);
+  return answer;
+}
+
+void write_compact(JsonWriter& json, const CompactFigures& figures) {
+  const auto write_agents = [&](const char* key, const Compaction& one) {
+    json.key(key);
+    one.agents > 0 ? json.number(one.agents) : json.null();
+  };
+  json.key("source").text(figures.recorded ? "recorded" : "simulated");
+  json.key("present").number(figures.present);
+  write_agents("agents", figures.chosen());
+  write_agents("min", figures.least());
+  write_agents("max", figures.most());
+  json.key("classes").open_object();
+  for (std::size_t i = 0; i < figures.chosen().by_class.size(); ++i) {
+    json.key(figures.question.plan.scenario.cluster[i].name).number(figures.chosen().by_class[i]);
+  }
+  json.close();
+  json.key("by_seed").open_array();
+  for (std::size_t i = 0; i < figures.seeds.size(); ++i) {
+    const Compaction& one = figures.seeds[i];
+    json.open_object(JsonWriter::Shape::Flat);
+    json.key("seed").number(figures.question.seeds.first + i);
+    write_agents("agents", one);
+    json.key("tasks").number(one.tasks);
+    json.key("pending_allowed").number(one.allowed);
+    json.key("pending_at_present").number(one.pending);
+    json.key("too_large").number(one.hopeless);
+    json.close();
+  }
+  json.close();
+}
+
+Result<CompactionRules> read_compaction_rules(const Flags& flags, std::uint32_t present) {
+  const auto pending = share_in(flags, "pending", "0.2%");
+  if (!pending) return tl::unexpected(pending.error());
+  const auto wait = duration_in(flags, "wait", "1m", {"1s", "365d"});
+  if (!wait) return tl::unexpected(wait.error());
+  const auto copies =
+      parse_number("--copies-max", flags.get("copies-max").value_or("8"), 1, kClusterCopiesMax);
+  if (!copies) return tl::unexpected(copies.error());
+  return CompactionRules{*pending, *wait,
+                         static_cast<std::uint32_t>(std::min(*copies, kCopiedAgentsMax / present))};
+}
+
+int answer_compact(const Flags& flags) {
+  const auto question = read_question(*plan_compact_command().line, flags);
+  if (!question) return bad_input(question.error().message);
+  const Scenario& scenario = question->plan.scenario;
+  const auto rules = read_compaction_rules(flags, agent_count(scenario));
+  if (!rules) return bad_input(rules.error().message);
+  std::optional<ClusterState> state;
+  if (has_recorded_state(scenario) && !flags.has("simulate"))
+    state.emplace(recorded_state(scenario));
+  auto seeds = for_each_seed<Compaction>(*question, [&](std::uint64_t seed) -> Result<Compaction> {
+    // Each seed has its own process, and so its own state.
+    if (state) return compact_recorded(*std::move(state), seed, *rules);
+    return compact_simulated(question->plan, seed, *rules);
+  });
+  if (!seeds) return bad_input(seeds.error().message);
+
+  CompactFigures figures{*question, *rules, state.has_value(), agent_count(scenario),
+                         *std::move(seeds)};
+  figures.order.resize(figures.seeds.size());
+  std::iota(figures.order.begin(), figures.order.end(), 0);
+  std::ranges::stable_sort(figures.order, {}, [&](std::size_t i) {
+    return std::pair(figures.seeds[i].agents == 0, figures.seeds[i].agents);
+  });
+  Answer answer = answer_of_compact(figures);
+  if (state && state->waiting > 0) {
+    answer.notes.push_back("Not counted: " + counted(state->waiting, "waiting task") +
+                           ". Add --simulate to place them too.");
+  }
+  if (const std::string note = unrecorded_note(scenario, "--simulate"); state && !note.empty()) {
+    answer.notes.push_back(note);
+  }
+  return deliver(*question, std::move(answer),
+                 [&](JsonWriter& json) { write_compact(json, figures); });
+}
+
+}  // namespace
+
+}  // namespace meseta::cli::planning
+
+namespace meseta::cli {
+
+Command plan_compact_command() {
+  static const CommandLine kLine = planning::with_question_flags(
+      {.command = "plan compact",
+       .summary = "Find the smallest cluster that still holds the workload.",
+       .about =
+           "Each seed removes agents in a random order, so the mix of machines stays. The "
+           "answer is the 90th percentile. The exit status is 1 if no cluster is large enough.",
+       .flags = {{.name = "pending",
+                  .value = "PERCENT",
+                  .help = "Share of the tasks that may be pending.",
+                  .range = "0% to 100%",
+                  .standard = "0.2%"},
+                 {.name = "wait",
+                  .value = std::string(kDuration),
+                  .help = "Waiting time after which a simulated task counts as pending.",
+                  .range = "1s to 365d",
+                  .standard = "1m"},
+                 {.name = "copies-max",
+                  .value = "N",
+                  .help = "Largest cluster to try, in copies of the present one.",
+                  .range = "1 to 100",
+                  .standard = "8"},
+                 {.name = "simulate",
+                  .help = "Let the frameworks of an imported cluster place its tasks, in a "
+                          "simulation. This is slower."}}},
+      "1..11");
+  return {Purpose::Simulate, &kLine, planning::answer_compact};
+}
+
+}  // namespace meseta::cli

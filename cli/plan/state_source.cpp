@@ -1,0 +1,109 @@
+#include "cli/plan/state_source.hpp"
+
+#include <algorithm>
+
+#include "cli/plan/agent_selection.hpp"
+#include "cli/plan/estimate.hpp"
+#include "cli/plan/recorded_state.hpp"
+#include "cli/plan/simulated_state.hpp"
+#include "engine/base/number_text.hpp"
+
+namespace meseta::cli::planning {
+
+StateFacts StateFacts::of(const ClusterState& state) {
+  const auto up = std::ranges::count(state.agents, true, &ClusterState::Host::up);
+  return {state.at, static_cast<std::uint64_t>(up), state.tasks.size(), state.waiting,
+          state.overcommitted};
+}
+
+Flag StateSource::flag() {
+  return {.name = "at",
+          .value = "TIME|peak",
+          .help =
+              "Simulate the scenario and take its state at this time, such as 10m. peak is the "
+              "busiest moment of a run without faults.",
+          .standard = "the recorded state of an imported cluster, else peak"};
+}
+
+Result<StateSource> StateSource::read(const Question& question, const Flags& flags) {
+  const Scenario& scenario = question.plan.scenario;
+  StateSource source(question);
+  const auto text = flags.get("at");
+  source.recorded_ = !text && has_recorded_state(scenario);
+  if (!text || text == "peak") return source;
+  const Duration last = scenario.duration.value_or(days(3650));
+  const auto ns = parse_duration(*text);
+  if (!ns || *ns > last.ns) {
+    return invalid_value("--at", *text,
+                         "peak, or a time from 0s to " + print_duration(last.ns) +
+                             (scenario.duration ? ", the duration of the scenario" : ""));
+  }
+  source.at_ = Duration{*ns};
+  return source;
+}
+
+Result<ClusterState> StateSource::state(std::uint64_t seed) const {
+  if (recorded_) return recorded_state(question_->plan.scenario);
+  return simulated_state(question_->plan, seed, at_);
+}
+
+std::string unrecorded_note(const Scenario& scenario, const std::string& remedy) {
+  const std::vector<std::string> others = unrecorded_frameworks(scenario);
+  if (others.empty()) return "";
+  return "The recorded state has no tasks of the framework " + others.front() +
+         (others.size() > 1 ? " and of " + counted(others.size() - 1, "other") : "") + ". Add " +
+         remedy + " to simulate them.";
+}
+
+void StateSource::describe(Answer& answer) const {
+  const Scenario& scenario = question_->plan.scenario;
+  const auto figure = [this](std::uint64_t StateFacts::*field) {
+    return Estimate::of(facts_, [field](const StateFacts& one) { return one.*field; });
+  };
+  const std::string content = figure(&StateFacts::running).words("task") + " on " +
+                              figure(&StateFacts::agents).words("agent");
+  answer.simulated = !recorded_;
+  if (recorded_) {
+    answer.certainty = "Exact for the recorded state, with " + content + ".";
+    const std::string note = unrecorded_note(scenario, "--at peak");
+    if (!note.empty()) answer.notes.push_back(note);
+  } else {
+    const auto [first, last] = std::ranges::minmax(facts_, {}, &StateFacts::at);
+    std::string when = to_text(first.at);
+    if (to_text(last.at) != when) when += " to " + to_text(last.at);
+    answer.certainty =
+        "Simulated " + (at_ ? "until " + when : "without faults until the peak, after " + when) +
+        ", with " + content + ". " +
+        (facts_.size() == 1
+             ? "One seed gives no confidence interval; use more --seeds."
+             : "Figures are means of " + counted(facts_.size(), "seed") +
+                   ", ± their 95 % confidence interval. Without ±, all seeds agree.");
+  }
+  if (const Estimate waiting = figure(&StateFacts::waiting); waiting.max > 0) {
+    answer.notes.push_back("No room is kept for " + waiting.words("waiting task") + ".");
+  }
+  if (const std::uint64_t tasks = facts_.front().overcommitted; tasks > 0) {
+    answer.notes.push_back("The agents have too little for " + counted(tasks, "recorded task") +
+                           ". Resources that are overcommitted count as full.");
+  }
+  if (figure(&StateFacts::agents).min < agent_count(scenario)) {
+    answer.notes.emplace_back("Agents that are down or cut off at that time do not count.");
+  }
+}
+
+void StateSource::write(JsonWriter& json) const {
+  json.key("state").open_object();
+  json.key("source").text(recorded_ ? "recorded" : at_ ? "time" : "peak");
+  Estimate::of(facts_, [](const StateFacts& one) {
+    return static_cast<double>(one.at.ns) / 1e9;
+  }).write(json.key("at_seconds"));
+  for (const auto& [key, field] : {std::pair{"agents", &StateFacts::agents},
+                                   {"running", &StateFacts::running},
+                                   {"waiting", &StateFacts::waiting},
+                                   {"overcommitted", &StateFacts::overcommitted}}) {
+    Estimate::of(facts_, std::mem_fn(field)).write(json.key(key));
+  }
+  json.close();
+}
+
+}  // namespace meseta::cli::planning

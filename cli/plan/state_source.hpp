@@ -1,0 +1,79 @@
+// StateSource is where `fit` and `drain` get their states: one from a record, or one from the
+// simulation of each seed.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "cli/plan/answer.hpp"
+#include "cli/plan/cluster_state.hpp"
+#include "cli/plan/question.hpp"
+
+namespace meseta::cli::planning {
+
+// What a reader must know of a state to judge an answer.
+struct StateFacts {
+  Duration at;
+  std::uint64_t agents = 0;  // That are up.
+  std::uint64_t running = 0;
+  std::uint64_t waiting = 0;
+  std::uint64_t overcommitted = 0;
+
+  [[nodiscard]] static StateFacts of(const ClusterState& state);
+
+  template <class Self, class V>
+  static void visit_fields(Self& self, V&& v) {
+    v("at", self.at);
+    v("agents", self.agents);
+    v("running", self.running);
+    v("waiting", self.waiting);
+    v("overcommitted", self.overcommitted);
+  }
+};
+
+class StateSource {
+ public:
+  [[nodiscard]] static Flag flag();
+  // The question must outlive the source.
+  [[nodiscard]] static Result<StateSource> read(const Question& question, const Flags& flags);
+
+  [[nodiscard]] bool recorded() const { return recorded_; }
+
+  // The result of `look` for each state. A result must have the StateFacts `facts`.
+  template <class T>
+  [[nodiscard]] Result<std::vector<T>> each(const std::function<T(ClusterState&)>& look) {
+    const auto one = [&](std::uint64_t seed) -> Result<T> {
+      Result<ClusterState> made = state(seed);
+      if (!made) return tl::unexpected(made.error());
+      T result = look(*made);
+      result.facts = StateFacts::of(*made);
+      return result;
+    };
+    auto all = recorded_ ? one(0).map([](T result) { return std::vector{std::move(result)}; })
+                         : for_each_seed<T>(*question_, one);
+    for (std::size_t i = 0; all && i < all->size(); ++i) facts_.push_back((*all)[i].facts);
+    return all;
+  }
+
+  // After each(): sets the certainty and adds notes.
+  void describe(Answer& answer) const;
+  void write(JsonWriter& json) const;
+
+ private:
+  explicit StateSource(const Question& question) : question_(&question) {}
+
+  [[nodiscard]] Result<ClusterState> state(std::uint64_t seed) const;
+
+  const Question* question_;
+  bool recorded_ = false;
+  std::optional<Duration> at_;  // Without: the peak.
+  std::vector<StateFacts> facts_;
+};
+
+// A note on what a recorded state leaves out. Empty: nothing. `remedy` is a flag.
+[[nodiscard]] std::string unrecorded_note(const Scenario& scenario, const std::string& remedy);
+
+}  // namespace meseta::cli::planning

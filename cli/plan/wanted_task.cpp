@@ -1,0 +1,152 @@
+#include "cli/plan/wanted_task.hpp"
+
+#include <algorithm>
+#include <set>
+
+#include "cast/unwrap.hpp"
+#include "cli/plan/question.hpp"
+#include "engine/resources/text_form.hpp"
+#include "scenarios/known_names.hpp"
+
+namespace meseta::cli::planning {
+
+namespace {
+
+Result<Resources> read_task_resources(const std::string& text, const Scenario& scenario) {
+  const std::string place = quoted_value("--task", text) + ": ";
+  auto resources = parse_resources(text);
+  if (!resources) return refuse(place + resources.error().message);
+  std::set<std::string> known{"cpus", "disk", "gpus", "mem"};
+  for (const AgentClass& agents : scenario.cluster) {
+    unwrap(parse_resources(agents.resources)).for_each([&](const Resource& entry) {
+      known.emplace(entry.name.view());
+    });
+  }
+  for (const Resource& entry : resources->list()) {
+    const std::string name(entry.name.view());
+    if (!known.contains(name)) {
+      return refuse(place + "no agent has the resource '" + name + "'" +
+                    known_names(name, {known.begin(), known.end()}, "cpus"));
+    }
+    if (entry.reserved() || entry.revocable || entry.disk || !entry.cards.empty()) {
+      return refuse(place + "expected plain amounts; a task uses the reservations of its --role");
+    }
+  }
+  return resources;
+}
+
+// `gpus:2` and `gpus:0.5` need no other flag.
+Result<void> read_task_cards(const Flags& flags, DemandShape& needs) {
+  const std::int64_t gpus = needs.resources.gpus().milli;
+  if (gpus > 0) {
+    const std::string task = *flags.get("task");
+    if (flags.has("cards") || flags.has("card-milli")) {
+      return invalid_value("--task", task, "no gpus together with --cards or --card-milli");
+    }
+    if (gpus > 1000 && (gpus % 1000 != 0 || gpus / 1000 > Cards::kCountMax)) {
+      return invalid_value("--task", task, "up to 1024 whole gpus, or a part of one; see --cards");
+    }
+    needs.cards = static_cast<std::uint32_t>((gpus + 999) / 1000);
+    return {};
+  }
+  const bool part = flags.has("card-milli");
+  const auto cards = parse_number("--cards", flags.get("cards").value_or(part ? "1" : "0"),
+                                  part ? 1 : 0, Cards::kCountMax);
+  if (!cards) return tl::unexpected(cards.error());
+  const auto milli =
+      parse_number("--card-milli", flags.get("card-milli").value_or("1000"), 1, Cards::kMilliMax);
+  if (!milli) return tl::unexpected(milli.error());
+  needs.cards = static_cast<std::uint32_t>(*cards);
+  needs.resources.add(Resource::of(KnownName::Gpus, {static_cast<std::int64_t>(*cards * *milli)}));
+  return {};
+}
+
+Result<void> read_task_models(const Flags& flags, const Scenario& scenario, WantedTask& task) {
+  task.models = listed_values(flags, "models");
+  std::sort(task.models.begin(), task.models.end());
+  if (!task.models.empty() && task.needs.cards == 0) {
+    return refuse("--models: the task has no cards; expected --cards, or gpus in --task");
+  }
+  std::set<std::string> known;
+  for (const AgentClass& agents : scenario.cluster) known.insert(agents.gpu_model);
+  known.erase("");
+  for (const std::string& model : task.models) {
+    if (known.contains(model)) continue;
+    return refuse(quoted_value("--models", model) + ": no agent has cards of this model" +
+                  known_names(model, {known.begin(), known.end()}, "agents with devices"));
+  }
+  return {};
+}
+
+Result<void> read_task_owner(const Flags& flags, const Scenario& scenario, WantedTask& task) {
+  if (const auto name = flags.get("framework")) {
+    if (flags.has("role")) return refuse("--role: --framework sets the role; expected one of them");
+    std::vector<std::string> names;
+    for (const FrameworkSpec& spec : scenario.frameworks) {
+      names.push_back(spec.name);
+      if (spec.name != *name) continue;
+      task.framework = &spec;
+      task.role = spec.role;
+      return {};
+    }
+    return refuse(quoted_value("--framework", *name) + ": there is no such framework" +
+                  known_names(*name, names, "--role"));
+  }
+  task.role = flags.get("role").value_or("*");
+  if (const auto valid = validate_role(task.role); !valid) {
+    return refuse(quoted_value("--role", task.role) + ": " + valid.error().message);
+  }
+  const std::vector<std::string>& roles = scenario.policy.roles;
+  if (roles.empty() || task.role == kEverybody || std::ranges::count(roles, task.role) > 0)
+    return {};
+  return refuse(quoted_value("--role", task.role) + ": it is not in policy.roles" +
+                known_names(task.role, roles, "any"));
+}
+
+}  // namespace
+
+std::vector<Flag> wanted_task_flags() {
+  return {{.name = "task",
+           .value = "RESOURCES",
+           .help = "Resources of one task, such as 'cpus:4;mem:16384'. gpus are whole cards, or a "
+                   "part of one. Required."},
+          {.name = "cards",
+           .value = "N",
+           .help = "Number of GPU cards of one task.",
+           .range = "0 to 1024",
+           .standard = "0, or 1 with --card-milli"},
+          {.name = "card-milli",
+           .value = "N",
+           .help = "Part of each card, in thousandths.",
+           .range = "1 to 1000",
+           .standard = "1000"},
+          {.name = "models",
+           .value = "A,B",
+           .help = "Models of cards that the task can use.",
+           .repeatable = true,
+           .standard = "any"},
+          {.name = "role",
+           .value = "ROLE",
+           .help = "Role of the tasks, for quotas and reservations.",
+           .standard = "*"},
+          {.name = "framework",
+           .value = "NAME",
+           .help = "Take the role, the constraints and the capabilities of this framework.",
+           .standard = "none"}};
+}
+
+Result<WantedTask> read_wanted_task(const Flags& flags, const Scenario& scenario) {
+  const auto text = flags.get("task");
+  if (!text) return refuse("missing --task; expected resources such as --task 'cpus:4;mem:16384'");
+  auto resources = read_task_resources(*text, scenario);
+  if (!resources) return tl::unexpected(resources.error());
+  WantedTask task{.needs = {.resources = *std::move(resources)}};
+  Result<void> read = read_task_cards(flags, task.needs);
+  if (read) read = read_task_models(flags, scenario, task);
+  if (read) read = read_task_owner(flags, scenario, task);
+  if (!read) return tl::unexpected(read.error());
+  if (task.needs.resources.empty()) return invalid_value("--task", *text, "an amount above 0");
+  return task;
+}
+
+}  // namespace meseta::cli::planning

@@ -1,0 +1,24 @@
+// WantedTask is the task that `meseta plan fit` asks about.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "cli/flags/flags.hpp"
+#include "engine/demand/role_demand.hpp"
+#include "scenarios/scenario.hpp"
+
+namespace meseta::cli::planning {
+
+struct WantedTask {
+  DemandShape needs;                // Not empty. With `gpus` it has `cards`.
+  std::vector<std::string> models;  // Sorted. Empty: any.
+  std::string role;
+  const FrameworkSpec* framework = nullptr;  // Null: every agent is offered.
+};
+
+[[nodiscard]] std::vector<Flag> wanted_task_flags();
+// The scenario must outlive the result.
+[[nodiscard]] Result<WantedTask> read_wanted_task(const Flags& flags, const Scenario& scenario);
+
+}  // namespace meseta::cli::planning
