@@ -9,6 +9,7 @@
 #include "engine/base/check.hpp"
 #include "engine/resources/text_form.hpp"
 #include "regex/re2_matchers.hpp"
+#include "scenarios/pinned_jobs.hpp"
 #include "workload/batch.hpp"
 #include "workload/custom_policies.hpp"
 #include "workload/runner.hpp"
@@ -80,7 +81,9 @@ AgentClasses agent_classes(const Scenario& scenario) {
   for (const AgentClass& agents : scenario.cluster) {
     classes.push_back({Text(agents.name), agents.count, agent_info(agents)});
   }
-  return AgentClasses(std::move(classes));
+  AgentClasses made(std::move(classes));
+  made.pins().any = has_pinned_jobs(scenario);
+  return made;
 }
 
 std::unique_ptr<SchedulerPolicy> make_policy(const Scenario& scenario, const FrameworkSpec& spec,
@@ -100,6 +103,7 @@ std::unique_ptr<SchedulerPolicy> make_policy(const Scenario& scenario, const Fra
                           .refuse = spec.refuse_seconds,
                           .suppress_when_idle = spec.suppress_when_idle,
                           .polls_every = spec.polls_every};
+  options.role = Text(spec.role);
   if (spec.on_demand) options.on_demand = Text(spec.role);
   options.placer = {.placement = placement_of(spec.placement),
                     .tasks_per_offer_max = spec.tasks_per_accept_max};

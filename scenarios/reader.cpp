@@ -4,6 +4,7 @@
 
 #include "scenarios/build_services.hpp"
 #include "scenarios/builders.hpp"
+#include "scenarios/pinned_jobs.hpp"
 #include "scenarios/resource_warnings.hpp"
 #include "scenarios/scenario_tree.hpp"
 
@@ -44,6 +45,7 @@ Scenario build(const scenario::Scenario& from, FileReader& files, const Building
   made.faults = build_faults(from, made, building);
   made.goals = build_goals(from, building);
   for (LoadedTrace& trace : traces) made.traces.push_back(std::move(trace.spec));
+  check_pinned_jobs(made, building.findings);
   return made;
 }
 

@@ -49,6 +49,14 @@ class AgentClasses {
   };
   [[nodiscard]] PerCard per_card() const { return per_card_; }
 
+  // What the runners of a process know of each other's pinned tasks, see workload/pinning.hpp.
+  struct Pins {
+    bool any = false;           // Set it before the first runner is made.
+    std::uint32_t runners = 0;  // Those that still ask for the agents of their tasks.
+    std::uint64_t offers = 0;   // Number of offers that they have got for them.
+  };
+  [[nodiscard]] Pins& pins() { return pins_; }
+
  private:
   Agent add_agent(AgentId id, const AgentInfo& info);
   std::uint32_t find(const AgentInfo& info);
@@ -59,6 +67,7 @@ class AgentClasses {
   IdLookup<AgentId, Agent> agents_;
   std::uint32_t agents_seen_ = 0;
   PerCard per_card_;
+  Pins pins_;
 };
 
 }  // namespace meseta

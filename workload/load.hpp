@@ -7,6 +7,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <string_view>
 #include <vector>
 
 #include "engine/base/text.hpp"
@@ -61,6 +62,9 @@ class Load {
 
   [[nodiscard]] virtual TaskScript script(std::uint32_t task, std::uint32_t attempt) const = 0;
   [[nodiscard]] virtual Text name(std::uint32_t task, std::uint32_t attempt) const = 0;
+  // The hostname of the agent on which the task begins the run, or empty. It lasts as the load
+  // does.
+  [[nodiscard]] virtual std::string_view agent(std::uint32_t /*task*/) const { return {}; }
   // The inverse of name(). No value for a name that is not of this load.
   [[nodiscard]] virtual std::optional<Name> parse(const Text& name) const = 0;
 };

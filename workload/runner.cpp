@@ -30,17 +30,22 @@ Runner::Runner(Options options, std::unique_ptr<Load> load, AgentClasses& classe
     requests_ = std::make_unique<Requests>(options.on_demand, options.placer.tasks_per_offer_max,
                                            load_->demands());
   }
+  if (classes.pins().any) {
+    pinning_ = std::make_unique<Pinning>(options.role, options.placer.tasks_per_offer_max,
+                                         load_->demands(), classes.pins());
+  }
   census_.busy(options_.framework, !load_->exhausted());
 }
 
 void Runner::started(Time now, Calls& calls) {
   if (!begun_) {
     begun_ = true;
-    suppressed_ = options_.suppress_when_idle && !requests_;
+    suppressed_ = options_.suppress_when_idle && !requests_ && !pinning_;
     load_->begin(now);
   }
   // A new driver has not suppressed offers, and has neither a demand nor an alarm.
   if (requests_) requests_->outdate();
+  if (pinning_) pinning_->outdate();
   if (suppressed_) calls.suppress();
   armed_ = kTimeMax;
   step(now, calls);
@@ -96,6 +101,7 @@ void Runner::settle(Calls& calls) {
     armed_ = kTimeMax;
     return census_.busy(options_.framework, false);
   }
+  if (pinning_) return settle_pinning(calls);
   const bool exhausted = load_->exhausted();
   if (requests_) {
     if (auto demand = requests_->take()) calls.request(*std::move(demand));
@@ -123,7 +129,11 @@ void Runner::settle(Calls& calls) {
 void Runner::offered(std::span<const Offer> offers, Time now, Calls& calls) {
   now_ = now;
   load_->advance(now, *this);
-  requests_ ? place_copies(offers, calls) : place(offers, calls);
+  if (pinning_) {
+    place_pinned(offers, calls);
+  } else {
+    requests_ ? place_copies(offers, calls) : place(offers, calls);
+  }
   settle(calls);
 }
 

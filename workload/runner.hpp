@@ -14,7 +14,8 @@
 // When no task waits, the runner suppresses offers, either always or only once its load is
 // exhausted. It revives when a demand begins to wait, because its earlier filters did not consider
 // that demand. Tasks that are too large for every class of agents wait separately and cause no
-// offers. On demand it asks for what waits instead (see Requests).
+// offers. On demand it asks for what waits instead (see Requests). Tasks whose trace names
+// their agent come before all others (see Pinning).
 //
 // If the master refuses the framework for good, its live tasks count as lost and no more are
 // launched. A lost task counts as ended. If it appears again after a new attempt was submitted, it
@@ -31,7 +32,9 @@
 #include "workload/agent_classes.hpp"
 #include "workload/census.hpp"
 #include "workload/load.hpp"
+#include "workload/pinning.hpp"
 #include "workload/requests.hpp"
+#include "workload/runner_task.hpp"
 #include "workload/wait_reasons.hpp"
 
 namespace meseta {
@@ -48,6 +51,7 @@ class Runner final : public SchedulerPolicy, private Submissions {
     Duration kill_grace;
     std::optional<Duration> polls_every;  // Interval of additional reconciliations.
     Text on_demand;  // The role in which it is offered on demand. Empty: all offers.
+    Text role = Text("*");
   };
 
   // `classes` and `census` must outlive the runner.
@@ -82,18 +86,8 @@ class Runner final : public SchedulerPolicy, private Submissions {
   static constexpr std::uint32_t kNone = UINT32_MAX;
   static constexpr std::size_t kDemandsMax = 1U << 24U;
 
-  enum class Phase : std::uint8_t { None, Waiting, Launched, Running, Over };
-
-  struct Task {
-    Time since;                  // Time of its submission.
-    std::uint64_t agent = 0;     // The AgentId as a word, once launched.
-    std::uint32_t next = kNone;  // Links the waiting tasks of one demand, or all live tasks.
-    std::uint32_t previous = kNone;
-    std::uint32_t attempt = 0;
-    std::uint32_t demand : 24 = 0;
-    Phase phase : 8 = Phase::None;
-  };
-  static_assert(sizeof(Task) == 32);
+  using Task = RunnerTask;
+  using Phase = Task::Phase;
 
   // The waiting tasks of one demand.
   struct Queue {
@@ -108,6 +102,10 @@ class Runner final : public SchedulerPolicy, private Submissions {
   void unlink(std::uint32_t task);
   void show_first(std::uint32_t demand);
   void tell_wait(std::uint32_t task, bool launched);
+
+  // pinned_tasks.cpp
+  void settle_pinning(Calls& calls);
+  void place_pinned(std::span<const Offer> offers, Calls& calls);
 
   void step(Time now, Calls& calls);
   void poll(Time now, Calls& calls);
@@ -131,6 +129,7 @@ class Runner final : public SchedulerPolicy, private Submissions {
   DemandTurns turns_;
   WaitReasons reasons_;
   std::unique_ptr<Requests> requests_;  // Null unless it is offered on demand.
+  std::unique_ptr<Pinning> pinning_;    // Null unless pinned tasks are being launched.
   std::uint64_t waiting_ = 0;           // Number of waiting tasks, except hopeless ones.
   std::uint64_t live_ = 0;              // Number of launched and running tasks.
   std::uint32_t first_live_ = kNone;    // The live task with the latest launch.

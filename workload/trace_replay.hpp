@@ -9,6 +9,7 @@
 #include <cstdint>
 #include <memory>
 #include <span>
+#include <string_view>
 #include <vector>
 
 #include "engine/base/lookup.hpp"
@@ -33,6 +34,9 @@ class TraceReplay final : public Load {
   [[nodiscard]] bool exhausted() const override { return submitted_ == which_.size(); }
   [[nodiscard]] TaskScript script(std::uint32_t task, std::uint32_t attempt) const override;
   [[nodiscard]] Text name(std::uint32_t task, std::uint32_t attempt) const override;
+  [[nodiscard]] std::string_view agent(std::uint32_t task) const override {
+    return job(tasks_[task].job).agent;
+  }
   [[nodiscard]] std::optional<Name> parse(const Text& name) const override;
 
  private:
