@@ -2,7 +2,7 @@ find_package(Boost 1.81 REQUIRED COMPONENTS program_options)
 
 # Two libraries: `cli` has what needs only the simulator, and is installed. `cli_daemons` has what
 # starts daemons, sets their options or talks to them.
-file(GLOB daemons CONFIGURE_DEPENDS cluster/*.cpp cluster/*.hpp services/*.cpp services/*.hpp daemons/*.cpp daemons/*.hpp calibrate/* mesos/*
+file(GLOB daemons CONFIGURE_DEPENDS cluster/*.cpp cluster/*.hpp services/*.cpp services/*.hpp daemons/*.cpp daemons/*.hpp calibrate/* import/* mesos/*
      flags/*_options.cpp flags/option_flags.* flags/security_flags.* run/real_run.* terminal/temporary_folder.*)
 list(TRANSFORM daemons REPLACE "^.*/([^/]+)[.][^.]+$" "\\1")
 # Boost.Math takes long to compile.

@@ -2,6 +2,7 @@
 #include "cli/cluster/cluster.hpp"
 #include "cli/commands.hpp"
 #include "cli/daemons/serve.hpp"
+#include "cli/import/scenario_from.hpp"
 #include "cli/meseta.hpp"
 #include "cli/mesos/mesos_programs.hpp"
 #include "cli/run/real_run.hpp"
@@ -24,7 +25,7 @@ int main(int argc, char** argv) {
   for (const std::vector<cli::Command>& group :
        {cli::service_change_commands(), cli::quota_commands(), cli::weights_commands(),
         cli::reservation_commands(), cli::drain_commands(), cli::maintenance_commands(),
-        cli::access_commands(),
+        cli::access_commands(), cli::scenario_commands(),
         std::vector{cli::teardown_command(), cli::top_command(), cli::events_command(),
                     cli::why_command()}}) {
     for (const cli::Command& command : group) cli::add_command(command);

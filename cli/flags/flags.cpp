@@ -208,6 +208,7 @@ Result<Flags> parse_flags(const CommandLine& line, std::span<const std::string> 
   if (flags.has("help")) return flags;
   const std::size_t most =
       line.argument.empty() ? 0 : 1 + std::count(line.argument.begin(), line.argument.end(), ' ');
+  const bool many = line.argument.ends_with("FILE...");
   if (line.takes_command) {
     if (positionals.size() <= most) {
       return refuse("missing COMMAND; expected `meseta " + line.command + " " + line.argument +
@@ -215,7 +216,7 @@ Result<Flags> parse_flags(const CommandLine& line, std::span<const std::string> 
     }
     flags.command_.assign(positionals.begin() + static_cast<std::ptrdiff_t>(most),
                           positionals.end());
-  } else if (positionals.size() > most) {
+  } else if (positionals.size() > most && !many) {
     return refuse("unexpected argument '" + positionals[most] + "'; expected " +
                   (most == 0 ? "only flags" : (most == 1 ? "one " : "") + line.argument));
   }
@@ -223,7 +224,8 @@ Result<Flags> parse_flags(const CommandLine& line, std::span<const std::string> 
     return refuse("missing " + line.argument + "; expected `meseta " + line.command + " " +
                   line.argument + "`");
   }
-  if (most > 1) flags.command_.assign(positionals.begin() + 1, positionals.end());
+  if (most > 1 || (many && !positionals.empty()))
+    flags.command_.assign(positionals.begin() + 1, positionals.end());
   if (!positionals.empty()) flags.argument_ = positionals.front();
   return flags;
 }

@@ -1,0 +1,97 @@
+// ClusterSnapshot is a real cluster at one moment, in the same form for all systems.
+//
+//     readers --> snapshot --simplify_snapshot()--> --rename_snapshot()--> scenario_texts()
+//
+// Readers keep the names of their source, whatever bytes these have.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "engine/base/result.hpp"
+
+namespace meseta::cli {
+
+// In thousandths. `mem` and `disk` are thousandths of a MiB.
+struct SeenAmounts {
+  std::int64_t cpus = 0;
+  std::int64_t mem = 0;
+  std::int64_t disk = 0;
+  std::int64_t gpus = 0;
+
+  // The amount with this name of a scenario. Null for other names.
+  [[nodiscard]] std::int64_t* find(const std::string& name);
+  SeenAmounts& operator+=(const SeenAmounts& other);
+  friend bool operator==(const SeenAmounts&, const SeenAmounts&) = default;
+};
+
+// Readers refuse larger amounts, so that sums cannot overflow.
+inline constexpr std::int64_t kSeenMilliMax = 1'000'000'000'000;
+
+struct SeenAgent {
+  std::string id;  // Unique. Tasks refer to it.
+  std::string name;
+  SeenAmounts total;
+  std::map<std::string, SeenAmounts> reserved;  // The parts of `total` for roles.
+  std::string ports;                            // As in `[31000-32000]`, or empty.
+  std::string gpu_model;
+  std::map<std::string, std::string> attributes;
+  std::vector<std::string> domain;  // The largest first.
+  std::string closed;               // Why it takes no new tasks, such as `are cordoned`.
+};
+
+struct SeenTask {
+  std::string name;
+  std::string agent;  // The id of its agent. Empty: it waits.
+  SeenAmounts needs;
+  std::string gpu_model;  // Empty: any.
+  std::uint32_t count = 1;
+  std::optional<std::int64_t> seconds_left;
+};
+
+struct SeenFramework {
+  std::string name;
+  std::string role;
+  std::vector<std::string> attributes;  // Its agents have one of these. Empty: any agent.
+  std::vector<SeenTask> tasks;
+};
+
+// Thousandths, by the name of the resource. A limit of 0 differs from no limit.
+struct SeenQuota {
+  std::map<std::string, std::int64_t> guarantees;
+  std::map<std::string, std::int64_t> limits;
+};
+
+// What a scenario cannot say about its source.
+struct SeenLoss {
+  std::uint64_t count = 0;
+  std::string example;  // A name from the source, or empty.
+};
+
+enum class SeenSystem : std::uint8_t { Unknown, Mesos, Kubernetes, Slurm };
+
+struct ClusterSnapshot {
+  SeenSystem system = SeenSystem::Unknown;
+  std::vector<SeenAgent> agents;
+  std::map<std::string, SeenFramework> frameworks;  // By a key that the reader chooses.
+  std::map<std::string, std::int64_t> weights;      // Thousandths, by role.
+  std::map<std::string, SeenQuota> quotas;          // By role.
+  std::map<std::string, SeenLoss> losses;           // By their text.
+  bool has_task_list = false;                       // A source lists tasks, perhaps none.
+  bool has_role_list = false;
+  // The first bad value. Readers continue with a harmless one, so that they need no branches.
+  std::optional<Refusal> error;
+
+  // Counts one more case. `text` has no names, as in `left out pods that have ended`.
+  void lose(const std::string& text, const std::string& example = "");
+  void fail(std::string message);
+};
+
+// `left out pods that have ended: 3, such as 'job-1'`
+[[nodiscard]] std::vector<std::string> loss_lines(const ClusterSnapshot& snapshot, bool examples);
+[[nodiscard]] std::string system_name(SeenSystem system);
+
+}  // namespace meseta::cli

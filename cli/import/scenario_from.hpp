@@ -1,0 +1,12 @@
+// `meseta scenario from` is the command that writes a scenario of a real cluster.
+#pragma once
+
+#include <vector>
+
+#include "cli/flags/command.hpp"
+
+namespace meseta::cli {
+
+[[nodiscard]] std::vector<Command> scenario_commands();
+
+}  // namespace meseta::cli
