@@ -33,6 +33,9 @@ class CardBook {
   void take(std::uint32_t agent, const Cards& cards, Time now);
   void leave(std::uint32_t agent, const Cards& cards, Duration held, Time now);
 
+  // At present, in thousandths of a card.
+  [[nodiscard]] std::int64_t held_milli() const { return held_; }
+  [[nodiscard]] std::int64_t fragmented_milli() const { return fragmented_; }
   // Use from the start until `end`, which is not before the last change.
   [[nodiscard]] GpuUse use(Time end) const;
 

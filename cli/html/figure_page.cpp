@@ -50,16 +50,19 @@ std::string figure_table_json(const FigurePage::Table& table) {
 
 }  // namespace
 
+std::string figure_page_json(const FigurePage& page) {
+  return page_json::object({{"title", page_json::text(page.title)},
+                            {"command", page_json::text(page.command)},
+                            {"headlines", page_json::list(page.headlines, figure_headline_json)},
+                            {"notes", figure_texts_json(page.notes)},
+                            {"charts", page_json::list(page.charts, figure_chart_json)},
+                            {"moreCharts", page_json::list(page.more_charts, figure_chart_json)},
+                            {"tables", page_json::list(page.tables, figure_table_json)}});
+}
+
 std::string figure_page_html(const FigurePage& page) {
   return html_document(
-      page_json::object({{"kind", page_json::text("figures")},
-                         {"title", page_json::text(page.title)},
-                         {"command", page_json::text(page.command)},
-                         {"headlines", page_json::list(page.headlines, figure_headline_json)},
-                         {"notes", figure_texts_json(page.notes)},
-                         {"charts", page_json::list(page.charts, figure_chart_json)},
-                         {"moreCharts", page_json::list(page.more_charts, figure_chart_json)},
-                         {"tables", page_json::list(page.tables, figure_table_json)}}),
+      page_json::object({{"kind", page_json::text("figures")}, {"page", figure_page_json(page)}}),
       TimeCharts::No);
 }
 

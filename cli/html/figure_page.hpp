@@ -54,5 +54,7 @@ struct FigurePage {
 };
 
 std::string figure_page_html(const FigurePage& page);
+// As page JSON, for pages that show more than figures.
+std::string figure_page_json(const FigurePage& page);
 
 }  // namespace meseta::cli

@@ -29,6 +29,7 @@ class CardWatch final : public Observer {
   void handled(const Handled& what, std::span<const Want> wants) override;
 
   [[nodiscard]] GpuUse use(Time end) const { return book_.use(end); }
+  [[nodiscard]] const CardBook& book() const { return book_; }
 
  private:
   struct Held {

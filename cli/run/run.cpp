@@ -42,9 +42,19 @@ Command run_command() {
             .repeatable = true},
            {.name = "out",
             .value = "DIR",
-            .help = "Folder for the results: summary.json, summary.txt, timeseries.csv, waits.csv "
-                    "and, for runs with fewer than 5 million events, history.bin.",
+            .help = "Folder for the results: report.html, summary.json, summary.txt, jobs.csv, "
+                    "timeseries.csv, waits.csv and, for runs with fewer than 5 million events, "
+                    "history.bin.",
             .standard = "none"},
+           {.name = "trace",
+            .value = "FILE",
+            .help = "Write tasks, counters and faults to this file, as JSON for Perfetto.",
+            .standard = "none"},
+           {.name = "report-points",
+            .value = "N",
+            .help = "Largest number of points of each line in report.html and in the trace.",
+            .range = std::to_string(kReportPointsMin) + " to " + std::to_string(kReportPointsMax),
+            .standard = std::to_string(kReportPoints)},
            {.name = "json", .help = "Print the results as one JSON object."},
            {.name = "history",
             .value = "FILE",

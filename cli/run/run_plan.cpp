@@ -1,5 +1,7 @@
 #include "cli/run/run_plan.hpp"
 
+#include <array>
+#include <filesystem>
 #include <fstream>
 #include <utility>
 
@@ -20,6 +22,9 @@ namespace {
 
 // Leaves room for the other fields in the first record of a history.
 constexpr std::size_t kConfigurationMax = kHistoryRecordMax - 1024;
+
+constexpr std::array kOutFiles{"report.html", "summary.json", "summary.txt", "timeseries.csv",
+                               "waits.csv",   "jobs.csv",     "history.bin"};
 
 // Whether the goal is in quotes. Then its text begins one column later.
 bool is_quoted(const std::string& path, const GoalSpec& goal) {
@@ -69,7 +74,7 @@ Result<void> fit_to_backend(const Flags& flags, RunPlan& plan) {
 }
 
 Result<void> check_policies(const RunPlan& plan) {
-  for (const auto& [flag, given] : {std::pair{"--out", plan.out.has_value()},
+  for (const auto& [flag, given] : {std::pair{"--trace", plan.trace.has_value()},
                                     {"--history", plan.history.has_value()},
                                     {"--chart", plan.chart}}) {
     if (!given || plan.compare_with.empty()) continue;
@@ -84,9 +89,50 @@ Result<void> check_policies(const RunPlan& plan) {
   return checked;
 }
 
+// Also for paths that do not exist yet.
+bool is_same_path(const std::filesystem::path& one, const std::filesystem::path& other) {
+  std::error_code ignored;
+  const auto whole = [&](const std::filesystem::path& path) {
+    return std::filesystem::weakly_canonical(std::filesystem::absolute(path, ignored), ignored) /
+           "";
+  };
+  return whole(one) == whole(other);
+}
+
+Result<void> check_trace(const RunPlan& plan, const std::filesystem::path& trace) {
+  std::vector<std::string> taken{plan.scenario_path, plan.history.value_or(plan.scenario_path)};
+  for (const char* const name : kOutFiles) {
+    if (plan.out) taken.push_back(*plan.out + "/" + name);
+  }
+  for (const std::string& path : taken) {
+    if (trace.empty() || !is_same_path(trace, path)) continue;
+    return refuse(quoted_value("--trace", trace) +
+                  ": the run reads or writes this file already; choose another name");
+  }
+  std::error_code ignored;
+  const bool in_new_folder = plan.out && !std::filesystem::exists(*plan.out, ignored) &&
+                             trace.has_filename() && is_same_path(trace.parent_path(), *plan.out);
+  return in_new_folder ? Result<void>{} : check_file("--trace", trace);
+}
+
+Result<void> read_report_points(const Flags& flags, RunPlan& plan) {
+  const auto text = flags.get("report-points");
+  if (!text) return {};
+  const auto points = parse_number("--report-points", *text, kReportPointsMin, kReportPointsMax);
+  if (!points) return tl::unexpected(points.error());
+  if (!plan.out && !plan.trace) {
+    return refuse("--report-points: nothing is written that has points; add --out or --trace");
+  }
+  plan.report_points = *points;
+  return {};
+}
+
 Result<void> check_outputs(const RunPlan& plan) {
   if (plan.out) {
     if (auto checked = check_folder("--out", *plan.out); !checked) return checked;
+  }
+  if (plan.trace) {
+    if (auto checked = check_trace(plan, *plan.trace); !checked) return checked;
   }
   if (!plan.history) return {};
   if (plan.configuration.size() > kConfigurationMax) {
@@ -96,6 +142,20 @@ Result<void> check_outputs(const RunPlan& plan) {
 }
 
 }  // namespace
+
+RunPlan with_policy(RunPlan plan, const std::string& allocator) {
+  plan.scenario.policy.allocator = allocator;
+  plan.compare_with.clear();
+  if (plan.out) plan.configuration = encoded(plan.scenario);
+  // A page that others see should not have the whole path of a script.
+  std::error_code ignored;
+  const std::filesystem::path path(allocator);
+  const std::string name =
+      path.is_absolute() ? path.lexically_proximate(std::filesystem::current_path(ignored)).string()
+                         : allocator;
+  plan.again += " --set 'policy.compare_with=[]' --set " + shell_word("policy.allocator=" + name);
+  return plan;
+}
 
 std::vector<std::string> framework_names(const Scenario& scenario) {
   std::vector<std::string> names;
@@ -136,8 +196,10 @@ Result<RunPlan> plan_run(const Flags& flags) {
   RunPlan plan{.scenario_path = flags.argument(),
                .out = flags.get("out"),
                .history = flags.get("history"),
+               .trace = flags.get("trace"),
                .json = flags.has("json"),
                .chart = flags.has("chart")};
+  if (auto read = read_report_points(flags, plan); !read) return tl::unexpected(read.error());
   const auto backend = backend_of(flags);
   if (!backend) return tl::unexpected(backend.error());
   plan.backend = *backend;

@@ -14,6 +14,11 @@ namespace meseta::cli {
 
 struct Backend;
 
+// Points of each line of a report.
+inline constexpr std::size_t kReportPointsMin = 10;
+inline constexpr std::size_t kReportPoints = 4'000;
+inline constexpr std::size_t kReportPointsMax = 200'000;
+
 struct RunPlan {
   std::string scenario_path;
   const Backend* backend = nullptr;
@@ -24,6 +29,8 @@ struct RunPlan {
   std::vector<std::string> left_out;  // What the backend does not support, each with its place.
   std::optional<std::string> out;
   std::optional<std::string> history;
+  std::optional<std::string> trace;
+  std::size_t report_points = kReportPoints;
   bool json = false;
   bool chart = false;
   std::vector<std::string> compare_with;  // Allocation policies besides that of the scenario.
@@ -31,6 +38,9 @@ struct RunPlan {
 
 // Writes nothing. Errors about the scenario begin with FILE:LINE:COLUMN.
 [[nodiscard]] Result<RunPlan> plan_run(const Flags& flags);
+
+// The plan of one of the runs that `plan` compares.
+RunPlan with_policy(RunPlan plan, const std::string& allocator);
 
 // The goals of the scenario that was read from `path`.
 [[nodiscard]] Result<std::vector<Goal>> goals_of(const std::string& path, const Scenario& scenario);

@@ -2,12 +2,17 @@
 
 #include <algorithm>
 #include <cstdio>
+#include <filesystem>
+#include <initializer_list>
 #include <memory>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include "cli/flags/exit_status.hpp"
+#include "cli/record/comparison_page.hpp"
+#include "cli/record/recorder.hpp"
+#include "cli/record/run_page.hpp"
 #include "cli/run/backend.hpp"
 #include "cli/run/simulation.hpp"
 #include "cli/terminal/crash_report.hpp"
@@ -28,12 +33,23 @@ struct Report {
   std::string chart;
   std::string time_series;
   bool interrupted = false;
+  std::unique_ptr<Recorder> recorder;  // Null without --out and --trace.
 };
 
-Result<Report> run_by_backend(const RunPlan& plan, const RunOptions& options) {
+Result<std::unique_ptr<Recorder>> recorder_for(const RunPlan& plan) {
+  if (!plan.out && !plan.trace) return nullptr;
+  Recorder::Options options{.trace = plan.trace, .points_max = plan.report_points};
+  if (plan.out) options.jobs = *plan.out + "/jobs.csv";
+  return Recorder::create(plan.scenario, options);
+}
+
+Result<Report> run_by_backend(const RunPlan& plan, RunOptions options) {
   const Terminal& screen = options.screen;
   auto histories = RunHistories::create(plan, options.out_history_events_max);
   if (!histories) return tl::unexpected(histories.error());
+  auto recorder = recorder_for(plan);
+  if (!recorder) return tl::unexpected(recorder.error());
+  options.recorder = recorder->get();
   Progress progress(screen.err, screen.width);
   const auto module_failure = process_modules().note_failure();
   auto outcome = plan.backend->run(plan, options, **histories, progress);
@@ -42,7 +58,9 @@ Result<Report> run_by_backend(const RunPlan& plan, const RunOptions& options) {
   outcome->summary.peak_rss_bytes = peak_rss_bytes();
   add_goal_results(plan.goals, *outcome);
 
-  Report report{.summary = std::move(outcome->summary), .interrupted = outcome->interrupted};
+  Report report{.summary = std::move(outcome->summary),
+                .interrupted = outcome->interrupted,
+                .recorder = *std::move(recorder)};
   Summary& summary = report.summary;
   if (!module_failure->empty()) summary.warnings.push_back(*module_failure);
   if (screen.out || plan.chart) {
@@ -53,29 +71,65 @@ Result<Report> run_by_backend(const RunPlan& plan, const RunOptions& options) {
   return report;
 }
 
-Result<void> write_folder(const std::string& folder, const Report& report) {
-  const std::pair<const char*, std::string> files[] = {
-      {"summary.json", summary_json(report.summary)},
-      {"summary.txt", summary_text(report.summary, {.chart = report.chart})},
-      {"timeseries.csv", report.time_series},
-      {"waits.csv", waits_csv(report.summary)},
-  };
+using NamedFiles = std::initializer_list<std::pair<const char*, std::string>>;
+
+Result<void> write_files(const std::string& folder, NamedFiles files) {
   for (const auto& [name, bytes] : files) {
     if (auto written = write_file(folder + "/" + name, bytes); !written) return written;
   }
   return {};
 }
 
+Result<void> write_folder(const RunPlan& plan, const std::string& folder, const Report& report) {
+  const Summary& summary = report.summary;
+  RunPage page{summary, report.recorder->recording(), plan.again, {}};
+  if (report.interrupted) page.warnings.emplace_back("The run was interrupted. It is incomplete.");
+  for (const std::string& what : plan.left_out) page.warnings.push_back("Left out: " + what);
+  auto written =
+      write_files(folder, {{"summary.json", summary_json(summary)},
+                           {"summary.txt", summary_text(summary, {.chart = report.chart})},
+                           {"timeseries.csv", report.time_series},
+                           {"waits.csv", waits_csv(summary)},
+                           {"report.html", run_page_html(page)}});
+  if (written && summary.waits.size() < summary.waited) {
+    std::fprintf(stderr, "meseta: waits.csv has a random sample: %s of %s waiting tasks\n",
+                 with_separators(summary.waits.size()).c_str(),
+                 with_separators(summary.waited).c_str());
+  }
+  return written;
+}
+
+Result<Report> run_and_write(const RunPlan& plan, const RunOptions& options) {
+  if (plan.out) {
+    if (auto made = make_folder(*plan.out); !made) return tl::unexpected(made.error());
+  }
+  auto report = run_by_backend(plan, options);
+  if (!report || !report->recorder) return report;
+  Result<void> written = report->recorder->commit();
+  if (written && plan.out) written = write_folder(plan, *plan.out, *report);
+  if (!written) return tl::unexpected(written.error());
+  return report;
+}
+
+// `2-best_fit` for the second policy, `../policies/best_fit.lua`.
+std::string policy_folder(std::size_t index, const std::string& allocator) {
+  return std::to_string(index + 1) + "-" + std::filesystem::path(allocator).stem().string();
+}
+
 // Runs the scenario with each allocation policy. The exit status is the worst of theirs.
-int compare_policies(RunPlan plan, const RunOptions& options) {
+int compare_policies(const RunPlan& plan, const RunOptions& options) {
   std::vector<std::string> names = plan.compare_with;
   names.insert(names.begin(), plan.scenario.policy.allocator);
   std::vector<ComparedRun> runs;
+  ComparisonPage page;
   int status = Met;
   for (const std::string& name : names) {
-    plan.scenario.policy.allocator = name;
-    auto report = run_by_backend(plan, options);
+    RunPlan one = with_policy(plan, name);
+    const std::string folder = policy_folder(runs.size(), name);
+    if (plan.out) one.out = *plan.out + "/" + folder;
+    auto report = run_and_write(one, options);
     if (!report) return bad_input(report.error().message);
+    if (plan.out) page.add(folder, report->recorder->recording());
     status = std::max(status, status_of(report->summary));
     runs.push_back({name, std::move(report->summary)});
     if (report->interrupted) {
@@ -83,6 +137,12 @@ int compare_policies(RunPlan plan, const RunOptions& options) {
       status = std::max<int>(status, Missed);
       break;
     }
+  }
+  if (plan.out) {
+    const auto written = write_files(*plan.out, {{"summary.json", comparison_json(runs)},
+                                                 {"summary.txt", comparison_text(runs)},
+                                                 {"report.html", page.html(runs, plan.again)}});
+    if (!written) return bad_input(written.error().message);
   }
   return print_out(plan.json ? comparison_json(runs) : comparison_text(runs), status);
 }
@@ -96,18 +156,25 @@ int status_of(const Summary& summary) {
   return met ? Met : Missed;
 }
 
+Result<void> finish_histories(RunHistories& histories, const RunOptions& options,
+                              const Dispatcher& dispatcher) {
+  const bool stopped = options.recorder != nullptr && options.recorder->failed();
+  return stopped ? options.recorder->commit() : histories.finish(dispatcher);
+}
+
 Result<RunOutcome> simulate(const RunPlan& plan, const RunOptions& options, RunHistories& histories,
                             Progress& progress) {
   const Stopwatch watch;
   Simulation simulation(plan.scenario,
                         {.observer = histories.any() ? &histories : nullptr,
                          .checker = options.checker,
-                         .goals = plan.goals},
+                         .goals = plan.goals,
+                         .recorder = options.recorder},
                         progress);
   const CrashReport crash(plan.again, simulation.dispatcher());
   histories.on_failure([&simulation] { simulation.stop(); });
   simulation.run();
-  if (auto finished = histories.finish(simulation.dispatcher()); !finished) {
+  if (auto finished = finish_histories(histories, options, simulation.dispatcher()); !finished) {
     return tl::unexpected(finished.error());
   }
   RunOutcome outcome = simulation.outcome();
@@ -120,22 +187,9 @@ int run_scenario(const RunPlan& plan, const RunOptions& options) {
     std::fprintf(stderr, "meseta: left out: %s\n", what.c_str());
   }
   if (!plan.compare_with.empty()) return compare_policies(plan, options);
-  if (plan.out) {
-    if (auto made = make_folder(*plan.out); !made) return bad_input(made.error().message);
-  }
-  const auto report = run_by_backend(plan, options);
+  const auto report = run_and_write(plan, options);
   if (!report) return bad_input(report.error().message);
   const Summary& summary = report->summary;
-  if (plan.out) {
-    if (auto written = write_folder(*plan.out, *report); !written) {
-      return bad_input(written.error().message);
-    }
-    if (summary.waits.size() < summary.waited) {
-      std::fprintf(stderr, "meseta: waits.csv has a random sample: %s of %s waiting tasks\n",
-                   with_separators(summary.waits.size()).c_str(),
-                   with_separators(summary.waited).c_str());
-    }
-  }
   int status = status_of(summary);
   if (report->interrupted) {
     std::fputs("meseta: the run was interrupted; the results are incomplete\n", stderr);

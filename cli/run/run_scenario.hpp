@@ -15,6 +15,7 @@ struct RunOptions {
   Terminal screen;
   Checker* checker = nullptr;  // In addition to the checkers of every run.
   std::uint64_t out_history_events_max = kOutHistoryEventsMax;
+  Recorder* recorder = nullptr;  // For the backend: run_scenario() sets it if the plan needs one.
 };
 
 // Returns the exit status.
@@ -23,6 +24,10 @@ int run_scenario(const RunPlan& plan, const RunOptions& options);
 // Runs the scenario with the backend `sim`.
 Result<RunOutcome> simulate(const RunPlan& plan, const RunOptions& options, RunHistories& histories,
                             Progress& progress);
+
+// After a run. An error if it was stopped because one of its files could not be written.
+[[nodiscard]] Result<void> finish_histories(RunHistories& histories, const RunOptions& options,
+                                            const Dispatcher& dispatcher);
 
 // The exit status for these results.
 int status_of(const Summary& summary);

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "cli/run/cost_warning.hpp"
+#include "cli/run/record_watch.hpp"
 #include "cli/run/run_plan.hpp"
 #include "engine/resources/text_form.hpp"
 
@@ -35,6 +36,7 @@ std::unique_ptr<CardWatch> card_watch(const Scenario& scenario) {
 Simulation::Simulation(const Scenario& scenario, const Options& options, Progress& progress)
     : scenario_(scenario),
       observer_(options.observer),
+      recorder_(options.recorder),
       parts_(options.goals, framework_names(scenario)),
       goals_(options.goals.size()),
       tally_(framework_count(scenario)),
@@ -46,9 +48,17 @@ Simulation::Simulation(const Scenario& scenario, const Options& options, Progres
   if (withholds) world_.add_checker(withheld_);
 }
 
+Simulation::~Simulation() = default;
+
 void Simulation::run() {
   world_.assemble();
   if (cards_) cards_->start_at(world_.start());
+  if (recorder_ != nullptr) {
+    tally_.tell(*recorder_);
+    record_ = std::make_unique<RecordWatch>(*recorder_, world_, tally_,
+                                            cards_ ? &cards_->book() : nullptr);
+    world_.add_checker(*record_);
+  }
   outages_.emplace(scenario_, tally_, world_.start());
   world_.add_checker(*outages_);
   if (world_.cast().services_index()) {
@@ -103,6 +113,7 @@ World::Options Simulation::options(Progress& progress, Checker* checker) {
   // An observer costs a call for each event, so there is one only if necessary.
   options.observer = observer_;
   if (cards_) options.observer = observer_ == nullptr ? cards_.get() : static_cast<Observer*>(this);
+  if (recorder_ != nullptr) options.observer = this;
   options.failover = [this](bool begins) {
     if (begins) {
       failing_over_.emplace();
@@ -117,8 +128,11 @@ World::Options Simulation::options(Progress& progress, Checker* checker) {
 }
 
 void Simulation::handled(const Handled& what, std::span<const Want> wants) {
-  cards_->handled(what, wants);
-  observer_->handled(what, wants);
+  if (cards_) cards_->handled(what, wants);
+  if (observer_ != nullptr) observer_->handled(what, wants);
+  if (!record_) return;
+  record_->see(what, wants);
+  if (recorder_->failed()) stop();
 }
 
 void Simulation::show(Progress& progress, Time now, std::uint64_t events) const {
@@ -194,6 +208,7 @@ RunOutcome Simulation::outcome() {
   }
   RunOutcome outcome = outcome_of(run, tally_);
   fill_more(outcome.summary);
+  if (recorder_ != nullptr) recorder_->finish(world_.end());
   parts_.finish(world_.end() - world_.start(),
                 [this](auto framework) { return totals(framework); });
   outcome.goals.reserve(goals_);

@@ -23,16 +23,20 @@ namespace meseta::cli {
 // The start time of correct simulated clocks. A replay needs the same one.
 inline constexpr Time kSimulationStart{};
 
+class RecordWatch;
+
 class Simulation final : private Observer {
  public:
   struct Options {
     Observer* observer = nullptr;
     Checker* checker = nullptr;  // In addition to the checkers of every run.
     std::span<const Goal> goals = {};
+    Recorder* recorder = nullptr;  // It is finished by outcome().
   };
 
   // All arguments must outlive the simulation.
   Simulation(const Scenario& scenario, const Options& options, Progress& progress);
+  ~Simulation() override;
 
   void run();
   // Stops the run at once. There are no valid results then.
@@ -53,6 +57,7 @@ class Simulation final : private Observer {
 
   const Scenario& scenario_;
   Observer* observer_;
+  Recorder* recorder_;
   GoalParts parts_;  // Of the goals.
   std::size_t goals_;
   Tally tally_;
@@ -63,6 +68,7 @@ class Simulation final : private Observer {
   WithheldWatch withheld_;
   std::optional<OutageWatch> outages_;  // From the start of the run.
   std::optional<ServiceWatch> services_;
+  std::unique_ptr<RecordWatch> record_;
 };
 
 // Creates the components for a replay.

@@ -4,6 +4,8 @@
 #include <array>
 #include <utility>
 
+#include "cli/record/recorder.hpp"
+
 namespace meseta::cli {
 
 namespace {
@@ -82,6 +84,7 @@ std::string Tally::reason(const Wait& wait) const {
 void Tally::on_launch(std::uint32_t framework, Duration waited) {
   times_.waiting.add(waited);
   times_of_[framework].waiting.add(waited);
+  if (recorder_ != nullptr) recorder_->waited(Recording::UntilLaunch, framework, waited);
   if (parts_ != nullptr) parts_->waited(framework, clock_() - waited, clock_());
 }
 
@@ -93,6 +96,7 @@ void Tally::on_withdraw(std::uint32_t framework, Duration waited) {
 void Tally::on_start(std::uint32_t framework, Duration latency) {
   times_.launch.add(latency);
   times_of_[framework].launch.add(latency);
+  if (recorder_ != nullptr) recorder_->waited(Recording::UntilRunning, framework, latency);
   if (parts_ != nullptr) parts_->launched(framework, clock_() - latency, clock_());
 }
 
@@ -100,7 +104,12 @@ void Tally::on_never_start(std::uint32_t framework, Duration latency) {
   on_start(framework, latency);
 }
 
+void Tally::on_wish(std::uint32_t framework, const Text& task, Wish wish) {
+  if (recorder_ != nullptr) recorder_->wished(framework, task, wish);
+}
+
 void Tally::on_wait(const Wait& wait) {
+  if (recorder_ != nullptr && !wait.launched) recorder_->left_unplaced(wait);
   std::string why = reason(wait);
   Group& group = groups_[why];
   if (group.tasks++ == 0 || wait.waited > group.max) {

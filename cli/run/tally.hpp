@@ -26,6 +26,8 @@ namespace meseta::cli {
 inline constexpr const char* kRefusedLate = "Framework has been removed";
 inline constexpr const char* kTimedOut = "it was disconnected for longer than its failover_timeout";
 
+class Recorder;
+
 class Tally final : public Census {
  public:
   // Number of waits that are recorded one by one. Of more there is a random sample.
@@ -45,6 +47,12 @@ class Tally final : public Census {
   void record(GoalParts& parts, std::function<Duration()> clock) {
     parts_ = &parts;
     clock_ = std::move(clock);
+  }
+
+  // Also tells the recorder, which must outlive this.
+  void tell(Recorder& recorder) {
+    recorder_ = &recorder;
+    follow_tasks();
   }
 
   // Says why the allocator offers too little for a demand at present. None: it withholds nothing.
@@ -75,10 +83,12 @@ class Tally final : public Census {
   void on_start(std::uint32_t framework, Duration latency) override;
   void on_never_start(std::uint32_t framework, Duration latency) override;
   void on_wait(const Wait& wait) override;
+  void on_wish(std::uint32_t framework, const Text& task, Wish wish) override;
   [[nodiscard]] std::string reason(const Wait& wait) const;
   void fill_waits(Summary& summary, std::span<const std::string> class_names) const;
 
   GoalParts* parts_ = nullptr;
+  Recorder* recorder_ = nullptr;
   std::function<Duration()> clock_;
   Times times_;
   std::vector<Times> times_of_;

@@ -26,8 +26,8 @@ _LINUX = [
     "web", "daemon", "scenario", "services",
 ]
 _CLI = [
-    "flags", "terminal", "manual", "html", "run", "replay", "trace", "trials", "check", "sweep", "plan", "module", "cluster", "import", "services",
-    "daemons", "calibrate", "mesos",
+    "flags", "terminal", "manual", "html", "record", "run", "replay", "trace", "trials", "check", "sweep", "plan", "module",
+    "cluster", "import", "services", "daemons", "calibrate", "mesos",
 ]
 
 

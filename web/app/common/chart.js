@@ -4,7 +4,7 @@ import {element, fill} from './dom.js';
 import {time} from './format.js';
 
 // The legend of dygraphs has inline styles, which the page's policy forbids.
-function graphWithoutLegend(node, rows, options) {
+export function graphWithoutLegend(node, rows, options) {
   const {Dygraph} = window;
   Dygraph.PLUGINS = Dygraph.PLUGINS.filter(plugin => plugin !== Dygraph.Plugins.Legend);
   return new Dygraph(node, rows, options);

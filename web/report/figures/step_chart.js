@@ -10,8 +10,8 @@ import {axes, goalLine, layOut} from './layout.js';
 import {bars, lines} from './marks.js';
 
 export class StepChart {
-  // `chooser` stands in the place of the title.
-  constructor(id, chart, chooser) {
+  // `chooser` stands in the place of the title, and the sentence `about` below it.
+  constructor(id, chart, chooser, about) {
     this.heading = element('h2', {class: chooser && 'on-paper'});
     this.legendPlace = element('div');
     this.whole = element('button', {hidden: true, onclick: () => this.zoom(0, this.chart.steps.length - 1)}, 'Show all');
@@ -24,7 +24,8 @@ export class StepChart {
       ondblclick: () => this.whole.click(),
     });
     this.node = element('section', {class: 'card chart', id},
-      element('div', {class: 'row'}, this.heading, chooser, this.whole), this.legendPlace, this.plot);
+      element('div', {class: 'row'}, this.heading, chooser, this.whole),
+      about && element('p', {class: 'muted about'}, about), this.legendPlace, this.plot);
     this.redraw = drawWhenVisible(this.plot, () => this.draw());
     this.show(chart);
   }

@@ -1,5 +1,6 @@
 // How series differ: by 8 colours that are safe for colour blindness, then by dashes or hatching, and by markers.
 import {colour} from '../../app/common/colours.js';
+import {element} from '../../app/common/dom.js';
 import {svg} from './svg.js';
 
 const COLOURS = 8;
@@ -27,6 +28,18 @@ export function barPath(index, d) {
       svg('path', {class: 'hatching', d: 'M2.5 0v5'})),
     round > 0 && svg('path', {d, fill: `url(#${id})`}),
   ];
+}
+
+// What barPath draws, as the fill style of a canvas with `scale` pixels for each pixel of the page.
+export function barFill(context, index, scale) {
+  if (index < COLOURS) return colourOf(index);
+  const size = Math.round(5 * scale);
+  const tile = element('canvas', {width: size, height: size}).getContext('2d');
+  tile.fillStyle = colourOf(index);
+  tile.fillRect(0, 0, 0.7 * size, size);
+  const pattern = context.createPattern(tile.canvas, 'repeat');
+  pattern.setTransform(new DOMMatrix().rotate(45 * Math.floor(index / COLOURS)));
+  return pattern;
 }
 
 // `kind`: 'bars', 'lines', or 'time' for a line without markers.

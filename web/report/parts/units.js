@@ -36,7 +36,7 @@ const numberTick = value => (Math.abs(value) >= 1e5 ? COMPACT : EXACT).format(va
 export const UNITS = {
   number: {text: rounded, step: decimalStep, tick: numberTick},
   count: {text: rounded, step: least => Math.max(1, decimalStep(least)), tick: numberTick},
-  fraction: {text: value => `${rounded(100 * value)}%`, step: decimalStep, tick: value => `${EXACT.format(100 * value)}%`},
+  fraction: {text: value => `${rounded(100 * value)} %`, step: decimalStep, tick: value => `${EXACT.format(100 * value)} %`},
   seconds: {text: seconds, step: clockStep, tick: secondsTick},
 };
 

@@ -1,0 +1,27 @@
+// A pane with agents from top to bottom: their names, and the faults that hit them.
+import {element} from '../../app/common/dom.js';
+import {faultHatches} from './faults.js';
+import {TimePane, percent} from './time_pane.js';
+
+const LABEL_PIXELS = 17;
+
+// The end of a name tells agents apart.
+const shortened = name => name.length > 12 ? `…${name.slice(-11)}` : name;
+
+export class AgentPane extends TimePane {
+  constructor(axis, options) {
+    super(axis, {...options, shaded: false});
+    this.names = element('div', {class: 'names'});
+    this.hatches = element('div', {class: 'layer'});
+    this.marks.after(this.names, this.hatches);
+  }
+
+  // `rows`: the name of each, and its middle from 0 to 1. `heightOf`: see faultHatches.
+  showAgents(rows, heightOf) {
+    const height = this.area.clientHeight;
+    let free = -Infinity;
+    const labelled = rows.filter(({middle}) => middle * height >= free && (free = middle * height + LABEL_PIXELS));
+    this.names.replaceChildren(...labelled.map(({name, middle}) => element('span', {style: {top: percent(middle)}}, shortened(name))));
+    this.hatches.replaceChildren(...faultHatches(this.axis, heightOf));
+  }
+}

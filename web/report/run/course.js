@@ -1,0 +1,92 @@
+// Which lines over time the report of a run has.
+import {numbersOf} from './column.js';
+import {cardLevel, level} from './levels.js';
+import {LineChart} from './line_chart.js';
+import {Waits} from './waits.js';
+
+const RESOURCES = [['CPUs', 'cpus'], ['Memory', 'mem'], ['GPUs', 'gpus']];
+const PERCENTILES = {p99: 0.99, p90: 0.9, p50: 0.5};
+const GROUPS = {'By framework': 'frameworks', 'By role': 'roles'};
+const WAITS = {
+  'Launch latency': ['latency', 'From submission until the framework knew that the task runs'],
+  'Waiting time': ['waiting', 'From submission until the launch'],
+};
+
+export const resourcesOf = cluster => RESOURCES.filter(([, key]) => cluster[key]);
+export const sentences = (...texts) => texts.filter(Boolean).join(' ');
+
+function utilization({cluster}) {
+  return {id: 'utilization', title: 'Utilization', view: () => ({
+    unit: 'fraction', top: 1, about: 'Part of the cluster that running tasks use. Agents that are down count as capacity.',
+    lines: resourcesOf(cluster).map(([name, key]) => level(name, cluster[key], cluster)),
+  })};
+}
+
+function cards({cluster}) {
+  return cluster.cards && {id: 'gpu-cards', title: 'GPU cards', view: () => ({
+    unit: 'fraction', top: 1, about: 'Parts of all cards. The free part of a partly used card is fragmented: only small tasks can use it.',
+    lines: [
+      level('Allocated', cluster.cards, cluster),
+      level('Fragmented', cluster.fragmented, cluster),
+      cardLevel('Whole cards free', cluster, (allocated, fragmented) => Math.max(0, 1 - allocated - fragmented)),
+    ],
+  })};
+}
+
+function queue(course, remarks) {
+  const {cluster} = course;
+  const groups = course.frameworks.length > 1 ? [...Object.keys(GROUPS), 'All tasks'] : ['All tasks'];
+  return {id: 'queue', title: 'Queue length', choices: [['lines', groups]], view: group => ({
+    unit: 'number', about: sentences('Tasks that wait for their launch.', remarks[GROUPS[group]]),
+    lines: group in GROUPS
+      ? course[GROUPS[group]].map(line => level(line.name, line.waiting, cluster))
+      : [level('Waiting', cluster.waiting, cluster), level('Peak', cluster.waitingPeaks, cluster, true)],
+  })};
+}
+
+function latency(course, remarks) {
+  const kinds = Object.keys(WAITS).filter(kind => course[WAITS[kind][0]].lengths.length > 0);
+  const views = new Map([['All tasks', []]]);
+  for (const [group, by] of course.frameworks.length > 1 ? Object.entries(GROUPS) : []) {
+    for (const [name, share] of Object.entries(PERCENTILES)) views.set(`${name} ${group.toLowerCase()}`, [by, share]);
+  }
+  const view = (kind, chosen) => {
+    const [[key, meaning], [by, share]] = [WAITS[kind], views.get(chosen)];
+    const all = new Waits(course[key]);
+    return {
+      unit: 'seconds', about: sentences(`${meaning}, for the tasks that were submitted at each time.`, remarks[key]),
+      lines: by
+        ? course[by].map(({name}, line) => new Waits(course[key], by, line).percentile(name, share))
+        : Object.entries(PERCENTILES).reverse().map(([name, part]) => all.percentile(name, part)),
+    };
+  };
+  return kinds.length > 0 && {id: 'latency', title: 'Latency percentiles', choices: [['time', kinds], ['lines', [...views.keys()]]], view};
+}
+
+function shares(course, remarks, by, member) {
+  const figures = new Map([['Dominant share', 'dominant'], ...resourcesOf(course.cluster)]);
+  const view = figure => ({
+    unit: 'fraction', lines: course[by].map(line => level(line.name, line[figures.get(figure)], course.cluster)),
+    about: sentences(figures.get(figure) === 'dominant'
+      ? `The largest of the parts of all CPUs, memory and GPUs that each ${member} uses.`
+      : `${figure}: the part of the cluster that each ${member} uses.`, remarks[by]),
+  });
+  return {id: `shares-by-${member}`, title: `Shares by ${member}`, choices: [['resource', [...figures.keys()]]], view};
+}
+
+function counts({cluster}) {
+  const agentsChange = numbersOf(cluster.agentsUp).some((up, _, all) => up !== all[0]);
+  const chart = (id, title, about, column) =>
+    ({id, title, view: () => ({unit: 'number', about, lines: [level(title, column, cluster)]})});
+  return [
+    chart('running', 'Running tasks', 'Tasks that run on agents, also those that their framework has given up.', cluster.running),
+    agentsChange && chart('agents-up', 'Agents up', 'Agents whose process runs, also those that are cut off.', cluster.agentsUp),
+  ];
+}
+
+export function courseCharts(axis, course, remarks) {
+  return [
+    utilization(course), cards(course), queue(course, remarks), latency(course, remarks),
+    shares(course, remarks, 'roles', 'role'), shares(course, remarks, 'frameworks', 'framework'), ...counts(course),
+  ].filter(Boolean).map(chart => new LineChart(axis, chart).node);
+}

@@ -1,0 +1,112 @@
+// Each task as a bar on the CPUs of its agent, in the colour of its framework.
+import {colour} from '../../app/common/colours.js';
+import {element} from '../../app/common/dom.js';
+import {megabytes, number} from '../../app/common/format.js';
+import {Legend} from '../parts/legend.js';
+import {barFill} from '../parts/styles.js';
+import {hideTooltip, showTooltip} from '../parts/tooltip.js';
+import {UNITS} from '../parts/units.js';
+import {chooser} from '../parts/widgets.js';
+import {AgentPane} from './agent_rows.js';
+import {numbersOf} from './column.js';
+
+const AGENTS_PER_PAGE = 16;
+const PAGES_MAX = 200;
+
+export class Gantt {
+  constructor(axis, gantt, frameworks, about) {
+    Object.assign(this, {axis, gantt});
+    const {agents} = gantt;
+    // An agent is as high as its number of CPUs.
+    this.tops = [0];
+    for (const {cpus} of agents) this.tops.push(this.tops[this.tops.length - 1] + Math.max(1, cpus));
+    this.pane = new AgentPane(axis, {label: 'Tasks', draw: () => this.draw(), hover: (event, share) => this.hover(event, share)});
+    this.pane.marks.style.height = `${Math.min(512, Math.max(160, 8 * this.tops[agents.length]))}px`;
+    this.legend = new Legend(frameworks, 'bars', this.pane.redraw);
+    const size = Math.max(AGENTS_PER_PAGE, Math.ceil(agents.length / PAGES_MAX));
+    const pages = [[0, agents.length]];
+    for (let first = 0; first < agents.length && agents.length > size; first += size) {
+      pages.push([first, Math.min(agents.length, first + size)]);
+    }
+    this.page = pages[0];
+    const names = pages.map(([first, end], index) => index === 0 ? 'All agents' : `${agents[first].name} to ${agents[end - 1].name}`);
+    const choose = index => {
+      this.page = pages[index];
+      this.pane.redraw();
+    };
+    this.node = element('section', {class: 'card chart', id: 'gantt'},
+      element('div', {class: 'row'}, element('h2', {}, 'Tasks on agents'),
+        pages.length > 1 && chooser('Tasks on agents: agents', names, choose)),
+      element('p', {class: 'muted about'}, about), this.legend.node, this.pane.node);
+  }
+
+  // From 0 at the top of the page to 1.
+  heightOf(row, cpus = 0) {
+    const [first, end] = this.page;
+    return (this.tops[row] + cpus - this.tops[first]) / (this.tops[end] - this.tops[first]);
+  }
+
+  // Calls `visit(task, left, right, top, bottom)` for each bar in view, with its edges from 0 to 1.
+  eachBar(visit) {
+    const {axis, gantt, page: [first, end], legend: {shown}} = this;
+    const [tasks, begins, ends] = ['tasks', 'begins', 'ends'].map(name => numbersOf(gantt.bars[name]));
+    const [rows, started, ended, frameworks] = ['rows', 'started', 'ended', 'frameworks'].map(name => numbersOf(gantt[name]));
+    for (let bar = 0; bar < tasks.length; bar++) {
+      const task = tasks[bar];
+      const row = rows[task];
+      if (row < first || row >= end || ended[task] < axis.from || started[task] > axis.to || !shown[frameworks[task]]) continue;
+      visit(task, Math.max(0, axis.shareOf(started[task])), Math.min(1, axis.shareOf(ended[task])),
+        this.heightOf(row, begins[bar]), this.heightOf(row, ends[bar]));
+    }
+  }
+
+  draw() {
+    const {gantt: {agents, stride}, page: [first, end]} = this;
+    const {context, width, height, scale} = this.pane.canvas();
+    const rows = agents.slice(first, end).map(({name}, index) => {
+      const [top, bottom] = [this.heightOf(first + index), this.heightOf(first + index + 1)];
+      return {name, top, bottom, middle: (top + bottom) / 2};
+    });
+    context.fillStyle = colour('page');
+    rows.forEach(({top, bottom}, index) => index % 2 === 0 && context.fillRect(0, top * height, width, (bottom - top) * height));
+    const frameworks = numbersOf(this.gantt.frameworks);
+    const bars = this.legend.shown.map(() => []);
+    this.eachBar((task, left, right, top, bottom) =>
+      bars[frameworks[task]].push(left * width, right * width, top * height, bottom * height));
+    bars.forEach((edges, index) => {
+      context.fillStyle = barFill(context, index, scale);
+      for (let at = 0; at < edges.length; at += 4) fillBar(context, edges[at], edges[at + 1], edges[at + 2], edges[at + 3], scale);
+    });
+    this.pane.showAgents(rows, agent => this.heightOf(Math.min(end, Math.max(first, Math.ceil(agent / stride)))));
+  }
+
+  hover(event, y) {
+    const {axis, gantt} = this;
+    const x = axis.shareOf(axis.cursor);
+    const [width, height] = [this.pane.area.clientWidth, this.pane.area.clientHeight];
+    let [found, nearest] = [-1, 2];
+    this.eachBar((task, left, right, top, bottom) => {
+      const pixels = Math.max(0, width * (left - x), width * (x - right), height * (top - y), height * (y - bottom));
+      if (pixels < nearest) [found, nearest] = [task, pixels];
+    });
+    if (found < 0) return hideTooltip();
+    const of = name => numbersOf(gantt[name])[found];
+    showTooltip(event, gantt.names[found], [
+      ['Agent', gantt.agents[of('rows')].name],
+      ['Resources', `CPUs ${number(of('cpus'))}, memory ${megabytes(of('mem'))}${of('gpus') > 0 ? `, GPUs ${number(of('gpus'))}` : ''}`],
+      ['Waited', UNITS.seconds.text(of('started') - of('submitted'))],
+      ['Started', axis.text(of('started'))],
+      ['Ran', UNITS.seconds.text(of('ended') - of('started'))],
+      ['State', gantt.stateNames[of('states')]],
+    ]);
+  }
+}
+
+// A bar with room for it has whole pixels and a gap to its neighbours. A smaller one tints its pixels.
+function fillBar(context, left, right, top, bottom, scale) {
+  const gap = Math.round(scale);
+  const [wide, high] = [right - left >= 4 * gap, bottom - top >= 3 * gap];
+  const [x, y] = [wide ? Math.round(left) : left, high ? Math.round(top) : top];
+  context.fillRect(x, y, wide ? Math.round(right) - x - gap : Math.max(0.5, right - left),
+    high ? Math.round(bottom) - y - gap : bottom - top || gap);
+}

@@ -1,0 +1,62 @@
+// The report of one run: cli/record/run_page.hpp.
+import {element} from '../../app/common/dom.js';
+import {headlines, noteCard, textTable} from '../parts/widgets.js';
+import {courseCharts, resourcesOf, sentences} from './course.js';
+import {faultLane} from './faults.js';
+import {Gantt} from './gantt.js';
+import {HeatMap} from './heat_map.js';
+import {hasDygraphs} from './line_chart.js';
+import {TimeAxis} from './time_axis.js';
+import {waitReasons, waitingTimes} from './waiting.js';
+
+const TABLE_IDS = {Frameworks: 'frameworks', Services: 'services', All: 'figures'};  // By the first word of the title.
+
+export const NO_DYGRAPHS = 'This page has no line charts over time, as Meseta was built without dygraphs (package libjs-dygraphs).';
+export const GESTURES = 'Drag to zoom all charts, Shift-drag to move, double-click to see all. ' +
+  'A legend shows the values at the cursor, or else those of the whole time in view.';
+
+export const part = (id, title, ...about) => element('div', {class: 'part', id},
+  element('h2', {}, title), about.filter(Boolean).map(text => element('p', {class: 'muted'}, text)));
+
+function goalCard(goals) {
+  const missed = goals.filter(goal => !goal.met).length;
+  const verdict = goals.length === 1 ? `The goal was ${missed ? 'missed' : 'met'}`
+    : missed ? `${missed} of ${goals.length} goals missed` : `All ${goals.length} goals met`;
+  return goals.length > 0 && element('section', {class: `card goals ${missed ? 'missed' : 'met'}`, id: 'goals'},
+    element('h2', {}, verdict),
+    element('ul', {}, goals.map(({goal, value, met}) => element('li', {},
+      element('span', {class: met ? 'good' : 'bad'}, met ? '✓ met' : '✗ missed'), element('code', {}, goal), element('b', {}, value)))));
+}
+
+function agentCharts(axis, course, remarks) {
+  const resources = resourcesOf(course.cluster);
+  const hatching = course.faults.some(fault => fault.agents.length > 0) && 'Hatching marks agents that a fault hits.';
+  return [
+    resources.length > 0 && new HeatMap(axis, course.heatMap, resources, sentences(remarks.heatMap, hatching)).node,
+    course.gantt.agents.length > 0 && new Gantt(axis, course.gantt, course.frameworks.map(line => line.name),
+      sentences('A bar is a task, as high as its number of CPUs.', remarks.gantt)).node,
+  ];
+}
+
+export function runPage({page, goals, violations, reasons, remarks, course}) {
+  const axis = new TimeAxis(course.cluster.end, course.faults);
+  return {
+    tools: axis.tools,
+    sections: [['top', 'Summary'], ['course', 'Over time'], ['agents', 'Agents'], ['waits', 'Waiting'], ['tables', 'Tables']],
+    content: [
+      noteCard('violations', violations.map(text => `Violation: ${text}`), 'bad'),
+      noteCard('notes', page.notes, 'warn'),
+      element('div', {class: 'stack', id: 'summary'}, headlines(page.headlines), goalCard(goals)),
+      part('course', 'Over time', GESTURES, hasDygraphs() && remarks.points),
+      faultLane(axis),
+      hasDygraphs() ? courseCharts(axis, course, remarks) : noteCard('no-charts', [NO_DYGRAPHS], 'warn'),
+      part('agents', 'Agents'),
+      agentCharts(axis, course, remarks),
+      part('waits', 'Waiting'),
+      waitingTimes(course, remarks.waiting),
+      waitReasons(reasons),
+      part('tables', 'Tables'),
+      page.tables.map(table => textTable(table, TABLE_IDS[table.title.match(/\w+/)[0]])),
+    ],
+  };
+}

@@ -1,0 +1,76 @@
+// The part of the run that is in view, and the cursor. All charts over time share one of these.
+import {element} from '../../app/common/dom.js';
+import {UNITS} from '../parts/units.js';
+
+const ZOOM_MAX = 1e6;
+const PARTS = [[86400, 'd'], [3600, 'h'], [60, 'min']];
+
+// `1 h 20 min`, exact to about `precision` seconds.
+export function clockText(time, precision) {
+  if (time < 1 && precision < 1e-2) return time > 0 ? `${Number((1000 * time).toFixed(precision < 1e-3 ? 3 : 0))} ms` : '0';
+  const [unit] = PARTS.find(([size]) => precision >= size) || [10 ** Math.min(0, Math.floor(Math.log10(precision)))];
+  let left = Math.round(time / unit) * unit + unit / 1000;
+  const parts = PARTS.map(([size, name]) => {
+    const count = Math.floor(left / size);
+    left -= count * size;
+    return count > 0 && `${count} ${name}`;
+  });
+  const seconds = unit > 1 ? 0 : Number(left.toFixed(Math.round(-Math.log10(unit))));
+  return [...parts, seconds > 0 && `${seconds} s`].filter(Boolean).join(' ') || '0';
+}
+
+export class TimeAxis {
+  constructor(end, faults) {
+    Object.assign(this, {end: end || 1e-3, faults, from: 0, to: end || 1e-3, cursor: null, viewers: [], followers: []});
+    this.range = element('span', {id: 'range', class: 'muted', role: 'status'});
+    this.whole = element('button', {id: 'whole', onclick: () => this.show(0, this.end)}, 'Show all');
+    this.tools = [this.range, this.whole];
+    this.show(0, this.end);
+  }
+
+  get span() {
+    return this.to - this.from;
+  }
+
+  // 0 at the left edge and 1 at the right one.
+  shareOf(time) {
+    return (time - this.from) / this.span;
+  }
+
+  text(time) {
+    return clockText(time, this.span / 1000);
+  }
+
+  show(from, to) {
+    const span = Math.min(this.end, Math.max(to - from, this.end / ZOOM_MAX));
+    this.from = Math.max(0, Math.min(from, this.end - span));
+    this.to = this.from + span;
+    this.whole.hidden = this.range.hidden = span === this.end;
+    this.range.textContent = `${this.text(this.from)} to ${this.text(this.to)}`;
+    for (const viewer of this.viewers) viewer();
+  }
+
+  // The time `around` stays in its place.
+  zoom(factor, around = this.from + this.span / 2) {
+    const span = Math.max(this.span * factor, this.end / ZOOM_MAX);
+    const from = around - span * this.shareOf(around);
+    this.show(from, from + span);
+  }
+
+  pan(time) {
+    this.show(this.from + time, this.to + time);
+  }
+
+  // null: no cursor.
+  point(time) {
+    this.cursor = time;
+    for (const follower of this.followers) follower();
+  }
+
+  ticks(pixels) {
+    const step = UNITS.seconds.step(this.span * Math.min(0.5, (this.end > 20 * this.span ? 150 : 90) / pixels));
+    const first = Math.ceil(this.from / step - 1e-9);
+    const count = Math.floor(this.to / step + 1e-9) - first + 1;
+    return Array.from({length: count}, (_, index) => (first + index) * step).map(time => ({time, label: clockText(time, step)}));
+  }
+}
