@@ -108,12 +108,12 @@ class Simulations(WithFolder):
         self.assertEqual(len({run["digest"] for run in runs.values()}), len(runs) - 1)
         self.assertEqual(min(runs, key=lambda name: runs[name]["gpu_fragmentation"]), "gpu_packing.lua")
 
-    def test_a_comparison_has_the_worst_status_and_no_files(self) -> None:
+    def test_a_comparison_has_the_worst_status_and_no_single_history(self) -> None:
         scenario = self.write("both.yaml", SCENARIO + "policy: {compare_with: [random]}\ngoals: [tasks.finished == 0]")
         ran = meseta("run", scenario)
         self.assertEqual(ran.returncode, 1)
         self.assertRegex(ran.stdout, r"tasks.finished == 0 +MISSED: 120 +MISSED: 120\n")
-        self.refused("--out: the scenario compares several policies", "run", scenario, "--out", str(self.folder / "out"))
+        self.refused("--history: the scenario compares several policies", "run", scenario, "--history", str(self.folder / "history"))
 
 
 class Daemons(WithFolder):
