@@ -7,26 +7,32 @@
 #include "loader/modules.hpp"
 #include "regex/re2_matchers.hpp"
 #include "services/policy.hpp"
+#include "workload/load_follower.hpp"
 
 namespace meseta {
 
 namespace {
 
+constexpr std::size_t kViolationsMax = 100;
+
 // The component of a framework: a driver with its policy.
 struct Scheduler final : Component {
   Scheduler(Driver::Options options, std::shared_ptr<SchedulerPolicy> its_policy,
-            std::shared_ptr<PolicyCount> its_count)
+            std::shared_ptr<PolicyCount> its_count, std::shared_ptr<InvariantWatch> its_watch)
       : policy(std::move(its_policy)),
         count(std::move(its_count)),
+        watch(std::move(its_watch)),
         driver(std::move(options), *policy) {}
 
   void handle(const Event& event, Time now, Outbox& out) override {
     driver.handle(event, now, out);
     if (count) count->handled(event, now, out.wants());
+    if (watch) watch->look();
   }
 
   std::shared_ptr<SchedulerPolicy> policy;
-  std::shared_ptr<PolicyCount> count;  // Null unless the policy is a custom one.
+  std::shared_ptr<PolicyCount> count;     // Null if the policy counts its tasks itself.
+  std::shared_ptr<InvariantWatch> watch;  // Null unless it is a custom one with invariants.
   Driver driver;
 };
 
@@ -79,6 +85,7 @@ ScenarioComponents::ScenarioComponents(const Scenario& scenario, std::uint64_t s
   fronts_.resize(frameworks_.size());
   policies_.resize(frameworks_.size());
   counts_.resize(frameworks_.size());
+  watches_.resize(frameworks_.size());
 }
 
 void ScenarioComponents::add_agents(const AgentClass& agent_class) {
@@ -117,6 +124,21 @@ void ScenarioComponents::add_frameworks(const FrameworkSpec& spec) {
     info.name = Text(framework_name(spec, member));
     frameworks_.push_back({&spec, make_ref(info)});
   }
+}
+
+void ScenarioComponents::watch_custom_policy(std::uint32_t index) {
+  const SchedulerPolicy* const policy = policies_[index].get();
+  if (dynamic_cast<const LoadFollower*>(policy) == nullptr) {
+    counts_[index] = std::make_shared<PolicyCount>(index, census_);
+  }
+  const auto* const invariants = dynamic_cast<const Invariants*>(policy);
+  if (invariants == nullptr) return;
+  const auto report = [this, index](const std::string& what) {
+    const std::string text = "policy: framework " + framework(index)->name.str() + ": " + what;
+    if (on_violation_) return on_violation_(index, text);
+    if (violations_.size() < kViolationsMax) violations_.push_back(text);
+  };
+  watches_[index] = std::make_shared<InvariantWatch>(*invariants, report);
 }
 
 std::uint32_t ScenarioComponents::count(Boot::Role role) const {
@@ -168,11 +190,11 @@ ProcessComponent ScenarioComponents::create(Boot::Role role, std::uint32_t index
       if (!policy) {
         policy = make_policy(scenario_, *spec, index, choices_, classes_, census_);
         fronts_[index] = front(index, policy);
-        if (!spec->policy.empty()) counts_[index] = std::make_shared<PolicyCount>(index, census_);
+        if (!spec->policy.empty()) watch_custom_policy(index);
       }
       auto scheduler = std::make_unique<Scheduler>(
           Driver::Options{.info = info, .reconciliation_interval = spec->reconciliation_interval},
-          fronts_[index], counts_[index]);
+          fronts_[index], counts_[index], watches_[index]);
       made.driver = &scheduler->driver;
       made.component = std::move(scheduler);
       break;

@@ -6,10 +6,14 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <optional>
+#include <string>
+#include <utility>
 #include <vector>
 
+#include "cast/invariant_watch.hpp"
 #include "cast/policy_count.hpp"
 #include "cast/workloads.hpp"
 #include "engine/agent/agent.hpp"
@@ -59,6 +63,12 @@ class ScenarioComponents : public ComponentFactory {
   // Resources of all agents together.
   [[nodiscard]] const Quantities& total() const { return total_; }
 
+  // Gets each invariant that a custom policy violates. Without it, the first are kept in
+  // violations().
+  using OnViolation = std::function<void(std::uint32_t framework, const std::string& what)>;
+  void on_violation(OnViolation report) { on_violation_ = std::move(report); }
+  [[nodiscard]] const std::vector<std::string>& violations() const { return violations_; }
+
   [[deprecated("use create")]] [[nodiscard]] ProcessComponent play(Boot::Role role,
                                                                    std::uint32_t index) {
     return create(role, index);
@@ -79,6 +89,7 @@ class ScenarioComponents : public ComponentFactory {
 
   void add_agents(const AgentClass& agent_class);
   void add_frameworks(const FrameworkSpec& framework);
+  void watch_custom_policy(std::uint32_t index);
 
   const Scenario& scenario_;
   Choices choices_;
@@ -89,7 +100,10 @@ class ScenarioComponents : public ComponentFactory {
   std::vector<Framework> frameworks_;
   std::vector<std::shared_ptr<SchedulerPolicy>> policies_;  // By framework.
   std::vector<std::shared_ptr<SchedulerPolicy>> fronts_;    // By framework, see front().
-  std::vector<std::shared_ptr<PolicyCount>> counts_;  // By framework; of custom policies only.
+  std::vector<std::shared_ptr<PolicyCount>> counts_;      // By framework; of custom policies only.
+  std::vector<std::shared_ptr<InvariantWatch>> watches_;  // Likewise.
+  OnViolation on_violation_;
+  std::vector<std::string> violations_;
   Quantities total_;
 };
 

@@ -1,8 +1,12 @@
 #include "cast/workloads.hpp"
 
+#include <map>
+#include <string>
 #include <utility>
+#include <variant>
 #include <vector>
 
+#include "cast/job_terms.hpp"
 #include "cast/simulated_services.hpp"
 #include "cast/trace_jobs.hpp"
 #include "cast/unwrap.hpp"
@@ -12,6 +16,8 @@
 #include "scenarios/pinned_jobs.hpp"
 #include "workload/batch.hpp"
 #include "workload/custom_policies.hpp"
+#include "workload/job_runner.hpp"
+#include "workload/policy_runner.hpp"
 #include "workload/runner.hpp"
 #include "workload/service.hpp"
 #include "workload/trace_replay.hpp"
@@ -28,8 +34,17 @@ Demand demand_of(const TaskShape& shape) {
   return demand;
 }
 
+std::unique_ptr<TraceReplay> make_replay(const Scenario& scenario, const TraceLoad& load,
+                                         const Choices& choices, JobBook& book) {
+  TraceJobs from = trace_jobs(scenario, load, choices);
+  auto replay =
+      std::make_unique<TraceReplay>(from.jobs, std::move(from.which), std::move(from.drawn));
+  replay->note_jobs_in(book);
+  return replay;
+}
+
 std::unique_ptr<Load> make_load(const Scenario& scenario, const FrameworkSpec& spec,
-                                const Choices& choices, std::uint32_t framework) {
+                                const Choices& choices, std::uint32_t framework, Census& census) {
   CHECK(spec.service.has_value() + spec.batch.has_value() + spec.trace.has_value() == 1);
   if (spec.service) {
     const ServiceLoad& from = *spec.service;
@@ -52,12 +67,28 @@ std::unique_ptr<Load> make_load(const Scenario& scenario, const FrameworkSpec& s
                                                   .hang_per_million = from.hang_per_million},
                                    choices, framework);
   }
-  TraceJobs from = trace_jobs(scenario, *spec.trace, choices);
-  return std::make_unique<TraceReplay>(from.jobs, std::move(from.which), std::move(from.drawn));
+  return make_replay(scenario, *spec.trace, choices, census.jobs(framework));
 }
 
 Placement placement_of(FrameworkSpec::Placement placement) {
   return placement == FrameworkSpec::Placement::BestFit ? Placement::BestFit : Placement::FirstFit;
+}
+
+CustomPolicy custom_policy_of(const FrameworkSpec& spec) {
+  if (spec.policy.empty()) return {};
+  std::map<std::string, std::string> given;
+  for (const PolicyParameter& parameter : spec.parameters) given[parameter.name] = parameter.value;
+  Parameters parameters(std::move(given));
+  CustomPolicy made = make_policy_with(spec.policy, parameters);
+  CHECK(made.index() != 0);
+  return made;
+}
+
+// Null unless the policy is of this kind.
+template <class Kind>
+std::unique_ptr<Kind> take_policy(CustomPolicy& policy) {
+  auto* const found = std::get_if<std::unique_ptr<Kind>>(&policy);
+  return found == nullptr ? nullptr : std::move(*found);
 }
 
 }  // namespace
@@ -94,21 +125,33 @@ std::unique_ptr<SchedulerPolicy> make_policy(const Scenario& scenario, const Fra
         services::State(), std::make_shared<SimulatedServices>(spec.changes),
         std::make_shared<Re2Matchers>());
   }
-  if (!spec.policy.empty()) {
-    auto own = make_custom_policy(spec.policy);
-    CHECK(own != nullptr);
-    return own;
+  CustomPolicy custom = custom_policy_of(spec);
+  if (auto own = take_policy<SchedulerPolicy>(custom)) return own;
+  const Placer::Options placer{.placement = placement_of(spec.placement),
+                               .tasks_per_offer_max = spec.tasks_per_accept_max};
+  const LoadFollower::Options following{.framework = framework,
+                                        .refuse = spec.refuse_seconds,
+                                        .placer = placer,
+                                        .polls_every = spec.polls_every};
+  if (starts_jobs_whole(spec)) {
+    return std::make_unique<JobRunner>(
+        following, job_terms(scenario, spec),
+        make_replay(scenario, *spec.trace, choices, census.jobs(framework)),
+        take_policy<JobPolicy>(custom), classes, census);
+  }
+  std::unique_ptr<Load> load = make_load(scenario, spec, choices, framework, census);
+  if (auto own = take_policy<TaskPolicy>(custom)) {
+    return std::make_unique<PolicyRunner>(following, std::move(load), std::move(own), classes,
+                                          census);
   }
   Runner::Options options{.framework = framework,
                           .refuse = spec.refuse_seconds,
                           .suppress_when_idle = spec.suppress_when_idle,
+                          .placer = placer,
                           .polls_every = spec.polls_every};
   options.role = Text(spec.role);
   if (spec.on_demand) options.on_demand = Text(spec.role);
-  options.placer = {.placement = placement_of(spec.placement),
-                    .tasks_per_offer_max = spec.tasks_per_accept_max};
-  return std::make_unique<Runner>(options, make_load(scenario, spec, choices, framework), classes,
-                                  census);
+  return std::make_unique<Runner>(options, std::move(load), classes, census);
 }
 
 }  // namespace meseta

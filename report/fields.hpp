@@ -9,6 +9,7 @@
 // goals. The lists frameworks_detail, goals and violations have no path and are not here.
 #pragma once
 
+#include "report/job_summary.hpp"
 #include "report/summary.hpp"
 
 namespace meseta {
@@ -61,6 +62,13 @@ void visit_outage(const Outage& outage, V& v) {
 }
 
 template <class V>
+void visit_jobs(const JobSummary& jobs, V& v) {
+  visit_job_counts(jobs, v);
+  visit_spread("job_waiting", jobs.waiting, v);
+  visit_slowdown(jobs.slowdown, v);
+}
+
+template <class V>
 void visit_framework(const FrameworkSummary& framework, V& v) {
   v.text("name", framework.name);
   v.text("role", framework.role);
@@ -70,6 +78,7 @@ void visit_framework(const FrameworkSummary& framework, V& v) {
   visit_spread("waiting", framework.waiting, v);
   visit_outage(framework.outage, v);
   v.text("removed", framework.removed);
+  visit_jobs(framework.jobs, v);
 }
 
 template <class V>
@@ -126,6 +135,7 @@ void visit_summary(const Summary& summary, V& v) {
   v.measure("gpu_allocated_end", Measure::fraction(summary.gpu.allocated_end), "");
   v.measure("gpu_fragmentation", Measure::fraction(summary.gpu.fragmentation), "");
   visit_failover(summary.failover, v);
+  visit_jobs(summary.jobs, v);
 }
 
 // The only measure that is a list in the JSON.

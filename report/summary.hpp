@@ -13,6 +13,7 @@
 #include "engine/base/digest.hpp"
 #include "engine/base/time.hpp"
 #include "report/counts.hpp"
+#include "report/job_summary.hpp"
 #include "report/measure.hpp"
 #include "report/quantiles.hpp"
 #include "report/waits.hpp"
@@ -71,6 +72,7 @@ struct FrameworkSummary {
   Spread waiting;         // From submission to placement.
   Outage outage;
   std::string removed;  // Why the master removed or refused the framework. Empty: it did not.
+  JobSummary jobs;
 
   friend bool operator==(const FrameworkSummary&, const FrameworkSummary&) = default;
 };
@@ -129,6 +131,7 @@ struct Summary {
   std::vector<std::string> violations;
   std::vector<std::string> warnings;  // What makes the figures misleading.
   std::vector<ServiceSummary> services;
+  JobSummary jobs;
 
   friend bool operator==(const Summary&, const Summary&) = default;
 };

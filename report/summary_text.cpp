@@ -74,6 +74,24 @@ std::string outage_text(const Outage& outage) {
          meseta::to_text(Measure::thousandths(outage.seconds_milli)) + " instance seconds";
 }
 
+void add_job_rows(const JobSummary& jobs, Rows& rows) {
+  if (jobs.submitted == 0) return;
+  rows.push_back({"jobs", counts({{"submitted", jobs.submitted},
+                                  {"started", jobs.started},
+                                  {"withdrawn", jobs.withdrawn},
+                                  {"pending", jobs.pending},
+                                  {"requeued", jobs.requeued},
+                                  {"split", jobs.split}})});
+  rows.push_back({"job waiting", spread_text(jobs.waiting)});
+  const Slowdown& slowdown = jobs.slowdown;
+  if (slowdown.count == 0) return;
+  const auto tenths = [](std::int64_t milli) { return decimal((milli + 50) / 100, 1); };
+  rows.push_back({"job slowdown", "mean " + tenths(slowdown.mean) + "  p50 " +
+                                      tenths(slowdown.p50) + "  p90 " + tenths(slowdown.p90) +
+                                      "  p99 " + tenths(slowdown.p99) + "  max " +
+                                      tenths(slowdown.max)});
+}
+
 std::string totals(const Summary& summary) {
   const TaskCounts& tasks = summary.tasks;
   const OfferCounts& offers = summary.offers;
@@ -94,6 +112,7 @@ std::string totals(const Summary& summary) {
             {"launch latency", spread_text(summary.launch_latency)},
             {"waiting time", spread_text(summary.waiting)}};
   if (tasks.pending + tasks.withdrawn > 0) rows.push_back({"never placed", never_placed(tasks)});
+  add_job_rows(summary.jobs, rows);
   rows.push_back({"used", "cpus " + to_text(summary.utilization.cpus) + "  mem " +
                               to_text(summary.utilization.mem) + "  gpus " +
                               to_text(summary.utilization.gpus)});

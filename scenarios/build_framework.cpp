@@ -4,10 +4,10 @@
 
 #include "engine/base/number_text.hpp"
 #include "engine/resources/text_cursor.hpp"
+#include "scenarios/build_custom_policy.hpp"
 #include "scenarios/builders.hpp"
 #include "scenarios/known_names.hpp"
 #include "scenarios/resource_texts.hpp"
-#include "workload/custom_policies.hpp"
 
 namespace meseta {
 
@@ -109,40 +109,56 @@ BatchLoad build_batch(const scenario::Batch& from, const Building& building) {
           .hang_per_million = from.hang()};
 }
 
-std::string build_custom_policy(const scenario::Framework& from, const Building& building) {
-  const std::vector<std::string> known = custom_policies();
-  if (std::find(known.begin(), known.end(), from.policy()) == known.end()) {
-    building.refuse(from, "policy",
-                    "this program has no policy " + meseta::quoted(from.policy()) +
-                        known_names(from.policy(), known, "service, batch or trace"));
+TraceLoad::Start build_start(const scenario::TracePart& from, bool parallel) {
+  switch (from.start()) {
+    case scenario::TracePart::EASY:
+      return TraceLoad::Start::Easy;
+    case scenario::TracePart::FCFS:
+      return TraceLoad::Start::Fcfs;
+    case scenario::TracePart::APART:
+      return TraceLoad::Start::Apart;
+    default:
+      return parallel ? TraceLoad::Start::Easy : TraceLoad::Start::Apart;
   }
-  return from.policy();
+}
+
+// Only the built-in policy for single tasks puts a task on its recorded agent.
+void warn_of_recorded_agents(const scenario::Framework& from, const TraceLoad& load,
+                             const TraceSpec& trace, const Building& building) {
+  if (load.start == TraceLoad::Start::Apart && from.policy().empty()) return;
+  const auto runs = [&](std::uint32_t job) { return !trace.jobs[job].agent.empty(); };
+  if (std::none_of(load.jobs.begin(), load.jobs.end(), runs)) return;
+  building.findings.warn(building.places.of(from, "trace"),
+                         "the agents that the trace names are ignored with a custom policy, and "
+                         "with start: easy or fcfs; the tasks are placed again");
 }
 
 void build_load(const scenario::Framework& from, const std::vector<LoadedTrace>& traces,
                 const Building& building, FrameworkSpec& made) {
-  const int loads = int{from.has_service()} + int{from.has_batch()} + int{from.has_trace()} +
-                    int{!from.policy().empty()};
-  if (loads != 1) {
-    building.refuse(
-        from, {},
-        "framework " + meseta::quoted(from.name()) +
-            (loads == 0 ? " has nothing to run; expected one"
-                        : " has " + std::to_string(loads) + " things to run; expected only one") +
-            " of service, batch, trace, policy");
+  const int loads = int{from.has_service()} + int{from.has_batch()} + int{from.has_trace()};
+  if (loads > 1) {
+    building.refuse(from, {},
+                    "framework " + meseta::quoted(from.name()) + " has " + std::to_string(loads) +
+                        " things to run; expected only one of service, batch, trace");
   } else if (from.has_service()) {
     made.service = build_service(from.service(), building);
   } else if (from.has_batch()) {
     made.batch = build_batch(from.batch(), building);
-  } else if (!from.policy().empty()) {
-    made.policy = build_custom_policy(from, building);
-  } else if (from.count() != 1) {
+  } else if (from.has_trace() && from.count() != 1) {
     building.refuse(
         from, "count",
         "count is '" + std::to_string(from.count()) + "'; expected 1 for a framework with a trace");
-  } else {
+  } else if (from.has_trace()) {
     made.trace = build_trace_load(from.trace(), traces, building);
+    if (building.findings.any()) return;
+    made.trace->start = build_start(from.trace(), traces[made.trace->trace].parallel);
+    warn_of_recorded_agents(from, *made.trace, traces[made.trace->trace].spec, building);
+  } else if (from.policy().empty()) {
+    building.refuse(from, {},
+                    "framework " + meseta::quoted(from.name()) +
+                        " has nothing to run; expected one of service, batch, trace, policy");
   }
+  if (!building.findings.any()) build_custom_policy(from, building, made);
 }
 
 // Without `duration` a run ends with the last task.
@@ -158,7 +174,7 @@ void check_ends(const FrameworkSpec& made, const scenario::Framework& from,
     field = "trace", why = traces[made.trace->trace].source->end() == scenario::Trace::NEVER
                                ? "has a trace with end: never"
                                : "has a trace with tasks without a duration";
-  } else if (!made.policy.empty()) {
+  } else if (!made.service && !made.batch && !made.trace) {
     field = "policy", why = "has a custom policy";
   }
   if (why == nullptr) return;

@@ -99,8 +99,9 @@ class ResourceChecker {
 
 void warn_of_resources(const scenario::Scenario& from, const Scenario& made,
                        const Building& building) {
-  const bool custom = std::any_of(made.frameworks.begin(), made.frameworks.end(),
-                                  [](const auto& framework) { return !framework.policy.empty(); });
+  const bool custom =
+      std::any_of(made.frameworks.begin(), made.frameworks.end(),
+                  [](const auto& one) { return !one.service && !one.batch && !one.trace; });
   if (custom) return;  // Their tasks are not known here.
   ResourceChecker checker(from, made, building);
   checker.check_agents();

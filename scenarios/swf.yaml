@@ -1,7 +1,8 @@
-# How does the recorded workload of a parallel computer run? This replays a log in the Standard Workload
-# Format of the Parallel Workloads Archive (https://www.cs.huji.ac.il/labs/parallel/workload/).
+# How long do the users of a parallel computer wait for their jobs? This replays a log in the Standard
+# Workload Format of the Parallel Workloads Archive (https://www.cs.huji.ac.il/labs/parallel/workload/).
 #
 #     build/meseta run scenarios/swf.yaml
+#     build/meseta run scenarios/swf.yaml --set frameworks.hpc.trace.start=fcfs
 #
 # The sample is made by make_samples.py. Logs of the archive can be used as they are:
 #
@@ -21,11 +22,11 @@ traces:
     cpus_per_processor: 1
     mem_per_processor: 1024
 
-# Only a framework that gets all offers sees which resource a waiting job lacks.
+# All tasks of a job start together, with EASY backfilling: see docs/planning/parallel_jobs.md.
 frameworks:
   - name: hpc
     refuse_seconds: 1m
-    trace: {}
+    trace: {start: easy}
 
 goals:
   - violations == 0

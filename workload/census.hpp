@@ -8,6 +8,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <vector>
 
@@ -16,6 +17,7 @@
 #include "engine/base/text.hpp"
 #include "engine/base/time.hpp"
 #include "engine/event/task_state.hpp"
+#include "workload/job_book.hpp"
 #include "workload/obstacle.hpp"
 
 namespace meseta {
@@ -50,7 +52,8 @@ class Census {
     Duration waited;
     bool launched;
     ClassObstacles obstacles;
-    std::uint32_t demand = 0;  // Index in Runner::demands().
+    std::uint32_t demand = 0;           // Index in Runner::demands().
+    std::optional<Obstacle> main = {};  // Without: the obstacle on most agents.
   };
 
   // What a framework does with a task that no master has seen yet.
@@ -85,6 +88,8 @@ class Census {
   // Says whether a busy framework has only waiting tasks, and nothing but an offer changes that.
   void stuck(std::uint32_t framework, bool is);
   void removed(std::uint32_t framework, const Text& reason);
+  // Where a framework with a trace notes its jobs. The reference stays valid.
+  [[nodiscard]] JobBook& jobs(std::uint32_t framework) { return jobs_[framework]; }
 
   [[nodiscard]] const Counts& total() const { return total_; }
   [[nodiscard]] const Counts& of(std::uint32_t framework) const { return of_[framework]; }
@@ -97,6 +102,7 @@ class Census {
   [[nodiscard]] const std::uint32_t* find(FrameworkId id) const { return framework_of_.find(id); }
   // In the order of the removals, each framework once.
   [[nodiscard]] const std::vector<Removal>& removals() const { return removals_; }
+  [[nodiscard]] const std::map<std::uint32_t, JobBook>& jobs() const { return jobs_; }
 
  protected:
   void follow_tasks() { follows_tasks_ = true; }
@@ -126,6 +132,7 @@ class Census {
   std::uint32_t stuck_ = 0;  // Number of frameworks, all of them busy.
   bool follows_tasks_ = false;
   std::vector<Removal> removals_;
+  std::map<std::uint32_t, JobBook> jobs_;  // By framework.
   Lookup<FrameworkId, std::uint32_t> framework_of_;
 };
 

@@ -9,16 +9,34 @@ namespace meseta {
 
 namespace {
 
-std::map<std::string, MakePolicy>& policies_by_name() {
-  static std::map<std::string, MakePolicy> policies;
+using MakeAnyPolicy = std::function<CustomPolicy(Parameters&)>;
+
+std::map<std::string, MakeAnyPolicy>& policies_by_name() {
+  static std::map<std::string, MakeAnyPolicy> policies;
   return policies;
+}
+
+void add_any_policy(const std::string& name, MakeAnyPolicy make) {
+  const bool is_new = policies_by_name().emplace(name, std::move(make)).second;
+  CHECK(is_new);
 }
 
 }  // namespace
 
 void add_policy(const std::string& name, MakePolicy make) {
-  const bool is_new = policies_by_name().emplace(name, std::move(make)).second;
-  CHECK(is_new);
+  add_any_policy(name, [make = std::move(make)](Parameters&) { return make(); });
+}
+
+void add_policy(const std::string& name, MakeWithParameters<SchedulerPolicy> make) {
+  add_any_policy(name, std::move(make));
+}
+
+void add_policy(const std::string& name, MakeWithParameters<TaskPolicy> make) {
+  add_any_policy(name, std::move(make));
+}
+
+void add_policy(const std::string& name, MakeWithParameters<JobPolicy> make) {
+  add_any_policy(name, std::move(make));
 }
 
 std::vector<std::string> custom_policies() {
@@ -27,9 +45,16 @@ std::vector<std::string> custom_policies() {
   return names;
 }
 
-std::unique_ptr<SchedulerPolicy> make_custom_policy(const std::string& name) {
+CustomPolicy make_policy_with(const std::string& name, Parameters& parameters) {
   const auto known = policies_by_name().find(name);
-  return known == policies_by_name().end() ? nullptr : known->second();
+  return known == policies_by_name().end() ? CustomPolicy() : known->second(parameters);
+}
+
+std::unique_ptr<SchedulerPolicy> make_custom_policy(const std::string& name) {
+  Parameters none;
+  CustomPolicy made = make_policy_with(name, none);
+  auto* const policy = std::get_if<std::unique_ptr<SchedulerPolicy>>(&made);
+  return policy == nullptr ? nullptr : std::move(*policy);
 }
 
 }  // namespace meseta

@@ -19,13 +19,14 @@ enum class Obstacle : std::uint8_t {
   QuotaLimit,      // The task's role may not use more.
   QuotaGuarantee,  // They are kept for other roles.
   MaxOffer,        // The largest offer is smaller than the task.
+  HeldBack,        // There was room, but the framework kept it for other tasks.
 };
 
 // Number of obstacles that a framework can see by itself, which are the first.
 inline constexpr std::uint32_t kObstacles = 7;
 
 // `not-offered`, `too-large`, `wrong-model`, `no-cpus`, `no-mem`, `no-gpu-card`, `no-other`,
-// `quota-limit`, `quota-guarantee`, `max-offer`.
+// `quota-limit`, `quota-guarantee`, `max-offer`, `held-back`.
 constexpr std::string_view to_string(Obstacle obstacle) {
   switch (obstacle) {
     case Obstacle::NotOffered:
@@ -48,6 +49,8 @@ constexpr std::string_view to_string(Obstacle obstacle) {
       return "quota-guarantee";
     case Obstacle::MaxOffer:
       return "max-offer";
+    case Obstacle::HeldBack:
+      return "held-back";
   }
   return "?";
 }

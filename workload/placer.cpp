@@ -63,13 +63,17 @@ std::optional<Placer::Place> Placer::place(std::uint32_t demand) {
   const auto found =
       options_.placement == Placement::FirstFit ? first_fit(demand) : best_fit(demand);
   if (!found) return std::nullopt;
-  Bin& bin = bins_[*found];
-  Resources& rest = rests_[*found];
+  return place_on(demand, *found);
+}
+
+Placer::Place Placer::place_on(std::uint32_t demand, std::uint32_t offer) {
+  Bin& bin = bins_[offer];
+  Resources& rest = rests_[offer];
   if (bin.tasks++ == 0) bin.left = &(rest = *bin.left);
   const Demand& wanted = demands_[demand];
   if (wanted.cards == 0) {
     rest.subtract(wanted.resources);
-    return Place{*found, known_[demand].resources};
+    return Place{offer, known_[demand].resources};
   }
   const auto choice = choose_cards(bin.left->cards(), wanted.cards, wanted.card_milli);
   CHECK(choice.has_value());
@@ -78,7 +82,7 @@ std::optional<Placer::Place> Placer::place(std::uint32_t demand) {
   Resources taken = wanted.resources;
   taken.add(gpus);
   rest.subtract(taken);
-  return Place{*found, make_ref(std::move(taken))};
+  return Place{offer, make_ref(std::move(taken))};
 }
 
 std::optional<std::uint32_t> Placer::first_fit(std::uint32_t demand) {

@@ -54,6 +54,11 @@ class Placer {
   };
   // Takes what the demand needs from the chosen offer. No value if no offer has room.
   [[nodiscard]] std::optional<Place> place(std::uint32_t demand);
+  // The same for a caller that chooses the offer itself. The demand must fit there.
+  [[nodiscard]] bool fits(std::uint32_t demand, std::uint32_t offer) {
+    return !full(offer) && suits(demand, bins_[offer]);
+  }
+  [[nodiscard]] Place place_on(std::uint32_t demand, std::uint32_t offer);
 
   [[nodiscard]] std::size_t offers() const { return bins_.size(); }
   [[nodiscard]] const AgentClasses::Agent& agent(std::uint32_t offer) const {

@@ -29,6 +29,7 @@ class Requests {
   void set_first(std::uint32_t demand, DemandTurns::Turn first) { entries_[demand].first = first; }
   // The master's counts may differ from the runner's.
   void outdate() { outdated_ = true; }
+  [[nodiscard]] bool outdated() const { return outdated_; }
 
   // The call to make now, if one is needed.
   [[nodiscard]] std::optional<RoleDemand> take();

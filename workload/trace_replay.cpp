@@ -58,6 +58,7 @@ Time TraceReplay::next_deadline() const {
 Time TraceReplay::next() const { return std::min(next_submit(), next_deadline()); }
 
 void TraceReplay::advance(Time now, Submissions& to) {
+  now_ = now;
   while (next() <= now) {
     if (next_submit() <= next_deadline()) {
       submit_job(to);
@@ -65,6 +66,7 @@ void TraceReplay::advance(Time now, Submissions& to) {
     }
     const std::uint32_t task = deadlines_.front().task;
     tasks_[task].waits = false;
+    if (book_ != nullptr) book_->task_withdrawn(tasks_[task].job, now);
     to.withdraw(task);
     drop_done();
   }
@@ -72,6 +74,7 @@ void TraceReplay::advance(Time now, Submissions& to) {
 
 void TraceReplay::submit_job(Submissions& to) {
   const TraceJob& of = job(submitted_);
+  if (book_ != nullptr) book_->add(of.duration);
   for (std::uint32_t i = 0; i < of.tasks; ++i) {
     const auto task = static_cast<std::uint32_t>(tasks_.size());
     Text name(of.tasks == 1 ? of.name : of.name + '.' + std::to_string(i));
@@ -87,6 +90,7 @@ void TraceReplay::submit_job(Submissions& to) {
 void TraceReplay::submit(std::uint32_t task, Submissions& to) {
   Task& of = tasks_[task];
   of.waits = true;
+  if (book_ != nullptr) book_->task_waits(of.job, now_);
   if (const auto deadline = job(of.job).deadline) {
     deadlines_.push_back({start_ + *deadline, task});
     std::push_heap(deadlines_.begin(), deadlines_.end());
@@ -95,6 +99,7 @@ void TraceReplay::submit(std::uint32_t task, Submissions& to) {
 }
 
 void TraceReplay::launched(std::uint32_t task) {
+  if (book_ != nullptr) book_->task_launched(tasks_[task].job, now_);
   tasks_[task].waits = false;
   drop_done();
 }
@@ -108,6 +113,7 @@ void TraceReplay::drop_done() {
 
 void TraceReplay::ended(std::uint32_t task, TaskState state, Time now, Submissions& to) {
   if (!is_lost(state)) return;
+  now_ = now;
   const auto deadline = job(tasks_[task].job).deadline;
   if (!deadline || now < start_ + *deadline) submit(task, to);
 }

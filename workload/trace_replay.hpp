@@ -1,9 +1,9 @@
 // TraceReplay is a load that submits the jobs of a trace at the recorded times. Each task runs as
 // long and ends in the same way as recorded.
 //
-// A job can have several tasks, which start independently. Tasks that still wait at the deadline of
-// their job are withdrawn. Tasks that are lost before it are submitted again. A task has the name
-// of its job: `job`, `job.2` if the job has several tasks, and `job~1` in its second attempt.
+// A job can have several tasks, which are submitted together. Tasks that still wait at the deadline
+// of their job are withdrawn. Tasks that are lost before it are submitted again. A task has the
+// name of its job: `job`, `job.2` if the job has several tasks, and `job~1` in its second attempt.
 #pragma once
 
 #include <cstdint>
@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "engine/base/lookup.hpp"
+#include "workload/job_book.hpp"
 #include "workload/load.hpp"
 #include "workload/trace/trace.hpp"
 
@@ -39,6 +40,14 @@ class TraceReplay final : public Load {
   }
   [[nodiscard]] std::optional<Name> parse(const Text& name) const override;
 
+  // Jobs are numbered by their position in `which`.
+  [[nodiscard]] const TraceJob& job(std::uint32_t position) const {
+    return jobs_[which_[position]];
+  }
+  [[nodiscard]] std::uint32_t job_of(std::uint32_t task) const { return tasks_[task].job; }
+  // Before begin(). The book must outlive the replay.
+  void note_jobs_in(JobBook& book) { book_ = &book; }
+
  private:
   struct Task {
     std::uint32_t job;  // Index in which_.
@@ -56,9 +65,6 @@ class TraceReplay final : public Load {
     }
   };
 
-  [[nodiscard]] const TraceJob& job(std::uint32_t position) const {
-    return jobs_[which_[position]];
-  }
   [[nodiscard]] Time next_submit() const;
   [[nodiscard]] Time next_deadline() const;
   void submit_job(Submissions& to);
@@ -71,6 +77,8 @@ class TraceReplay final : public Load {
   std::vector<Demand> demands_;
   std::vector<std::uint32_t> demand_of_;  // By position in which_.
   Time start_;
+  Time now_;
+  JobBook* book_ = nullptr;
   std::uint32_t submitted_ = 0;  // Number of submitted jobs.
   std::vector<Task> tasks_;
   Lookup<Text, std::uint32_t> named_;

@@ -59,6 +59,9 @@ World::World(const Scenario& scenario, Census& census, Options options)
     loop_.dispatcher().observe(options_.observer);
   }
   launcher_.watch(&checkers_);
+  cast_.on_violation([this](std::uint32_t framework, const std::string& what) {
+    checkers_.violated(now(), process(Boot::Role::Scheduler, framework).node, what);
+  });
   if (options_.checker != nullptr) checkers_.add(*options_.checker);
   loop_.watch_queue(options_.queues);
   agenda_.watch_queue(options_.queues);

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "cli/run/job_figures.hpp"
+#include "workload/load_follower.hpp"
 #include "workload/runner.hpp"
 
 namespace meseta::cli {
@@ -23,9 +25,22 @@ Fraction mean(Wide sum, std::int64_t total, Duration span) {
                      static_cast<UnsignedWide>(total) * static_cast<std::uint64_t>(span.ns));
 }
 
+void add_waiting_of(const LoadFollower& policy, std::uint32_t framework, Time end, Tally& tally) {
+  for (const Time since : policy.starting()) {
+    tally.still_starting(framework, std::max(end - since, Duration{}));
+  }
+  for (const Census::Wait& wait : policy.waiting(end)) {
+    tally.still_waiting(framework, wait.waited);
+    tally.waited(wait);
+  }
+}
+
 // The census gets a wait when it ends. These tasks still wait.
 void add_waiting(const EndedRun& run, Tally& tally) {
   for (std::uint32_t i = 0; i < run.frameworks.size(); ++i) {
+    if (const auto* const policy = dynamic_cast<const LoadFollower*>(run.cast.policy(i))) {
+      add_waiting_of(*policy, i, run.end, tally);
+    }
     const auto* const runner = dynamic_cast<const Runner*>(run.cast.policy(i));
     if (runner == nullptr) continue;
     for (const Time since : runner->starting()) {
@@ -89,6 +104,8 @@ Summary summary_of(const EndedRun& run, Tally& tally) {
   const std::size_t others = tally.other_classes(run.scenario.cluster.size());
   tally.fill(summary, class_names(run.scenario, others));
   fill_use(run, summary);
+  fill_job_figures(tally, run.end, summary);
+  summary.violations = run.cast.violations();
   return summary;
 }
 

@@ -73,6 +73,7 @@ void Tally::withhold(std::uint32_t framework, std::uint32_t demand, std::optiona
 
 // A task that no agent can ever run does not wait for the allocator.
 std::string Tally::reason(const Wait& wait) const {
+  if (wait.main) return std::string(to_string(*wait.main));
   std::string seen = main_reason(wait.obstacles);
   const auto withheld = withheld_.find({wait.framework, wait.demand});
   const bool hopeless =

@@ -14,7 +14,8 @@ import subprocess
 import sys
 
 PAGE = "docs/frameworks/policies.md"
-EXAMPLE = ["docs/examples/workers/main.cpp", "scenarios/examples/workers.yaml"]
+EXAMPLE = ["docs/examples/workers/main.cpp", "scenarios/examples/workers.yaml",
+           "docs/examples/shortest/main.cpp", "scenarios/examples/shortest.yaml"]
 COMMAND = re.compile(r"(?:cmake|out/\S+) ")
 
 

@@ -5,6 +5,7 @@
 #pragma once
 
 #include <memory>
+#include <string>
 #include <vector>
 
 #include "backends/sim/checkers/audience.hpp"
@@ -30,6 +31,10 @@ class Checkers final : public LaunchWatch, private Observer {
   void gone(const Run& run, Time now) override;
   void look(const Sight& sight);
   void restored(std::size_t records, Time now);
+  // What was found by other means than a checker.
+  void violated(Time now, NodeId node, const std::string& what) {
+    violations_.add(now, node, what);
+  }
 
   [[nodiscard]] const Violations& violations() const { return violations_; }
 
