@@ -73,7 +73,7 @@ std::vector<JobQueue::Start> JobQueue::start(std::span<Agent> agents, Time now, 
     while (!reservation && tried + 1 < kept) reservation = reserve(waiting_[tried++], now);
     if (reservation && !options_.backfill) continue;
     const Time end = job.estimate ? now + *job.estimate : kTimeMax;
-    const bool outlasts = reservation && end > reservation->at;
+    const bool outlasts = reservation && end > reservation->at + options_.slack;
     if (outlasts && job.tasks >= known(job.need).delaying) continue;
     std::vector<Share> shares = place(job);
     if (outlasts && !leaves_room(shares, *reservation)) {
@@ -115,8 +115,9 @@ std::optional<JobQueue::Reservation> JobQueue::reserve(const Job& job, Time now)
   }
   for (const auto& [key, shares] : running_) {
     const Time end = key.first;
-    if (end == kTimeMax || (made.copies >= job.tasks && end > made.at)) break;
-    made.at = std::max(made.at, end);
+    const bool fits = made.copies >= job.tasks;
+    if (end == kTimeMax || (fits && end > made.at + options_.slack)) break;
+    if (!fits) made.at = std::max(made.at, end);
     for (const Share& share : shares) {
       Room& room = future_[share.agent];
       made.copies -= copies(need, share.agent, room);

@@ -33,6 +33,7 @@ class JobQueue {
   struct Options {
     bool backfill = true;
     bool fullest_first = false;  // If false, agents are filled in the order of their numbers.
+    Duration slack;              // Estimated ends that differ by at most this are simultaneous.
   };
   struct Agent {
     Room free;

@@ -9,6 +9,10 @@ namespace meseta {
 
 namespace {
 
+// Jobs that start at the same time on paper do so some milliseconds apart, and many jobs have the
+// same estimate.
+constexpr Duration kEstimateSlack = milliseconds(100);
+
 std::vector<Need> needs_of_demands(const std::vector<Demand>& demands) {
   std::vector<Need> needs;
   needs.reserve(demands.size());
@@ -33,7 +37,7 @@ JobRunner::JobRunner(Options options, Terms terms, std::unique_ptr<TraceReplay> 
       replay_(static_cast<const TraceReplay&>(this->load())),
       policy_(std::move(policy)),
       queue_({.backfill = terms_.backfill,
-              .fullest_first = options.placer.placement == Placement::BestFit},
+              .fullest_first = options.placer.placement == Placement::BestFit, .slack = kEstimateSlack},
              needs_of_demands(replay_.demands())),
       held_(classes) {
   for (const AgentClasses::Class& agents : classes.classes()) {

@@ -65,7 +65,8 @@ Time JobRunner::hold_all(Calls& calls) {
   if (overdue) held_.write_off();
   const bool complete = overdue || is_complete();
   if (complete) incomplete_since_ = kTimeMax;
-  const bool started = (changed_ || (undecided_ && complete)) && start_jobs(complete, calls);
+  const bool decides = complete ? undecided_ : changed_ && ending_ == 0;
+  const bool started = decides && start_jobs(complete, calls);
   // Without a revival, what the launches have left would come only after an interval.
   want_offers(true, started && !held_.complete(), calls);
   if (!is_complete()) incomplete_since_ = std::min(incomplete_since_, now());

@@ -29,6 +29,8 @@ class StuckWatch {
     if (waits && since_ == kTimeMax) since_ = now;
     stuck_ = since_ != kTimeMax && now - since_ >= patience_;
   }
+  // No event will ever come, so there is no need for patience.
+  void look_last(bool waits) { stuck_ = stuck_ || waits; }
   [[nodiscard]] bool stuck() const { return stuck_; }
 
  private:

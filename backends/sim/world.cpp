@@ -239,6 +239,7 @@ void World::run_until(Time until) {
       if (bound == last_) finish();
       return;
     } else if (bound == kTimeMax && agenda_.next() == kTimeMax && loop_.next() == kTimeMax) {
+      stuck_.look_last(census_.stuck());
       return finish();  // Nothing is left to wait for.
     } else {
       clock_.advance(series_.next());

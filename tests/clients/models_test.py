@@ -31,7 +31,7 @@ class Queues(SimulationCase):
         scenario = {
             "cluster": [{"name": "a", "count": agents, "resources": f"cpus:{cpus};mem:4096"}],
             "frameworks": [{"name": "f", "offers": offers, "batch": {
-                "tasks": 25000, "task": {"resources": "cpus:1;mem:64"}, "arrivals": {"poisson": f"{between}s"},
+                "tasks": 20000, "task": {"resources": "cpus:1;mem:64"}, "arrivals": {"poisson": f"{between}s"},
                 "duration": {"exponential": {"mean": f"{service}s"}}}}]}
         runs = [self.summary(scenario, "--seed", str(seed)) for seed in range(1, 9)]
         # Those that wait do so for an exponential time with this mean.

@@ -80,6 +80,17 @@ TEST(JobQueue, AJobPassesIfItEndsByTheReservationOrLeavesRoom) {
   EXPECT_EQ(machine.start(0), (Ids{0, 3, 4, 6}));
 }
 
+TEST(JobQueue, EndsWithinTheSlackAreSimultaneous) {
+  Machine machine(2, {.slack = seconds(1)});
+  machine.submit(3, 100);
+  machine.submit(2, 101);
+  machine.submit(6, 100);  // Fits at 100 s, and leaves two CPUs with the job that ends at 101 s.
+  machine.submit(3, 102);
+  machine.submit(2, 500);
+  machine.submit(1, 101);
+  EXPECT_EQ(machine.start(0), (Ids{0, 1, 4, 5}));
+}
+
 TEST(JobQueue, NoJobPassesWithoutBackfillingOrPermission) {
   for (const bool backfill : {false, true}) {
     Machine machine(1, {.backfill = backfill});
