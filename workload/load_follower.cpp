@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "engine/base/check.hpp"
+#include "workload/pinning.hpp"
 
 namespace meseta {
 
@@ -66,7 +67,15 @@ void LoadFollower::advance(Time now) {
 }
 
 void LoadFollower::settle(Calls& calls) {
-  const Outlook outlook = refused_ ? Outlook{} : act(calls);
+  // Tasks of other frameworks that begin the run on their recorded agents come first.
+  const bool yields = classes_.pins().runners > 0 && now_ < start() + Pinning::kPatienceWithOthers;
+  Outlook outlook;
+  if (yields && !refused_) {
+    want_offers(false, false, calls);
+    outlook = {.waits = true, .tried = false, .next = now_ + Pinning::kLookInterval};
+  } else if (!refused_) {
+    outlook = act(calls);
+  }
   waits_ = outlook.waits;
   const Time next = refused_ ? kTimeMax : std::min({load_->next(), next_poll_, outlook.next});
   if (next != armed_) {
