@@ -2,9 +2,11 @@
 
 #include <zlib.h>
 
+#include <algorithm>
 #include <cerrno>
 #include <cstdio>
 #include <cstring>
+#include <filesystem>
 #include <memory>
 #include <string_view>
 #include <utility>
@@ -40,6 +42,16 @@ class Inflater {
 };
 
 bool is_gzip(const std::string& bytes) { return bytes.starts_with("\x1f\x8b"); }
+
+// What the last member of a gzip file says about its size, as far as deflate can pack.
+std::size_t unpacked_size(const std::string& bytes) {
+  constexpr std::size_t kRatioMax = 1032;
+  std::size_t size = 0;
+  for (std::size_t i = 1; i <= std::min<std::size_t>(4, bytes.size()); ++i) {
+    size = size << 8U | static_cast<unsigned char>(bytes[bytes.size() - i]);
+  }
+  return std::min(size, bytes.size() * kRatioMax);
+}
 
 // A format that is recognized but not read.
 struct OtherFormat {
@@ -85,6 +97,7 @@ Result<std::string> unpacked(std::string bytes, std::size_t bytes_max) {
   stream.avail_in = static_cast<uInt>(bytes.size());
 
   std::string out;
+  out.reserve(std::min(unpacked_size(bytes), bytes_max) + kChunk);
   for (;;) {
     const std::size_t used = out.size();
     if (used > bytes_max) return refuse(too_large(bytes_max));
@@ -116,6 +129,10 @@ Result<std::string> DiskFiles::read(const std::string& path) {
   const std::unique_ptr<std::FILE, CloseFile> file(std::fopen(path.c_str(), "rbe"));
   if (!file) return refuse_with(errno);
   std::string bytes;
+  // A text that grows needs twice the memory. Pipes have no size.
+  std::error_code unknown;
+  const std::uintmax_t size = std::filesystem::file_size(path, unknown);
+  if (!unknown) bytes.reserve(std::min<std::uintmax_t>(size, kFileBytesMax) + kChunk);
   for (;;) {
     const std::size_t used = bytes.size();
     if (used > kFileBytesMax) return refuse(path + ": " + too_large(kFileBytesMax));

@@ -30,6 +30,10 @@ class BatsimReader {
       });
     });
     if (!jobs.empty()) {
+      std::size_t count = 0;
+      json_.each_in(jobs, '[', "jobs", [&](const std::string&, std::string_view) { ++count; });
+      // A list that grows needs twice the memory. No job is shorter than 40 bytes.
+      made_.jobs.reserve(std::min(count, jobs.size() / 40));
       json_.each_in(jobs, '[', "jobs", [&](const std::string&, std::string_view job) { add(job); });
     }
     if (made_.jobs.empty()) {

@@ -95,7 +95,7 @@ std::string_view tier_of(std::int32_t priority) {
 // Makes jobs of the events of instances.
 class GoogleInstances {
  public:
-  explicit GoogleInstances(std::int64_t last_micros) : last_micros_(last_micros) {}
+  GoogleInstances(std::size_t count, std::int64_t last_micros) : last_micros_(last_micros) { made_.jobs.reserve(count); }
 
   // All events of one instance, in order.
   void add(std::span<const InstanceEvent> events) {
@@ -181,14 +181,16 @@ Result<Recording> read_google_instances(std::string_view bytes, std::string_view
   if (json.error()) return tl::unexpected(*json.error());
   std::sort(events.begin(), events.end(),
             [](const InstanceEvent& a, const InstanceEvent& b) { return a.order() < b.order(); });
-  GoogleInstances instances(last_micros);
+  std::vector<std::span<const InstanceEvent>> by_instance;
   for (auto first = events.begin(); first != events.end();) {
     const auto end = std::find_if(first, events.end(), [&](const InstanceEvent& event) {
       return event.collection != first->collection || event.index != first->index;
     });
-    instances.add({first, end});
+    by_instance.emplace_back(first, end);
     first = end;
   }
+  GoogleInstances instances(by_instance.size(), last_micros);
+  for (const auto of_one : by_instance) instances.add(of_one);
   Recording made = instances.finish(file);
   if (!made.jobs.empty()) return made;
   return refuse(std::string(file) +

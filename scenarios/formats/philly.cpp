@@ -150,13 +150,17 @@ Result<std::vector<TraceNode>> read_philly_machines(std::string_view bytes, std:
                                                     const PhillyCard& card) {
   static constexpr std::array<std::string_view, 3> kColumns = {"machineId", "number of GPUs",
                                                                "single GPU mem"};
-  auto csv = Csv::open_by_position(bytes, file, kColumns);
+  auto csv = Csv::open(bytes, file, kColumns);
+  if (!csv) csv = Csv::open_by_position(bytes, file, kColumns);
   if (!csv) return tl::unexpected(csv.error());
   std::vector<TraceNode> nodes;
   std::set<std::string> names;
   for (;;) {
     const auto more = csv->next();
     if (!more) return tl::unexpected(more.error());
+    if (!*more && nodes.empty()) {
+      return csv->refuse_row("no row follows the names of the columns; expected at least one");
+    }
     if (!*more) return nodes;
     const auto name = csv->name(0);
     if (!name) return tl::unexpected(name.error());

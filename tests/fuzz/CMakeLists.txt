@@ -43,6 +43,8 @@ meseta_instrument(resources engine/resources json_value json_reader text_form te
 meseta_instrument(acls engine/authorizer acls_json old_acl_fields validation)
 meseta_instrument(limits engine/limiter rate_limits* qps)
 meseta_instrument(scenarios scenarios yaml *reader build_* forms resource_* text_encoding json_text)
+meseta_instrument(formats scenarios formats/*)
+meseta_instrument(traces workload trace/*)
 
 meseta_fuzzer(http net)
 meseta_fuzzer(recordio net)
@@ -50,3 +52,4 @@ meseta_fuzzer(json calls executor master agent resources)
 meseta_fuzzer(protobuf calls executor master agent resources)
 meseta_fuzzer(yaml scenarios resources)
 meseta_fuzzer(policies calls master quotas acls limits resources)
+meseta_fuzzer(traces formats traces)

@@ -1,5 +1,6 @@
 #include "workload/trace/azure.hpp"
 
+#include <algorithm>
 #include <array>
 #include <string>
 #include <utility>
@@ -23,7 +24,8 @@ struct VmTable {
   static constexpr std::array<std::string_view, 11> kColumns = {
       "id",          "subscription", "deployment", "created", "deleted", "max_cpu",
       "average_cpu", "p95_cpu",      "category",   "cores",   "memory"};
-  // The ids are hashes, so their beginnings differ.
+  // The published ids are hashes of this length, so their beginnings differ.
+  static constexpr std::size_t kHashBytes = 64;
   static constexpr std::size_t kNameBytes = 12;
 };
 
@@ -57,7 +59,8 @@ Result<TraceJob> vm_job(const Csv& csv) {
   if (!cpus) return tl::unexpected(cpus.error());
   const auto mem = vm_size(csv, {VmTable::Gigabytes, ">64", 70, 1024});
   if (!mem) return tl::unexpected(mem.error());
-  return TraceJob{.name = job_name_of(std::string_view(*id).substr(0, VmTable::kNameBytes)),
+  const std::size_t kept = id->size() == VmTable::kHashBytes ? VmTable::kNameBytes : id->size();
+  return TraceJob{.name = job_name_of(std::string_view(*id).substr(0, kept)),
                   .submit = seconds(*created),
                   .cpus_milli = *cpus,
                   .mem_mib = *mem,
@@ -70,6 +73,9 @@ Result<Recording> read_azure(std::string_view bytes, std::string_view file) {
   auto csv = Csv::open_by_position(bytes, file, VmTable::kColumns);
   if (!csv) return tl::unexpected(csv.error());
   Recording made = Recording::with_labels({"category", "subscription"});
+  // A list that grows needs twice the memory. The second bound is for files of empty rows.
+  const auto rows = static_cast<std::size_t>(std::count(bytes.begin(), bytes.end(), '\n'));
+  made.jobs.reserve(std::min(rows + 1, bytes.size() / VmTable::kHashBytes));
   for (;;) {
     const auto more = csv->next();
     if (!more) return tl::unexpected(more.error());
