@@ -54,9 +54,6 @@ struct LoadedTrace {
 
 [[nodiscard]] std::vector<LoadedTrace> load_traces(const scenario::Scenario& from,
                                                    FileReader& files, const Building& building);
-// Of jobs that name an agent that is not in the cluster.
-void warn_of_unknown_agents(const std::vector<LoadedTrace>& traces,
-                            const std::vector<AgentClass>& cluster, const Building& building);
 
 // The classes of the file, and a class for each shape of nodes in the traces.
 [[nodiscard]] std::vector<AgentClass> build_cluster(const scenario::Scenario& from,

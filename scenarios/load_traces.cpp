@@ -115,28 +115,4 @@ std::vector<LoadedTrace> load_traces(const scenario::Scenario& from, FileReader&
   return traces;
 }
 
-void warn_of_unknown_agents(const std::vector<LoadedTrace>& traces,
-                            const std::vector<AgentClass>& cluster, const Building& building) {
-  std::set<std::string> known;
-  for (const LoadedTrace& trace : traces) {
-    std::size_t count = 0;
-    const TraceJob* first = nullptr;
-    for (const TraceJob& job : trace.spec.jobs) {
-      if (job.agent.empty()) continue;
-      if (known.empty()) {
-        for (const AgentClass& agents : cluster) {
-          for (std::uint32_t i = 0; i < agents.count; ++i) known.insert(agent_name(agents, i));
-        }
-      }
-      if (!known.contains(job.agent) && count++ == 0) first = &job;
-    }
-    if (first == nullptr) continue;
-    building.findings.warn(building.places.of(*trace.source, "jobs"),
-                           "the cluster has no agent " + meseta::quoted(first->agent) +
-                               ", so task " + meseta::quoted(first->name) +
-                               " waits for another (rows like this: " + std::to_string(count) +
-                               ")");
-  }
-}
-
 }  // namespace meseta

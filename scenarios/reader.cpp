@@ -40,7 +40,6 @@ Scenario build(const scenario::Scenario& from, FileReader& files, const Building
   if (auto framework = build_services(from, building, made)) {
     made.frameworks.push_back(*std::move(framework));
   }
-  warn_of_unknown_agents(traces, made.cluster, building);
   warn_of_resources(from, made, building);
   made.faults = build_faults(from, made, building);
   made.goals = build_goals(from, building);

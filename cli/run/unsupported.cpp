@@ -7,6 +7,7 @@
 #include <type_traits>
 #include <utility>
 
+#include "cast/trace_jobs.hpp"
 #include "cast/unwrap.hpp"
 #include "cli/run/run_plan.hpp"
 #include "engine/resources/text_form.hpp"
@@ -130,8 +131,9 @@ std::uint64_t tasks_at_once(const Scenario& scenario, const FrameworkSpec& frame
   if (!framework.trace) return 0;
   std::uint64_t tasks = 0;
   std::int64_t cpus = std::numeric_limits<std::int64_t>::max();
-  for (const std::uint32_t index : framework.trace->jobs) {
-    const TraceJob& job = scenario.traces[framework.trace->trace].jobs[index];
+  const TraceJobs from = trace_jobs(scenario, *framework.trace, Choices(scenario.seed));
+  for (const std::uint32_t index : from.which) {
+    const TraceJob& job = from.jobs[index];
     tasks += job.tasks;
     cpus = std::min(cpus, job.cpus_milli);
   }

@@ -179,9 +179,9 @@ TEST(Google, AnotherTableIsRefused) {
 }
 
 TEST(Azure, ARowIsAVirtualMachine) {
-  const std::string rows =
-      "x/XsOfHO4ocs" + std::string(52, 'V') + ",s1,d,600,900,99.3,3.4,10.1,Unknown,>24,>64\n"
-      "b,s2,d,0,300,1,1,1,Interactive,1,1.75";
+  const std::string rows = "x/XsOfHO4ocs" + std::string(52, 'V') +
+                           ",s1,d,600,900,99.3,3.4,10.1,Unknown,>24,>64\n"
+                           "b,s2,d,0,300,1,1,1,Interactive,1,1.75";
   const TraceJob small{.name = "b", .cpus_milli = 1000, .mem_mib = 1792, .duration = seconds(300)};
   const TraceJob large{.name = "x_XsOfHO4ocs",
                        .submit = seconds(600),
@@ -249,7 +249,10 @@ TEST(Philly, TheMemoryOfACardIsItsModel) {
   EXPECT_EQ(made.scenario.cluster[1].resources, "cpus:8;mem:8192;gpus:8");
   EXPECT_EQ(made.scenario.cluster[1].gpu_model, "24GB");
   EXPECT_THAT(made.scenario.cluster[1].agent_names, ElementsAre("m31", "m32"));
-  EXPECT_EQ(formatted("philly, nodes: f", "single GPU mem,note,machineId,number of GPUs\n24GB,,m31,8\n24GB,,m32,8").scenario.cluster, made.scenario.cluster);
+  EXPECT_EQ(formatted("philly, nodes: f",
+                      "single GPU mem,note,machineId,number of GPUs\n24GB,,m31,8\n24GB,,m32,8")
+                .scenario.cluster,
+            made.scenario.cluster);
 }
 
 TEST(TraceFormats, ADamagedFileIsReadOrRefusedWithItsPlace) {
@@ -293,9 +296,8 @@ TEST(TraceFormats, FieldsOfOtherFormatsAndSelectionsOfNothingAreRefused) {
 }
 
 TEST(TraceFormats, AnAgentThatIsNotInTheClusterIsAWarning) {
-  EXPECT_THAT(
-      formatted("tasks, jobs: f", kListedTasks).warnings,
-      ElementsAre(HasSubstr("no agent 'b', so task 'q' waits for another (rows like this: 1)")));
+  EXPECT_THAT(formatted("tasks, jobs: f", "name,cpus,mem,agent\np,1,1,a-0000\nq,1,1,b").warnings,
+              ElementsAre(HasSubstr("the cluster has no such agent: 1, such as 'q' on 'b'")));
 }
 
 TEST(TraceFormats, LimitsHoldForScalesAndModels) {
