@@ -35,16 +35,19 @@ Demand demand_of(const TaskShape& shape) {
 }
 
 std::unique_ptr<TraceReplay> make_replay(const Scenario& scenario, const TraceLoad& load,
-                                         const Choices& choices, JobBook& book) {
+                                         const Choices& choices, JobBook& book,
+                                         AgentClasses& classes) {
   TraceJobs from = trace_jobs(scenario, load, choices);
   auto replay =
       std::make_unique<TraceReplay>(from.jobs, std::move(from.which), std::move(from.drawn));
   replay->note_jobs_in(book);
+  replay->unpin(classes.pins().refused);
   return replay;
 }
 
 std::unique_ptr<Load> make_load(const Scenario& scenario, const FrameworkSpec& spec,
-                                const Choices& choices, std::uint32_t framework, Census& census) {
+                                const Choices& choices, std::uint32_t framework,
+                                AgentClasses& classes, Census& census) {
   CHECK(spec.service.has_value() + spec.batch.has_value() + spec.trace.has_value() == 1);
   if (spec.service) {
     const ServiceLoad& from = *spec.service;
@@ -67,7 +70,7 @@ std::unique_ptr<Load> make_load(const Scenario& scenario, const FrameworkSpec& s
                                                   .hang_per_million = from.hang_per_million},
                                    choices, framework);
   }
-  return make_replay(scenario, *spec.trace, choices, census.jobs(framework));
+  return make_replay(scenario, *spec.trace, choices, census.jobs(framework), classes);
 }
 
 Placement placement_of(FrameworkSpec::Placement placement) {
@@ -113,7 +116,8 @@ AgentClasses agent_classes(const Scenario& scenario) {
     classes.push_back({Text(agents.name), agents.count, agent_info(agents)});
   }
   AgentClasses made(std::move(classes));
-  made.pins().any = has_pinned_jobs(scenario);
+  PinnedJobs pinned = pinned_jobs(scenario);
+  made.pins() = {.any = pinned.any, .refused = std::move(pinned.refused)};
   return made;
 }
 
@@ -136,10 +140,10 @@ std::unique_ptr<SchedulerPolicy> make_policy(const Scenario& scenario, const Fra
   if (starts_jobs_whole(spec)) {
     return std::make_unique<JobRunner>(
         following, job_terms(scenario, spec),
-        make_replay(scenario, *spec.trace, choices, census.jobs(framework)),
+        make_replay(scenario, *spec.trace, choices, census.jobs(framework), classes),
         take_policy<JobPolicy>(custom), classes, census);
   }
-  std::unique_ptr<Load> load = make_load(scenario, spec, choices, framework, census);
+  std::unique_ptr<Load> load = make_load(scenario, spec, choices, framework, classes, census);
   if (auto own = take_policy<TaskPolicy>(custom)) {
     return std::make_unique<PolicyRunner>(following, std::move(load), std::move(own), classes,
                                           census);

@@ -1,6 +1,6 @@
 # The plain structs are all that the simulator knows of scenarios. They build without the reader,
 # which needs protobuf and yaml-cpp.
-set(plain cluster fault fault_kinds fault_size forms framework load network policy scenario)
+set(plain cluster fault fault_kinds fault_size forms framework load network pinned_jobs policy scenario)
 meseta_library(scenario ONLY ${plain} DEPS engine_event services workload)
 
 meseta_wants(reader all)

@@ -4,6 +4,7 @@
 #include <array>
 #include <map>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "engine/base/lookup.hpp"
@@ -35,20 +36,19 @@ Lookup<Text, AgentRoom> rooms_by_name(const std::vector<AgentClass>& cluster) {
 }
 
 // Takes the job from the room. Returns why that is not possible, or null.
-const char* pin_job(const TraceJob& job, AgentRoom* room) {
+const char* pin_job(const TraceJob& job, AgentRoom& room) {
   if (job.submit > Duration{}) return "they are submitted after the start";
-  if (room == nullptr) return "the cluster has no such agent";
   if (job.cards > 0 && !job.models.empty() &&
-      !std::binary_search(job.models.begin(), job.models.end(), room->of->gpu_model)) {
+      !std::binary_search(job.models.begin(), job.models.end(), room.of->gpu_model)) {
     return "it has another GPU model";
   }
   const std::array<std::int64_t, 4> needs{job.cpus_milli, job.mem_mib * 1000, job.disk_mib * 1000,
                                           std::int64_t{job.cards} * job.card_milli};
-  bool fits = job.cards <= room->cards;
+  bool fits = job.cards <= room.cards;
   for (std::size_t i = 0; i < needs.size(); ++i)
-    fits = fits && needs[i] * job.tasks <= room->left[i];
+    fits = fits && needs[i] * job.tasks <= room.left[i];
   if (!fits) return "it has no room";
-  for (std::size_t i = 0; i < needs.size(); ++i) room->left[i] -= needs[i] * job.tasks;
+  for (std::size_t i = 0; i < needs.size(); ++i) room.left[i] -= needs[i] * job.tasks;
   return nullptr;
 }
 
@@ -63,31 +63,41 @@ std::vector<std::vector<bool>> jobs_in_use(const Scenario& scenario) {
   return used;
 }
 
+bool names_agents(const TraceSpec& trace) {
+  return std::any_of(trace.jobs.begin(), trace.jobs.end(),
+                     [](const TraceJob& job) { return !job.agent.empty(); });
+}
+
 }  // namespace
 
-void check_pinned_jobs(Scenario& scenario, Findings& findings) {
-  if (findings.any() || !has_pinned_jobs(scenario)) return;
+PinnedJobs pinned_jobs(const Scenario& scenario) {
+  if (std::none_of(scenario.traces.begin(), scenario.traces.end(), names_agents)) return {};
   Lookup<Text, AgentRoom> rooms = rooms_by_name(scenario.cluster);
   const std::vector<std::vector<bool>> used = jobs_in_use(scenario);
-  for (std::size_t of = 0; of < used.size(); ++of) {
-    TraceSpec& trace = scenario.traces[of];
+  PinnedJobs made;
+  for (std::size_t of = 0; of < scenario.traces.size(); ++of) {
+    const TraceSpec& trace = scenario.traces[of];
     std::map<std::string, std::pair<std::uint64_t, std::string>> refused;  // Tasks, and an example.
     for (std::size_t i = 0; i < trace.jobs.size(); ++i) {
-      TraceJob& job = trace.jobs[i];
+      const TraceJob& job = trace.jobs[i];
       if (job.agent.empty() || !used[of][i]) continue;
-      const char* const why = pin_job(job, rooms.find(Text(job.agent)));
-      if (why == nullptr) continue;
+      AgentRoom* const room = rooms.find(Text(job.agent));
+      const char* const why = room == nullptr ? "" : pin_job(job, *room);
+      made.any = made.any || why == nullptr;
+      if (why != nullptr) made.refused.emplace(job.name, job.agent);
+      if (why == nullptr || room == nullptr) continue;
       auto& [tasks, example] = refused[why];
       if (tasks == 0) example = meseta::quoted(job.name) + " on " + meseta::quoted(job.agent);
       tasks += job.tasks;
-      job.agent.clear();
     }
     for (const auto& [why, cases] : refused) {
-      findings.warn("trace " + meseta::quoted(trace.name) +
-                    ": tasks wait instead of starting on their agent, as " + why + ": " +
-                    std::to_string(cases.first) + ", such as " + cases.second);
+      made.warnings.push_back("trace " + meseta::quoted(trace.name) +
+                              ": in a run, tasks wait instead of starting on their agent, as " +
+                              why + ": " + std::to_string(cases.first) + ", such as " +
+                              cases.second);
     }
   }
+  return made;
 }
 
 }  // namespace meseta

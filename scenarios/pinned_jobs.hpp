@@ -1,25 +1,25 @@
-// check_pinned_jobs() compares the agents that traces name with the cluster of the scenario.
+// PinnedJobs is the jobs of a scenario that begin a run on the agent that their trace names.
 //
-// A job becomes an ordinary waiting job, with a warning, if it cannot begin the run on its agent.
-// Jobs get the room of an agent in the order of their traces. Reservations and quotas are not
-// considered.
+// Jobs get the room of an agent in the order of their traces. The others are ordinary waiting jobs.
+// Reservations and quotas are not considered.
 #pragma once
 
-#include <algorithm>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
 
-#include "scenarios/place.hpp"
 #include "scenarios/scenario.hpp"
 
 namespace meseta {
 
-void check_pinned_jobs(Scenario& scenario, Findings& findings);
+struct PinnedJobs {
+  bool any = false;
+  // The names of the jobs that cannot begin on their agent, each with that agent.
+  std::set<std::pair<std::string, std::string>> refused;
+  std::vector<std::string> warnings;  // Of those whose agent exists.
+};
 
-// Whether a job of a trace names an agent. Inline, as builds without the reader need it.
-[[nodiscard]] inline bool has_pinned_jobs(const Scenario& scenario) {
-  return std::any_of(scenario.traces.begin(), scenario.traces.end(), [](const TraceSpec& trace) {
-    return std::any_of(trace.jobs.begin(), trace.jobs.end(),
-                       [](const TraceJob& job) { return !job.agent.empty(); });
-  });
-}
+[[nodiscard]] PinnedJobs pinned_jobs(const Scenario& scenario);
 
 }  // namespace meseta

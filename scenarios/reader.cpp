@@ -44,7 +44,8 @@ Scenario build(const scenario::Scenario& from, FileReader& files, const Building
   made.faults = build_faults(from, made, building);
   made.goals = build_goals(from, building);
   for (LoadedTrace& trace : traces) made.traces.push_back(std::move(trace.spec));
-  check_pinned_jobs(made, building.findings);
+  if (building.findings.any()) return made;
+  for (const std::string& warning : pinned_jobs(made).warnings) building.findings.warn(warning);
   return made;
 }
 

@@ -8,6 +8,9 @@
 #pragma once
 
 #include <cstdint>
+#include <set>
+#include <string>
+#include <utility>
 #include <vector>
 
 #include "engine/base/id_lookup.hpp"
@@ -51,7 +54,9 @@ class AgentClasses {
 
   // What the runners of a process know of each other's pinned tasks, see workload/pinning.hpp.
   struct Pins {
-    bool any = false;           // Set it before the first runner is made.
+    bool any = false;  // Set it before the first runner is made.
+    // The names of the jobs that cannot begin on their agent, each with that agent.
+    std::set<std::pair<std::string, std::string>> refused;
     std::uint32_t runners = 0;  // Those that still ask for the agents of their tasks.
     std::uint64_t offers = 0;   // Number of offers that they have got for them.
   };

@@ -132,6 +132,12 @@ Text TraceReplay::name(std::uint32_t task, std::uint32_t attempt) const {
   return Text(first.str() + kAttempt + std::to_string(attempt));
 }
 
+std::string_view TraceReplay::agent(std::uint32_t task) const {
+  const TraceJob& of = job(tasks_[task].job);
+  if (unpinned_ != nullptr && unpinned_->contains({of.name, of.agent})) return {};
+  return of.agent;
+}
+
 std::optional<Load::Name> TraceReplay::parse(const Text& name) const {
   if (const auto* const task = named_.find(name)) return Name{*task, 0};
   const std::string_view bytes = name.view();

@@ -8,8 +8,11 @@
 
 #include <cstdint>
 #include <memory>
+#include <set>
 #include <span>
+#include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "engine/base/lookup.hpp"
@@ -26,6 +29,9 @@ class TraceReplay final : public Load {
   TraceReplay(std::span<const TraceJob> jobs, std::vector<std::uint32_t> which,
               std::shared_ptr<const void> owner = nullptr);
 
+  // These pairs of a job and its agent count as jobs without one. They must outlive the replay.
+  void unpin(const std::set<std::pair<std::string, std::string>>& jobs) { unpinned_ = &jobs; }
+
   [[nodiscard]] const std::vector<Demand>& demands() const override { return demands_; }
   void begin(Time start) override { start_ = start; }
   [[nodiscard]] Time next() const override;
@@ -35,9 +41,7 @@ class TraceReplay final : public Load {
   [[nodiscard]] bool exhausted() const override { return submitted_ == which_.size(); }
   [[nodiscard]] TaskScript script(std::uint32_t task, std::uint32_t attempt) const override;
   [[nodiscard]] Text name(std::uint32_t task, std::uint32_t attempt) const override;
-  [[nodiscard]] std::string_view agent(std::uint32_t task) const override {
-    return job(tasks_[task].job).agent;
-  }
+  [[nodiscard]] std::string_view agent(std::uint32_t task) const override;
   [[nodiscard]] std::optional<Name> parse(const Text& name) const override;
 
   // Jobs are numbered by their position in `which`.
@@ -74,6 +78,7 @@ class TraceReplay final : public Load {
   std::span<const TraceJob> jobs_;
   std::vector<std::uint32_t> which_;
   std::shared_ptr<const void> owner_;
+  const std::set<std::pair<std::string, std::string>>* unpinned_ = nullptr;
   std::vector<Demand> demands_;
   std::vector<std::uint32_t> demand_of_;  // By position in which_.
   Time start_;

@@ -112,6 +112,13 @@ SlurmJob slurm_job(Json job, std::int64_t now, ClusterSnapshot& snapshot) {
                   meseta::quoted(tres) + "; expected a text such as cpu=8,mem=16G,node=2");
   }
   made.sum = sum.value_or(SlurmResources());
+  const auto complete = [&](const std::string& devices, std::int64_t times) {
+    made.sum.complete_gpus(slurm_resources(devices).value_or(SlurmResources()), times);
+  };
+  complete(separated(texts_in(job, "gres_detail"), ","), 1);
+  complete(text_in(job, "tres_per_job"), 1);
+  complete(text_in(job, "tres_per_node"), made.sum.nodes);
+  complete(text_in(job, "tres_per_task"), slurm_number(job, "tasks").value_or(1));
   if (!waits) made.parts = slurm_parts(job);
   if (const auto minutes = slurm_number(job, "time_limit")) {
     const std::int64_t ran = waits ? 0 : now - slurm_number(job, "start_time").value_or(now);

@@ -33,9 +33,10 @@ class SlurmTable {
   }
 
   bool next() {
-    if (snapshot_.error || !next_line()) return false;
-    fields_ = split();
-    if (fields_ == headings_) return next();
+    do {
+      if (snapshot_.error || !next_line()) return false;
+      fields_ = split();
+    } while (fields_ == headings_);
     // Without bars, an empty last column cannot be seen, and a reason has several words.
     if (!bars_ && fields_.size() + 1 == headings_.size()) fields_.emplace_back();
     if (!bars_ && headings_.back().find("REASON") != std::string_view::npos) {
@@ -120,14 +121,12 @@ SlurmNodes nodes_of_row(SlurmTable& table) {
 
 // Without the column TRES_ALLOC, which only `squeue -O` has.
 SlurmResources sum_of_row(SlurmTable& table, ClusterSnapshot& snapshot) {
-  SlurmResources sum =
-      table.value({"TRES_PER_NODE", "GRES"}, slurm_resources, "a text such as gres/gpu:2");
+  SlurmResources sum;
   sum.nodes =
       std::clamp<std::int64_t>(table.value({"NODES"}, slurm_count, "an integer"), 1, kSlurmListMax);
   const std::int64_t mem = table.value({"MIN_MEMORY"}, slurm_memory, "a size such as 4G");
   sum.amounts = {.cpus = table.value({"CPUS"}, slurm_count, "an integer") * 1000,
-                 .mem = std::min(mem * sum.nodes, kSeenMilliMax),
-                 .gpus = std::min(sum.amounts.gpus * sum.nodes, kSeenMilliMax)};
+                 .mem = std::min(mem * sum.nodes, kSeenMilliMax)};
   snapshot.lose(
       "`squeue -o` does not show --mem-per-cpu and --gpus, so jobs with these are too small; "
       "`squeue --json` does");
@@ -150,6 +149,10 @@ SlurmJob job_of_row(SlurmTable& table, ClusterSnapshot& snapshot) {
   job.sum = table.has({"TRES_ALLOC"})
                 ? table.value({"TRES_ALLOC"}, slurm_resources, "a text such as cpu=8,mem=16G")
                 : sum_of_row(table, snapshot);
+  const std::string expected = "a text such as gres/gpu:2";
+  job.sum.complete_gpus(table.value({"TRES_PER_JOB"}, slurm_resources, expected), 1);
+  job.sum.complete_gpus(table.value({"TRES_PER_NODE", "GRES"}, slurm_resources, expected),
+                        job.sum.nodes);
   return job;
 }
 

@@ -147,11 +147,25 @@ std::optional<std::int64_t> slurm_seconds(std::string_view text) {
   return std::nullopt;
 }
 
+void SlurmResources::complete_gpus(const SlurmResources& each, std::int64_t times) {
+  if (amounts.gpus == 0) {
+    const std::int64_t factor = std::clamp<std::int64_t>(times, 1, kSlurmListMax);
+    amounts.gpus = std::min(each.amounts.gpus * factor, kSeenMilliMax);
+  }
+  if (gpu_models.empty()) gpu_models = each.gpu_models;
+  if (other.empty()) other = each.other;
+}
+
 std::optional<SlurmResources> slurm_resources(std::string_view text) {
   SlurmResources found;
   std::optional<std::int64_t> all_gpus;  // `gres/gpu=4` includes `gres/gpu:a100=4`.
   for (std::string item : slurm_items(text)) {
-    if (item.ends_with(')')) item.erase(std::min(item.rfind('('), item.size()));
+    const std::size_t note = item.ends_with(')') ? item.rfind('(') : std::string::npos;
+    if (note != std::string::npos && item.compare(note, 5, "(CNT:") == 0) {
+      item.erase(note, 4).pop_back();  // `gpu(CNT:2)` is `gpu:2`.
+    } else if (note != std::string::npos) {
+      item.erase(note);
+    }
     const std::size_t equals = item.find('=');
     const std::string key = item.substr(0, equals);
     const std::string value = item.substr(equals + 1);

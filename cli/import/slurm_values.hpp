@@ -34,6 +34,10 @@ struct SlurmResources {
   std::int64_t nodes = 0;
   std::vector<std::string> gpu_models;
   std::string other;  // The name of a generic resource that is not a GPU.
+
+  // Takes so many times the GPUs of `each`, if it has none, and their model. Slurm lists GPUs in
+  // the sum of a job only if its accounting tracks them.
+  void complete_gpus(const SlurmResources& each, std::int64_t times);
 };
 // Reads `gpu:a100:4(S:0-1)`, `gres/gpu:2` and `cpu=8,mem=16G,node=2,gres/gpu=4,gres/gpu:a100=4`.
 [[nodiscard]] std::optional<SlurmResources> slurm_resources(std::string_view text);
