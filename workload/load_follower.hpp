@@ -34,6 +34,7 @@ class LoadFollower : public SchedulerPolicy, public Invariants, private Submissi
   [[nodiscard]] std::vector<Census::Wait> waiting(Time end) const;
   // When the tasks were submitted that are launched, but not known to be running.
   [[nodiscard]] std::vector<Time> starting() const;
+  [[nodiscard]] const std::vector<Demand>& demands() const { return load_->demands(); }
 
   void started(Time now, Calls& calls) final;
   void subscribed(FrameworkId framework, Time now, Calls& calls) final;

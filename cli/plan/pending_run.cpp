@@ -5,6 +5,7 @@
 #include "backends/sim/world.hpp"
 #include "cli/run/simulation.hpp"
 #include "cli/terminal/crash_report.hpp"
+#include "workload/load_follower.hpp"
 #include "workload/runner.hpp"
 
 namespace meseta::cli::planning {
@@ -13,6 +14,11 @@ namespace {
 
 // A task that is withdrawn sooner may not have seen an offer, however large the cluster is.
 constexpr Duration kWithdrawalGrace = seconds(1);
+
+bool waits_in_vain(const Census::Wait& wait) {
+  const std::string why = main_reason(wait.obstacles);
+  return why == to_string(Obstacle::TooLarge) || why == to_string(Obstacle::WrongModel);
+}
 
 class LateCensus final : public Census {
  public:
@@ -35,8 +41,7 @@ class LateCensus final : public Census {
   }
   void on_wait(const Wait& wait) override {
     if (wait.launched || wait.waited <= kWithdrawalGrace) return;
-    const std::string why = main_reason(wait.obstacles);
-    if (why == to_string(Obstacle::TooLarge) || why == to_string(Obstacle::WrongModel)) ++hopeless;
+    if (waits_in_vain(wait)) ++hopeless;
   }
 
   const PendingOptions& options_;
@@ -56,6 +61,13 @@ PendingRun pending_so_far(const World& world, const LateCensus& census,
       for (const Runner::Waiting& task : runner->waiting()) {
         if (task.hopeless) ++run.hopeless;
         if (task.hopeless || world.stuck() || world.end() - task.since > patience) ++run.pending;
+      }
+    } else if (const auto* const other = dynamic_cast<const LoadFollower*>(world.policy(i))) {
+      if (counts.pending == 0) continue;
+      for (const Census::Wait& wait : other->waiting(world.end())) {
+        const bool hopeless = waits_in_vain(wait);
+        if (hopeless) ++run.hopeless;
+        if (hopeless || world.stuck() || wait.waited > patience) ++run.pending;
       }
     } else if (world.over()) {
       const std::uint64_t wanted = options.whole != nullptr ? options.whole->launched[i] : 0;

@@ -1,12 +1,14 @@
 #include "cli/record/recorder.hpp"
 
 #include <algorithm>
+#include <span>
 #include <utility>
 
 #include "cast/scenario_components.hpp"
 #include "cli/record/jobs_csv.hpp"
 #include "engine/event/calls.hpp"
 #include "engine/event/scheduler_events.hpp"
+#include "workload/load_follower.hpp"
 #include "workload/runner.hpp"
 
 namespace meseta::cli {
@@ -29,9 +31,12 @@ TaskRecord::State record_state(TaskState end) {
 }
 
 void describe_demand(TaskRecord& task, const SchedulerPolicy* policy, std::uint32_t index) {
-  const auto* const runner = dynamic_cast<const Runner*>(policy);
-  if (runner == nullptr || index >= runner->demands().size()) return;
-  const Demand& demand = runner->demands()[index];
+  std::span<const Demand> demands;
+  if (const auto* const runner = dynamic_cast<const Runner*>(policy)) demands = runner->demands();
+  if (const auto* const other = dynamic_cast<const LoadFollower*>(policy))
+    demands = other->demands();
+  if (index >= demands.size()) return;
+  const Demand& demand = demands[index];
   task.amounts = Usage::amounts_of(demand.resources);
   task.amounts[Usage::Gpus] += std::int64_t{demand.cards} * demand.card_milli;
 }
