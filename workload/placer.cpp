@@ -16,6 +16,15 @@ constexpr std::uint8_t kFits = UINT8_MAX - 1;
 // Large enough for products of totals: cards have at most 2^32 thousandths, cpus 2^52.
 __extension__ using Wide = __int128;
 
+std::uint32_t largest_card(const Resources& left) {
+  const Cards free = left.cards();
+  std::uint32_t largest = 0;
+  for (std::uint32_t card = 0, end = free.end(); card < end; ++card) {
+    largest = std::max(largest, free.get(card));
+  }
+  return largest;
+}
+
 }  // namespace
 
 Placer::Amounts Placer::amounts_of(const Resources& resources) {
@@ -96,21 +105,44 @@ std::optional<std::uint32_t> Placer::first_fit(std::uint32_t demand) {
   return std::nullopt;
 }
 
-std::optional<std::uint32_t> Placer::best_fit(std::uint32_t demand) {
-  std::optional<std::uint32_t> best;
-  Score best_score{};
+// Of equal offers the first is taken, and agents of one class often have equal ones.
+void Placer::list_candidates() {
+  candidates_.clear();
   std::vector<std::uint32_t> last_of_class(classes_.classes().size(), UINT32_MAX);
   for (std::uint32_t i = 0; i < bins_.size(); ++i) {
-    if (full(i)) continue;
-    // Of equal offers the first is taken, and agents of one class often have equal ones.
+    bins_[i].twin = 0;
     const std::uint32_t before = std::exchange(last_of_class[bins_[i].agent.agent_class], i);
-    if ((before < i && *bins_[before].left == *bins_[i].left) || !suits(demand, bins_[i])) continue;
-    const Score one = score(demands_[demand], bins_[i]);
-    if (best && best_score <= one) continue;
-    best = i;
-    best_score = one;
+    if (before < i && *bins_[before].left == *bins_[i].left) {
+      bins_[before].twin = i;
+    } else {
+      candidates_.push_back({amounts_of(*bins_[i].left), i});
+    }
   }
-  return best;
+}
+
+std::optional<std::uint32_t> Placer::best_fit(std::uint32_t demand) {
+  if (std::exchange(listed_, message_) != message_) list_candidates();
+  const Amounts wanted = needs(demand);
+  const std::uint32_t card_milli = demands_[demand].card_milli;
+  std::optional<std::pair<Score, std::uint32_t>> best;
+  for (Candidate& one : candidates_) {
+    if (one.most[2] < wanted[2] || one.most[0] < wanted[0] || one.most[1] < wanted[1] ||
+        one.card_milli < card_milli)
+      continue;
+    const Bin& bin = bins_[one.offer];
+    if (full(one.offer) || !suits(demand, bin)) {
+      one.most = amounts_of(*bin.left);
+      one.card_milli = largest_card(*bin.left);
+      continue;
+    }
+    const std::pair scored(score(demands_[demand], bin), one.offer);
+    if (!best || scored < *best) best = scored;
+  }
+  if (!best) return std::nullopt;
+  if (const std::uint32_t twin = std::exchange(bins_[best->second].twin, 0); twin != 0) {
+    candidates_.push_back({amounts_of(*bins_[twin].left), twin});
+  }
+  return best->second;
 }
 
 Placer::Score Placer::score(const Demand& demand, const Bin& bin) const {
@@ -154,7 +186,7 @@ bool Placer::holds(std::uint32_t demand, const Resources& left) const {
   if (wanted.cards == 0) return true;
   const Cards free = left.cards();
   std::uint32_t enough = 0;
-  for (std::uint32_t card = 0; card < free.end() && enough < wanted.cards; ++card) {
+  for (std::uint32_t card = 0, end = free.end(); card < end && enough < wanted.cards; ++card) {
     if (free.get(card) >= wanted.card_milli) ++enough;
   }
   return enough == wanted.cards;

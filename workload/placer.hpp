@@ -92,6 +92,13 @@ class Placer {
     const Resources* left = nullptr;  // Those of the offer, or with tasks an element of rests_.
     AgentClasses::Agent agent;
     std::uint32_t tasks = 0;
+    std::uint32_t twin = 0;  // A later, equal offer that is no candidate yet. 0: none.
+  };
+  // An offer that best fit looks at.
+  struct Candidate {
+    Amounts most;  // No more than this is left.
+    std::uint32_t offer;
+    std::uint32_t card_milli = Cards::kMilliMax;  // No card has more than this left.
   };
   // Compared element by element. Smaller is better.
   using Score = std::array<std::int64_t, 5>;
@@ -108,6 +115,7 @@ class Placer {
   [[nodiscard]] bool holds(std::uint32_t demand, const Resources& left) const;
   [[nodiscard]] Score score(const Demand& demand, const Bin& bin) const;
   [[nodiscard]] std::optional<std::uint32_t> first_fit(std::uint32_t demand);
+  void list_candidates();
   [[nodiscard]] std::optional<std::uint32_t> best_fit(std::uint32_t demand);
   [[nodiscard]] std::int64_t stranded(std::int64_t cpus, std::int64_t cards) const;
 
@@ -118,6 +126,8 @@ class Placer {
   std::vector<Bin> bins_;
   std::vector<Resources> rests_;  // By offer. Valid only for those with tasks.
   std::uint64_t message_ = 0;     // Number of messages.
+  std::vector<Candidate> candidates_;
+  std::uint64_t listed_ = 0;  // The message for which `candidates_` holds.
 };
 
 }  // namespace meseta
