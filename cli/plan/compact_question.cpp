@@ -61,7 +61,7 @@ std::string certainty_of_compact(const CompactFigures& figures) {
     text = "This is the 90th percentile of " + counted(seeds, "random order") +
            " in which agents are removed. They need from " + figures.text(figures.least()) +
            " to " + figures.text(figures.most()) +
-           " agents. Another order needs no more than that " + "with a chance of at least " +
+           " agents. The largest number is enough for another order with a chance of at least " +
            percent_text(static_cast<double>(seeds) / static_cast<double>(seeds + 1)) + ".";
   }
   text += " Up to " + with_separators(figures.chosen().allowed) + " of " +

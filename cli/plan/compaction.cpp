@@ -17,6 +17,8 @@ namespace meseta::cli::planning {
 namespace {
 
 constexpr Site kCompactionOrder{"plan.compaction_order"};
+// Runs with copies of the cluster are slow, and seeds differ by more than such a step.
+constexpr std::uint32_t kCopiedStepsMin = 128;
 
 // The agents of one copy of the cluster.
 std::vector<std::uint32_t> shuffled_agents(std::uint32_t agents, std::uint64_t seed,
@@ -109,12 +111,16 @@ Result<Compaction> compact_simulated(const RunPlan& plan, std::uint64_t seed,
     if (enough == rules.copies_max * present) return found;
     too_few = enough;
   }
-  const auto first = first_true(enough - too_few - 1, std::nullopt, [&](std::int64_t index) {
-    const std::uint32_t agents = too_few + 1 + static_cast<std::uint32_t>(index);
-    return agents == enough ? Result<bool>(true) : holds(agents);
-  });
+  const std::uint32_t step = std::max(too_few / kCopiedStepsMin, 1U);
+  const auto agents_at = [&](std::int64_t index) {
+    return std::min(too_few + step * static_cast<std::uint32_t>(index + 1), enough);
+  };
+  const auto first =
+      first_true((enough - too_few - 1) / step, std::nullopt, [&](std::int64_t index) {
+        return agents_at(index) == enough ? Result<bool>(true) : holds(agents_at(index));
+      });
   if (!first) return tl::unexpected(first.error());
-  found.agents = too_few + 1 + static_cast<std::uint32_t>(*first);
+  found.agents = agents_at(*first);
   for (const AgentClass& agents : with_first_agents(scenario, found.agents).cluster) {
     found.by_class.push_back(agents.count);
   }
