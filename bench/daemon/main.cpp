@@ -22,6 +22,11 @@
 // a processor of its own. Each round takes 14 s. Syncs of the disk decide the p99 of the real
 // agents, unless TMPDIR is in memory.
 //
+//     daemon --port N [--tasks N] [--agents N]
+//
+// Launches tasks through the master at this port of 127.0.0.1, on remote agents without processes.
+// It prints a line when the agents have registered, and one at the end. See bench/saturation.py.
+//
 //     daemon --tiny      all with small numbers
 #include <sched.h>
 
@@ -65,6 +70,7 @@ struct Options {
   std::uint32_t readers = 0;
   bool gzip = false;
   std::uint32_t rounds = 3;
+  std::uint16_t port = 0;
 };
 
 class WorkFolder {
@@ -132,6 +138,18 @@ void measure_launches(const Options& options) {
   std::fflush(stdout);
   measure_launches(options, api::Encoding::Protobuf);
   measure_launches(options, api::Encoding::Json);
+}
+
+void load_master(const Options& options) {
+  raise_file_limit();
+  const std::uint32_t number = options.agents.value_or(50);
+  const Child agents(
+      [&](const Child::Ready& ready) { run_agents(options.port, number, [&] { ready(0); }); });
+  std::printf("%u agents have registered\n", number);
+  std::fflush(stdout);
+  Framework framework(options.port, {.tasks = options.tasks, .command = "/bin/true"});
+  std::printf("%.0f tasks/s\n", options.tasks / framework.run().seconds);
+  std::fflush(stdout);
 }
 
 void measure_idleness(const Options& options) {
@@ -267,6 +285,7 @@ Options parse(int argc, char** argv) {
       if (name == "--seconds") options.seconds = value;
       if (name == "--readers") options.readers = value;
       if (name == "--rounds") options.rounds = value;
+      if (name == "--port") options.port = static_cast<std::uint16_t>(value);
     }
   }
   return options;
@@ -277,6 +296,10 @@ Options parse(int argc, char** argv) {
 
 int main(int argc, char** argv) {
   auto options = meseta::bench::parse(argc, argv);
+  if (options.port != 0) {
+    meseta::bench::load_master(options);
+    return 0;
+  }
   if (options.tiny || (!options.idle && options.readers == 0))
     meseta::bench::measure_launches(options);
   if (options.tiny) {
