@@ -42,12 +42,20 @@ bool Inboxes::admit(Message message, Time now) {
   return true;
 }
 
-void Inboxes::charge(NodeId node, Kind kind, Time now) { occupy(node, handle_[kind], now); }
+void Inboxes::charge(NodeId node, Kind kind, Time now) {
+  if (node.value >= servers_.size()) servers_.resize(node.value + 1);
+  Server& server = servers_[node.value];
+  server.free = std::max(server.free, now) + handle_[kind];
+}
 
 void Inboxes::occupy(NodeId node, Duration work, Time now) {
   if (node.value >= servers_.size()) servers_.resize(node.value + 1);
   Server& server = servers_[node.value];
-  server.free = std::max(server.free, now) + work;
+  if (server.working) {
+    server.owed = server.owed + work;
+  } else {
+    server.free = std::max(server.free, now) + work;
+  }
 }
 
 Inboxes::Message Inboxes::pop(Server& server) {
@@ -63,6 +71,7 @@ Inboxes::Message Inboxes::pop(Server& server) {
 // gate knows of it.
 void Inboxes::begin(NodeId node, Time now) {
   Server& server = servers_[node.value];
+  server.free = std::max(server.free, now) + std::exchange(server.owed, {});
   const auto is_over = [&](const Message& message) {
     return message.session.valid() && !loop_.hears(message.session, node);
   };
@@ -73,7 +82,7 @@ void Inboxes::begin(NodeId node, Time now) {
   if (!server.working) return;
   const Message& message = server.messages.front();
   const bool ends = !message.session.valid();
-  const Time start = std::max(server.free, now);
+  const Time start = server.free;
   Duration cost = ends ? Duration{} : std::max(receive_, Duration{gate_ == nullptr ? 0 : 1});
   if (!ends && master_costs_.used() && master_costs_.is_master(node)) {
     cost = cost + master_costs_.receive(message.body, message.arrived, start);

@@ -72,6 +72,7 @@ class Inboxes final : private Agenda::Doer {
     Lookup<SessionId, std::uint32_t> by_session;  // The number of messages by session.
     bool working = false;
     Time free;  // When the server has done all that was charged.
+    Duration owed;  // Other work, which follows the present message.
   };
 
   [[nodiscard]] static Message pop(Server& server);

@@ -96,6 +96,15 @@ TEST_P(MasterCost, WhatAMasterSendsCostsItAndNotTheReceiver) {
   EXPECT_EQ(handled<Ack>(master_), Instants{GetParam() ? 210 : 211});
 }
 
+TEST_P(MasterCost, WhatABusyMasterSendsIsNotFree) {
+  begin({{"ack", milliseconds(10)}, {"update_forward", milliseconds(5)}});
+  call(Ack{});
+  bench_->run_for(milliseconds(2));
+  tell(UpdateForward{});
+  call(Ack{});
+  EXPECT_EQ(handled<Ack>(master_), (Instants{11, 26}));
+}
+
 TEST_P(MasterCost, RevivesThatWaitTogetherShareARun) {
   begin({{"revive", milliseconds(1), {}, milliseconds(50)}});
   call(Revive{});
