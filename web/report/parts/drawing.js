@@ -6,13 +6,13 @@ let requested = false;
 const inView = new IntersectionObserver(entries => {
   for (const {target, isIntersecting} of entries) charts.get(target).visible = isIntersecting;
   drawVisible();
-}, {rootMargin: '150px'});
+}, {rootMargin: '20px'});
 
 const resized = new ResizeObserver(entries => {
   for (const {target} of entries) if (charts.get(target).width !== target.clientWidth) invalidate(target);
 });
 
-// Returns the function to call when the chart must be drawn again.
+// `draw` gets the width of the node. Returns the function to call when the chart must be drawn again.
 export function drawWhenVisible(node, draw) {
   charts.set(node, {draw, visible: false, stale: true, width: 0});
   inView.observe(node);
@@ -25,7 +25,7 @@ export function invalidateAll() {
 }
 
 export function drawAll() {
-  for (const node of charts.keys()) drawNow(node);
+  drawNow([...charts]);
 }
 
 function invalidate(node) {
@@ -36,11 +36,15 @@ function invalidate(node) {
 
 function drawVisible() {
   requested = false;
-  for (const [node, {visible, stale}] of charts) if (visible && stale) drawNow(node);
+  drawNow([...charts].filter(([, {visible, stale}]) => visible && stale));
 }
 
-function drawNow(node) {
-  if (node.clientWidth === 0) return;
-  Object.assign(charts.get(node), {stale: false, width: node.clientWidth}).draw();
-  node.dataset.drawn = '';
+// All are measured first, as each measurement after a change lays out the page again.
+function drawNow(some) {
+  for (const [node, chart] of some) chart.width = node.clientWidth;
+  for (const [node, chart] of some.filter(([, {width}]) => width > 0)) {
+    chart.stale = false;
+    chart.draw(chart.width);
+    node.dataset.drawn = '';
+  }
 }

@@ -1,6 +1,5 @@
 // How series differ: by 8 colours that are safe for colour blindness, then by dashes or hatching, and by markers.
 import {colour} from '../../app/common/colours.js';
-import {element} from '../../app/common/dom.js';
 import {svg} from './svg.js';
 
 const COLOURS = 8;
@@ -10,9 +9,20 @@ const MARKERS = [
   'm0 4.5l4.2-7.5h-8.4z',
 ];
 
+const known = new Map();
+
+// Reading a colour makes the browser compute all styles, so each is read once for each theme.
+export function themeColour(name) {
+  const key = `${document.documentElement.dataset.theme} ${name}`;
+  if (!known.has(key)) known.set(key, colour(name));
+  return known.get(key);
+}
+
 export const classOf = index => `series-${index % COLOURS + 1}`;
-export const colourOf = index => colour(classOf(index));
+export const colourOf = index => themeColour(classOf(index));
 export const dashesOf = index => DASHES[Math.floor(index / COLOURS) % DASHES.length];
+// 0: none, 1: slanted, 2: level.
+export const hatchingOf = index => Math.floor(index / COLOURS) % 3;
 export const markerAt = (index, x, y) => `M${x} ${y}${MARKERS[index % MARKERS.length]}`;
 
 export const linePath = (index, d) => svg('path', {class: 'line', d, 'stroke-dasharray': dashesOf(index).join(' ') || undefined});
@@ -20,7 +30,7 @@ export const linePath = (index, d) => svg('path', {class: 'line', d, 'stroke-das
 let patterns = 0;
 
 export function barPath(index, d) {
-  const round = Math.floor(index / COLOURS) % 3;
+  const round = hatchingOf(index);
   const id = `hatching-${patterns++}`;
   return [
     svg('path', {class: 'solid', d}),
@@ -28,18 +38,6 @@ export function barPath(index, d) {
       svg('path', {class: 'hatching', d: 'M2.5 0v5'})),
     round > 0 && svg('path', {d, fill: `url(#${id})`}),
   ];
-}
-
-// What barPath draws, as the fill style of a canvas with `scale` pixels for each pixel of the page.
-export function barFill(context, index, scale) {
-  if (index < COLOURS) return colourOf(index);
-  const size = Math.round(5 * scale);
-  const tile = element('canvas', {width: size, height: size}).getContext('2d');
-  tile.fillStyle = colourOf(index);
-  tile.fillRect(0, 0, 0.7 * size, size);
-  const pattern = context.createPattern(tile.canvas, 'repeat');
-  pattern.setTransform(new DOMMatrix().rotate(45 * Math.floor(index / COLOURS)));
-  return pattern;
 }
 
 // `kind`: 'bars', 'lines', or 'time' for a line without markers.

@@ -1,5 +1,5 @@
 // A pane with agents from top to bottom: their names, and the faults that hit them.
-import {element} from '../../app/common/dom.js';
+import {element, fill} from '../../app/common/dom.js';
 import {faultHatches} from './faults.js';
 import {TimePane, percent} from './time_pane.js';
 
@@ -18,10 +18,10 @@ export class AgentPane extends TimePane {
 
   // `rows`: the name of each, and its middle from 0 to 1. `heightOf`: see faultHatches.
   showAgents(rows, heightOf) {
-    const height = this.area.clientHeight;
+    const {height} = this;
     let free = -Infinity;
     const labelled = rows.filter(({middle}) => middle * height >= free && (free = middle * height + LABEL_PIXELS));
-    this.names.replaceChildren(...labelled.map(({name, middle}) => element('span', {style: {top: percent(middle)}}, shortened(name))));
+    fill(this.names, labelled.map(({name, middle}) => element('span', {style: {top: percent(middle)}}, shortened(name))));
     this.hatches.replaceChildren(...faultHatches(this.axis, heightOf));
   }
 }

@@ -7,24 +7,21 @@ export function numbersOf(column) {
   return decoded.get(column);
 }
 
-// Without bit operations, as these have only 32 bits.
+// Without shifts, as these have only 32 bits.
 function decode({length, scale, bytes}) {
   const text = atob(bytes);
   const numbers = new Float64Array(length);
-  let at = 0;
-  const next = () => {
-    let word = 0;
-    for (let factor = 1, byte = 128; byte >= 128; factor *= 128) {
-      byte = text.charCodeAt(at++);
-      word += factor * (byte & 127);
-    }
-    return word;
-  };
-  for (let index = 0, level = 0; index < length;) {
-    const word = next();
-    level += word % 2 === 0 ? word / 2 : -(word + 1) / 2;
-    const end = index + 1 + (word === 0 ? next() : 0);
-    while (index < end) numbers[index++] = level / scale;
+  let [index, level, word, factor, zeros] = [0, 0, 0, 1, false];
+  for (let at = 0; at < text.length; at++) {
+    const byte = text.charCodeAt(at);
+    word += factor * (byte & 127);
+    factor *= 128;
+    if (byte >= 128) continue;
+    if (zeros) numbers.fill(level / scale, index, index += word);
+    else numbers[index++] = (level += word & 1 ? -(word + 1) / 2 : word / 2) / scale;
+    zeros = !zeros && word === 0;
+    word = 0;
+    factor = 1;
   }
   return numbers;
 }

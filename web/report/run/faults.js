@@ -40,7 +40,7 @@ export function faultLane(axis) {
     },
   });
   pane.marks.append(layer);
-  pane.marks.style.height = `${ROW_PIXELS * (rows.reduce((a, b) => Math.max(a, b)) + 1)}px`;
+  pane.setHeight(ROW_PIXELS * (rows.reduce((a, b) => Math.max(a, b)) + 1));
   const about = axis.faults.length > MARKS_MAX && `At most ${MARKS_MAX} faults are drawn. Zoom in to see later ones.`;
   return element('section', {class: 'card chart', id: 'faults'},
     element('h2', {}, 'Faults'), about && element('p', {class: 'muted about'}, about), pane.node);

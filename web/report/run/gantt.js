@@ -1,13 +1,13 @@
 // Each task as a bar on the CPUs of its agent, in the colour of its framework.
-import {colour} from '../../app/common/colours.js';
 import {element} from '../../app/common/dom.js';
 import {megabytes, number} from '../../app/common/format.js';
 import {Legend} from '../parts/legend.js';
-import {barFill} from '../parts/styles.js';
+import {colourOf, hatchingOf, themeColour} from '../parts/styles.js';
 import {hideTooltip, showTooltip} from '../parts/tooltip.js';
 import {UNITS} from '../parts/units.js';
 import {chooser} from '../parts/widgets.js';
 import {AgentPane} from './agent_rows.js';
+import {BarImage} from './bar_image.js';
 import {numbersOf} from './column.js';
 
 const AGENTS_PER_PAGE = 16;
@@ -21,7 +21,7 @@ export class Gantt {
     this.tops = [0];
     for (const {cpus} of agents) this.tops.push(this.tops[this.tops.length - 1] + Math.max(1, cpus));
     this.pane = new AgentPane(axis, {label: 'Tasks', draw: () => this.draw(), hover: (event, share) => this.hover(event, share)});
-    this.pane.marks.style.height = `${Math.min(512, Math.max(160, 8 * this.tops[agents.length]))}px`;
+    this.pane.setHeight(Math.round(Math.min(512, Math.max(160, 8 * this.tops[agents.length]))));
     this.legend = new Legend(frameworks, 'bars', this.pane.redraw);
     const size = Math.max(AGENTS_PER_PAGE, Math.ceil(agents.length / PAGES_MAX));
     const pages = [[0, agents.length]];
@@ -42,8 +42,8 @@ export class Gantt {
 
   // From 0 at the top of the page to 1.
   heightOf(row, cpus = 0) {
-    const [first, end] = this.page;
-    return (this.tops[row] + cpus - this.tops[first]) / (this.tops[end] - this.tops[first]);
+    const {tops, page} = this;
+    return (tops[row] + cpus - tops[page[0]]) / (tops[page[1]] - tops[page[0]]);
   }
 
   // Calls `visit(task, left, right, top, bottom)` for each bar in view, with its edges from 0 to 1.
@@ -67,23 +67,20 @@ export class Gantt {
       const [top, bottom] = [this.heightOf(first + index), this.heightOf(first + index + 1)];
       return {name, top, bottom, middle: (top + bottom) / 2};
     });
-    context.fillStyle = colour('page');
-    rows.forEach(({top, bottom}, index) => index % 2 === 0 && context.fillRect(0, top * height, width, (bottom - top) * height));
+    if (!this.image || this.image.width !== width || this.image.height !== height) this.image = new BarImage(width, height, scale);
+    const {image} = this;
+    image.stripe(rows, themeColour('page'), themeColour('surface'));
+    const fills = this.legend.shown.map((_, index) => image.fillOf(colourOf(index), hatchingOf(index)));
     const frameworks = numbersOf(this.gantt.frameworks);
-    const bars = this.legend.shown.map(() => []);
-    this.eachBar((task, left, right, top, bottom) =>
-      bars[frameworks[task]].push(left * width, right * width, top * height, bottom * height));
-    bars.forEach((edges, index) => {
-      context.fillStyle = barFill(context, index, scale);
-      for (let at = 0; at < edges.length; at += 4) fillBar(context, edges[at], edges[at + 1], edges[at + 2], edges[at + 3], scale);
-    });
+    this.eachBar((task, left, right, top, bottom) => image.bar(fills[frameworks[task]], left, right, top, bottom));
+    context.putImageData(image.data, 0, 0);
     this.pane.showAgents(rows, agent => this.heightOf(Math.min(end, Math.max(first, Math.ceil(agent / stride)))));
   }
 
   hover(event, y) {
     const {axis, gantt} = this;
     const x = axis.shareOf(axis.cursor);
-    const [width, height] = [this.pane.area.clientWidth, this.pane.area.clientHeight];
+    const {width, height} = this.pane;
     let [found, nearest] = [-1, 2];
     this.eachBar((task, left, right, top, bottom) => {
       const pixels = Math.max(0, width * (left - x), width * (x - right), height * (top - y), height * (y - bottom));
@@ -100,13 +97,4 @@ export class Gantt {
       ['State', gantt.stateNames[of('states')]],
     ]);
   }
-}
-
-// A bar with room for it has whole pixels and a gap to its neighbours. A smaller one tints its pixels.
-function fillBar(context, left, right, top, bottom, scale) {
-  const gap = Math.round(scale);
-  const [wide, high] = [right - left >= 4 * gap, bottom - top >= 3 * gap];
-  const [x, y] = [wide ? Math.round(left) : left, high ? Math.round(top) : top];
-  context.fillRect(x, y, wide ? Math.round(right) - x - gap : Math.max(0.5, right - left),
-    high ? Math.round(bottom) - y - gap : bottom - top || gap);
 }

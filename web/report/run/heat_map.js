@@ -1,6 +1,6 @@
 // How much of a resource each agent uses over time.
-import {colour} from '../../app/common/colours.js';
 import {element} from '../../app/common/dom.js';
+import {themeColour} from '../parts/styles.js';
 import {showTooltip} from '../parts/tooltip.js';
 import {UNITS} from '../parts/units.js';
 import {chooser} from '../parts/widgets.js';
@@ -14,7 +14,7 @@ const STOPS = 5;
 function ramp() {
   const context = element('canvas', {width: SHADES, height: 1}).getContext('2d');
   context.fillStyle = context.createLinearGradient(0.5, 0, SHADES - 0.5, 0);
-  for (let stop = 0; stop < STOPS; stop++) context.fillStyle.addColorStop(stop / (STOPS - 1), colour(`heat-${stop}`));
+  for (let stop = 0; stop < STOPS; stop++) context.fillStyle.addColorStop(stop / (STOPS - 1), themeColour(`heat-${stop}`));
   context.fillRect(0, 0, SHADES, 1);
   return new Uint32Array(context.getImageData(0, 0, SHADES, 1).data.buffer);
 }
@@ -25,7 +25,7 @@ export class HeatMap {
     Object.assign(this, {axis, map, resource: resources[0], image: null, painted: ''});
     this.pane = new AgentPane(axis, {label: 'Agents', draw: () => this.draw(), hover: (event, share) => this.hover(event, share)});
     const rows = map.rows.length;
-    this.pane.marks.style.height = `${rows * Math.min(22, Math.max(2, Math.floor(400 / rows)))}px`;
+    this.pane.setHeight(rows * Math.min(22, Math.max(2, Math.floor(400 / rows))));
     const choose = index => {
       this.resource = resources[index];
       this.pane.redraw();
@@ -54,10 +54,11 @@ export class HeatMap {
 
   draw() {
     const {axis, map} = this;
-    const wanted = `${this.resource[1]} ${colour('heat-0')}`;
+    const wanted = `${this.resource[1]} ${themeColour('heat-0')}`;
     if (this.painted !== wanted) this.paint();
     this.painted = wanted;
     const {context, width, height} = this.pane.canvas();
+    context.clearRect(0, 0, width, height);
     context.imageSmoothingEnabled = false;
     const first = Math.floor(axis.from / map.interval);
     const count = Math.min(this.image.width, Math.ceil(axis.to / map.interval)) - first;

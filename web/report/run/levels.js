@@ -5,37 +5,68 @@
 //   over(from, to)          one value for the whole part
 import {numbersOf} from './column.js';
 
+const JOINED = 8;
+
+// The lowest, the mean and the highest value of each few cells.
+function coarser({interval, lows, means, highs}) {
+  const length = Math.ceil(means.length / JOINED);
+  const column = () => new Float64Array(length);
+  const cells = {interval: JOINED * interval, lows: column(), means: column(), highs: column()};
+  for (let cell = 0; cell < length; cell++) {
+    const end = Math.min(means.length, (cell + 1) * JOINED);
+    let lowest = Infinity, highest = 0, sum = 0;
+    for (let index = cell * JOINED; index < end; index++) {
+      if (lows[index] < lowest) lowest = lows[index];
+      if (highs[index] > highest) highest = highs[index];
+      sum += means[index];
+    }
+    cells.lows[cell] = lowest;
+    cells.means[cell] = sum / (end - cell * JOINED);
+    cells.highs[cell] = highest;
+  }
+  return cells;
+}
+
 export class Level {
   // `values()` returns the mean of each interval. `peak`: they are the highest values instead.
   constructor(name, values, {interval, end}, peak = false) {
-    Object.assign(this, {name, values, interval, end, peak});
+    Object.assign(this, {name, values, interval, end, peak, layers: []});
   }
 
   bins(from, to, count) {
-    const values = this.values();
     const width = (to - from) / count;
-    return Array.from({length: count}, (_, bin) => this.reduce(values, from + bin * width, from + (bin + 1) * width));
+    const cells = this.cellsWithin(width / 2);
+    return Array.from({length: count}, (_, bin) => this.reduce(cells, from + bin * width, from + (bin + 1) * width));
   }
 
   over(from, to) {
-    return (this.reduce(this.values(), from, to) || [])[1];
+    return (this.reduce(this.cellsWithin((to - from) / 2000), from, to) || [])[1];
   }
 
-  reduce(values, from, until) {
-    const {interval} = this;
+  // The coarsest cells that are no longer than this, so that the cost does not depend on the number of points.
+  cellsWithin(time) {
+    const {layers, interval} = this;
+    if (layers.length === 0) {
+      const values = this.values();
+      layers.push({interval, lows: values, means: values, highs: values});
+    }
+    let depth = 0;
+    for (; JOINED * layers[depth].interval <= time; depth++) layers[depth + 1] = layers[depth + 1] || coarser(layers[depth]);
+    return layers[depth];
+  }
+
+  reduce({interval, lows, means, highs}, from, until) {
     const to = Math.min(until, this.end);
-    const last = Math.min(values.length, Math.ceil(to / interval - 1e-9)) - 1;
-    let [lowest, highest, sum, time] = [Infinity, -Infinity, 0, 0];
-    for (let index = Math.floor(from / interval + 1e-9); index <= last; index++) {
-      const value = values[index];
-      if (Number.isNaN(value)) continue;
+    const end = Math.min(means.length, Math.ceil(to / interval - 1e-9));
+    let lowest = Infinity, highest = 0, sum = 0, time = 0;
+    for (let index = Math.floor(from / interval + 1e-9); index < end; index++) {
       const part = Math.min(to, (index + 1) * interval) - Math.max(from, index * interval);
-      if (value < lowest) lowest = value;
-      if (value > highest) highest = value;
-      sum += value * part;
+      if (lows[index] < lowest) lowest = lows[index];
+      if (highs[index] > highest) highest = highs[index];
+      sum += means[index] * part;
       time += part;
     }
-    if (!(time > 0) || from >= to) return null;
+    if (time <= 0) return null;
     return this.peak ? [highest, highest, highest] : [lowest, sum / time, highest];
   }
 }
@@ -45,10 +76,8 @@ export const level = (name, column, course, peak) => column ? new Level(name, ()
 
 // A level that is computed from the allocated and the fragmented part of all GPU cards.
 export function cardLevel(name, course, compute) {
-  let values = null;
-  const computed = () => {
+  return new Level(name, () => {
     const fragmented = numbersOf(course.fragmented);
     return numbersOf(course.cards).map((allocated, index) => compute(allocated, fragmented[index]));
-  };
-  return new Level(name, () => values = values || computed(), course);
+  }, course);
 }

@@ -1,16 +1,27 @@
 // Lines over time, drawn by dygraphs. The legend has their values at the cursor, or else over all that is in view.
 import {graphWithoutLegend} from '../../app/common/chart.js';
-import {colour} from '../../app/common/colours.js';
 import {element} from '../../app/common/dom.js';
 import {Legend} from '../parts/legend.js';
-import {colourOf, dashesOf} from '../parts/styles.js';
+import {colourOf, dashesOf, themeColour} from '../parts/styles.js';
 import {UNITS, axisOf} from '../parts/units.js';
 import {chooser} from '../parts/widgets.js';
 import {TimePane} from './time_pane.js';
 
-const PIXELS_PER_BIN = 2;
+const FEW_LINES = 4;  // More lines are smoother, and have fainter bands.
 
 export const hasDygraphs = () => Boolean(window.Dygraph);
+
+// The plotter of dygraphs takes many times longer for a band, as it fills each segment by itself.
+function plotBand({drawingContext: context, points, plotArea: {y, h}, color, seriesCount}) {
+  const half = (points[1].canvasx - points[0].canvasx) / 2;
+  context.globalAlpha = seriesCount > FEW_LINES ? 0.08 : 0.2;
+  context.fillStyle = color;
+  for (const {canvasx, y_top: low, y_bottom: high} of points) {
+    const left = Math.round(canvasx - half);
+    if (h * (low - high) > 1) context.fillRect(left, y + h * high, Math.round(canvasx + half) - left, h * (low - high));
+  }
+  context.globalAlpha = 1;
+}
 
 export class LineChart {
   // `choices`: the label and the names of each chooser. `view(...chosen)` returns {lines, unit, about, top}: lines as in
@@ -41,8 +52,9 @@ export class LineChart {
   }
 
   draw() {
-    const {from, to, span} = this.axis;
-    const count = Math.max(2, Math.round(this.pane.area.clientWidth / PIXELS_PER_BIN));
+    const {from, to, span, moving} = this.axis;
+    const {linePlotter} = window.Dygraph.Plotters;
+    const count = Math.max(2, Math.round(this.pane.width / (this.lines.length > FEW_LINES ? 4 : 2) / (moving ? 2 : 1)));
     this.bins = this.lines.map((line, index) => this.legend.shown[index] ? line.bins(from, to, count) : []);
     this.totals = this.lines.map(line => line.over(from, to));
     const highest = Math.max(this.top, ...this.bins.map(bins => bins.reduce((most, bin) => bin ? Math.max(most, bin[2]) : most, 0)));
@@ -52,19 +64,23 @@ export class LineChart {
     const labels = this.lines.map((_, index) => `line ${index}`);
     const options = {
       labels: ['time', ...labels],
-      series: Object.fromEntries(labels.map((label, index) => [label, {color: colourOf(index), strokePattern: dashesOf(index)}])),
+      series: Object.fromEntries(labels.map((label, index) =>
+        [label, {color: colourOf(index), strokePattern: moving ? null : dashesOf(index)}])),
+      strokeWidth: moving ? 1 : 1.7,
+      plotter: moving ? [linePlotter] : [plotBand, linePlotter],
       dateWindow: [from, to],
       valueRange: [0, high],
-      gridLineColor: colour('grid'),
+      gridLineColor: themeColour('grid'),
       axisLineColor: 'transparent',
       axes: {
         x: {drawAxis: false, drawGrid: false, ticker: () => []},
         y: {axisLabelWidth: 74, ticker: () => ticks.map(({value, label}) => ({v: value, label}))},
       },
     };
-    if (this.graph && this.size === `${count} ${this.lines.length}`) this.graph.updateOptions({...options, file: rows});
+    const size = `${this.pane.width} ${this.lines.length}`;
+    if (size === this.size) this.graph.updateOptions({...options, file: rows});
     else this.create(rows, options);
-    this.size = `${count} ${this.lines.length}`;
+    this.size = size;
     this.showValues();
   }
 
@@ -73,7 +89,7 @@ export class LineChart {
     const node = element('div', {class: 'plot'});
     this.pane.marks.replaceChildren(node);
     this.graph = graphWithoutLegend(node, rows, {
-      ...options, customBars: true, fillAlpha: 0.2, strokeWidth: 1.7, gridLineWidth: 1, interactionModel: {}, rightGap: 0, yRangePad: 8,
+      ...options, customBars: true, gridLineWidth: 1, interactionModel: {}, rightGap: 0, yRangePad: 8,
       axisLabelFontSize: 12, pixelRatio: document.documentElement.classList.contains('paper') ? 2 : undefined,
     });
   }

@@ -3,6 +3,7 @@ import {element} from '../../app/common/dom.js';
 import {UNITS} from '../parts/units.js';
 
 const ZOOM_MAX = 1e6;
+const GESTURE_PAUSE_MS = 250;
 const PARTS = [[86400, 'd'], [3600, 'h'], [60, 'min']];
 
 // `1 h 20 min`, exact to about `precision` seconds.
@@ -25,7 +26,8 @@ export class TimeAxis {
     this.range = element('span', {id: 'range', class: 'muted', role: 'status'});
     this.whole = element('button', {id: 'whole', onclick: () => this.show(0, this.end)}, 'Show all');
     this.tools = [this.range, this.whole];
-    this.show(0, this.end);
+    this.whole.hidden = this.range.hidden = true;
+    this.moving = false;
   }
 
   get span() {
@@ -50,15 +52,26 @@ export class TimeAxis {
     for (const viewer of this.viewers) viewer();
   }
 
+  // While a gesture goes on, charts are drawn more simply.
+  move(from, to) {
+    clearTimeout(this.pause);
+    this.moving = true;
+    this.pause = setTimeout(() => {
+      this.moving = false;
+      this.show(this.from, this.to);
+    }, GESTURE_PAUSE_MS);
+    this.show(from, to);
+  }
+
   // The time `around` stays in its place.
   zoom(factor, around = this.from + this.span / 2) {
     const span = Math.max(this.span * factor, this.end / ZOOM_MAX);
     const from = around - span * this.shareOf(around);
-    this.show(from, from + span);
+    this.move(from, from + span);
   }
 
   pan(time) {
-    this.show(this.from + time, this.to + time);
+    this.move(this.from + time, this.to + time);
   }
 
   // null: no cursor.

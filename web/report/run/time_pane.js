@@ -3,6 +3,7 @@ import {element} from '../../app/common/dom.js';
 import {drawWhenVisible} from '../parts/drawing.js';
 import {hideTooltip} from '../parts/tooltip.js';
 
+const LABEL_PIXELS = 80;  // As in report.css.
 const DRAG_PIXELS_MIN = 4;
 const SHADED_FAULTS_MAX = 12;  // More would cover the chart.
 
@@ -37,7 +38,8 @@ export class TimePane {
       onkeydown: event => this.key(event),
     }, this.selection, this.cursor, this.time);
     this.node = element('div', {class: 'pane'}, this.shades, this.marks, this.ticks, this.area);
-    this.redraw = drawWhenVisible(this.node, () => {
+    this.redraw = drawWhenVisible(this.node, width => {
+      this.width = Math.max(1, width - LABEL_PIXELS);
       draw();
       this.drawAxis();
     });
@@ -47,7 +49,7 @@ export class TimePane {
 
   drawAxis() {
     const {axis} = this;
-    this.ticks.replaceChildren(...axis.ticks(this.area.clientWidth).map(({time, label}) =>
+    this.ticks.replaceChildren(...axis.ticks(this.width).map(({time, label}) =>
       element('span', {style: {left: percent(axis.shareOf(time))}, class: axis.shareOf(time) > 0.97 && 'last'}, label)));
     const places = this.shaded ? axis.faults.map(fault => placeOf(axis, fault)).filter(Boolean) : [];
     this.shades.replaceChildren(...places.length > SHADED_FAULTS_MAX ? [] : places.map(style => element('div', {class: 'shade', style})));
@@ -119,12 +121,17 @@ export class TimePane {
     action();
   }
 
+  setHeight(pixels) {
+    this.height = pixels;
+    this.marks.style.height = `${pixels}px`;
+  }
+
   // A canvas over the whole area, in the pixels of the screen.
   canvas() {
     if (!this.sheet) this.marks.append(this.sheet = element('canvas', {class: 'layer'}));
-    const [width, height] = [this.area.clientWidth, this.area.clientHeight];
     const scale = Math.max(devicePixelRatio, document.documentElement.classList.contains('paper') ? 2 : 1);
-    Object.assign(this.sheet, {width: Math.round(width * scale), height: Math.round(height * scale)});
-    return {context: this.sheet.getContext('2d'), width: this.sheet.width, height: this.sheet.height, scale};
+    const [width, height] = [Math.round(this.width * scale), Math.round(this.height * scale)];
+    if (this.sheet.width !== width || this.sheet.height !== height) Object.assign(this.sheet, {width, height});
+    return {context: this.sheet.getContext('2d'), width, height, scale};
   }
 }

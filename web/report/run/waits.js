@@ -1,42 +1,61 @@
 // Percentiles of the times that tasks waited, by the time of their submission.
 import {numbersOf} from './column.js';
 
-const TASKS_PER_BIN = 20;
-const BINS_MAX = 150;
+const TASKS_PER_STEP = 20;
+const STEPS_MIN = 40;
+const STEPS_MAX = 150;
 
 export class Waits {
   // `by`: 'frameworks' or 'roles', to keep only the tasks of the line `line`.
   constructor(sample, by, line) {
-    Object.assign(this, {sample, by, line, found: null});
+    Object.assign(this, {sample, by, line, found: null, view: {}});
   }
 
   // From the shortest wait to the longest.
   get tasks() {
     if (this.found) return this.found;
     const {sample, by, line} = this;
-    const lines = by && numbersOf(sample[by]);
-    const kept = column => by ? numbersOf(column).filter((_, index) => lines[index] === line) : numbersOf(column);
-    const weights = kept(sample.groups).map(group => sample.weights[group]);
-    return this.found = {lengths: kept(sample.lengths), times: kept(sample.times), weights};
+    const [lines, allLengths, allTimes, groups] = [by || 'groups', 'lengths', 'times', 'groups'].map(name => numbersOf(sample[name]));
+    const [lengths, times, weights] = [[], [], []];
+    for (let task = 0; task < lines.length; task++) {
+      if (by && lines[task] !== line) continue;
+      lengths.push(allLengths[task]);
+      times.push(allTimes[task]);
+      weights.push(sample.weights[groups[task]]);
+    }
+    return this.found = {lengths, times, weights};
   }
 
-  // For each of `count` equal parts, the shortest time that this share of its tasks did not exceed. NaN: no task.
-  percentiles(share, from, to, count) {
-    const {lengths, times, weights} = this.tasks;
-    const binOf = time => time < from || time > to + 1e-6 ? -1 : Math.min(count - 1, Math.floor(count * (time - from) / (to - from)));
-    const left = new Float64Array(count);
-    const found = new Float64Array(count).fill(NaN);
-    for (let task = 0; task < times.length; task++) {
-      const bin = binOf(times[task]);
-      if (bin >= 0) left[bin] += share * weights[task];
+  // Sorts the tasks in view into steps that are wide enough to have several. The last place is for all of them.
+  within(from, to) {
+    if (this.view.from === from && this.view.to === to) return this.view;
+    const {times, weights} = this.tasks;
+    const tasks = new Int32Array(times.length);
+    let count = 0;
+    for (let task = 0; task < times.length; task++) if (times[task] >= from && times[task] <= to + 1e-6) tasks[count++] = task;
+    const steps = Math.round(Math.min(STEPS_MAX, Math.max(STEPS_MIN, count / TASKS_PER_STEP)));
+    const [stepOf, sums] = [new Int32Array(count), new Float64Array(steps + 1)];
+    for (let index = 0; index < count; index++) {
+      stepOf[index] = Math.min(steps - 1, steps * (times[tasks[index]] - from) / (to - from));
+      sums[stepOf[index]] += weights[tasks[index]];
+      sums[steps] += weights[tasks[index]];
     }
-    for (let task = 0; task < times.length; task++) {
-      const bin = binOf(times[task]);
-      if (bin < 0 || left[bin] < 1e-6) continue;
-      left[bin] -= weights[task];
-      found[bin] = lengths[task];
+    return this.view = {from, to, tasks, steps, stepOf, sums, percentiles: new Map()};
+  }
+
+  // For each place of within(), the shortest time that this share of its tasks did not exceed. NaN: it has no task.
+  percentiles(share, from, to) {
+    const {tasks, steps, stepOf, sums, percentiles} = this.within(from, to);
+    if (percentiles.has(share)) return percentiles.get(share);
+    const {lengths, weights} = this.tasks;
+    const left = sums.map(sum => share * sum - 1e-6);
+    const found = sums.map(() => NaN);
+    for (let index = 0; index < stepOf.length; index++) {
+      const task = tasks[index], step = stepOf[index];
+      if (left[step] > 0 && (left[step] -= weights[task]) <= 0) found[step] = lengths[task];
+      if (left[steps] > 0 && (left[steps] -= weights[task]) <= 0) found[steps] = lengths[task];
     }
-    return found;
+    return percentiles.set(share, found).get(share);
   }
 
   // For each of these ascending times, the share of the tasks that waited no longer.
@@ -50,15 +69,13 @@ export class Waits {
     });
   }
 
-  // A line as in levels.js. Its steps are wide enough to have several tasks.
+  // A line as in levels.js.
   percentile(name, share) {
     const bins = (from, to, count) => {
-      const tasks = this.tasks.times.reduce((sum, time) => time >= from && time <= to ? sum + 1 : sum, 0);
-      const steps = Math.round(Math.min(BINS_MAX, count, Math.max(40, tasks / TASKS_PER_BIN)));
-      const values = this.percentiles(share, from, to, steps);
-      return Array.from({length: count}, (_, bin) => values[Math.floor(bin * steps / count)])
+      const values = this.percentiles(share, from, to);
+      return Array.from({length: count}, (_, bin) => values[Math.floor(bin * (values.length - 1) / count)])
         .map(value => Number.isNaN(value) ? null : [value, value, value]);
     };
-    return {name, bins, over: (from, to) => this.percentiles(share, from, to, 1)[0]};
+    return {name, bins, over: (from, to) => this.percentiles(share, from, to).at(-1)};
   }
 }

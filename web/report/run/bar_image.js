@@ -1,0 +1,50 @@
+// Bars as pixels. A canvas takes many times longer for tens of thousands of rectangles.
+
+// Of `#rrggbb`.
+const pixelOf = (colour, alpha = 255) =>
+  new Uint32Array(Uint8Array.of(...[1, 3, 5].map(at => parseInt(colour.slice(at, at + 2), 16)), alpha).buffer)[0];
+
+export class BarImage {
+  // `scale`: pixels of the image for each pixel of the page.
+  constructor(width, height, scale) {
+    Object.assign(this, {width, height, gap: Math.round(scale), data: new ImageData(width, height)});
+    this.pixels = new Uint32Array(this.data.data.buffer);
+  }
+
+  // The background: rows from `top` to `bottom`, in two colours by turns.
+  stripe(rows, even, odd) {
+    const start = share => this.width * Math.round(share * this.height);
+    this.empty = [pixelOf(even), pixelOf(odd)];
+    rows.forEach(({top, bottom}, index) => this.pixels.fill(this.empty[index % 2], start(top), start(bottom)));
+  }
+
+  fillOf(colour, hatching) {
+    return {solid: pixelOf(colour), faint: pixelOf(colour, 110), hatching};
+  }
+
+  // The edges are from 0 to 1. A bar that has room for it keeps a gap to its neighbours.
+  bar(fill, left, right, top, bottom) {
+    const {width, height, gap, pixels} = this;
+    const x = Math.round(left * width), y = Math.round(top * height);
+    let xEnd = Math.round(right * width), yEnd = Math.round(bottom * height);
+    if (xEnd - x >= 4 * gap) xEnd -= gap;
+    if (yEnd - y >= 3 * gap) yEnd -= gap;
+    if (xEnd === x || yEnd === y) return this.tint(fill.faint, Math.min(x, width - 1), xEnd, Math.min(y, height - 1), yEnd);
+    for (let row = y; row < yEnd; row++) {
+      for (let column = x; column < xEnd; column++) {
+        const hatched = fill.hatching > 0 && (row + column * (2 - fill.hatching)) % (5 * gap) < gap;
+        pixels[row * width + column] = hatched ? fill.faint : fill.solid;
+      }
+    }
+  }
+
+  // A bar below the size of a pixel shows only where nothing else does.
+  tint(faint, x, xEnd, y, yEnd) {
+    const {width, pixels, empty} = this;
+    for (let row = y; row < Math.max(yEnd, y + 1); row++) {
+      for (let at = row * width + x; at < row * width + Math.max(xEnd, x + 1); at++) {
+        if (pixels[at] === empty[0] || pixels[at] === empty[1]) pixels[at] = faint;
+      }
+    }
+  }
+}
