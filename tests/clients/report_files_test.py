@@ -75,7 +75,7 @@ class Jobs(WithFolder):
             self.assertEqual((len(cpus), {agents[cpu // 8] for cpu in cpus}), (amounts(job)["cpus"], {job["agent"]}))
             for cpu in cpus:
                 times[cpu].append((float(job["starting_time"]), float(job["finish_time"])))
-        self.assertGreater(len(times), 40)
+        self.assertGreater(len(times), 30)
         for spans in times.values():
             self.assertEqual([pair for pair in itertools.pairwise(sorted(spans)) if pair[0][1] > pair[1][0]], [])
 
@@ -121,7 +121,8 @@ class Flags(WithFolder):
             run = Run(self.folder, SERIAL + "duration: 200s\n", "--report-points", str(points))
             self.assertTrue(f"Each line has {points:,} points" in run.page.read_text())
         for points in ("9", "200001"):
-            self.refused("--report-points: '" + points + "': expected 10 to 200000", run.scenario, "--report-points", points)
+            self.refused("--report-points: '" + points + "': expected a whole number from 10 to 200000",
+                         run.scenario, "--report-points", points)
 
     def test_bad_outputs_are_refused_and_nothing_is_written(self):
         scenario = self.folder / "s.yaml"

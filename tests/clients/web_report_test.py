@@ -17,6 +17,7 @@ from report_runs import BUSY, SERIAL, Run
 FACTORS = {"": 1, "%": 0.01, "ns": 1e-9, "us": 1e-6, "µs": 1e-6, "ms": 1e-3, "s": 1, "m": 60, "min": 60, "h": 3600, "d": 86400}
 PANES = ["faults", "utilization", "gpu-cards", "queue", "latency", "shares-by-role", "shares-by-framework", "running", "agents-up",
          "heat-map", "gantt"]
+COMMENT = ' # </script><b>é & "x" \\ <!--'
 # The colour of a chart's canvas at a place, whose coordinates are from 0 to 1.
 PIXEL = """const [id, x, y] = arguments, canvas = document.querySelector(`#${id} canvas`);
     return [...canvas.getContext('2d').getImageData(x * canvas.width, y * canvas.height, 1, 1).data]"""
@@ -51,7 +52,8 @@ class Reports(BrowserCase):
 
     def legend(self, chart, *choices):
         for choice in choices:
-            self.script("""const [id, name] = arguments, option = [...document.querySelectorAll(`#${id} option`)].find(o => o.text === name);
+            self.script("""const [id, name] = arguments;
+                const option = [...document.querySelectorAll(`#${id} option`)].find(o => o.text === name);
                 option.selected = true; option.parentNode.dispatchEvent(new Event('change'))""", chart, choice)
         self.look_at(chart)
         return dict(self.script("""return [...document.querySelectorAll(`#${arguments[0]} .legend button`)]
@@ -141,6 +143,7 @@ class Reports(BrowserCase):
 
     def test_heat_map_gantt_and_distribution_show_three_tasks_in_a_row(self):
         self.run_and_show(SERIAL + "duration: 40s\n")
+        self.expected_errors = ["willReadFrequently"]  # Only this test reads pixels.
         self.look_at("heat-map")
         for x, used in ((0.4, "75 %"), (0.9, "0 %")):
             self.mouse("mouseMoved", "heat-map", x)
@@ -173,9 +176,9 @@ class Reports(BrowserCase):
         self.assertEqual(self.script("return document.documentElement.scrollWidth"), PHONE[0])
 
     def test_texts_stay_text_and_the_policy_allows_only_its_own_scripts(self):
-        name = "</script><b>é & \"x\" <!--"
-        run = self.run_and_show(SERIAL, "--set", "name=" + json.dumps(name))
-        self.assertEqual((self.text("h1"), self.text("h1 b, #command b")), (name, ""))
+        run = self.run_and_show(SERIAL, "--set", "goals=[]" + COMMENT)
+        self.assertIn(COMMENT, self.text("#command"))
+        self.assertEqual(self.text("#command *"), "")
         self.assertRegex(self.script("return document.querySelector('meta[http-equiv]').content"),
                          r"^default-src 'none'; script-src( 'sha256-[^']+'){2}; style-src 'sha256-[^']+'; img-src data:;")
         self.assertEqual(self.script("return performance.getEntriesByType('resource')"), [])
@@ -190,9 +193,10 @@ class Reports(BrowserCase):
         self.look_at("gantt")
 
     def test_a_large_run_says_what_it_has_joined_and_sampled(self):
+        cluster = "name: large\ncluster: [{name: a, count: 600, resources: 'cpus:64;mem:65536'}]\n"
         single = "".join(f"  - {{name: f{n}, role: r{n}, offers: on_demand, batch: {{tasks: {n}, task: {{resources: 'cpus:1;mem:1'}}, "
                          "duration: 10s}}\n" for n in range(1, 15))
-        run = self.run_and_show("name: large\ncluster: [{name: a, count: 600, resources: 'cpus:64;mem:65536'}]\nframeworks:\n" + single + """\
+        run = self.run_and_show(cluster + "frameworks:\n" + single + """\
   - {name: many, count: 20, offers: on_demand, batch: {tasks: 5100, task: {resources: "cpus:0.1;mem:1"}, duration: 10s}}
 """)
         lines = self.legend("shares-by-framework")
@@ -211,7 +215,7 @@ class Reports(BrowserCase):
             self.assertEqual(name, compared["allocator"])
             self.assert_reads(wait, compared["summary"]["waiting_ms"]["mean"] / 1000)
             self.assert_near(used[name], compared["summary"]["utilization"]["cpus"])
-        self.click("random")
+        self.driver.find_element("link text", "random").click()
         self.shows("#command", "policy.allocator=random")
 
     def test_a_run_with_real_tasks_has_a_report(self):
@@ -221,7 +225,8 @@ class Reports(BrowserCase):
 
     def test_figures_of_many_cells_can_be_chosen_zoomed_and_sorted(self):
         def chart(kind, lines, steps):
-            series = [{"name": f"s{n}", "values": [n + 1] * steps, "lows": [n + 0.5] * steps, "highs": [n + 2] * steps} for n in range(lines)]
+            series = [{"name": f"s{n}", "values": [n + 1] * steps, "lows": [n + 0.5] * steps, "highs": [n + 2] * steps}
+                      for n in range(lines)]
             return {"kind": kind, "title": kind, "unit": "seconds", "stepsTitle": "n", "steps": [str(step) for step in range(steps)],
                     "positions": [], "series": series, "goal": 3}
         rows = [["Cell", "Wait"], ["a", "1m 5s"], ["b", "1m 30s"], ["c", "70 s"]] + [[f"x{n}", f"{n:,} ms"] for n in range(9997)]
