@@ -38,7 +38,8 @@ def spent(pid: int) -> float:
 def run_real(flags: argparse.Namespace, agents: int, folder: Path) -> tuple[float, float]:
     """The wall time of the tasks, and the processor time of the master's deciding thread."""
     command = [flags.meseta, "master", "--ip=127.0.0.1", "--port=0", f"--work-dir={folder}/master-{agents}"]
-    with subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, text=True, env={}) as master:
+    plain: dict[str, str] = {}  # Variables could set its flags.
+    with subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, text=True, env=plain) as master:
         try:
             assert master.stdout is not None
             port = re.search(r"127\.0\.0\.1:(\d+)", master.stdout.readline())

@@ -11,8 +11,8 @@ name: c2m
 cluster:
   - {name: agent, count: 6100, resources: "cpus:64;mem:262144"}
 
-# The question is about the size of the state and the speed of the simulator. With the default profile, a
-# master cannot launch 33,000 tasks a second from offers of whole agents to 1,000 frameworks.
+# The question is about the size of the state and the speed of the simulator. With the default profile,
+# 33,000 tasks a second saturate the master.
 costs: {profile: none}
 
 network:
