@@ -9,6 +9,7 @@
 #include "engine/event/calls.hpp"
 #include "engine/event/scheduler_events.hpp"
 #include "workload/load_follower.hpp"
+#include "workload/load_follower.hpp"
 #include "workload/runner.hpp"
 
 namespace meseta::cli {
@@ -30,11 +31,14 @@ TaskRecord::State record_state(TaskState end) {
   }
 }
 
+std::span<const Demand> demands_of(const SchedulerPolicy* policy) {
+  if (const auto* const runner = dynamic_cast<const Runner*>(policy)) return runner->demands();
+  if (const auto* const other = dynamic_cast<const LoadFollower*>(policy)) return other->demands();
+  return {};
+}
+
 void describe_demand(TaskRecord& task, const SchedulerPolicy* policy, std::uint32_t index) {
-  std::span<const Demand> demands;
-  if (const auto* const runner = dynamic_cast<const Runner*>(policy)) demands = runner->demands();
-  if (const auto* const other = dynamic_cast<const LoadFollower*>(policy))
-    demands = other->demands();
+  const std::span<const Demand> demands = demands_of(policy);
   if (index >= demands.size()) return;
   const Demand& demand = demands[index];
   task.amounts = Usage::amounts_of(demand.resources);

@@ -107,7 +107,9 @@ std::vector<FigurePage::Headline> summary_headlines(const Summary& summary) {
     headlines.push_back({"GPUs used", fraction_cell(summary.utilization.gpus),
                          fraction_cell(summary.gpu.fragmentation) + " of the rest is fragmented"});
   }
-  if (summary.waiting.count > 0) {
+  if (summary.jobs.waiting.count > 0) {
+    headlines.push_back(spread_headline("Wait of jobs", summary.jobs.waiting));
+  } else if (summary.waiting.count > 0) {
     headlines.push_back(spread_headline("Waiting time", summary.waiting));
   }
   if (summary.launch_latency.count > 0) {

@@ -168,6 +168,8 @@ class Reports(BrowserCase):
             document.querySelectorAll('.pane[data-drawn]').length, document.querySelectorAll('#figures tbody tr').length > 50])""")
         paper = base64.b64decode(self.driver.execute_cdp_cmd("Page.printToPDF", {})["data"])
         self.assertTrue(paper.startswith(b"%PDF"))
+        # A second canvas would be printed as a white box over the lines.
+        self.assertEqual(self.script("return [...document.querySelectorAll('#queue canvas')].filter(one => one.offsetWidth).length"), 1)
         self.assertEqual(self.script("return window.paper"), ["rgb(255, 255, 255)", len(PANES), True])
         self.until(lambda: self.script(background), "rgb(17, 21, 26)")
         self.emulate(PHONE, "light")

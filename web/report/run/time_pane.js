@@ -37,7 +37,7 @@ export class TimePane {
       onwheel: event => this.wheel(event),
       onkeydown: event => this.key(event),
     }, this.selection, this.cursor, this.time);
-    this.node = element('div', {class: 'pane'}, this.shades, this.marks, this.ticks, this.area);
+    this.node = element('div', {class: 'pane'}, this.ticks, this.marks, this.shades, this.area);
     this.redraw = drawWhenVisible(this.node, width => {
       this.width = Math.max(1, width - LABEL_PIXELS);
       draw();

@@ -19,10 +19,11 @@ const MEANINGS = new Map([
   ['no-gpu-card', 'Most offered agents had no GPU card with enough room.'],
   ['no-other', 'Most offered agents lacked another resource.'],
   ['not-offered', 'Most agents were not offered while the task waited.'],
+  ['held-back', 'There was room, but the framework did not launch the task.'],
   ['quota-limit', 'The role may not use more.'],
   ['quota-guarantee', 'Enough is free, but kept for the guarantees of other roles.'],
   ['max-offer', 'The task is larger than the largest offer.'],
-  ['too-large', 'No agent is large enough.'],
+  ['too-large', 'No agent is large enough, or the job does not fit into the cluster.'],
   ['wrong-model', 'No agent has a GPU model that the task can use.'],
   ['no-agents', 'There are no agents.'],
 ]);
