@@ -9,7 +9,6 @@
 #include "engine/event/calls.hpp"
 #include "engine/event/scheduler_events.hpp"
 #include "workload/load_follower.hpp"
-#include "workload/load_follower.hpp"
 #include "workload/runner.hpp"
 
 namespace meseta::cli {

@@ -60,7 +60,8 @@ TEST(Timeline, MeansAreThoseOfAddingEachSpanToEachInterval) {
       for (const auto& [from, to] : spans) {
         area += 3 * std::max(std::min(to, right) - std::max(from, left), Duration{}).ns;
       }
-      EXPECT_NEAR(mean, static_cast<double>(area) / static_cast<double>((right - left).ns), 1e-6) << seed;
+      EXPECT_NEAR(mean, static_cast<double>(area) / static_cast<double>((right - left).ns), 1e-6)
+          << seed;
       left = right;
     }
   }
