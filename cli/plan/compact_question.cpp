@@ -105,10 +105,9 @@ Answer answer_of_compact(const CompactFigures& figures) {
   add_compact_notes(figures, answer);
   Answer::Table seeds{.title = "Seeds", .rows = {{"seed", "agents", "of the present"}}};
   PageChart by_seed{.kind = PageChart::Kind::Bars,
-                    .title = "Agents needed; the line is the 90th percentile",
+                    .title = "Agents needed with each random order",
                     .steps_title = "seed",
                     .series = {{.name = "agents"}}};
-  if (chosen.agents > 0) by_seed.goal = chosen.agents;
   for (const std::size_t i : figures.order) {
     const Compaction& one = figures.seeds[i];
     const std::string seed = std::to_string(figures.question.seeds.first + i);

@@ -131,13 +131,13 @@ std::string sentence_of_fit(const FitFigures& figures, const FailureDomains& dom
   const Estimate& now = figures.now;
   std::string text = now.max == 0 ? "No more tasks" : now.words("more task");
   text += std::string(now.is_one() ? " fits" : " fit") + " now, limited by " +
-          limit_in_words(figures.limit) + "; after the loss of any one " + domains.noun + ", ";
+          limit_in_words(figures.limit) + "; after the loss of the worst " + domains.noun + ", " +
+          worst.domain->name + ", ";
   const Estimate& after = figures.after;
   text += (after.max == 0 ? "none" : after.words("task")) +
           (after.max == 0 || after.is_one() ? " fits" : " fit");
-  if (worst.unplaced.max == 0) return text + " (the worst is " + worst.domain->name + ").";
-  return text + ": without " + worst.domain->name + " there is no room for " +
-         worst.unplaced.words("running task") + ".";
+  if (worst.unplaced.max == 0) return text + ".";
+  return text + ", and there is no room for " + worst.unplaced.words("running task") + ".";
 }
 
 Answer answer_of_fit(const FitFigures& figures, const FailureDomains& domains) {

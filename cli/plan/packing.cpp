@@ -176,7 +176,7 @@ Packing::Moves Packing::remove(std::span<const std::uint32_t> agents, std::uint6
     return tasks;
   };
   const auto by_size = sorted_by([](std::uint32_t, const Search& of) { return of.rank; });
-  const Moves first = attempt(agents, by_size);
+  Moves first = attempt(agents, by_size);
   if (first.unplaced <= tolerated) return first;
   const auto mixed = sorted_by([](std::uint32_t task, const Search& of) -> std::uint64_t {
     return of.difficult ? of.rank : Choices(0).choose(kMixedOrder, task, 0) | (1ULL << 63U);

@@ -40,8 +40,7 @@ class LateCensus final : public Census {
     if (waited > kWithdrawalGrace) add_late();
   }
   void on_wait(const Wait& wait) override {
-    if (wait.launched || wait.waited <= kWithdrawalGrace) return;
-    if (waits_in_vain(wait)) ++hopeless;
+    if (!wait.launched && wait.waited > kWithdrawalGrace && waits_in_vain(wait)) ++hopeless;
   }
 
   const PendingOptions& options_;
@@ -52,26 +51,26 @@ PendingRun pending_so_far(const World& world, const LateCensus& census,
   PendingRun run{census.total().submitted, census.late, census.hopeless, {}};
   Duration patience = options.wait;
   if (world.over()) patience = std::min(patience, Duration{(world.end() - world.start()).ns / 2});
+  const auto add_waiting = [&](Duration waited, bool hopeless) {
+    if (hopeless) ++run.hopeless;
+    if (hopeless || world.stuck() || waited > patience) ++run.pending;
+  };
   for (std::uint32_t i = 0; i < world.cast().count(Boot::Role::Scheduler); ++i) {
     const Census::Counts& counts = census.of(i);
-    const std::uint64_t launched = counts.submitted - counts.pending - counts.withdrawn;
-    run.launched.push_back(launched);
+    const std::uint64_t served = counts.running + counts.finished;
+    run.served.push_back(served);
     if (const auto* const runner = dynamic_cast<const Runner*>(world.policy(i))) {
       if (counts.pending == 0) continue;
       for (const Runner::Waiting& task : runner->waiting()) {
-        if (task.hopeless) ++run.hopeless;
-        if (task.hopeless || world.stuck() || world.end() - task.since > patience) ++run.pending;
+        add_waiting(world.end() - task.since, task.hopeless);
       }
-    } else if (const auto* const other = dynamic_cast<const LoadFollower*>(world.policy(i))) {
-      if (counts.pending == 0) continue;
-      for (const Census::Wait& wait : other->waiting(world.end())) {
-        const bool hopeless = waits_in_vain(wait);
-        if (hopeless) ++run.hopeless;
-        if (hopeless || world.stuck() || wait.waited > patience) ++run.pending;
+    } else if (const auto* const follower = dynamic_cast<const LoadFollower*>(world.policy(i))) {
+      for (const Census::Wait& wait : follower->waiting(world.end())) {
+        add_waiting(wait.waited, waits_in_vain(wait));
       }
     } else if (world.over()) {
-      const std::uint64_t wanted = options.whole != nullptr ? options.whole->launched[i] : 0;
-      run.pending += std::max(counts.pending, wanted - std::min(wanted, launched));
+      const std::uint64_t wanted = options.whole != nullptr ? options.whole->served[i] : 0;
+      run.pending += std::max(counts.pending, wanted - std::min(wanted, served));
     }
   }
   return run;

@@ -2,7 +2,7 @@
 //
 // A task is pending if it is launched after more than `wait`, if it is withdrawn after more than a
 // second, or if it still waits at the end, for more than `wait` or half of the run. Of a framework
-// that does not report waits, each task that is not launched is pending.
+// that does not report waits, the tasks that only the whole cluster serves are pending.
 #pragma once
 
 #include <cstdint>
@@ -17,8 +17,8 @@ namespace meseta::cli::planning {
 struct PendingRun {
   std::uint64_t submitted = 0;
   std::uint64_t pending = 0;
-  std::uint64_t hopeless = 0;           // Pending tasks that no class of agents can run.
-  std::vector<std::uint64_t> launched;  // By framework.
+  std::uint64_t hopeless = 0;         // Pending tasks that no class of agents can run.
+  std::vector<std::uint64_t> served;  // By framework: tasks that run or have finished.
 };
 
 struct PendingOptions {

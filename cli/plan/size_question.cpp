@@ -61,8 +61,8 @@ std::string sentence_of_size(const SizeFigures& figures) {
   }
   text += seeds;
   if (const GoalRuns* const before = figures.before()) {
-    text += ", but only " + with_separators(before->good()) + " with " +
-            setting.text(*figures.found - 1);
+    text += "; with " + setting.text(*figures.found - 1) + ", only " +
+            before->of_all(before->good()) + " do";
   }
   return text + ".";
 }

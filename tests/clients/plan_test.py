@@ -180,12 +180,18 @@ class Fit(PlanCase):
         cluster = [agents("cpu", 2, "cpus:8;mem:64", domain="eu/a"), agents("gpu", 1, "cpus:8;mem:64;gpus:1", domain="eu/b")]
         path = self.recorded(cluster, [task("gpu-0000", 2, cards=1), task("", 1)])
         lines = self.meseta("plan", "fit", path, "--task", "cpus:2").stdout
-        self.assertTrue(lines.startswith("11 more tasks fit now, limited by cpus; after the loss of any one domain, none fits: "
-                                         "without eu/b there is no room for 1 running task.\n\nExact for the recorded state"), lines)
+        self.assertTrue(lines.startswith("11 more tasks fit now, limited by cpus; after the loss of the worst domain, eu/b, "
+                                         "none fits, and there is no room for 1 running task.\n\nExact for the recorded state"), lines)
         self.assertIn("No room is kept for 1 waiting task.", lines)
 
+    def test_an_overcommitted_resource_is_full(self):
+        path = self.recorded([agents("a", 2, "cpus:16;mem:100")], [task("a-0000", 10), task("a-0000", 8)])
+        answer = self.plan("fit", path, "--task", "cpus:1")
+        self.assertEqual((answer["fit_now"]["mean"], answer["state"]["overcommitted"]["mean"]), (16, 1))
+
     def test_groups_agents_in_each_way(self):
-        cluster = [agents("a", 2, "cpus:1", domain="eu/z1/r1", attributes="pdu:1"), agents("b", 3, "cpus:1", domain="eu/z1/r2", attributes="pdu:2"),
+        cluster = [agents("a", 2, "cpus:1", domain="eu/z1/r1", attributes="pdu:1"),
+                   agents("b", 3, "cpus:1", domain="eu/z1/r2", attributes="pdu:2"),
                    agents("c", 4, "cpus:1", domain="us/z2/r3", attributes="pdu:1"), agents("d", 1, "cpus:1")]
         path = self.scenario(cluster, [])
         for kind, sizes in {"domain": {"eu/z1/r1": 2, "eu/z1/r2": 3, "us/z2/r3": 4}, "region": {"eu": 5, "us": 4},
@@ -240,7 +246,8 @@ class Drain(PlanCase):
         path = self.recorded(cluster, tasks, frameworks, policy={"quotas": [{"role": "ops", "limits": "cpus:2"}]})
         answer = self.plan("drain", path, "--agents", "old", status=1)
         self.assertEqual({move["task"]: move["to"] or move["reason"] for move in answer["tasks"]},
-                         {"t0": "no-agent", "t1": "a100-0000", "t2": "no-agent", "t3": "kept-0000", "t4": "quota-limit", "t5": "no-cpus"})
+                         {"t0": "no-agent", "t1": "a100-0000", "t2": "no-agent", "t3": "kept-0000",
+                          "t4": "quota-limit", "t5": "no-cpus"})
         self.assertEqual([answer["utilization"]["cpus"][when]["mean"] for when in ("before", "after")], [0.5, round(5 / 13, 6)])
 
     def test_mixes_shapes_if_the_largest_first_strand_resources(self):
@@ -252,13 +259,16 @@ class Drain(PlanCase):
         path = self.scenario([agents("a", 2, "cpus:1", domain="eu/z1/r1", names=["db1.example.org", "db2.example.org"]),
                               agents("b", 2, "cpus:1", domain="eu/z1/r10"), agents("c", 1, "cpus:1", domain="eu/z2/r1")], [])
         a, b = ["db1.example.org", "db2.example.org"], ["b-0000", "b-0001"]
-        for flags, names in ((("--agents", "a"), a), (("--agents", "db*"), a), (("--agents", "b-0001, c", "--agents", "c"), ["b-0001", "c-0000"]),
-                             (("--domain", "eu/z1/r1"), a), (("--domain", "eu/z1/"), a + b), (("--domain", "eu/*/r1"), a + ["c-0000"])):
+        for flags, names in ((("--agents", "a"), a), (("--agents", "db*"), a),
+                             (("--agents", "b-0001, c", "--agents", "c"), ["b-0001", "c-0000"]),
+                             (("--domain", "eu/z1/r1"), a), (("--domain", "eu/z1/"), a + b),
+                             (("--domain", "eu/*/r1"), a + ["c-0000"])):
             self.assertEqual(self.plan("drain", path, *flags)["agents"], names)
 
     def test_the_goals_are_those_of_runs_without_the_agents(self):
         answer = self.plan("drain", RACK_LOSS, "--agents", "rack-2", "--seeds", "1..3", status=1)
-        missed = [seed for seed in (1, 2, 3) if self.meseta("run", RACK_LOSS, "--set", "cluster.rack-2.count=0", "--seed", seed, status=None).returncode]
+        missed = [seed for seed in (1, 2, 3)
+                  if self.meseta("run", RACK_LOSS, "--set", "cluster.rack-2.count=0", "--seed", seed, status=None).returncode]
         self.assertEqual((answer["goals_before"]["good"], answer["goals_after"]["missed_seeds"]), (3, missed))
         self.assertTrue(missed)
         # The fault of the scenario hits no agent then.
@@ -277,9 +287,10 @@ class Size(PlanCase):
             self.assertEqual((answer["value"], answer["agents"]), ("25", 25))
 
     def test_agrees_with_runs_of_all_values_and_seeds(self):
-        batch = {"tasks": 60, "task": {"resources": "cpus:1;mem:64"}, "arrivals": {"poisson": "5s"}, "duration": {"exponential": {"mean": "40s"}}}
-        path = self.scenario([agents("rack", 4, "cpus:2;mem:1024")], [{"name": "etl", "offers": "on_demand", "batch": batch}], duration=None,
-                             goals=["waiting.max < 3s"])
+        batch = {"tasks": 60, "task": {"resources": "cpus:1;mem:64"}, "arrivals": {"poisson": "5s"},
+                 "duration": {"exponential": {"mean": "40s"}}}
+        path = self.scenario([agents("rack", 4, "cpus:2;mem:1024")], [{"name": "etl", "offers": "on_demand", "batch": batch}],
+                             duration=None, goals=["waiting.max < 3s"])
         good = {count: sum(self.meseta("run", path, "--set", f"cluster.count={count}", "--seed", seed, status=None).returncode == 0
                            for seed in range(1, 11)) for count in range(4, 12)}
         found = set()
@@ -307,14 +318,16 @@ class Size(PlanCase):
         path = self.web(25, goals=None)
         pending = ("--goal", "tasks.pending == 0")
         for flags, value in ((("--setting", "cluster.resources=cpus:{};mem:8192", "--min", "1.25", "--max", "9", *pending), "6"),
-                             (("--setting", "cluster.resources=cpus:{};mem:8192", "--min", "1.1", "--max", "9", "--step", "0.5", *pending), "6.1"),
+                             (("--setting", "cluster.resources=cpus:{};mem:8192", "--min", "1.1", "--max", "9", "--step", "0.5", *pending),
+                              "6.1"),
                              (("--setting", "frameworks.web.service.instances", "--max", "1000", "--largest", *pending), "50"),
-                             (("--setting", "frameworks.web.service.start", "--max", "100s", "--goal", "utilization.cpus < 50.3%"), "40s")):
+                             (("--setting", "frameworks.web.service.start", "--max", "100s", "--goal", "utilization.cpus < 50.3%"),
+                              "40s")):
             self.assertEqual(self.plan("size", path, "--seeds", 1, *flags)["value"], value)
 
     def test_says_if_no_value_is_enough(self):
         ran = self.meseta("plan", "size", self.web(), "--max", 24, "--seeds", "1..2", status=1)
-        self.assertTrue(ran.stdout.startswith("No value of cluster.rack.count from 1 to 24 is enough: with 24, 0 of 2 seeds meet the goals"))
+        self.assertTrue(ran.stdout.startswith("No value of cluster.rack.count from 1 to 24 is enough: with 24, 0 of 2 seeds"))
         self.assertEqual(self.plan("size", self.web(), "--max", 25, "--step", 7, "--seeds", 1)["value"], "25")
 
     def test_a_fault_can_name_an_agent_that_a_small_cluster_lacks(self):
@@ -339,8 +352,16 @@ class Compact(PlanCase):
         for wait, needed in (("1s", 24), ("150s", 12), ("250s", 8), ("365d", 1)):
             self.assertEqual(self.plan("compact", path, "--wait", wait, "--seeds", 1)["agents"], needed)
 
+    def test_the_tasks_of_a_parallel_job_need_room_together(self):
+        (self.folder / "jobs.csv").write_text("name,cpus,mem,tasks,duration\nwide,1,64,6,10\nhuge,9,64,1,10\n")
+        for start, needed in (("apart", 1), ("fcfs", 3)):
+            path = self.scenario([agents("rack", 9, "cpus:2;mem:1024")], [{"name": "jobs", "trace": {"start": start}}],
+                                 traces=[{"format": "tasks", "jobs": "jobs.csv"}], duration=None)
+            self.assertEqual(self.plan("compact", path, "--seeds", 1)["agents"], needed)
+
     def test_a_task_that_no_agent_can_run_does_not_count(self):
-        path = self.scenario([agents("rack", 9, "cpus:8;mem:8192")], [service("web", 4, "cpus:8;mem:64"), service("huge", 2, "cpus:9;mem:64")])
+        path = self.scenario([agents("rack", 9, "cpus:8;mem:8192")],
+                             [service("web", 4, "cpus:8;mem:64"), service("huge", 2, "cpus:9;mem:64")])
         answer = self.plan("compact", path, "--seeds", 1)
         self.assertEqual((answer["agents"], answer["by_seed"][0]["too_large"]), (4, 2))
 
