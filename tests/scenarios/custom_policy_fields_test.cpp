@@ -68,7 +68,7 @@ TEST(CustomPolicyFields, UnknownAndBadParametersAreRefusedAtTheirPlace) {
             "s.yaml:5:28: parameter 'depth' is '9'; expected a whole number from 1 to 8");
   EXPECT_EQ(refusal("parameters: {dept: 1" + rest),
             "s.yaml:5:28: policy 'places' has no parameter 'dept' (did you mean 'depth'?); "
-            "expected one of depth");
+            "expected depth");
   EXPECT_THAT(refusal("policy: own, parameters: {a: 1}"), HasSubstr("'a'; expected none"));
   EXPECT_THAT(refusal("trace: {}, parameters: {a: 1}"), HasSubstr("given without policy"));
 }
