@@ -75,6 +75,9 @@ Time JobRunner::hold_all(Calls& calls) {
 }
 
 Time JobRunner::take_turns(Calls& calls) {
+  // The clock may have been set back.
+  rests_until_ = std::min(rests_until_, now() + options().refuse);
+  if (turn_ends_ != kTimeMax) turn_ends_ = std::min(turn_ends_, now() + terms_.gathering);
   const bool begins = now() >= turn_begins_;
   const bool ends = now() >= turn_ends_;
   if (begins) turn_ends_ = std::exchange(turn_begins_, kTimeMax) + terms_.gathering;
@@ -104,8 +107,8 @@ Time JobRunner::take_turns(Calls& calls) {
 Time JobRunner::next_turn(Time from) const {
   const Duration period = terms_.gathering * (terms_.turns + 1);
   const Time first = start() + terms_.gathering * terms_.turn;
-  if (from <= first) return first;
-  return first + period * ((from - first + period - Duration{1}) / period);
+  const Duration rest = (first - from) % period;
+  return from + (rest < Duration{} ? rest + period : rest);
 }
 
 void JobRunner::give_back(Calls& calls) {
