@@ -41,8 +41,9 @@ class PolicyRunner::OfferRound final : public Round {
   bool launch(const WaitingTask& task) override {
     if (!entry(task).listed) return false;
     std::optional<Placer::Place> place = runner_.placer().place(entry(task).demand);
-    if (place) add(task, *std::move(place));
-    return place.has_value();
+    if (!place) return false;
+    add(task, *std::move(place));
+    return true;
   }
 
   void answer(Calls& calls) {
