@@ -7,7 +7,7 @@
 # capacity is left on cards that no waiting pod can use. This is the experiment of Weng et al., "Beware of
 # Fragmentation" (USENIX ATC 2023), with Meseta's policies. openb.yaml says how to use the real trace.
 name: gpu-fragmentation
-duration: 1m
+duration: 15m   # Long enough for the 8,152 pods of the real trace.
 
 traces:
   - name: openb
@@ -15,25 +15,19 @@ traces:
     dir: traces
     nodes: openb_node_list_all_node.csv
     pods: openb_pod_list_default.csv
-    submit: at_start
+    submit: one_by_one
     end: never
     use: shuffled
 
 policy:
   allocator: drf
   compare_with:
-    - random
-    - ../modules/policies/drf.lua
-    - ../modules/policies/priority.lua
     - ../modules/policies/best_fit.lua
     - ../modules/policies/gpu_packing.lua
 
 # On demand, because then the allocator chooses the agent of each pod.
 frameworks:
-  - {name: LS, offers: on_demand, trace: {select: {qos: LS}}}
-  - {name: Burstable, offers: on_demand, trace: {select: {qos: Burstable}}}
-  - {name: Guaranteed, offers: on_demand, trace: {select: {qos: Guaranteed}}}
-  - {name: BE, offers: on_demand, trace: {select: {qos: BE}}}
+  - {name: pods, offers: on_demand, trace: {}}
 
 goals:
   - violations == 0

@@ -77,7 +77,10 @@ LoadedTrace load_trace(const TraceSource& source) {
   for (std::string& warning : recording.warnings) source.building.findings.warn(std::move(warning));
   const bool never = from.end() == scenario::Trace::NEVER;
   loaded.endless = never;
+  Duration turn;
   for (TraceJob& job : recording.jobs) {
+    if (from.submit() == scenario::Trace::ONE_BY_ONE)
+      submit_at(job, std::exchange(turn, turn + milliseconds(100)));
     if (from.submit() == scenario::Trace::AT_START) submit_at(job, {});
     if (never) {
       job.duration.reset();

@@ -82,6 +82,19 @@ Result<ScenarioFile> parse_file(std::string_view yaml, std::string_view file_nam
   return made;
 }
 
+class NotedFiles final : public FileReader {
+ public:
+  Result<std::string> read(const std::string& path) override {
+    paths_.push_back(path);
+    return disk_.read(path);
+  }
+  [[nodiscard]] const std::vector<std::string>& paths() const { return paths_; }
+
+ private:
+  DiskFiles disk_;
+  std::vector<std::string> paths_;
+};
+
 Result<Scenario> scenario_in(Result<ScenarioFile> file, std::vector<std::string>* warnings) {
   if (!file) return tl::unexpected(file.error());
   if (warnings != nullptr) *warnings = std::move(file->warnings);
@@ -98,10 +111,12 @@ Result<Scenario> parse_scenario(std::string_view yaml, std::string_view file_nam
 
 Result<ScenarioFile> read_scenario_file(const std::string& path,
                                         const std::vector<std::string>& overrides) {
-  DiskFiles files;
+  NotedFiles files;
   const auto text = files.read(path);
   if (!text) return tl::unexpected(text.error());
-  return parse_file(*text, path, overrides, files);
+  auto file = parse_file(*text, path, overrides, files);
+  if (file) file->inputs = files.paths();
+  return file;
 }
 
 Result<Scenario> read_scenario(const std::string& path, const std::vector<std::string>& overrides,

@@ -32,6 +32,7 @@ struct ScenarioFile {
   Scenario scenario;
   std::vector<std::string> compare_with;  // Other values of PolicySpec::allocator.
   std::vector<std::string> warnings;
+  std::vector<std::string> inputs;  // The paths of all files that were read.
 };
 [[nodiscard]] Result<ScenarioFile> read_scenario_file(const std::string& path,
                                                       const std::vector<std::string>& overrides);

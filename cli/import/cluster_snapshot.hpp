@@ -80,7 +80,9 @@ struct ClusterSnapshot {
   std::map<std::string, std::int64_t> weights;      // Thousandths, by role.
   std::map<std::string, SeenQuota> quotas;          // By role.
   std::map<std::string, SeenLoss> losses;           // By their text.
-  bool has_task_list = false;                       // A source lists tasks, perhaps none.
+  std::map<std::string, std::string>
+      gpu_models;              // Those of agents, by each name that tasks can use.
+  bool has_task_list = false;  // A source lists tasks, perhaps none.
   bool has_role_list = false;
   // The first bad value. Readers continue with a harmless one, so that they need no branches.
   std::optional<Refusal> error;

@@ -65,7 +65,7 @@ std::string scenario_resource(const std::string& name) {
   if (name == "cpu") return "cpus";
   if (name == "memory") return "mem";
   if (name == "ephemeral-storage") return "disk";
-  return name.ends_with("/gpu") || name.starts_with("gpu.intel.com/i915") ? "gpus" : "";
+  return name.ends_with("/gpu") || name == "gpu.intel.com/i915" ? "gpus" : "";
 }
 
 SeenAmounts larger_amounts(const SeenAmounts& a, const SeenAmounts& b) {
@@ -169,11 +169,17 @@ class KubernetesReader {
     SeenAgent made{.id = name_, .name = name_, .total = amounts_of(resources, false)};
     made.attributes = labels_in(node, "/metadata/labels");
     if (made.total.gpus > 0) made.gpu_model = first_label(made.attributes, kGpuModelLabels);
-    for (const LabelNames level :
-         {LabelNames(kRegionLabels), LabelNames(kZoneLabels), LabelNames(kRackLabels)}) {
-      std::string name = first_label(made.attributes, level);
-      if (!name.empty()) made.domain.push_back(std::move(name));
+    for (const char* const label : kGpuModelLabels) {
+      const auto found = made.attributes.find(label);
+      if (made.total.gpus == 0 || found == made.attributes.end()) continue;
+      into_.gpu_models.try_emplace(found->second, made.gpu_model);
     }
+    // A missing level keeps its place, so that the second name is always the zone.
+    made.domain = {first_label(made.attributes, kRegionLabels),
+                   first_label(made.attributes, kZoneLabels),
+                   first_label(made.attributes, kRackLabels)};
+    while (!made.domain.empty() && made.domain.back().empty()) made.domain.pop_back();
+    std::replace(made.domain.begin(), made.domain.end(), std::string(), std::string("unknown"));
     made.closed = why_closed(node);
     into_.agents.push_back(std::move(made));
   }

@@ -104,7 +104,8 @@ void SlurmCluster::add(SlurmJob job) {
     return std::find(words.begin(), words.end(), state) != words.end();
   };
   const bool runs = is({"running", "r", "configuring", "cf", "completing", "cg", "stopped", "st"});
-  if (!runs && !is({"pending", "pd", "requeued", "rq"})) {
+  const bool has_ended = is({"completing", "cg"}) && job.hosts.empty();
+  if (has_ended || (!runs && !is({"pending", "pd", "requeued", "rq"}))) {
     return into_.lose("left out jobs that neither run nor wait", job.id);
   }
   Placed placed{.job = std::move(job)};

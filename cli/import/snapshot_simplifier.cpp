@@ -158,6 +158,8 @@ void simplify_tasks(ClusterSnapshot& snapshot, const std::set<std::string>& gone
     std::unordered_set<std::string> seen;
     std::vector<SeenTask> kept;
     for (SeenTask& task : framework.tasks) {
+      const auto model = snapshot.gpu_models.find(task.gpu_model);
+      if (model != snapshot.gpu_models.end()) task.gpu_model = model->second;
       const char* loss = round_task(task);
       if (!seen.insert(task.name + ' ' + task.agent).second) {
         loss = "left out tasks that were listed before";

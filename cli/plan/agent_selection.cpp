@@ -3,6 +3,7 @@
 #include <fnmatch.h>
 
 #include <algorithm>
+#include <map>
 #include <set>
 #include <unordered_set>
 #include <utility>
@@ -138,6 +139,36 @@ std::vector<std::uint32_t> agents_hit_by(const Scenario& scenario, const FaultSp
   return hit;
 }
 
+void move_faults_off(Scenario& scenario, const std::vector<bool>& removed) {
+  if (scenario.faults.empty()) return;
+  std::set<std::string> named;
+  for (const FaultSpec& fault : scenario.faults) named.insert(fault.agents);
+  std::map<std::string, std::string> moved;
+  std::vector<std::string> homeless;  // Named and removed, and without a successor so far.
+  std::vector<std::string> spare;     // Neither named nor removed, nor a successor.
+  const auto pair_off = [&](std::size_t homeless_before, std::size_t spare_before) {
+    for (; homeless.size() > homeless_before && spare.size() > spare_before;
+         homeless.pop_back(), spare.pop_back()) {
+      moved[homeless.back()] = spare.back();
+    }
+  };
+  std::size_t agent = 0;
+  for (const AgentClass& agents : scenario.cluster) {
+    const auto before = std::pair(homeless.size(), spare.size());
+    for (std::uint32_t i = 0; i < agents.count; ++i, ++agent) {
+      std::string name = agent_name(agents, i);
+      if (named.contains(name) != removed[agent] || name == agents.name) continue;
+      (removed[agent] ? homeless : spare).push_back(std::move(name));
+    }
+    pair_off(before.first, before.second);
+  }
+  pair_off(0, 0);
+  for (FaultSpec& fault : scenario.faults) {
+    if (const auto found = moved.find(fault.agents); found != moved.end())
+      fault.agents = found->second;
+  }
+}
+
 void remove_agents(Scenario& scenario, const std::vector<bool>& removed) {
   std::size_t agent = 0;
   for (AgentClass& agents : scenario.cluster) {
@@ -153,6 +184,14 @@ void remove_agents(Scenario& scenario, const std::vector<bool>& removed) {
 
 void resize_class(Scenario& scenario, std::uint32_t of_class, std::uint32_t count) {
   AgentClass& agents = scenario.cluster[of_class];
+  if (count < agents.count) {
+    std::vector<bool> removed;
+    for (const AgentClass& one : scenario.cluster) {
+      for (std::uint32_t i = 0; i < one.count; ++i)
+        removed.push_back(&one == &agents && i >= count);
+    }
+    move_faults_off(scenario, removed);
+  }
   const std::uint32_t before = std::exchange(agents.count, count);
   if (count < agents.agent_names.size()) agents.agent_names.resize(count);
   if (count < before) forget_missing_agents(scenario);

@@ -26,9 +26,13 @@ namespace meseta::cli::planning {
 [[nodiscard]] std::vector<std::uint32_t> agents_hit_by(const Scenario& scenario,
                                                        const FaultSpec& fault);
 
+// Faults that name one of these agents then name another one, of the same class if possible.
+void move_faults_off(Scenario& scenario, const std::vector<bool>& removed);
+
 // The remaining agents keep their names. Faults that hit no agent afterwards are left out, and jobs
 // that name a missing agent wait.
 void remove_agents(Scenario& scenario, const std::vector<bool>& removed);
+// The same for the last agents of a class, whose faults move to other agents first.
 void resize_class(Scenario& scenario, std::uint32_t of_class, std::uint32_t count);
 
 }  // namespace meseta::cli::planning

@@ -78,6 +78,12 @@ void add_compact_notes(const CompactFigures& figures, Answer& answer) {
     answer.notes.push_back("The present cluster is too small, with " +
                            counted(chosen.pending, "pending task") + ". Copies of it were tried.");
   }
+  if (figures.recorded && chosen.pending > 0) {
+    answer.notes.push_back("Placed from scratch, there is no place for " +
+                           counted(chosen.pending, "task") +
+                           " even in the present cluster, for example because of a quota. That is "
+                           "allowed in a smaller one too.");
+  }
   if (chosen.agents == 0) {
     answer.notes.emplace_back(
         "Raise --copies-max, --pending or --wait. If a quota or a constraint holds tasks back, "

@@ -40,6 +40,7 @@ Scenario with_first_agents(Scenario scenario, std::uint32_t count) {
   std::vector<bool> dropped(present, true);
   for (std::uint32_t i = 0; i < count % present; ++i) dropped[order[i]] = false;
   if (whole == 0) {
+    move_faults_off(scenario, dropped);
     remove_agents(scenario, dropped);
     return scenario;
   }
@@ -140,6 +141,8 @@ Compaction compact_recorded(ClusterState state, std::uint64_t seed, const Compac
   const auto present = static_cast<std::uint32_t>(state.agents.size());
   const std::vector<std::uint32_t> order = shuffled_agents(present, seed, 0);
   Packing packing(state);
+  found.pending = packing.remove({}, found.tasks).unplaced;
+  found.allowed = std::max(found.allowed, found.pending);
   const auto holds = [&](std::int64_t index) -> Result<bool> {
     const auto removed = std::span(order).subspan(static_cast<std::size_t>(index) + 1);
     return removed.empty() || packing.remove(removed, found.allowed).unplaced <= found.allowed;

@@ -43,7 +43,7 @@ struct CompactionRules {
 // The frameworks of the scenario place its tasks.
 [[nodiscard]] Result<Compaction> compact_simulated(const RunPlan& plan, std::uint64_t seed,
                                                    const CompactionRules& rules);
-// A Packing places the running tasks. The whole cluster holds them, as the state shows.
+// A Packing places the running tasks. As many may be left as it leaves in the whole cluster.
 [[nodiscard]] Compaction compact_recorded(ClusterState state, std::uint64_t seed,
                                           const CompactionRules& rules);
 

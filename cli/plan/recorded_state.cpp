@@ -45,8 +45,12 @@ bool has_recorded_state(const Scenario& scenario) {
     return std::any_of(trace.jobs.begin(), trace.jobs.end(),
                        [](const TraceJob& job) { return !job.agent.empty(); });
   };
+  const auto is_drawn = [](const TraceSpec& trace) {
+    return trace.scale_milli || trace.use == TraceSpec::Use::Model;
+  };
   return framework_count(scenario) == 0 ||
-         std::any_of(scenario.traces.begin(), scenario.traces.end(), names_agents);
+         (std::any_of(scenario.traces.begin(), scenario.traces.end(), names_agents) &&
+          std::none_of(scenario.traces.begin(), scenario.traces.end(), is_drawn));
 }
 
 ClusterState recorded_state(const Scenario& scenario) {

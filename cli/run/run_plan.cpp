@@ -99,8 +99,9 @@ bool is_same_path(const std::filesystem::path& one, const std::filesystem::path&
   return whole(one) == whole(other);
 }
 
-Result<void> check_trace(const RunPlan& plan, const std::filesystem::path& trace) {
-  std::vector<std::string> taken{plan.scenario_path, plan.history.value_or(plan.scenario_path)};
+Result<void> check_trace(const RunPlan& plan, const std::filesystem::path& trace,
+                         std::vector<std::string> taken) {
+  if (plan.history) taken.push_back(*plan.history);
   for (const char* const name : kOutFiles) {
     if (plan.out) taken.push_back(*plan.out + "/" + name);
   }
@@ -127,12 +128,23 @@ Result<void> read_report_points(const Flags& flags, RunPlan& plan) {
   return {};
 }
 
-Result<void> check_outputs(const RunPlan& plan) {
+Result<void> check_out(const std::string& out, const std::vector<std::string>& inputs) {
+  for (const char* const name : kOutFiles) {
+    for (const std::string& input : inputs) {
+      if (out.empty() || !is_same_path(out + "/" + name, input)) continue;
+      return refuse(quoted_value("--out", out) + ": the results would replace " + input +
+                    ", which the scenario reads; choose another folder");
+    }
+  }
+  return check_folder("--out", out);
+}
+
+Result<void> check_outputs(const RunPlan& plan, const std::vector<std::string>& inputs) {
   if (plan.out) {
-    if (auto checked = check_folder("--out", *plan.out); !checked) return checked;
+    if (auto checked = check_out(*plan.out, inputs); !checked) return checked;
   }
   if (plan.trace) {
-    if (auto checked = check_trace(plan, *plan.trace); !checked) return checked;
+    if (auto checked = check_trace(plan, *plan.trace, inputs); !checked) return checked;
   }
   if (!plan.history) return {};
   if (plan.configuration.size() > kConfigurationMax) {
@@ -184,11 +196,14 @@ Result<std::vector<Goal>> goals_of(const std::string& path, const Scenario& scen
 }
 
 std::string command_without_seed(const RunPlan& plan, const std::vector<std::string>& overrides) {
-  std::string command = "meseta run " + plan.scenario_path;
+  std::string command = "meseta run " + shell_word(plan.scenario_path);
   if (plan.backend != nullptr && plan.backend->name != "sim")
     command += " --backend " + plan.backend->name;
   if (!plan.left_out.empty()) command += " --skip-unsupported";
-  for (const std::string& text : overrides) command += " --set '" + text + "'";
+  for (const std::string& text : overrides) {
+    const std::string word = shell_word(text);
+    command += " --set " + (word == text ? "'" + text + "'" : word);
+  }
   return command + shell_words(module_arguments());
 }
 
@@ -222,7 +237,8 @@ Result<RunPlan> plan_run(const Flags& flags) {
   if (!goals) return tl::unexpected(goals.error());
   plan.goals = std::move(*goals);
   if (plan.out || plan.history) plan.configuration = encoded(plan.scenario);
-  if (auto checked = check_outputs(plan); !checked) return tl::unexpected(checked.error());
+  if (auto checked = check_outputs(plan, file->inputs); !checked)
+    return tl::unexpected(checked.error());
   plan.again =
       command_without_seed(plan, overrides) + " --seed " + std::to_string(plan.scenario.seed);
   return plan;

@@ -29,11 +29,10 @@ const Digest& digest_of_program() {
   return kDigest;
 }
 
-// Comments, the scenario's own seed and the folder of the files do not count.
+// The scenario's own seed and the folder of the files do not count.
 std::string key_of_cell(Scenario scenario) {
   Digest digest = digest_of_program();
   scenario.seed = 0;
-  for (GoalSpec& goal : scenario.goals) goal = {.expr = goal.expr};
   std::string& allocator = scenario.policy.allocator;
   if (allocator.ends_with(".lua")) allocator = bytes_of_file(allocator);
   std::string bytes;

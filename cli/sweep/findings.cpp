@@ -105,7 +105,8 @@ unsigned decimals_in_files(Measure::Unit unit) {
 std::string figure_text(double value, Measure::Unit unit) {
   const auto rounded = [](double number) { return std::llround(std::clamp(number, -9e18, 9e18)); };
   if (unit == Measure::Unit::Count || unit == Measure::Unit::Thousandths) {
-    return to_text(Measure::thousandths(rounded(std::round(value * 10) * 100)));
+    const double steps = value < 10 ? 100 : 10;
+    return to_text(Measure::thousandths(rounded(std::round(value * steps) * 1000 / steps)));
   }
   return to_text(Measure{unit, rounded(value * scale_in_files(unit))});
 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 
+#include "cli/trials/trial.hpp"
 #include "engine/base/number_text.hpp"
 #include "engine/event/decoder.hpp"
 #include "engine/event/encoder.hpp"
@@ -26,10 +27,6 @@ std::string figure_of_goal(const Goal& goal) {
   if (goal.from > Duration{}) name += " from " + print_duration(goal.from.ns);
   if (goal.to) name += " to " + print_duration(goal.to->ns);
   return name;
-}
-
-bool depends_on_computer(const std::string& path) {
-  return path == "wall" || path == "peak_rss" || path == "failover.wall";
 }
 
 }  // namespace

@@ -57,6 +57,8 @@ Result<void> add_compared_policies(const Flags& flags, Grid& grid) {
   axis.values.insert(axis.values.begin(), file->scenario.policy.allocator);
   for (const std::string& name : axis.values)
     axis.labels.push_back(name.substr(name.rfind('/') + 1));
+  if (std::set(axis.labels.begin(), axis.labels.end()).size() < axis.labels.size())
+    axis.labels = axis.values;
   return grid.add(std::move(axis));
 }
 

@@ -108,7 +108,9 @@ std::vector<std::vector<std::string>> sweep_table(const SweepFindings& findings)
   std::vector<std::vector<std::string>> rows(1);
   for (const Axis& axis : plan.grid.axes()) rows[0].push_back(axis.path);
   rows[0].emplace_back("goals met");
-  for (const std::size_t column : shown) rows[0].push_back(plan.columns[column].name);
+  for (const std::size_t column : shown) {
+    if (column != kGoalsMetColumn) rows[0].push_back(plan.columns[column].name);
+  }
   for (std::size_t cell = 0; cell < plan.cells.size(); ++cell) {
     std::vector<std::string>& row = rows.emplace_back(plan.grid.labels(cell));
     const auto seeds = static_cast<double>(plan.seeds.count());
@@ -116,6 +118,7 @@ std::vector<std::vector<std::string>> sweep_table(const SweepFindings& findings)
     row.push_back(figure_text(met, Measure::Unit::Count) + " of " +
                   with_separators(plan.seeds.count()));
     for (const std::size_t column : shown) {
+      if (column == kGoalsMetColumn) continue;
       row.push_back(mean_with_margin(findings.figure(cell, column), plan.columns[column].unit));
     }
   }

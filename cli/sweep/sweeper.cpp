@@ -34,7 +34,7 @@ class Sweeper {
     found_at_start_ = done_;
     for (;;) {
       if (auto started = start_runs(); !started) return tl::unexpected(started.error());
-      if (done_ == plan_.runs()) return std::move(swept_);
+      if (done_ == plan_.runs()) return with_repaired_rows();
       if (auto ended = pieces_.wait(kLookAgain)) {
         if (auto kept = finish(*ended); !kept) return tl::unexpected(kept.error());
       }
@@ -64,6 +64,14 @@ class Sweeper {
       }
     }
     return {};
+  }
+
+  // A run that has crashed here can have succeeded in another process.
+  SweptRows with_repaired_rows() {
+    for (std::size_t run = 0; run < plan_.runs(); ++run) {
+      if (!swept_.rows[run].error.empty()) (void)is_kept(run);
+    }
+    return std::move(swept_);
   }
 
   bool is_kept(std::size_t run) {

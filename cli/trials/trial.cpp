@@ -9,6 +9,10 @@
 
 namespace meseta::cli {
 
+bool depends_on_computer(const std::string& path) {
+  return path == "wall" || path == "peak_rss" || path == "failover.wall";
+}
+
 Result<RunPlan> plan_trial(const std::string& path, const std::vector<std::string>& overrides,
                            std::vector<std::string>* warnings) {
   auto file = read_scenario_file(path, overrides);
@@ -22,7 +26,15 @@ Result<RunPlan> plan_trial(const std::string& path, const std::vector<std::strin
   }
   auto goals = goals_of(path, plan.scenario);
   if (!goals) return tl::unexpected(goals.error());
-  plan.goals = std::move(*goals);
+  plan.scenario.goals.clear();
+  for (Goal& goal : *goals) {
+    if (!depends_on_computer(goal.path)) {
+      plan.scenario.goals.push_back({.expr = goal.expr});
+      plan.goals.push_back(std::move(goal));
+    } else if (warnings != nullptr) {
+      warnings->push_back("left out the goal '" + goal.expr + "', which depends on the computer");
+    }
+  }
   plan.again = command_without_seed(plan, overrides);
   return plan;
 }

@@ -10,6 +10,9 @@
 
 namespace meseta::cli {
 
+// Whether the figure is a real time or an amount of memory. Trials do not measure these.
+bool depends_on_computer(const std::string& path);
+
 // Reads the scenario with its traces, and checks its goals and policies. The caller can then change
 // `scenario`, for example its seed. `warnings` gets what is probably not wanted.
 [[nodiscard]] Result<RunPlan> plan_trial(const std::string& path,

@@ -50,6 +50,14 @@ class Kubernetes(ImportTest):
                         for kind in ("Pod", "ResourceQuota", "Node")))
         self.assertEqual(self.read(), together)
 
+    def test_a_pod_selects_cards_by_any_label_and_a_zone_needs_no_region(self) -> None:
+        selector = {"cloud.google.com/gke-accelerator": "nvidia-tesla-t4"}
+        labels = {**selector, "nvidia.com/gpu.product": "Tesla-T4", "topology.kubernetes.io/zone": "b", "topology.rook.io/rack": "r"}
+        self.imported(objects(pod("p", container(**{"nvidia.com/gpu": 1}), nodeSelector=selector),
+                              node("n", labels, None, "True", **{"nvidia.com/gpu": "1", "gpu.intel.com/i915_monitoring": "1"})))
+        self.assertEqual((self.tasks("models"), self.agents("domain")), ({"p": ("Tesla-T4",)}, {"n": "unknown/b/r"}))
+        self.assertTrue(self.agents("resources")["n"].endswith(";gpus:1"))
+
     def test_quantities(self) -> None:
         sizes = {"1Gi": "1024", "1.5Gi": "1536", "1G": "954", "100M": "96", "129e6": "124", "1048576": "1", "2048Ki": "2", "1k": "1",
                  "1048576000m": "1", "0.125Ti": "131072", "1E3": "1"}
@@ -109,6 +117,11 @@ def wrapped(number: int | None) -> Json:
 
 
 class Slurm(ImportTest):
+    def test_a_completing_job_without_nodes_is_left_out(self) -> None:
+        queue = "JOBID|ACCOUNT|PARTITION|STATE|NODES|CPUS|MIN_MEMORY|NODELIST\n1|a|cpu|COMPLETING|1|1|1G|\n2|a|cpu|RUNNING|1|1|1G|n01\n"
+        self.assertIn("neither run nor wait: 1", self.imported(queue, self.example("sinfo.txt")))
+        self.assertEqual(list(self.tasks("agent")), ["2"])
+
     def test_the_example(self) -> None:
         self.imported(self.example("squeue.txt"), self.example("sinfo.txt"))
         self.assertEqual(list(self.agents("name")), ["g1", "g2", "n01", "n02", "n03", "n04"])

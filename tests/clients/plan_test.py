@@ -337,8 +337,32 @@ class Size(PlanCase):
         self.assertEqual(answer["value"], "30")
         self.assertIn("With 29 the scenario is invalid", answer["notes"][0])
 
+    def test_the_loss_of_a_named_agent_hits_a_smaller_cluster_too(self):
+        lost = [{"at": "1m", "kind": "lose", "agents": name} for name in ("rack-0007", "rack-0009")]
+        path = self.scenario([agents("rack", 10, "cpus:1;mem:1024")], [service("web", 4, "cpus:1;mem:64")], duration="10m",
+                             faults=lost, goals=["tasks.running == 4"])
+        self.assertEqual(self.plan("size", path, "--class", "rack", "--seeds", 1)["value"], "6")
+        answer = self.plan("compact", path)
+        self.assertEqual((answer["min"], answer["max"]), (6, 6))
+
+    def test_goals_about_the_computer_do_not_count(self):
+        ran = self.meseta("plan", "size", self.web(), "--set", "goals=[wall < 1us, tasks.pending == 0]", "--seeds", 1)
+        self.assertIn("left out the goal 'wall < 1us'", ran.stderr)
+        self.refused(("size", self.web(), "--goal", "peak_rss < 1"), "depends on the computer")
+
 
 class Compact(PlanCase):
+    def test_recorded_tasks_beyond_a_quota_do_not_need_all_agents(self):
+        path = self.recorded([agents("rack", 20, "cpus:8;mem:1024")], [task(f"rack-{i:04}", 1) for i in range(8)],
+                             {"f": {"role": "web"}}, policy={"quotas": [{"role": "web", "limits": "cpus:7"}]})
+        answer = self.plan("compact", path)
+        self.assertEqual((answer["agents"], answer["by_seed"][0]["pending_at_present"]), (1, 1))
+        self.assertIn("even in the present cluster", answer["notes"][0])
+
+    def test_a_scaled_record_is_simulated(self):
+        path = self.recorded([agents("rack", 20, "cpus:1;mem:1024")], [task(f"rack-{i:04}", 1) for i in range(8)])
+        self.assertEqual([self.plan("compact", path, "--set", f"traces.scale={scale}", "--seeds", 1)["agents"] for scale in (1, 2)], [8, 16])
+
     def test_equal_agents_need_the_work_divided_by_the_capacity(self):
         for count, pending, needed in ((40, "0%", 25), (40, "8%", 23), (25, "0%", 25), (7, "0%", 25)):
             path = self.scenario([agents("rack", count, "cpus:8;mem:8192")], [service("web", 50, "cpus:3;mem:64")])

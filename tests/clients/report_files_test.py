@@ -138,6 +138,15 @@ class Flags(WithFolder):
         self.refused("No space left", scenario, "--set", "frameworks.batch.batch.tasks=20000", "--out", out, "--trace", "/dev/full")
         self.assertEqual(list(out.iterdir()), [])
 
+    def test_no_output_replaces_a_file_that_the_scenario_reads(self):
+        scenario, tasks, text = self.folder / "s.yaml", self.folder / "jobs.csv", "name,cpus,mem,duration\na,1,1,1\n"
+        scenario.write_text("""{name: s, cluster: [{name: a, count: 1, resources: "cpus:1;mem:64"}],
+            traces: [{format: tasks, jobs: jobs.csv}], frameworks: [{name: f, trace: {}}]}""")
+        tasks.write_text(text)
+        self.refused("jobs.csv, which the scenario reads", scenario, "--out", self.folder)
+        self.refused("choose another name", scenario, "--trace", tasks)
+        self.assertEqual(tasks.read_text(), text)
+
     def test_a_comparison_has_a_folder_for_each_policy(self):
         run = Run(self.folder, BUSY + "policy: {compare_with: [random]}\n")
         for folder, compared in zip(("1-drf", "2-random"), run.summary["runs"], strict=True):

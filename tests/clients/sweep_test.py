@@ -144,6 +144,12 @@ class Rows(SweepCase):
         self.sweep("--set", "policy.compare_with=[random]", "--seeds", "1", "--out", "out")
         self.assertEqual([row["policy.allocator"] for row in self.table("out/runs.csv")], ["drf", "random"])
 
+    def test_jobs_of_a_trace_can_come_one_by_one(self) -> None:
+        (self.folder / "tasks.csv").write_text("name,cpus,mem,submit,duration\n" + "".join(f"t{i},1,1,{900 * i},1\n" for i in range(11)))
+        self.sweep("--set", "traces=[{format: tasks, jobs: tasks.csv}]", "--set", "frameworks=[{name: etl, offers: on_demand, trace: {}}]",
+                   "--vary", "traces.submit=at_creation,at_start,one_by_one", "--seeds", "1", "--out", "out")
+        self.assertEqual([int(float(row["sim"])) for row in self.table("out/runs.csv")], [9001, 1, 2])
+
     def test_cells_can_have_different_figures(self) -> None:
         self.sweep("--set", "goals=[]", "--vary", "frameworks[0].name=x,y", "--seeds", "1", "--out", "out")
         self.assertEqual([(row["tasks.finished for x"], row["tasks.finished for y"]) for row in self.table("out/runs.csv")],
