@@ -12,6 +12,8 @@ namespace meseta {
 
 namespace {
 
+constexpr std::uint32_t kLongestInbox = 100'000'000;
+
 CostProfile build_profile(const scenario::Costs& from, FileReader& files,
                           const Building& building) {
   const auto& [places, findings] = building;
@@ -40,7 +42,7 @@ CostProfile build_profile(const scenario::Costs& from, FileReader& files,
 
 }  // namespace
 
-CostSpec build_costs(const scenario::Costs& from, FileReader& files, const Building& building) {
+CostSpec build_costs(const scenario::Costs& from) {
   CostSpec made;
   made.receive = nanoseconds(from.receive());
   made.inbox_max = from.inbox_max();
@@ -53,7 +55,16 @@ CostSpec build_costs(const scenario::Costs& from, FileReader& files, const Build
   }
   std::sort(made.handle.begin(), made.handle.end(),
             [](const auto& a, const auto& b) { return a.type < b.type; });
+  return made;
+}
+
+CostSpec build_costs(const scenario::Costs& from, FileReader& files, const Building& building) {
+  CostSpec made = build_costs(from);
   made.master = build_profile(from, files, building);
+  if (made.master.empty() || made.receive > Duration{} || !made.handle.empty()) return made;
+  // A real master stops reading, and breaks no session.
+  if (!building.places.given(from, "inbox_max")) made.inbox_max = kLongestInbox;
+  if (!building.places.given(from, "inbox_per_session_max")) made.inbox_per_session_max = kLongestInbox;
   return made;
 }
 

@@ -70,7 +70,7 @@ LoadedTrace load_trace(const TraceSource& source) {
   const scenario::Trace& from = source.from;
   const TraceFormat& format = format_of(from);
   check_trace_fields(from, source.building);
-  LoadedTrace loaded{.parallel = format.parallel, .source = &from};
+  LoadedTrace loaded{.source = &from, .parallel = format.parallel};
   if (format.nodes != nullptr) loaded.nodes = thinned(format.nodes(source), from.nodes_divisor());
   Recording recording = format.jobs(source);
   if (source.building.findings.any()) return loaded;
@@ -84,10 +84,13 @@ LoadedTrace load_trace(const TraceSource& source) {
     if (from.submit() == scenario::Trace::AT_START) submit_at(job, {});
     if (never) {
       job.duration.reset();
+      job.estimate.reset();
       job.deadline.reset();
     }
     loaded.endless = loaded.endless || !job.duration;
   }
+  loaded.pods = std::move(recording.pods);
+  loaded.swf = std::move(recording.swf);
   loaded.labels = std::move(recording.labels);
   TraceSpec& spec = loaded.spec;
   spec.name = from.name();

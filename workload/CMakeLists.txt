@@ -1,1 +1,1 @@
-meseta_library(workload DEPS engine_scheduler)
+meseta_library(workload DEPS engine_allocator engine_scheduler)

@@ -59,7 +59,7 @@ void JobRunner::on_submitted(std::uint32_t task, std::uint32_t demand) {
         {.entry = {.id = id,
                    .need = demand,
                    .tasks = recorded.tasks,
-                   .estimate = recorded.estimate ? recorded.estimate : recorded.duration},
+                   .estimate = recorded.duration && recorded.estimate ? recorded.estimate : recorded.duration},
          .first = task});
     agent_of_.resize(std::size_t{task} + recorded.tasks);
   }

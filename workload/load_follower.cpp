@@ -68,7 +68,10 @@ void LoadFollower::advance(Time now) {
 
 void LoadFollower::settle(Calls& calls) {
   // Tasks of other frameworks that begin the run on their recorded agents come first.
-  const bool yields = classes_.pins().runners > 0 && now_ < start() + Pinning::kPatienceWithOthers;
+  // At the very start their runners may not exist yet: a replay creates each with its first event.
+  const AgentClasses::Pins& pins = classes_.pins();
+  const Duration patience = pins.runners > 0 ? Pinning::kPatienceWithOthers : Pinning::kLookInterval;
+  const bool yields = pins.any && now_ < start() + patience;
   Outlook outlook;
   if (yields && !refused_) {
     want_offers(false, false, calls);

@@ -72,10 +72,15 @@ std::optional<Placer::Place> Placer::place(std::uint32_t demand) {
   const auto found =
       options_.placement == Placement::FirstFit ? first_fit(demand) : best_fit(demand);
   if (!found) return std::nullopt;
-  return place_on(demand, *found);
+  return take(demand, *found);
 }
 
 Placer::Place Placer::place_on(std::uint32_t demand, std::uint32_t offer) {
+  listed_ = 0;  // The offer may have stood for equal ones.
+  return take(demand, offer);
+}
+
+Placer::Place Placer::take(std::uint32_t demand, std::uint32_t offer) {
   Bin& bin = bins_[offer];
   Resources& rest = rests_[offer];
   if (bin.tasks++ == 0) bin.left = &(rest = *bin.left);
@@ -112,7 +117,7 @@ void Placer::list_candidates() {
   for (std::uint32_t i = 0; i < bins_.size(); ++i) {
     bins_[i].twin = 0;
     const std::uint32_t before = std::exchange(last_of_class[bins_[i].agent.agent_class], i);
-    if (before < i && *bins_[before].left == *bins_[i].left) {
+    if (before < i && !full(before) && *bins_[before].left == *bins_[i].left) {
       bins_[before].twin = i;
     } else {
       candidates_.push_back({amounts_of(*bins_[i].left), i});

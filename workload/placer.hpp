@@ -115,6 +115,7 @@ class Placer {
   [[nodiscard]] bool holds(std::uint32_t demand, const Resources& left) const;
   [[nodiscard]] Score score(const Demand& demand, const Bin& bin) const;
   [[nodiscard]] std::optional<std::uint32_t> first_fit(std::uint32_t demand);
+  [[nodiscard]] Place take(std::uint32_t demand, std::uint32_t offer);
   void list_candidates();
   [[nodiscard]] std::optional<std::uint32_t> best_fit(std::uint32_t demand);
   [[nodiscard]] std::int64_t stranded(std::int64_t cpus, std::int64_t cards) const;

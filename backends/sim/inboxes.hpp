@@ -49,7 +49,7 @@ class Inboxes final : private Agenda::Doer {
     ~Gate() = default;
   };
 
-  Inboxes(Loop& loop, Agenda& agenda, const CostSpec& costs, MasterCosts& master_costs);
+  Inboxes(Loop& loop, Agenda& agenda, const CostSpec& costs, MasterCosts* master_costs = nullptr);
 
   [[nodiscard]] bool used() const { return used_; }
 
@@ -83,7 +83,7 @@ class Inboxes final : private Agenda::Doer {
   Loop& loop_;
   Agenda& agenda_;
   Agenda::DoerId doer_;
-  MasterCosts& master_costs_;
+  MasterCosts* master_costs_;  // Null: masters have no costs of their own.
   const Gate* gate_ = nullptr;
   bool used_ = false;
   Duration receive_;

@@ -34,7 +34,7 @@ SimNetwork::SimNetwork(Loop& loop, const SimClock& clock, Agenda& agenda, const 
       latency_(network.latency, choices),
       detected_within_(network.break_detected_within),
       watches_(loop, agenda, round_trip_of(network.latency)),
-      inboxes_(loop, agenda, costs, master_costs_),
+      inboxes_(loop, agenda, costs, &master_costs_),
       sessions_(1) {
   CHECK(detected_within_ > Duration{});
   if (network.session_breaks_per_hour_milli > 0) {

@@ -17,7 +17,7 @@ class WorkFolder {
  public:
   // The plan must have a folder, and outlive this.
   explicit WorkFolder(const SweepPlan& plan)
-      : plan_(plan), path_(plan.out.value_or("") + "/work"), claims_(path_, plan.take_over_after) {}
+      : plan_(plan), path_(plan.out.value_or("") + "/" + kName), claims_(path_, plan.take_over_after) {}
 
   [[nodiscard]] const std::string& path() const { return path_; }
   [[nodiscard]] Claims& claims() { return claims_; }
@@ -29,6 +29,8 @@ class WorkFolder {
   [[nodiscard]] Result<void> keep(std::size_t run, const std::string& bytes) const;
 
  private:
+  static constexpr const char* kName = "work";
+
   const SweepPlan& plan_;
   std::string path_;
   Claims claims_;

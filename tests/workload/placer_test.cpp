@@ -56,6 +56,13 @@ TEST_F(PlacerTest, FirstFitOfASmallDemandStillFindsWhatALargeOnePassedOver) {
   EXPECT_EQ(places({0, 1, 1, 1, 0}), (Places{2, 1, 1, 0, 0}));
 }
 
+TEST_F(PlacerTest, BestFitFindsAnOfferWhoseEqualWasChosenByTheCaller) {
+  set({wants("cpus:4;mem:64")}, {{1}, {2}, {3}});
+  EXPECT_EQ(places({0}), (Places{1}));
+  (void)placer_->place_on(0, 1);
+  EXPECT_EQ(places({0, 0}), (Places{3, 0}));
+}
+
 TEST_F(PlacerTest, AnOfferTakesNoMoreTasksThanItMay) {
   set({wants("cpus:1;mem:64")}, {{1}, {2}}, {.tasks_per_offer_max = 2});
   EXPECT_EQ(places({0, 0, 0, 0, 0}), (Places{1, 1, 2, 2, 0}));

@@ -6,6 +6,7 @@
 #include <optional>
 #include <utility>
 
+#include "workload/trace/recording.hpp"
 #include "workload/trace/table.hpp"
 
 namespace meseta {
@@ -37,7 +38,7 @@ class TaskRow {
   explicit TaskRow(const Csv& csv) : csv_(csv) {}
 
   TraceJob job() {
-    TraceJob job{.name = kept(csv_.name(TaskName))};
+    TraceJob job{.name = job_name_of(kept(csv_.name(TaskName)))};
     job.cpus_milli = billionths(Cpus, 100'000).value_or(0) / 1'000'000;
     job.mem_mib = mebibytes(Mem);
     job.disk_mib = mebibytes(Disk);

@@ -14,4 +14,6 @@ std::uint32_t agents_of(const World& world) {
   return cast.count(Boot::Role::Agent);
 }
 
+bool takes_time(Loop& loop, Agenda& agenda) { return Inboxes(loop, agenda, CostSpec{}).used(); }
+
 }  // namespace released
