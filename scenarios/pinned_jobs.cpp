@@ -82,10 +82,11 @@ PinnedJobs pinned_jobs(const Scenario& scenario) {
       const TraceJob& job = trace.jobs[i];
       if (job.agent.empty() || !used[of][i]) continue;
       AgentRoom* const room = rooms.find(Text(job.agent));
-      const char* const why = room == nullptr ? "" : pin_job(job, *room);
+      const char* const why =
+          room == nullptr ? "the cluster has no such agent" : pin_job(job, *room);
       made.any = made.any || why == nullptr;
-      if (why != nullptr) made.refused.emplace(job.name, job.agent);
-      if (why == nullptr || room == nullptr) continue;
+      if (why == nullptr) continue;
+      made.refused.emplace(job.name, job.agent);
       auto& [tasks, example] = refused[why];
       if (tasks == 0) example = meseta::quoted(job.name) + " on " + meseta::quoted(job.agent);
       tasks += job.tasks;

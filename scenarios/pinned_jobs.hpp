@@ -17,7 +17,7 @@ struct PinnedJobs {
   bool any = false;
   // The names of the jobs that cannot begin on their agent, each with that agent.
   std::set<std::pair<std::string, std::string>> refused;
-  std::vector<std::string> warnings;  // Of those whose agent exists.
+  std::vector<std::string> warnings;
 };
 
 [[nodiscard]] PinnedJobs pinned_jobs(const Scenario& scenario);
