@@ -3,11 +3,15 @@
 #     build/meseta sweep scenarios/gpu-fragmentation.yaml --vary traces.scale=0.5..1.3:0.05 \
 #       --show gpu_allocated_end --show gpu_fragmentation --out out/gpus
 #
-# The pods of an openb trace arrive in a random order and never end. Many of them use a part of a card, so
-# capacity is left on cards that no waiting pod can use. This is the experiment of Weng et al., "Beware of
-# Fragmentation" (USENIX ATC 2023), with Meseta's policies. openb.yaml says how to use the real trace.
+# The pods of an openb trace are submitted together, in a random order, and never end. Many of them use a part
+# of a card, so capacity is left on cards that no waiting pod can use. openb.yaml says how to use the real trace.
+#
+# In the experiment of Weng et al., "Beware of Fragmentation" (USENIX ATC 2023), each pod is placed before the
+# next one comes. That is slow with a script, which then ranks all agents for each pod:
+#
+#     ... --set traces.submit=one_by_one --set duration=15m
 name: gpu-fragmentation
-duration: 15m   # Long enough for the 8,152 pods of the real trace.
+duration: 1m
 
 traces:
   - name: openb
@@ -15,7 +19,7 @@ traces:
     dir: traces
     nodes: openb_node_list_all_node.csv
     pods: openb_pod_list_default.csv
-    submit: one_by_one
+    submit: at_start
     end: never
     use: shuffled
 

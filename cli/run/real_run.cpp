@@ -6,7 +6,7 @@
 
 #include "backends/linux/scenario/real_world.hpp"
 #include "cli/flags/init_path.hpp"
-#include "cli/record/recorder.hpp"
+#include "cli/record/run_recorder.hpp"
 #include "cli/run/run_scenario.hpp"
 #include "cli/terminal/crash_report.hpp"
 #include "cli/terminal/stopwatch.hpp"
@@ -37,7 +37,7 @@ class BlockedSignals {
 // Passes the events on to the histories and the recorder. Agents show in theirs what tasks do.
 class RealWatch final : public Observer {
  public:
-  RealWatch(RunHistories& histories, Recorder* recorder, const Census& census)
+  RealWatch(RunHistories& histories, RunRecorder* recorder, const Census& census)
       : histories_(histories), recorder_(recorder), census_(census) {}
 
   // Before the first event.
@@ -76,7 +76,7 @@ class RealWatch final : public Observer {
   }
 
   RunHistories& histories_;
-  Recorder* recorder_;
+  RunRecorder* recorder_;
   const Census& census_;
   RealWorld* world_ = nullptr;
   bool begun_ = false;

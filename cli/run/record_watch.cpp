@@ -5,7 +5,7 @@
 
 namespace meseta::cli {
 
-RecordWatch::RecordWatch(Recorder& recorder, const World& world, const Census& census,
+RecordWatch::RecordWatch(RunRecorder& recorder, const World& world, const Census& census,
                          const CardBook* cards)
     : recorder_(recorder),
       world_(world),

@@ -1,4 +1,4 @@
-// RecordWatch tells a Recorder what happens in a simulated cluster.
+// RecordWatch tells a RunRecorder what happens in a simulated cluster.
 #pragma once
 
 #include <cstdint>
@@ -7,7 +7,7 @@
 
 #include "backends/sim/checkers/checker.hpp"
 #include "backends/sim/world.hpp"
-#include "cli/record/recorder.hpp"
+#include "cli/record/run_recorder.hpp"
 #include "report/card_book.hpp"
 
 namespace meseta::cli {
@@ -15,7 +15,8 @@ namespace meseta::cli {
 class RecordWatch final : public Checker {
  public:
   // At the start of the run. All must outlive this. `cards` is null if the cluster has none.
-  RecordWatch(Recorder& recorder, const World& world, const Census& census, const CardBook* cards);
+  RecordWatch(RunRecorder& recorder, const World& world, const Census& census,
+              const CardBook* cards);
 
   // After each event.
   void see(const Handled& what, std::span<const Want> wants);
@@ -28,7 +29,7 @@ class RecordWatch final : public Checker {
   [[nodiscard]] std::uint32_t agent_of(const Run& run) const { return run.place.value - masters_; }
   void count_agents(Time now);
 
-  Recorder& recorder_;
+  RunRecorder& recorder_;
   const World& world_;
   const Census& census_;
   const CardBook* cards_;

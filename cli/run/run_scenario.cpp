@@ -11,8 +11,8 @@
 
 #include "cli/flags/exit_status.hpp"
 #include "cli/record/comparison_page.hpp"
-#include "cli/record/recorder.hpp"
 #include "cli/record/run_page.hpp"
+#include "cli/record/run_recorder.hpp"
 #include "cli/run/backend.hpp"
 #include "cli/run/simulation.hpp"
 #include "cli/terminal/crash_report.hpp"
@@ -33,14 +33,14 @@ struct Report {
   std::string chart;
   std::string time_series;
   bool interrupted = false;
-  std::unique_ptr<Recorder> recorder;  // Null without --out and --trace.
+  std::unique_ptr<RunRecorder> recorder;  // Null without --out and --trace.
 };
 
-Result<std::unique_ptr<Recorder>> recorder_for(const RunPlan& plan) {
+Result<std::unique_ptr<RunRecorder>> recorder_for(const RunPlan& plan) {
   if (!plan.out && !plan.trace) return nullptr;
-  Recorder::Options options{.trace = plan.trace, .points_max = plan.report_points};
+  RunRecorder::Options options{.trace = plan.trace, .points_max = plan.report_points};
   if (plan.out) options.jobs = *plan.out + "/jobs.csv";
-  return Recorder::create(plan.scenario, options);
+  return RunRecorder::create(plan.scenario, options);
 }
 
 Result<Report> run_by_backend(const RunPlan& plan, RunOptions options) {

@@ -15,7 +15,8 @@ struct RunOptions {
   Terminal screen;
   Checker* checker = nullptr;  // In addition to the checkers of every run.
   std::uint64_t out_history_events_max = kOutHistoryEventsMax;
-  Recorder* recorder = nullptr;  // For the backend: run_scenario() sets it if the plan needs one.
+  RunRecorder* recorder =
+      nullptr;  // For the backend: run_scenario() sets it if the plan needs one.
 };
 
 // Returns the exit status.

@@ -31,7 +31,7 @@ class Simulation final : private Observer {
     Observer* observer = nullptr;
     Checker* checker = nullptr;  // In addition to the checkers of every run.
     std::span<const Goal> goals = {};
-    Recorder* recorder = nullptr;  // It is finished by outcome().
+    RunRecorder* recorder = nullptr;  // It is finished by outcome().
   };
 
   // All arguments must outlive the simulation.
@@ -57,7 +57,7 @@ class Simulation final : private Observer {
 
   const Scenario& scenario_;
   Observer* observer_;
-  Recorder* recorder_;
+  RunRecorder* recorder_;
   GoalParts parts_;  // Of the goals.
   std::size_t goals_;
   Tally tally_;

@@ -4,7 +4,7 @@
 #include <array>
 #include <utility>
 
-#include "cli/record/recorder.hpp"
+#include "cli/record/run_recorder.hpp"
 
 namespace meseta::cli {
 

@@ -26,7 +26,7 @@ namespace meseta::cli {
 inline constexpr const char* kRefusedLate = "Framework has been removed";
 inline constexpr const char* kTimedOut = "it was disconnected for longer than its failover_timeout";
 
-class Recorder;
+class RunRecorder;
 
 class Tally final : public Census {
  public:
@@ -50,7 +50,7 @@ class Tally final : public Census {
   }
 
   // Also tells the recorder, which must outlive this.
-  void tell(Recorder& recorder) {
+  void tell(RunRecorder& recorder) {
     recorder_ = &recorder;
     follow_tasks();
   }
@@ -88,7 +88,7 @@ class Tally final : public Census {
   void fill_waits(Summary& summary, std::span<const std::string> class_names) const;
 
   GoalParts* parts_ = nullptr;
-  Recorder* recorder_ = nullptr;
+  RunRecorder* recorder_ = nullptr;
   std::function<Duration()> clock_;
   Times times_;
   std::vector<Times> times_of_;

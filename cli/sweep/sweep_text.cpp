@@ -15,7 +15,7 @@ constexpr std::size_t kNamedInNotesMax = 5;
 std::string mean_with_margin(const std::optional<CellFigure>& figure, Measure::Unit unit) {
   if (!figure) return "-";
   std::string text = figure_text(figure->mean, unit);
-  if (figure->interval) text += " +/- " + figure_text(figure->interval->high - figure->mean, unit);
+  if (figure->interval) text += " ± " + figure_text(figure->interval->high - figure->mean, unit);
   return text;
 }
 
@@ -136,6 +136,11 @@ std::vector<std::string> sweep_notes(const SweepFindings& findings) {
     const auto& [name, unit] = plan.columns[column];
     if (plan.cells.size() > 1) {
       notes.push_back(verdict_on_figure(findings, column));
+    } else if (column == kGoalsMetColumn && figure && figure->interval) {
+      notes.push_back("The chance that a seed meets the goals is " +
+                      figure_text(figure->interval->low, Measure::Unit::Fraction) + " to " +
+                      figure_text(figure->interval->high, Measure::Unit::Fraction) +
+                      ", with 95 % confidence.");
     } else if (figure && figure->min < figure->max) {
       notes.push_back(name + " is between " + figure_text(figure->min, unit) + " and " +
                       figure_text(figure->max, unit) + " in single runs.");

@@ -254,5 +254,24 @@ class Faults(JobsCase):
                             "--out", self.folder)
 
 
+class BesideOtherLoads(JobsCase):
+    def test_recorded_tasks_take_their_agents_first_and_the_history_replays(self):
+        scenario = self.scenario(jobs_of((0, 4, 10)))
+        self.write("list.csv", "name,cpus,mem,agent,duration\nshop/web,4,64,node-0000,100\n")
+        scenario["traces"].append({"name": "list", "format": "tasks", "jobs": "list.csv"})
+        scenario["frameworks"][0]["trace"]["trace"] = "log"
+        scenario["frameworks"].append({"name": "web", "trace": {"trace": "list"}})
+        summary, _ = self.run_jobs(scenario)
+        self.assertEqual(summary["tasks"]["finished"], 5)
+        with open(os.path.join(self.folder, "out", "jobs.csv"), encoding="utf-8") as file:
+            self.assertRegex(file.read(), r"shop_web,.*agent=node-0000")
+        self.assertIn(summary["digest"], self.output("replay", os.path.join(self.folder, "out", "history.bin")))
+
+    def test_jobs_that_never_end_hold_no_reservation_open(self):
+        jobs = [job._replace(estimate=20) for job in jobs_of((0, 1, 10), (60, 8, 10), (120, 1, 10), (180, 1, 10))]
+        summary = self.summary(self.scenario(jobs, duration="10m"), "--set", "traces.end=never")
+        self.assertEqual(summary["tasks"]["running"], 3)
+
+
 if __name__ == "__main__":
     unittest.main()

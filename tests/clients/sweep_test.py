@@ -127,7 +127,7 @@ class Rows(SweepCase):
 
     def test_the_text_says_whether_a_difference_is_clear(self) -> None:
         out, _ = self.sweep("--vary", "cluster.*.count=1,3", "--show", "waiting.mean", "--show", "tasks.finished")
-        self.assertRegex(out, r"\n  1 +0 of 10 +\d+m \d+s \+/- .* 200 \+/- 0\n  3 +10 of 10 ")
+        self.assertRegex(out, r"\n  1 +0 of 10 +\d+m \d+s ± .* 200 ± 0\n  3 +10 of 10 ")
         self.assertIn("waiting.mean is lowest with 3, clearly.\ntasks.finished does not differ.\n", out)
         out, _ = self.sweep("--vary", "frameworks.batch.duration=2m,1m,60s", "--vary", "cluster.*.count=1,2", "--show", "waiting.mean")
         self.assertIn("Over all values of cluster.*.count, waiting.mean is lowest with 1m. Not clearly different: 60s.\n", out)

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "backends/sim/check/trial.hpp"
+#include "backends/sim/world.hpp"
 #include "engine/resources/text_form.hpp"
 #include "workload/custom_policies.hpp"
 #include "workload/task_script.hpp"

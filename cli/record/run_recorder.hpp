@@ -1,4 +1,4 @@
-// Recorder follows each task of a run, for the report, jobs.csv and the trace. It only observes.
+// RunRecorder follows each task of a run, for the report, jobs.csv and the trace. It only observes.
 //
 // It reads what frameworks do from their events. The backend tells it what agents do. The two files
 // are written while the run goes on, and get their names in commit().
@@ -24,7 +24,7 @@ class ScenarioComponents;
 
 namespace cli {
 
-class Recorder {
+class RunRecorder {
  public:
   struct Options {
     std::optional<std::string> jobs;   // The path of jobs.csv.
@@ -37,8 +37,8 @@ class Recorder {
     Time start;
   };
 
-  [[nodiscard]] static Result<std::unique_ptr<Recorder>> create(const Scenario& scenario,
-                                                                const Options& options);
+  [[nodiscard]] static Result<std::unique_ptr<RunRecorder>> create(const Scenario& scenario,
+                                                                   const Options& options);
 
   // Before the first event of a framework. The census and the cast are used until finish().
   void begin(const Source& source) { source_ = source; }
@@ -80,7 +80,7 @@ class Recorder {
     Duration length;
   };
 
-  Recorder(const Scenario& scenario, std::size_t points_max);
+  RunRecorder(const Scenario& scenario, std::size_t points_max);
 
   [[nodiscard]] Duration since_start(Time time) const;
   [[nodiscard]] TaskLedger::Key key_of(std::uint32_t agent, FrameworkId framework,

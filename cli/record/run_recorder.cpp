@@ -1,4 +1,4 @@
-#include "cli/record/recorder.hpp"
+#include "cli/record/run_recorder.hpp"
 
 #include <algorithm>
 #include <span>
@@ -46,16 +46,16 @@ void describe_demand(TaskRecord& task, const SchedulerPolicy* policy, std::uint3
 
 }  // namespace
 
-Recorder::Recorder(const Scenario& scenario, std::size_t points_max)
+RunRecorder::RunRecorder(const Scenario& scenario, std::size_t points_max)
     : recording_(scenario, points_max),
       ledger_(
           recording_.layout(),
           {.placed = [this](const TaskRecord& task, Duration now) { recording_.placed(task, now); },
            .closed = [this](const TaskRecord& task) { closed(task); }}) {}
 
-Result<std::unique_ptr<Recorder>> Recorder::create(const Scenario& scenario,
-                                                   const Options& options) {
-  std::unique_ptr<Recorder> recorder(new Recorder(scenario, options.points_max));
+Result<std::unique_ptr<RunRecorder>> RunRecorder::create(const Scenario& scenario,
+                                                         const Options& options) {
+  std::unique_ptr<RunRecorder> recorder(new RunRecorder(scenario, options.points_max));
   for (const auto& [path, file] :
        {std::pair{options.jobs, &recorder->jobs_file_}, {options.trace, &recorder->trace_file_}}) {
     if (!path) continue;
@@ -69,23 +69,23 @@ Result<std::unique_ptr<Recorder>> Recorder::create(const Scenario& scenario,
   return recorder;
 }
 
-Duration Recorder::since_start(Time time) const {
+Duration RunRecorder::since_start(Time time) const {
   return std::max(std::min(time, end_) - source_.start, Duration{});
 }
 
-void Recorder::wished(std::uint32_t framework, const Text& task, Census::Wish wish) {
+void RunRecorder::wished(std::uint32_t framework, const Text& task, Census::Wish wish) {
   wished_.push_back({{.framework = framework, .name = task}, wish});
 }
 
-void Recorder::waited(Recording::Wait kind, std::uint32_t framework, Duration length) {
+void RunRecorder::waited(Recording::Wait kind, std::uint32_t framework, Duration length) {
   waited_.push_back({kind, framework, length});
 }
 
-void Recorder::left_unplaced(const Census::Wait& wait) {
+void RunRecorder::left_unplaced(const Census::Wait& wait) {
   wished_.push_back({{.framework = wait.framework, .name = wait.task}, std::nullopt, wait.demand});
 }
 
-void Recorder::take_notes(Duration now) {
+void RunRecorder::take_notes(Duration now) {
   for (const auto& [task, wish, demand] : wished_) {
     if (wish == Census::Wish::Submitted) {
       ledger_.submit(task, now);
@@ -102,7 +102,7 @@ void Recorder::take_notes(Duration now) {
   waited_.clear();
 }
 
-void Recorder::handled(const Handled& what, std::span<const Want> wants, Time now) {
+void RunRecorder::handled(const Handled& what, std::span<const Want> wants, Time now) {
   if (what.event.body.is<Boot>() && what.event.as<Boot>().role == Boot::Role::Scheduler) {
     frameworks_[what.target] = what.event.as<Boot>().index;
   }
@@ -111,8 +111,8 @@ void Recorder::handled(const Handled& what, std::span<const Want> wants, Time no
   }
 }
 
-void Recorder::framework_handled(std::uint32_t framework, const Event& event,
-                                 std::span<const Want> wants, Duration now) {
+void RunRecorder::framework_handled(std::uint32_t framework, const Event& event,
+                                    std::span<const Want> wants, Duration now) {
   // The update comes first: the framework may answer it with a new task of the same name.
   if (event.body.is<UpdateForward>()) {
     const StatusUpdate& status = event.as<UpdateForward>().status;
@@ -134,37 +134,38 @@ void Recorder::framework_handled(std::uint32_t framework, const Event& event,
 }
 
 // The framework is known: it has subscribed before it launched a task.
-TaskLedger::Key Recorder::key_of(std::uint32_t agent, FrameworkId framework,
-                                 const Text& task) const {
+TaskLedger::Key RunRecorder::key_of(std::uint32_t agent, FrameworkId framework,
+                                    const Text& task) const {
   const std::uint32_t* const index = source_.census->find(framework);
   CHECK(index != nullptr);
   return {*index, agent, task};
 }
 
-void Recorder::place(std::uint32_t agent, FrameworkId framework, const TaskInfo& task, Time now) {
+void RunRecorder::place(std::uint32_t agent, FrameworkId framework, const TaskInfo& task,
+                        Time now) {
   ledger_.place(key_of(agent, framework, task.name), task, since_start(now));
 }
 
-void Recorder::start(std::uint32_t agent, FrameworkId framework, const Text& task, Time at) {
+void RunRecorder::start(std::uint32_t agent, FrameworkId framework, const Text& task, Time at) {
   ledger_.start(key_of(agent, framework, task), at - source_.start);
 }
 
-void Recorder::conclude(std::uint32_t agent, FrameworkId framework, const Text& task,
-                        TaskState state) {
+void RunRecorder::conclude(std::uint32_t agent, FrameworkId framework, const Text& task,
+                           TaskState state) {
   ledger_.conclude(key_of(agent, framework, task), record_state(state));
 }
 
-void Recorder::release(std::uint32_t agent, FrameworkId framework, const Text& task, Time now) {
+void RunRecorder::release(std::uint32_t agent, FrameworkId framework, const Text& task, Time now) {
   ledger_.release(key_of(agent, framework, task), since_start(now));
 }
 
-void Recorder::closed(const TaskRecord& task) {
+void RunRecorder::closed(const TaskRecord& task) {
   recording_.closed(task);
   if (jobs_file_) jobs_file_->write(jobs_csv_line(task, recording_.layout()));
   if (trace_) trace_->add_task(task);
 }
 
-void Recorder::trace_counters(TraceEvents& trace) const {
+void RunRecorder::trace_counters(TraceEvents& trace) const {
   struct Counter {
     const char* name;
     Recording::Gauge gauge;
@@ -184,7 +185,7 @@ void Recorder::trace_counters(TraceEvents& trace) const {
   }
 }
 
-void Recorder::finish(Time at) {
+void RunRecorder::finish(Time at) {
   const Duration end = at - source_.start;
   take_notes(end);
   ledger_.finish(end);
@@ -194,11 +195,11 @@ void Recorder::finish(Time at) {
   trace_->finish(end);
 }
 
-bool Recorder::failed() const {
+bool RunRecorder::failed() const {
   return (jobs_file_ && jobs_file_->failed()) || (trace_file_ && trace_file_->failed());
 }
 
-Result<void> Recorder::commit() {
+Result<void> RunRecorder::commit() {
   // A file that has failed comes first: the run was stopped, so the other is not complete.
   if (trace_file_ && trace_file_->failed()) return trace_file_->commit();
   for (OutputFile* const file : {jobs_file_.get(), trace_file_.get()}) {
