@@ -10,6 +10,19 @@ namespace meseta {
 // A search that has passed over more agents is not repeated for each offer.
 constexpr std::uint32_t kPassedOverMax = 64;
 
+namespace {
+
+// Null unless the shape asks for one host and nothing else.
+const Text* only_hostname_of(const DemandShape& shape) {
+  if (shape.constraints.size() != 1 || shape.constraints[0].constraints.size() != 1) return nullptr;
+  const auto& [selector, predicate] = shape.constraints[0].constraints[0];
+  const bool names_host = selector.kind == AttributeSelector::Kind::Hostname &&
+                          predicate.kind == AttributePredicate::Kind::TextEquals;
+  return names_host ? &predicate.text : nullptr;
+}
+
+}  // namespace
+
 Allocator::DemandSearch::DemandSearch(State& state, ClientSlot client)
     : state_(state),
       client_(client),
@@ -108,13 +121,21 @@ void Allocator::DemandSearch::search(const ShapeEntry& shape, Take&& take) {
   if (limited && state_.mixed_agents.empty()) return;
   update_index();
   const Demands& demands = state_.demands;
-  demands.index.search(needed, demand_.placement(), demands.turn, [&](AgentSlot agent) {
+  const auto visit = [&](AgentSlot agent) {
     if (limited && !state_.mixed_agents.test(agent)) return false;
     Offer offer = on(agent, shape);
     if (passes(offer)) return take(std::move(offer));
     ++passed_over_;
     return false;
-  });
+  };
+  const Text* const hostname = only_hostname_of(*shape.shape);
+  const auto only =
+      hostname == nullptr ? std::nullopt : state_.exclusions.only_agent_called(*hostname);
+  if (!only) {
+    demands.index.search(needed, demand_.placement(), demands.turn, visit);
+  } else if (*only != kNoSlot) {
+    visit(*only);
+  }
 }
 
 // Lists agents for all copies that are due. If packing finds the first quickly, that is the offer.

@@ -108,6 +108,7 @@ void Exclusions::move(AgentSlot slot, Kind kind) {
 void Exclusions::set_agent(AgentSlot slot, const AgentFacts& facts, bool gpus) {
   if (slot >= agents_.size()) agents_.resize(slot + 1);
   agents_[slot].hostname = facts.hostname;
+  by_hostname_.reset();
   admissions_.forget_agent(slot);
   move(slot, {facts, gpus, whitelisted(facts.hostname)});
 }
@@ -123,6 +124,20 @@ void Exclusions::set_gpus(AgentSlot slot, bool gpus) {
 void Exclusions::remove_agent(AgentSlot slot) {
   release(agents_[slot].in);
   agents_[slot] = Agent{};
+  by_hostname_.reset();
+}
+
+std::optional<AgentSlot> Exclusions::only_agent_called(const Text& hostname) {
+  if (!by_hostname_) {
+    by_hostname_.emplace();
+    for (AgentSlot slot = 0; slot < agents_.size(); ++slot) {
+      if (agents_[slot].in == kNoSlot) continue;
+      const auto [known, fresh] = by_hostname_->insert(agents_[slot].hostname, slot);
+      if (!fresh) known->reset();
+    }
+  }
+  const std::optional<AgentSlot>* const found = by_hostname_->find(hostname);
+  return found == nullptr ? kNoSlot : *found;
 }
 
 const AgentFacts& Exclusions::facts(AgentSlot slot) {

@@ -63,6 +63,8 @@ class Exclusions {
   void set_gpus(AgentSlot agent, bool gpus);
   void remove_agent(AgentSlot agent);
   [[nodiscard]] const AgentFacts& facts(AgentSlot agent);  // Valid until the next call.
+  // The agent with this hostname, or kNoSlot if there is none. No value if there are several.
+  [[nodiscard]] std::optional<AgentSlot> only_agent_called(const Text& hostname);
 
   // Adds or changes a client. Returns true if it may no longer be excluded from some agent.
   bool set_client(ClientSlot client, const Terms& terms);
@@ -116,6 +118,8 @@ class Exclusions {
   Rules rules_;
   std::optional<Lookup<Text, bool>> whitelist_;
   std::vector<Agent> agents_;
+  // Built when it is needed, and dropped when an agent changes.
+  std::optional<Lookup<Text, std::optional<AgentSlot>>> by_hostname_;
   std::vector<Class> classes_;
   std::vector<Slot> spare_;  // Classes without agents.
   Lookup<Kind, Slot, Hash> classes_by_kind_;
