@@ -12,8 +12,6 @@ namespace meseta {
 
 namespace {
 
-constexpr std::uint32_t kLongestInbox = 100'000'000;
-
 CostProfile build_profile(const scenario::Costs& from, FileReader& files,
                           const Building& building) {
   const auto& [places, findings] = building;
@@ -64,7 +62,8 @@ CostSpec build_costs(const scenario::Costs& from, FileReader& files, const Build
   if (made.master.empty() || made.receive > Duration{} || !made.handle.empty()) return made;
   // A real master stops reading, and breaks no session.
   if (!building.places.given(from, "inbox_max")) made.inbox_max = kLongestInbox;
-  if (!building.places.given(from, "inbox_per_session_max")) made.inbox_per_session_max = kLongestInbox;
+  if (!building.places.given(from, "inbox_per_session_max"))
+    made.inbox_per_session_max = kLongestInbox;
   return made;
 }
 

@@ -8,6 +8,7 @@
 // `meseta calibrate` writes such files. `machine` and `method` are for readers only.
 #pragma once
 
+#include <cstdint>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -16,6 +17,9 @@
 #include "scenarios/network.hpp"
 
 namespace meseta {
+
+// The default of both limits of inboxes if a profile is the only cost.
+inline constexpr std::uint32_t kLongestInbox = 100'000'000;
 
 using CostProfile = std::vector<CostSpec::OfMaster>;  // Sorted by type.
 

@@ -11,6 +11,7 @@
 #include "cast/unwrap.hpp"
 #include "cli/run/run_plan.hpp"
 #include "engine/resources/text_form.hpp"
+#include "scenarios/cost_profile.hpp"
 
 namespace meseta::cli {
 
@@ -42,7 +43,7 @@ class Stripper {
   std::vector<Unsupported> run() {
     leave_out(scenario_.network, {}, "network",
               "the backend linux uses the real network and clocks");
-    scenario_.costs.master.clear();  // A real master needs no profile to have these costs.
+    drop_profile();
     leave_out(scenario_.costs, {}, "costs", "the backend linux cannot simulate costs");
     leave_out(scenario_.faults, {}, "faults", "the backend linux cannot inject faults");
     leave_out(scenario_.policy.masters, 1, "policy.masters",
@@ -62,6 +63,15 @@ class Stripper {
   }
 
  private:
+  // A real master needs no profile to have these costs.
+  void drop_profile() {
+    CostSpec& costs = scenario_.costs;
+    costs.master.clear();
+    if (costs.inbox_max == kLongestInbox) costs.inbox_max = CostSpec{}.inbox_max;
+    if (costs.inbox_per_session_max == kLongestInbox)
+      costs.inbox_per_session_max = CostSpec{}.inbox_per_session_max;
+  }
+
   template <class T>
   bool leave_out(T& part, std::type_identity_t<T> otherwise, const std::string& name,
                  const char* why) {

@@ -38,10 +38,10 @@ class Planning(BrowserCase):
             self.assertTrue((PAGE.parent / f"planning/pictures/{name}.png").read_bytes().startswith(b"\x89PNG"))
 
     def picture(self, report: Path, first: str, last: str) -> bytes:
-        self.emulate((1000, 1400), "light")
+        self.emulate((1100, 1400), "light")
         self.driver.get(report.as_uri())
         self.until(lambda: bool(self.text("h1")), True)
-        self.script("document.getElementById(arguments[0]).scrollIntoView({block: 'center'})", last)
+        self.script("document.getElementById(arguments[0]).scrollIntoView({block: 'nearest'})", last)
         self.until(lambda: self.script("return Boolean(document.querySelector(arguments[0]))", f"#{last} [data-drawn]"), True)
         self.driver.execute_async_script("requestAnimationFrame(() => requestAnimationFrame(arguments[0]))")
         clip = self.script("""const [top, bottom] = [...arguments].map(id => document.getElementById(id).getBoundingClientRect());

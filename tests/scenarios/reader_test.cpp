@@ -157,7 +157,9 @@ TEST(Reader, WhatIsLeftOutHasTheValueThatTheStructsHave) {
   EXPECT_EQ(made->seed, 1);
   EXPECT_EQ(made->duration, std::nullopt);
   EXPECT_EQ(made->network, NetworkSpec{});
-  EXPECT_EQ(made->costs, CostSpec{.master = default_cost_profile()});
+  EXPECT_EQ(made->costs, (CostSpec{.inbox_max = 100'000'000,
+                                   .inbox_per_session_max = 100'000'000,
+                                   .master = default_cost_profile()}));
   EXPECT_EQ(made->policy, PolicySpec{});
 
   const auto with = parse(

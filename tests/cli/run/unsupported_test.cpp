@@ -25,7 +25,7 @@ TEST(Unsupported, ASupportedScenarioLosesOnlyItsProfile) {
   Scenario laptop = read("laptop");
   ASSERT_FALSE(laptop.costs.master.empty());
   Scenario before = laptop;
-  before.costs.master.clear();
+  before.costs = {};
   EXPECT_THAT(strip_for_one_computer(laptop), IsEmpty());
   EXPECT_EQ(laptop, before);
 }

@@ -38,6 +38,22 @@ TEST(Exclusions, AreNoneWhereNothingIsAsked) {
   EXPECT_TRUE(exclusions.none());
 }
 
+TEST(Exclusions, KnowTheOnlyAgentOfAHostnameAfterEachChange) {
+  Exclusions exclusions({});
+  const auto called = [&](const char* name) { return exclusions.only_agent_called(Text(name)); };
+  exclusions.set_agent(2, facts("", "a"), false);
+  EXPECT_EQ(called("a"), 2);
+  EXPECT_EQ(called("b"), kNoSlot);
+  EXPECT_EQ(called(""), kNoSlot);
+  exclusions.set_agent(0, facts("", "a"), false);
+  EXPECT_EQ(called("a"), std::nullopt);
+  exclusions.remove_agent(2);
+  EXPECT_EQ(called("a"), 0);
+  exclusions.set_agent(0, facts("", "b"), false);
+  EXPECT_EQ(called("a"), kNoSlot);
+  EXPECT_EQ(called("b"), 0);
+}
+
 TEST(Exclusions, AgentsWithGpusAreForThoseWhoKnowGpus) {
   Exclusions exclusions({});
   exclusions.set_agent(0, facts(""), true);
