@@ -37,8 +37,8 @@ struct Building {
 struct LoadedTrace {
   TraceSpec spec;
   std::vector<TraceNode> nodes;
-  std::vector<OpenbPod> pods;  // Rows of an openb trace, else empty.
-  std::vector<SwfJob> swf;  // Rows of an SWF trace, else empty.
+  std::vector<OpenbPod> pods;      // Rows of an openb trace, else empty.
+  std::vector<SwfJob> swf;         // Rows of an SWF trace, else empty.
   bool endless = false;            // Some of its jobs never end.
   const scenario::Trace* source;   // For error messages.
   bool parallel = false;           // In its format, the tasks of a job start together.

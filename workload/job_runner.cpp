@@ -37,7 +37,8 @@ JobRunner::JobRunner(Options options, Terms terms, std::unique_ptr<TraceReplay> 
       replay_(static_cast<const TraceReplay&>(this->load())),
       policy_(std::move(policy)),
       queue_({.backfill = terms_.backfill,
-              .fullest_first = options.placer.placement == Placement::BestFit, .slack = kEstimateSlack},
+              .fullest_first = options.placer.placement == Placement::BestFit,
+              .slack = kEstimateSlack},
              needs_of_demands(replay_.demands())),
       held_(classes) {
   for (const AgentClasses::Class& agents : classes.classes()) {
@@ -59,7 +60,8 @@ void JobRunner::on_submitted(std::uint32_t task, std::uint32_t demand) {
         {.entry = {.id = id,
                    .need = demand,
                    .tasks = recorded.tasks,
-                   .estimate = recorded.duration && recorded.estimate ? recorded.estimate : recorded.duration},
+                   .estimate = recorded.duration && recorded.estimate ? recorded.estimate
+                                                                      : recorded.duration},
          .first = task});
     agent_of_.resize(std::size_t{task} + recorded.tasks);
   }

@@ -70,7 +70,8 @@ void LoadFollower::settle(Calls& calls) {
   // Tasks of other frameworks that begin the run on their recorded agents come first.
   // At the very start their runners may not exist yet: a replay creates each with its first event.
   const AgentClasses::Pins& pins = classes_.pins();
-  const Duration patience = pins.runners > 0 ? Pinning::kPatienceWithOthers : Pinning::kLookInterval;
+  const Duration patience =
+      pins.runners > 0 ? Pinning::kPatienceWithOthers : Pinning::kLookInterval;
   const bool yields = pins.any && now_ < start() + patience;
   Outlook outlook;
   if (yields && !refused_) {

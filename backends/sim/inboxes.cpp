@@ -84,7 +84,8 @@ void Inboxes::begin(NodeId node, Time now) {
   const bool ends = !message.session.valid();
   const Time start = server.free;
   Duration cost = ends ? Duration{} : std::max(receive_, Duration{gate_ == nullptr ? 0 : 1});
-  if (!ends && master_costs_ != nullptr && master_costs_->used() && master_costs_->is_master(node)) {
+  if (!ends && master_costs_ != nullptr && master_costs_->used() &&
+      master_costs_->is_master(node)) {
     cost = cost + master_costs_->receive(message.body, message.arrived, start);
   }
   agenda_.add(doer_, start + cost, node.value, Read);

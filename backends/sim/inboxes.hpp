@@ -71,7 +71,7 @@ class Inboxes final : private Agenda::Doer {
     std::deque<Message> messages;
     Lookup<SessionId, std::uint32_t> by_session;  // The number of messages by session.
     bool working = false;
-    Time free;  // When the server has done all that was charged.
+    Time free;      // When the server has done all that was charged.
     Duration owed;  // Other work, which follows the present message.
   };
 

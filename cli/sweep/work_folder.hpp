@@ -17,7 +17,9 @@ class WorkFolder {
  public:
   // The plan must have a folder, and outlive this.
   explicit WorkFolder(const SweepPlan& plan)
-      : plan_(plan), path_(plan.out.value_or("") + "/" + kName), claims_(path_, plan.take_over_after) {}
+      : plan_(plan),
+        path_(plan.out.value_or("") + "/" + kName),
+        claims_(path_, plan.take_over_after) {}
 
   [[nodiscard]] const std::string& path() const { return path_; }
   [[nodiscard]] Claims& claims() { return claims_; }

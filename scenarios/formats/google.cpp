@@ -95,7 +95,9 @@ std::string_view tier_of(std::int32_t priority) {
 // Makes jobs of the events of instances.
 class GoogleInstances {
  public:
-  GoogleInstances(std::size_t count, std::int64_t last_micros) : last_micros_(last_micros) { made_.jobs.reserve(count); }
+  GoogleInstances(std::size_t count, std::int64_t last_micros) : last_micros_(last_micros) {
+    made_.jobs.reserve(count);
+  }
 
   // All events of one instance, in order.
   void add(std::span<const InstanceEvent> events) {

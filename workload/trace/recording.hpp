@@ -27,7 +27,7 @@ struct Recording {
   std::vector<TraceJob> jobs;
   std::vector<TraceLabel> labels;
   std::vector<std::string> warnings;  // What was left out or assumed.
-  std::vector<OpenbPod> pods;  // The rows of these two formats, for LoadedTrace.
+  std::vector<OpenbPod> pods;         // The rows of these two formats, for LoadedTrace.
   std::vector<SwfJob> swf;
 
   [[nodiscard]] static Recording with_labels(std::initializer_list<std::string_view> fields);
