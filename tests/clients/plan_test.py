@@ -361,7 +361,8 @@ class Compact(PlanCase):
 
     def test_a_scaled_record_is_simulated(self):
         path = self.recorded([agents("rack", 20, "cpus:1;mem:1024")], [task(f"rack-{i:04}", 1) for i in range(8)])
-        self.assertEqual([self.plan("compact", path, "--set", f"traces.scale={scale}", "--seeds", 1)["agents"] for scale in (1, 2)], [8, 16])
+        self.assertEqual([self.plan("compact", path, "--set", f"traces.scale={scale}", "--seeds", 1)["agents"] for scale in (1, 2)],
+                         [8, 16])
 
     def test_equal_agents_need_the_work_divided_by_the_capacity(self):
         for count, pending, needed in ((40, "0%", 25), (40, "8%", 23), (25, "0%", 25), (7, "0%", 25)):
