@@ -78,8 +78,9 @@ class Sweeper {
     if (folder_ == nullptr) return false;
     folder_->claims().beat();
     std::optional<Row> row = folder_->row(run);
-    if (row) note(run, *std::move(row));
-    return row.has_value();
+    if (!row) return false;
+    note(run, *std::move(row));
+    return true;
   }
 
   [[nodiscard]] Result<std::string> simulate(std::size_t run) const {
