@@ -38,9 +38,7 @@ CostProfile build_profile(const scenario::Costs& from, FileReader& files,
   return {};
 }
 
-}  // namespace
-
-CostSpec build_costs(const scenario::Costs& from) {
+CostSpec own_costs(const scenario::Costs& from) {
   CostSpec made;
   made.receive = nanoseconds(from.receive());
   made.inbox_max = from.inbox_max();
@@ -56,8 +54,10 @@ CostSpec build_costs(const scenario::Costs& from) {
   return made;
 }
 
+}  // namespace
+
 CostSpec build_costs(const scenario::Costs& from, FileReader& files, const Building& building) {
-  CostSpec made = build_costs(from);
+  CostSpec made = own_costs(from);
   made.master = build_profile(from, files, building);
   if (made.master.empty() || made.receive > Duration{} || !made.handle.empty()) return made;
   // A real master stops reading, and breaks no session.

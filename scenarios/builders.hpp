@@ -12,9 +12,7 @@
 #include "scenarios/message_reader.hpp"
 #include "scenarios/place.hpp"
 #include "scenarios/scenario.hpp"
-#include "workload/trace/openb.hpp"
 #include "workload/trace/recording.hpp"
-#include "workload/trace/swf.hpp"
 
 namespace meseta {
 
@@ -37,8 +35,6 @@ struct Building {
 struct LoadedTrace {
   TraceSpec spec;
   std::vector<TraceNode> nodes;
-  std::vector<OpenbPod> pods;      // Rows of an openb trace, else empty.
-  std::vector<SwfJob> swf;         // Rows of an SWF trace, else empty.
   bool endless = false;            // Some of its jobs never end.
   const scenario::Trace* source;   // For error messages.
   bool parallel = false;           // In its format, the tasks of a job start together.
@@ -48,8 +44,6 @@ struct LoadedTrace {
 [[nodiscard]] Distribution build_distribution(const scenario::Distribution& from,
                                               const Building& building);
 [[nodiscard]] NetworkSpec build_network(const scenario::Network& from, const Building& building);
-// Without the profile, and with it.
-[[nodiscard]] CostSpec build_costs(const scenario::Costs& from);
 [[nodiscard]] CostSpec build_costs(const scenario::Costs& from, FileReader& files,
                                    const Building& building);
 [[nodiscard]] PolicySpec build_policy(const scenario::Policy& from, const Building& building);

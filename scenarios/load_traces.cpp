@@ -89,8 +89,6 @@ LoadedTrace load_trace(const TraceSource& source) {
     }
     loaded.endless = loaded.endless || !job.duration;
   }
-  loaded.pods = std::move(recording.pods);
-  loaded.swf = std::move(recording.swf);
   loaded.labels = std::move(recording.labels);
   TraceSpec& spec = loaded.spec;
   spec.name = from.name();

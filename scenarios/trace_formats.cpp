@@ -49,8 +49,7 @@ Recording openb_jobs(const TraceSource& source) {
   const OpenbUse use{.submit = source.from.submit() == scenario::Trace::AT_CREATION,
                      .end = source.from.end() != scenario::Trace::NEVER};
   Recording made = Recording::with_labels({"qos"});
-  made.pods = parsed_file(source, "pods", read_openb_pods, use);
-  for (const OpenbPod& pod : made.pods) {
+  for (const OpenbPod& pod : parsed_file(source, "pods", read_openb_pods, use)) {
     made.add(job_of(pod), {pod.qos});
   }
   return made;
@@ -79,8 +78,7 @@ Recording swf_jobs(const TraceSource& source) {
   Recording made = Recording::with_labels({"queue", "partition", "user", "group"});
   made.warnings = std::move(log.warnings);
   made.jobs.reserve(log.jobs.size());
-  made.swf = std::move(log.jobs);
-  for (const SwfJob& job : made.swf) {
+  for (const SwfJob& job : log.jobs) {
     made.add(job_of(job, processor), {std::to_string(job.queue), std::to_string(job.partition),
                                       std::to_string(job.user), std::to_string(job.group)});
   }

@@ -23,7 +23,8 @@ FOLDERS = {"meseta": r"bin|lib/(systemd/system|sysusers.d|meseta/mesos)|"
            "meseta-dev": r"include/meseta/.*|lib/meseta|lib/cmake/meseta"}
 SETTINGS = {"etc/meseta/master.yaml", "etc/meseta/agent.yaml", "etc/meseta/up.yaml", "etc/logrotate.d/meseta"}
 # What the CMake package looks for, and the Debian package that has it.
-DEPENDENCIES = {"Boost": "libboost1.81-dev", "program_options": "libboost-program-options1.81-dev", "tl-expected": "libexpected-dev",
+DEPENDENCIES = {"simdjson": "libsimdjson-dev",
+                "Boost": "libboost1.81-dev", "program_options": "libboost-program-options1.81-dev", "tl-expected": "libexpected-dev",
                 "Protobuf": "libprotobuf-dev", "ZLIB": "zlib1g-dev", "yaml-cpp": "libyaml-cpp-dev", "PkgConfig": "pkg-config",
                 "RE2": "libre2-dev"}
 

@@ -11,8 +11,6 @@
 #include <string_view>
 #include <vector>
 
-#include "workload/trace/openb.hpp"
-#include "workload/trace/swf.hpp"
 #include "workload/trace/trace.hpp"
 
 namespace meseta {
@@ -27,8 +25,6 @@ struct Recording {
   std::vector<TraceJob> jobs;
   std::vector<TraceLabel> labels;
   std::vector<std::string> warnings;  // What was left out or assumed.
-  std::vector<OpenbPod> pods;         // The rows of these two formats, for LoadedTrace.
-  std::vector<SwfJob> swf;
 
   [[nodiscard]] static Recording with_labels(std::initializer_list<std::string_view> fields);
 

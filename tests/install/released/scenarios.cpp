@@ -3,7 +3,6 @@
 #include <vector>
 
 #include "report/closest.hpp"
-#include "scenarios/builders.hpp"
 #include "scenarios/fault_kinds.hpp"
 #include "scenarios/forms.hpp"
 
@@ -14,7 +13,3 @@ std::string_view name_of(FaultSpec::Kind kind) { return about(kind).name; }
 std::string_view nearest(const std::vector<std::string>& names) { return closest("web", names); }
 
 bool is_long(std::string_view text) { return parse_duration(text).value_or(0) > 1'000'000'000; }
-
-std::size_t rows_of(const LoadedTrace& trace) { return trace.pods.size() + trace.swf.size(); }
-
-CostSpec costs_of(const scenario::Costs& from) { return build_costs(from); }
