@@ -113,8 +113,10 @@ class BrowserCase(unittest.TestCase):
         self.driver.find_element("xpath", path).click()
 
     def press(self, *keys: str) -> None:
+        """To whatever has the focus at that moment, as the page can replace an element at any time."""
+        from selenium.webdriver import ActionChains
         for key in keys:
-            self.driver.switch_to.active_element.send_keys(key)
+            ActionChains(self.driver).send_keys(key).perform()
 
     def until(self, read: Callable[[], Any], expected: Any, patience: float = 60) -> None:
         """`expected` can be a function, for a value that changes too."""
