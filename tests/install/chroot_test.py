@@ -110,8 +110,8 @@ class CleanDebian(unittest.TestCase):
         self.system.wait_for("sudo -u meseta-up meseta ps")
         self.system.shell("""echo 'services: [{name: idle, command: whoami; exec sleep 3600, resources: "cpus:0.1;mem:32"}]' >/srv/idle.yaml
                              sudo -u meseta-up meseta up /srv/idle.yaml
-                             systemctl restart meseta-up
-                             sudo -u meseta-up meseta scale idle=2""")
+                             systemctl restart meseta-up""")
+        self.system.wait_for("sudo -u meseta-up meseta scale idle=2")  # The restart returns before the scheduler is ready.
         self.assertEqual(self.system.shell("meseta tasks --all | grep -o 'TASK_[A-Z]*'").split(), ["TASK_RUNNING"] * 2)
         self.system.wait_for("sudo -u meseta-up meseta logs idle | grep meseta-up")
 
