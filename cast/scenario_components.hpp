@@ -101,7 +101,7 @@ class ScenarioComponents : public ComponentFactory {
   std::vector<std::shared_ptr<SchedulerPolicy>> policies_;  // By framework.
   std::vector<std::shared_ptr<SchedulerPolicy>> fronts_;    // By framework, see front().
   std::vector<std::shared_ptr<PolicyCount>> counts_;      // By framework; of custom policies only.
-  std::vector<std::shared_ptr<InvariantWatch>> watches_;  // Likewise.
+  std::vector<std::shared_ptr<InvariantWatch>> watches_;  // By framework; of custom policies only.
   OnViolation on_violation_;
   std::vector<std::string> violations_;
   Quantities total_;

@@ -19,7 +19,7 @@ inline constexpr std::uint32_t kCalibrationAgentsMin = 40;
 
 struct CalibrationOptions {
   std::vector<std::uint32_t> sizes;  // Numbers of agents, increasing.
-  std::uint32_t rounds = 1;          // At each size, after one that does not count.
+  std::uint32_t rounds = 1;          // At each size, after a round to warm up.
   std::function<void(std::uint32_t round)> round_ended;
   std::function<bool()> interrupted;
 };

@@ -28,7 +28,7 @@ MockFramework::MockFramework(MasterWires& wires, Bodies& bodies, bool suppressed
       calls_(wires.open([this](std::string_view bytes) { return read_response(bytes); })) {
   // With checkpoints its tasks remain when their agent disconnects.
   Subscribe call{.info = make_ref(FrameworkInfo{.name = Text("calibration"),
-                                                .user = Text("nobody"),
+                                                .user = Text("calibration"),
                                                 .roles = {Text(kRole)},
                                                 .checkpoint = true})};
   if (suppressed) call.suppressed_roles = call.info->roles;

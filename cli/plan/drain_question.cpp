@@ -277,7 +277,7 @@ Result<std::vector<bool>> read_drained_agents(const Flags& flags, const Scenario
     return refuse("missing agents to remove; expected --agents or --domain");
   }
   if (removed && std::ranges::count(*removed, false) == 0) {
-    return refuse("all agents would be removed; expected at least one that remains");
+    return refuse("all agents would be removed; keep at least one agent");
   }
   return removed;
 }

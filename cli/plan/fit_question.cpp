@@ -20,7 +20,7 @@ constexpr std::size_t kChartedDomainsMax = 15;
 struct FitLoss {
   std::uint64_t lost = 0;  // Tasks of the domain.
   std::uint64_t unplaced = 0;
-  std::uint64_t room = 0;  // For new tasks, beside those that found a place.
+  std::uint64_t room = 0;  // New tasks that fit beside the moved tasks.
   std::string limit;
 
   // The tasks that ran come first.

@@ -1,7 +1,7 @@
 // Packing is a state of a cluster from which agents are removed, so that their tasks need others.
 //
 // A task goes to the first agent with room: first among those with reservations for its role, then
-// among all. Agents without cards come first, and among equals those that had the least free. The
+// among all. Agents without cards come first, and then the fullest agents. The
 // largest tasks go first. If some find no room, a mixed order is tried too, as tasks of one shape
 // can use up one resource of many agents and strand the others. The better result counts.
 //

@@ -43,8 +43,8 @@ class RoomCounter {
   [[nodiscard]] Room room() const;
 
  private:
-  // The agents that suit the shape, those that are large enough, and the tasks that fit. Then for
-  // each resource the tasks that it allows, and those that reservations of it can serve.
+  // Three numbers: suitable agents, agents that are large enough, and tasks that fit. Then two for
+  // each resource: the tasks that it allows, and the tasks that its reservations can serve.
   using Counts = std::vector<std::int64_t>;
   enum Index : std::uint8_t { Suitable, LargeEnough, Fitting, Resourcewise };
 

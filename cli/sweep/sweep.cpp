@@ -35,7 +35,7 @@ std::string identity_of_results(const SweepFindings& findings) {
 
 // One process at a time. The first rank always writes; the others only if none has yet, so that the
 // files exist even if the first rank has died.
-Result<void> write_results(const SweepFindings& findings, WorkFolder& folder) {
+Result<void> write_results(const SweepFindings& findings, RowFolder& folder) {
   const std::string claim = "results";
   const std::string written_path = folder.path() + "/" + claim;
   const std::string identity = identity_of_results(findings);
@@ -73,7 +73,7 @@ int sweep(const Flags& flags) {
   const auto plan = plan_sweep(flags);
   if (!plan) return bad_input(plan.error().message);
   if (plan->speaks) warn_of_cells(*plan);
-  std::optional<WorkFolder> folder;
+  std::optional<RowFolder> folder;
   if (plan->out) {
     if (auto made = make_folder(folder.emplace(*plan).path()); !made)
       return bad_input(made.error().message);

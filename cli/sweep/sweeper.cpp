@@ -18,7 +18,7 @@ constexpr Duration kLookAgain = milliseconds(200);
 
 class Sweeper {
  public:
-  Sweeper(const SweepPlan& plan, WorkFolder* folder)
+  Sweeper(const SweepPlan& plan, RowFolder* folder)
       : plan_(plan), folder_(folder), open_(plan.runs()), shows_(plan.speaks && terminal().err) {
     std::iota(open_.begin(), open_.end(), 0);
     swept_.rows.resize(plan.runs());
@@ -125,7 +125,7 @@ class Sweeper {
   }
 
   const SweepPlan& plan_;
-  WorkFolder* folder_;
+  RowFolder* folder_;
   Pieces pieces_;
   std::deque<std::size_t> open_;  // Runs that are not done, and not run by this process.
   SweptRows swept_;
@@ -138,7 +138,7 @@ class Sweeper {
 
 }  // namespace
 
-Result<SweptRows> sweep_rows(const SweepPlan& plan, WorkFolder* folder) {
+Result<SweptRows> sweep_rows(const SweepPlan& plan, RowFolder* folder) {
   return Sweeper(plan, folder).sweep();
 }
 

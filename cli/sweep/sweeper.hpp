@@ -5,8 +5,8 @@
 #include <cstddef>
 #include <vector>
 
+#include "cli/sweep/row_folder.hpp"
 #include "cli/sweep/sweep_plan.hpp"
-#include "cli/sweep/work_folder.hpp"
 
 namespace meseta::cli {
 
@@ -16,6 +16,6 @@ struct SweptRows {
 };
 
 // `folder` is null without --out. A run that crashes is a row with an error.
-[[nodiscard]] Result<SweptRows> sweep_rows(const SweepPlan& plan, WorkFolder* folder);
+[[nodiscard]] Result<SweptRows> sweep_rows(const SweepPlan& plan, RowFolder* folder);
 
 }  // namespace meseta::cli

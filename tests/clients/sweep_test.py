@@ -65,12 +65,12 @@ class SweepCase(unittest.TestCase):
             self.assertEqual((self.folder / one / name).read_bytes(), (self.folder / other / name).read_bytes(), name)
 
     def rows_in(self, out: str) -> list[pathlib.Path]:
-        return [path for path in self.folder.glob(f"{out}/work/*-*") if "." not in path.name]
+        return [path for path in self.folder.glob(f"{out}/rows/*-*") if "." not in path.name]
 
     def owners_in(self, out: str) -> set[int]:
         """The processes that have signed claims."""
         owners = set()
-        for path in self.folder.glob(f"{out}/work/*.claim*"):
+        for path in self.folder.glob(f"{out}/rows/*.claim*"):
             try:
                 owners.add(int(path.read_text().split()[1]))
             except (FileNotFoundError, IndexError):

@@ -8,7 +8,7 @@
 #include <utility>
 
 #include "engine/resources/text_cursor.hpp"
-#include "workload/trace/table.hpp"
+#include "workload/trace/csv_fields.hpp"
 
 namespace meseta {
 
@@ -47,36 +47,10 @@ std::size_t required(OpenbUse use) {
   return use.submit ? Phase : Creation;
 }
 
-// Reads the fields of a row and keeps the first error.
-class Fields {
- public:
-  explicit Fields(const Csv& csv) : csv_(csv) {}
-
-  std::int64_t integer(std::size_t column, std::int64_t min, std::int64_t max) {
-    return kept(csv_.integer(column, min, max));
-  }
-  std::string name(std::size_t column) { return kept(csv_.name(column)); }
-  void refuse(std::size_t column, const std::string& message) {
-    if (!error_) error_ = csv_.refuse_field(column, message).value();
-  }
-  [[nodiscard]] const std::optional<Refusal>& error() const { return error_; }
-
- private:
-  template <class T>
-  T kept(Result<T> result) {
-    if (result) return *std::move(result);
-    if (!error_) error_ = std::move(result.error());
-    return T{};
-  }
-
-  const Csv& csv_;
-  std::optional<Refusal> error_;
-};
-
 // The names so far, with their rows.
 class Names {
  public:
-  void check(Fields& fields, std::size_t column, const Csv& csv) {
+  void check(CsvFields& fields, std::size_t column, const Csv& csv) {
     const auto [seen, added] = rows_.emplace(csv.field(column), csv.row_number());
     if (added) return;
     fields.refuse(column, "is " + quoted(seen->first) + ", as in row " +
@@ -87,7 +61,7 @@ class Names {
   std::map<std::string_view, std::size_t> rows_;
 };
 
-TraceNode read_node(const Csv& csv, Fields& fields) {
+TraceNode read_node(const Csv& csv, CsvFields& fields) {
   TraceNode node;
   node.name = fields.name(Sn);
   node.cpus_milli = fields.integer(NodeCpu, 1, kCpuMilliMax);
@@ -102,7 +76,7 @@ TraceNode read_node(const Csv& csv, Fields& fields) {
   return node;
 }
 
-std::vector<std::string> read_models(const Csv& csv, Fields& fields) {
+std::vector<std::string> read_models(const Csv& csv, CsvFields& fields) {
   std::vector<std::string> models;
   if (csv.blank(GpuSpec)) return models;
   std::string_view rest = csv.field(GpuSpec);
@@ -122,7 +96,7 @@ std::vector<std::string> read_models(const Csv& csv, Fields& fields) {
   return models;
 }
 
-OpenbPhase read_phase(const Csv& csv, Fields& fields) {
+OpenbPhase read_phase(const Csv& csv, CsvFields& fields) {
   const std::string_view phase = csv.field(Phase);
   if (same_word(phase, "Running")) return OpenbPhase::Running;
   if (same_word(phase, "Succeeded")) return OpenbPhase::Succeeded;
@@ -140,7 +114,7 @@ struct PodRules {
 };
 
 // The times must be in order.
-void read_times(const Csv& csv, Fields& fields, const PodRules& rules, OpenbPod& pod) {
+void read_times(const Csv& csv, CsvFields& fields, const PodRules& rules, OpenbPod& pod) {
   const std::int64_t last = rules.start + kTraceSecondsMax;
   const bool used = rules.use.submit || rules.use.end;
   if (!used && csv.blank(Creation)) return;
@@ -166,7 +140,7 @@ std::int64_t start_of(std::string_view bytes, std::string_view file) {
   return kTraceSecondsMax < first && first < kTimeMaxSeconds ? first : 0;
 }
 
-OpenbPod read_pod(const Csv& csv, Fields& fields, const PodRules& rules) {
+OpenbPod read_pod(const Csv& csv, CsvFields& fields, const PodRules& rules) {
   OpenbPod pod;
   pod.name = fields.name(Name);
   pod.cpu_milli = fields.integer(Cpu, 0, kCpuMilliMax);
@@ -198,7 +172,7 @@ Result<std::vector<T>> read_rows(std::string_view bytes, std::string_view file,
     const auto more = csv->next();
     if (!more) return tl::unexpected(more.error());
     if (!*more) break;
-    Fields fields(*csv);
+    CsvFields fields(*csv);
     rows.push_back(read(*csv, fields));
     names.check(fields, 0, *csv);
     if (fields.error()) return tl::unexpected(*fields.error());
@@ -223,7 +197,7 @@ Result<std::vector<OpenbPod>> read_openb_pods(std::string_view bytes, std::strin
   const PodRules rules{.use = use, .start = start_of(bytes, file)};
   auto pods = read_rows<OpenbPod>(
       bytes, file, kPodColumns, required(use),
-      [&](const Csv& csv, Fields& fields) { return read_pod(csv, fields, rules); });
+      [&](const Csv& csv, CsvFields& fields) { return read_pod(csv, fields, rules); });
   if (pods) {
     std::stable_sort(pods->begin(), pods->end(),
                      [](const OpenbPod& a, const OpenbPod& b) { return a.created < b.created; });

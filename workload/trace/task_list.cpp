@@ -6,8 +6,8 @@
 #include <optional>
 #include <utility>
 
+#include "workload/trace/csv_fields.hpp"
 #include "workload/trace/recording.hpp"
-#include "workload/trace/table.hpp"
 
 namespace meseta {
 
@@ -35,10 +35,10 @@ class TaskRow {
       "name",      "cpus",  "mem",   "disk",   "cards",    "card_milli", "models",
       "framework", "agent", "tasks", "submit", "duration", "estimate"};
 
-  explicit TaskRow(const Csv& csv) : csv_(csv) {}
+  explicit TaskRow(const Csv& csv) : csv_(csv), fields_(csv) {}
 
   TraceJob job() {
-    TraceJob job{.name = job_name_of(kept(csv_.name(TaskName)))};
+    TraceJob job{.name = job_name_of(fields_.name(TaskName))};
     job.cpus_milli = billionths(Cpus, 100'000).value_or(0) / 1'000'000;
     job.mem_mib = mebibytes(Mem);
     job.disk_mib = mebibytes(Disk);
@@ -53,22 +53,13 @@ class TaskRow {
     return job;
   }
 
-  std::string text(Column column) {
-    return csv_.field(column).empty() ? "" : kept(csv_.name(column));
-  }
-  [[nodiscard]] const std::optional<Refusal>& error() const { return error_; }
+  std::string text(Column column) { return csv_.field(column).empty() ? "" : fields_.name(column); }
+  [[nodiscard]] const std::optional<Refusal>& error() const { return fields_.error(); }
 
  private:
-  template <class T>
-  T kept(Result<T> result) {
-    if (result) return *std::move(result);
-    if (!error_) error_ = std::move(result.error());
-    return T{};
-  }
-
   std::optional<std::int64_t> billionths(Column column, std::int64_t max) {
     if (csv_.blank(column)) return std::nullopt;
-    const TraceNumber number = kept(csv_.decimal(column, 0, max));
+    const TraceNumber number = fields_.decimal(column, 0, max);
     return number.whole * 1'000'000'000 + number.billionths;
   }
 
@@ -84,7 +75,7 @@ class TaskRow {
 
   std::uint32_t count(Column column, std::int64_t min, std::int64_t max, std::uint32_t standard) {
     if (csv_.blank(column)) return standard;
-    return static_cast<std::uint32_t>(kept(csv_.integer(column, min, max)));
+    return static_cast<std::uint32_t>(fields_.integer(column, min, max));
   }
 
   std::vector<std::string> models() {
@@ -101,7 +92,7 @@ class TaskRow {
   }
 
   const Csv& csv_;
-  std::optional<Refusal> error_;
+  CsvFields fields_;
 };
 
 TaskList ordered_by_submission(TaskList list) {

@@ -1,4 +1,4 @@
-// WorkFolder is the part of `--out` in which the processes of a sweep keep rows and claims.
+// RowFolder is the part of `--out` in which the processes of a sweep keep rows and claims.
 //
 // A row is a file that is named by the key of its cell and its seed. So a sweep finds the rows of
 // any earlier one with the same input, and never those of another input.
@@ -13,13 +13,11 @@
 
 namespace meseta::cli {
 
-class WorkFolder {
+class RowFolder {
  public:
   // The plan must have a folder, and outlive this.
-  explicit WorkFolder(const SweepPlan& plan)
-      : plan_(plan),
-        path_(plan.out.value_or("") + "/" + kName),
-        claims_(path_, plan.take_over_after) {}
+  explicit RowFolder(const SweepPlan& plan)
+      : plan_(plan), path_(plan.out.value_or("") + "/rows"), claims_(path_, plan.take_over_after) {}
 
   [[nodiscard]] const std::string& path() const { return path_; }
   [[nodiscard]] Claims& claims() { return claims_; }
@@ -31,8 +29,6 @@ class WorkFolder {
   [[nodiscard]] Result<void> keep(std::size_t run, const std::string& bytes) const;
 
  private:
-  static constexpr const char* kName = "work";
-
   const SweepPlan& plan_;
   std::string path_;
   Claims claims_;
