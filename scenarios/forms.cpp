@@ -7,7 +7,6 @@ namespace meseta {
 namespace {
 
 constexpr std::size_t kNameMax = 63;
-constexpr std::size_t kDomainPartsMax = 8;
 
 bool digit(char c) { return '0' <= c && c <= '9'; }
 bool letter(char c) { return ('a' <= c && c <= 'z') || ('A' <= c && c <= 'Z'); }

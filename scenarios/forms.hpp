@@ -15,6 +15,7 @@ namespace meseta {
 // Up to 63 ASCII letters, digits, `_`, `.` and `-`. The first is a letter or a digit.
 bool is_name(std::string_view text);
 
+inline constexpr std::size_t kDomainPartsMax = 8;
 // One to eight names joined by `/`.
 bool is_domain(std::string_view text);
 

@@ -6,7 +6,9 @@
 #include "backends/linux/os/try.hpp"
 #include "cli/import/snapshot_names.hpp"
 #include "cli/import/snapshot_texts.hpp"
+#include "cli/terminal/readable.hpp"
 #include "engine/allocator/quota_check.hpp"
+#include "report/measure.hpp"
 #include "scenarios/forms.hpp"
 #include "scenarios/reader.hpp"
 
@@ -24,10 +26,6 @@ class UnwrittenTaskList final : public FileReader {
   const std::string& text_;
 };
 
-std::string seen_count(std::uint64_t count, const std::string& one, const std::string& many) {
-  return std::to_string(count) + " " + (count == 1 ? one : many);
-}
-
 std::string snapshot_summary(const ClusterSnapshot& snapshot) {
   std::uint64_t running = 0;
   std::uint64_t waiting = 0;
@@ -35,10 +33,9 @@ std::string snapshot_summary(const ClusterSnapshot& snapshot) {
     for (const SeenTask& task : framework.tasks)
       (task.agent.empty() ? waiting : running) += task.count;
   }
-  return seen_count(snapshot.agents.size(), "agent", "agents") + ", " +
-         seen_count(snapshot.frameworks.size(), "framework", "frameworks") + ", " +
-         seen_count(running, "running task", "running tasks") + ", " + std::to_string(waiting) +
-         " waiting";
+  return counted(snapshot.agents.size(), "agent") + ", " +
+         counted(snapshot.frameworks.size(), "framework") + ", " +
+         counted(running, "running task") + ", " + with_separators(waiting) + " waiting";
 }
 
 // Limits alone cannot contradict each other.

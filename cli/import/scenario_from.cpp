@@ -12,13 +12,13 @@
 #include "cli/terminal/output_file.hpp"
 #include "cli/terminal/screen.hpp"
 #include "scenarios/file.hpp"
+#include "scenarios/forms.hpp"
 
 namespace meseta::cli {
 
 namespace {
 
 constexpr const char* kImportedFile = "cluster.yaml";
-constexpr std::size_t kDomainLevelsMax = 8;
 
 std::vector<std::string> source_files(const Flags& flags) {
   std::vector<std::string> files = flags.command();
@@ -49,7 +49,7 @@ Result<ImportOptions> import_options(const Flags& flags) {
                         .simplify = {.all_agents = flags.has("all-agents")}};
   if (const auto attributes = flags.get("domain-from")) {
     auto names = listed_names(*attributes);
-    if (!names || names->empty() || names->size() > kDomainLevelsMax) {
+    if (!names || names->empty() || names->size() > kDomainPartsMax) {
       return invalid_value("--domain-from", *attributes, "1 to 8 attributes, such as hall,rack");
     }
     options.simplify.domain_from = *std::move(names);

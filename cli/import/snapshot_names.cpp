@@ -13,6 +13,7 @@
 
 #include "engine/resources/attributes.hpp"
 #include "engine/resources/role.hpp"
+#include "scenarios/forms.hpp"
 #include "workload/agent_classes.hpp"
 
 namespace meseta::cli {
@@ -174,10 +175,9 @@ class SnapshotRenamer {
 
   // The parts between slashes. What is deeper than eight levels stays in the last one.
   static std::vector<std::string> levels_of(std::string_view path) {
-    constexpr std::size_t kLevelsMax = 8;
     std::vector<std::string> levels;
     for (std::size_t slash = path.find('/');
-         slash != std::string_view::npos && levels.size() + 1 < kLevelsMax;
+         slash != std::string_view::npos && levels.size() + 1 < kDomainPartsMax;
          slash = path.find('/')) {
       levels.emplace_back(path.substr(0, slash));
       path.remove_prefix(slash + 1);

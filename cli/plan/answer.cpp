@@ -6,6 +6,7 @@
 #include "cli/flags/help_text.hpp"
 #include "cli/plan/estimate.hpp"
 #include "cli/terminal/output_file.hpp"
+#include "cli/terminal/readable.hpp"
 #include "report/table.hpp"
 
 namespace meseta::cli::planning {

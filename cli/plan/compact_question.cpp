@@ -8,6 +8,7 @@
 #include "cli/plan/plan_commands.hpp"
 #include "cli/plan/recorded_state.hpp"
 #include "cli/plan/state_source.hpp"
+#include "cli/terminal/readable.hpp"
 #include "engine/base/number_text.hpp"
 
 namespace meseta::cli::planning {

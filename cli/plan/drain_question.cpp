@@ -7,6 +7,7 @@
 #include "cli/plan/packing.hpp"
 #include "cli/plan/plan_commands.hpp"
 #include "cli/plan/state_source.hpp"
+#include "cli/terminal/readable.hpp"
 #include "engine/resources/text_form.hpp"
 
 namespace meseta::cli::planning {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "cli/terminal/readable.hpp"
 #include "report/measure.hpp"
 
 namespace meseta::cli::planning {
@@ -47,10 +48,6 @@ void Estimate::write(JsonWriter& json) const {
   write_decimal(json.key("min"), min);
   write_decimal(json.key("max"), max);
   json.close();
-}
-
-std::string counted(std::uint64_t count, const std::string& noun) {
-  return with_separators(count) + " " + noun + (count == 1 ? "" : "s");
 }
 
 std::string percent_text(double share) { return with_tenths(share * 100) + " %"; }

@@ -39,8 +39,6 @@ struct Estimate {
   void write(JsonWriter& json) const;
 };
 
-// `1 task`, `1,200 tasks`
-[[nodiscard]] std::string counted(std::uint64_t count, const std::string& noun);
 // `58.3 %`
 [[nodiscard]] std::string percent_text(double share);
 // With at most six decimals.

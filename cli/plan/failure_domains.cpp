@@ -6,13 +6,13 @@
 
 #include "cast/workloads.hpp"
 #include "cli/flags/flags.hpp"
+#include "scenarios/forms.hpp"
 #include "scenarios/known_names.hpp"
 
 namespace meseta::cli::planning {
 
 namespace {
 
-constexpr std::size_t kDomainLevelsMax = 8;
 constexpr const char* kDomainFlag = "--failure-domain";
 
 // `key_of` returns an empty text for agents that are alone.
@@ -72,7 +72,7 @@ Result<FailureDomains> by_attribute(const Scenario& scenario, const std::string&
 Result<FailureDomains> failure_domains(const Scenario& scenario,
                                        const std::optional<std::string>& kind) {
   if (!kind) {
-    auto domains = by_level(scenario, "domain", kDomainLevelsMax);
+    auto domains = by_level(scenario, "domain", kDomainPartsMax);
     if (domains && domains->list.size() - domains->alone > 1) return domains;
   }
   if (!kind || kind == "agent") {
@@ -83,13 +83,13 @@ Result<FailureDomains> failure_domains(const Scenario& scenario,
   if (kind == "class") {
     return grouped_by(scenario, *kind, *kind, [](const AgentClass& agents) { return agents.name; });
   }
-  if (kind == "domain") return by_level(scenario, *kind, kDomainLevelsMax);
+  if (kind == "domain") return by_level(scenario, *kind, kDomainPartsMax);
   if (kind == "region") return by_level(scenario, *kind, 1);
   if (kind == "zone") return by_level(scenario, *kind, 2);
   const std::string value = kind->substr(kind->find(':') + 1);
   if (kind->starts_with("attribute:")) return by_attribute(scenario, *kind, value);
   if (kind->starts_with("level:")) {
-    return parse_number(kDomainFlag, value, 1, kDomainLevelsMax).and_then([&](std::uint64_t level) {
+    return parse_number(kDomainFlag, value, 1, kDomainPartsMax).and_then([&](std::uint64_t level) {
       return by_level(scenario, *kind, level);
     });
   }

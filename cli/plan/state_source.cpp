@@ -6,6 +6,7 @@
 #include "cli/plan/estimate.hpp"
 #include "cli/plan/recorded_state.hpp"
 #include "cli/plan/simulated_state.hpp"
+#include "cli/terminal/readable.hpp"
 #include "engine/base/number_text.hpp"
 
 namespace meseta::cli::planning {

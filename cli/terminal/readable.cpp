@@ -6,6 +6,8 @@
 #include <cstdint>
 #include <utility>
 
+#include "report/measure.hpp"
+
 namespace meseta::cli {
 
 namespace {
@@ -19,6 +21,10 @@ std::string rounded(double number, double parts) {
 }
 
 }  // namespace
+
+std::string counted(std::uint64_t count, const std::string& noun) {
+  return with_separators(count) + " " + noun + (count == 1 ? "" : "s");
+}
 
 std::string readable_number(double number) { return rounded(number, 1'000); }
 

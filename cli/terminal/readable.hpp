@@ -1,10 +1,13 @@
 // Readable: amounts and times as short texts for tables.
 #pragma once
 
+#include <cstdint>
 #include <string>
 
 namespace meseta::cli {
 
+// `1 task`, `1,200 tasks`
+[[nodiscard]] std::string counted(std::uint64_t count, const std::string& noun);
 // `0.1`, `64`, at most three decimals.
 [[nodiscard]] std::string readable_number(double number);
 // `512MB`, `1.5GB`

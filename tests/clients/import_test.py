@@ -164,7 +164,7 @@ class SavedState(ImportTest):
         agents = [agent(f"h{i}", attributes={"row": i // 101, "place": i % 101}) for i in range(10_001)]
         frameworks = [framework(f"f{i}", task("t", f"h{i}"), role=f"r{i % 2}") for i in range(10_001)]
         ran = self.attempt((state(agents, *frameworks),), ())
-        self.assertIn("10001 agents, 2 frameworks, 10001 running tasks", ran.stdout)
+        self.assertIn("10,001 agents, 2 frameworks, 10,001 running tasks", ran.stdout)
         self.assertIn("left out all attributes", ran.stderr)
 
 
