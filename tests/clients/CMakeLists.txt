@@ -31,3 +31,7 @@ if(TARGET meseta)
                          ENVIRONMENT "MESETA=$<TARGET_FILE:meseta>")
   endforeach()
 endif()
+
+# Not through the runner, which could hide its own failure.
+add_test(NAME runner_test COMMAND python3 tests/runner_test.py WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
+set_tests_properties(runner_test PROPERTIES LABELS tidy TIMEOUT 300)
