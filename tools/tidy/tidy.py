@@ -7,6 +7,7 @@ Prints FILE:LINE: rule: message; use X instead. Exit status 1 if anything was pr
     tools/tidy/tidy.py [ROOT]
 """
 
+import functools
 import os
 import re
 import subprocess
@@ -28,12 +29,27 @@ NOT_CODE = re.compile(
 
 
 def under(path: str, folders: Iterable[str]) -> bool:
-    return any(path == folder or path.startswith(folder + "/") for folder in folders)
+    for folder in folders:
+        if path.startswith(folder) and path[len(folder):][:1] in ("", "/"):
+            return True
+    return False
 
 
+def matching(text: str, patterns: Iterable[tuple[str, str, str]]) -> list[tuple[str, str, str]]:
+    """The rules that may match a line of the text. One search of a file is much faster than one of each line."""
+    return [rule for rule in patterns if rough(rule[0]).search(text)]
+
+
+@functools.cache
+def rough(pattern: str) -> re.Pattern[str]:
+    """Without its condition for what precedes it: Python finds a pattern ten times faster if it begins with a character."""
+    return re.compile(re.sub(r"^(?:\\b|\(\?<!\[[^]]*\]\))", "", pattern), re.MULTILINE)
+
+
+@functools.lru_cache(maxsize=1)
 def code_lines(text: str) -> list[str]:
     """The lines of `text` with everything that is not code blanked out."""
-    return NOT_CODE.sub(lambda match: re.sub(r"[^\n]", " ", match.group()), text).split("\n")
+    return NOT_CODE.sub(lambda match: "\n".join(" " * len(line) for line in match.group().split("\n")), text).split("\n")
 
 
 class Tidy:
@@ -119,6 +135,7 @@ class Tidy:
         if under(path, ["engine"]):
             exempt = rules.ENGINE_CALLS_EXEMPT.get(path, set())
             bans += [ban for ban in rules.ENGINE_CALLS if ban[1] not in exempt]
+        bans = matching("\n".join(code_lines(text)), bans)
         if not bans:
             return
         for number, line in enumerate(code_lines(text), 1):
@@ -129,6 +146,8 @@ class Tidy:
                     self.report(path, number, "ban", f"{what} in {layer_of(path)}", instead)
 
     def check_probes(self, path: str, suffix: str, text: str) -> None:
+        if "PROBE" not in text:
+            return
         for number, line in enumerate(text.split("\n"), 1):
             match = PROBE.match(line)
             if not match:
@@ -178,8 +197,8 @@ class Tidy:
     def check_words(self, path: str, text: str) -> None:
         if under(path, rules.WORDS_EXEMPT):
             return
-        for number, line in enumerate(text.split("\n"), 1):
-            for pattern, what, instead in rules.WORDS:
+        for pattern, what, instead in matching(text, rules.WORDS):
+            for number, line in enumerate(text.split("\n"), 1):
                 match = re.search(pattern, line)
                 if match:
                     self.report(path, number, "word", f"{match.group()} is {what}", instead)
@@ -192,6 +211,7 @@ class Tidy:
             self.report(path, 1, "pragma", "no guard against a second inclusion", "#pragma once")
 
 
+@functools.cache
 def layer_of(path: str) -> str | None:
     """The longest folder of LAYERS that `path` lies in, or None."""
     found = [folder for folder in rules.LAYERS if under(path, [folder])]
