@@ -14,7 +14,7 @@ from collections.abc import Iterable, Iterator
 import mutate
 from mutate import Mutation
 
-FLAGS = "-O1 -w -Wno-error -Wno-invalid-constexpr -ferror-limit=0 -include tools/mutants/mutant.hpp"
+FLAGS = "-w -Wno-error -Wno-invalid-constexpr -ferror-limit=0 -include tools/mutants/mutant.hpp"
 PLACE = re.compile(r"^(?:In file included from )?([^\s:]+):(\d+):", re.MULTILINE)
 ERROR = re.compile(r"^(?=\S+:\d+:\d+: (?:fatal )?error: )", re.MULTILINE)
 
@@ -30,11 +30,12 @@ def shell(command: str, folder: str) -> subprocess.CompletedProcess[str]:
 
 
 class Builder:
-    def __init__(self, root: str, build: str, programs: Iterable[str]) -> None:
+    def __init__(self, root: str, build: str, programs: Iterable[str], optimisation: str = "-O1") -> None:
         """Builds the programs first, as the mutants are linked with the build's other objects."""
         targets = [os.path.basename(program) for program in programs]
         subprocess.run(["cmake", "--build", build, "--target", *targets], stdout=subprocess.DEVNULL, check=True)
         self.root = root
+        self.flags = f"{optimisation} {FLAGS}"
         self.build = build
         self.out = os.path.join(build, "mutants")
         shutil.rmtree(self.out, ignore_errors=True)
@@ -94,7 +95,7 @@ class Builder:
         with open(copy, "w", encoding="utf-8") as file:
             file.writelines(f'#include "{self.copy_of(path)}"\n' for path in paths)
         new_object = os.path.join(self.out, target)
-        command = command.replace(f" -o {target}", f" {FLAGS} -o {new_object}").replace(f" -c {source}", f" -c {copy}")
+        command = command.replace(f" -o {target}", f" {self.flags} -o {new_object}").replace(f" -c {source}", f" -c {copy}")
         done = shell(f"{command} -I{self.root}", self.root)
         if done.returncode != 0:
             return done.stderr

@@ -2,13 +2,14 @@
 """mutants: checks that the tests notice mistakes in the engine.
 
     tools/mutants/mutants.py [--seed N] [--count N] [--check SECONDS] [--build DIR]
-    tools/mutants/mutants.py --by-hand
+    tools/mutants/mutants.py --by-hand [--since COMMIT]
 
 Makes small mistakes (mutants) in copies of the engine's sources, compiles all into one program (mutant.hpp) and runs the tests on
 each until one fails. If none fails, it simulates thousands of seeds under faults. Surviving mutants are listed with their reason
 from equivalent.txt.
 
---by-hand runs the mistakes of by_hand.txt instead, each with the program that must catch it.
+--by-hand runs the mistakes of by_hand.txt instead, each with the program that must catch it. --since keeps only those whose
+file or whose tests differ from the commit.
 """
 
 import argparse
@@ -45,6 +46,8 @@ PROGRAMS: dict[str, list[str]] = {
     "tests/engine_allocator_test": [],
     "tests/backends_sim_test": [],
 }
+# What all test programs are made with, and this tool with its lists.
+SHARED = ("tests/builders/", "tests/fakes/", "tests/oracles/", "tools/mutants/")
 CHECK = ["check", "scenarios/swarm.yaml", "--faults", "lose,crash,cut_off", "--fail-fast", "--out", "build/found"]
 ENVIRONMENT = {"RC_PARAMS": "seed=1 max_success=10 noshrink=1", "GTEST_FAIL_FAST": "1", "GTEST_BRIEF": "0"}
 
@@ -138,13 +141,47 @@ def listed(name: str) -> list[dict[str, str]]:
     return list(entries(read(f"tools/mutants/{name}")))
 
 
+def changed_since(commit: str, root: str) -> set[str] | None:
+    """The files that differ from the commit, also removed and new ones. None if git does not know the commit."""
+    changed: set[str] = set()
+    for command in (["diff", "--name-only", "--no-renames", "--relative", "-z", "--end-of-options", f"{commit}^{{commit}}", "--"],
+                    ["ls-files", "--others", "--exclude-standard", "-z"]):
+        done = subprocess.run(["git", "-C", root, *command], capture_output=True, text=True, check=False)
+        if done.returncode != 0:
+            return None
+        changed.update(filter(None, done.stdout.split("\0")))
+    return changed
+
+
+def folder_of(program: str) -> str:
+    """Of its tests: tests/engine_master_test has those of tests/engine/master/."""
+    return "tests/" + os.path.basename(program).removesuffix("_test").replace("_", "/") + "/"
+
+
+def affected(mistakes: list[dict[str, str]], commit: str, root: str = ROOT) -> list[dict[str, str]]:
+    """The mistakes whose file or tests differ from the commit. Says how many are left out."""
+    changed = changed_since(commit, root)
+    if changed is None:
+        print(f"--since: '{commit}' is no known commit, so none of the {len(mistakes)} mistakes is left out", flush=True)
+        return mistakes
+    kept = [it for it in mistakes
+            if it["file"] in changed or any(path.startswith((folder_of(it["caught_by"]), *SHARED)) for path in changed)]
+    print(f"{len(mistakes) - len(kept)} of {len(mistakes)} mistakes are left out: their files and tests are as in {commit}", flush=True)
+    return kept
+
+
 def by_hand(options: argparse.Namespace) -> int:
     """Runs each mistake of by_hand.txt with its program. Returns the number of survivors."""
-    mistakes = dict(enumerate(listed("by_hand.txt"), 1))
+    chosen = listed("by_hand.txt")
+    if options.since is not None:
+        chosen = affected(chosen, options.since)
+    if not chosen:
+        return 0
+    mistakes = dict(enumerate(chosen, 1))
     mutants = {number: (it["file"], mutate.by_hand(read(it["file"]), it["old"], it.get("new", "")))
                for number, it in mistakes.items()}
     names = sorted({it["caught_by"] for it in mistakes.values()})
-    builder = Builder(ROOT, options.build, names)
+    builder = Builder(ROOT, options.build, names, "-O0")  # Each program runs only a few times.
     if bad := builder.compile(mutants):
         names = [mistakes[number]["mistake"] for number in sorted(bad)]
         raise RuntimeError(f"by_hand.txt: these mistakes do not compile: {'; '.join(names)}")
@@ -196,12 +233,15 @@ def by_chance(options: argparse.Namespace) -> int:
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__.split("\n")[0])
     parser.add_argument("--by-hand", action="store_true", help="the mistakes of by_hand.txt")
+    parser.add_argument("--since", metavar="COMMIT", help="with --by-hand: only mistakes whose file or tests differ from the commit")
     parser.add_argument("--seed", type=int, default=1, help="seed for the choice of mutants (1)")
     parser.add_argument("--count", type=int, default=200, help="number of mutants (200)")
     parser.add_argument("--check", type=int, default=120,
                         help="seconds of simulations under faults for each mutant that survives the tests (120); 0: none")
     parser.add_argument("--build", default=os.path.join(ROOT, "build"), help="a build with tests (build)")
     options = parser.parse_args()
+    if options.since is not None and not options.by_hand:
+        parser.error("--since needs --by-hand")
     options.build = os.path.abspath(options.build)
     return 1 if (by_hand if options.by_hand else by_chance)(options) else 0
 

@@ -1,8 +1,15 @@
 #!/usr/bin/env python3
 """Tests of the mutations of a few lines of C++, and of the parser for the lists in this folder."""
 
+import argparse
+import contextlib
+import io
+import subprocess
 import sys
+import tempfile
 import unittest
+from pathlib import Path
+from unittest import mock
 
 sys.dont_write_bytecode = True
 import mutants  # noqa: E402  (found beside this file)
@@ -86,6 +93,64 @@ class ByHandTest(unittest.TestCase):
         for it in mistakes:
             with self.subTest(it["mistake"]):
                 mutate.by_hand(mutants.read(it["file"]), it["old"], it.get("new", ""))
+
+
+class SinceTest(unittest.TestCase):
+    MISTAKES = [{"file": "engine/master/a.cpp", "caught_by": "tests/engine_master_test"},
+                {"file": "engine/agent/b.cpp", "caught_by": "transcripts"}]
+
+    def setUp(self) -> None:
+        self.root = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.said = self.enterContext(contextlib.redirect_stdout(io.StringIO()))
+        self.git("init")
+        self.write("engine/master/a.cpp", "engine/agent/b.cpp", "tests/engine/master/a_test.cpp")
+        self.commit()
+
+    def git(self, *arguments: str) -> None:
+        subprocess.run(["git", "-C", self.root, "-c", "user.name=a", "-c", "user.email=a@example.org", "-c", "commit.gpgsign=false",
+                        *arguments], check=True, capture_output=True)
+
+    def commit(self) -> None:
+        self.git("add", ".")
+        self.git("commit", "--no-verify", "--message=a")
+
+    def write(self, *paths: str) -> None:
+        for path in paths:
+            (self.root / path).parent.mkdir(parents=True, exist_ok=True)
+            with open(self.root / path, "a", encoding="utf-8") as file:
+                file.write(f"// {path}\n")
+
+    def kept(self, commit: str = "HEAD") -> list[int]:
+        return [self.MISTAKES.index(it) for it in mutants.affected(self.MISTAKES, commit, str(self.root))]
+
+    def test_a_mistake_is_kept_if_its_file_or_its_tests_differ(self) -> None:
+        for path, kept in {"engine/master/a.cpp": [0], "engine/agent/b.cpp": [1], "tests/engine/master/new_test.cpp": [0],
+                           "tests/transcripts/agent/new.txt": [1], "tests/builders/a.hpp": [0, 1], "tools/mutants/by_hand.txt": [0, 1],
+                           "tests/engine/agent/b_test.cpp": [], "README.md": []}.items():
+            with self.subTest(path):
+                self.write(path)
+                before_the_commit = self.kept()
+                self.commit()
+                self.assertEqual((before_the_commit, self.kept("HEAD~")), (kept, kept))
+
+    def test_a_test_that_has_moved_away_counts(self) -> None:
+        self.git("mv", "tests/engine/master/a_test.cpp", "tests/a_test.cpp")
+        self.assertEqual(self.kept(), [0])
+        self.assertIn("1 of 2 mistakes are left out", self.said.getvalue())
+
+    def test_all_are_kept_if_the_commit_is_unknown(self) -> None:
+        for commit in ("0" * 40, "", "engine", "--cached"):
+            self.assertEqual(self.kept(commit), [0, 1], commit)
+        self.assertEqual(self.said.getvalue().count("is no known commit"), 4)
+
+    def test_nothing_is_built_if_none_is_left(self) -> None:
+        with mock.patch("mutants.changed_since", return_value={"README.md"}), mock.patch("mutants.Builder") as builder:
+            self.assertEqual(mutants.by_hand(argparse.Namespace(since="HEAD", build="build")), 0)
+        builder.assert_not_called()
+
+    def test_each_program_has_its_folder(self) -> None:
+        for program in mutants.PROGRAMS:
+            self.assertTrue(Path(mutants.ROOT, mutants.folder_of(program)).is_dir(), program)
 
 
 class ListsTest(unittest.TestCase):
