@@ -2,7 +2,8 @@
 """The documentation agrees with the program.
 
 Links lead somewhere, and flags exist. The pages on metrics and on the log list what the program
-writes: all of it, and nothing else. The commands of other pages are run, as docs_test.py does.
+writes: all of it, and nothing else. Events that a test cannot cause cheaply are compared with the
+calls in the sources that write them. The commands of other pages are run, as docs_test.py does.
 """
 
 import glob
@@ -13,19 +14,24 @@ import sys
 import tempfile
 import unittest
 from collections.abc import Iterator
+from pathlib import Path
 
 sys.path.insert(0, os.path.dirname(__file__))
 
 import docs_test
-from busy_cluster import BusyCluster
-from cluster import MESETA, RESOURCES, Daemon, leads, meseta, run_task, started, wait_until
+from busy_cluster import BusyCluster, get
+from cluster import RESOURCES, Daemon, leads, meseta, run_task, started, wait_until
+from mapped_agent import MappedAgent, ports
 from tools import expanded
+from two_computers import HOST_IP
 
 METRICS = "docs/operators/metrics.md"
 EVENTS = "docs/operators/log_events.md"
 
 LINE = re.compile(r"^\d{4}-\d\d-\d\dT[\d:.]+Z (?P<level>\w+) (?P<event>\w+)(?P<fields>.*)$")
 FIELD = re.compile(r' (\w+)=(?:"(?:[^"\\]|\\.)*"|\S*)')
+# log.write(LogLevel::Info, "event", {{"field", value}, ...}), and other calls that name a level and an event.
+CALL = re.compile(r'LogLevel::(?P<level>\w+),\s*"(?P<event>\w+)",\s*(?:\{(?P<fields>.*?)\}\);)?', re.DOTALL)
 
 Told = tuple[str, str, tuple[str, ...]]  # Level, event, fields.
 
@@ -46,6 +52,11 @@ def metrics(*sections: str) -> list[str]:
     return [name for section in sections for row in rows(METRICS, section) for name in expanded(" ".join(names(row[0])))]
 
 
+def families(*sections: str) -> set[str]:
+    """The names for Prometheus, without `meseta_`."""
+    return {name for section in sections for row in rows(METRICS, section) for name in expanded(" ".join(names(row[1])))}
+
+
 def pattern(metric: str) -> str:
     """Of the keys that it stands for: RESOURCE is any resource."""
     return re.sub(r"[A-Z]{2,}", "[^/]+", metric)
@@ -54,6 +65,18 @@ def pattern(metric: str) -> str:
 def events(*sections: str) -> set[Told]:
     return {(level, names(event)[0], tuple(names(fields)))
             for section in sections for event, level, fields, *_ in rows(EVENTS, section)}
+
+
+def calls() -> Iterator[re.Match[str]]:
+    """All places in the sources that write an event with a fixed name."""
+    for path in (*Path("backends").rglob("*.[ch]pp"), *Path("cli").rglob("*.[ch]pp")):
+        yield from CALL.finditer(re.sub(r"(?m)^\s*//.*", "", path.read_text(encoding="utf-8")))
+
+
+def written() -> set[Told]:
+    """The events of the calls that list their fields, too."""
+    return {(call["level"].lower(), call["event"], tuple(re.findall(r'\{"(\w+)",', call["fields"])))
+            for call in calls() if call["fields"] is not None}
 
 
 def flags(text: str) -> set[str]:
@@ -120,18 +143,50 @@ class Commands(unittest.TestCase):
                 self.check(f"docs/operators/{page}.md", commands=commands)
 
 
-class Metrics(unittest.TestCase):
+class MetricsCase(unittest.TestCase):
     def assert_listed(self, page: dict[str, float], listed: list[str]) -> None:
         unknown = [key for key in page if not any(re.fullmatch(pattern(m), key) for m in listed)]
         self.assertEqual(unknown, [], f"not in {METRICS}")
         missing = [m for m in listed if not any(re.fullmatch(pattern(m), key) for key in page)]
         self.assertEqual(missing, [], f"in {METRICS} only")
 
+    def families_of(self, daemon: Daemon) -> set[str]:
+        """The page says that the names of counters, and no others, end in `_total`."""
+        types = dict(re.findall(r"(?m)^# TYPE (\S+) (\w+)$", get(daemon, "/metrics").body.decode()))
+        self.assertEqual([name for name, kind in types.items()
+                          if not name.startswith("meseta_") or name.endswith("_total") != (kind == "counter")], [])
+        return {name.removeprefix("meseta_") for name in types}
+
+    def assert_same(self, found: set[str], listed: set[str]) -> None:
+        self.assertEqual(found - listed, set(), f"not in {METRICS}")
+        self.assertEqual(listed - found, set(), f"in {METRICS} only")
+
+
+class Metrics(MetricsCase):
     def test_leader_standby_and_agent_have_those_that_are_listed(self) -> None:
         cluster = BusyCluster(self)
+        besides = set(re.findall(r"Prometheus also gets `(\w+)`", Path(METRICS).read_text(encoding="utf-8")))
         for daemon, sections in ((cluster.master, ["Every master", "The leading master"]), (cluster.standby, ["Every master"]),
                                  (cluster.agent, ["Agent"])):
-            self.assert_listed(daemon.page("/metrics/snapshot"), metrics("Computer", *sections))
+            page = daemon.page("/metrics/snapshot")
+            self.assert_listed(page, metrics("Computer", *sections))
+            self.assert_same(self.families_of(daemon), families("Computer", *sections) | besides)
+            zeros = expanded(" ".join(key for section in sections for row in rows(METRICS, section)
+                                      if row[2].startswith("always 0") for key in names(row[0])))
+            self.assertEqual({key: page[key] for key in zeros}, dict.fromkeys(zeros, 0))
+
+
+class MetricsOfContainers(MetricsCase, MappedAgent):
+    FLAGS = ("--ingress-rate-limit-per-container=3MB", "--egress-rate-limit-per-container=3MB")
+
+    def test_a_container_with_limits_and_a_connection_has_those_that_are_listed(self) -> None:
+        inside = self.start("a", ports(2000, 2000))
+        self.connection(self.outside, inside, HOST_IP, 2000)
+        key, name = re.findall(r"begins with\s+`(\S+)`, and each name with `meseta_(\w+)`", Path(METRICS).read_text(encoding="utf-8"))[0]
+        page = {found: value for found, value in self.agent.page("/metrics/snapshot").items() if found.startswith("containers/")}
+        self.assert_listed(page, [key + listed for listed in metrics("Containers")])
+        self.assert_same({found for found in self.families_of(self.agent) if found.startswith("container_")},
+                         {name + listed for listed in families("Containers")})
 
 
 class Log(unittest.TestCase):
@@ -169,6 +224,9 @@ class Log(unittest.TestCase):
         wait_until(lambda: master.page("/metrics/snapshot")["master/slaves_unreachable"] == 1)
         agent.start()
         wait_until(lambda: master.page("/metrics/snapshot")["master/slaves_active"] == 1)
+        drained = meseta("drain", master.page("/slaves")["slaves"][0]["id"], "--mark-gone", "--master", f"127.0.0.1:{master.port}")
+        self.assertEqual(drained.returncode, 0, drained.stderr)
+        wait_until(lambda: "agent_gone" in {event for _, event, _ in self.told(of_master)})
         master.stop()
         wait_until(lambda: leads(standby))
         agent.stop()
@@ -179,10 +237,21 @@ class Log(unittest.TestCase):
         told_by_masters = self.told(of_master) | self.told(of_standby)
         self.assertEqual(told_by_masters - masters, set(), f"not in {EVENTS}")
         self.assertEqual(self.told(of_agent) - agents, set(), f"not in {EVENTS}")
-        with open(MESETA, "rb") as file:
-            program = file.read()
-        for _, event, _ in (masters - told_by_masters) | (agents - self.told(of_agent)):
-            self.assertIn(event.encode(), program, f"in {EVENTS} only")
+        rare = written()
+        self.assertEqual(masters - told_by_masters - rare, set(), f"in {EVENTS} only")
+        self.assertEqual(agents - self.told(of_agent) - rare, set(), f"in {EVENTS} only")
+
+    def test_each_call_in_the_sources_is_listed(self) -> None:
+        services = events("Events of the scheduler of services")
+        self.assertEqual(services - written(), set(), f"in {EVENTS} only")
+        listed = events("Events of every process", "Events of a master", "Events of an agent") | services
+        self.assertEqual(written() - listed, set(), f"not in {EVENTS}")
+        self.assertEqual({(call["level"].lower(), call["event"]) for call in calls()} - {told[:2] for told in listed}, set(),
+                         f"not in {EVENTS}")
+
+    def test_the_example_is_listed(self) -> None:
+        example, = filter(None, map(LINE.match, re.findall(r"(?m)^    (.*)", Path(EVENTS).read_text(encoding="utf-8"))))
+        self.assertIn((example["level"], example["event"], tuple(FIELD.findall(example["fields"]))), events("Events of a master"))
 
 
 if __name__ == "__main__":
