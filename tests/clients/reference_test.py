@@ -7,7 +7,6 @@ calls in the sources that write them. The commands of other pages are run, as do
 """
 
 import glob
-import http.client
 import os
 import re
 import sys
@@ -216,10 +215,8 @@ class Log(unittest.TestCase):
         refused.subscribe()
         refused.next("ERROR")
         refused.disconnect()
-        connection = http.client.HTTPConnection("127.0.0.1", master.port)
-        self.addCleanup(connection.close)
-        connection.request("GET", "/no/such/page")
-        self.assertEqual(connection.getresponse().status, 404)
+        for daemon in (master, agent):
+            self.assertEqual([get(daemon, path).status for path in ("/healthz", "/no/such/page")], [200, 404])
         agent.stop()
         wait_until(lambda: master.page("/metrics/snapshot")["master/slaves_unreachable"] == 1)
         agent.start()
