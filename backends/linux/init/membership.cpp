@@ -2,11 +2,25 @@
 
 #include <fcntl.h>
 #include <linux/sched.h>
+#include <sys/syscall.h>
 #include <unistd.h>
 
-#include "backends/linux/init/program.hpp"
+#include <cerrno>
+#include <csignal>
+#include <cstdint>
 
 namespace meseta::init {
+namespace {
+
+pid_t fork_into(int cgroup) {
+  clone_args arguments{};
+  arguments.flags = CLONE_INTO_CGROUP;
+  arguments.exit_signal = SIGCHLD;
+  arguments.cgroup = static_cast<std::uint64_t>(cgroup);
+  return static_cast<pid_t>(syscall(SYS_clone3, &arguments, sizeof arguments));
+}
+
+}  // namespace
 
 // To move a process, the kernel first stops all others from forking, which takes ten milliseconds
 // or more. Version 1 can move a thread instead, and with version 2 a process can begin in the
@@ -31,7 +45,12 @@ void Membership::enter(const ErrorPipe& errors) const {
 }
 
 pid_t Membership::fork(const ErrorPipe& errors) const {
-  if (folder_ >= 0) return fork_with(CLONE_INTO_CGROUP, folder_);
+  if (folder_ >= 0) {
+    const pid_t member = fork_into(folder_);
+    // Seccomp filters refuse clone3(2) with one of these two. Other errors must stand: a process
+    // that is moved passes the cgroup's limit of processes.
+    if (member >= 0 || (errno != ENOSYS && errno != EPERM)) return member;
+  }
   const pid_t child = ::fork();
   if (child == 0) enter(errors);
   return child;

@@ -1,7 +1,6 @@
 #include "backends/linux/init/program.hpp"
 
 #include <fcntl.h>
-#include <linux/sched.h>
 #include <sys/resource.h>
 #include <sys/select.h>
 #include <sys/stat.h>
@@ -38,12 +37,10 @@ std::optional<ContainerPlan> read_plan(const std::string& folder) {
   return errno == ENOENT ? std::optional(ContainerPlan()) : std::nullopt;
 }
 
-pid_t fork_with(std::uint64_t flags, int cgroup) {
-  clone_args arguments{};
-  arguments.flags = flags;
-  arguments.exit_signal = SIGCHLD;
-  arguments.cgroup = static_cast<std::uint64_t>(cgroup);
-  return static_cast<pid_t>(syscall(SYS_clone3, &arguments, sizeof arguments));
+// Not with clone3(2): a seccomp filter cannot read its flags, so that of Docker refuses it always.
+pid_t fork_with(std::uint64_t namespaces) {
+  return static_cast<pid_t>(
+      syscall(SYS_clone, namespaces | SIGCHLD, nullptr, nullptr, nullptr, nullptr));
 }
 
 namespace {

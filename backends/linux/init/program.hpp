@@ -24,8 +24,8 @@ namespace meseta::init {
 // The plan in a container's folder; an empty one if there is no file. None: it cannot be read.
 [[nodiscard]] std::optional<ContainerPlan> read_plan(const std::string& folder);
 
-// fork(), with flags of clone3(2); `cgroup` is a folder for CLONE_INTO_CGROUP.
-[[nodiscard]] pid_t fork_with(std::uint64_t flags, int cgroup = 0);
+// fork(), with new namespaces for the child. They are flags of clone(2), such as CLONE_NEWPID.
+[[nodiscard]] pid_t fork_with(std::uint64_t namespaces);
 
 // This process becomes the program `file`. If that is a name without a slash, it is searched in the
 // working folder and then in $PATH.
