@@ -28,7 +28,7 @@ meseta_part(LINUX "Linux backend" FOR linux PACKAGES
   "libspdlog-dev CMAKE spdlog"
   "libsqlite3-dev PKG_CONFIG sqlite3 sqlite3"
   "libssl-dev CMAKE OpenSSL 3")
-meseta_part(DOCKER "Docker containerizer" NEEDS LINUX PACKAGES "libprotobuf-dev LIBRARY protobuf_lite libprotobuf-lite.a")
+meseta_part(DOCKER "Docker containerizer" NEEDS LINUX)
 meseta_part(WEB "Web page" NEEDS LINUX PACKAGES "libjs-dygraphs DATA DYGRAPHS_DIR javascript/dygraphs/dygraph.min.js")
 # The build of Lua for C++ raises errors as exceptions, so destructors run.
 meseta_part(LUA "Lua module" PACKAGES "liblua5.4-dev PKG_CONFIG lua lua5.4-c++")

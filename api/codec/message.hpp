@@ -29,7 +29,8 @@ class ArenaMessage {
  private:
   alignas(std::max_align_t) std::array<char, 4'096> buffer_;
   google::protobuf::Arena arena_{buffer_.data(), buffer_.size()};
-  Message* message_ = google::protobuf::Arena::CreateMessage<Message>(&arena_);
+  // Arena::Create() of protobuf 3.21 would leave the message's fields on the heap.
+  Message* message_ = Message::default_instance().New(&arena_);
 };
 
 // Refuses a message without a required field. Errors name the field.

@@ -169,9 +169,15 @@ class Packages(Case):
             for package in packages_of(part):
                 with self.subTest(package):
                     self.expect_missing(self.configure(hidden=files_of(package)), part, package)
-        # The simulator needs the other files of this package.
-        static = [file for file in files_of("libprotobuf-dev") if file.name == "libprotobuf-lite.a"]
-        self.expect_missing(self.configure(hidden=static), "DOCKER", *packages_of("DOCKER"))
+
+    def test_a_library_with_another_api_is_named_with_its_version(self) -> None:
+        own = next(file for file in files_of("libjwt-dev") if file.name == "libjwt.pc")
+        self.mirror.hide_only([own])
+        newer = self.mirror.link_of(own).parent / "libjwt-uninstalled.pc"  # pkg-config takes it for libjwt.pc.
+        newer.write_text(re.sub("Version: .*", "Version: 3.2.0", own.read_text(encoding="utf-8")), encoding="utf-8")
+        configured = self.configure(hidden=[own])
+        self.expect(configured, LINUX="libjwt 3.2.0 has another API: needs a version below 3")
+        self.assertEqual(len(configured.warnings), 1, configured.warnings)
 
     def test_packages_of_parts_that_are_not_asked_for_are_not_missed(self) -> None:
         configured = self.configure("-DMESETA_PARTS=engine;sim", hidden=files_of(*packages_of("LINUX"), *packages_of("JEMALLOC")))

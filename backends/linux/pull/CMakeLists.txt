@@ -15,12 +15,5 @@ meseta_compile_options(meseta_pull)
 target_compile_features(meseta_pull PRIVATE cxx_std_20)
 target_include_directories(meseta_pull PRIVATE "${PROJECT_SOURCE_DIR}")
 target_link_libraries(meseta_pull PRIVATE PkgConfig::libarchive PkgConfig::libcurl OpenSSL::Crypto)
-# For base64. The static library saves loading all of protobuf at each start.
-meseta_find(missing libprotobuf-dev LIBRARY protobuf_lite libprotobuf-lite.a)
-if(missing)
-  target_link_libraries(meseta_pull PRIVATE protobuf::libprotobuf)
-else()
-  target_link_libraries(meseta_pull PRIVATE "${protobuf_lite}")
-endif()
 set_target_properties(meseta_pull PROPERTIES OUTPUT_NAME meseta-pull
                       RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}")

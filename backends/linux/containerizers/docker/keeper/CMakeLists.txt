@@ -16,7 +16,6 @@ meseta_compile_options(meseta_docker)
 target_compile_options(meseta_docker PRIVATE -fno-sanitize=all)
 target_compile_features(meseta_docker PRIVATE cxx_std_20)
 target_include_directories(meseta_docker PRIVATE "${PROJECT_SOURCE_DIR}")
-target_link_libraries(meseta_docker PRIVATE "${protobuf_lite}")  # For base64.
 target_link_options(meseta_docker PRIVATE -static -fno-sanitize=all)
 set_target_properties(meseta_docker PROPERTIES OUTPUT_NAME meseta-docker
                       RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}")
