@@ -20,7 +20,7 @@ meseta_part(LINUX "Linux backend" FOR linux PACKAGES
   "libarchive-dev PKG_CONFIG libarchive libarchive"
   "libcrypt-dev PKG_CONFIG libcrypt libcrypt"
   "libcurl4-openssl-dev PKG_CONFIG libcurl libcurl>=7.85"
-  "libjwt-dev PKG_CONFIG libjwt libjwt"
+  "libjwt-dev PKG_CONFIG libjwt libjwt<3"
   "libkainjow-mustache-dev HEADER MUSTACHE_INCLUDE_DIR kainjow/mustache.hpp"
   "libnl-idiag-3-dev PKG_CONFIG libnl_idiag libnl-idiag-3.0"
   "libnl-route-3-dev PKG_CONFIG libnl_route libnl-route-3.0>=3.7"
