@@ -54,8 +54,10 @@ set(CPACK_DEBIAN_MODULES_PACKAGE_DEPENDS "${same_meseta}")
 meseta_package(DEV meseta-dev engine cli)
 set(CPACK_DEBIAN_DEV_DESCRIPTION "Headers, static libraries and the CMake package for modules and frameworks.")
 set(CPACK_DEBIAN_DEV_PACKAGE_SECTION libdevel)
-# What Config.cmake.in names and looks for.
-string(JOIN ", " CPACK_DEBIAN_DEV_PACKAGE_DEPENDS "${same_meseta}" libboost1.81-dev libboost-program-options1.81-dev
+# What Config.cmake.in names and looks for. Boost's packages have the version in their names.
+find_package(Boost 1.81 REQUIRED CONFIG)
+set(boost "${Boost_VERSION_MAJOR}.${Boost_VERSION_MINOR}")
+string(JOIN ", " CPACK_DEBIAN_DEV_PACKAGE_DEPENDS "${same_meseta}" libboost${boost}-dev libboost-program-options${boost}-dev
        libexpected-dev libprotobuf-dev libre2-dev libsimdjson-dev libyaml-cpp-dev pkg-config zlib1g-dev)
 set(CPACK_DEBIAN_DEV_PACKAGE_RECOMMENDS "cmake (>= 3.25), g++ | clang, make | ninja-build")
 
