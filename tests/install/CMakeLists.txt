@@ -56,6 +56,9 @@ if(TARGET meseta)
   set_tests_properties(install.manual PROPERTIES LABELS install TIMEOUT 300)
 endif()
 
+add_test(NAME install.package_names COMMAND python3 tests/install/package_names_test.py WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
+set_tests_properties(install.package_names PROPERTIES LABELS install TIMEOUT 300)
+
 # The tests of a part are left out with it. So a developer's tests must not pass if a package is missing.
 get_property(missing GLOBAL PROPERTY meseta_parts_missing)
 if(DEVELOPER AND missing)
