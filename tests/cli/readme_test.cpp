@@ -1,38 +1,266 @@
+// What README.md shows and claims is true. Times on the clock are not compared.
+#include <gmock/gmock.h>
 #include <gtest/gtest.h>
-#include <unistd.h>
 
+#include <algorithm>
+#include <cstdint>
+#include <cstdlib>
 #include <fstream>
+#include <map>
+#include <sstream>
 #include <string>
+#include <vector>
 
+#include "engine/resources/json_value.hpp"
+#include "scenarios/reader.hpp"
 #include "tests/cli/program.hpp"
 
-namespace meseta::cli {
+namespace meseta::cli::readme {
 namespace {
+
+using ::testing::HasSubstr;
+using Lines = std::vector<std::string>;
+using Figures = std::vector<std::int64_t>;
+
+constexpr std::size_t kNowhere = std::string::npos;
+
+bool has(const std::string& text, const std::string& part) { return text.find(part) != kNowhere; }
 
 void replace(std::string& text, const std::string& what, const std::string& by) {
   const std::size_t at = text.find(what);
-  if (at != std::string::npos) text.replace(at, what.size(), by);
+  if (at != kNowhere) text.replace(at, what.size(), by);
 }
 
-// Except the run of two million tasks, which takes half a minute, and containers without root.
+// What follows the first `begin`, up to `end` or the end of the text.
+std::string between(const std::string& text, const std::string& begin, const std::string& end) {
+  const std::size_t at = text.find(begin);
+  EXPECT_NE(at, kNowhere) << "'" << begin << "' is not in:\n" << text.substr(0, 2000);
+  const std::string rest = at == kNowhere ? "" : text.substr(at + begin.size());
+  return rest.substr(0, rest.find(end));
+}
+
+Lines split(const std::string& text, char separator = '\n') {
+  Lines parts;
+  std::istringstream stream(text);
+  for (std::string part; std::getline(stream, part, separator);) {
+    if (!part.empty()) parts.push_back(part);
+  }
+  return parts;
+}
+
+std::string text_of(const std::string& path) {
+  std::ostringstream text;
+  text << std::ifstream(path).rdbuf();
+  return text.str();
+}
+
+std::int64_t lines_with(const std::string& text, const std::string& part) {
+  return std::ranges::count_if(split(text), [&](const auto& line) { return has(line, part); });
+}
+
+// The numbers in a text, also those in words: "two million tasks on 6,100 agents".
+Figures figures_in(const std::string& text) {
+  static const std::map<std::string, std::int64_t> kWords{
+      {"one", 1},     {"two", 2},     {"three", 3},  {"four", 4},   {"five", 5},    {"six", 6},
+      {"seven", 7},   {"eight", 8},   {"nine", 9},   {"ten", 10},   {"eleven", 11}, {"twelve", 12},
+      {"twenty", 20}, {"thirty", 30}, {"forty", 40}, {"fifty", 50}, {"sixty", 60}};
+  static const std::map<std::string, std::int64_t> kFactors{
+      {"hundred", 100}, {"thousand", 1'000}, {"million", 1'000'000}};
+  Figures figures;
+  for (std::string word : split(text, ' ')) {
+    std::erase(word, ',');
+    if (kWords.contains(word)) {
+      figures.push_back(kWords.at(word));
+    } else if (kFactors.contains(word)) {
+      if (figures.empty()) figures.push_back(1);
+      figures.back() *= kFactors.at(word);
+    } else if (!word.empty() && word.find_first_not_of("0123456789") == kNowhere) {
+      figures.push_back(std::stoll(word));
+    }
+  }
+  return figures;
+}
+
+std::int64_t figure_after(const std::string& text, const std::string& words) {
+  return figures_in(between(text, words, "\n")).at(0);
+}
+
+Scenario scenario_of(const std::string& name) {
+  return read_scenario("scenarios/" + name + ".yaml", {}).value();
+}
+
+// The classes of agents that the faults of a scenario hit in this way.
+std::vector<AgentClass> hit(const std::string& name, FaultSpec::Kind kind) {
+  const Scenario scenario = scenario_of(name);
+  std::vector<AgentClass> classes;
+  for (const FaultSpec& fault : scenario.faults) {
+    for (const AgentClass& agents : scenario.cluster) {
+      if (fault.kind == kind && in_domain(agents.domain, fault.domain)) classes.push_back(agents);
+    }
+  }
+  return classes;
+}
+
+// The figures that the comment of a command may have, in their order.
+Figures true_figures(const std::string& command, const std::string& out) {
+  if (command == "run scenarios/quickstart.yaml") {
+    const Figures sizes = figures_in(split(out).at(1));
+    return {sizes.at(0), sizes.at(1), std::ssize(hit("quickstart", FaultSpec::Kind::Lose))};
+  }
+  if (command == "run scenarios/partition.yaml") {
+    return {hit("partition", FaultSpec::Kind::CutOff).at(0).count};
+  }
+  if (command == "run scenarios/policy-shootout.yaml") {
+    const Lines policies = split(split(out).at(1), ' ');
+    const auto is_lua = [](const std::string& name) { return name.ends_with(".lua"); };
+    return {1, std::ssize(policies), std::ranges::count_if(policies, is_lua)};
+  }
+  if (command == "run scenarios/c2m.yaml") {
+    std::int64_t tasks = 0;
+    for (const FrameworkSpec& framework : scenario_of("c2m").frameworks) {
+      if (framework.batch) tasks += std::int64_t{framework.count} * framework.batch->tasks;
+    }
+    return {tasks, figures_in(split(out).at(1)).at(0)};
+  }
+  if (has(command, "--backend linux")) return {figure_after(out, "submitted ")};
+  if (has(command, "--json")) return {parse_json(out) ? 1 : 0};
+  if (has(command, "echo hello; id")) return {lines_with(out, "uid=")};
+  if (command.starts_with("replay ")) return {lines_with(out, " <- ")};
+  if (command.starts_with("check ")) return {figure_after(out, ": ")};
+  if (command.starts_with("sweep ")) return {figure_after(out, "seeds 1 to ")};
+  return {};
+}
+
+// The largest runs take half a minute and some seconds. Other tests have their results.
+std::string made_small(const std::string& command) {
+  if (has(command, "c2m")) return command + " --set duration=1ms --set 'goals=[]'";
+  if (!command.starts_with("sweep ")) return command;
+  return command + " --set 'frameworks.*.batch.tasks=10' --set 'goals=[violations==0]'";
+}
+
+struct Command {
+  std::string arguments;
+  std::string comment;
+};
+
+std::vector<Command> commands() {
+  const std::string program = "    build/meseta ";
+  std::vector<Command> found;
+  for (const std::string& line : split(text_of("README.md"))) {
+    if (!line.starts_with(program)) continue;
+    std::string arguments = between(line, program, " # ");
+    arguments.erase(arguments.find_last_not_of(' ') + 1);
+    found.push_back({arguments, has(line, " # ") ? between(line, " # ", "\n") : ""});
+  }
+  return found;
+}
+
+// Runs it with its files in `scratch`, and returns its output.
+std::string expect_as_commented(const Command& command, const Scratch& scratch) {
+  SCOPED_TRACE(command.arguments + " # " + command.comment);
+  std::string arguments = made_small(command.arguments);
+  replace(arguments, "--out out", "--out " + scratch.path("out"));
+  replace(arguments, "h.bin", scratch.path("h.bin"));
+  const Ran ran = meseta(arguments);
+  EXPECT_EQ(ran.status, 0) << ran.err;
+  if (const Figures claimed = figures_in(command.comment); ran.status == 0 && !claimed.empty()) {
+    EXPECT_EQ(claimed, true_figures(command.arguments, ran.out)) << ran.out;
+  }
+  if (has(command.comment, "open ")) {
+    EXPECT_TRUE(scratch.has(between(command.comment, "open ", " ")));
+  }
+  return ran.out;
+}
+
+bool runs_tasks() { return meseta("help execute").status == 0; }
+
 TEST(Readme, EachCommandInItWorks) {
   const Scratch scratch;
-  const std::string program = "    build/meseta ";
-  std::ifstream readme("README.md");
-  int commands = 0;
-  for (std::string line; std::getline(readme, line);) {
-    const auto has = [&line](const char* text) { return line.find(text) != std::string::npos; };
-    if (!line.starts_with(program) || has("c2m")) continue;
-    if (has("--isolation") && geteuid() != 0) continue;
-    std::string arguments = line.substr(program.size(), line.find('#') - program.size());
-    replace(arguments, "--out out", "--out " + scratch.path("out"));
-    replace(arguments, "h.bin", scratch.path("h.bin"));
-    const Ran ran = meseta(arguments);
-    EXPECT_EQ(ran.status, 0) << arguments << "\n" << ran.err;
-    ++commands;
+  std::map<std::string, std::string> outputs;
+  for (const Command& command : commands()) {
+    if (has(command.comment, "as root")) continue;
+    outputs[command.arguments] = expect_as_commented(command, scratch);
   }
-  EXPECT_GE(commands, 6);
+  EXPECT_GE(outputs.size(), 6);
+  // The same scenario and seed give the same events, and another seed gives others.
+  const std::string quickstart = "run scenarios/quickstart.yaml";
+  const std::string digest = digest_of(outputs[quickstart]);
+  for (const auto& [arguments, out] : outputs) {
+    if (!arguments.starts_with(quickstart)) continue;
+    EXPECT_EQ(has(out, digest), !has(arguments, "--seed")) << arguments;
+  }
+}
+
+TEST(Readme, ItsCommandsForRootMakeContainers) {
+  if (!runs_tasks()) GTEST_SKIP() << "needs the Linux backend";
+  if (std::system("unshare --pid --fork --mount-proc true") != 0) {
+    ASSERT_EQ(std::getenv("REQUIRE_LINUX"), nullptr) << "cannot make namespaces";
+    GTEST_SKIP() << "needs root with the right to make namespaces";
+  }
+  const Scratch scratch;
+  std::string out;
+  for (const Command& command : commands()) {
+    if (has(command.comment, "as root")) out += expect_as_commented(command, scratch);
+  }
+  EXPECT_EQ(out, "/proc/1\n/proc/2\n");
+}
+
+// With single blanks, and without the time that a simulation took.
+std::string comparable(const std::string& line) {
+  std::string words;
+  for (const std::string& word : split(line, ' ')) words += (words.empty() ? "" : " ") + word;
+  return words.substr(0, words.find(" simulated in "));
+}
+
+// The page shows some of the lines, in their order. `...` stands for the end of a line.
+TEST(Readme, DevRunPrintsWhatItShows) {
+  if (!runs_tasks()) GTEST_SKIP() << "needs the Linux backend";
+  const std::string script = between(text_of("dev"), "\ncmd_run() {", "\n}\n");
+  const Lines printed = split(meseta("run " + between(script, "_simulator run ", "\n")).out +
+                              meseta("execute " + between(script, "meseta execute ", "\n")).out);
+  const Lines shown = split(between(text_of("README.md"), "`./dev run` prints\n\n", "\n\n"));
+  ASSERT_GE(shown.size(), 5);
+  auto next = printed.begin();
+  for (const std::string& line : shown) {
+    const std::string expected = comparable(line);
+    if (expected == "...") continue;
+    next = std::find_if(next, printed.end(), [&expected](const std::string& found) {
+      if (!expected.ends_with("...")) return comparable(found) == expected;
+      return comparable(found).starts_with(expected.substr(0, expected.size() - 3));
+    });
+    ASSERT_TRUE(next != printed.end())
+        << "'" << line << "' is not at its place in " << ::testing::PrintToString(printed);
+    ++next;
+  }
+}
+
+TEST(Readme, EachExitStatusHasItsMeaning) {
+  const Scratch scratch;
+  const auto status = [&scratch](const std::string& command, const std::string& more) {
+    const std::string file = scratch.write("s.yaml", small_scenario("duration: 1m\n" + more));
+    return std::to_string(meseta(command + " " + file + " --out " + scratch.path("out")).status);
+  };
+  const std::string no_masters = "faults: [{at: 0s, kind: lose, master: all}]";
+  const Lines rows{"| " + status("run", "goals: [tasks.finished == 20]") + " | all goals are met |",
+                   "| " + status("run", "goals: [tasks.finished == 21]") + " | a goal is missed |",
+                   "| " + status("run", "no_such_field: 1") + " | bad input |",
+                   "| " + status("check --seeds 1 --faults none --fail-fast", no_masters) +
+                       " | an invariant is violated |",
+                   "| " + status("check --seeds 1 --require-coverage", "") +
+                       " | `check --require-coverage`: something was not covered |"};
+  EXPECT_EQ(split(between(text_of("README.md"), "| exit status | |\n|---|---|\n", "\n\n")), rows);
+}
+
+TEST(Readme, ItsSizesAreThoseOfTheScenarioAndThePage) {
+  const std::string page = text_of("README.md");
+  EXPECT_EQ(figure_after(page, "(docs/planning.md) answers "),
+            lines_with(text_of("docs/planning.md"), "## "));
+  const Scenario scenario = scenario_of("quickstart");
+  std::uint32_t agents = 0;
+  for (const AgentClass& some : scenario.cluster) agents += some.count;
+  EXPECT_THAT(page, HasSubstr("| " + std::to_string(scenario.duration.value() / minutes(1)) +
+                              " minutes of " + std::to_string(agents) + " agents |"));
 }
 
 }  // namespace
-}  // namespace meseta::cli
+}  // namespace meseta::cli::readme
