@@ -1,16 +1,19 @@
 """Runs a file of unit tests for ctest, which must be able to tell a skip from a pass.
 
-    python3 tests/runner.py [--own-network] FILE [ARGUMENT...]
+    python3 tests/runner.py [--own-network] [--case-timeout=SECONDS] FILE [ARGUMENT...]
 
 The exit status is that of the file, but 77 if no case ran. With REQUIRE_LINUX, as in CI, a skip is a failure, unless its
 reason ends in "(optional)". --own-network gives the tests ports that nothing else can take, where the user may make a
-network namespace. Elsewhere they run in the computer's network.
+network namespace. Elsewhere they run in the computer's network. --case-timeout fails a case that takes longer, with the
+place at which it waits, and goes on with the next.
 """
 
 import ctypes
 import fcntl
 import os
+import re
 import runpy
+import signal
 import socket
 import struct
 import sys
@@ -60,6 +63,18 @@ class Tally(unittest.TextTestResult):
 
     ran = 0
     skips: list[tuple[str, str]] = []
+    case_timeout = 0
+
+    def startTest(self, test: unittest.TestCase) -> None:
+        super().startTest(test)
+        if self.case_timeout:
+            signal.signal(signal.SIGALRM, lambda *_: test.fail(f"it takes longer than {self.case_timeout} s"))
+            # Again and again, as the next subtest or a cleanup may wait too.
+            signal.setitimer(signal.ITIMER_REAL, self.case_timeout, min(self.case_timeout, 60))
+
+    def stopTest(self, test: unittest.TestCase) -> None:
+        signal.setitimer(signal.ITIMER_REAL, 0)
+        super().stopTest(test)
 
     def addSuccess(self, test: unittest.TestCase) -> None:
         super().addSuccess(test)
@@ -99,8 +114,13 @@ def run(file: str, arguments: list[str]) -> int:
 
 
 def main(arguments: list[str]) -> int:
-    wants_network = arguments[:1] == ["--own-network"]
-    arguments = arguments[wants_network:]
+    wants_network = False
+    while arguments and (option := re.fullmatch(r"--own-network|--case-timeout=(\d+)", arguments[0])):
+        if option[1]:
+            Tally.case_timeout = int(option[1])
+        else:
+            wants_network = True
+        arguments = arguments[1:]
     if not arguments or arguments[0].startswith("-"):
         print(__doc__, file=sys.stderr)
         return 2

@@ -68,6 +68,11 @@ class Runner(unittest.TestCase):
         for body, status in ((PASSES, 0), (PASSES + SKIPS, 1), (SKIPS, 1), ("pass", 1), (PASSES + optional, 0), (optional, 77)):
             self.assertEqual(self.run_cases(body, required="containers").returncode, status, body)
 
+    def test_a_case_that_hangs_fails_with_its_place_and_the_next_one_runs(self) -> None:
+        done = self.run_cases("def test_a(self): os.read(os.pipe()[0], 1)\ndef test_b(self): print('next')", "--case-timeout=2")
+        self.assertEqual((done.returncode, done.stdout), (1, "next\n"))
+        self.assertRegex(done.stderr, r"(?s)os\.read\(.*it takes longer than 2 s")
+
     def test_the_file_gets_its_arguments(self) -> None:
         done = self.run_cases("def test_shows(self): print(*sys.argv)", arguments=("--own-network", "b"),
                               end="unittest.main(argv=sys.argv[:1])")
