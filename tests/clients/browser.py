@@ -26,7 +26,7 @@ window.fetch = (address, options) => (fetched.push(`${address} ${options && opti
 def main() -> None:
     """Debian installs Selenium only for its own Python, which may not be the first in the PATH."""
     if not importlib.util.find_spec("selenium") and sys.executable != DEBIAN_PYTHON and os.path.exists(DEBIAN_PYTHON):
-        os.execv(DEBIAN_PYTHON, [DEBIAN_PYTHON, *sys.argv])
+        os.execv(DEBIAN_PYTHON, [DEBIAN_PYTHON, *sys.orig_argv[1:]])
     unittest.main()
 
 
@@ -40,7 +40,8 @@ def start_chromium() -> Any:
     options = webdriver.ChromeOptions()
     options.binary_location = found["chromium"]
     for flag in ("headless=new", "no-sandbox", "disable-gpu", "disable-dev-shm-usage", "disable-background-networking", "no-proxy-server",
-                 "disable-component-update", "host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"):
+                 "disable-component-update", "disable-extensions", "disable-component-extensions-with-background-pages",
+                 "host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"):
         options.add_argument(f"--{flag}")
     options.set_capability("goog:loggingPrefs", {"browser": "ALL"})
     driver = webdriver.Chrome(service=Service(found["chromium-driver"]), options=options)
@@ -123,14 +124,17 @@ class BrowserCase(unittest.TestCase):
         deadline = time.monotonic() + patience
         while (found := read()) != (wanted := expected() if callable(expected) else expected):
             if time.monotonic() > deadline:
-                self.screenshot(f"failed-{self._testMethodName}")
+                self.screenshot(f"failed-{self._testMethodName}", always=True)
                 self.assertEqual(found, wanted, self.text("main")[:2000])
-            time.sleep(0.03)
+            time.sleep(min(0.25, 0.03 + (time.monotonic() - deadline + patience) / 5))
 
     def shows(self, selector: str, part: str) -> None:
         self.until(lambda: part in self.text(selector), True)
 
-    def screenshot(self, name: str) -> None:
+    def screenshot(self, name: str, always: bool = False) -> None:
+        """It is for people to look at, and costs more than most checks."""
+        if not always and not os.environ.get("SCREENSHOTS"):
+            return
         SCREENSHOTS.mkdir(exist_ok=True)
         self.driver.save_screenshot(str(SCREENSHOTS / f"{name}.png"))
 

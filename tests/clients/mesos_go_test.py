@@ -13,7 +13,7 @@ import unittest
 
 sys.path.insert(0, os.path.dirname(__file__))
 
-from cluster import Cluster, started
+from cluster import MESETA, Cluster, started
 from master_client import with_task
 
 GOPATH = "/usr/share/gocode"
@@ -25,9 +25,12 @@ class MesosGo(unittest.TestCase):
             raise (RuntimeError if "REQUIRE_LINUX" in os.environ else unittest.SkipTest)(
                 "needs golang-go and golang-github-mesos-mesos-go-dev")
         client = self.enterContext(tempfile.TemporaryDirectory()) + "/client"
-        # Without optimisation its generated code compiles in a fraction of the time.
-        subprocess.run(["go", "build", "-gcflags=github.com/...=-N -l", "-o", client, "tests/clients/mesos_go_operator.go"],
-                       check=True, env={"GOCACHE": client + "-cache", **os.environ, "GOPATH": GOPATH, "GO111MODULE": "off"})
+        build = os.path.dirname(os.path.abspath(MESETA))
+        cache = build + "/go-cache" if os.access(build, os.W_OK) else client + "-cache"
+        # Without optimisation and debug information its generated code compiles in a fraction of the time.
+        subprocess.run(["go", "build", "-gcflags=github.com/...=-N -l -dwarf=false", "-ldflags=-s -w", "-o", client,
+                        "tests/clients/mesos_go_operator.go"],
+                       check=True, env={"GOCACHE": cache, "GOGC": "400", **os.environ, "GOPATH": GOPATH, "GO111MODULE": "off"})
         cluster = started(self, Cluster("--hostname", "localhost"))
         with_task(self, cluster, id={"value": "f"})
         cluster.first_line("web")

@@ -17,6 +17,7 @@ from cluster import Daemon, meseta, wait_until
 from executor_test import PROGRAM, encoded, executor
 from framework import scalar
 from mapped_agent import MAPPING, MappedAgent, ports
+from sizes import sized
 from two_computers import FAR_IP, HOST_IP, OUTSIDE_IP, Network, make_computers, need
 
 LOCALHOST = "127.0.0.1"
@@ -190,9 +191,9 @@ class Lives(MappedAgent):
 class Many(MappedAgent):
     FLAGS = ("--ephemeral-ports-per-container", "16")
 
-    def test_five_hundred_get_icmp_and_arp_and_leave_nothing(self) -> None:
+    def test_all_get_icmp_and_arp_and_leave_nothing(self) -> None:
         need("busybox")
-        names = [f"t{i}" for i in range(500)]
+        names = [f"t{i}" for i in range(sized(100, 500))]
         self.launch(*({"name": name, "command": {"value": "exec sleep 1000"},
                        "resources": [scalar("cpus", 0.01), ports(2000 + i, 2000 + i)]} for i, name in enumerate(names)))
         self.reaches("TASK_RUNNING", *names)
@@ -202,7 +203,7 @@ class Many(MappedAgent):
             return sum(each["statistics"]["net_snmp_statistics"]["icmp_stats"]["InEchoReps"] == 1
                        and each["statistics"]["net_rx_packets"] >= 2 for each in self.agent.page("/containers"))
 
-        wait_until(lambda: reached() == 500)
+        wait_until(lambda: reached() == len(names))
 
 
 class Requirements(unittest.TestCase):

@@ -21,10 +21,14 @@ from cluster import Cluster, Daemon, closed_port, leads, started
 from docker_engine import Engine, enter_own_network, need_engine
 from images import Image, shell
 from service_case import QUICK_MASTER, Json, ServiceCase, service
+from sizes import sized
 from two_computers import need
 
 PAGE = "docs/services.md"
 PROXY = 8080
+AT_ONCE = sized(2, 4)
+INSTANCES = sized(8, 20)
+PAUSE = sized(0.04, 0.01)  # Seconds between the requests of a client.
 SERVER = "cd $MESOS_SANDBOX; echo $SERVICE_VERSION > index.html; exec httpd -f -p $PORT"
 
 
@@ -48,7 +52,7 @@ def load() -> Iterator[list[str]]:
     stop, deadline = threading.Event(), time.monotonic() + 240
 
     def client() -> None:
-        while not stop.wait(0.01) and time.monotonic() < deadline:
+        while not stop.wait(PAUSE) and time.monotonic() < deadline:
             try:
                 answers.append(get())
             except (OSError, http.client.HTTPException) as error:
@@ -122,7 +126,7 @@ class Containers(WithProxy):
         self.assertEqual(sorted(self.output(lines=3)), ["/.dockerenv", "from the volume", "from the volume"])
         self.assertEqual(len(self.engine.containers()), 1)
 
-    def twenty_behind_haproxy(self) -> None:
+    def instances_behind_haproxy(self) -> None:
         """With the template and the reload of the guide, but without retries that would hide a failure."""
         told = "\n".join(command for command, _ in docs_test.steps(pathlib.Path(PAGE).read_text(encoding="utf-8")))
         template = re.findall(r"haproxy.in <<'END'\n(.*?)END", told, re.DOTALL)[0]
@@ -133,8 +137,8 @@ class Containers(WithProxy):
         self.masters = ",".join(f"127.0.0.1:{master.port}" for master in self.both)
         self.agents = [self.agent(number, "--containerizers", "docker,mesos") for number in (1, 2)]
         self.schedulers = [self.scheduler(), self.scheduler()]
-        self.up(service(command=SERVER, image="busybox", instances=20, ports=[80], stop_grace="0s", health={"http": "/", "interval": "1s"},
-                        update={"at_once": 4, "healthy_for": "500ms", "drain": "2s"}),
+        self.up(service(command=SERVER, image="busybox", instances=INSTANCES, ports=[80], stop_grace="0s",
+                        health={"http": "/", "interval": "1s"}, update={"at_once": AT_ONCE, "healthy_for": "500ms", "drain": "2s"}),
                 listings=[{"template": "haproxy.in", "file": "haproxy.cfg", "reload": re.findall(r"reload: (haproxy .*)", told)[0]}])
 
     def update_under_load(self, faults: dict[int, Callable[[], None]]) -> None:
@@ -142,8 +146,8 @@ class Containers(WithProxy):
         def watch() -> Json:
             web = self.ps()
             self.assertNotEqual(web["state"], "paused", web["detail"])
-            self.assertGreaterEqual(web["healthy"], 20)
-            self.assertLessEqual(len(web["instances"]), 24)
+            self.assertGreaterEqual(web["healthy"], INSTANCES)
+            self.assertLessEqual(len(web["instances"]), INSTANCES + AT_ONCE)
             return web
 
         with load() as answers:
@@ -155,11 +159,11 @@ class Containers(WithProxy):
             self.until(lambda: watch()["state"] == "ready", 200)
         print(len(answers), "requests", file=sys.stderr)
         self.assertEqual(set(answers), {"200 1", "200 2"}, self.log())
-        self.assertEqual([one["version"] for one in self.ps()["instances"]], [2] * 20)
-        self.until(lambda: len(self.engine.containers()) == 20)
+        self.assertEqual([one["version"] for one in self.ps()["instances"]], [2] * INSTANCES)
+        self.until(lambda: len(self.engine.containers()) == INSTANCES)
 
-    def test_an_update_of_twenty_fails_no_request(self) -> None:
-        self.twenty_behind_haproxy()
+    def test_an_update_fails_no_request(self) -> None:
+        self.instances_behind_haproxy()
         self.update_under_load({})
 
     def test_nor_if_scheduler_master_and_agents_are_killed_during_it(self) -> None:
@@ -170,8 +174,9 @@ class Containers(WithProxy):
             for daemon in daemons:
                 daemon.start()
 
-        self.twenty_behind_haproxy()
-        self.update_under_load({4: self.schedulers[0].kill, 8: lambda: crash(*filter(leads, self.both)), 12: lambda: crash(*self.agents)})
+        self.instances_behind_haproxy()
+        self.update_under_load({AT_ONCE: self.schedulers[0].kill, 2 * AT_ONCE: lambda: crash(*filter(leads, self.both)),
+                                3 * AT_ONCE: lambda: crash(*self.agents)})
 
 
 if __name__ == "__main__":

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""The web page in a browser, with a master and an agent in different processes. Screenshots go to build/screenshots/."""
+"""The web page in a browser, with a master and an agent in different processes. SCREENSHOTS=1 fills build/screenshots/."""
 
 import json
 import os

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""The web page of a real master with 5,000 registered agents and 20,000 tasks. It prints what it measures."""
+"""The web page of a real master with 1,000 agents and 4,000 tasks, or five times as many with FULL_SIZE=1. It prints what it measures."""
 
 import resource
 import time
@@ -10,8 +10,9 @@ from cluster import Daemon, closed_port, started, wait_until
 from framework import Framework, scalar
 from master_client import subscribed
 from mock_agents import NO_PINGS, MockAgents
+from sizes import sized
 
-AGENTS = 5_000
+AGENTS = sized(1_000, 5_000)
 TASKS_PER_AGENT = 4
 
 
@@ -28,7 +29,7 @@ class Scale(BrowserCase):
         print(f"{what}: {took:.2f} s")
         self.assertLess(took, 50, what)
 
-    def test_five_thousand_agents(self) -> None:
+    def test_thousands_of_tasks_and_agents(self) -> None:
         if resource.getrlimit(resource.RLIMIT_NOFILE)[1] < 2 * AGENTS + 1000:
             self.skipTest(f"needs a limit of {2 * AGENTS + 1000} open files")
         master = started(self, Daemon("master", *NO_PINGS))
@@ -46,20 +47,21 @@ class Scale(BrowserCase):
 
         begun = time.time()
         self.open(master)
-        self.until(lambda: [self.figure(title) for title in ("Agents", "Waiting tasks", "CPUs")], ["5,000", f"{tasks:,}", f"{tasks:,}"])
+        self.until(lambda: [self.figure(title) for title in ("Agents", "Waiting tasks", "CPUs")],
+                   [f"{AGENTS:,}", f"{tasks:,}", f"{tasks:,}"])
         self.timed("Overview", begun)
-        self.screenshot("overview-5000")
+        self.screenshot(f"overview-{AGENTS}")
         begun = time.time()
         self.go("agents")
         self.until(lambda: self.rows("All agents", "Agent")[:1], [["mock-0001"]])
         self.timed("Agents", begun)
         self.click("Next")
-        self.shows(".pager", "51 to 100 of 5,000")
-        self.screenshot("agents-5000")
+        self.shows(".pager", f"51 to 100 of {AGENTS:,}")
+        self.screenshot(f"agents-{AGENTS}")
         self.assertLess(self.script("return document.querySelectorAll('*').length"), 2_000)
         begun = time.time()
-        self.driver.find_element("css selector", "input").send_keys("mock-4999")
-        self.until(lambda: self.rows("All agents", "Agent"), [["mock-4999"]])
+        self.driver.find_element("css selector", "input").send_keys(f"mock-{AGENTS - 1:04}")
+        self.until(lambda: self.rows("All agents", "Agent"), [[f"mock-{AGENTS - 1:04}"]])
         self.timed("Filter, nine keys", begun)
 
         self.go("tasks")
