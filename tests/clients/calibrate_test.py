@@ -15,7 +15,8 @@ from pathlib import Path
 
 sys.path.insert(0, os.path.dirname(__file__))
 
-from cluster import MESETA
+from cluster import MESETA, wait_until
+from sizes import sized
 
 TYPES = ("accept ack decline kill offers reconcile register_agent request revive subscribe suppress teardown update "
          "update_forward").split()
@@ -83,9 +84,8 @@ class Calibrate(Case):
         (self.folder / "old.yaml").write_text("old", encoding="utf-8")
         sizes = ",".join(map(str, range(40, 50)))
         process = self.start("calibrate", "--agents", sizes, "--rounds", "1000", "--out", "old.yaml")
-        while len(masters_in(self.temporary)) < 10:
-            self.assertIsNone(process.poll())
-            time.sleep(0.05)
+        wait_until(lambda: process.poll() is not None or len(masters_in(self.temporary)) >= 10)
+        self.assertIsNone(process.poll())
         return process
 
     def test_an_interruption_leaves_no_master_no_folder_and_the_old_profile(self):
@@ -135,7 +135,8 @@ class Saturation(Case):
             self.assertEqual(summary["tasks"]["finished"], 40000)
 
     def test_the_default_profile_is_active_and_a_burst_saturates_the_master(self):
-        burst = ["cluster.a.count=5000", "frameworks.batch.batch.tasks=200000"]
+        agents = sized(1500, 5000)
+        burst = [f"cluster.a.count={agents}", f"frameworks.batch.batch.tasks={40 * agents}"]
         self.assertIn("the master was saturated", " ".join(self.simulate(*burst)["warnings"]))
         self.assertIn("a real master would need", " ".join(self.simulate(*burst, "costs.profile=none")["warnings"]))
         self.assertEqual(self.simulate("frameworks.batch.batch.tasks=100")["warnings"], [])

@@ -12,6 +12,7 @@ import unittest
 sys.path.insert(0, os.path.dirname(__file__))
 
 from cluster import MESETA
+from waiting import attempts
 
 # Its only run takes hours.
 SCENARIO = """name: long
@@ -35,13 +36,12 @@ def status(process):
 
 
 def busy_child(parent):
-    while status(parent):
+    for _ in attempts("a busy worker"):
+        assert status(parent), "it has ended"
         for process in filter(str.isdigit, os.listdir("/proc")):
             its = status(process)
             if its and its[1] == parent and its[2] > 20:
                 return process
-        time.sleep(0.02)
-    raise AssertionError("it has ended")
 
 
 class Workers(unittest.TestCase):

@@ -4,6 +4,7 @@ import contextlib
 import json
 import os
 import random
+import select
 import shutil
 import signal
 import socket
@@ -13,18 +14,23 @@ import time
 import urllib.request
 
 from framework import Framework
+from waiting import PATIENCE, wait_until
 
 MESETA = os.environ.get("MESETA", "build/meseta")
-PORTS = range(10_000, 32_000)  # A client could get one of the others while a daemon is down.
+PORTS = range(10_000, 31_000)  # Tasks get the next ones, and a client could get a higher one while a daemon is down.
+PORT_LOCKS: list[socket.socket] = []
 RESOURCES = ("--resources", "cpus:4;mem:1024;disk:1024;ports:[31000-31009]")
 
 
 def free_port():
-    while True:
-        port = random.choice(PORTS)
-        with socket.socket() as probe, contextlib.suppress(OSError):
-            probe.bind(("127.0.0.1", port))
+    """No other test in this network gets it while this process lives, also while nothing listens there."""
+    for port in random.sample(PORTS, 1000):
+        with socket.socket() as probe, socket.socket(socket.AF_UNIX) as lock, contextlib.suppress(OSError):
+            lock.bind(f"\0meseta-test-port-{port}")
+            probe.bind(("0.0.0.0", port))
+            PORT_LOCKS.append(lock.dup())
             return port
+    raise AssertionError("no port is free")
 
 
 def closed_port(test):
@@ -55,6 +61,13 @@ class Daemon:
         self.process = subprocess.Popen([*self.command, "--port", str(self.port)],
                                         stdout=subprocess.PIPE, stderr=self.log, text=True,
                                         env={"MESETA_LOG_LEVEL": "error", **os.environ})
+        self.await_start()
+
+    def await_start(self) -> None:
+        output = select.poll()
+        output.register(self.process.stdout, select.POLLIN)
+        if not output.poll(PATIENCE * 1000):
+            self.process.kill()
         assert self.process.stdout.readline(), "it does not start"
 
     def stop(self, signal_number=signal.SIGTERM):
@@ -102,22 +115,13 @@ class Daemon:
 
     def first_line(self, task):
         """Waits for the task's output."""
-        while "\n" not in (self.output(task) or ""):
-            time.sleep(0.01)
+        wait_until(lambda: "\n" in (self.output(task) or ""))
         return self.output(task).splitlines()[0]
 
 
 class Cluster(Daemon):
     def __init__(self, *flags):
         super().__init__("local", *RESOURCES, *flags)
-
-
-def wait_until(condition, patience=60):
-    """Up to so many seconds."""
-    deadline = time.monotonic() + patience
-    while not condition():
-        assert time.monotonic() < deadline
-        time.sleep(0.01)
 
 
 def leads(master):

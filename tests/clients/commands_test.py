@@ -7,13 +7,13 @@ import re
 import signal
 import sys
 import tempfile
-import time
 import unittest
 import urllib.parse
 
 sys.path.insert(0, os.path.dirname(__file__))
 
 from cluster import RESOURCES, Cluster, Daemon, closed_port, launched, meseta, run_task, started
+from waiting import attempts, wait_until
 
 
 class Commands(unittest.TestCase):
@@ -76,7 +76,9 @@ class Commands(unittest.TestCase):
         here = {"MESETA_MASTER": f"127.0.0.1:{cluster.port}"}
         launched(self, cluster, "long", "sleep 1000")
         self.assertEqual(meseta("kill", "long", **here).returncode, 0)
-        while "TASK_KILLED" not in (shown := meseta("tasks", "--all", **here).stdout):
+        for _ in attempts("TASK_KILLED"):
+            if "TASK_KILLED" in (shown := meseta("tasks", "--all", **here).stdout):
+                break
             self.assertIn("long", shown)
         again = meseta("kill", "long", **here)
         self.assertEqual(again.returncode, 2)
@@ -98,8 +100,7 @@ class Commands(unittest.TestCase):
         address = f"127.0.0.1:{master.port}"
         agent = started(self, Daemon("agent", "--master", address, "--hostname", "rack-1", *RESOURCES))
         for state in ("active", "unreachable"):
-            while not re.search(rf"^rack-1 +\S+ +{state} ", meseta("agents", "--master", address).stdout, re.M):
-                time.sleep(0.05)
+            wait_until(lambda: re.search(rf"^rack-1 +\S+ +{state} ", meseta("agents", "--master", address).stdout, re.M))
             if state == "active":
                 agent.stop()
 

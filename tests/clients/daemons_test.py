@@ -4,12 +4,11 @@
 import os
 import signal
 import sys
-import time
 import unittest
 
 sys.path.insert(0, os.path.dirname(__file__))
 
-from cluster import RESOURCES, Daemon, meseta
+from cluster import RESOURCES, Daemon, meseta, wait_until
 
 DONE = ("TASK_FINISHED", "TASK_FAILED", "TASK_KILLED", "TASK_ERROR", "TASK_LOST", "TASK_GONE")
 
@@ -58,8 +57,7 @@ class Daemons(unittest.TestCase):
         self.master.start()
         again = self.subscribed(id=framework.info["id"])
         self.offers_of_both(again)  # So its agent has reregistered.
-        again.call("RECONCILE", reconcile={"tasks": [{"task_id": {"value": "stays"}}]})
-        self.assertEqual(again.next("UPDATE")["update"]["status"]["state"], "TASK_RUNNING")
+        self.assertEqual(again.reconciled("stays")["state"], "TASK_RUNNING")
         again.call("KILL", kill={"task_id": {"value": "stays"}})
         self.assertEqual(again.state_of("stays", *DONE)["state"], "TASK_KILLED")
 
@@ -82,8 +80,7 @@ class Daemons(unittest.TestCase):
         self.assertFalse(os.path.exists(f"/proc/{process}"))
         known = {one["id"] for one in self.master.page("/slaves")["slaves"]}
         agent.start()
-        while {one["id"] for one in self.master.page("/slaves")["slaves"]} <= known:
-            time.sleep(0.05)
+        wait_until(lambda: {one["id"] for one in self.master.page("/slaves")["slaves"]} - known)
 
 
 if __name__ == "__main__":

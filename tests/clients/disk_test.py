@@ -6,7 +6,6 @@ import shutil
 import signal
 import sys
 import tempfile
-import time
 import unittest
 
 sys.path.insert(0, os.path.dirname(__file__))
@@ -14,6 +13,7 @@ sys.path.insert(0, os.path.dirname(__file__))
 from cluster import RESOURCES, Daemon, meseta, started
 from disk import Disk, alone
 from framework import Refused
+from waiting import attempts, wait_until
 
 
 def setUpModule():
@@ -38,32 +38,29 @@ class Disks(unittest.TestCase):
     def subscribed(self, **info):
         """Subscribes as soon as there is a leader that can store it."""
         framework = self.master.framework(**{"failover_timeout": 60, "checkpoint": True, **info})
-        for _ in range(100):
+        for _ in attempts("a subscription"):
             try:
                 framework.subscribe()
                 framework.next("SUBSCRIBED")
                 self.addCleanup(framework.disconnect)
                 return framework
             except (OSError, Refused, StopIteration):
-                time.sleep(0.1)
-        return self.fail("nobody lets a framework subscribe")
+                pass
 
     def launched(self, framework, name):
         """Runs a task that exits with 7 when the returned file exists."""
         end = os.path.join(self.elsewhere.name, name)
         offer = framework.next("OFFERS")["offers"]["offers"][0]
-        framework.launch(offer, name, f"while [ -d {self.elsewhere.name} -a ! -e {end} ]; do sleep 0.01; done; exit 7")
+        framework.launch(offer, name, f"while [ -d {self.elsewhere.name} -a ! -e {end} ]; do sleep 0.05; done; exit 7")
         framework.state_of(name, "TASK_RUNNING")
         return end
 
     def told(self, *words):
         """Waits for a line in the log that contains all of these texts."""
-        for _ in range(1000):
+        for _ in attempts(f"a line with {words} in the log"):
             with open(self.log.name, encoding="utf-8") as log:
                 if any(all(word in line for word in words) for line in log):
                     return
-            time.sleep(0.01)
-        self.fail(f"no line of the log has {words}")
 
     def check_end(self, framework, name):
         status = framework.state_of(name, "TASK_FAILED", "TASK_LOST", "TASK_GONE")
@@ -113,8 +110,7 @@ class Disks(unittest.TestCase):
         self.start(agent_disk=self.disk.folder)
         framework = self.subscribed(checkpoint=False)
         offer = framework.next("OFFERS")["offers"]["offers"][0]
-        while not self.agent.page("/state")["registered"]:  # It launches no tasks before its id is stored.
-            time.sleep(0.01)
+        wait_until(lambda: self.agent.page("/state")["registered"])  # It launches no tasks before its id is stored.
         self.disk.fill()
         framework.launch(offer, "late", "true")
         self.assertIn("No space left", framework.state_of("late", "TASK_FAILED", "TASK_FINISHED")["message"])

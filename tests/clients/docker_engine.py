@@ -2,7 +2,6 @@
 
 import base64
 import contextlib
-import crypt
 import http.client
 import io
 import json
@@ -16,6 +15,7 @@ import tarfile
 import tempfile
 import time
 
+from images import SECRET
 from two_computers import LIBC, NEW_NETWORK, checked, need
 
 BUSYBOX = "/bin/busybox"  # Of busybox-static.
@@ -189,15 +189,15 @@ class Podman(Engine):
 
 
 class Registry:
-    """A private registry, which demands a login."""
+    """A private registry, which demands a login with the password "secret"."""
 
     PORT = 5000  # In the test's own network.
 
-    def __init__(self, user, password):
+    def __init__(self, user):
         self.folder = tempfile.TemporaryDirectory(prefix="meseta-registry-")
         logins = os.path.join(self.folder.name, "logins")
         with open(logins, "w", encoding="utf-8") as file:
-            file.write(f"{user}:{crypt.crypt(password, crypt.mksalt(crypt.METHOD_BLOWFISH, rounds=16))}\n")
+            file.write(f"{user}:{SECRET}\n")
         config = {"version": 0.1, "storage": {"filesystem": {"rootdirectory": self.folder.name + "/data"}},
                   "http": {"addr": f"127.0.0.1:{self.PORT}"},
                   "auth": {"htpasswd": {"realm": "test", "path": logins}}}

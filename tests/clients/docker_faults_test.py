@@ -35,7 +35,7 @@ def setUpModule():
     ENGINE = Engine()
     unittest.addModuleCleanup(ENGINE.close)
     ENGINE.add_busybox()
-    unittest.addModuleCleanup(Registry("ann", "secret").close)
+    unittest.addModuleCleanup(Registry("ann").close)
     ENGINE.push("busybox", REGISTRY + "/app", "1", LOGIN)
 
 

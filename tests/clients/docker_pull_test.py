@@ -26,7 +26,7 @@ class Images(Docker):
     @classmethod
     def setUpClass(cls):
         super().setUpClass()
-        registry = Registry("ann", "secret")
+        registry = Registry("ann")
         cls.addClassCleanup(registry.close)
         cls.address = f"127.0.0.1:{registry.PORT}"
         cls.engine.push("busybox", cls.address + "/team/app", "1", {

@@ -75,6 +75,10 @@ class Tasks(Framework):
         assert status["state"] == "TASK_RUNNING", status
         return status
 
+    def is_healthy(self, name: str) -> bool:
+        """The result of its first health check."""
+        return self.until(lambda: [status["healthy"] for status in self.updates[name] if "healthy" in status])[0]
+
     def container(self, name):
         """The name of the task's container, once it runs."""
         return "mesos-" + self.running(name)["container_status"]["container_id"]["value"]

@@ -17,6 +17,7 @@ from cluster import meseta, wait_until
 from docker_case import Docker, start_engine
 from docker_tasks import docker, grace, parameters
 from framework import scalar
+from sizes import sized
 
 setUpModule = start_engine
 
@@ -140,7 +141,7 @@ class Networks(Docker):
         self.started("mkdir /www; touch /www/well; httpd -f -p 80 -h /www", docker(network="BRIDGE"), health_check={
             "type": "HTTP", "http": {"port": 80, "path": "/well"}, "delay_seconds": 0, "interval_seconds": 0.1,
             "grace_period_seconds": 30})
-        self.assertTrue(self.framework.next("UPDATE")["update"]["status"]["healthy"])
+        self.assertTrue(self.framework.is_healthy(self.name))
 
     def test_a_network_of_the_user(self):
         self.engine.ask("POST", "/networks/create", {"Name": "own", "IPAM": {"Config": [{"Subnet": "10.77.0.0/24"}]}})
@@ -217,17 +218,18 @@ class Ends(Docker):
             "type": "COMMAND", "command": {"value": "test -e /healthy && test $A = b", "environment": {
                 "variables": [{"name": "A", "value": "b"}]}},
             "delay_seconds": 0, "interval_seconds": 0.1, "grace_period_seconds": 30})
-        self.assertTrue(self.framework.next("UPDATE")["update"]["status"]["healthy"])
+        self.assertTrue(self.framework.is_healthy(self.name))
 
 
 class Many(Docker):
-    def test_nothing_is_left_of_two_hundred(self):
+    def test_nothing_is_left_of_many(self):
+        at_once = sized(15, 100)  # More than the agent has threads.
         for _ in range(2):
             offer = self.framework.next("OFFERS")["offers"]["offers"][0]
             self.framework.call("SUPPRESS")  # Until all of the agent is free again.
             tasks = [{"name": "t", "task_id": {"value": f"t{i}"}, "agent_id": offer["agent_id"],
                       "command": {"value": "true"}, "container": docker(),
-                      "resources": [scalar("cpus", 0.01), scalar("mem", 8)]} for i in range(100)]
+                      "resources": [scalar("cpus", 0.01), scalar("mem", 8)]} for i in range(at_once)]
             self.framework.call("ACCEPT", accept={"offer_ids": [offer["id"]], "operations": [
                 {"type": "LAUNCH", "launch": {"task_infos": tasks}}]})
             finished = set()
@@ -247,7 +249,7 @@ class Many(Docker):
 class Executors(Docker):
     def test_an_image_is_an_executor_with_the_resources_of_its_tasks(self):
         clients = os.path.abspath(os.path.dirname(__file__))
-        volumes = [{"container_path": path, "host_path": path, "mode": "RO"} for path in ("/usr", sys.prefix, clients)]
+        volumes = [{"container_path": path, "host_path": path, "mode": "RO"} for path in sorted({"/usr", sys.prefix, clients})]
         executor = {"executor_id": {"value": "e"}, "type": "CUSTOM",
                     "command": {"value": f"exec {sys.executable} {clients}/plain_executor.py"},
                     "container": docker("host", volumes=volumes)}

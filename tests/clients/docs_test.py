@@ -14,6 +14,7 @@ import unittest
 sys.path.insert(0, os.path.dirname(__file__))
 
 from cluster import MESETA, Cluster
+from rights import needs_containers
 
 MARK = "-- next --"
 
@@ -76,7 +77,7 @@ class Docs(unittest.TestCase):
     def test_a_daemon_at_a_socket_file(self):
         self.check("docs/operators/security.md", commands=19)
 
-    @unittest.skipIf(os.geteuid() != 0, "needs namespaces: Operation not permitted (run as root)")
+    @needs_containers
     def test_containers(self):
         self.check("docs/operators/containers.md", "--isolation=cgroups/mem", commands=12)
 

@@ -12,9 +12,10 @@ import unittest
 
 sys.path.insert(0, os.path.dirname(__file__))
 
-from cluster import MESETA, Cluster, Daemon, closed_port, meseta
+from cluster import MESETA, Cluster, Daemon, closed_port, meseta, wait_until
 from executor_test import executor
 from framework import scalar
+from rights import needs_other_users
 
 
 def execute(*flags):
@@ -82,6 +83,7 @@ class Execute(unittest.TestCase):
         for number in (signal.SIGKILL, signal.SIGSEGV):
             self.assertEqual(execute("--command", f"kill -{int(number)} $$").returncode, 128 + number)
 
+    @needs_other_users
     def test_a_task_has_its_variables_and_its_user(self):
         ran = execute("--env", "WHO=you and me", "--env", "EMPTY=", "--user", "nobody",
                       "--command", 'echo "$WHO" "$EMPTY" $(id -un); cd "$MESOS_SANDBOX" && echo there')
@@ -124,6 +126,8 @@ class Execute(unittest.TestCase):
         master.stop(signal.SIGKILL)
         master.start()
         self.assertIn("reconnecting", process.stderr.readline())
+        # If the task ended before it has reconciled, it would learn the state, but not the exit status.
+        wait_until(lambda: master.page("/metrics/snapshot")["master/messages_reconcile_tasks"])
         for folder, names, _ in os.walk(agent.folder.name):
             if "latest" in names:
                 open(os.path.join(folder, "latest", "go"), "w", encoding="ascii").close()

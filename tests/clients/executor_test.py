@@ -7,15 +7,15 @@ import json
 import os
 import signal
 import sys
-import time
 import unittest
 import urllib.parse
 
 sys.path.insert(0, os.path.dirname(__file__))
 
-from cluster import RESOURCES, Cluster, Daemon, meseta, started
+from cluster import RESOURCES, Cluster, Daemon, meseta, started, wait_until
 from framework import scalar
 from framework_test import DONE, ClusterTest
+from rights import needs_containers
 
 FOLDER = os.path.abspath(os.path.dirname(__file__))
 PROGRAM = os.path.join(FOLDER, "executor.py")
@@ -106,8 +106,7 @@ class CustomExecutors(ExecutorTest):
         self.assertEqual(framework.state_of("a", *DONE)["state"], "TASK_FINISHED")
         self.assertEqual(self.cluster.output("worker").splitlines().count("LAUNCH"), 1)
         framework.call("TEARDOWN")
-        while self.cluster.output("worker").splitlines()[-1] != "SHUTDOWN":
-            time.sleep(0.01)
+        wait_until(lambda: self.cluster.output("worker").splitlines()[-1] == "SHUTDOWN")
 
     def test_its_program_is_fetched_with_what_it_needs(self):
         framework = self.subscribed()
@@ -215,7 +214,7 @@ class TaskGroups(ExecutorTest):
             logs = meseta("logs", name, "--master", f"127.0.0.1:{self.cluster.port}")
             self.assertEqual(logs.stdout, output, logs.stderr)
 
-    @unittest.skipIf(os.geteuid() != 0, "needs namespaces: Operation not permitted (run as root)")
+    @needs_containers
     def test_its_tasks_may_share_a_folder_of_their_executor(self):
         self.cluster = started(self, Cluster("--isolation=filesystem/shared"))
         framework = self.subscribed()

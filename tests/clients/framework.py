@@ -2,20 +2,25 @@
 
     framework = Framework("127.0.0.1", 5050, name="example")
     framework.subscribe()
-    for event in framework.events(): ...
+    for event in framework.events(patience=math.inf): ...
 """
 
 import base64
 import contextlib
 import http.client
 import json
+import time
 import urllib.parse
+from collections.abc import Callable
 
 import wire
+from waiting import attempts
 
 JSON = "application/json"
 PROTOBUF = "application/x-protobuf"
 REDIRECTIONS_MAX = 5
+PATIENCE = 120  # Seconds. Heartbeats keep a stream open, so its own timeout never ends a wait.
+BEFORE_RUNNING = ("TASK_STAGING", "TASK_STARTING")
 
 
 def basic(principal, secret):
@@ -43,7 +48,7 @@ class Framework:
         self.connection = None
         self.stream = None
         self.stream_id = None
-        self.skipped = []  # Ids of offers that came while it waited for an update.
+        self.skipped = []  # Ids of offers that came while it waited for something else.
 
     def connect(self):
         if self.tls:
@@ -85,9 +90,11 @@ class Framework:
         self.stream.close()
         self.connection.close()
 
-    def events(self):
-        """Each event of the stream, until it ends."""
+    def events(self, patience=PATIENCE):
+        """Each event of the stream, until it ends. It fails if it is asked for more after so many seconds."""
+        deadline = time.monotonic() + patience
         while True:
+            assert time.monotonic() < deadline, f"waited {patience} s in vain for an event"
             size = self.stream.readline()
             if not size:
                 return
@@ -99,13 +106,17 @@ class Framework:
 
     def next(self, *types):
         """The next event of one of these types."""
+        if "OFFERS" in types and self.skipped:
+            # The master does not offer again what the framework still holds.
+            self.call("DECLINE", decline={"offer_ids": self.skipped, "filters": {"refuse_seconds": 0}})
+            self.skipped = []
         events = self.events()
         while (event := next(events))["type"] not in types:
-            if event["type"] == "HEARTBEAT" and "OFFERS" in types and self.skipped:
-                # The master does not offer again what the framework still holds.
-                self.call("DECLINE", decline={"offer_ids": self.skipped, "filters": {"refuse_seconds": 0}})
-                self.skipped = []
+            self.skip(event)
         return event
+
+    def skip(self, event: dict) -> None:
+        self.skipped += [offer["id"] for offer in event.get("offers", {}).get("offers", [])]
 
     def call(self, type, **fields):
         body = {"type": type, "framework_id": self.info["id"], **fields}
@@ -132,17 +143,40 @@ class Framework:
             self.call("ACKNOWLEDGE", acknowledge={key: status[key]
                                                   for key in ("agent_id", "task_id", "uuid")})
 
-    def state_of(self, name, *states):
-        """Acknowledges all updates until the task is in one of these states."""
+    def status_where(self, condition: Callable[[dict], object], acknowledged: bool = True) -> dict | None:
+        """Acknowledges all updates before the first that meets the condition. None if the stream ends."""
         for event in self.events():
-            if event["type"] == "OFFERS":
-                self.skipped += [offer["id"] for offer in event["offers"].get("offers", [])]
+            self.skip(event)
             if event["type"] != "UPDATE":
                 continue
             status = event["update"]["status"]
-            self.acknowledge(status)
-            if status["task_id"]["value"] == name and status["state"] in states:
+            found = condition(status)
+            if acknowledged or not found:
+                self.acknowledge(status)
+            if found:
                 return status
+        return None
+
+    def state_of(self, name, *states):
+        """Acknowledges all updates until the task is in one of these states."""
+        return self.status_where(lambda status: status["task_id"]["value"] == name and status["state"] in states)
+
+    def reconciled(self, name: str, explicit: bool = True) -> dict:
+        """The master's answer about a task that has started, or the end of any task if that comes first.
+
+        An agent repeats an update whose acknowledgement it has missed, and until then the master may know no later one.
+        """
+        def decides(status: dict) -> bool:
+            is_answer = status["task_id"]["value"] == name and status.get("reason") == "REASON_RECONCILIATION"
+            return is_answer or status["state"] not in (*BEFORE_RUNNING, "TASK_RUNNING")
+
+        for _ in attempts(f"the start of {name}"):
+            self.call("RECONCILE", reconcile={"tasks": [{"task_id": {"value": name}}] * explicit})
+            status = self.status_where(decides)
+            assert status, "the stream has ended"
+            if status["state"] not in BEFORE_RUNNING:
+                break
+        return status
 
 
 def scalar(name, value):

@@ -7,12 +7,11 @@ import json
 import os
 import signal
 import sys
-import time
 import unittest
 
 sys.path.insert(0, os.path.dirname(__file__))
 
-from cluster import Cluster
+from cluster import Cluster, wait_until
 from framework import Refused, scalar
 
 DONE = ("TASK_FINISHED", "TASK_FAILED", "TASK_KILLED", "TASK_ERROR", "TASK_LOST", "TASK_GONE",
@@ -160,8 +159,7 @@ class Failures(ClusterTest):
         framework.disconnect()
         again = self.subscribed(**framework.info)
         self.assertEqual(again.info["id"], framework.info["id"])
-        again.call("RECONCILE", reconcile={"tasks": []})
-        status = again.next("UPDATE")["update"]["status"]
+        status = again.reconciled("long", explicit=False)
         self.assertEqual((status["task_id"]["value"], status["state"], status["reason"]),
                          ("long", "TASK_RUNNING", "REASON_RECONCILIATION"))
         again.call("TEARDOWN")
@@ -194,9 +192,11 @@ class Failures(ClusterTest):
     def test_tasks_of_a_framework_that_checkpoints_survive_a_crash_and_an_end_is_not_lost(self):
         framework = self.subscribed(failover_timeout=60, checkpoint=True)
         self.launched(framework, "stays", "sleep 1000")
-        self.launched(framework, "ends", "sleep 0.5; exit 7")
+        self.launched(framework, "ends", f"echo $$; until [ -e {self.cluster.folder.name}/go ]; do sleep 0.05; done; exit 7")
+        pid = self.cluster.first_line("ends")
         self.cluster.stop(signal.SIGKILL)
-        time.sleep(1)
+        open(f"{self.cluster.folder.name}/go", "w", encoding="ascii").close()
+        wait_until(lambda: not os.path.exists(f"/proc/{pid}"))
         self.cluster.start()
         again = self.subscribed(**framework.info)
         self.assertEqual(again.state_of("ends", *DONE)["message"], "Command exited with status 7")

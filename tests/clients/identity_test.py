@@ -117,8 +117,7 @@ class Identity(unittest.TestCase):
         framework.subscribe()
         self.assertEqual(framework.next("SUBSCRIBED")["subscribed"]["framework_id"], known)
         wait_until(lambda: agents(master))
-        framework.call("RECONCILE", reconcile={"tasks": [{"task_id": {"value": name}}]})
-        state = framework.next("UPDATE")["update"]["status"]["state"]
+        state = framework.reconciled(name)["state"]
         framework.disconnect()  # Others get the offers.
         return state == "TASK_RUNNING"
 
@@ -230,7 +229,7 @@ class Clusters(Identity):
         self.assertAlmostEqual(after["timestamp"], before["timestamp"], 3)
 
 
-@unittest.skipUnless(RELEASED, "needs MESETA_RELEASED")
+@unittest.skipUnless(RELEASED, "needs MESETA_RELEASED (optional)")
 class Upgrades(Identity):
     def test_of_a_master_and_then_of_its_agent_while_tasks_run(self):
         master = Program(self, "master", program=RELEASED)

@@ -16,10 +16,12 @@ import unittest
 import urllib.request
 
 from cluster import closed_port
+from rights import CONTAINERS, can_make_containers
 
 PULL = os.path.join(os.path.dirname(os.path.abspath(os.environ.get("MESETA", "build/meseta"))),
                     "meseta-pull")
 BUSYBOX = "/bin/busybox"
+SECRET = "$2b$04$WF14xiM8epF7K7C77GJsVerpkEwVQyeDgxrgpShbcz/IJGt3SYSvu"  # "secret", as htpasswd has it.
 ARCHITECTURE = {"x86_64": "amd64", "aarch64": "arm64"}.get(platform.machine(), platform.machine())
 MANIFEST = "application/vnd.oci.image.manifest.v1+json"
 
@@ -166,8 +168,8 @@ class DockerRegistry:
 
 def missing(*programs):
     """Why tests with images cannot run here, or None."""
-    if os.geteuid() != 0:
-        return "needs namespaces: Operation not permitted (run as root)"
+    if not can_make_containers():
+        return f"needs {CONTAINERS}"
     for program, package in (("docker-registry", "docker-registry"), (BUSYBOX, "busybox-static")):
         if program in programs and not shutil.which(program):
             return f"needs {program} (apt-get install {package})"

@@ -16,9 +16,8 @@ sys.path.insert(0, os.path.dirname(__file__))
 
 from cluster import RESOURCES, Cluster, Daemon, meseta, started, wait_until
 from fetching import Server
-from images import BUSYBOX, DockerRegistry, Image, ImageTest, digest, layer, missing, shell
+from images import BUSYBOX, SECRET, DockerRegistry, Image, ImageTest, digest, layer, missing, shell
 
-SECRET = "$2b$04$WF14xiM8epF7K7C77GJsVerpkEwVQyeDgxrgpShbcz/IJGt3SYSvu"  # "secret", as htpasswd has it.
 ISOLATION = ("--isolation", "filesystem/linux,cgroups/pids")
 
 
@@ -103,11 +102,7 @@ class Images(ContainerTest):
         command = {"value": 'test "$(id -un) $A $(pwd)" = "web b /srv"'}
         framework.launch(offer, "t", "sleep 1000", container=container("web"), health_check={
             "type": "COMMAND", "command": command, "interval_seconds": 0.1, "delay_seconds": 0})
-        while True:
-            status = framework.state_of("t", "TASK_RUNNING", "TASK_FAILED", "TASK_KILLED")
-            if "healthy" in status:
-                break
-        self.assertTrue(status["healthy"])
+        self.assertTrue(framework.status_where(lambda status: "healthy" in status)["healthy"])
 
     def test_an_image_can_have_125_layers(self):
         layers = [layer((f"layers/{number}", b""), ("last", str(number).encode()),

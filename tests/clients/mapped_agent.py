@@ -3,6 +3,7 @@
 import os
 import socket
 import unittest
+from collections.abc import Iterator
 from typing import Any
 
 from cluster import Daemon, wait_until
@@ -44,9 +45,9 @@ class MappedAgent(unittest.TestCase):
         return self.host.run("""ip -brief link | cut -d' ' -f1; grep /run/meseta /proc/mounts || true
                                 tc filter show dev public ingress; tc filter show dev lo ingress""")
 
-    def hear(self) -> dict[str, Any]:
+    def hear(self, events: Iterator[dict[str, Any]]) -> dict[str, Any]:
         """Keeps offers and acknowledges updates. Returns the status of the next event, if it has one."""
-        event = next(self.framework.events())
+        event = next(events)
         self.offers += event.get("offers", {}).get("offers", [])
         self.offers = [offer for offer in self.offers if offer["id"] != event.get("rescind", {}).get("offer_id")]
         status = event.get("update", {}).get("status", {})
@@ -54,8 +55,9 @@ class MappedAgent(unittest.TestCase):
         return status
 
     def launch(self, *tasks: dict[str, Any]) -> None:
+        events = self.framework.events()
         while not self.offers:
-            self.hear()
+            self.hear(events)
         offers, self.offers = self.offers, []
         infos = [{"task_id": {"value": task["name"]}, "agent_id": offers[0]["agent_id"], **task} for task in tasks]
         self.framework.call("ACCEPT", accept={"offer_ids": [offer["id"] for offer in offers], "filters": {"refuse_seconds": 0},
@@ -64,8 +66,9 @@ class MappedAgent(unittest.TestCase):
     def reaches(self, state: str, *names: str) -> dict[str, Any]:
         """Waits until all of these tasks have been in the state. Returns the last status."""
         awaited = set(names)
+        events = self.framework.events()
         while awaited:
-            status = self.hear()
+            status = self.hear(events)
             if status and status["task_id"]["value"] in awaited:
                 self.assertIn(status["state"], ("TASK_STARTING", "TASK_RUNNING", state), status)
                 if status["state"] == state:

@@ -36,8 +36,7 @@ class Masters(unittest.TestCase):
         wait_until(lambda: leads(master))
         framework.subscribe()
         framework.next("OFFERS")
-        framework.call("RECONCILE", reconcile={"tasks": [{"task_id": {"value": "stays"}}]})
-        return framework.next("UPDATE")["update"]["status"]["state"]
+        return framework.reconciled("stays")["state"]
 
     def test_a_framework_and_its_task_survive_the_leader(self):
         framework = self.second.framework(failover_timeout=60)

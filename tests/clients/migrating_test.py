@@ -177,7 +177,7 @@ class MesosDaemon(Daemon):
         program, kind, _, folder, *flags = self.command
         self.process = subprocess.Popen([program, kind, f"--work_dir={folder}", f"--port={self.port}", *flags],
                                         stdout=subprocess.PIPE, text=True)
-        assert self.process.stdout and self.process.stdout.readline(), "it does not start"
+        self.await_start()
 
 
 if __name__ == "__main__":

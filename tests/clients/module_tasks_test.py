@@ -14,11 +14,12 @@ from cluster import Daemon, meseta, wait_until
 from framework import Framework, scalar
 from master_client import Json, MasterClient, offer_to, subscribed
 from module_case import ModuleCase, loading
+from rights import needs_containers
+from waiting import attempts
 
 IMAGE = {"container": {"type": "MESOS", "mesos": {"image": {"type": "DOCKER", "docker": {"name": "alpine"}}}}}
 ENDS = ("TASK_FINISHED", "TASK_FAILED", "TASK_KILLED", "TASK_GONE", "TASK_LOST", "TASK_ERROR", "TASK_DROPPED")
 FAST = ("--allocation-interval", "10ms")
-needs_root = unittest.skipUnless(os.geteuid() == 0 or "REQUIRE_LINUX" in os.environ, "needs root")
 
 
 def labels(**values: str) -> Json:
@@ -32,11 +33,10 @@ def fits(offer: Json, needed: list[Json]) -> bool:
 
 def launch(framework: Framework, name: str, command: Json, until: tuple[str, ...] = ENDS, **more: Json) -> Json:
     """Launches a task on the first offer that is large enough. Returns its status."""
-    if framework.skipped:
-        framework.call("DECLINE", decline={"offer_ids": framework.skipped, "filters": {"refuse_seconds": 0}})
-        framework.skipped = []
     needed = more.get("resources", [scalar("cpus", more.get("cpus", 0.1)), scalar("mem", more.get("mem", 32))])
-    while not fits(offer := offer_to(framework), needed):
+    for _ in attempts(f"an offer of {needed}"):
+        if fits(offer := offer_to(framework), needed):
+            break
         framework.call("DECLINE", decline={"offer_ids": [offer["id"]], "filters": {"refuse_seconds": 0}})
     framework.launch(offer, name, command, **more)
     return framework.state_of(name, *until)
@@ -178,7 +178,7 @@ class Containers(ModuleCase):
         launch(subscribed(self, cluster), "a", command, **IMAGE)
         self.assertEqual(cluster.first_line("a"), "unset a=b")
 
-    @needs_root
+    @needs_containers
     def test_a_setup_has_mounts_cgroups_and_a_hostname(self) -> None:
         target = self.folder / "target"
         target.mkdir()
@@ -241,7 +241,7 @@ class Oversubscription(ModuleCase):
         self.assertEqual(framework.state_of("borrower", *ENDS)["state"], "TASK_LOST")
         self.await_lent(cluster, 0)
 
-    @needs_root
+    @needs_containers
     def test_revocable_cpus_have_a_low_weight(self) -> None:
         cluster = self.logging(*self.flags, "--isolation", "cgroups/cpu", "--cgroups-root", "meseta-modules")
         self.await_lent(cluster, 3)

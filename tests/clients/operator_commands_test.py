@@ -93,11 +93,11 @@ class Agents(ClusterTest):
         framework = self.with_task("trap '' TERM; echo; sleep 1000", kill_policy={"grace_period": {"nanoseconds": 10**12}})
         self.agent.first_line("web")
         drain = self.running("drain", "one", "--max-grace-period", "100ms", "--timeout", "7d")
-        status = framework.next("UPDATE")["update"]["status"]
+        status = framework.status_where(lambda status: status["state"] != "TASK_RUNNING", acknowledged=False)
         self.assertEqual((status["reason"], drain.process.poll()), ("REASON_AGENT_DRAINING", None))
         framework.acknowledge(status)
         drain.until("Drained the agent one")
-        self.assertEqual((drain.process.wait(), self.rows("agents")[0][2]), (0, "drained"))
+        self.assertEqual((drain.process.wait(60), self.rows("agents")[0][2]), (0, "drained"))
         self.ok("reactivate", "one")
         self.assertEqual(self.rows("agents")[0][2], "active")
 

@@ -12,13 +12,12 @@ import urllib.parse
 
 sys.path.insert(0, os.path.dirname(__file__))
 
-from cluster import MESETA, Cluster, launched, meseta, started
-
-ROOT = os.geteuid() == 0
+from cluster import MESETA, Cluster, launched, meseta, started, wait_until
+from rights import needs_other_users
 
 
 class Output(unittest.TestCase):
-    @unittest.skipUnless(ROOT, "needs root, to run tasks of another user")
+    @needs_other_users
     def test_programs_of_any_user_open_the_output_by_its_device(self):
         for user in ("root", "nobody"):
             ran = meseta("execute", "--user", user, "--command",
@@ -36,7 +35,7 @@ class Output(unittest.TestCase):
                     pass
                 self.assertEqual(ran.stdout.read(), "2\n3\n")
 
-    @unittest.skipUnless(ROOT, "needs root, to run tasks of another user")
+    @needs_other_users
     def test_a_link_in_place_of_the_output_is_not_followed(self):
         cluster = started(self, Cluster("--max-stdout-size", "4KB"))
         with tempfile.NamedTemporaryFile("w+") as other:
@@ -46,8 +45,7 @@ class Output(unittest.TestCase):
             launched(self, cluster, "linked",
                      f"rm stdout; ln -s {other.name} stdout; seq 10000; touch done; exec sleep 1000",
                      user="nobody")
-            while cluster.output("linked", "done") is None:
-                time.sleep(0.01)
+            wait_until(lambda: cluster.output("linked", "done") is not None)
             time.sleep(2)  # The size of the output is checked every second.
             self.assertEqual(os.stat(other.name).st_size, 100_000)
             self.assertEqual(os.stat(other.name).st_uid, 0)

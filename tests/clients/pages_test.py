@@ -13,6 +13,7 @@ import urllib.parse
 sys.path.insert(0, os.path.dirname(__file__))
 
 from cluster import Cluster, launched, run_task, started
+from rights import needs_containers
 
 
 class Pages(unittest.TestCase):
@@ -124,7 +125,7 @@ class Pages(unittest.TestCase):
 
 
 class Containers(unittest.TestCase):
-    @unittest.skipIf(os.geteuid() != 0, "needs cgroups: Operation not permitted (run as root)")
+    @needs_containers
     def test_an_agent_tells_what_they_use(self):
         cluster = started(self, Cluster("--isolation", "cgroups/cpu,cgroups/mem",
                                         "--cgroups-enable-cfs"))

@@ -124,7 +124,7 @@ class AgainstASimpleImplementation(JobsCase):
 
     def real(self, path):
         if not os.path.exists(REAL + path):
-            self.skipTest("the log is not there")
+            self.skipTest("needs the real log (optional)")
         return untied(read_log(REAL + path)[:JOBS_MAX])
 
     def test_the_sample(self):

@@ -37,7 +37,7 @@ class WithPodman(unittest.TestCase):
         self.tasks.start("t", command, container=docker(f"{REGISTRY}/{image}", parameters=own, privileged=privileged), **more)
 
     def test_an_image_is_pulled_and_run(self):
-        started(self, Registry("ann", "secret"))
+        started(self, Registry("ann"))
         self.engine.push(REGISTRY + "/busybox", REGISTRY + "/app", "1", LOGIN)
         self.launch("echo out; echo err >&2; echo file > $MESOS_SANDBOX/made; exit 3", "app:1")
         self.assertEqual(self.tasks.end("t")[:2], ("TASK_FAILED", "Command exited with status 3"))

@@ -49,7 +49,7 @@ class Ports(AgentTest):
 
     def test_a_detached_process_with_ipv6_is_found(self) -> None:
         if not socket.has_dualstack_ipv6():
-            self.skipTest("needs IPv6")
+            self.skipTest("needs IPv6 (optional)")
         for isolation in ("network/ports", "network/ports,namespaces/pid"):
             self.start(f"--isolation={isolation}", *ENFORCED[1:])
             self.launch("six", f"(setsid {listen(80, family='AF_INET6')} &); sleep 120")

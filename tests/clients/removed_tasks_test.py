@@ -201,8 +201,7 @@ class Ended(RemovedCase):
         self.start(*IMPATIENT)
         framework = subscribed(self, self.master, **AWARE)
         framework.launch(offer_to(framework), "short", "true")
-        while (status := framework.next("UPDATE")["update"]["status"])["state"] != "TASK_FINISHED":
-            framework.acknowledge(status)
+        framework.status_where(lambda status: status["state"] == "TASK_FINISHED", acknowledged=False)
         self.lose(self.agent)
         self.shows(unreachable_tasks=[("short", "FINISHED")])
         self.api.change("MARK_AGENT_GONE", agent_id=self.id)

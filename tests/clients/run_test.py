@@ -8,12 +8,11 @@ import signal
 import subprocess
 import sys
 import tempfile
-import time
 import unittest
 
 sys.path.insert(0, os.path.dirname(__file__))
 
-from cluster import MESETA, meseta
+from cluster import MESETA, meseta, wait_until
 
 SCENARIO = """
 name: forever
@@ -92,8 +91,8 @@ class RealRun(unittest.TestCase):
         run = subprocess.Popen([MESETA, "run", self.write(SCENARIO), "--backend", "linux", "--json"],
                                stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True,
                                env={**os.environ, "TMPDIR": self.work})
-        while len(processes_of(self.work)) < 6:  # Each task and its init.
-            time.sleep(0.05)
+        self.addCleanup(run.kill)
+        wait_until(lambda: len(processes_of(self.work)) >= 6)  # Each task and its init.
         run.send_signal(signal.SIGINT)
         out, err = run.communicate(timeout=30)
         self.assertEqual(run.returncode, 1, err)

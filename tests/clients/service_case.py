@@ -1,6 +1,7 @@
 """A test case with a folder for services files, and schedulers of services that end with the test."""
 
 import json
+import math
 import os
 import pathlib
 import subprocess
@@ -11,6 +12,7 @@ from collections.abc import Callable
 from typing import Any
 
 from cluster import MESETA
+from waiting import attempts
 
 Json = dict[str, Any]
 QUICK = {"healthy_for": "100ms", "drain": "0s"}
@@ -61,9 +63,10 @@ class ServiceCase(unittest.TestCase):
 
     def until(self, condition: Callable[[], Any], patience: float = 90) -> None:
         deadline = time.monotonic() + patience
-        while not condition():
+        for _ in attempts("a condition", math.inf, pause_max=0.5):
+            if condition():
+                return
             self.assertLess(time.monotonic(), deadline, self.log())
-            time.sleep(0.1)
 
     def file(self, *services: Json, **more: Any) -> str:
         (self.folder / "services.yaml").write_text(json.dumps({"services": services, **more}))  # JSON is YAML.

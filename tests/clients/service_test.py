@@ -4,13 +4,12 @@
 import os
 import sys
 import tempfile
-import time
 import unittest
 from unittest import mock
 
 sys.path.insert(0, os.path.dirname(__file__))
 
-from cluster import RESOURCES, Daemon, started
+from cluster import RESOURCES, Daemon, started, wait_until
 
 # Where systemd has its cgroups: with version 1 of cgroups in a hierarchy of its own.
 HIERARCHY = next((path for path in ("/sys/fs/cgroup/systemd", "/sys/fs/cgroup")
@@ -26,9 +25,8 @@ def read(path):
 
 def awaited(path, text):
     """The content of the file, once the text is in it."""
-    while text not in (found := read(path)):
-        time.sleep(0.01)
-    return found
+    wait_until(lambda: text in read(path))
+    return read(path)
 
 
 def move(cgroup):

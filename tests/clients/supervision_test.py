@@ -57,9 +57,11 @@ class Supervised(ClusterTest):
     def test_a_task_that_is_not_healthy_any_more_is_killed(self):
         check = {"type": "COMMAND", "command": {"value": "[ -e well ]"}, **OFTEN,
                  "grace_period_seconds": 30, "consecutive_failures": 2}
-        framework = self.launch("fades", "touch well; sleep 2; rm well; exec sleep 1000",
-                                health_check=check)
-        told = list(self.statuses(framework, "fades"))
+        framework = self.launch("fades", "touch well; pwd; exec sleep 1000", health_check=check)
+        statuses = self.statuses(framework, "fades")
+        told = [next(statuses), next(statuses)]
+        os.remove(self.cluster.first_line("fades") + "/well")
+        told += statuses
         self.assertEqual([status.get("healthy") for status in told],
                          [None, True, False, False, False])
         self.assertEqual(told[1]["reason"], "REASON_TASK_HEALTH_CHECK_STATUS_UPDATED")

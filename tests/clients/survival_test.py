@@ -68,8 +68,7 @@ class Survival(unittest.TestCase):
         framework.subscribe()
         self.assertEqual(framework.next("SUBSCRIBED")["subscribed"]["framework_id"], known)
         for name in TASKS:
-            framework.call("RECONCILE", reconcile={"tasks": [{"task_id": {"value": name}}]})
-            status = framework.next("UPDATE")["update"]["status"]
+            status = framework.reconciled(name)
             self.assertEqual((status["task_id"]["value"], status["state"]), (name, "TASK_RUNNING"))
         framework.disconnect()
         outputs = sorted(agent.output(name) for agent in self.agents for name in TASKS

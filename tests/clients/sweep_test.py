@@ -17,6 +17,8 @@ from typing import Any
 sys.path.insert(0, os.path.dirname(__file__))
 
 from cluster import MESETA, wait_until
+from sizes import sized
+from waiting import attempts
 
 SCENARIO = """name: queue
 cluster:
@@ -31,12 +33,14 @@ goals:
 """
 GRID = ["--vary", "cluster.*.count=1,2,3", "--vary", "frameworks.batch.arrivals={poisson: 5s},{every: 5s}", "--seeds", "1..5"]
 # Runs that take long enough to be caught in the middle.
-SLOW = ["--set", "frameworks.batch.tasks=20000", "--vary", "cluster.*.count=2,3", "--seeds", "1..6"]
+SLOW = ["--set", f"frameworks.batch.tasks={sized(8000, 20000)}", "--vary", "cluster.*.count=2,3", "--seeds", "1..6"]
 FILES = ["runs.csv", "runs.jsonl", "cells.csv", "cells.jsonl", "report.html"]
 T_OF_FIVE_SEEDS = 2.776445105
 
 
 class SweepCase(unittest.TestCase):
+    whole: tuple[str, dict[str, bytes]] | None = None
+
     def setUp(self) -> None:
         self.folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
         (self.folder / "queue.yaml").write_text(SCENARIO)
@@ -53,6 +57,16 @@ class SweepCase(unittest.TestCase):
         out, errors = process.communicate(timeout=200)
         self.assertEqual(process.returncode, status, errors)
         return out, errors
+
+    def undisturbed(self) -> str:
+        """Writes the files of the slow sweep into `whole`, and returns its output. It runs once for all tests."""
+        if not SweepCase.whole:
+            out, _ = self.sweep(*SLOW, "--out", "whole")
+            SweepCase.whole = out, {name: (self.folder / "whole" / name).read_bytes() for name in FILES}
+        (self.folder / "whole").mkdir(exist_ok=True)
+        for name, content in SweepCase.whole[1].items():
+            (self.folder / "whole" / name).write_bytes(content)
+        return SweepCase.whole[0]
 
     def table(self, name: str) -> list[dict[str, str]]:
         return list(csv.DictReader((self.folder / name).read_text().splitlines()))
@@ -79,8 +93,7 @@ class SweepCase(unittest.TestCase):
 
     def stop_owner(self, out: str) -> int:
         """Stops a process at a moment at which it has a claim."""
-        while True:
-            wait_until(lambda: self.owners_in(out))
+        for _ in attempts("a process with a claim", pause_max=0.01):
             for owner in sorted(self.owners_in(out))[-1:]:
                 os.kill(owner, signal.SIGSTOP)
                 wait_until(lambda: pathlib.Path(f"/proc/{owner}/stat").read_text().rpartition(")")[2].split()[0] == "T")
@@ -182,9 +195,9 @@ class Rows(SweepCase):
 
 class SharedFolder(SweepCase):
     def test_a_killed_sweep_continues_with_the_same_rows(self) -> None:
-        self.sweep(*SLOW, "--out", "whole")
+        self.undisturbed()
         killed = self.start(*SLOW, "--out", "out", "--jobs", "2")
-        wait_until(lambda: self.rows_in("out"))
+        next(True for _ in attempts("a row", pause_max=0.01) if self.rows_in("out"))
         self.stop_owner("out")
         killed.kill()
         killed.communicate()
@@ -209,7 +222,7 @@ class SharedFolder(SweepCase):
         self.assert_same_files("fresh", "out")
 
     def test_the_runs_of_a_process_that_hangs_are_taken_over(self) -> None:
-        self.sweep(*SLOW, "--out", "whole")
+        self.undisturbed()
         hanging = self.start(*SLOW, "--out", "out", "--jobs", "2")
         self.stop_owner("out")
         self.sweep(*SLOW, "--out", "out", "--take-over-after", "2s")
@@ -234,7 +247,7 @@ class SharedFolder(SweepCase):
 
     def test_a_run_that_crashes_is_reported_and_tried_again(self) -> None:
         sweep = self.start(*SLOW, "--out", "out", "--jobs", "1")
-        while True:
+        for _ in attempts("a run to crash", pause_max=0.01):
             self.stop_owner("out")
             children = pathlib.Path(f"/proc/{sweep.pid}/task/{sweep.pid}/children").read_text().split()
             running = [child for child in children if pathlib.Path(f"/proc/{child}/stat").read_text().rpartition(")")[2].split()[0] == "R"]
@@ -256,7 +269,7 @@ class Ranks(SweepCase):
             self.assertFalse(os.environ.get("REQUIRE_LINUX"), "mpirun is missing")
             self.skipTest("needs mpirun: apt-get install openmpi-bin")
         super().setUp()
-        self.printed, _ = self.sweep(*SLOW, "--out", "whole")
+        self.printed = self.undisturbed()
 
     def mpirun(self, *flags: str) -> "subprocess.Popen[str]":
         launcher = ("mpirun", "--allow-run-as-root", "--oversubscribe", "--host", "localhost:3", "--mca", "plm", "isolated", "-n", "3")

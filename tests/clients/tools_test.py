@@ -3,7 +3,6 @@
 
 import os
 import sys
-import time
 import unittest
 
 sys.path.insert(0, os.path.dirname(__file__))
@@ -36,8 +35,7 @@ def offer_and_status(framework, *states):
 class Agents(unittest.TestCase):
     def started(self, *flags):
         cluster = started(self, Daemon("local", "--agents", "3", *flags))
-        while len(cluster.page("/slaves")["slaves"]) < 3:
-            time.sleep(0.01)
+        wait_until(lambda: len(cluster.page("/slaves")["slaves"]) == 3)
         return cluster
 
     def test_each_is_found_by_its_pid_and_by_its_offers(self):
@@ -106,8 +104,7 @@ class Tasks(ClusterTest):
 
     def test_those_that_have_ended_are_still_found(self):
         run_task(self.cluster, "short")
-        while not (found := tools.sandbox_of(self.cluster.page("/slave(1)/state"), "short")):
-            time.sleep(0.01)
+        found = wait_until(lambda: tools.sandbox_of(self.cluster.page("/slave(1)/state"), "short"))
         self.assertTrue(os.path.exists(found + "/stdout"))
 
     def test_an_agent_shows_what_a_removed_framework_had(self):
@@ -118,9 +115,7 @@ class Tasks(ClusterTest):
         framework = self.subscribed(name="web", roles=["eng"], capabilities=capabilities)
         self.launched(framework, "t", "sleep 1000")
         framework.call("TEARDOWN")
-        while not ended():
-            time.sleep(0.01)
-        before, = ended()
+        before, = wait_until(ended)
         task, = before["completed_executors"][0]["completed_tasks"]
         self.assertEqual((task["id"], task["state"]), ("t", "TASK_KILLED"))
         self.cluster.stop()
@@ -214,9 +209,7 @@ class Master(ClusterTest):
         self.assertEqual(leader["domain"], info["domain"])
 
     def test_resources_are_on_the_page_of_agents_as_in_offers(self):
-        while not (agents := self.cluster.page("/slaves")["slaves"]):
-            time.sleep(0.01)
-        agent, = agents
+        agent, = wait_until(lambda: self.cluster.page("/slaves")["slaves"])
         cpus, = (one for one in agent["unreserved_resources_full"] if one["name"] == "cpus")
         self.assertEqual((cpus["scalar"], cpus["role"]), ({"value": 4}, "*"))
         self.assertEqual(agent["used_resources_full"], [])

@@ -150,7 +150,7 @@ class KnownProcesses(TraceCase):
         self.assertNotEqual(first, second)
 
 
-@unittest.skipUnless((SHARED / "real").is_dir(), "needs the real traces")
+@unittest.skipUnless((SHARED / "real").is_dir(), "needs the real traces (optional)")
 class RealTraces(TraceCase):
     def test_models_are_like_their_traces(self) -> None:
         for scenario, fields in (

@@ -9,6 +9,8 @@ import subprocess
 import unittest
 from collections.abc import Iterator
 
+from rights import CONTAINERS, can_make_containers
+
 HOST_IP = "192.0.2.1"
 OUTSIDE_IP = "192.0.2.2"
 FAR_IP = "198.51.100.7"  # Of the outside, too, but behind the default route.
@@ -23,7 +25,7 @@ def checked(result: int) -> None:
 
 def need(*programs: str, root: bool = True) -> None:
     """Skips the tests without root or one of the programs. If REQUIRE_LINUX is set, they fail instead."""
-    missing = ["root"] * (root and os.geteuid() != 0) + [program for program in programs if not shutil.which(program)]
+    missing = [CONTAINERS] * (root and not can_make_containers()) + [program for program in programs if not shutil.which(program)]
     if missing:
         raise (RuntimeError if "REQUIRE_LINUX" in os.environ else unittest.SkipTest)("needs " + ", ".join(missing))
 

@@ -78,7 +78,7 @@ class Files(OnACluster):
         self.assertEqual(self.output(), ["ok"])
 
     def test_a_job_is_repeated_and_has_a_time_limit(self) -> None:
-        job = {"name": "j", "command": f"echo x >> {self.folder}/runs; exec sleep 600", "timeout": "1s", "retries": 1, "backoff": "100ms"}
+        job = {"name": "j", "command": f"echo x >> {self.folder}/runs; exec sleep 600", "timeout": "3s", "retries": 1, "backoff": "100ms"}
         self.up(jobs=[job], status=1)
         self.assertEqual(((self.folder / "runs").read_text(), self.ps("j")["state"]), ("x\nx\n", "failed"))
 
@@ -132,7 +132,7 @@ class Updates(OnACluster):
         self.until(lambda: self.tasks() == ["web.2"])
 
     def test_a_first_version_that_fails_is_tried_until_it_works(self) -> None:
-        self.up(service(command=f"test -e {self.folder}/mended && exec sleep 600", backoff_max="200ms", update={"healthy_for": "2s"}),
+        self.up(service(command=f"test -e {self.folder}/mended && exec sleep 600", backoff_max="200ms", update={"healthy_for": "5s"}),
                 status=1)
         self.assertIn("web: failing", self.meseta("scale", "web=2", status=1))
         (self.folder / "mended").touch()

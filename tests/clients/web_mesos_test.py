@@ -44,7 +44,7 @@ class Requests(unittest.TestCase):
         self.assertEqual(self.script(cluster.agent, f"/files/read?path={folder}/stdout&offset=0&length=2")["data"], "42")
 
 
-@unittest.skipUnless(COPY, "needs the web interface of Mesos in the folder WEBUI_OF_MESOS")
+@unittest.skipUnless(COPY, "needs the web interface of Mesos in the folder WEBUI_OF_MESOS (optional)")
 class Copy(BrowserCase):
     single_host = False  # It asks the agents.
 

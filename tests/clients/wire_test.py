@@ -9,7 +9,6 @@ import os
 import re
 import socket
 import sys
-import time
 import unittest
 
 sys.path.insert(0, os.path.dirname(__file__))
@@ -17,6 +16,7 @@ sys.path.insert(0, os.path.dirname(__file__))
 import wire
 from framework import JSON, PROTOBUF, Refused
 from framework_test import DONE, ClusterTest
+from waiting import attempts, wait_until
 
 SUBSCRIBE = {"type": "SUBSCRIBE", "subscribe": {"framework_info": {"user": "", "name": "n"}}}
 
@@ -47,8 +47,7 @@ class Encodings(ClusterTest):
         self.assertEqual(framework.state_of("long", *DONE)["state"], "TASK_KILLED")
         framework.disconnect()
         again = self.subscribed(**encodings, **framework.info)
-        again.call("RECONCILE", reconcile={"tasks": [{"task_id": {"value": "longer"}}]})
-        status = again.next("UPDATE")["update"]["status"]
+        status = again.reconciled("longer")
         self.assertEqual((status["task_id"]["value"], status["state"], status["reason"]),
                          ("longer", "TASK_RUNNING", "REASON_RECONCILIATION"))
         again.call("TEARDOWN")
@@ -112,7 +111,7 @@ class Streams(ClusterTest):
         framework = self.subscribed(failover_timeout=60)
         framework.disconnect()
         with self.assertRaises(Refused) as refused:
-            while True:  # Until the master has detected it.
+            for _ in attempts("the master to detect it"):
                 framework.call("REVIVE")
         self.assertEqual(refused.exception.status, 403)
 
@@ -168,8 +167,7 @@ class Answers(ClusterTest):
         return response.getheader("Content-Encoding"), response.read()
 
     def test_long_ones_are_compressed_for_those_who_can_read_that(self):
-        while len(self.cluster.page("/slaves")["slaves"]) < 20:
-            time.sleep(0.01)
+        wait_until(lambda: len(self.cluster.page("/slaves")["slaves"]) == 20)
         _, plain = self.get("/slaves")
         self.assertGreater(len(plain), 1024)
         for accepted in ("gzip", "deflate, gzip;q=0.5", "*"):
