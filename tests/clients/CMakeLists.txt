@@ -1,6 +1,21 @@
-# Frameworks as their authors write them, against the program. On an idle machine none of them takes more
-# than 15 s, but `survival`, `docker`, `docker_faults`, `web_page` and `up_proxy`, which take a minute or two; limits
-# are ten times that, so that other work beside the tests does no harm.
+# Frameworks as their authors write them, against the program. The limits are many times what a test needs, so that other
+# work beside the tests does no harm.
+#
+# ctest is run with three slots for each core. A test that keeps a core busy takes three, one that mostly waits takes one.
+set(busy agent_access agent_api bounded_memory calibrate docker master_events mesos_go models parallel_jobs plan plan_search
+         port_mapping shared_pages sweep trace web_page web_planning web_report web_scale)
+# These do so for half of their time, or have short timers that a crowded computer would miss.
+set(half_busy cni docker_faults docker_pull exec podman traffic up_proxy)
+# The long ones start first: seconds on an idle computer.
+set(costs docker_faults 100 up_proxy 80 web_page 40 docker 40 cni 30 up 30 up_failover 30 traffic 30 mesos_go 20 operating 20
+          survival 20 master_events 20 exec 20 port_mapping 15 podman 15 bounded_memory 15 sweep 15)
+
+# The program behind a launcher such as that of pyenv, which takes longer than Python to start.
+execute_process(COMMAND python3 -c "import sys; print(sys.executable)" OUTPUT_VARIABLE python OUTPUT_STRIP_TRAILING_WHITESPACE)
+if(NOT python)
+  set(python python3)
+endif()
+
 if(TARGET meseta)
   file(GLOB tests RELATIVE "${PROJECT_SOURCE_DIR}/tests/clients" CONFIGURE_DEPENDS *_test.py)
   if(NOT MESETA_WITH_LINUX)
@@ -19,19 +34,23 @@ if(TARGET meseta)
     elseif(test STREQUAL "modules" AND NOT MESETA_WITH_LINUX)
       set(classes Flags Simulations)
     endif()
-    set(timeout 300)
-    if(test MATCHES "^(survival|docker|docker_faults|web_page)$")
-      set(timeout 900)
-    elseif(test STREQUAL "up_proxy")
-      set(timeout 1200)
+    set(processors 1)
+    if(test IN_LIST busy)
+      set(processors 3)
+    elseif(test IN_LIST half_busy)
+      set(processors 2)
     endif()
-    add_test(NAME clients.${test} COMMAND python3 tests/clients/${file} ${classes}
+    add_test(NAME clients.${test}
+             COMMAND "${python}" tests/runner.py --own-network --case-timeout=500 tests/clients/${file} ${classes}
              WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
-    set_tests_properties(clients.${test} PROPERTIES LABELS linux TIMEOUT ${timeout}
+    set_tests_properties(clients.${test} PROPERTIES LABELS linux TIMEOUT 1200 SKIP_RETURN_CODE 77 PROCESSORS ${processors}
                          ENVIRONMENT "MESETA=$<TARGET_FILE:meseta>")
+    if(";${costs};" MATCHES ";${test};([0-9]+);")
+      set_tests_properties(clients.${test} PROPERTIES COST ${CMAKE_MATCH_1})
+    endif()
   endforeach()
 endif()
 
 # Not through the runner, which could hide its own failure.
-add_test(NAME runner_test COMMAND python3 tests/runner_test.py WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
+add_test(NAME runner_test COMMAND "${python}" tests/runner_test.py WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
 set_tests_properties(runner_test PROPERTIES LABELS tidy TIMEOUT 300)
