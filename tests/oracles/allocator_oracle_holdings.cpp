@@ -6,49 +6,44 @@
 namespace meseta::oracles {
 
 void OracleHoldings::add(const OracleClient& client, AgentId agent, const Resources& resources) {
-  held_[{client, agent}].push_back(resources);
+  held_[agent][client] += resources;
 }
 
-// Resources of one grant can be given back in parts.
 void OracleHoldings::take(const OracleClient& client, AgentId agent, const Resources& resources) {
-  Resources left;
-  for (const Resources& part : held_.at({client, agent})) left += part;
+  Resources& left = held_.at(agent).at(client);
   left -= resources;
-  held_[{client, agent}] = {left};
-  if (left.empty()) held_.erase({client, agent});
+  if (left.empty()) held_.at(agent).erase(client);
 }
 
 bool OracleHoldings::held(AgentId agent, const Resource& volume) const {
-  return std::any_of(held_.begin(), held_.end(), [&](const auto& entry) {
-    const auto& [holder, parts] = entry;
-    return holder.second == agent &&
-           std::any_of(parts.begin(), parts.end(),
-                       [&](const Resources& part) { return part.contains(Resources(volume)); });
-  });
+  if (!held_.contains(agent)) return false;
+  const auto& holders = held_.at(agent);
+  const Resources sought(volume);
+  return std::any_of(holders.begin(), holders.end(),
+                     [&](const auto& holder) { return holder.second.contains(sought); });
 }
 
 Resources OracleHoldings::unheld(AgentId agent, const Resources& resources) const {
   return resources.filter([&](const Resource& r) { return !r.shared || !held(agent, r); });
 }
 
+// Shared volumes leave with the first holder, as the total has one use of each.
 Resources OracleHoldings::free(AgentId agent, const Resources& total) const {
-  Resources left = unheld(agent, total);
-  for (const auto& [holder, parts] : held_) {
-    if (holder.second != agent) continue;
-    for (const Resources& part : parts) left.subtract_saturating(part.non_shared());
-  }
+  if (!held_.contains(agent)) return total;
+  Resources left = total;
+  for (const auto& [client, resources] : held_.at(agent)) left.subtract_saturating(resources);
   return left;
 }
 
 Quantities OracleHoldings::sum(const Counts& counts) const {
   Quantities sum;
-  std::set<std::pair<AgentId, Resource>> volumes;
-  for (const auto& [holder, parts] : held_) {
-    if (!counts(holder.first)) continue;
-    for (const Resources& part : parts) {
-      part.for_each([&, agent = holder.second](Resource resource) {
+  for (const auto& [agent, holders] : held_) {
+    std::set<Resource> volumes;
+    for (const auto& [client, resources] : holders) {
+      if (!counts(client)) continue;
+      resources.for_each([&](Resource resource) {
         resource.uses = 1;
-        if (resource.shared && !volumes.insert({agent, resource}).second) return;
+        if (resource.shared && !volumes.insert(resource).second) return;
         sum += Resources(resource).scalars();
       });
     }

@@ -1,12 +1,10 @@
 // OracleHoldings is the list of all granted resources that were not given back.
 //
-// Each query reads the whole list.
+// Each query reads the whole list, or all entries of its agent.
 #pragma once
 
 #include <functional>
 #include <map>
-#include <utility>
-#include <vector>
 
 #include "tests/oracles/allocator_oracle_terms.hpp"
 
@@ -31,7 +29,7 @@ class OracleHoldings {
  private:
   [[nodiscard]] bool held(AgentId agent, const Resource& volume) const;
 
-  std::map<std::pair<OracleClient, AgentId>, std::vector<Resources>> held_;
+  std::map<AgentId, std::map<OracleClient, Resources>> held_;
 };
 
 }  // namespace meseta::oracles

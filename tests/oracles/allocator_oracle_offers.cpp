@@ -41,10 +41,11 @@ void lower(Amounts& limits, const Amounts& others) {
 
 bool AllocatorOracle::idle(AgentId agent) const {
   if (!agents_.at(agent).active) return false;
-  if (contains_one(free(agent), options_.smallest_offers)) return true;
+  const Resources left = free(agent);
+  if (contains_one(left, options_.smallest_offers)) return true;
   for (const auto& [id, framework] : frameworks_) {
-    for (const auto& [role, unused] : framework.roles) {
-      if (large_enough(free(agent), {id, role})) return true;
+    for (const auto& [role, sizes] : framework.smallest) {
+      if (contains_one(left, sizes)) return true;
     }
   }
   return false;
@@ -102,10 +103,11 @@ void AllocatorOracle::set_quota(const std::string& role, const Amounts& guarante
 
 QuotaOracle AllocatorOracle::quotas() const {
   QuotaOracle quotas;
+  if (quotas_.empty()) return quotas;
   for (const auto& [role, quota] : quotas_) quotas.set(role, quota.first, quota.second);
-  for (const auto& [holder, parts] : held_.all()) {
-    for (const Resources& part : parts) {
-      quotas.charge(holder.first.second, amounts_of(part.filter(ordinary).scalars()));
+  for (const auto& [agent, holders] : held_.all()) {
+    for (const auto& [client, resources] : holders) {
+      quotas.charge(client.second, amounts_of(resources.filter(ordinary).scalars()));
     }
   }
   for (const auto& [id, agent] : agents_) {
@@ -131,6 +133,7 @@ Amounts AllocatorOracle::most(const std::string& role, const QuotaOracle& quotas
   Amounts most = options_.max_offer;
   lower(most, quotas.room(role));
   const Amounts owed = quotas.owed();
+  if (owed.empty()) return most;
   Amounts own = quotas.headroom_used(role, owed);
   Amounts there = pool();
   for (const auto& [name, amount] : owed) {
@@ -188,14 +191,17 @@ std::optional<AllocatorOracle::Grant> AllocatorOracle::offer(const Client& clien
 void AllocatorOracle::find_blocked(Time now) {
   const QuotaOracle quotas = this->quotas();
   blocked_.clear();
+  std::vector<AgentId> examined;
+  for (const auto& [id, agent] : agents_) {
+    const bool waits = agent.not_before && *agent.not_before > now;
+    if (idle(id) && !waits) examined.push_back(id);
+  }
   for (const auto& [id, framework] : frameworks_) {
     for (const auto& [role, membership] : framework.roles) {
       const Client client{id, role};
       if (!active(client)) continue;
-      const bool fits = std::any_of(agents_.begin(), agents_.end(), [&](const auto& entry) {
-        const auto& [agent, record] = entry;
-        const bool waits = record.not_before && *record.not_before > now;
-        return idle(agent) && !waits && offer(client, agent, quotas);
+      const bool fits = std::any_of(examined.begin(), examined.end(), [&](AgentId agent) {
+        return offer(client, agent, quotas).has_value();
       });
       if (!fits) blocked_.insert(client);
     }
@@ -203,7 +209,7 @@ void AllocatorOracle::find_blocked(Time now) {
 }
 
 std::optional<AllocatorOracle::Grant> AllocatorOracle::next_grant(AgentId agent) {
-  if (!agents_.at(agent).active) return std::nullopt;
+  if (!agents_.at(agent).active || free(agent).empty()) return std::nullopt;
   const QuotaOracle quotas = this->quotas();
   std::optional<Grant> first;
   for (const auto& [id, framework] : frameworks_) {

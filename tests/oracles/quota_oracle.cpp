@@ -20,7 +20,7 @@ void add(Amounts& sum, const Amounts& more, std::int64_t sign) {
 }
 
 bool at_or_below(const std::string& role, const std::string& above) {
-  return role == above || role.rfind(above + "/", 0) == 0;
+  return role.starts_with(above) && (role.size() == above.size() || role[above.size()] == '/');
 }
 
 Amounts positive(Amounts amounts) {
@@ -56,11 +56,11 @@ std::set<std::string> QuotaOracle::tree() const {
 }
 
 std::set<std::string> QuotaOracle::children(const std::string& role) const {
-  std::set<std::string> all = tree();
-  std::erase_if(all, [&](const std::string& child) {
-    const std::size_t slash = child.rfind('/');
-    return (slash == std::string::npos ? "" : child.substr(0, slash)) != role;
-  });
+  const std::string prefix = role.empty() ? "" : role + "/";
+  std::set<std::string> all;
+  for (const auto& [name, unused] : roles_) {
+    if (name.starts_with(prefix)) all.insert(name.substr(0, name.find('/', prefix.size())));
+  }
   return all;
 }
 
@@ -76,6 +76,10 @@ Amounts QuotaOracle::consumed(const std::string& role) const {
 
 Amounts QuotaOracle::need(const std::string& role) const {
   Amounts sum;
+  const bool guaranteed = std::any_of(roles_.begin(), roles_.end(), [&](const auto& other) {
+    return !other.second.guarantee.empty() && (role.empty() || at_or_below(other.first, role));
+  });
+  if (!guaranteed) return sum;
   for (const std::string& child : children(role)) add(sum, need(child), 1);
   const auto found = roles_.find(role);
   if (found == roles_.end()) return positive(sum);
@@ -90,9 +94,10 @@ Amounts QuotaOracle::need(const std::string& role) const {
 Amounts QuotaOracle::owed() const { return need(""); }
 
 Amounts QuotaOracle::headroom_used(const std::string& role, const Amounts& grant) const {
+  Amounts used = owed();
+  if (used.empty()) return used;
   QuotaOracle after = *this;
   after.charge(role, grant);
-  Amounts used = owed();
   add(used, after.owed(), -1);
   return positive(used);
 }
