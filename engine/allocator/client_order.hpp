@@ -50,6 +50,7 @@ class ClientOrder {
   virtual void set_active(ClientSlot client, bool active) = 0;
 
   // A blocked client can get no more resources, as the owner has found. It need not be active.
+  // It must hold no shared volume during the call: SharedVolumes::set_blocked() sees to that.
   virtual void set_blocked(ClientSlot client, bool blocked) = 0;
   [[nodiscard]] virtual bool blocked(ClientSlot client) const = 0;
   // Whether blocking an active client could change the order. O(1).

@@ -76,6 +76,7 @@ class AllocatorBooks::Inquiry {
   bool could_have(ClientSlot client, AgentSlot agent);
   bool blocked(ClientSlot client);
   void order_as_in_a_run();
+  void switch_blocked();
   ClientSlot first(AgentSlot agent);
   bool somebody_else(ClientSlot client, AgentSlot agent);
 

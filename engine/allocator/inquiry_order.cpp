@@ -68,14 +68,18 @@ void Allocator::Inquiry::order_as_in_a_run() {
     if (!state_.active_clients.test(client)) return;
     if (!state_.quotas.unsatisfied(state_.clients[client].quota).empty()) owed_.set(client);
   });
-  for (const ClientSlot client : changed_) order.set_blocked(client, !order.blocked(client));
+  switch_blocked();
   order.refresh();
 }
 
-Allocator::Inquiry::~Inquiry() {
-  ClientOrder& order = *state_.order;
-  for (const ClientSlot client : changed_) order.set_blocked(client, !order.blocked(client));
+// It goes through the table of volumes, as a role counts a volume once for all its holders.
+void Allocator::Inquiry::switch_blocked() {
+  for (const ClientSlot client : changed_) {
+    state_.volumes.set_blocked(client, !state_.order->blocked(client));
+  }
 }
+
+Allocator::Inquiry::~Inquiry() { switch_blocked(); }
 
 // The first of all clients, or kNoSlot. Clients whose guarantees the offer helps come first.
 ClientSlot Allocator::Inquiry::first(AgentSlot slot) {

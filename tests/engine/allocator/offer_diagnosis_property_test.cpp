@@ -60,5 +60,21 @@ RC_GTEST_PROP(WhyProperty, AlsoWithQuotas, ()) {
   compare(*steps(), {.batch = batch, .quotas = true, .max_offer = max_offer});
 }
 
+TEST(WhyHistory, AVolumeCountsForARoleWhileOneOfItsHoldersIsNotBlocked) {
+  compare({{43, 3, 0, 0},   // A second passes.
+           {0, 1, 0, 0},    // An agent with a shared volume of `a`,
+           {8, 0, 32, 32},  // a framework in `e`,
+           {0, 0, 0, 0},    // and another such agent.
+           {43, 3, 0, 0},   // Both are offered.
+           {8, 23, 22, 2},  // A framework in `a`.
+           {42, 0, 0, 0},   // The offers are taken back.
+           {8, 2, 5, 44},   // A framework in `a/b`.
+           {43, 0, 0, 0},   // It is offered a volume.
+           {20, 10, 0, 0},  // `e` declines a part of that agent.
+           {43, 15, 0, 0},  // `a` is offered this part, with the same volume.
+           {0, 2, 0, 32}},  // An agent from which `a` is excluded.
+          {.interval = milliseconds(2300), .smallest = {}});
+}
+
 }  // namespace
 }  // namespace meseta::why_property_test

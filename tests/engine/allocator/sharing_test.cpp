@@ -3,6 +3,7 @@
 
 #include <string>
 
+#include "engine/allocator/offer_diagnosis.hpp"
 #include "tests/builders/allocation.hpp"
 
 namespace meseta::sharing_test {
@@ -195,6 +196,29 @@ TEST(AllocatorSharingDeathTest, OneThatATaskUsesDoesNotCeaseToBe) {
 TEST(AllocatorSharingDeathTest, MoreUsesThanWereOfferedAreNotLaunched) {
   Offered cluster;
   EXPECT_DEATH(cluster.launch(0, kShared + kShared), "uses");
+}
+
+// Both holders are blocked at the time of the question, so it takes the volume out of the share of
+// their role and puts it back.
+TEST(AllocatorSharing, AskingWhyLeavesNoVolumeInTheShareOfARole) {
+  Sharing cluster("cpus:2");
+  cluster.machine("cpus:2");
+  cluster.agent(2, "cpus(ops):1");
+  cluster.framework(3, {"ops"});
+  for (const std::uint32_t n : {1, 2}) {
+    cluster.sharer(n);
+    const Grant& task =
+        cluster.tasks[1].emplace_back(Grant{Sharing::framework_id(n), Sharing::agent_id(1),
+                                            Text("eng"), resources("cpus:1") + kShared});
+    cluster.allocator.occupy(task.framework, task.role, task.agent, task.resources, cluster.now);
+  }
+  const OfferDiagnosisQuery question{.framework = Sharing::framework_id(3)};
+  ASSERT_TRUE(cluster.allocator.diagnose(question, cluster.now).has_value());
+
+  cluster.end_tasks(1);
+  cluster.revive(1);
+
+  EXPECT_EQ(cluster.run(), (Lines{"1 -> 1 (eng)", "2 -> 3 (ops)"}));
 }
 
 }  // namespace
