@@ -1,4 +1,5 @@
 #include <algorithm>
+#include <boost/container/small_vector.hpp>
 
 #include "engine/allocator/state.hpp"
 
@@ -59,9 +60,13 @@ void Allocator::State::wake(ClientSlot client) {
   });
 }
 
+// Clients are woken last: which agents are idle, and so what a client can get, depends on the
+// smallest offers of all roles.
 void Allocator::State::subscribe(std::uint32_t slot, const Subscription& subscription) {
   for (const Text& role : subscription.roles) client_made(slot, role);
   set_active(slot, subscription.active);
+  boost::container::small_vector<ClientSlot, 2> woken;
+  bool any_sizes = false;
   for (const ClientSlot client : frameworks[slot].clients) {
     Client& record = clients[client];
     record.subscribed = contains(subscription.roles, record.role);
@@ -69,10 +74,14 @@ void Allocator::State::subscribe(std::uint32_t slot, const Subscription& subscri
     if (!record.subscribed || !subscription.active) filters.drop_client(client);
     order->rename(client, subscription.name);
     const bool renamed = exclusions.admissions().set_client(client, record.role, subscription.name);
-    const bool admitted = set_terms(client, subscription) || renamed;
+    const bool sizes = set_smallest(client, subscription.smallest_offers);
+    any_sizes = any_sizes || sizes;
+    const bool admitted = set_terms(client, subscription) || renamed || sizes;
     const bool fresh = refresh_client(client);
-    if (fresh || (admitted && active_clients.test(client))) wake(client);
+    if (fresh || (admitted && active_clients.test(client))) woken.push_back(client);
   }
+  if (any_sizes) refresh_all_idle();
+  for (const ClientSlot client : woken) wake(client);
 }
 
 void Allocator::add_framework(const Subscription& subscription) {
@@ -98,7 +107,7 @@ void Allocator::remove_framework(FrameworkId framework) {
     state.exclusions.drop_client(client);
     state.demands.drop_client(client);
     state.notes.blocked.clear(client);
-    state.set_smallest(client, std::nullopt);
+    if (state.set_smallest(client, {})) state.refresh_all_idle();
     state.order->remove(client);
     state.quotas.drop(state.clients[client].quota);
     state.known_clients.clear(client);

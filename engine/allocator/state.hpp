@@ -45,7 +45,8 @@ class AllocatorBooks::State {
   bool refresh_client(ClientSlot client);
   void wake(ClientSlot client);
 
-  bool set_smallest(ClientSlot client, std::optional<std::vector<Quantities>> smallest);
+  bool set_smallest(ClientSlot client, std::span<const SmallestOffer> given);
+  void refresh_all_idle();  // Must be called after set_smallest() has returned true.
   [[nodiscard]] const std::vector<Quantities>& smallest_for(ClientSlot client) const;
   [[nodiscard]] bool large_enough(const Resources& offer, ClientSlot client) const;
   [[nodiscard]] bool large_enough_for_somebody(const Resources& offer) const;

@@ -34,26 +34,30 @@ bool contains_one(const Resources& offer, const std::vector<Quantities>& alterna
 // Whether the client can be offered more than before.
 bool Allocator::State::set_terms(ClientSlot client, const Subscription& terms) {
   Client& record = clients[client];
-  std::optional<std::vector<Quantities>> smallest;
-  for (const SmallestOffer& offer : terms.smallest_offers) {
-    if (offer.role == record.role) smallest = offer.alternatives;
-  }
   const bool others = !uses_the_same(record.capabilities, terms.capabilities);
   if (others) filters.recheck_client(client);
   record.capabilities = terms.capabilities;
-  const bool sizes = set_smallest(client, std::move(smallest));
   return exclusions.set_client(client, {record.role, terms.capabilities, terms.constraints}) ||
-         others || sizes;
+         others;
 }
 
-bool Allocator::State::set_smallest(ClientSlot client,
-                                    std::optional<std::vector<Quantities>> smallest) {
+bool Allocator::State::set_smallest(ClientSlot client, std::span<const SmallestOffer> given) {
   Client& record = clients[client];
+  std::optional<std::vector<Quantities>> smallest;
+  for (const SmallestOffer& offer : given) {
+    if (offer.role == record.role) smallest = offer.alternatives;
+  }
   if (record.smallest_offers == smallest) return false;
   record.smallest_offers = std::move(smallest);
   record.smallest_offers ? particular.set(client) : particular.clear(client);
-  present.for_each([&](AgentSlot agent) { refresh_idle(agent); });
   return true;
+}
+
+// An agent that becomes idle can meet guarantees, so less must be kept free on the other agents.
+void Allocator::State::refresh_all_idle() {
+  const Quantities before = pool;
+  present.for_each([&](AgentSlot agent) { refresh_idle(agent); });
+  if (!(pool - before).min(quotas.owed()).empty()) candidates.all();
 }
 
 const std::vector<Quantities>& Allocator::State::smallest_for(ClientSlot client) const {

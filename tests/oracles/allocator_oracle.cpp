@@ -113,6 +113,7 @@ void AllocatorOracle::set_framework(FrameworkId framework, const std::string& na
                                     const std::set<std::string>& roles,
                                     const std::set<std::string>& suppressed,
                                     const ExclusionTerms& terms, const OracleSizes& smallest) {
+  const Amounts pool_before = pool();
   std::set<std::string> were_active;
   for (const auto& [role, membership] : frameworks_[framework].roles) {
     if (active({framework, role})) were_active.insert(role);
@@ -136,6 +137,7 @@ void AllocatorOracle::set_framework(FrameworkId framework, const std::string& na
     });
   }
   forget_what_is_too_small();
+  if (headroom_grew(pool_before)) look_at_all();
 }
 
 void AllocatorOracle::remove_framework(FrameworkId framework) {

@@ -88,6 +88,7 @@ class AllocatorOracle {
   void look_at_others(Time not_before);
   void look_at_others_freed(Time now);
   void look_at_others_changed(Time now);
+  [[nodiscard]] bool headroom_grew(Amounts pool_before) const;  // Of a resource that is owed.
   void look_changed(AgentId agent, Time now);
   [[nodiscard]] bool active(const Client& client) const;
   [[nodiscard]] bool nobody_is_active() const;

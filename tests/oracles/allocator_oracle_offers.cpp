@@ -94,6 +94,13 @@ void AllocatorOracle::look_at_others_changed(Time now) {
   for (const auto& [id, agent] : agents_) look_changed(id, now);
 }
 
+bool AllocatorOracle::headroom_grew(Amounts pool_before) const {
+  const Amounts owed = quotas().owed();
+  return std::any_of(owed.begin(), owed.end(), [&](const auto& amount) {
+    return pool()[amount.first] > pool_before[amount.first];
+  });
+}
+
 void AllocatorOracle::set_quota(const std::string& role, const Amounts& guarantee,
                                 const Amounts& limit) {
   quotas_.erase(role);

@@ -71,5 +71,27 @@ TEST(AllocatorHistory, WhoCameFreeBeforeTheIntervalsInstantIsInTheBatch) {
   pair.check();
 }
 
+// The role that makes the agent's volume worth an offer comes after the role that makes a run due.
+TEST(AllocatorHistory, ARunForASubscriptionIsForTheAgentsThatItsLastRoleCanUse) {
+  compare({{0, 1, 16, 0},   // An agent with GPUs,
+           {0, 0, 0, 0},    // and one without. Both have a shared volume.
+           {8, 40, 20, 6},  // A framework that knows neither.
+           {34, 0, 0, 0},   // A run.
+           {8, 54, 7, 24},  // It knows both, and takes any offer in a new, suppressed role.
+           {20, 0, 0, 0}},  // It declines.
+          {});
+}
+
+TEST(AllocatorHistory, AlsoIfAnotherFrameworkDeclinesThatAgent) {
+  compare({{8, 17, 32, 0},   // A framework that has suppressed its role.
+           {0, 0, 0, 0},     // An agent with a shared volume.
+           {8, 0, 1, 2},     // A framework that cannot have the volume.
+           {34, 0, 0, 0},    // A run.
+           {0, 1, 0, 0},     // Another agent.
+           {8, 17, 33, 52},  // The first wants offers, and takes any in a new, suppressed role.
+           {20, 0, 0, 0}},   // The second declines.
+          {});
+}
+
 }  // namespace
 }  // namespace meseta

@@ -34,6 +34,15 @@ struct Cluster : Allocation {
     if (known.insert(n).second) return allocator.add_framework(terms);
     allocator.update_framework(terms);
   }
+  // Adds a framework that suppresses the role `spare`, in which no offer is too small for it.
+  void add_modest(std::uint32_t n, const std::vector<std::string>& roles) {
+    const std::vector<SmallestOffer> smallest{{Text("spare"), {}}};
+    allocator.add_framework({.framework = framework_id(n),
+                             .name = Text("framework-" + std::to_string(n)),
+                             .roles = texts(roles),
+                             .suppressed = texts({"spare"}),
+                             .smallest_offers = smallest});
+  }
 
   std::set<std::uint32_t> known;
 };
@@ -97,6 +106,34 @@ TEST(Terms, GpusThatComeLaterMakeItAnAgentWithGpus) {
   EXPECT_THAT(cluster.run(), IsEmpty());
   cluster.allocator.update_agent(Allocation::agent_id(1), resources("cpus:4;mem:4096"),
                                  cluster.now);
+  EXPECT_THAT(cluster.wait({}), ElementsAre("1 -> 1"));
+}
+
+TEST(Terms, TheOrderOfTheRolesInASubscriptionDoesNotMatter) {
+  for (const Cluster::Lines& roles : {Cluster::Lines{"spare", "web"}, {"web", "spare"}}) {
+    Cluster cluster({.batch = std::nullopt,
+                     .smallest_offers = *parse_smallest_offers("cpus:1"),
+                     .max_offer = *parse_max_offer("cpus:1")});
+    cluster.agent(1, "cpus:1.5");
+    cluster.framework(1);
+    EXPECT_THAT(cluster.run(), ElementsAre("1 -> 1"));
+    cluster.add_modest(2, roles);
+    cluster.decline(1);
+    EXPECT_THAT(cluster.wait({}), ElementsAre("1 -> 2 (web)")) << roles.front() << " is first";
+  }
+}
+
+TEST(Terms, ASmallerMinimumThatAddsHeadroomMakesARunDue) {
+  Cluster cluster(
+      {.batch = std::nullopt,
+       .smallest_offers = *parse_smallest_offers("cpus:1"),
+       .quotas = {{.role = Text("spare"), .guarantees = {{KnownName::Cpus, Quantity::whole(1)}}}}});
+  cluster.agent(1, "cpus:1");
+  cluster.agent(2, "cpus:0.5");
+  cluster.agent(3, "cpus:0.5");
+  cluster.framework(1);
+  EXPECT_THAT(cluster.wait(seconds(3)), IsEmpty());
+  cluster.add_modest(2, {"spare"});  // The small agents can now meet the guarantee.
   EXPECT_THAT(cluster.wait({}), ElementsAre("1 -> 1"));
 }
 
