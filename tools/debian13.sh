@@ -1,0 +1,96 @@
+#!/usr/bin/env bash
+# Builds this checkout on Debian 13, runs the quick tests, a simulation and a real task there, and
+# compares the digests of some scenarios with those of this computer's build/meseta. It needs root.
+#
+# usage: tools/debian13.sh [COMMAND...]     with a command: runs only that on Debian 13
+#
+# The system and its build are kept in DEBIAN13_DIR, by default build-debian13. Remove the folder to
+# begin anew; nothing is mounted in it.
+set -euo pipefail
+cd "$(dirname "$0")/.."
+# shellcheck source=tools/debian_tree.sh
+source tools/debian_tree.sh
+
+folder=$(realpath -m "${DEBIAN13_DIR:-build-debian13}")
+tree=$folder/root
+
+scenarios=(
+  quickstart.yaml
+  partition.yaml
+  openb-tight.yaml
+  services.yaml
+  'swarm.yaml --seed 7'
+  'c2m.yaml --set cluster.agent.count=61 --set frameworks.batch.count=10 --set goals=[]'
+)
+
+# The first process in the namespaces. The checkout is at /meseta, with a build/ of its own.
+# shellcheck disable=SC2317  # It is called by its name.
+enter() { # FOLDER COMMAND...
+  local root=$1/root
+  mount --bind "$root" "$root"
+  mount --bind . "$root/meseta"
+  mount --bind "$1/build" "$root/meseta/build"
+  mount -t proc proc "$root/proc"
+  mount --rbind /dev "$root/dev"
+  mount --rbind /sys "$root/sys"
+  # After chroot, tasks could get no root folder and tests no user namespace of their own.
+  cd "$root"
+  pivot_root . .
+  umount -l .
+  cd /meseta
+  # Not with exec: this shell reaps orphans.
+  "${@:2}"
+  exit
+}
+
+on_debian13() { # COMMAND...
+  local variables name
+  mapfile -t variables < <(proxy_variables)
+  for name in JOBS RC_PARAMS CI TERM; do
+    if [[ -n ${!name:-} ]]; then variables+=("$name=${!name}"); fi
+  done
+  "${own_namespaces[@]}" env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin HOME=~root LANG=C.UTF-8 \
+    PYTHONDONTWRITEBYTECODE=1 "${variables[@]}" \
+    bash -ec "$(declare -f enter); enter \"\$@\"" bash "$folder" "$@"
+}
+
+digest() { # COMMAND...
+  local output status=0
+  output=$("$@") || status=$?
+  # A missed goal is status 1, and has a digest too.
+  [[ $status -le 1 ]] || die "$*: exit status $status"
+  grep -E '^digest +[0-9a-f]+' <<<"$output" || die "$*: printed no digest"
+}
+
+compare_digests() {
+  local scenario words here there differ=0
+  for scenario in "${scenarios[@]}"; do
+    read -ra words <<<"build/meseta run scenarios/$scenario"
+    here=$(digest "${words[@]}")
+    there=$(digest on_debian13 "${words[@]}")
+    if [[ $here == "$there" ]]; then
+      echo "${words[2]}: $here"
+    else
+      say "${words[*]}: here '$here', but on Debian 13 '$there'"
+      differ=1
+    fi
+  done
+  return "$differ"
+}
+
+need_root
+make_tree trixie "$tree"
+mkdir -p build "$folder/build" "$tree/meseta"
+cp -L --remove-destination /etc/hosts /etc/resolv.conf "$tree/etc/"
+# The checkout may belong to another user than root.
+printf '[safe]\n\tdirectory = /meseta\n' >"$tree/etc/gitconfig"
+
+if [[ $# -gt 0 ]]; then
+  on_debian13 "$@"
+  exit
+fi
+on_debian13 ./dev run
+on_debian13 ./dev test --quick
+./dev build release meseta >&2
+compare_digests
+say "it builds, passes the quick tests, runs a task and gives the same digests"
