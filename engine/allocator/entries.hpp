@@ -57,10 +57,12 @@ struct ClientEntry {
 };
 
 struct FrameworkEntry {
+  using Clients = boost::container::small_vector<ClientSlot, 2>;
+
   FrameworkId id;
   Text name;
   bool active = false;
-  boost::container::small_vector<ClientSlot, 2> clients;  // One for each role it has had.
+  Clients clients;  // One for each role it has had.
 };
 
 // A client with resources on an agent.

@@ -1,5 +1,4 @@
 #include <algorithm>
-#include <boost/container/small_vector.hpp>
 
 #include "engine/allocator/state.hpp"
 
@@ -65,7 +64,7 @@ void Allocator::State::wake(ClientSlot client) {
 void Allocator::State::subscribe(std::uint32_t slot, const Subscription& subscription) {
   for (const Text& role : subscription.roles) client_made(slot, role);
   set_active(slot, subscription.active);
-  boost::container::small_vector<ClientSlot, 2> woken;
+  FrameworkEntry::Clients woken;
   bool any_sizes = false;
   for (const ClientSlot client : frameworks[slot].clients) {
     Client& record = clients[client];
