@@ -25,9 +25,10 @@ std::string write(const StateChange& change) {
   return status.SerializePartialAsString();
 }
 
-std::optional<StateChange> read(const std::string& text) {
+std::optional<StateChange> read(std::string_view text) {
   wire::TaskStatus status;
-  if (!status.ParsePartialFromString(text) || !status.has_state()) return std::nullopt;
+  const bool parsed = status.ParsePartialFromArray(text.data(), static_cast<int>(text.size()));
+  if (!parsed || !status.has_state()) return std::nullopt;
   const auto micros = static_cast<std::int64_t>(std::llround(status.timestamp() * kMicros));
   StateChange change{.state = static_cast<TaskState>(status.state()),
                      .at = Time{microseconds(micros).ns},

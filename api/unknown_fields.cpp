@@ -18,7 +18,7 @@ constexpr std::size_t kReportedMax = 10;
 std::string describe(const std::string& key, const JsonValue& value, const Descriptor& type) {
   std::vector<std::string> known;
   known.reserve(static_cast<std::size_t>(type.field_count()));
-  for (int i = 0; i < type.field_count(); ++i) known.push_back(type.field(i)->name());
+  for (int i = 0; i < type.field_count(); ++i) known.emplace_back(type.field(i)->name());
   const std::string_view near = closest(key, known);
   return "column " + std::to_string(value.column) + ": unknown field " + meseta::quoted(key) +
          (near.empty() ? "" : "; did you mean " + meseta::quoted(near) + "?");

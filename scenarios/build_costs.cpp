@@ -47,7 +47,8 @@ CostSpec own_costs(const scenario::Costs& from) {
   for (int i = 0; i < type.field_count(); ++i) {
     const auto& field = *type.field(i);
     const std::int64_t cost = from.handle().GetReflection()->GetInt64(from.handle(), &field);
-    if (cost > 0) made.handle.push_back({.type = field.name(), .cost = nanoseconds(cost)});
+    if (cost > 0)
+      made.handle.push_back({.type = std::string(field.name()), .cost = nanoseconds(cost)});
   }
   std::sort(made.handle.begin(), made.handle.end(),
             [](const auto& a, const auto& b) { return a.type < b.type; });

@@ -68,7 +68,7 @@ JobIndices selected_jobs(const scenario::TracePart::Select& from, const LoadedTr
   reflection.ListFields(from, &given);
   std::optional<JobIndices> jobs;
   for (const auto* const field : given) {
-    const TraceLabel* const label = label_of(from, field->name(), trace, building);
+    const TraceLabel* const label = label_of(from, std::string(field->name()), trace, building);
     if (label == nullptr) return {};
     const std::string value = reflection.GetString(from, field);
     jobs = jobs_with(*label, value, jobs);

@@ -21,10 +21,13 @@ using google::protobuf::Message;
 
 constexpr std::size_t kItemsMax = 10'000;
 
+// Since protobuf 30, names are views.
+std::string key_of(const FieldDescriptor& field) { return std::string(field.name()); }
+
 std::vector<std::string> keys_of(const Descriptor& type) {
   std::vector<std::string> keys;
   keys.reserve(static_cast<std::size_t>(type.field_count()));
-  for (int i = 0; i < type.field_count(); ++i) keys.push_back(type.field(i)->name());
+  for (int i = 0; i < type.field_count(); ++i) keys.push_back(key_of(*type.field(i)));
   return keys;
 }
 
@@ -40,9 +43,9 @@ std::string key_meant(const Descriptor& type, const std::string& key) {
   for (int i = 0; i < type.field_count(); ++i) {
     const FieldDescriptor& part = *type.field(i);
     const auto& others = rule_of(part).elsewhere();
-    if (std::find(others.begin(), others.end(), key) != others.end()) return part.name();
+    if (std::find(others.begin(), others.end(), key) != others.end()) return key_of(part);
     if (part.message_type() == nullptr || part.is_repeated()) continue;
-    if (part.message_type()->FindFieldByName(key) != nullptr) return part.name() + "." + key;
+    if (part.message_type()->FindFieldByName(key) != nullptr) return key_of(part) + "." + key;
   }
   return {};
 }
@@ -90,7 +93,7 @@ class MessageReader {
   }
 
   void read_field(const YamlNode& node, Message& message, const FieldDescriptor& field) {
-    places_.set(message, field.name(), node.place);
+    places_.set(message, key_of(field), node.place);
     if (node.kind == YamlNode::Kind::Null) {
       read_nothing(node, message, field);
     } else if (rule_of(field).keyed()) {
@@ -98,9 +101,9 @@ class MessageReader {
     } else if (field.is_repeated()) {
       read_list(node, message, field);
     } else if (field.message_type() != nullptr) {
-      read(node, *message.GetReflection()->MutableMessage(&message, &field), field.name());
+      read(node, *message.GetReflection()->MutableMessage(&message, &field), key_of(field));
     } else {
-      read_scalar(node, message, field, field.name(), findings_);
+      read_scalar(node, message, field, key_of(field), findings_);
     }
   }
 
@@ -109,11 +112,11 @@ class MessageReader {
     const bool list = field.is_repeated();
     const bool map = field.message_type() != nullptr || rule_of(field).form() == scenario::JSON;
     if (rule_of(field).empty_differs()) {
-      findings_.refuse(node.place, field.name() +
+      findings_.refuse(node.place, key_of(field) +
                                        " has no value; expected [] for an empty list, or " +
-                                       "no key '" + field.name() + "' for the default");
+                                       "no key '" + key_of(field) + "' for the default");
     } else if (!list && !map) {
-      findings_.refuse(node.place, field.name() + " has no value; expected " + expected(field));
+      findings_.refuse(node.place, key_of(field) + " has no value; expected " + expected(field));
     } else if (!list) {
       YamlNode empty = node;
       empty.kind = YamlNode::Kind::Map;
@@ -124,20 +127,20 @@ class MessageReader {
   void read_list(const YamlNode& node, Message& message, const FieldDescriptor& field) {
     if (node.kind != YamlNode::Kind::List) {
       const bool item = node.kind == YamlNode::Kind::Scalar && field.message_type() == nullptr;
-      findings_.refuse(node.place, field.name() + " is " + describe(node) + "; expected a list" +
+      findings_.refuse(node.place, key_of(field) + " is " + describe(node) + "; expected a list" +
                                        (item ? ", even for a single item: [...]" : ""));
       return;
     }
     const std::size_t wanted = rule_of(field).items_max();
     const std::size_t items_max = wanted == 0 ? kItemsMax : wanted;
     if (node.items.size() > items_max) {
-      findings_.refuse(node.place, field.name() + " has " + std::to_string(node.items.size()) +
+      findings_.refuse(node.place, key_of(field) + " has " + std::to_string(node.items.size()) +
                                        " items; expected at most " + std::to_string(items_max));
       return;
     }
     for (std::size_t i = 0; i < node.items.size() && !findings_.any(); ++i) {
       const YamlNode& item = node.items[i];
-      const std::string name = field.name() + "[" + std::to_string(i) + "]";
+      const std::string name = key_of(field) + "[" + std::to_string(i) + "]";
       places_.set_item(message, field.name(), static_cast<int>(i), item.place);
       if (field.message_type() != nullptr) {
         read(item, *message.GetReflection()->AddMessage(&message, &field), name);
@@ -151,7 +154,7 @@ class MessageReader {
   void read_keyed(const YamlNode& node, Message& message, const FieldDescriptor& field) {
     const std::size_t items_max = rule_of(field).items_max();
     if (node.kind != YamlNode::Kind::Map || node.entries.size() > items_max) {
-      findings_.refuse(node.place, field.name() + " is " + describe(node) +
+      findings_.refuse(node.place, key_of(field) + " is " + describe(node) +
                                        "; expected a map such as {NAME: value}, with at most " +
                                        std::to_string(items_max) + " keys");
       return;
@@ -174,14 +177,14 @@ class MessageReader {
       const scenario::Rule& rule = rule_of(field);
       if (rule.required()) {
         const TextPlace place = node != nullptr ? node->place : places_.of(message);
-        findings_.refuse(place, name + " has no key '" + field.name() + "'; expected " +
-                                    field.name() + ": " + expected(field));
+        findings_.refuse(place, name + " has no key '" + key_of(field) + "'; expected " +
+                                    key_of(field) + ": " + expected(field));
       } else if (!rule.preset().empty()) {
         YamlNode preset;
         preset.kind = YamlNode::Kind::Scalar;
         preset.place = places_.of(message);
         preset.text = rule.preset();
-        read_scalar(preset, message, field, field.name(), findings_);
+        read_scalar(preset, message, field, key_of(field), findings_);
       }
     }
   }

@@ -25,7 +25,7 @@ constexpr std::size_t kLongTextMax = 32'768;
 
 // Enumerators are written in lower case. Number 0 means that the field was not given.
 std::string word_of(const EnumDescriptor& type, int index) {
-  std::string word = type.value(index)->name();
+  std::string word(type.value(index)->name());
   for (char& c : word) c = static_cast<char>(c >= 'A' && c <= 'Z' ? c - 'A' + 'a' : c);
   return word;
 }

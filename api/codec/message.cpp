@@ -69,7 +69,7 @@ Result<void> check_call_size(std::string_view body, Encoding encoding,
   encoding == Encoding::Json ? measure_json(body, size) : measure_protobuf(body, type, 0, size);
   const auto too_many = [&](const std::string& what, std::size_t most) {
     return refuse("too many " + what + ": expected at most " + std::to_string(most) + " in a " +
-                  type.full_name());
+                  std::string(type.full_name()));
   };
   if (size.objects > kCallObjectsMax) return too_many("objects", kCallObjectsMax);
   if (size.values > kCallValuesMax) return too_many("values", kCallValuesMax);
@@ -82,7 +82,7 @@ Result<void> parse(std::string_view body, Encoding encoding, google::protobuf::M
   if (auto fits = check_call_size(body, encoding, *to.GetDescriptor()); !fits) return fits;
   if (encoding == Encoding::Json) return from_json(body, to);
   if (!to.ParsePartialFromArray(body.data(), static_cast<int>(body.size()))) {
-    return refuse("invalid protobuf: expected a " + to.GetTypeName());
+    return refuse("invalid protobuf: expected a " + std::string(to.GetTypeName()));
   }
   return check_required(to);
 }

@@ -9,7 +9,7 @@ namespace meseta::api {
 JsonType::Field::Field(const google::protobuf::FieldDescriptor& field)
     : descriptor(&field),
       name(field.name()),
-      key('"' + field.name() + "\":"),
+      key('"' + std::string(field.name()) + "\":"),
       is_map(field.is_map()),
       is_always_written(field.has_default_value() && !field.options().deprecated()) {}
 

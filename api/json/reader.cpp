@@ -108,7 +108,7 @@ std::string names_of(const google::protobuf::EnumDescriptor& type) {
   std::string names;
   for (int i = 0; i < type.value_count(); ++i) {
     const bool last = i + 1 == type.value_count();
-    names += (i == 0 ? "" : last ? " or " : ", ") + type.value(i)->name();
+    names += (i == 0 ? "" : last ? " or " : ", ") + std::string(type.value(i)->name());
   }
   return names;
 }
@@ -219,7 +219,9 @@ class Reader {
         return take(bool_of(value), &Reflection::SetBool, &Reflection::AddBool, "true or false");
       case FieldDescriptor::CPPTYPE_STRING: {
         const bool bytes = field.type() == FieldDescriptor::TYPE_BYTES;
-        return take(text_of(value, bytes), &Reflection::SetString, &Reflection::AddString,
+        // Newer releases of protobuf have overloads.
+        using Put = void (Reflection::*)(Message*, const FieldDescriptor*, std::string) const;
+        return take(text_of(value, bytes), Put{&Reflection::SetString}, Put{&Reflection::AddString},
                     bytes ? "bytes in base64" : "a string");
       }
       case FieldDescriptor::CPPTYPE_ENUM:
@@ -263,7 +265,8 @@ std::string missing_fields(const Message& message) {
       const Message& part = list ? reflection.GetRepeatedMessage(message, field, i)
                                  : reflection.GetMessage(message, field);
       if (part.IsInitialized()) continue;
-      return field->name() + (list ? "[" + std::to_string(i) + "]." : ".") + missing_fields(part);
+      return std::string(field->name()) + (list ? "[" + std::to_string(i) + "]." : ".") +
+             missing_fields(part);
     }
   }
   return message.InitializationErrorString();

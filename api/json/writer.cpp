@@ -134,7 +134,7 @@ class Writer {
     append_json_quoted(out_, text);
   }
 
-  void write_plain(const std::string& text) {
+  void write_plain(std::string_view text) {
     out_ += '"';
     out_ += text;
     out_ += '"';

@@ -81,7 +81,7 @@ const LongMessage::Field& LongMessage::begin_field(const char* name) {
   CHECK(field != nullptr);
   if (encoding_ == Encoding::Json) {
     separate();
-    append("\"" + field->name() + "\":");
+    append("\"" + std::string(field->name()) + "\":");
   }
   return *field;
 }

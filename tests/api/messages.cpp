@@ -68,9 +68,11 @@ class Filler {
         return set(&Reflection::SetDouble, &Reflection::AddDouble, n / 10.0);
       case FieldDescriptor::CPPTYPE_BOOL:
         return set(&Reflection::SetBool, &Reflection::AddBool, n % 2 == 0);
-      case FieldDescriptor::CPPTYPE_STRING:
-        return set(&Reflection::SetString, &Reflection::AddString,
+      case FieldDescriptor::CPPTYPE_STRING: {
+        using Put = void (Reflection::*)(Message*, const FieldDescriptor*, std::string) const;
+        return set(Put{&Reflection::SetString}, Put{&Reflection::AddString},
                    std::string("\"\\\n\x01 ") + std::to_string(n));
+      }
       case FieldDescriptor::CPPTYPE_ENUM:
         return set(&Reflection::SetEnum, &Reflection::AddEnum,
                    field.enum_type()->value(n % field.enum_type()->value_count()));

@@ -53,7 +53,7 @@ Table expected() {
 // The name without the package, as far as the schema may leave it out.
 std::string short_name(std::string full, const Descriptor& seen_from) {
   const std::string in_common = "mesos.v1.";
-  const std::string package = seen_from.file()->package() + ".";
+  const std::string package = std::string(seen_from.file()->package()) + ".";
   if (full.rfind(package, 0) == 0) return full.substr(package.size());
   if (full.rfind(in_common, 0) == 0) return full.substr(in_common.size());
   return full;
@@ -61,16 +61,16 @@ std::string short_name(std::string full, const Descriptor& seen_from) {
 
 std::string type_of(const FieldDescriptor& field) {
   if (field.cpp_type() == FieldDescriptor::CPPTYPE_MESSAGE) {
-    return short_name(field.message_type()->full_name(), *field.containing_type());
+    return short_name(std::string(field.message_type()->full_name()), *field.containing_type());
   }
   if (field.cpp_type() == FieldDescriptor::CPPTYPE_ENUM) {
-    return short_name(field.enum_type()->full_name(), *field.containing_type());
+    return short_name(std::string(field.enum_type()->full_name()), *field.containing_type());
   }
-  return field.type_name();
+  return std::string(field.type_name());
 }
 
 std::string line_of(const FieldDescriptor& field) {
-  const std::string start = std::to_string(field.number()) + " " + field.name() + " ";
+  const std::string start = std::to_string(field.number()) + " " + std::string(field.name()) + " ";
   if (field.is_map()) {
     const Descriptor& entry = *field.message_type();
     return start + "map " + type_of(*entry.map_key()) + " " + type_of(*entry.map_value());
@@ -82,16 +82,17 @@ std::string line_of(const FieldDescriptor& field) {
 }
 
 void add(const EnumDescriptor& type, Table& table) {
-  std::set<std::string>& lines = table[type.full_name()];
+  std::set<std::string>& lines = table[std::string(type.full_name())];
   for (int i = 0; i < type.value_count(); ++i) {
-    lines.insert(std::to_string(type.value(i)->number()) + " " + type.value(i)->name());
+    lines.insert(std::to_string(type.value(i)->number()) + " " +
+                 std::string(type.value(i)->name()));
   }
 }
 
 Table actual() {
   Table table;
   for (const Descriptor* const type : all_messages()) {
-    std::set<std::string>& lines = table[type->full_name()];
+    std::set<std::string>& lines = table[std::string(type->full_name())];
     for (int i = 0; i < type->field_count(); ++i) lines.insert(line_of(*type->field(i)));
     for (int i = 0; i < type->enum_type_count(); ++i) add(*type->enum_type(i), table);
     for (int i = 0; i < type->file()->enum_type_count(); ++i)

@@ -132,14 +132,15 @@ std::string type_of(const FieldDescriptor& field) {
   const std::string list = field.is_repeated() ? many : "";
   if (const Descriptor* const part = field.message_type()) {
     const bool elsewhere = is_of_services(*part) != is_of_services(*field.containing_type());
-    return list + "[" + part->name() + "](" + (elsewhere ? "../operators/service_files.md" : "") +
-           "#" + lower(part->name()) + ")";
+    return list + "[" + std::string(part->name()) + "](" +
+           (elsewhere ? "../operators/service_files.md" : "") + "#" +
+           lower(std::string(part->name())) + ")";
   }
   if (field.cpp_type() == FieldDescriptor::CPPTYPE_BOOL) return "`true` or `false`";
   if (const EnumDescriptor* const type = field.enum_type()) {
     std::string words;
     for (int i = 1; i < type->value_count(); ++i) {
-      words += (i == 1 ? "" : " or ") + code(lower(type->value(i)->name()));
+      words += (i == 1 ? "" : " or ") + code(lower(std::string(type->value(i)->name())));
     }
     return words;
   }
@@ -169,14 +170,15 @@ std::string example_of(const FieldDescriptor& field) {
   const scenario::Rule& rule = rule_of(field);
   const std::string& value = rule.example().empty() ? rule.preset() : rule.example();
   if (value.empty()) return "";
-  return field.name() + ": " + (field.is_repeated() ? "[" + value + "]" : value);
+  return std::string(field.name()) + ": " + (field.is_repeated() ? "[" + value + "]" : value);
 }
 
 std::string meaning_of(const FieldDescriptor& field, const Comments& comments) {
   std::string text = comments.sentence(field);
   const EnumDescriptor* const type = field.enum_type();
   for (int i = 1; type != nullptr && i < type->value_count(); ++i) {
-    text += " " + code(lower(type->value(i)->name())) + ": " + comments.sentence(*type->value(i));
+    text += " " + code(lower(std::string(type->value(i)->name()))) + ": " +
+            comments.sentence(*type->value(i));
   }
   return text;
 }
@@ -202,8 +204,8 @@ std::string table_of(const Descriptor& type, const Comments& comments) {
   for (int i = 0; i < type.field_count(); ++i) {
     const FieldDescriptor& field = *type.field(i);
     const std::string example = example_of(field);
-    text += "| `" + field.name() + "` | " + type_of(field) + " | " + range_of(field) + " | " +
-            default_of(field) + " | " + meaning_of(field, comments) + " | " +
+    text += "| `" + std::string(field.name()) + "` | " + type_of(field) + " | " + range_of(field) +
+            " | " + default_of(field) + " | " + meaning_of(field, comments) + " | " +
             (example.empty() ? "" : code(example)) + " |\n";
   }
   return text;
@@ -213,7 +215,7 @@ std::string table_of(const Descriptor& type, const Comments& comments) {
 std::string list_of_costs() {
   const Descriptor& type = *scenario::MessageCosts::descriptor();
   std::vector<std::string> names;
-  for (int i = 0; i < type.field_count(); ++i) names.push_back(type.field(i)->name());
+  for (int i = 0; i < type.field_count(); ++i) names.emplace_back(type.field(i)->name());
   std::sort(names.begin(), names.end());
   std::string text;
   for (const std::string& name : names) text += (text.empty() ? "`" : ", `") + name + "`";
@@ -225,7 +227,7 @@ std::string sections(const Comments& comments, bool of_services) {
   std::string text;
   for (const Descriptor* const type : messages()) {
     if (is_of_services(*type) != of_services) continue;
-    text += "\n### " + type->name() + "\n\n";
+    text += "\n### " + std::string(type->name()) + "\n\n";
     const std::string about = introduction(*type, comments);
     if (!about.empty()) text += about + "\n";
     text +=

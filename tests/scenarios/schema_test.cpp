@@ -39,7 +39,7 @@ std::string refusal(const Descriptor& type, const FieldDescriptor& field, const 
   node.text = text;
   const auto message = std::unique_ptr<google::protobuf::Message>(
       google::protobuf::MessageFactory::generated_factory()->GetPrototype(&type)->New());
-  read_scalar(node, *message, field, field.name(), findings);
+  read_scalar(node, *message, field, std::string(field.name()), findings);
   return findings.any() ? findings.error()->message : "";
 }
 
@@ -60,7 +60,7 @@ TEST(Schema, PresetsAndBoundsAreValidValues) {
 TEST(Schema, CostsMayBeGivenForEveryMessageAndNothingElse) {
   std::set<std::string> types;
   const Descriptor& costs = *scenario::MessageCosts::descriptor();
-  for (int i = 0; i < costs.field_count(); ++i) types.insert(costs.field(i)->name());
+  for (int i = 0; i < costs.field_count(); ++i) types.emplace(costs.field(i)->name());
   // The types before RegisterAgent and one later type are reports to a component, not messages
   // between two of them.
   for (Kind kind = 0; kind < kKinds; ++kind) {
