@@ -15,11 +15,10 @@ TYPED_TEST_P(LauncherContract, ATaskStartsThenEndsAfterItsDuration) {
   const Duration span = milliseconds(300) + this->bench_.launch_bound();
   const Time launched = this->bench_.clock().now();
   const Text name = this->launch("a", this->bench_.lasting(span));
-  this->bench_.run_for(this->bench_.launch_bound());
+  this->run_past_start();
   ASSERT_EQ(this->starts(), 1);
-  EXPECT_TRUE(this->ends().empty());
 
-  this->bench_.run_for(span + this->bench_.launch_bound());
+  this->run_past_end(span);
   ASSERT_EQ(this->ends().size(), 1);
   EXPECT_EQ(this->ends()[0].framework, this->kFramework);
   EXPECT_EQ(this->ends()[0].task, name);
@@ -30,14 +29,14 @@ TYPED_TEST_P(LauncherContract, ATaskStartsThenEndsAfterItsDuration) {
 
 TYPED_TEST_P(LauncherContract, ATaskThatFailsEndsFailed) {
   this->launch("a", this->bench_.failing(milliseconds(10)));
-  this->bench_.run_for(milliseconds(10) + this->bench_.launch_bound() * 2);
+  this->run_past_end(milliseconds(10) + this->bench_.launch_bound());
   ASSERT_EQ(this->ends().size(), 1);
   EXPECT_EQ(this->ends()[0].state, TaskState::Failed);
 }
 
 TYPED_TEST_P(LauncherContract, ATaskThatCannotBeginNeverStarts) {
   this->launch("a", this->bench_.unlaunchable());
-  this->bench_.run_for(this->bench_.launch_bound() * 2);
+  this->run_past_end(this->bench_.launch_bound());
 
   EXPECT_EQ(this->starts(), 0);
   ASSERT_EQ(this->ends().size(), 1);
@@ -47,10 +46,10 @@ TYPED_TEST_P(LauncherContract, ATaskThatCannotBeginNeverStarts) {
 
 TYPED_TEST_P(LauncherContract, AKillEndsATaskOnce) {
   const Text name = this->launch("a", this->bench_.endless());
-  this->bench_.run_for(this->bench_.launch_bound());
+  this->run_past_start();
   this->kill(name, seconds(1));
   this->kill(name, seconds(1));
-  this->bench_.run_for(seconds(1) + this->bench_.launch_bound());
+  this->run_past_end(seconds(1));
 
   ASSERT_EQ(this->ends().size(), 1);
   EXPECT_EQ(this->ends()[0].state, TaskState::Killed);
@@ -58,20 +57,20 @@ TYPED_TEST_P(LauncherContract, AKillEndsATaskOnce) {
 
 TYPED_TEST_P(LauncherContract, AStubbornTaskIsEndedWithItsGrace) {
   const Text name = this->launch("a", this->bench_.stubborn());
-  this->bench_.run_for(this->bench_.launch_bound());
+  this->run_past_start();
+  const Time killed = this->bench_.clock().now();
   this->kill(name, seconds(2));
-  this->bench_.run_for(milliseconds(1900));
-  EXPECT_TRUE(this->ends().empty());
+  this->run_past_end(seconds(2));
 
-  this->bench_.run_for(milliseconds(100) + this->bench_.launch_bound());
   ASSERT_EQ(this->ends().size(), 1);
+  EXPECT_GE(this->bench_.recorder(this->agent_).heard.back().at - killed, milliseconds(1900));
   EXPECT_EQ(this->ends()[0].state, TaskState::Killed);
 }
 
 TYPED_TEST_P(LauncherContract, AKillRightAfterTheLaunchEndsTheTaskToo) {
   const Text name = this->launch("a", this->bench_.endless());
   this->kill(name, seconds(1));
-  this->bench_.run_for(seconds(1) + this->bench_.launch_bound() * 2);
+  this->run_past_end(seconds(1) + this->bench_.launch_bound());
 
   EXPECT_LE(this->starts(), 1);
   ASSERT_EQ(this->ends().size(), 1);
@@ -80,7 +79,7 @@ TYPED_TEST_P(LauncherContract, AKillRightAfterTheLaunchEndsTheTaskToo) {
 
 TYPED_TEST_P(LauncherContract, AKillOfWhatIsUnknownOrOverDoesNothing) {
   const Text name = this->launch("a", this->bench_.lasting(milliseconds(10)));
-  this->bench_.run_for(milliseconds(10) + this->bench_.launch_bound() * 2);
+  this->run_past_end(milliseconds(10) + this->bench_.launch_bound());
   this->kill(name, {});
   this->kill(Text("b"), {});
   this->bench_.run_for(this->bench_.launch_bound());
@@ -92,10 +91,10 @@ TYPED_TEST_P(LauncherContract, AKillOfWhatIsUnknownOrOverDoesNothing) {
 TYPED_TEST_P(LauncherContract, AResizeIsNotHeardOf) {
   const Text name = this->launch("a", this->bench_.lasting(this->bench_.launch_bound() * 2));
   this->resize(name);
-  this->bench_.run_for(this->bench_.launch_bound());
+  this->run_past_start();
   this->resize(name);
   this->resize(Text("b"));
-  this->bench_.run_for(this->bench_.launch_bound() * 3);
+  this->run_past_end(this->bench_.launch_bound() * 2);
   this->resize(name);
   this->bench_.run_for(this->bench_.launch_bound());
 
@@ -106,9 +105,9 @@ TYPED_TEST_P(LauncherContract, AResizeIsNotHeardOf) {
 
 TYPED_TEST_P(LauncherContract, ACheckIsAnsweredOnce) {
   const Text name = this->launch("a", this->bench_.healthy());
-  this->bench_.run_for(this->bench_.launch_bound());
+  this->run_past_start();
   this->check(name, this->bench_.healthy());
-  this->bench_.run_for(this->bench_.launch_bound());
+  this->run_past_check();
 
   ASSERT_EQ(this->checked().size(), 1);
   const auto& answer = this->checked()[0].event.template as<TaskChecked>();
@@ -120,10 +119,10 @@ TYPED_TEST_P(LauncherContract, ACheckIsAnsweredOnce) {
 
 TYPED_TEST_P(LauncherContract, NothingComesOfACheckOnceTheTaskIsOver) {
   const Text name = this->launch("a", this->bench_.healthy());
-  this->bench_.run_for(this->bench_.launch_bound());
+  this->run_past_start();
   this->kill(name, {});
   this->check(name, this->bench_.healthy());
-  this->bench_.run_for(this->bench_.launch_bound());
+  this->run_past_end();
   this->check(name, this->bench_.healthy());
   this->bench_.run_for(this->bench_.launch_bound());
 

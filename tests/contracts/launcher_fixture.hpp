@@ -22,6 +22,7 @@
 
 #include "engine/ports/launcher.hpp"
 #include "engine/resources/resources.hpp"
+#include "tests/contracts/patience.hpp"
 #include "tests/contracts/recorder.hpp"
 
 namespace meseta::contracts {
@@ -65,6 +66,17 @@ class LauncherFixture : public testing::Test {
   }
   std::vector<Heard> checked() { return bench_.recorder(agent_).template all<TaskChecked>(); }
   std::size_t starts() { return bench_.recorder(agent_).template all<TaskStarted>().size(); }
+
+  // Each runs for launch_bound(), by when the event is reported; `span` is the time before that.
+  void run_past_start() {
+    run_past(bench_, bench_.launch_bound(), [this] { return starts() > 0; });
+  }
+  void run_past_check() {
+    run_past(bench_, bench_.launch_bound(), [this] { return !checked().empty(); });
+  }
+  void run_past_end(Duration span = {}) {
+    run_past(bench_, span + bench_.launch_bound(), [this] { return !ends().empty(); });
+  }
 
   Bench bench_;
   NodeId agent_ = bench_.join();

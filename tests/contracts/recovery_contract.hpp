@@ -13,16 +13,16 @@ TYPED_TEST_SUITE_P(RecoveryContract);
 
 TYPED_TEST_P(RecoveryContract, ATaskThatOutlivesItsProcessIsTheNextOnesOnceItAsks) {
   const Text name = this->launch("a", this->bench_.endless(), true);
-  this->bench_.run_for(this->bench_.launch_bound());
+  this->run_past_start();
   this->restart();
   this->bench_.run_for(this->bench_.launch_bound());
   EXPECT_EQ(this->starts(), 0);
 
   this->recover(name);
-  this->bench_.run_for(this->bench_.launch_bound());
+  this->run_past_start();
   EXPECT_EQ(this->starts(), 1);
   this->kill(name, {});
-  this->bench_.run_for(this->bench_.launch_bound());
+  this->run_past_end();
   ASSERT_EQ(this->ends().size(), 1);
   EXPECT_EQ(this->ends()[0].state, TaskState::Killed);
 }
@@ -36,24 +36,24 @@ TYPED_TEST_P(RecoveryContract, AnEndThatNobodyHeardOfIsToldAsItWasUntilItIsReape
   for (int i = 0; i < 2; ++i) {
     this->restart();
     this->recover(name);
-    this->bench_.run_for(this->bench_.launch_bound());
+    this->run_past_end();
     ASSERT_EQ(this->ends().size(), 1);
     EXPECT_EQ(this->ends()[0].state, TaskState::Failed);
   }
   this->reap(name);
   this->restart();
   this->recover(name);
-  this->bench_.run_for(this->bench_.launch_bound());
+  this->run_past_end();
   ASSERT_EQ(this->ends().size(), 1);
   EXPECT_EQ(this->ends()[0].state, TaskState::Gone);
 }
 
 TYPED_TEST_P(RecoveryContract, OtherTasksEndWithTheirProcess) {
   const Text name = this->launch("a", this->bench_.endless());
-  this->bench_.run_for(this->bench_.launch_bound());
+  this->run_past_start();
   this->restart();
   this->recover(name);
-  this->bench_.run_for(this->bench_.launch_bound());
+  this->run_past_end();
 
   EXPECT_EQ(this->starts(), 0);
   ASSERT_EQ(this->ends().size(), 1);

@@ -16,9 +16,12 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <utility>
+#include <vector>
 
 #include "engine/event/event.hpp"
 #include "engine/ports/store.hpp"
+#include "tests/contracts/patience.hpp"
 #include "tests/contracts/recorder.hpp"
 
 namespace meseta::contracts {
@@ -49,6 +52,10 @@ class StoreContract : public testing::Test {
     }
     return found;
   }
+  std::size_t reports(NodeId node) { return stored(node).size() + failed(node).size(); }
+  void run_past_reports(NodeId node, std::size_t count) {
+    run_past(bench_, bench_.sync_bound(), [&] { return reports(node) >= count; });
+  }
 
   Bench bench_;
 };
@@ -63,7 +70,7 @@ TYPED_TEST_P(StoreContract, EachTicketIsReportedOnceInOrder) {
     this->persist(node, ticket);
     if (ticket % 7 == 0) this->bench_.run_for(microseconds(300));
   }
-  this->bench_.run_for(this->bench_.sync_bound());
+  this->run_past_reports(node, 20);
 
   const Tickets stored = this->stored(node);
   EXPECT_EQ(stored.size(), 20);
@@ -72,6 +79,7 @@ TYPED_TEST_P(StoreContract, EachTicketIsReportedOnceInOrder) {
 }
 
 TYPED_TEST_P(StoreContract, ACrashKeepsWhatWasReportedAndLosesAtMostTheEnd) {
+  std::vector<std::pair<NodeId, Tickets>> crashed;
   for (int round = 0; round < 30; ++round) {
     const NodeId node = this->bench_.join();
     for (std::uint64_t ticket = 1; ticket <= 12; ++ticket) {
@@ -84,16 +92,18 @@ TYPED_TEST_P(StoreContract, ACrashKeepsWhatWasReportedAndLosesAtMostTheEnd) {
 
     ASSERT_LE(reported.size(), kept.size());
     for (std::size_t i = 0; i < kept.size(); ++i) EXPECT_EQ(kept[i], i + 1);
-    this->bench_.run_for(this->bench_.sync_bound());
-    EXPECT_EQ(this->stored(node), reported);  // An ended process gets no reports.
+    crashed.emplace_back(node, reported);
   }
+  this->bench_.run_for(this->bench_.sync_bound());
+  // An ended process gets no reports.
+  for (const auto& [node, reported] : crashed) EXPECT_EQ(this->stored(node), reported);
 }
 
 TYPED_TEST_P(StoreContract, StoresOfTwoProcessesAreApart) {
   const NodeId a = this->bench_.join();
   const NodeId b = this->bench_.join();
   this->persist(a, 1);
-  this->bench_.run_for(this->bench_.sync_bound());
+  this->run_past_reports(a, 1);
 
   EXPECT_EQ(this->tickets(this->bench_.records(a)), Tickets{1});
   EXPECT_TRUE(this->bench_.records(b).empty());
@@ -104,11 +114,12 @@ TYPED_TEST_P(StoreContract, TheRegistryRefusesAnOlderEpochAndKeepsWhatWasStored)
   const NodeId young = this->bench_.join_master();
   this->bench_.elect(old, {1});
   this->persist(old, 1);
-  this->bench_.run_for(this->bench_.sync_bound());
+  this->run_past_reports(old, 1);
   this->bench_.elect(young, {2});
   this->persist(old, 2);
   this->persist(young, 3);
-  this->bench_.run_for(this->bench_.sync_bound());
+  run_past(this->bench_, this->bench_.sync_bound(),
+           [&] { return this->reports(old) + this->reports(young) >= 3; });
 
   EXPECT_EQ(this->stored(old), Tickets{1});
   EXPECT_EQ(this->failed(old), Tickets{2});
@@ -122,7 +133,7 @@ TYPED_TEST_P(StoreContract, AWriteOnItsWayWhenAnotherIsElectedIsRefused) {
   this->bench_.elect(old, {1});
   this->persist(old, 1);
   this->bench_.elect(young, {2});
-  this->bench_.run_for(this->bench_.sync_bound());
+  this->run_past_reports(old, 1);
 
   EXPECT_EQ(this->failed(old), Tickets{1});
   EXPECT_TRUE(this->bench_.registry().empty());

@@ -14,6 +14,7 @@
 #include "backends/linux/launcher/container_launcher.hpp"
 #include "backends/linux/store/sqlite_store.hpp"
 #include "backends/linux/transport/session_router.hpp"
+#include "tests/backends/linux/waiting.hpp"
 #include "tests/contracts/recorder.hpp"
 
 namespace meseta {
@@ -50,7 +51,12 @@ class LinuxBench {
     store_.elect(master, epoch);
   }
 
-  void run_for(Duration span) { reactor_.run_for(span); }
+  // The reactor gets some turns at the end, also if this process had no processor until then.
+  void run_for(Duration span) {
+    const Duration awake = span < loss_bound() ? Duration() : loss_bound() / 2;
+    reactor_.run_for(span - awake);
+    run_awake_for(reactor_, awake);
+  }
   void pass(Duration span) { run_for(span); }
   NodeId node() const { return {0}; }
 
@@ -83,6 +89,7 @@ class LinuxBench {
   Duration sync_bound() const { return milliseconds(500); }
   Duration launch_bound() const { return milliseconds(500); }
   Duration slack() const { return milliseconds(50); }
+  Duration patience() const { return kWaitMax; }
 
  private:
   // Closes the node's sessions, as the kernel does when a process ends. Only the opener of a
