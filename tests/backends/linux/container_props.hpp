@@ -1,27 +1,43 @@
-// NEEDS_ROOT() is the check that skips tests of containers without root. Other helpers for the host
-// are here, too: an image and a count of processes.
+// NEEDS_ROOT() is the check that skips tests of containers without all rights of root. Other
+// helpers for the host are here, too: an image and a count of processes.
 #pragma once
 
 #include <gtest/gtest.h>
+#include <sched.h>
 #include <unistd.h>
 
+#include <cerrno>
 #include <cstdlib>
+#include <cstring>
 #include <filesystem>
 #include <fstream>
 #include <sstream>
 #include <string>
 #include <system_error>
+#include <thread>
 
 #include "backends/linux/container/isolator.hpp"
 #include "tests/backends/linux/closed_port.hpp"
 
 namespace meseta {
 
+// What this process lacks to make containers; empty: nothing. Root in a container of Docker has no
+// right to make namespaces, and can only read its cgroups.
+inline std::string lack_for_containers() {
+  if (geteuid() != 0) return "root";
+  int refused = 0;
+  std::thread([&refused] { refused = unshare(CLONE_NEWNS) == 0 ? 0 : errno; }).join();
+  if (refused != 0) return std::string("namespaces (CAP_SYS_ADMIN): ") + std::strerror(refused);
+  const bool writable = access("/sys/fs/cgroup/cgroup.procs", W_OK) == 0 ||
+                        access("/sys/fs/cgroup/pids/cgroup.procs", W_OK) == 0;
+  return writable ? "" : "cgroups that can be written, in /sys/fs/cgroup";
+}
+
 // If REQUIRE_LINUX is set, the test fails instead, so that it cannot be skipped by mistake.
-#define NEEDS_ROOT()                                                            \
-  if (geteuid() != 0) {                                                         \
-    ASSERT_EQ(std::getenv("REQUIRE_LINUX"), nullptr) << "containers need root"; \
-    GTEST_SKIP() << "needs namespaces: Operation not permitted (run as root)";  \
+#define NEEDS_ROOT()                                                      \
+  if (const std::string lack = lack_for_containers(); !lack.empty()) {    \
+    ASSERT_EQ(std::getenv("REQUIRE_LINUX"), nullptr) << "needs " << lack; \
+    GTEST_SKIP() << "needs " << lack;                                     \
   }
 
 // Runs a command in the container of `work`/plan without an agent, in the folder `sandbox`. `owner`
