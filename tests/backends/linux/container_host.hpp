@@ -19,6 +19,7 @@
 #include "tests/backends/linux/container_props.hpp"
 #include "tests/backends/linux/container_task.hpp"
 #include "tests/backends/linux/temp_folder.hpp"
+#include "tests/backends/linux/waiting.hpp"
 #include "tests/contracts/recorder.hpp"
 
 namespace meseta {
@@ -73,7 +74,7 @@ class ContainerHost {
   }
   std::optional<std::int32_t> check(const std::string& command, Duration timeout = seconds(20)) {
     begin_check(command, timeout);
-    EXPECT_TRUE(heard<TaskChecked>(seconds(30)));
+    EXPECT_TRUE(heard<TaskChecked>());
     const auto answers = recorder_.all<TaskChecked>();
     recorder_.heard.clear();
     return answers.empty() ? std::nullopt : answers.front().event.as<TaskChecked>().value;
@@ -89,29 +90,27 @@ class ContainerHost {
   [[nodiscard]] ContainerUsage usage() {
     std::optional<HostLauncher::RunningContainers> found;
     launcher_->describe(agent_, {{kFramework, Text("t")}}, [&](auto all) { found = all; });
-    for (int i = 0; i < 1'000 && !found; ++i) reactor_.run_for(milliseconds(10));
+    EXPECT_TRUE(comes_to([&] { return found.has_value(); }));
     return found && found->at(0) ? found->at(0)->usage : ContainerUsage();
   }
 
+  [[nodiscard]] bool comes_to(const auto& holds) { return eventually(reactor_, holds); }
   template <EventType T>
-  [[nodiscard]] bool heard(Duration patience) {
-    for (std::int64_t i = 0; i < patience / milliseconds(10); ++i) {
-      if (!recorder_.all<T>().empty()) return true;
-      reactor_.run_for(milliseconds(10));
-    }
-    return false;
+  [[nodiscard]] bool heard(Duration most = kWaitMax) {
+    const auto has_come = [this] { return !recorder_.all<T>().empty(); };
+    return eventually(reactor_, has_come, most);
   }
 
   // The usage of a container after the command. The container runs until it is killed.
   ContainerUsage usage_after(const std::string& command) {
     launch(command + "; touch done; sleep 1000");
-    EXPECT_TRUE(heard<TaskStarted>(seconds(10)));
-    for (int i = 0; i < 10'000 && !std::filesystem::exists(sandbox() + "/done"); ++i) usleep(1000);
+    EXPECT_TRUE(heard<TaskStarted>());
+    EXPECT_TRUE(comes_to([&] { return std::filesystem::exists(sandbox() + "/done"); }));
     return usage();
   }
 
   Ran end() {
-    EXPECT_TRUE(heard<TaskEnded>(seconds(30)));
+    EXPECT_TRUE(heard<TaskEnded>());
     const auto ends = recorder_.all<TaskEnded>();
     if (ends.empty()) return {};
     Ran ran{.end = ends.front().event.as<TaskEnded>(), .out = {}, .sandbox = sandbox()};

@@ -84,7 +84,7 @@ TEST(ContainerSteps, AContainerIsTakenAwayOnce) {
   for (const bool outlives : {false, true}) {
     ContainerHost host("");
     host.launch_json({.name = Text("t")}, R"({"command": {"value": "exec sleep 1000"}})", outlives);
-    ASSERT_TRUE(host.heard<TaskStarted>(seconds(10)));
+    ASSERT_TRUE(host.heard<TaskStarted>());
     const auto init = host.init();
     ASSERT_TRUE(init.has_value());
     ::kill(*init, SIGKILL);

@@ -20,7 +20,7 @@ class ChecksTest : public testing::Test {
  protected:
   void launch(const std::string& command) {
     host_.launch(command);
-    ASSERT_TRUE(host_.heard<TaskStarted>(seconds(10)));
+    ASSERT_TRUE(host_.heard<TaskStarted>());
   }
   ContainerHost host_{"", {}, "process"};
 };

@@ -3,7 +3,10 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <atomic>
 #include <mutex>
+
+#include "tests/backends/linux/waiting.hpp"
 
 namespace meseta::whitelist_watch_test {
 namespace {
@@ -16,14 +19,16 @@ class WhitelistWatchTest : public testing::Test {
     const std::scoped_lock lock(mutex_);
     whitelist_ = std::move(hostname);
   }
-  // What is reported during several reads.
+  // What is reported during several reads. The first may have begun before a change.
   std::vector<Names> received() {
     reported_.clear();
-    reactor_.run_for(milliseconds(100));
+    const int before = reads_;
+    EXPECT_TRUE(eventually(reactor_, [&] { return reads_ >= before + 4; }));
     return reported_;
   }
 
   std::mutex mutex_;
+  std::atomic<int> reads_ = 0;
   Result<std::string> whitelist_ = "a";
   Reactor reactor_;
   std::vector<Names> reported_;
@@ -33,6 +38,7 @@ class WhitelistWatchTest : public testing::Test {
                         [this](const Names& hostnames) { reported_.push_back(hostnames); },
                         {.read = [this]() -> Result<Names> {
                            const std::scoped_lock lock(mutex_);
+                           ++reads_;
                            if (!whitelist_) return tl::unexpected(whitelist_.error());
                            return Names{Text(*whitelist_)};
                          },

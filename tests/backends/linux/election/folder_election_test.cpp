@@ -5,6 +5,7 @@
 #include <filesystem>
 
 #include "tests/backends/linux/temp_folder.hpp"
+#include "tests/backends/linux/waiting.hpp"
 
 namespace meseta {
 namespace {
@@ -65,8 +66,8 @@ TEST_F(FolderElectionTest, AStandbyKnowsTheLeaderAndReplacesIt) {
     run(a_, "a:1", true, process);
     run(b_, "b:1");
     reactor_.run_for(milliseconds(500));
+    EXPECT_TRUE(eventually(reactor_, [&] { return b_.leader == "a:1"; }));
     EXPECT_FALSE(b_.leads);
-    EXPECT_EQ(b_.leader, "a:1");
     a_.election.reset();
   }
   wait_until(b_.leads);
@@ -87,8 +88,8 @@ TEST_F(FolderElectionTest, AStandbyReplacesAMasterThatResigns) {
   EXPECT_FALSE(a_.leads);
   wait_until(b_.leads);
   reactor_.run_for(milliseconds(1'100));
+  EXPECT_TRUE(eventually(reactor_, [&] { return a_.leader == "b:1"; }));
   EXPECT_FALSE(a_.leads);
-  EXPECT_EQ(a_.leader, "b:1");
 }
 
 TEST_F(FolderElectionTest, WithoutStandbyAMasterLeadsAgain) {
@@ -114,8 +115,8 @@ TEST_F(FolderElectionTest, AMasterThatHasLostTheLockIsDeposed) {
   run(b_, "b:1");
   EXPECT_TRUE(b_.leads);
   reactor_.run_for(kTakeoverMax);
+  EXPECT_TRUE(eventually(reactor_, [&] { return a_.leader == "b:1"; }));
   EXPECT_FALSE(a_.leads);
-  EXPECT_EQ(a_.leader, "b:1");
 }
 
 TEST_F(FolderElectionTest, ALeaderThatHangsIsReplacedWhenItsLeaseHasEnded) {

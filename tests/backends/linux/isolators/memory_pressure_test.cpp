@@ -14,7 +14,7 @@ TEST(Containers, TellHowOftenMemoryWasHardToFind) {
   host.launch(
       "until [ -e go ]; do sleep 0.01; done; truncate -s 200M file; cat file > /dev/null; "
       "sleep 1000");
-  ASSERT_TRUE(host.heard<TaskStarted>(seconds(10)));
+  ASSERT_TRUE(host.heard<TaskStarted>());
   const auto times = [&host] { return host.usage().mem_low_pressure_counter; };
   EXPECT_EQ(times(), 0U);
   const std::ofstream go(host.sandbox() + "/go");

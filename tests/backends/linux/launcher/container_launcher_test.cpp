@@ -15,6 +15,7 @@
 #include "backends/linux/container/init_folder.hpp"
 #include "tests/backends/linux/container_host.hpp"
 #include "tests/backends/linux/temp_folder.hpp"
+#include "tests/backends/linux/waiting.hpp"
 #include "tests/contracts/recorder.hpp"
 
 namespace meseta {
@@ -49,7 +50,7 @@ TEST(ContainerLauncher, ManyThatBeginAndEndAtOnceAreToldApart) {
                         .payload = api::shell_payload("sleep 0.0" + std::to_string(i % 10))};
     launcher.launch(agent, {.framework = kTheirs, .task = make_ref(task)});
   }
-  for (int i = 0; i < 60 && recorder.all<TaskEnded>().size() < kTasks; ++i) {
+  for (int i = 0; i < 240 && recorder.all<TaskEnded>().size() < kTasks; ++i) {
     reactor.run_for(seconds(1));
   }
   EXPECT_EQ(recorder.all<TaskEnded>().size(), kTasks);
@@ -74,7 +75,7 @@ TEST(ContainerLauncher, TheContainerOfATaskIsKnownAtOnce) {
   ASSERT_TRUE(before.has_value());
   EXPECT_EQ(before->executor, "t");
   EXPECT_FALSE(before->pid.has_value());
-  while (recorder.all<TaskStarted>().empty()) reactor.run_for(milliseconds(10));
+  ASSERT_TRUE(eventually(reactor, [&] { return !recorder.all<TaskStarted>().empty(); }));
   const auto after = launcher.find_container(agent, {kTheirs, Text("t")}, "");
   ASSERT_TRUE(after.has_value());
   EXPECT_EQ(after->container, before->container);
@@ -86,7 +87,7 @@ TEST(ContainerLauncher, TheContainerOfATaskIsKnownAtOnce) {
 TEST(ContainerLauncher, APlainProcessEndsWithItsInit) {
   ContainerHost host("");
   host.launch("exec sleep 1000");
-  ASSERT_TRUE(host.heard<TaskStarted>(seconds(10)));
+  ASSERT_TRUE(host.heard<TaskStarted>());
   const auto init = host.init();
   ASSERT_TRUE(init.has_value());
   const std::string process = "/proc/" + std::to_string(*init);
@@ -109,9 +110,9 @@ TEST(ContainerLauncher, ProcessesThatATaskHasStartedEndWithItsInit) {
     command.append(how).append(endless).append(" & ");
   }
   host.launch(command + "wait");
-  ASSERT_TRUE(host.heard<TaskStarted>(seconds(10)));
+  ASSERT_TRUE(host.heard<TaskStarted>());
   // These four, the shell and the init.
-  for (int i = 0; i < 10'000 && count_processes(endless.substr(6)) < 6; ++i) usleep(1000);
+  ASSERT_TRUE(host.comes_to([&] { return count_processes(endless.substr(6)) >= 6; }));
   kill(*host.init(), SIGKILL);
   EXPECT_EQ(host.end().end.state, TaskState::Failed);
   EXPECT_EQ(count_processes(endless.substr(6)), 0);
@@ -121,7 +122,7 @@ TEST(ContainerLauncher, AnInitThatIsStoppedDelaysTheEndOfItsTaskAndOfTheAgentAnd
   const std::string endless = "sleep " + std::to_string(30'000'000 + getpid());
   ContainerHost host("");
   host.launch("exec " + endless);
-  ASSERT_TRUE(host.heard<TaskStarted>(seconds(10)));
+  ASSERT_TRUE(host.heard<TaskStarted>());
   kill(*host.init(), SIGSTOP);
   host.kill();
   EXPECT_EQ(host.end().end.state, TaskState::Failed);
@@ -130,7 +131,7 @@ TEST(ContainerLauncher, AnInitThatIsStoppedDelaysTheEndOfItsTaskAndOfTheAgentAnd
   {
     ContainerHost other("");
     other.launch("exec " + endless);
-    ASSERT_TRUE(other.heard<TaskStarted>(seconds(10)));
+    ASSERT_TRUE(other.heard<TaskStarted>());
     kill(*other.init(), SIGSTOP);
   }
   EXPECT_EQ(count_processes(endless.substr(6)), 0);
@@ -163,13 +164,13 @@ TEST(ContainerLauncher, WhatOutlivesItsAgentEndsWhenNoOtherComesInTime) {
       {.framework = kTheirs,
        .task = make_ref(TaskInfo{.name = Text("t"), .payload = api::shell_payload("sleep 1000")}),
        .checkpoint = true});
+  ASSERT_TRUE(eventually(reactor, [&] { return !recorder.all<TaskStarted>().empty(); }));
   reactor.run_for(seconds(3));
   EXPECT_TRUE(folder.attended());  // While its agent runs.
 
   launcher.leave(agent);
   EXPECT_TRUE(folder.attended());
-  reactor.run_for(seconds(4));
-  EXPECT_FALSE(folder.attended());
+  ASSERT_TRUE(eventually(reactor, [&] { return !folder.attended(); }));
   EXPECT_TRUE(folder.status()->killed);
 }
 

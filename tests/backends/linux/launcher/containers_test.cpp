@@ -43,7 +43,7 @@ TEST(Containers, AreLookedAfterFromWithin) {
   NEEDS_ROOT();
   ContainerHost host("namespaces/pid,filesystem/shared");
   host.launch("touch here /var/tmp/meseta-mine; exec sleep 1000", kPrivateTmp, "nobody");
-  ASSERT_TRUE(host.heard<TaskStarted>(seconds(10)));
+  ASSERT_TRUE(host.heard<TaskStarted>());
   EXPECT_EQ(host.check("until [ -e /var/tmp/meseta-mine ]; do sleep 0.01; done; [ -e here ] && "
                        "[ $(id -un) = nobody ] && [ $(ls -d /proc/[0-9]* | wc -l) -lt 9 ] && "
                        "exit 7"),
@@ -56,26 +56,27 @@ TEST(Containers, EndWithAStatusOfTheirOwn) {
   EXPECT_EQ(host.run("exit 3").end.message.view(), "Command exited with status 3");
   EXPECT_THAT(std::string(host.run("kill -9 $$").end.message.view()), HasSubstr("signal Killed"));
   host.launch("trap 'exit 0' TERM; sleep 1000 & wait");
-  ASSERT_TRUE(host.heard<TaskStarted>(seconds(10)));
+  ASSERT_TRUE(host.heard<TaskStarted>());
   host.kill(seconds(10));
   EXPECT_EQ(host.end().end.state, TaskState::Killed);
 }
 
 // The process leaves its session and its parent, ignores signals and forks.
 constexpr const char* kStubborn = R"(
-  again() { trap '' TERM INT HUP; while true; do (setsid sleep 98765 &) ; sleep 0.01; done; }
+  again() { trap '' TERM INT HUP; while true; do (setsid sleep $mark &) ; sleep 0.01; done; }
   for i in 1 2 3 4; do again & done; wait)";
 
 TEST(Containers, LeaveNobodyBehindWhateverTheyDo) {
   NEEDS_ROOT();
+  const std::string mark = std::to_string(40'000'000 + getpid());
   for (const char* const isolation : {"namespaces/pid", "cgroups/pids"}) {
     ContainerHost host(isolation);
-    host.launch(kStubborn);
-    ASSERT_TRUE(host.heard<TaskStarted>(seconds(10)));
-    while (count_processes("98765") < 20) usleep(1000);
+    host.launch("mark=" + mark + kStubborn);
+    ASSERT_TRUE(host.heard<TaskStarted>());
+    ASSERT_TRUE(host.comes_to([&] { return count_processes(mark) >= 20; }));
     host.kill();
     EXPECT_EQ(host.end().end.state, TaskState::Killed);
-    EXPECT_EQ(count_processes("98765"), 0) << isolation;
+    EXPECT_EQ(count_processes(mark), 0) << isolation;
   }
 }
 
@@ -244,7 +245,7 @@ TEST(Containers, AreResizedWhileTheyRun) {
   NEEDS_ROOT();
   ContainerHost host("cgroups/cpu,cgroups/mem", {.cfs_quota = true});
   host.launch("sleep 1000");
-  ASSERT_TRUE(host.heard<TaskStarted>(seconds(10)));
+  ASSERT_TRUE(host.heard<TaskStarted>());
   const auto has = [&host, ignored = ignores_soft_limits()](double cpus, std::uint64_t soft,
                                                             std::uint64_t hard) {
     const ContainerUsage usage = host.usage();

@@ -5,6 +5,7 @@
 
 #include "backends/linux/log/engine_observer.hpp"
 #include "backends/linux/log/log_toggle.hpp"
+#include "tests/backends/linux/waiting.hpp"
 
 namespace meseta {
 namespace {
@@ -64,8 +65,7 @@ TEST(LogToggle, ChangesTheLevelForALimitedTime) {
   EXPECT_EQ(toggle.handle({}).body, "info\n");
   EXPECT_EQ(toggle.handle({.query = "level=debug&duration=20ms"}).status, 200U);
   EXPECT_EQ(toggle.handle({}).body, "debug\n");
-  reactor.run_for(milliseconds(50));
-  EXPECT_EQ(toggle.handle({}).body, "info\n");
+  EXPECT_TRUE(eventually(reactor, [&] { return toggle.handle({}).body == "info\n"; }));
   for (const char* const query : {"level=debug", "duration=1secs", "level=x&duration=1secs",
                                   "level=1&duration=366days", "level=1&duration=1"}) {
     EXPECT_EQ(toggle.handle({.query = query}).status, 400U) << query;

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "api/json/base64.hpp"
+#include "tests/backends/linux/waiting.hpp"
 
 namespace meseta {
 namespace {
@@ -34,7 +35,7 @@ class AuthenticatorTest : public testing::Test {
     });
     now = false;
     waited_ = found.empty();
-    if (waited_) reactor_.run();
+    if (waited_) run_until_stopped(reactor_);
     return found;
   }
 
@@ -73,7 +74,7 @@ TEST_F(AuthenticatorTest, RequestsWithTheSameCredentialShareOneVerification) {
                               if (++identified == requests) reactor_.stop();
                             });
   }
-  reactor_.run();
+  run_until_stopped(reactor_);
   EXPECT_EQ(identified, requests);
 }
 

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "backends/linux/net/http_server.hpp"
+#include "tests/backends/linux/waiting.hpp"
 
 namespace meseta {
 namespace {
@@ -20,9 +21,9 @@ class HttpClientTest : public testing::Test {
       return HttpClient::of(addresses, {}, {.answer = timeout})
           ->ask({.method = "GET", .path = "/"});
     });
-    while (asked.wait_for(std::chrono::seconds(0)) != std::future_status::ready) {
-      reactor_.run_for(milliseconds(10));
-    }
+    EXPECT_TRUE(eventually(reactor_, [&] {
+      return asked.wait_for(std::chrono::seconds(0)) == std::future_status::ready;
+    }));
     return asked.get();
   }
 
@@ -47,10 +48,11 @@ TEST_F(HttpClientTest, AServerThatDoesNotAnswerIsAnError) {
 TEST_F(HttpClientTest, TheNextAddressIsTriedAfterATimeout) {
   Duration timeout = milliseconds(50);
   auto answer = ask(hung_address_ + "," + good_address_, timeout);
-  while (!answer) {  // The machine is busy.
+  while (!answer && timeout < seconds(20)) {  // The machine is busy.
     timeout = timeout * 2;
     answer = ask(hung_address_ + "," + good_address_, timeout);
   }
+  ASSERT_TRUE(answer) << answer.error().message;
   EXPECT_EQ(answer->body, "good");
   EXPECT_FALSE(unanswered_.empty());
 }

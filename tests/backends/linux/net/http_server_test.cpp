@@ -19,6 +19,7 @@
 
 #include "backends/linux/net/http_client.hpp"
 #include "tests/backends/linux/temp_folder.hpp"
+#include "tests/backends/linux/waiting.hpp"
 
 namespace meseta {
 namespace {
@@ -64,7 +65,9 @@ class HttpTest : public testing::Test {
       reactor_.stop();
       return text;
     });
-    reactor_.run();
+    run_until_stopped(reactor_);
+    shutdown(socket, SHUT_RDWR);  // Ends the reader, if the server has not.
+    said.wait();
     close(socket);
     return said.get();
   }
@@ -148,7 +151,7 @@ TEST_F(HttpTest, MakesPartsOnlyAsFastAsTheClientReads) {
   };
   const int socket = connected();
   ASSERT_GT(send(socket, kLast, std::string_view(kLast).size(), 0), 0);
-  reactor_.run_for(milliseconds(300));
+  run_awake_for(reactor_, milliseconds(300));
   const int unread = *made;
   EXPECT_GT(unread, 0);
   reactor_.run_for(milliseconds(100));
@@ -156,8 +159,7 @@ TEST_F(HttpTest, MakesPartsOnlyAsFastAsTheClientReads) {
 
   close(socket);
   make_ = nullptr;
-  reactor_.run_for(milliseconds(100));
-  EXPECT_EQ(made.use_count(), 1);
+  EXPECT_TRUE(eventually(reactor_, [&] { return made.use_count() == 1; }));
 }
 
 // All of the server's timeouts are shorter than the silence.
@@ -173,10 +175,10 @@ TEST_F(HttpTest, AnIdleConnectionHasNoTimeout) {
     ASSERT_GT(send(socket, text.data(), text.size(), MSG_NOSIGNAL), 0);
     std::array<char, 4'096> said{};
     ssize_t size = -1;
-    while (size < 0) {
-      reactor_.run_for(milliseconds(1));
-      size = recv(socket, said.data(), said.size(), MSG_DONTWAIT);
-    }
+    ASSERT_TRUE(eventually(reactor_, [&] {
+      if (size < 0) size = recv(socket, said.data(), said.size(), MSG_DONTWAIT);
+      return size >= 0;
+    }));
     ASSERT_GT(size, 0) << "closed before request " << request;
   }
   close(socket);
@@ -198,11 +200,11 @@ TEST_F(HttpTest, UnfinishedRequestsShareALimit) {
   const int holds = connected();
   const std::string part = head + std::string(9'000, 'x');
   ASSERT_EQ(send(holds, part.data(), part.size(), 0), ssize_t(part.size()));
-  reactor_.run_for(milliseconds(50));
+  run_awake_for(reactor_, milliseconds(50));
   EXPECT_THAT(talk(part), StartsWith("HTTP/1.1 503 "));
   EXPECT_THAT(talk(kLast), StartsWith("HTTP/1.1 200 "));  // It arrives at once.
   close(holds);
-  reactor_.run_for(milliseconds(50));
+  run_awake_for(reactor_, milliseconds(50));
   EXPECT_THAT(talk(head + std::string(200'000, 'x')), StartsWith("HTTP/1.1 503 "));
 }
 
@@ -242,9 +244,9 @@ TEST(HttpAtASocketFile, AnswersAsAtAPort) {
   auto asked = std::async(std::launch::async, [&] {
     return HttpClient::of("unix://" + path)->ask({.method = "GET", .path = "/version"});
   });
-  while (asked.wait_for(std::chrono::seconds(0)) != std::future_status::ready) {
-    reactor.run_for(milliseconds(10));
-  }
+  EXPECT_TRUE(eventually(reactor, [&] {
+    return asked.wait_for(std::chrono::seconds(0)) == std::future_status::ready;
+  }));
   const auto answer = asked.get();
   ASSERT_TRUE(answer) << answer.error().message;
   EXPECT_EQ(answer->body, "/version of localhost");

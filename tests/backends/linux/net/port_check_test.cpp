@@ -7,6 +7,7 @@
 
 #include "backends/linux/net/http_server.hpp"
 #include "tests/backends/linux/closed_port.hpp"
+#include "tests/backends/linux/waiting.hpp"
 
 namespace meseta {
 namespace {
@@ -22,7 +23,7 @@ class PortCheckTest : public testing::Test {
       ++answers;
       reactor_.stop();
     });
-    reactor_.run();
+    run_until_stopped(reactor_);
     reactor_.run_for(milliseconds(20));
     EXPECT_EQ(answers, 1);
     return value;

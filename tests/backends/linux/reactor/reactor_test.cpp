@@ -11,6 +11,8 @@
 #include <future>
 #include <vector>
 
+#include "tests/backends/linux/waiting.hpp"
+
 namespace meseta {
 namespace {
 
@@ -38,8 +40,7 @@ TEST(Reactor, EventsOfAnotherDescriptorDoNotEndAProcess) {
   int called = 0;
   reactor.read_once(pipe[0], [&](std::string_view) { ++called; });
   ASSERT_EQ(write(pipe[1], "1", 1), 1);
-  reactor.run_for(milliseconds(20));
-  ASSERT_EQ(called, 1);
+  ASSERT_TRUE(eventually(reactor, [&] { return called == 1; }));
 
   const pid_t process = fork();
   if (process == 0) {
@@ -54,7 +55,8 @@ TEST(Reactor, EventsOfAnotherDescriptorDoNotEndAProcess) {
   EXPECT_EQ(exited, 0);
 
   kill(process, SIGKILL);
-  reactor.run_for(milliseconds(200));
+  EXPECT_TRUE(eventually(reactor, [&] { return exited > 0; }));
+  reactor.run_for(milliseconds(20));
   EXPECT_EQ(exited, 1);
   waitpid(process, nullptr, 0);
   close(pipe[1]);

@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "tests/backends/linux/temp_folder.hpp"
+#include "tests/backends/linux/waiting.hpp"
 #include "tests/contracts/recorder.hpp"
 
 namespace meseta {
@@ -17,7 +18,7 @@ TEST(SqliteStore, RefusesRecordsOfARemovedNode) {
   store.join(node, *RecordLog::open(folder.path("db")));
   store.leave(node);
   store.persist(node, 7, make_ref(Record(AgentIdentity{})));
-  reactor.run_for(milliseconds(10));
+  ASSERT_TRUE(eventually(reactor, [&] { return !master.heard.empty(); }));
   ASSERT_EQ(master.all<StoreFailed>().size(), 1U);
   EXPECT_EQ(master.all<StoreFailed>().front().event.as<StoreFailed>().ticket, 7U);
 }
@@ -34,9 +35,9 @@ TEST(SqliteStore, DoesNotReportWhatAMasterHasWrittenAfterItsLease) {
   store.elect(node, *registry->raise_epoch(), [&holds] { return holds; });
   for (const std::uint64_t ticket : {1U, 2U}) {
     store.persist(node, ticket, make_ref(Record(AgentIdentity{})));
-    while (master.all<Stored>().size() + master.all<StoreFailed>().size() < ticket) {
-      reactor.run_for(milliseconds(10));
-    }
+    ASSERT_TRUE(eventually(reactor, [&] {
+      return master.all<Stored>().size() + master.all<StoreFailed>().size() >= ticket;
+    }));
     holds = false;
   }
   ASSERT_EQ(master.all<StoreFailed>().size(), 1U);

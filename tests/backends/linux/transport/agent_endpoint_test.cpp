@@ -7,6 +7,7 @@
 
 #include "backends/linux/net/http_server.hpp"
 #include "backends/linux/transport/peer_session.hpp"
+#include "tests/backends/linux/waiting.hpp"
 #include "tests/builders/agent.hpp"
 #include "tests/builders/stage.hpp"
 #include "tests/contracts/recorder.hpp"
@@ -33,7 +34,7 @@ class AgentEndpointTest : public testing::Test {
            stream = dialed.value_or(nullptr);
            reactor_.stop();
          });
-    reactor_.run();
+    run_until_stopped(reactor_);
     return stream;
   }
   // The node of the latest new process.

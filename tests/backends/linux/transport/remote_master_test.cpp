@@ -9,6 +9,7 @@
 #include "backends/linux/net/frame_stream.hpp"
 #include "backends/linux/net/http_server.hpp"
 #include "backends/linux/net/redirect.hpp"
+#include "tests/backends/linux/waiting.hpp"
 #include "tests/contracts/recorder.hpp"
 
 namespace meseta {
@@ -34,7 +35,7 @@ class RemoteMasterTest : public testing::Test {
   bool dial() {
     recorder_.heard.clear();
     remote_.dial(agent_);
-    while (recorder_.all<SessionClosed>().empty()) reactor_.run_for(milliseconds(1));
+    EXPECT_TRUE(eventually(reactor_, [&] { return !recorder_.all<SessionClosed>().empty(); }));
     return !recorder_.all<SessionOpened>().empty();
   }
 
