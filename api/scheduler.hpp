@@ -68,6 +68,9 @@ struct OfferedAgent {
 };
 using DescribeAgent = std::function<OfferedAgent(FrameworkId, AgentId)>;
 
+// The default, and the longest that clients must expect.
+inline constexpr Duration kHeartbeatInterval = seconds(15);
+
 // The framework that gets the events.
 struct Subscriber {
   FrameworkId framework;
@@ -75,9 +78,8 @@ struct Subscriber {
   EventFormat format;
   const MasterAddress* master = nullptr;
   const DescribeAgent* describe = nullptr;  // Null: each agent is the default one.
+  Duration heartbeat_interval = kHeartbeatInterval;
 };
-
-inline constexpr Duration kHeartbeatInterval = seconds(15);
 
 // One text for each event. Empty if the API has no event for the message.
 [[nodiscard]] std::vector<std::string> write_scheduler_events(const Body& message,

@@ -54,7 +54,7 @@ class EventWriter {
       auto& subscribed = *event.mutable_subscribed();
       subscribed.mutable_framework_id()->set_value(known_as(message.framework, subscriber_.info));
       subscribed.set_heartbeat_interval_seconds(
-          static_cast<double>(kHeartbeatInterval / seconds(1)));
+          static_cast<double>(subscriber_.heartbeat_interval.ns) / 1e9);
       write_master(*subscriber_.master, *subscribed.mutable_master_info());
     });
   }

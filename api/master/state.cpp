@@ -98,11 +98,11 @@ std::string event_record(OperatorEvent::Type type, OperatorEvent& event, Encodin
   return std::to_string(text.size()) + "\n" + text;
 }
 
-LongMessage begin_subscribed(Encoding encoding) {
+LongMessage begin_subscribed(Encoding encoding, Duration heartbeat_interval) {
   OperatorEvent event;
   event.set_type(OperatorEvent::SUBSCRIBED);
   OperatorEvent::Subscribed subscribed;
-  subscribed.set_heartbeat_interval_seconds(static_cast<double>(kHeartbeatInterval / seconds(1)));
+  subscribed.set_heartbeat_interval_seconds(static_cast<double>(heartbeat_interval.ns) / 1e9);
   LongMessage text(event, encoding);
   text.open("subscribed", &subscribed);
   text.open("get_state");
@@ -111,8 +111,8 @@ LongMessage begin_subscribed(Encoding encoding) {
 
 }  // namespace
 
-LongMessage begin_state(StateQuery query, Encoding encoding) {
-  if (query == StateQuery::Subscribe) return begin_subscribed(encoding);
+LongMessage begin_state(StateQuery query, Encoding encoding, Duration heartbeat_interval) {
+  if (query == StateQuery::Subscribe) return begin_subscribed(encoding, heartbeat_interval);
   constexpr std::array kTypes{Response::GET_STATE,      Response::GET_AGENTS,
                               Response::GET_FRAMEWORKS, Response::GET_EXECUTORS,
                               Response::GET_OPERATIONS, Response::GET_TASKS};

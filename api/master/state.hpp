@@ -46,7 +46,8 @@ struct FrameworkDescription {
 };
 
 // It is open at the message that has the fields `get_tasks`, `get_agents` and so on.
-[[nodiscard]] LongMessage begin_state(StateQuery query, Encoding encoding);
+[[nodiscard]] LongMessage begin_state(StateQuery query, Encoding encoding,
+                                      Duration heartbeat_interval);
 
 // These add to the present list. `framework`: the id by which clients know it.
 void add_task(const TaskDescription& task, LongMessage& to);

@@ -15,6 +15,7 @@ Duration& executor_time(Options& o) { return o.agent.executor_registration_timeo
 Duration& executor_time_again(Options& o) { return o.agent.executor_reregistration_timeout; }
 Duration& executor_grace(Options& o) { return o.agent.executor_shutdown_grace; }
 Duration& recovery_time(Options& o) { return o.recovery_timeout; }
+Duration& master_silence(Options& o) { return o.master_silence_timeout; }
 bool& strictness(Options& o) { return o.strict; }
 bool& executor_tokens(Options& o) { return o.security.executors; }
 
@@ -83,6 +84,10 @@ OptionFlags general_options_of_agent() {
       duration_flag("registration-backoff-factor",
                     "Time before the agent tries again to register. It doubles with each attempt.",
                     registration_backoff, {milliseconds(1), minutes(1)}),
+      duration_flag(
+          "master-silence-timeout",
+          "Time after which the agent leaves a master that does not answer, and tries the others.",
+          master_silence, {seconds(1), seconds(30)}),
       duration_flag("recovery-timeout",
                     "Time after which checkpointed tasks are killed if the agent has not "
                     "recovered.",

@@ -74,6 +74,8 @@ Result<void> read_webui_dir(const std::string& text, Options& to) {
 }
 
 Duration& leader_timeout(Options& o) { return o.leader_timeout; }
+Duration& heartbeat_interval(Options& o) { return o.heartbeat_interval; }
+Duration& stream_timeout(Options& o) { return o.event_stream_timeout; }
 bool& registry_upgrade(Options& o) { return o.upgrade_registry; }
 std::string& cluster_name(Options& o) { return o.cluster; }
 std::uint32_t& frameworks_kept(Options& o) { return o.policy.completed_frameworks_max; }
@@ -105,6 +107,12 @@ OptionFlags general_options_of_master() {
                     "With --standby, replace a leader that hangs for this long. That takes a "
                     "little more than twice the time.",
                     leader_timeout, {seconds(1), days(1)}),
+      duration_flag("heartbeat-interval",
+                    "Interval between heartbeats on the streams of frameworks and operators.",
+                    heartbeat_interval, {milliseconds(100), seconds(15)}),
+      duration_flag("event-stream-timeout",
+                    "Time after which an operator that does not read its events is disconnected.",
+                    stream_timeout, {seconds(1), hours(1)}),
       bool_flag("upgrade-registry",
                 "With --standby, convert the registry of an earlier release. Masters of that "
                 "release can no longer take over, so upgrade them first. Without --standby the "

@@ -3,12 +3,13 @@
 import contextlib
 import http.client
 import json
+import time
 import unittest
 import urllib.parse
 from typing import Any, NamedTuple
 
 from cluster import Daemon, wait_until
-from framework import JSON, Framework, basic, scalar
+from framework import JSON, PATIENCE, Framework, basic, scalar
 
 Json = Any
 STAGING = ("--allocation-interval", "10ms", "--executor-registration-timeout", "10mins")  # For stage_tasks().
@@ -82,10 +83,10 @@ class Subscription:
 
     def until(self, name: str) -> list[Json]:
         """The events up to the next one of this type, without heartbeats."""
-        events = [self.record()]
+        events, deadline = [self.record()], time.monotonic() + PATIENCE
         while events[-1]["type"] != name:
             events.append(self.record())
-            assert [event["type"] for event in events[-5:]] != ["HEARTBEAT"] * 5, f"no {name}"
+            assert events[-1]["type"] != "HEARTBEAT" or time.monotonic() < deadline, f"no {name}"
         return [event for event in events if event["type"] != "HEARTBEAT"]
 
     def next(self, name: str) -> Json:

@@ -6,6 +6,7 @@ import http.client
 import os
 import sys
 import threading
+import time
 import unittest
 
 sys.path.insert(0, os.path.dirname(__file__))
@@ -23,6 +24,17 @@ class Events(unittest.TestCase):
         self.assertEqual(stream.record(), {"type": "SUBSCRIBED", "subscribed": {
             "get_state": api.get("GET_STATE"), "heartbeat_interval_seconds": 15}})
         self.assertEqual(stream.record(), {"type": "HEARTBEAT"})
+
+    def test_heartbeats_of_operators_and_frameworks_can_come_more_often(self) -> None:
+        master = started(self, Daemon("master", "--heartbeat-interval=250ms"))
+        framework = master.framework()
+        framework.subscribe()
+        self.addCleanup(framework.disconnect)
+        for read in (Subscription(self, MasterClient(master)).record, framework.events().__next__):
+            begun = time.monotonic()
+            self.assertEqual(read()["subscribed"]["heartbeat_interval_seconds"], 0.25)
+            self.assertGreaterEqual([read()["type"] for _ in range(6)].count("HEARTBEAT"), 4)
+            self.assertLess(time.monotonic() - begun, 30)
 
     def test_each_change_is_an_event_even_while_the_framework_is_disconnected(self) -> None:
         master = started(self, Daemon("master"))
@@ -66,7 +78,7 @@ class Events(unittest.TestCase):
 
 class Limits(unittest.TestCase):
     def test_clients_that_do_not_read_hold_limited_memory_for_a_limited_time(self) -> None:
-        cluster = started(self, Cluster(*STAGING))
+        cluster = started(self, Cluster(*STAGING, "--heartbeat-interval=500ms"))
         api = MasterClient(cluster)
         reader = Subscription(self, api)
         framework = subscribed(self, cluster)
@@ -79,6 +91,14 @@ class Limits(unittest.TestCase):
         wait_until(lambda: api.page("/metrics/snapshot")["master/operator_event_stream_subscribers"] == 1, patience=200)
         self.assertEqual([reader.record(), reader.record()], [{"type": "HEARTBEAT"}] * 2)
         self.assertEqual(len(Subscription(self, api).next("SUBSCRIBED")["get_state"]["get_tasks"]["tasks"]), 1600)
+
+    def test_the_time_for_a_client_that_does_not_read_can_be_shorter(self) -> None:
+        cluster = started(self, Cluster(*STAGING, "--heartbeat-interval=100ms", "--event-stream-timeout=1s"))
+        api = MasterClient(cluster)
+        stage_tasks(subscribed(self, cluster), range(400), name="n" * 50_000)
+        wait_until(lambda: api.page("/metrics/snapshot")["master/tasks_staging"] == 400)
+        self.assertEqual(Subscription(self, api).response.status, 200)
+        wait_until(lambda: api.page("/metrics/snapshot")["master/operator_event_stream_subscribers"] == 0, patience=25)
 
     def test_a_subscriber_that_falls_too_far_behind_gets_no_gap_but_an_end(self) -> None:
         cluster = started(self, Cluster(*STAGING))

@@ -13,7 +13,6 @@ sys.path.insert(0, os.path.dirname(__file__))
 
 from cluster import RESOURCES, Daemon, leads, started, wait_until
 
-SILENCE_MAX = 120  # Seconds. An agent leaves a master that was silent for 30 to 40.
 TASKS = ("first", "second")
 # Each start adds a line to the task's output.
 COMMAND = "echo started; sleep 1000"
@@ -25,7 +24,7 @@ def agents(master):
 
 class Survival(unittest.TestCase):
     def setUp(self):
-        flags = ("--standby", "--leader-timeout", "1s")
+        flags = ("--standby", "--leader-timeout", "3s")
         first = started(self, Daemon("master", *flags))
         self.masters = [first] + [started(self, Daemon("master", *flags, beside=first))
                                   for _ in range(2)]
@@ -33,7 +32,7 @@ class Survival(unittest.TestCase):
         addresses = ",".join(f"127.0.0.1:{master.port}" for master in self.masters)
         # Their tasks end soon after the test.
         self.agents = [started(self, Daemon("agent", "--master", addresses, "--recovery-timeout",
-                                            "60secs", *RESOURCES)) for _ in TASKS]
+                                            "60secs", "--master-silence-timeout", "6s", *RESOURCES)) for _ in TASKS]
         wait_until(lambda: agents(first) == len(TASKS))
         self.framework = first.framework(failover_timeout=600, checkpoint=True)
         self.framework.subscribe()
@@ -61,7 +60,7 @@ class Survival(unittest.TestCase):
     def check(self, *hanging):
         """The framework subscribes again with its id, and both tasks are still running."""
         leader = self.leader(*hanging)
-        wait_until(lambda: agents(leader) == len(TASKS), SILENCE_MAX)
+        wait_until(lambda: agents(leader) == len(TASKS))
         framework = self.framework
         framework.address = ("127.0.0.1", leader.port)
         known = framework.info["id"]

@@ -200,8 +200,9 @@ Result<void> Daemon::add_master() {
   }
   auto addresses = parse_addresses(options_.master);
   if (!addresses) return tl::unexpected(addresses.error());
-  remote_master_ = std::make_unique<RemoteMaster>(reactor_, router_, log_, *std::move(addresses),
-                                                  options_.security.caller);
+  remote_master_ =
+      std::make_unique<RemoteMaster>(reactor_, router_, log_, *std::move(addresses),
+                                     options_.security.caller, options_.master_silence_timeout);
   master_node_ = remote_master_->node();
   return {};
 }

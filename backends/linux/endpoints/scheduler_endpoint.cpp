@@ -38,6 +38,7 @@ class SchedulerEndpoint::Subscription final : public RemoteSession {
     subscriber_.master = &endpoint.address_;
     subscriber_.info = info_;
     subscriber_.describe = &endpoint.describe_;
+    subscriber_.heartbeat_interval = endpoint.heartbeat_interval_;
   }
   ~Subscription() override {
     const auto latest = endpoint_.latest_.find(framework());
@@ -125,6 +126,7 @@ class SchedulerEndpoint::Subscription final : public RemoteSession {
 
 SchedulerEndpoint::SchedulerEndpoint(Reactor& reactor, SessionRouter& router, const Master& master,
                                      NodeId node, api::MasterAddress address, Login login,
+                                     Duration heartbeat_interval,
                                      std::function<std::uint32_t(AgentId)> agent_number, Hook* hook)
     : reactor_(reactor),
       router_(router),
@@ -135,6 +137,7 @@ SchedulerEndpoint::SchedulerEndpoint(Reactor& reactor, SessionRouter& router, co
       describe_(
           [this](FrameworkId framework, AgentId agent) { return describe(framework, agent); }),
       login_(std::move(login)),
+      heartbeat_interval_(heartbeat_interval),
       hook_(hook) {
   send_heartbeats();
 }
@@ -163,7 +166,7 @@ void SchedulerEndpoint::send_heartbeats() {
       subscription->closed();
     }
   }
-  reactor_.after(api::kHeartbeatInterval, [this] { send_heartbeats(); });
+  reactor_.after(heartbeat_interval_, [this] { send_heartbeats(); });
 }
 
 SchedulerEndpoint::Subscription* SchedulerEndpoint::find(FrameworkId framework) const {

@@ -30,7 +30,7 @@ class SchedulerEndpoint {
  public:
   // The master, which is `node`, and the hook must outlive it. `agent_number`: see DaemonInfo.
   SchedulerEndpoint(Reactor& reactor, SessionRouter& router, const Master& master, NodeId node,
-                    api::MasterAddress address, Login login,
+                    api::MasterAddress address, Login login, Duration heartbeat_interval,
                     std::function<std::uint32_t(AgentId)> agent_number = {}, Hook* hook = nullptr);
   ~SchedulerEndpoint();
 
@@ -72,6 +72,7 @@ class SchedulerEndpoint {
   std::function<std::uint32_t(AgentId)> agent_number_;
   api::DescribeAgent describe_;
   Login login_;
+  Duration heartbeat_interval_;
   Hook* hook_;
   std::map<FrameworkId, Subscription*> latest_;  // The latest of each subscribed framework.
   std::map<std::string, std::unique_ptr<Subscription>> subscriptions_;  // By stream id.

@@ -15,7 +15,6 @@ constexpr char kAnswer = 'a';
 constexpr std::uint32_t kPreviousRelease = 7;
 
 constexpr std::uint32_t kUnansweredMax = 3;
-constexpr Duration kPingInterval = FrameStream::kSilenceMax / std::int64_t{kUnansweredMax};
 
 }  // namespace
 
@@ -40,7 +39,11 @@ void PeerSession::begin(SessionId session) {
   if (remote_.role != PeerRole::Master) return;
   // After an election all agents connect together. They must not ping together from then on.
   constexpr std::int64_t kPhases = 1'000;
-  expect_answers(kPingInterval / kPhases * (1 + reactor_.clock().now().ns / 1'000 % kPhases));
+  expect_answers(ping_interval() / kPhases * (1 + reactor_.clock().now().ns / 1'000 % kPhases));
+}
+
+Duration PeerSession::ping_interval() const {
+  return remote_.silence_max / std::int64_t{kUnansweredMax};
 }
 
 // The kernel of a process that hangs still acknowledges what it receives. Pings are counted, since
@@ -53,7 +56,7 @@ void PeerSession::expect_answers(Duration next) {
   }
   ping();
   reactor_.after(next, [self = weak_from_this()] {
-    if (const auto session = self.lock()) session->expect_answers(kPingInterval);
+    if (const auto session = self.lock()) session->expect_answers(session->ping_interval());
   });
 }
 

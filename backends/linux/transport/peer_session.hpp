@@ -39,6 +39,7 @@ class PeerSession final : public RemoteSession, public std::enable_shared_from_t
     std::uint32_t encoding = kEncoding;
     // Called with each frame. False: the component no longer takes messages, so the session ends.
     std::function<bool()> accepts_frame;
+    Duration silence_max = FrameStream::kSilenceMax;  // Of a master.
   };
 
   PeerSession(Reactor& reactor, SessionRouter& router, std::shared_ptr<FrameStream> stream,
@@ -51,6 +52,7 @@ class PeerSession final : public RemoteSession, public std::enable_shared_from_t
   void closed() override;
 
  private:
+  [[nodiscard]] Duration ping_interval() const;
   void expect_answers(Duration next);
   void receive(std::string_view frame);
   void end();

@@ -21,13 +21,14 @@ void put_first(std::deque<std::string>& addresses, const std::string& address) {
 }  // namespace
 
 RemoteMaster::RemoteMaster(Reactor& reactor, SessionRouter& router, EventLog& log,
-                           std::vector<std::string> addresses, Caller caller)
+                           std::vector<std::string> addresses, Caller caller, Duration silence_max)
     : reactor_(reactor),
       router_(router),
       log_(log),
       addresses_(std::move(addresses)),
       latest_leader_(addresses_.front()),
       caller_(std::move(caller)),
+      silence_max_(silence_max),
       process_(new_secret()),
       node_(router.add_peer(*this)) {}
 
@@ -46,26 +47,27 @@ void RemoteMaster::try_next(Search search) {
   const std::string address = search.addresses.front();
   search.addresses.pop_front();
   const std::string path = "/peer?process=" + process_ + "&version=" + peer_version();
-  meseta::dial(
-      reactor_, address, caller_, path,
-      [this, address, search](Result<std::shared_ptr<FrameStream>> stream,
-                              const std::string& redirect) mutable {
-        if (!stream) {
-          if (!search.errors.empty()) search.errors += "; ";
-          search.errors += address + ": " + stream.error().message;
-          if (!redirect.empty() && search.redirects++ < kRedirectsMax) {
-            put_first(search.addresses, redirect);
-          }
-          return try_next(std::move(search));
-        }
-        latest_leader_ = address;
-        latest_error_.clear();
-        const auto session = std::make_shared<PeerSession>(
-            reactor_, router_, *std::move(stream),
-            PeerSession::Remote{.role = PeerRole::Master, .accepts_frame = [] { return true; }});
-        session->begin(router_.connected(search.from, node_, *session));
-        reactor_.turn();
-      });
+  meseta::dial(reactor_, address, caller_, path,
+               [this, address, search](Result<std::shared_ptr<FrameStream>> stream,
+                                       const std::string& redirect) mutable {
+                 if (!stream) {
+                   if (!search.errors.empty()) search.errors += "; ";
+                   search.errors += address + ": " + stream.error().message;
+                   if (!redirect.empty() && search.redirects++ < kRedirectsMax) {
+                     put_first(search.addresses, redirect);
+                   }
+                   return try_next(std::move(search));
+                 }
+                 latest_leader_ = address;
+                 latest_error_.clear();
+                 const auto session = std::make_shared<PeerSession>(
+                     reactor_, router_, *std::move(stream),
+                     PeerSession::Remote{.role = PeerRole::Master,
+                                         .accepts_frame = [] { return true; },
+                                         .silence_max = silence_max_});
+                 session->begin(router_.connected(search.from, node_, *session));
+                 reactor_.turn();
+               });
 }
 
 // Agents try again and again, so the same error is logged once.

@@ -11,6 +11,7 @@
 
 #include "backends/linux/log/event_log.hpp"
 #include "backends/linux/net/caller.hpp"
+#include "backends/linux/net/frame_stream.hpp"
 #include "backends/linux/reactor/reactor.hpp"
 #include "backends/linux/transport/session_router.hpp"
 
@@ -20,7 +21,8 @@ class RemoteMaster final : public RemotePeer {
  public:
   // `addresses`: see address.hpp; at least one.
   RemoteMaster(Reactor& reactor, SessionRouter& router, EventLog& log,
-               std::vector<std::string> addresses, Caller caller);
+               std::vector<std::string> addresses, Caller caller,
+               Duration silence_max = FrameStream::kSilenceMax);
 
   [[nodiscard]] NodeId node() const { return node_; }
   void dial(NodeId from) override;
@@ -45,6 +47,7 @@ class RemoteMaster final : public RemotePeer {
   std::vector<std::string> addresses_;
   std::string latest_leader_;
   Caller caller_;
+  Duration silence_max_;
   std::string process_;       // The name by which the master recognizes this process.
   std::string latest_error_;  // Of the latest search; empty if that found the leader.
   NodeId node_;

@@ -102,11 +102,12 @@ void EventStreams::collect_news() {
 void EventStreams::send_heartbeats() {
   for (const Shared& subscriber : open_) {
     const Time now = reactor_.clock().now();
-    if (now - subscriber->busy_since.value_or(now) > kStalledMax) subscriber->stream->cut();
+    if (now - subscriber->busy_since.value_or(now) > sources_.stalled_max)
+      subscriber->stream->cut();
     subscriber->heartbeat_due = true;
     wake(subscriber);
   }
-  reactor_.after(api::kHeartbeatInterval, [this] { send_heartbeats(); });
+  reactor_.after(sources_.heartbeat_interval, [this] { send_heartbeats(); });
 }
 
 // With other ACLs the client would get events of objects that its state lacks, and miss others.

@@ -22,8 +22,7 @@ namespace meseta {
 class EventStreams {
  public:
   static constexpr std::size_t kSubscribersMax = 256;
-  static constexpr std::size_t kBehindMax = 250'000;    // Events.
-  static constexpr Duration kStalledMax = seconds(30);  // Checked with each heartbeat.
+  static constexpr std::size_t kBehindMax = 250'000;  // Events.
 
   // All must outlive it. It must outlive the run of the reactor.
   EventStreams(Reactor& reactor, const Master& master, const MasterSources& sources,

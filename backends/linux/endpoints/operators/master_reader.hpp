@@ -17,6 +17,8 @@ struct MasterSources {
   const DaemonInfo& info;
   api::MasterAddress address;
   Time started;
+  Duration heartbeat_interval;
+  Duration stalled_max;  // Of a subscriber that does not read. Checked with each heartbeat.
 };
 
 class MasterReader {

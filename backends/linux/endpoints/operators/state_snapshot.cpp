@@ -38,7 +38,7 @@ StateSnapshot::StateSnapshot(const MasterSources& sources, const Subject& client
     : master_(sources.master),
       chronicle_(sources.chronicle),
       reader_(sources, client),
-      text_(api::begin_state(query, encoding)) {
+      text_(api::begin_state(query, encoding, sources.heartbeat_interval)) {
   using Query = api::StateQuery;
   const auto add_part = [this](const char* field, void (StateSnapshot::*note)()) {
     steps_.once([this, field] { text_.open(field); });
