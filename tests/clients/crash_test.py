@@ -108,7 +108,8 @@ class Crashes(unittest.TestCase):
             thread.join(choices.uniform(0, 0.4))
             cluster.stop(signal.SIGKILL)
             thread.join()
-            scheduler.framework.disconnect()
+            if scheduler.framework.stream:  # The first crash can come before the subscription.
+                scheduler.framework.disconnect()
             cluster.start()
         scheduler.run()
         scheduler.framework.disconnect()
