@@ -4,6 +4,7 @@
     tests/install/manual_test.py BUILD
 """
 
+import functools
 import os
 import pty
 import re
@@ -42,6 +43,7 @@ def setUpModule() -> None:
     run("cmake", "--install", BUILD, "--prefix", PREFIX, "--component", "program")
 
 
+@functools.cache
 def help_of(command: str) -> str:
     return run(PREFIX / "bin/meseta", "help", *command.split())
 

@@ -19,11 +19,19 @@ PAGE = Path("docs/modules.md").read_text(encoding="utf-8")
 
 
 def shell(commands: str) -> str:
-    variables = {**os.environ, "PATH": f"{PREFIX}/bin:{os.environ['PATH']}", "CMAKE_PREFIX_PATH": str(PREFIX)}
+    # Not optimised: packages_test.py builds a module with its own flags.
+    variables = {**os.environ, "PATH": f"{PREFIX}/bin:{os.environ['PATH']}", "CMAKE_PREFIX_PATH": str(PREFIX), "CMAKE_BUILD_TYPE": "None"}
     done = subprocess.run(["bash", "-ec", commands], cwd=SCRATCH, env=variables, text=True, check=False,
                           stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
     assert done.returncode == 0, f"{commands}\n{done.stdout}"
     return done.stdout
+
+
+def shared_header(targets: list[str]) -> str:
+    """CMake code with which the header that each module includes is parsed once, and not for each."""
+    return (f'set_target_properties({" ".join(targets)} PROPERTIES DEFINE_SYMBOL "")\n'
+            f"target_precompile_headers({targets[0]} PRIVATE <modules/module.hpp>)\n" +
+            "".join(f"target_precompile_headers({target} REUSE_FROM {targets[0]})\n" for target in targets[1:]))
 
 
 def setUpModule() -> None:
@@ -69,10 +77,13 @@ class Installed(unittest.TestCase):
         (SCRATCH / "all").mkdir()
         (SCRATCH / "all/CMakeLists.txt").write_text(
             "cmake_minimum_required(VERSION 3.25)\nproject(all CXX)\nenable_testing()\n" +
-            "".join(f"add_subdirectory(my_{kind})\n" for kind in kinds), encoding="utf-8")
+            "".join(f"add_subdirectory(my_{kind})\n" for kind in kinds) + shared_header([f"my_{kind}_library" for kind in kinds]),
+            encoding="utf-8")
         printed = shell("cd all\n" + "".join(f"meseta module new {kind} my_{kind}\n" for kind in kinds) +
-                        "cmake -B build -DCMAKE_BUILD_TYPE=None; cmake --build build\nctest --test-dir build --output-on-failure")
+                        "cmake -B build; cmake --build build\nctest --test-dir build --output-on-failure")
         self.assertIn(f"0 tests failed out of {len(kinds)}", printed)
+        for kind in kinds:
+            self.assertIn('#include "modules/module.hpp"', (SCRATCH / f"all/my_{kind}/my_{kind}.cpp").read_text(encoding="utf-8"))
         without = shell("meseta run all/my_allocator/test.yaml --set policy.allocator=drf --json || true")
         self.assertFalse(json.loads(without)["goals"][1]["met"], "the test of a new module must be able to fail")
 
