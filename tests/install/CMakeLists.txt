@@ -4,6 +4,31 @@ if(MESETA_SANITIZE)
   string(APPEND flags " -fsanitize=${MESETA_SANITIZE}")
 endif()
 
+set(building "CXX=${CMAKE_CXX_COMPILER}" "CXXFLAGS=${flags}" "CMAKE_GENERATOR=${CMAKE_GENERATOR}")
+if(MOLD)
+  list(APPEND building LDFLAGS=-fuse-ld=mold)
+endif()
+
+# meseta_install_script(NAME FILE arguments... [OWN_NETWORK] [BUSY seconds] [TIMEOUT seconds] [ENVIRONMENT variables...])
+# The test install.NAME, which is reported as skipped if no case of FILE ran. BUSY: it keeps a core busy for about so long.
+function(meseta_install_script name file)
+  cmake_parse_arguments(PARSE_ARGV 2 arg OWN_NETWORK "BUSY;TIMEOUT" ENVIRONMENT)
+  set(runner tests/runner.py)
+  if(arg_OWN_NETWORK)
+    list(APPEND runner --own-network)
+  endif()
+  if(NOT arg_TIMEOUT)
+    set(arg_TIMEOUT 600)
+  endif()
+  add_test(NAME install.${name} COMMAND python3 ${runner} tests/install/${file} ${arg_UNPARSED_ARGUMENTS}
+           WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
+  set_tests_properties(install.${name} PROPERTIES LABELS install TIMEOUT ${arg_TIMEOUT} SKIP_RETURN_CODE 77
+                       ENVIRONMENT "${arg_ENVIRONMENT}")
+  if(arg_BUSY)
+    set_tests_properties(install.${name} PROPERTIES PROCESSORS 3 COST ${arg_BUSY})
+  endif()
+endfunction()
+
 # meseta_install_test(NAME FOLDER components...): builds the project in FOLDER against the package.
 function(meseta_install_test name folder)
   add_test(NAME ${name} COMMAND "${CMAKE_COMMAND}"
@@ -11,13 +36,14 @@ function(meseta_install_test name folder)
     "-Dwork=${CMAKE_CURRENT_BINARY_DIR}/${folder}" "-Dgenerator=${CMAKE_GENERATOR}" "-Dcomponents=${ARGN}"
     "-Dcompiler=${CMAKE_CXX_COMPILER}" "-Dflags=${flags}"
     -P "${CMAKE_CURRENT_SOURCE_DIR}/install_test.cmake")
-  set_tests_properties(${name} PROPERTIES LABELS install TIMEOUT 300)
+  set_tests_properties(${name} PROPERTIES LABELS install TIMEOUT 600 PROCESSORS 3)
 endfunction()
 
 meseta_install_test(install consumer engine)
 # Programs that were written for earlier releases still compile.
 if(TARGET cli)
   meseta_install_test(install.released released engine cli)
+  set_tests_properties(install.released PROPERTIES COST 15)
 endif()
 
 # What docs/frameworks/policies.md says: installs everything, builds a framework against it and finds its
@@ -27,37 +53,28 @@ if(TARGET cli)
     COMMAND python3 tests/install/tutorial.py "${PROJECT_BINARY_DIR}"
             "${CMAKE_CURRENT_BINARY_DIR}/tutorial"
     WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
-  set_tests_properties(install.tutorial PROPERTIES LABELS install TIMEOUT 600
-    ENVIRONMENT "CXX=${CMAKE_CXX_COMPILER};CXXFLAGS=${flags};CMAKE_GENERATOR=${CMAKE_GENERATOR}")
+  set_tests_properties(install.tutorial PROPERTIES LABELS install TIMEOUT 600 PROCESSORS 3 COST 25 ENVIRONMENT "${building}")
 endif()
 
 # What docs/modules.md says, with only the installed package.
 if(TARGET cli_daemons AND TARGET meseta_lua)
-  add_test(NAME install.modules
-    COMMAND python3 tests/install/modules_test.py "${PROJECT_BINARY_DIR}" "${CMAKE_CURRENT_BINARY_DIR}/modules"
-    WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
-  set_tests_properties(install.modules PROPERTIES LABELS install TIMEOUT 600
-    ENVIRONMENT "CXX=${CMAKE_CXX_COMPILER};CXXFLAGS=${flags};CMAKE_GENERATOR=${CMAKE_GENERATOR}")
+  meseta_install_script(modules modules_test.py "${PROJECT_BINARY_DIR}" "${CMAKE_CURRENT_BINARY_DIR}/modules"
+                        OWN_NETWORK BUSY 20 ENVIRONMENT ${building})
 endif()
 
 if(TARGET cli_daemons)
-  add_test(NAME install.units
-    COMMAND python3 tests/install/units_test.py "${PROJECT_BINARY_DIR}" "${CMAKE_CURRENT_BINARY_DIR}/units"
-    WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
-  set_tests_properties(install.units PROPERTIES LABELS install TIMEOUT 300)
-
-  add_test(NAME install.capabilities COMMAND python3 tests/install/capabilities_test.py WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
-  set_tests_properties(install.capabilities PROPERTIES LABELS install TIMEOUT 300 ENVIRONMENT "MESETA=$<TARGET_FILE:meseta>")
+  meseta_install_script(units units_test.py "${PROJECT_BINARY_DIR}" "${CMAKE_CURRENT_BINARY_DIR}/units")
+  meseta_install_script(capabilities_page capabilities_test.py Capabilities.test_the_page_names_each)
+  meseta_install_script(capabilities capabilities_test.py Capabilities.test_they_are_enough_for_the_isolators
+                        ENVIRONMENT "MESETA=$<TARGET_FILE:meseta>")
+  set_tests_properties(install.capabilities PROPERTIES COST 60)
 endif()
 
 if(TARGET meseta)
-  add_test(NAME install.manual COMMAND python3 tests/install/manual_test.py "${PROJECT_BINARY_DIR}"
-           WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
-  set_tests_properties(install.manual PROPERTIES LABELS install TIMEOUT 300)
+  meseta_install_script(manual manual_test.py "${PROJECT_BINARY_DIR}" BUSY 15)
 endif()
 
-add_test(NAME install.package_names COMMAND python3 tests/install/package_names_test.py WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
-set_tests_properties(install.package_names PROPERTIES LABELS install TIMEOUT 300)
+meseta_install_script(package_names package_names_test.py)
 
 # The tests of a part are left out with it. So a developer's tests must not pass if a package is missing.
 get_property(missing GLOBAL PROPERTY meseta_parts_missing)
@@ -69,18 +86,16 @@ endif()
 
 get_property(left_out GLOBAL PROPERTY meseta_parts_left_out)
 if(NOT left_out)
-  add_test(NAME install.parts COMMAND python3 tests/install/parts_test.py WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
-  set_tests_properties(install.parts PROPERTIES LABELS install TIMEOUT 600 ENVIRONMENT "CXX=${CMAKE_CXX_COMPILER}")
+  meseta_install_script(parts parts_test.py BUSY 40 TIMEOUT 900 ENVIRONMENT "CXX=${CMAKE_CXX_COMPILER}")
 endif()
 
 if(NOT left_out AND PROJECT_IS_TOP_LEVEL)
-  add_test(NAME install.packages COMMAND python3 tests/install/packages_test.py "${PROJECT_BINARY_DIR}"
-           WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
-  set_tests_properties(install.packages PROPERTIES LABELS install TIMEOUT 600
-    ENVIRONMENT "CXX=${CMAKE_CXX_COMPILER};CXXFLAGS=${flags};CMAKE_GENERATOR=${CMAKE_GENERATOR}")
-
-  # The longest test of this folder, so it starts first.
-  add_test(NAME install.chroot COMMAND python3 tests/install/chroot_test.py "${PROJECT_BINARY_DIR}"
-           WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
-  set_tests_properties(install.chroot PROPERTIES LABELS install TIMEOUT 1800 COST 180)
+  set(packages "${CMAKE_CURRENT_BINARY_DIR}/packages")
+  meseta_install_script(make_packages make_packages.py "${PROJECT_BINARY_DIR}" "${packages}" BUSY 200)  # The longest waits for it.
+  meseta_install_script(packages packages_test.py "${PROJECT_BINARY_DIR}" Packages BUSY 15
+                        ENVIRONMENT "MESETA_PACKAGES=${packages}" ${building})
+  meseta_install_script(lintian packages_test.py "${PROJECT_BINARY_DIR}" Lintian BUSY 60 ENVIRONMENT "MESETA_PACKAGES=${packages}")
+  meseta_install_script(chroot chroot_test.py "${PROJECT_BINARY_DIR}" BUSY 180 TIMEOUT 1800 ENVIRONMENT "MESETA_PACKAGES=${packages}")
+  set_tests_properties(install.make_packages PROPERTIES FIXTURES_SETUP packages)
+  set_tests_properties(install.packages install.lintian install.chroot PROPERTIES FIXTURES_REQUIRED packages)
 endif()

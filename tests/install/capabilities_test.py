@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Runs tests of containers with only the capabilities that the agent's unit has.
 
-    tests/install/capabilities_test.py                 from the root of the repository
+    tests/install/capabilities_test.py                 from the root of the repository; Capabilities.NAME chooses a case
     tests/install/capabilities_test.py COMMAND...      runs any other test in this way
 """
 
@@ -11,22 +11,27 @@ import sys
 import unittest
 from pathlib import Path
 
-from commands import require, require_program, run
+from commands import require, require_namespaces, require_program, run, succeeds
 
 UNIT = Path("systemd/meseta-agent.service.in").read_text(encoding="utf-8")
 CAPABILITIES = " ".join(re.findall(r"(?m)^CapabilityBoundingSet=(.*)", UNIT)).split()
 BOUNDED = ["setpriv", "--bounding-set=-all" + "".join(f",+{name.removeprefix('CAP_').lower()}" for name in CAPABILITIES)]
+SKIPPED = 77  # The exit status of tests/runner.py.
 TESTS = {"docs": "Docs.test_containers", "exec": "Isolated", "images": "Images", "ports": "Ports", "cni": "Networks",
          "port_mapping": "Connectivity"}
 
 
 class Capabilities(unittest.TestCase):
     def test_they_are_enough_for_the_isolators(self) -> None:
-        require(os.geteuid() == 0, "root")
+        require_namespaces()
         require_program("setpriv", "util-linux")
+        require(succeeds(*BOUNDED, "true"), "the right to drop capabilities")
         for file, tests in TESTS.items():
             with self.subTest(file):
-                run(*BOUNDED, sys.executable, f"tests/clients/{file}_test.py", tests)
+                said = run("sh", "-c", f'"$@" || test $? = {SKIPPED}', "sh",
+                           *BOUNDED, sys.executable, "tests/runner.py", "--own-network", f"tests/clients/{file}_test.py", tests)
+                if "no case ran" in said:
+                    self.skipTest("; ".join(re.findall(r"(?m)^skipped .*?: (.*)", said)))
 
     def test_the_page_names_each(self) -> None:
         section = Path("docs/operators/systemd.md").read_text(encoding="utf-8").split("\n## Capabilities of the agent\n")[1]
@@ -35,6 +40,6 @@ class Capabilities(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    if sys.argv[1:]:
+    if sys.argv[1:] and not sys.argv[1].startswith("Capabilities."):
         os.execvp(BOUNDED[0], BOUNDED + sys.argv[1:])
     unittest.main()

@@ -13,7 +13,7 @@ import tempfile
 import unittest
 from pathlib import Path
 
-from commands import make_packages
+from commands import make_packages, run
 from debian_system import DebianSystem
 from previous_package import make_previous
 
@@ -34,6 +34,17 @@ def first_steps() -> list[tuple[str, str]]:
             for command, output in re.findall(r"(?m)^    \$ (.*)\n((?:    (?!\$ ).*\n)*)", page)]
 
 
+def make_stand_in(development: Path, scratch: Path, stand_in: Path) -> None:
+    """An empty package that provides what meseta-dev depends on. Nothing is compiled here, and Boost alone has 15,000 files."""
+    names = [entry.split()[0] for entry in run("dpkg-deb", "--field", development, "Depends").split(",")]
+    provided = ", ".join(f"{name} (= 99:0)" for name in names if name != "meseta")
+    (scratch / "DEBIAN").mkdir(parents=True)
+    (scratch / "DEBIAN").chmod(0o755)
+    (scratch / "DEBIAN/control").write_text("Package: stand-in\nVersion: 1\nArchitecture: all\nMaintainer: Tests <tests@example.org>\n"
+                                            f"Description: no files\nProvides: {provided}\n", encoding="utf-8")
+    run("dpkg-deb", "--build", scratch, stand_in)
+
+
 class CleanDebian(unittest.TestCase):
     system: DebianSystem
     previous: str
@@ -49,12 +60,16 @@ class CleanDebian(unittest.TestCase):
         for file in packages.values():
             shutil.copy(file, folder)
         cls.previous = make_previous(packages["meseta"], scratch / "previous", cls.system.root / "srv/previous.deb")
-        # The booted system has no network, so what the packages depend on stays.
-        cls.system.chroot(f"""apt-get install {PACKAGES}/*.deb
+        make_stand_in(packages["meseta-dev"], scratch / "stand-in", cls.system.root / "srv/stand-in.deb")
+        # The booted system has no network, so what the packages depend on stays. The simulation shows that Debian has all of it.
+        cls.system.chroot(f"""apt-get install --simulate {PACKAGES}/*.deb
+                              dpkg --install /srv/stand-in.deb
+                              apt-get install {PACKAGES}/*.deb
                               meseta version
                               cp /usr/bin/meseta /srv/client
                               dpkg --purge meseta-dev meseta-modules meseta
                               apt-get install sudo logrotate
+                              rm /var/lib/apt/lists/*_Packages*  # Each later call of apt would read them again.
                               useradd --create-home newcomer
                               echo 'newcomer ALL=(ALL) NOPASSWD: ALL' > /etc/sudoers.d/newcomer""")
         cls.enterClassContext(cls.system.booted())

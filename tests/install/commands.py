@@ -15,6 +15,10 @@ def run(*command: str | Path, cwd: Path | None = None, umask: int = 0o022, **var
     return done.stdout
 
 
+def succeeds(*command: str | Path) -> bool:
+    return subprocess.run(command, stdin=subprocess.DEVNULL, capture_output=True, check=False).returncode == 0
+
+
 def require(present: object, what: str) -> None:
     """Skips the test if something is missing. With REQUIRE_LINUX the test fails instead."""
     if not present:
@@ -25,10 +29,20 @@ def require_program(program: str, package: str) -> None:
     require(shutil.which(program), f"{program} (package {package})")
 
 
+def require_namespaces() -> None:
+    """Root in an unprivileged container lacks the right."""
+    require(os.geteuid() == 0, "root")
+    require_program("unshare", "util-linux")
+    require(succeeds("unshare", "--mount", "--net", "--pid", "--fork", "--mount-proc", "true"), "the right to make namespaces")
+
+
 def make_packages(build: Path, folder: Path) -> dict[str, Path]:
-    """The files of the Debian packages, by name."""
+    """The files of the Debian packages, by name. Under ctest, make_packages.py has made them already."""
     require_program("dpkg-shlibdeps", "dpkg-dev")
     require_program("file", "file")
-    # The umask of the packager must not matter.
-    run("cpack", "--config", build / "CPackConfig.cmake", "-B", folder, umask=0o077)
+    if "MESETA_PACKAGES" in os.environ:
+        folder = Path(os.environ["MESETA_PACKAGES"])
+    else:
+        # The umask of the packager must not matter.
+        run("cpack", "--config", build / "CPackConfig.cmake", "-B", folder, umask=0o077)
     return {run("dpkg-deb", "--field", file, "Package").strip(): file for file in folder.glob("*.deb")}

@@ -7,11 +7,12 @@ import contextlib
 import os
 import platform
 import subprocess
+import tempfile
 import time
 from collections.abc import Callable, Iterator
 from pathlib import Path
 
-from commands import require, require_program, run
+from commands import require, require_namespaces, require_program, run, succeeds
 
 PATIENCE = 120  # Seconds for one step in the booted system.
 OWN_MOUNTS = ("unshare", "--mount", "--pid", "--fork", "--kill-child", "--mount-proc")
@@ -33,6 +34,9 @@ def mirror_of(release: str) -> str:
     sources = run("apt-get", "indextargets", "--no-release-info", "--format", "$(RELEASE) $(REPO_URI)")
     mirrors = [line.split()[1] for line in sources.splitlines() if line.startswith(f"{release} ")]
     require(mirrors, f"a source of apt for {release}")
+    with tempfile.TemporaryDirectory(prefix="meseta-") as folder:
+        require(succeeds("/usr/lib/apt/apt-helper", "-o", "Acquire::Retries=1", "-o", "APT::Sandbox::User=root", "download-file",
+                         f"{mirrors[0].rstrip('/')}/dists/{release}/InRelease", f"{folder}/InRelease"), f"a connection to {mirrors[0]}")
     return mirrors[0]
 
 
@@ -58,16 +62,18 @@ def own_cgroups() -> Iterator[list[Path]]:
 
 class DebianSystem:
     def __init__(self, root: Path) -> None:
-        require(os.geteuid() == 0, "root")
+        require_namespaces()
         require_program("debootstrap", "debootstrap")
         require_program("systemd-nspawn", "systemd-container")
-        require(subprocess.run([*OWN_MOUNTS, "true"], check=False).returncode == 0, "the right to make namespaces")
+        self.release = platform.freedesktop_os_release().get("VERSION_CODENAME", "")
+        self.mirror = mirror_of(self.release)
+        with own_cgroups():  # What is missing shows now, and not after the long installation.
+            pass
         self.root = root
         self.init = ""  # The pid of its systemd.
 
     def bootstrap(self) -> None:
-        release = platform.freedesktop_os_release()["VERSION_CODENAME"]
-        run(*OWN_MOUNTS, "env", *proxy_variables(), "debootstrap", "--variant=minbase", release, self.root, mirror_of(release))
+        run(*OWN_MOUNTS, "env", *proxy_variables(), "debootstrap", "--variant=minbase", self.release, self.root, self.mirror)
         for path, text in SETTINGS.items():
             (self.root / path).write_text(text, encoding="utf-8")
 
@@ -109,7 +115,7 @@ class DebianSystem:
         return run(*self.command(script)).strip()
 
     def succeeds(self, script: str) -> bool:
-        return subprocess.run(self.command(script), stdin=subprocess.DEVNULL, capture_output=True, check=False).returncode == 0
+        return succeeds(*self.command(script))
 
     def wait_for(self, script: str) -> None:
         try:

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Makes the Debian packages, unpacks them into a temporary folder, and compares them with `cmake --install`.
 
-    tests/install/packages_test.py BUILD
+    tests/install/packages_test.py BUILD [TEST...]
 """
 
 import hashlib
@@ -24,7 +24,7 @@ FOLDERS = {"meseta": r"bin|lib/(systemd/system|sysusers.d|meseta/mesos)|"
 SETTINGS = {"etc/meseta/master.yaml", "etc/meseta/agent.yaml", "etc/meseta/up.yaml", "etc/logrotate.d/meseta"}
 # What the CMake package looks for, and the Debian package that has it.
 DEPENDENCIES = {"simdjson": "libsimdjson-dev",
-                "Boost": "libboost1.81-dev", "program_options": "libboost-program-options1.81-dev", "tl-expected": "libexpected-dev",
+                "Boost": "libboost{boost}-dev", "program_options": "libboost-program-options{boost}-dev", "tl-expected": "libexpected-dev",
                 "Protobuf": "libprotobuf-dev", "ZLIB": "zlib1g-dev", "yaml-cpp": "libyaml-cpp-dev", "PkgConfig": "pkg-config",
                 "RE2": "libre2-dev"}
 
@@ -92,10 +92,6 @@ class Packages(unittest.TestCase):
         for name in ("mesos-master", "mesos-agent", "mesos-slave", "mesos-init-wrapper"):
             self.assertEqual((self.unpacked / "usr/lib/meseta/mesos" / name).resolve(), self.unpacked / "usr/bin/meseta")
 
-    def test_lintian_reports_no_error(self) -> None:
-        require_program("lintian", "lintian")
-        run("lintian", "--fail-on", "error", *self.packages.values())
-
     def test_root_owns_all_and_nobody_else_can_write(self) -> None:
         for file in self.packages.values():
             for line in run("dpkg-deb", "--contents", file).splitlines():
@@ -113,12 +109,15 @@ class Packages(unittest.TestCase):
 
     def test_they_depend_on_what_they_need(self) -> None:
         same = f"meseta (= {run('dpkg-deb', '--field', self.packages['meseta'], 'Version').strip()})"
-        self.assertLessEqual({"libc6", "libcurl4", "libsqlite3-0"}, {entry.split()[0] for entry in self.depends("meseta")})
+        # Since Debian 13, the names of some libraries end in t64.
+        self.assertLessEqual({"libc6", "libcurl4", "libsqlite3-0"},
+                             {entry.split()[0].removesuffix("t64") for entry in self.depends("meseta")})
         self.assertIn("liblua5.4-0", {entry.split()[0] for entry in self.depends("meseta-modules")})
         self.assertIn(same, self.depends("meseta-modules"))
         config = (self.unpacked / "usr/lib/cmake/meseta/meseta-config.cmake").read_text(encoding="utf-8")
+        boost, = re.findall(r"(?m)^Boost_DIR:\w+=.*-(\d+\.\d+)\.\d+$", (BUILD / "CMakeCache.txt").read_text(encoding="utf-8"))
         sought = re.findall(r"(?:find_dependency\((?:Boost \S+ COMPONENTS )?|pkg_check_modules\()([\w-]+)", config)
-        self.assertEqual(set(self.depends("meseta-dev")), {same, *(DEPENDENCIES[name] for name in sought)})
+        self.assertEqual(set(self.depends("meseta-dev")), {same, *(DEPENDENCIES[name].format(boost=boost) for name in sought)})
 
     def test_the_program_finds_the_lua_module(self) -> None:
         script = self.unpacked / "usr/share/meseta/policies/drf.lua"
@@ -135,5 +134,16 @@ class Packages(unittest.TestCase):
         self.assertIn(f" MESETA={prefix}/bin/meseta\n", tested)
 
 
+class Lintian(unittest.TestCase):
+    def test_it_reports_no_error(self) -> None:
+        require_program("lintian", "lintian")
+        packages = make_packages(BUILD, Path(self.enterContext(tempfile.TemporaryDirectory(prefix="meseta-"))))
+        # Half of its checks can report no error, and some of those are slow.
+        tags = [path.read_text(encoding="utf-8") for path in Path("/usr/share/lintian/tags").rglob("*.tag")]
+        checks = {check for tag in tags if re.search(r"(?m)^Severity: error", tag) for check in re.findall(r"(?m)^Check: (\S+)", tag)}
+        self.assertIn("files/permissions", checks)
+        run("lintian", "--fail-on", "error", "--check-part", ",".join(sorted(checks)), *packages.values())
+
+
 if __name__ == "__main__":
-    unittest.main(argv=sys.argv[:1])
+    unittest.main(argv=sys.argv[:1] + sys.argv[2:])

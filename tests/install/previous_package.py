@@ -10,7 +10,7 @@ import re
 import shutil
 from pathlib import Path
 
-from commands import run
+from commands import run, succeeds
 
 ARCHIVES = "../shared/released/*.tar.xz"
 
@@ -28,6 +28,9 @@ def make_previous(present: Path, scratch: Path, previous: Path) -> str:
             shutil.copy(Path(os.environ["MESETA_RELEASED"]).with_name(name), scratch / "usr/bin")
     elif archives := sorted(glob.glob(ARCHIVES)):
         run("tar", "-xf", archives[-1], "-C", scratch / "usr/bin")
+        if not succeeds(scratch / "usr/bin/meseta", "version"):
+            run("dpkg-deb", "--extract", present, scratch)
+            programs = "the present programs, as the released ones need the libraries of another system"
     else:
         programs = "the present programs"
     remove_lines(scratch / "usr/lib/systemd/system/meseta-master.service", "User=|StateDirectory=|LogsDirectory=|Capability")
