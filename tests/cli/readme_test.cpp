@@ -216,8 +216,9 @@ std::string comparable(const std::string& line) {
 TEST(Readme, DevRunPrintsWhatItShows) {
   if (!runs_tasks()) GTEST_SKIP() << "needs the Linux backend";
   const std::string script = between(text_of("dev"), "\ncmd_run() {", "\n}\n");
-  const Lines printed = split(meseta("run " + between(script, "_simulator run ", "\n")).out +
-                              meseta("execute " + between(script, "meseta execute ", "\n")).out);
+  const Lines printed =
+      split(meseta("run scenarios/" + between(script, " run scenarios/", "\n")).out +
+            meseta("execute " + between(script, "meseta execute ", "\n")).out);
   const Lines shown = split(between(text_of("README.md"), "`./dev run` prints\n\n", "\n\n"));
   ASSERT_GE(shown.size(), 5);
   auto next = printed.begin();
