@@ -56,7 +56,7 @@ class Scheduler:
         return [name for name, end in list(self.ends.items()) if end is None]
 
     def handle(self, event):
-        if event["type"] == "SUBSCRIBED":
+        if event["type"] in ("SUBSCRIBED", "HEARTBEAT"):  # A master that waits for an agent does not answer yet.
             self.reconcile(self.unfinished())
         elif event["type"] == "OFFERS":
             for offer in event["offers"]["offers"]:
@@ -99,7 +99,8 @@ class Scheduler:
 class Crashes(unittest.TestCase):
     def test_of_master_and_agent_at_once(self):
         choices = random.Random(1)
-        cluster = started(self, Cluster("--allocation-interval", "10ms"))
+        cluster = started(self, Cluster("--allocation-interval", "10ms", "--heartbeat-interval", "1s",
+                                        "--agent-reregister-timeout", "20s"))
         scheduler = Scheduler(cluster, os.path.join(cluster.folder.name, "ran"))
         for _ in range(CRASHES):
             scheduler.tasks_max += 5
