@@ -78,7 +78,7 @@ class Events(unittest.TestCase):
 
 class Limits(unittest.TestCase):
     def test_clients_that_do_not_read_hold_limited_memory_for_a_limited_time(self) -> None:
-        cluster = started(self, Cluster(*STAGING, "--heartbeat-interval=500ms"))
+        cluster = started(self, Cluster(*STAGING, "--heartbeat-interval=500ms", "--event-stream-timeout=45s"))
         api = MasterClient(cluster)
         reader = Subscription(self, api)
         framework = subscribed(self, cluster)
