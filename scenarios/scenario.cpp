@@ -4,6 +4,7 @@
 #include <charconv>
 
 #include "engine/base/check.hpp"
+#include "engine/event/decoder.hpp"
 
 namespace meseta {
 
@@ -54,6 +55,21 @@ std::uint32_t framework_count(const Scenario& scenario) {
   std::uint32_t count = 0;
   for (const FrameworkSpec& framework : scenario.frameworks) count += framework.count;
   return count;
+}
+
+std::string encode_scenario(const Scenario& scenario) {
+  std::string bytes;
+  Encoder(bytes).encode(scenario);
+  return bytes;
+}
+
+std::optional<Scenario> decode_scenario(std::string_view bytes, std::uint32_t encoding) {
+  Decoder decoder(encoding);
+  decoder.feed(bytes);
+  std::optional<Scenario> scenario(std::in_place);
+  decoder.decode(*scenario);
+  if (!decoder.done()) scenario.reset();
+  return scenario;
 }
 
 }  // namespace meseta

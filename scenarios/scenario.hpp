@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "engine/base/time.hpp"
@@ -92,5 +93,11 @@ struct Scenario {
 };
 
 std::uint32_t framework_count(const Scenario& scenario);
+
+// The scenario as a history stores it.
+[[nodiscard]] std::string encode_scenario(const Scenario& scenario);
+// Empty if the bytes are no scenario of this encoding.
+[[nodiscard]] std::optional<Scenario> decode_scenario(std::string_view bytes,
+                                                      std::uint32_t encoding);
 
 }  // namespace meseta

@@ -1,12 +1,9 @@
 #include "backends/sim/previous_release.hpp"
 
 #include <string>
-#include <type_traits>
-#include <utility>
 
 #include "engine/base/check.hpp"
 #include "engine/event/decoder.hpp"
-#include "engine/event/visit_body.hpp"
 
 namespace meseta {
 
@@ -18,19 +15,17 @@ constexpr std::uint32_t kPreviousEncoding = 7;
 
 Body in_previous_release(const Body& message, Bodies& bodies) {
   if (message.is<AgentRefused>()) return {};
-  Body arrives;
-  visit_body(message, [&]<class T>(const T& content) {
-    std::string bytes;
-    Encoder(bytes, kPreviousEncoding).encode(content);
-    T known{};
-    Decoder decoder(kPreviousEncoding);
-    decoder.feed(bytes);
-    decoder.decode(known);
-    CHECK(decoder.done());
-    if constexpr (std::is_same_v<T, RegisterAgent>) known.earlier = true;
-    arrives = bodies.make(std::move(known));
-  });
-  return arrives;
+  std::string bytes;
+  Encoder encoder(bytes, kPreviousEncoding);
+  encode_body(encoder, message);
+  Decoder decoder(kPreviousEncoding);
+  decoder.feed(bytes);
+  Body arrives = decode_body(decoder, message.kind(), bodies);
+  CHECK(arrives);
+  if (!arrives.is<RegisterAgent>()) return arrives;
+  RegisterAgent registration = arrives.as<RegisterAgent>();
+  registration.earlier = true;
+  return bodies.take(registration);
 }
 
 }  // namespace meseta

@@ -14,7 +14,6 @@
 #include "cli/terminal/crash_report.hpp"
 #include "cli/terminal/progress.hpp"
 #include "cli/terminal/terminal.hpp"
-#include "engine/event/decoder.hpp"
 #include "engine/event/history.hpp"
 #include "loader/modules.hpp"
 #include "report/measure.hpp"
@@ -38,12 +37,10 @@ struct Replayed {
 };
 
 Result<Scenario> scenario_of(const HistoryHead& head) {
-  Decoder decoder(head.encoding);
-  decoder.feed(head.configuration);
-  Scenario scenario;
-  decoder.decode(scenario);
-  if (!decoder.done())
+  auto decoded = decode_scenario(head.configuration, head.encoding);
+  if (!decoded)
     return refuse("cannot read the scenario in it; replay it with the version that wrote it");
+  Scenario scenario = std::move(*decoded);
   if (auto policy = process_modules().check_policy(scenario.policy.allocator); !policy) {
     return tl::unexpected(policy.error());
   }

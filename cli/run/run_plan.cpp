@@ -10,7 +10,6 @@
 #include "cli/flags/shell_word.hpp"
 #include "cli/run/backend.hpp"
 #include "cli/terminal/output_file.hpp"
-#include "engine/event/encoder.hpp"
 #include "engine/event/history.hpp"
 #include "loader/modules.hpp"
 #include "scenarios/part_place.hpp"
@@ -42,12 +41,6 @@ std::string place_of(const std::string& path, const GoalSpec& goal, std::size_t 
   if (goal.line == 0) return "--set goals: '" + goal.expr + "'";
   const std::size_t column = goal.column + offset + (is_quoted(path, goal) ? 1 : 0);
   return path + ":" + std::to_string(goal.line) + ":" + std::to_string(column);
-}
-
-std::string encoded(const Scenario& scenario) {
-  std::string bytes;
-  Encoder(bytes).encode(scenario);
-  return bytes;
 }
 
 Result<const Backend*> backend_of(const Flags& flags) {
@@ -158,7 +151,7 @@ Result<void> check_outputs(const RunPlan& plan, const std::vector<std::string>& 
 RunPlan with_policy(RunPlan plan, const std::string& allocator) {
   plan.scenario.policy.allocator = allocator;
   plan.compare_with.clear();
-  if (plan.out) plan.configuration = encoded(plan.scenario);
+  if (plan.out) plan.configuration = encode_scenario(plan.scenario);
   // A page that others see should not have the whole path of a script.
   std::error_code ignored;
   const std::filesystem::path path(allocator);
@@ -236,7 +229,7 @@ Result<RunPlan> plan_run(const Flags& flags) {
   auto goals = goals_of(plan.scenario_path, plan.scenario);
   if (!goals) return tl::unexpected(goals.error());
   plan.goals = std::move(*goals);
-  if (plan.out || plan.history) plan.configuration = encoded(plan.scenario);
+  if (plan.out || plan.history) plan.configuration = encode_scenario(plan.scenario);
   if (auto checked = check_outputs(plan, file->inputs); !checked)
     return tl::unexpected(checked.error());
   plan.again =

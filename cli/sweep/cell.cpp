@@ -35,9 +35,7 @@ std::string key_of_cell(Scenario scenario) {
   scenario.seed = 0;
   std::string& allocator = scenario.policy.allocator;
   if (allocator.ends_with(".lua")) allocator = bytes_of_file(allocator);
-  std::string bytes;
-  Encoder(bytes).encode(scenario);
-  fold_text(digest, bytes);
+  fold_text(digest, encode_scenario(scenario));
   return digest.hex();
 }
 

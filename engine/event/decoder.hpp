@@ -123,4 +123,9 @@ class Decoder {
   PerNoun<Held> held_;
 };
 
+class Bodies;
+
+// Reads all that is left as the content of a body of this kind. Null if it is none.
+[[nodiscard]] Body decode_body(Decoder& decoder, std::uint64_t kind, Bodies& bodies);
+
 }  // namespace meseta

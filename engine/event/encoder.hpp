@@ -106,4 +106,9 @@ class Encoder {
   PerNoun<Seen> seen_;
 };
 
+class Body;
+
+// Writes the content of a body of any kind, but not the kind.
+void encode_body(Encoder& encoder, const Body& body);
+
 }  // namespace meseta

@@ -1,9 +1,6 @@
 #include "engine/event/history.hpp"
 
-#include <array>
-
 #include "engine/base/crc32c.hpp"
-#include "engine/event/visit_body.hpp"
 
 namespace meseta {
 
@@ -24,20 +21,6 @@ std::uint32_t get_u32(std::string_view bytes) {
     value |= std::uint32_t{static_cast<unsigned char>(bytes[i])} << (8 * i);
   }
   return value;
-}
-
-template <EventType T>
-Body decode_one(Decoder& decoder, Bodies& bodies) {
-  T content;
-  decoder.decode(content);
-  return bodies.make(std::move(content));
-}
-
-template <class... T>
-Body decode_body(Kind kind, Decoder& decoder, Bodies& bodies, TypeList<T...>) {
-  using Decode = Body (*)(Decoder&, Bodies&);
-  static constexpr std::array<Decode, sizeof...(T)> kDecoders{&decode_one<T>...};
-  return kDecoders[kind](decoder, bodies);
 }
 
 }  // namespace
@@ -69,7 +52,7 @@ void HistoryWriter::event(Time now, NodeId target, const Event& event) {
   encoder_.encode(event.session);
   encoder_.encode(event.from);
   encoder_.put_word(event.kind());
-  visit_body(event.body, [this](const auto& content) { encoder_.encode(content); });
+  encode_body(encoder_, event.body);
   flush_record();
 }
 
@@ -152,9 +135,9 @@ std::optional<HistoryEvent> HistoryReader::next(Bodies& bodies) {
   decoder_.decode(read.event.session);
   decoder_.decode(read.event.from);
   const std::uint64_t kind = decoder_.get_word();
-  if (type != RecordType::Event || !decoder_.ok() || kind >= kKinds) return damaged();
-  read.event.body = decode_body(static_cast<Kind>(kind), decoder_, bodies, EventTypes{});
-  if (!decoder_.done()) return damaged();
+  if (type != RecordType::Event || !decoder_.ok()) return damaged();
+  read.event.body = decode_body(decoder_, kind, bodies);
+  if (!read.event.body) return damaged();
   return read;
 }
 

@@ -12,7 +12,6 @@
 #include <string>
 
 #include "backends/sim/world.hpp"
-#include "engine/event/decoder.hpp"
 #include "engine/event/history.hpp"
 #include "engine/event/print.hpp"
 
@@ -66,11 +65,7 @@ std::optional<Scenario> scenario_of(HistoryReader& reader, World::Options& optio
   }
   options.seed = head->seed;
   options.assembled = (head->features & kAssembledFeature) != 0;
-  Decoder decoder;
-  decoder.feed(head->configuration);
-  Scenario scenario;
-  decoder.decode(scenario);
-  if (decoder.done()) return scenario;
+  if (auto scenario = decode_scenario(head->configuration, head->encoding)) return scenario;
   std::fprintf(stderr, "rerun: its configuration is no scenario of this version\n");
   return std::nullopt;
 }

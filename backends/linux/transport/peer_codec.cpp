@@ -1,7 +1,6 @@
 #include "backends/linux/transport/peer_codec.hpp"
 
 #include "engine/event/decoder.hpp"
-#include "engine/event/visit_body.hpp"
 
 namespace meseta {
 
@@ -14,15 +13,8 @@ using FromAgent = TypeList<RegisterAgent, Update, OperationUpdate, ExitedExecuto
                            UnregisterAgent, MessageToFramework>;
 
 template <class... Messages>
-Body decode_one_of(Kind kind, Decoder& decoder, Bodies& bodies, TypeList<Messages...>) {
-  Body body;
-  const auto attempt = [&]<EventType Message>(Message message) {
-    if (kind != kind_of<Message>) return;
-    decoder.decode(message);
-    if (decoder.done()) body = bodies.make(std::move(message));
-  };
-  (attempt(Messages{}), ...);
-  return body;
+bool is_one_of(std::uint64_t kind, TypeList<Messages...>) {
+  return ((kind == kind_of<Messages>) || ...);
 }
 
 }  // namespace
@@ -32,7 +24,7 @@ std::string encode_message(const Body& message, std::uint32_t encoding) {
   std::string bytes;
   Encoder encoder(bytes, encoding);
   encoder.put_word(message.kind());
-  visit_body(message, [&](const auto& content) { encoder.encode(content); });
+  encode_body(encoder, message);
   return bytes;
 }
 
@@ -41,10 +33,9 @@ Body decode_message(std::string_view bytes, PeerRole sender, Bodies& bodies,
   Decoder decoder(encoding);
   decoder.feed(bytes);
   const std::uint64_t kind = decoder.get_word();
-  if (kind > UINT16_MAX) return {};
-  return sender == PeerRole::Master
-             ? decode_one_of(static_cast<Kind>(kind), decoder, bodies, FromMaster{})
-             : decode_one_of(static_cast<Kind>(kind), decoder, bodies, FromAgent{});
+  const bool allowed =
+      sender == PeerRole::Master ? is_one_of(kind, FromMaster{}) : is_one_of(kind, FromAgent{});
+  return allowed ? decode_body(decoder, kind, bodies) : Body();
 }
 
 }  // namespace meseta

@@ -9,7 +9,6 @@
 #include "backends/sim/checkers/liveness.hpp"
 #include "backends/sim/faults/draw.hpp"
 #include "engine/base/probe.hpp"
-#include "engine/event/encoder.hpp"
 #include "engine/loop/recorder.hpp"
 
 namespace meseta {
@@ -123,8 +122,7 @@ Trial run_trial(const TrialRequest& request, const TrialBegan& began) {
   Census census(framework_count(scenario));
   Views views;
   Memory memory;
-  std::string configuration;
-  if (request.recorded) Encoder(configuration).encode(scenario);
+  const std::string configuration = request.recorded ? encode_scenario(scenario) : "";
   Recorder recorder(memory, {.seed = scenario.seed, .configuration = configuration});
   World world(scenario, census,
               {.seed = scenario.seed,
