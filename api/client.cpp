@@ -41,7 +41,7 @@ void add_scalar(mesos::v1::TaskInfo& task, const char* name, double amount) {
   resource.mutable_scalar()->set_value(amount);
 }
 
-void write(const Container& container, mesos::v1::TaskInfo& task) {
+void write_container(const Container& container, mesos::v1::TaskInfo& task) {
   using Docker = mesos::v1::ContainerInfo::DockerInfo;
   auto& to = *task.mutable_container();
   to.set_type(mesos::v1::ContainerInfo::DOCKER);
@@ -73,10 +73,10 @@ void write(const Container& container, mesos::v1::TaskInfo& task) {
   }
 }
 
-void write(const ClientTask& task, mesos::v1::TaskInfo& to) {
+void write_client_task(const ClientTask& task, mesos::v1::TaskInfo& to) {
   to.set_name(task.name);
   to.mutable_task_id()->set_value(task.name);
-  if (task.docker) write(*task.docker, to);
+  if (task.docker) write_container(*task.docker, to);
   if (task.docker && task.command.empty()) {
     to.mutable_command()->set_shell(false);  // The image has a command.
   } else {
@@ -152,7 +152,7 @@ std::optional<Resources> DescribedTask::share_of(const ClientOffer& offer) const
 
 Result<DescribedTask> describe(const ClientTask& task) {
   mesos::v1::TaskInfo info;
-  write(task, info);
+  write_client_task(task, info);
   info.mutable_agent_id()->set_value("");
   auto made = described(info);
   if (made) made->amounts = true;
@@ -222,7 +222,7 @@ std::string launch_call(const std::string& framework, const ClientOffer& offer,
   Call accept = accept_call(framework, offer);
   for (const ClientTask& task : tasks) {
     auto& info = *launch_in(accept).add_task_infos();
-    write(task, info);
+    write_client_task(task, info);
     info.mutable_agent_id()->set_value(offer.agent);
   }
   return serialize(accept, encoding);

@@ -11,7 +11,7 @@ namespace meseta::api {
 namespace {
 
 namespace wire = mesos::v1;
-using Call = wire::executor::Call;
+using WireExecutorCall = wire::executor::Call;
 
 constexpr double kNanosecondsPerSecond = 1e9;
 constexpr double kTimestampMax =
@@ -42,7 +42,7 @@ Time time_of(const wire::TaskStatus& status) {
 
 // `field` is the path of the status.
 Result<ExecutorUpdate> update(const wire::TaskStatus& status, const std::string& field,
-                              const Call& call) {
+                              const WireExecutorCall& call) {
   const std::string& executor = call.executor_id().value();
   const auto id = uuid(status.uuid());
   if (!id) return refuse(field + ".uuid: " + id.error().message);
@@ -72,7 +72,7 @@ Result<ExecutorUpdate> update(const wire::TaskStatus& status, const std::string&
           .healthy = status.has_healthy() ? std::optional(status.healthy()) : std::nullopt})};
 }
 
-Result<SubscribeExecutor> subscribe(const Call& call) {
+Result<SubscribeExecutor> subscription_of(const WireExecutorCall& call) {
   SubscribeExecutor read{.framework = framework_id(call.framework_id().value()),
                          .executor = Text(call.executor_id().value())};
   for (const auto& task : call.subscribe().unacknowledged_tasks()) {
@@ -94,20 +94,20 @@ Result<decltype(ExecutorCall::content)> as_content(Result<T> read) {
   return *std::move(read);
 }
 
-Result<decltype(ExecutorCall::content)> content_of(const Call& call) {
+Result<decltype(ExecutorCall::content)> content_of(const WireExecutorCall& call) {
   switch (call.type()) {
-    case Call::SUBSCRIBE:
+    case WireExecutorCall::SUBSCRIBE:
       if (!call.has_subscribe()) return refuse("subscribe: missing");
-      return as_content(subscribe(call));
-    case Call::UPDATE:
+      return as_content(subscription_of(call));
+    case WireExecutorCall::UPDATE:
       if (!call.has_update()) return refuse("update: missing");
       return as_content(update(call.update().status(), "update.status", call));
-    case Call::MESSAGE:
+    case WireExecutorCall::MESSAGE:
       if (!call.has_message()) return refuse("message: missing");
       return MessageToFramework{.data = Text(call.message().data())};
-    case Call::HEARTBEAT:
+    case WireExecutorCall::HEARTBEAT:
       return ExecutorHeartbeat{};
-    case Call::UNKNOWN:
+    case WireExecutorCall::UNKNOWN:
       break;
   }
   return refuse("type: missing or unknown; expected SUBSCRIBE, UPDATE, MESSAGE or HEARTBEAT");
@@ -116,7 +116,7 @@ Result<decltype(ExecutorCall::content)> content_of(const Call& call) {
 }  // namespace
 
 Result<ExecutorCall> read_executor_call(std::string_view body, Encoding encoding) {
-  Call call;
+  WireExecutorCall call;
   if (auto done = parse(body, encoding, call); !done) return tl::unexpected(done.error());
   auto content = content_of(call);
   if (!content) return tl::unexpected(std::move(content.error()));

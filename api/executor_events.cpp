@@ -18,7 +18,8 @@ void fill(const Text& payload, Message& to) {
   static_cast<void>(to.ParsePartialFromString(payload.str()));
 }
 
-void write(const ExecutorSubscribed& from, const std::string& container, ExecutorEvent& event) {
+void write_event(const ExecutorSubscribed& from, const std::string& container,
+                 ExecutorEvent& event) {
   event.set_type(ExecutorEvent::SUBSCRIBED);
   auto& to = *event.mutable_subscribed();
   fill(from.executor->payload, *to.mutable_executor_info());
@@ -37,7 +38,7 @@ void write(const ExecutorSubscribed& from, const std::string& container, Executo
   to.mutable_container_id()->set_value(container);
 }
 
-void write(const LaunchTasks& from, ExecutorEvent& event) {
+void write_event(const LaunchTasks& from, ExecutorEvent& event) {
   if (!from.tasks.front()->group) {
     event.set_type(ExecutorEvent::LAUNCH);
     return fill(from.tasks.front()->payload, *event.mutable_launch()->mutable_task());
@@ -47,7 +48,7 @@ void write(const LaunchTasks& from, ExecutorEvent& event) {
   for (const Ref<TaskInfo>& task : from.tasks) fill(task->payload, *group.add_tasks());
 }
 
-void write(const KillTask& from, ExecutorEvent& event) {
+void write_event(const KillTask& from, ExecutorEvent& event) {
   event.set_type(ExecutorEvent::KILL);
   event.mutable_kill()->mutable_task_id()->set_value(from.task.str());
   if (!from.grace) return;
@@ -55,7 +56,7 @@ void write(const KillTask& from, ExecutorEvent& event) {
       from.grace->ns);
 }
 
-void write(const ExecutorAcknowledged& from, ExecutorEvent& event) {
+void write_event(const ExecutorAcknowledged& from, ExecutorEvent& event) {
   event.set_type(ExecutorEvent::ACKNOWLEDGED);
   event.mutable_acknowledged()->mutable_task_id()->set_value(from.task.str());
   event.mutable_acknowledged()->set_uuid(bytes_of(from.said));
@@ -67,13 +68,13 @@ std::string write_executor_event(const Body& message, Encoding encoding,
                                  const std::string& container) {
   ExecutorEvent event;
   if (message.is<ExecutorSubscribed>()) {
-    write(message.as<ExecutorSubscribed>(), container, event);
+    write_event(message.as<ExecutorSubscribed>(), container, event);
   } else if (message.is<LaunchTasks>()) {
-    write(message.as<LaunchTasks>(), event);
+    write_event(message.as<LaunchTasks>(), event);
   } else if (message.is<KillTask>()) {
-    write(message.as<KillTask>(), event);
+    write_event(message.as<KillTask>(), event);
   } else if (message.is<ExecutorAcknowledged>()) {
-    write(message.as<ExecutorAcknowledged>(), event);
+    write_event(message.as<ExecutorAcknowledged>(), event);
   } else if (message.is<MessageToExecutor>()) {
     event.set_type(ExecutorEvent::MESSAGE);
     event.mutable_message()->set_data(message.as<MessageToExecutor>().data.str());

@@ -112,7 +112,7 @@ Result<Content> request(const Call::Request& from) {
   return RequestOffers{*std::move(demand)};
 }
 
-Result<Content> content(const Call& call, const DefaultsOf& defaults_of, SchedulerCall& read) {
+Result<Content> call_content(const Call& call, const DefaultsOf& defaults_of, SchedulerCall& read) {
   const auto needs = [](bool there, const char* field, auto&& translated) -> Result<Content> {
     if (!there) return refuse(std::string(field) + ": missing");
     return translated();
@@ -190,7 +190,7 @@ Result<SchedulerCall> read_scheduler_call(std::string_view body, Encoding encodi
   Call& call = *message;
   if (auto done = parse(body, encoding, call); !done) return tl::unexpected(done.error());
   SchedulerCall read;
-  auto translated = content(call, defaults_of, read);
+  auto translated = call_content(call, defaults_of, read);
   if (!translated) return tl::unexpected(translated.error());
   read.content = *std::move(translated);
   read.has_framework = call.has_framework_id();

@@ -16,7 +16,7 @@ namespace wire = mesos::v1;
 constexpr int kField = 50'001;   // Messages of type TaskStatus.
 constexpr double kMicros = 1e6;  // In a second. A timestamp is not more exact.
 
-std::string write(const StateChange& change) {
+std::string write_change(const StateChange& change) {
   wire::TaskStatus status;
   static_cast<void>(status.ParsePartialFromString(change.known.str()));
   status.set_state(static_cast<wire::TaskState>(change.state));
@@ -43,7 +43,7 @@ std::optional<StateChange> read(std::string_view text) {
 Text with_changes(const Text& payload, const std::vector<StateChange>& changes) {
   wire::TaskInfo more;
   auto& fields = *wire::TaskInfo::GetReflection()->MutableUnknownFields(&more);
-  for (const StateChange& change : changes) fields.AddLengthDelimited(kField, write(change));
+  for (const StateChange& change : changes) fields.AddLengthDelimited(kField, write_change(change));
   return Text(payload.str() + more.SerializePartialAsString());
 }
 

@@ -73,9 +73,9 @@ void build_max_offer(const scenario::Policy& from, PolicySpec& made, const Build
 
 // Read one by one, because a limit of 0 counts. Names that are given twice are an error of the
 // quota.
-std::vector<Quantities::Amount> build_amounts(const scenario::Policy::Quota& from,
-                                              std::string_view field, std::string_view text,
-                                              const Building& building) {
+std::vector<Quantities::Amount> build_quota_amounts(const scenario::Policy::Quota& from,
+                                                    std::string_view field, std::string_view text,
+                                                    const Building& building) {
   std::vector<Quantities::Amount> made;
   for (std::string_view left = text; !left.empty();) {
     const std::string_view part = left.substr(0, left.find(';'));
@@ -98,8 +98,8 @@ void build_quotas(const scenario::Policy& from, PolicySpec& made, const Building
     check_role(from, quota, quota.role(), building);
     made.quotas.push_back(
         {.role = Text(quota.role()),
-         .guarantees = build_amounts(quota, "guarantees", quota.guarantees(), building),
-         .limits = build_amounts(quota, "limits", quota.limits(), building)});
+         .guarantees = build_quota_amounts(quota, "guarantees", quota.guarantees(), building),
+         .limits = build_quota_amounts(quota, "limits", quota.limits(), building)});
   }
   if (const auto valid = check(Quotas(), made.quotas, {}); !valid) {
     building.refuse(from, "quotas", with_expected(valid.error().message, "consistent quotas"));

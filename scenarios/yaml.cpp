@@ -225,7 +225,8 @@ Stop explain(const YAML::Exception& error, const YamlNode* unclosed, std::string
   return {place, "invalid YAML: " + error.msg + "; expected a map such as 'key: value'"};
 }
 
-Result<YamlNode> build(std::string_view text, std::int32_t override_index, const Sources& sources) {
+Result<YamlNode> build_nodes(std::string_view text, std::int32_t override_index,
+                             const Sources& sources) {
   const auto refuse_there = [&](TextPlace place, const std::string& message) {
     place.override_index = override_index;
     return refuse(sources.describe(place) + ": " + message);
@@ -298,13 +299,13 @@ std::optional<bool> yaml_bool(std::string_view text) {
 }
 
 Result<YamlNode> parse_yaml(std::string_view text, const Sources& sources) {
-  return build(text, -1, sources);
+  return build_nodes(text, -1, sources);
 }
 
 Result<YamlNode> parse_override(std::string_view value, std::int32_t index,
                                 const Sources& sources) {
   if (!value.empty() && std::string_view("[{\"'").find(value[0]) != std::string_view::npos) {
-    return build(value, index, sources);
+    return build_nodes(value, index, sources);
   }
   YamlNode node;
   node.kind = value.empty() ? YamlNode::Kind::Null : YamlNode::Kind::Scalar;

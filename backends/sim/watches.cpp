@@ -6,7 +6,7 @@ namespace meseta {
 
 namespace {
 
-std::uint64_t key(NodeId from, NodeId peer) {
+std::uint64_t watch_key(NodeId from, NodeId peer) {
   return (std::uint64_t{from.value} << 32U) | peer.value;
 }
 
@@ -45,12 +45,12 @@ void Watches::watch(NodeId from, NodeId peer, Duration interval, std::uint32_t m
                     .generation = generation};
   node(from).watches.add({slot, generation}, lives());
   node(peer).watched.add({slot, generation}, lives());
-  slots_.insert(key(from, peer), slot);
+  slots_.insert(watch_key(from, peer), slot);
   set_answers(slot, answers, now);
 }
 
 void Watches::unwatch(NodeId from, NodeId peer) {
-  const std::uint32_t* const slot = slots_.find(key(from, peer));
+  const std::uint32_t* const slot = slots_.find(watch_key(from, peer));
   if (slot != nullptr) retire(*slot);
 }
 
@@ -68,7 +68,7 @@ Watches::Node& Watches::node(NodeId id) {
 
 void Watches::retire(std::uint32_t slot) {
   Watch& watch = watches_[slot];
-  slots_.erase(key(watch.from, watch.peer));
+  slots_.erase(watch_key(watch.from, watch.peer));
   node(watch.from).watches.drop();
   node(watch.peer).watched.drop();
   watch.from = {};

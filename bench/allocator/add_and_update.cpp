@@ -14,7 +14,7 @@ namespace {
 
 constexpr std::uint32_t kRuns = 4;
 constexpr int kClustersOfFrameworks = 20;
-constexpr Goal kGoal{.ratio_min = 30};
+constexpr Goal kJoinGoal{.ratio_min = 30};
 
 Machine half_used() {
   return {
@@ -31,19 +31,19 @@ Resource lent() {
 }
 
 // Takes microseconds, so many clusters are measured for each cell.
-void add_frameworks(Suite& suite, const Size& size, const Text& role) {
+void add_frameworks_of_size(Suite& suite, const Size& size, const Text& role) {
   for (int i = 0; i < kClustersOfFrameworks; ++i) {
     suite.record({.workload = "W1",
                   .size = size,
                   .what = "add frameworks",
                   .of = "framework",
                   .count = double(size.frameworks),
-                  .goal = kGoal},
+                  .goal = kJoinGoal},
                  Cluster(suite).add_frameworks(size.frameworks, role));
   }
 }
 
-void run_cell(Suite& suite, const Size& size, bool run_each) {
+void run_joins(Suite& suite, const Size& size, bool run_each) {
   const Text role("*");
   std::vector<Machine> machines;
   std::vector<Resources> enlarged;
@@ -84,20 +84,20 @@ void run_cell(Suite& suite, const Size& size, bool run_each) {
                  lending);
     return;
   }
-  add_frameworks(suite, size, role);
+  add_frameworks_of_size(suite, size, role);
   suite.record({.workload = "W1",
                 .size = size,
                 .what = "add agents",
                 .of = "agent",
                 .count = agents,
-                .goal = kGoal},
+                .goal = kJoinGoal},
                added);
   suite.record({.workload = "W1",
                 .size = size,
                 .what = "lend 10 cpus more",
                 .of = "agent",
                 .count = agents,
-                .goal = kGoal},
+                .goal = kJoinGoal},
                lending);
 }
 
@@ -118,10 +118,10 @@ void add_and_update_agents(Suite& suite) {
             {10'000, 200},  {10'000, 500},  {10'000, 1'000}, {20'000, 1},     {20'000, 50},
             {20'000, 100},  {20'000, 200},  {20'000, 500},   {20'000, 1'000}, {50'000, 1},
             {50'000, 50},   {50'000, 100},  {50'000, 200},   {50'000, 500},   {50'000, 1'000}})) {
-    run_cell(suite, size, false);
+    run_joins(suite, size, false);
   }
   for (const Size& size : suite.sizes({{10'000, 200}}, {{10'000, 200}, {10'000, 1'000}})) {
-    run_cell(suite, size, true);
+    run_joins(suite, size, true);
   }
 }
 

@@ -21,11 +21,6 @@ struct Sums {
   std::uint64_t vain_rounds = 0;
 };
 
-void add(Spent& sum, const Spent& spent) {
-  sum.cpu_ns += spent.cpu_ns;
-  sum.wall_ns += spent.wall_ns;
-}
-
 Spent divided(const Spent& sum, std::uint64_t n) {
   return {sum.cpu_ns / std::int64_t(n), sum.wall_ns / std::int64_t(n)};
 }
@@ -79,7 +74,7 @@ Sums decline_rounds(Suite& suite, Cluster& cluster, const Cell& cell) {
   return sums;
 }
 
-void run_cell(Suite& suite, const Cell& cell, const std::vector<Machine>& machines) {
+void run_declines(Suite& suite, const Cell& cell, const std::vector<Machine>& machines) {
   Cluster cluster(suite);
   cluster.add_frameworks(cell.size.frameworks, cell.role);
   const Spent added =
@@ -120,15 +115,15 @@ std::vector<Machine> common_machines(std::uint32_t count) {
 }
 
 void run_common(Suite& suite, const Size& size, bool whole) {
-  run_cell(suite,
-           {.workload = "W2",
-            .size = size,
-            .role = Text("*"),
-            .whole = whole,
-            .add_goal = {.ratio_min = 20},
-            .cycle_goal = {.ratio_min = 50},
-            .decline_goal = {.ratio_min = 20}},
-           common_machines(size.agents));
+  run_declines(suite,
+               {.workload = "W2",
+                .size = size,
+                .role = Text("*"),
+                .whole = whole,
+                .add_goal = {.ratio_min = 20},
+                .cycle_goal = {.ratio_min = 50},
+                .decline_goal = {.ratio_min = 20}},
+               common_machines(size.agents));
 }
 
 Text label(const char* prefix, std::uint32_t n) { return Text(prefix + std::to_string(n)); }
@@ -205,14 +200,14 @@ void reserve_with_labels(Suite& suite) {
   for (const Size& size : suite.sizes({{10'000, 200}}, {{10'000, 200}})) {
     std::vector<Machine> machines;
     for (std::uint32_t i = 0; i < size.agents; ++i) machines.push_back(labelled_machine(i));
-    run_cell(suite,
-             {.workload = "W3",
-              .size = size,
-              .role = Text("role1"),
-              .add_goal = {.ratio_min = 20},
-              .cycle_goal = {.ratio_min = 20},
-              .decline_goal = {.ratio_min = 20}},
-             machines);
+    run_declines(suite,
+                 {.workload = "W3",
+                  .size = size,
+                  .role = Text("role1"),
+                  .add_goal = {.ratio_min = 20},
+                  .cycle_goal = {.ratio_min = 20},
+                  .decline_goal = {.ratio_min = 20}},
+                 machines);
   }
 }
 

@@ -40,7 +40,7 @@ struct Amount {
   Goal goal;
 };
 
-void record(Suite& suite, const Amount& amount) {
+void record_amount(Suite& suite, const Amount& amount) {
   suite.record({.workload = "memory",
                 .size = amount.size,
                 .what = amount.what,
@@ -59,10 +59,10 @@ void measure_alone(Suite& suite, const Size& size, std::int64_t kinds, const cha
     filters.add(i, i, refused, Time{} + seconds(1 + i), refused, true);
   }
   CHECK(filters.count() == size.agents);
-  record(suite, {size, what, bytes_in_use() - empty, double(filters.count()), goal});
+  record_amount(suite, {size, what, bytes_in_use() - empty, double(filters.count()), goal});
 }
 
-void add_agents(Cluster& cluster, const Size& size) {
+void add_agents_of_size(Cluster& cluster, const Size& size) {
   const Text role("*");
   cluster.add_frameworks(size.frameworks, role);
   cluster.grants.reserve(size.agents);
@@ -79,23 +79,25 @@ void add_agents(Cluster& cluster, const Size& size) {
 void measure_agents(Suite& suite, const Size& size) {
   Cluster cluster(suite);
   const double empty = bytes_in_use();
-  add_agents(cluster, size);
+  add_agents_of_size(cluster, size);
   const double agents = bytes_in_use() - empty;
   cluster.run();
   cluster.decline(Duration{});
   cluster.cycle();
   cluster.decline(Duration{});
   const double idle = bytes_in_use() - empty;
-  record(suite, {size, "per idle agent, before it was offered", agents, double(size.agents), {}});
-  record(suite,
-         {size, "per idle agent, offers returned", idle, double(size.agents), {.value_max = 4096}});
+  record_amount(suite,
+                {size, "per idle agent, before it was offered", agents, double(size.agents), {}});
+  record_amount(
+      suite,
+      {size, "per idle agent, offers returned", idle, double(size.agents), {.value_max = 4096}});
 }
 
 // `rounds` filters on each agent, each of another framework. At first the offers are outstanding.
 void measure_filters(Suite& suite, const Size& size, std::uint32_t rounds, const char* what,
                      Goal goal) {
   Cluster cluster(suite);
-  add_agents(cluster, size);
+  add_agents_of_size(cluster, size);
   cluster.run();
   const double offered = bytes_in_use();
   for (std::uint32_t round = 0; round < rounds; ++round) {
@@ -105,7 +107,7 @@ void measure_filters(Suite& suite, const Size& size, std::uint32_t rounds, const
   }
   const std::uint64_t filters = cluster.allocator.stats().filters;
   CHECK(filters == std::uint64_t{rounds} * size.agents);
-  record(suite, {size, what, bytes_in_use() - offered, double(filters), goal});
+  record_amount(suite, {size, what, bytes_in_use() - offered, double(filters), goal});
 }
 
 }  // namespace

@@ -8,14 +8,14 @@ namespace meseta::bench {
 namespace {
 
 constexpr std::uint32_t kAgents[] = {1'000, 5'000, 10'000, 20'000, 50'000};
-constexpr std::uint32_t kFrameworks[] = {1, 50, 100, 200, 500, 1'000};
+constexpr std::uint32_t kFrameworkCounts[] = {1, 50, 100, 200, 500, 1'000};
 
 // By agents and frameworks. 0 means not measured. The cycles of W2 with one framework offer
 // nothing.
 struct Grid {
   std::string_view workload;
   std::string_view what;
-  Figure figures[std::size(kAgents)][std::size(kFrameworks)];
+  Figure figures[std::size(kAgents)][std::size(kFrameworkCounts)];
 };
 
 struct Single {
@@ -211,13 +211,13 @@ constexpr Single kSingles[] = {
 std::optional<Figure> in_grid(std::string_view workload, std::string_view what, const Size& size) {
   const auto* const agents = std::find(std::begin(kAgents), std::end(kAgents), size.agents);
   const auto* const frameworks =
-      std::find(std::begin(kFrameworks), std::end(kFrameworks), size.frameworks);
-  if (agents == std::end(kAgents) || frameworks == std::end(kFrameworks)) return std::nullopt;
+      std::find(std::begin(kFrameworkCounts), std::end(kFrameworkCounts), size.frameworks);
+  if (agents == std::end(kAgents) || frameworks == std::end(kFrameworkCounts)) return std::nullopt;
   if (size.frameworks == 1 && what == "cycle, all refused") what = "cycle";
   for (const Grid& grid : kGrids) {
     if (grid.workload != workload || grid.what != what) continue;
     const Figure figure =
-        grid.figures[agents - std::begin(kAgents)][frameworks - std::begin(kFrameworks)];
+        grid.figures[agents - std::begin(kAgents)][frameworks - std::begin(kFrameworkCounts)];
     if (figure.median > 0) return figure;
   }
   return std::nullopt;

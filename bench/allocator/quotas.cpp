@@ -16,7 +16,7 @@ namespace meseta::bench {
 
 namespace {
 
-constexpr Goal kGoal{.ratio_min = 20};
+constexpr Goal kQuotaGoal{.ratio_min = 20};
 constexpr const char* kPolicies[] = {"drf", "random"};
 
 QuotaConfig quota(const Text& role, const Amounts& amount) {
@@ -43,7 +43,9 @@ void check_filled(const Cluster& cluster, const std::vector<QuotaConfig>& config
   }
 }
 
-std::string numbered(const char* prefix, std::uint32_t n) { return prefix + std::to_string(n); }
+std::string numbered_name(const char* prefix, std::uint32_t n) {
+  return prefix + std::to_string(n);
+}
 
 void add_agents(Cluster& cluster, std::uint32_t count) {
   const Resources total = amounts({.cpus = 2, .mem = 2048, .disk = 2048});
@@ -88,7 +90,7 @@ void fill_cell(Suite& suite, const Size& size, const std::string& policy) {
   std::vector<QuotaConfig> quotas;
   for (std::uint32_t i = 0; i < size.frameworks; ++i) {
     const bool is_large = i < large;
-    const Text role(numbered(is_large ? "large-" : "small-", i));
+    const Text role(numbered_name(is_large ? "large-" : "small-", i));
     quotas.push_back(quota(role, is_large ? Amounts{.cpus = 4, .mem = 4096, .disk = 4096}
                                           : Amounts{.cpus = 1, .mem = 1024, .disk = 1024}));
     cluster.add_framework(i, role);
@@ -111,7 +113,7 @@ void compare_cell(Suite& suite, const Size& size, const std::string& policy, boo
   Cluster cluster(suite, Text(policy));
   std::vector<QuotaConfig> quotas;
   for (std::uint32_t i = 0; i < roles; ++i) {
-    const Text role(numbered("role-", i));
+    const Text role(numbered_name("role-", i));
     quotas.push_back(quota(role, {.cpus = 4, .mem = 4096, .disk = 4096}));
     cluster.add_framework(2 * i, role);
     cluster.add_framework(2 * i + 1, role);
@@ -124,7 +126,7 @@ void compare_cell(Suite& suite, const Size& size, const std::string& policy, boo
                  .size = size,
                  .full = "full cycle" + suffix,
                  .vain = "cycle in vain" + suffix,
-                 .goal = kGoal});
+                 .goal = kQuotaGoal});
   CHECK(cluster.grants.size() == size.agents);
 }
 
@@ -150,13 +152,13 @@ void metrics_cell(Suite& suite, const Size& size) {
   Cluster cluster(suite);
   std::vector<QuotaConfig> quotas;
   for (std::uint32_t i = 0; i < size.frameworks; ++i) {
-    quotas.push_back(quota(Text(numbered("role-", i)), {.cpus = 1, .mem = 512, .disk = 256}));
+    quotas.push_back(quota(Text(numbered_name("role-", i)), {.cpus = 1, .mem = 512, .disk = 256}));
   }
   const Machine machine{.total = amounts({.cpus = 16, .mem = 2048, .disk = 1024}), .used = {}};
   const std::vector<Machine> machines(size.agents, machine);
   const auto row = [&](const char* what, const char* of, double count) {
     return Row{
-        .workload = "W6", .size = size, .what = what, .of = of, .count = count, .goal = kGoal};
+        .workload = "W6", .size = size, .what = what, .of = of, .count = count, .goal = kQuotaGoal};
   };
   suite.record(row("set quotas", "quota", size.frameworks),
                timed([&] { set_quotas(cluster, quotas); }));

@@ -11,7 +11,7 @@ namespace meseta::bench {
 namespace {
 
 constexpr std::uint32_t kTimes = 20;
-constexpr Goal kGoal{.ratio_min = 20};
+constexpr Goal kReservationGoal{.ratio_min = 20};
 
 Text numbered(const char* prefix, std::uint32_t n) {
   std::string number = std::to_string(n);
@@ -31,7 +31,7 @@ Resources reserved_part(std::uint32_t n) {
       .push_reservation(reservation);
 }
 
-void run_cell(Suite& suite, const Size& size) {
+void run_reservations(Suite& suite, const Size& size) {
   Cluster cluster(suite);
   Resources total;
   for (std::uint32_t i = 0; i < size.frameworks; ++i) {
@@ -43,7 +43,7 @@ void run_cell(Suite& suite, const Size& size) {
   CHECK(cluster.grants.size() == size.frameworks);
   CHECK(cluster.allocator.free(Cluster::agent(0)).empty());
   const auto row = [&](const char* what) {
-    return Row{.workload = "W12", .size = size, .what = what, .goal = kGoal};
+    return Row{.workload = "W12", .size = size, .what = what, .goal = kReservationGoal};
   };
   for (std::uint32_t i = 0; i < kTimes; ++i) {
     const Grant& grant = cluster.grants[i % size.frameworks];
@@ -60,8 +60,8 @@ void run_cell(Suite& suite, const Size& size) {
 }  // namespace
 
 void convert_reservations(Suite& suite) {
-  if (suite.tiny()) return run_cell(suite, {1, 5});
-  for (const std::uint32_t roles : {50U, 100U, 200U}) run_cell(suite, {1, roles});
+  if (suite.tiny()) return run_reservations(suite, {1, 5});
+  for (const std::uint32_t roles : {50U, 100U, 200U}) run_reservations(suite, {1, roles});
 }
 
 }  // namespace meseta::bench

@@ -19,7 +19,7 @@ namespace {
 
 constexpr int kRepetitions = 31;
 constexpr int kSortsAgain = 100;  // One sort is shorter than reading a clock.
-constexpr Goal kGoal{.ratio_min = 20};
+constexpr Goal kSorterGoal{.ratio_min = 20};
 
 Quantities times(const Quantities& amounts, std::uint32_t n) {
   Quantities sum;
@@ -58,8 +58,8 @@ void charge(FairOrder& order, const Size& size, std::uint32_t clients) {
 }
 
 // Records wall time, as the sorts are shorter than reading the processor time.
-void record(Suite& suite, const Tree& tree, const char* what, std::int64_t wall_ns,
-            Goal goal = kGoal) {
+void record_step(Suite& suite, const Tree& tree, const char* what, std::int64_t wall_ns,
+                 Goal goal = kSorterGoal) {
   suite.record({.workload = tree.workload,
                 .size = tree.size,
                 .what = what + tree.suffix,
@@ -81,7 +81,7 @@ std::vector<ClientSlot> listed(FairOrder& order, const Bits& clients) {
   return list;
 }
 
-void judge(Suite& suite, const Tree& tree, FairOrder& order, const Quantities& totals) {
+void judge_order(Suite& suite, const Tree& tree, FairOrder& order, const Quantities& totals) {
   SortedClients sorted{.roles = tree.roles, .held = {}, .totals = totals, .order = {}};
   for (std::uint32_t i = 0; i < tree.roles.size(); ++i) sorted.held.push_back(order.held(i));
   sorted.order = listed(order, first_bits(static_cast<std::uint32_t>(tree.roles.size())));
@@ -114,14 +114,14 @@ void sort_tree(Suite& suite, const Tree& tree) {
     charge(order, tree.size, clients);
     const auto nothing = [] {};
     const std::int64_t first_sort = sort(order, 1, nothing);
-    record(suite, tree, "first sort", first_sort);
+    record_step(suite, tree, "first sort", first_sort);
     const std::int64_t listing = wall_ns();
     CHECK(listed(order, all).size() == clients);
-    record(suite, tree, "first sort, all listed", first_sort + wall_ns() - listing, {});
-    record(suite, tree, "sort again, nothing changed", sort(order, kSortsAgain, nothing));
+    record_step(suite, tree, "first sort, all listed", first_sort + wall_ns() - listing, {});
+    record_step(suite, tree, "sort again, nothing changed", sort(order, kSortsAgain, nothing));
     const auto charge_one = [&] { order.charge(repetition % clients, used); };
-    record(suite, tree, "one allocation, sort", sort(order, 1, charge_one));
-    judge(suite, tree, order, totals);
+    record_step(suite, tree, "one allocation, sort", sort(order, 1, charge_one));
+    judge_order(suite, tree, order, totals);
   }
 }
 
@@ -134,7 +134,7 @@ void change_agents(Suite& suite, const Size& size) {
                .what = what,
                .of = "agent",
                .count = count,
-               .goal = kGoal};
+               .goal = kSorterGoal};
   };
   FairOrder order({}, {});
   add_clients(order, roles);

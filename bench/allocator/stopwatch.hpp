@@ -15,6 +15,11 @@ struct Spent {
   std::int64_t wall_ns = 0;
 };
 
+inline void add(Spent& sum, const Spent& spent) {
+  sum.cpu_ns += spent.cpu_ns;
+  sum.wall_ns += spent.wall_ns;
+}
+
 inline std::int64_t clock_ns(clockid_t clock) {
   timespec t{};
   clock_gettime(clock, &t);

@@ -6,8 +6,8 @@ namespace meseta::bench {
 
 namespace {
 
-constexpr int kRounds = 5;
-constexpr Goal kGoal{.ratio_min = 20};
+constexpr int kSuppressionRounds = 5;
+constexpr Goal kSuppressionGoal{.ratio_min = 20};
 constexpr Goal kReviveGoal{.ratio_min = 500};
 
 void add_common(Suite& suite, Cluster& cluster, const Size& size) {
@@ -29,19 +29,21 @@ void suppress_offers(Suite& suite) {
        suite.sizes({{10'000, 200}, {10'000, 1'000}}, {{10'000, 200}, {10'000, 1'000}})) {
     Cluster cluster(suite);
     add_common(suite, cluster, size);
-    const auto share = [&](std::uint32_t fifths) { return size.frameworks * fifths / kRounds; };
-    for (std::uint32_t round = 0; round < kRounds; ++round) {
+    const auto share = [&](std::uint32_t fifths) {
+      return size.frameworks * fifths / kSuppressionRounds;
+    };
+    for (std::uint32_t round = 0; round < kSuppressionRounds; ++round) {
       cluster.decline(Duration{});
       suppress(cluster, share(round), share(round + 1));
       const Spent cycle = cluster.cycle();
-      const bool all = round + 1 == kRounds;
+      const bool all = round + 1 == kSuppressionRounds;
       CHECK(cluster.offered() == (all ? 0 : size.agents));
       suite.record({.workload = "W4",
                     .size = size,
                     .what = "cycle, " + std::to_string(share(round + 1)) + " suppressed",
                     .of = "agent",
                     .count = double(size.agents),
-                    .goal = kGoal},
+                    .goal = kSuppressionGoal},
                    cycle);
     }
   }
@@ -54,7 +56,7 @@ void suppress_nearly_all(Suite& suite) {
     add_common(suite, cluster, size);
     const std::uint32_t suppressed = size.frameworks * 99 / 100;
     suppress(cluster, 0, suppressed);
-    for (int round = 0; round < kRounds; ++round) {
+    for (int round = 0; round < kSuppressionRounds; ++round) {
       cluster.decline(Duration{});
       const Spent cycle = cluster.cycle();
       CHECK(cluster.offered() == size.agents);
@@ -63,7 +65,7 @@ void suppress_nearly_all(Suite& suite) {
                     .what = "cycle, " + std::to_string(suppressed) + " suppressed",
                     .of = "agent",
                     .count = double(size.agents),
-                    .goal = kGoal},
+                    .goal = kSuppressionGoal},
                    cycle);
     }
   }
@@ -86,9 +88,9 @@ void revive_backlog(Suite& suite) {
                  .count = double(count),
                  .goal = goal};
     };
-    suite.record(row("add frameworks", "framework", size.frameworks, kGoal),
+    suite.record(row("add frameworks", "framework", size.frameworks, kSuppressionGoal),
                  cluster.add_frameworks(size.frameworks, role));
-    suite.record(row("add agents", "agent", size.agents, kGoal),
+    suite.record(row("add agents", "agent", size.agents, kSuppressionGoal),
                  timed([&] { cluster.add_agents(machines, size.frameworks, role, 4); }));
     CHECK(cluster.grants.size() == size.agents);
 

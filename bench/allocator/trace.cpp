@@ -9,11 +9,6 @@ namespace {
 
 constexpr std::uint32_t kFrameworks = 3;
 
-void add(Spent& sum, const Spent& spent) {
-  sum.cpu_ns += spent.cpu_ns;
-  sum.wall_ns += spent.wall_ns;
-}
-
 }  // namespace
 
 void follow_arrivals(Suite& suite) {

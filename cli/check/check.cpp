@@ -26,7 +26,7 @@ Result<void> record(const CheckPlan& plan) {
   return write_file(*plan.history, trial.history);
 }
 
-int status_of(const Verdict& verdict, const CheckPlan& plan) {
+int status_of_verdict(const Verdict& verdict, const CheckPlan& plan) {
   if (!verdict.failures.empty()) return Violated;
   return plan.require_coverage && !verdict.covered() ? Uncovered : Met;
 }
@@ -52,7 +52,7 @@ int check(const Flags& flags) {
   }
   Verdict verdict = verdict_on(campaign, plan->campaign.request);
   verdict.failures = explain_failures(*plan, campaign);
-  int status = status_of(verdict, *plan);
+  int status = status_of_verdict(verdict, *plan);
   const auto kept = plan->history ? record(*plan) : Result<void>();
   if (!kept) complain(kept.error().message);
   if (!kept && status == Met) status = BadInput;

@@ -15,7 +15,7 @@ namespace meseta::cli {
 
 namespace {
 
-Trial run(const TrialRequest& request) {
+Trial run_request(const TrialRequest& request) {
   std::optional<CrashReport> crash;
   const std::string what =
       request.scenario.name + ", seed " + std::to_string(request.scenario.seed);
@@ -31,7 +31,7 @@ bool serve(TrialRequest& request, const std::vector<Turn>& turns) {
   for (const Turn& turn : turns) {
     request.scenario.seed = turn.seed;
     request.known = turn.known;
-    trials.push_back(run(request));
+    trials.push_back(run_request(request));
   }
   return write_frame(STDOUT_FILENO, trials);
 }

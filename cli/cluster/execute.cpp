@@ -207,7 +207,7 @@ Result<void> check_no_options(const Flags& flags) {
   return {};
 }
 
-Result<SingleTask::Options> options_of(const Flags& flags) {
+Result<SingleTask::Options> task_options_of(const Flags& flags) {
   SingleTask::Options options{.framework = {.name = "execute",
                                             .user = own_user(),
                                             .role = flags.get("role").value_or(""),
@@ -249,7 +249,7 @@ void warn_of_unused(const Flags& flags) {
 int execute(const Flags& flags) {
   const auto task = task_of(flags);
   if (!task) return bad_input(task.error().message);
-  const auto options = options_of(flags);
+  const auto options = task_options_of(flags);
   if (!options) return bad_input(options.error().message);
   const auto master = flags.get("master");
   if (!master) warn_of_unused(flags);

@@ -14,7 +14,7 @@ namespace meseta::cli {
 
 namespace {
 
-using Clock = std::chrono::steady_clock;
+using LogClock = std::chrono::steady_clock;
 
 const CommandLine kLogsLine{
     .command = "logs",
@@ -47,7 +47,7 @@ Result<void> print_logs(const Flags& flags) {
   const auto agent = master->agent(task->agent);
   if (!agent) return tl::unexpected(agent.error());
   TaskOutput output(*agent, task->framework, task->executor, task->member);
-  for (auto known = Clock::now();;) {
+  for (auto known = LogClock::now();;) {
     const bool last = task->ended || !flags.has("follow");
     auto printed = output.print(file, stdout);
     if (last) return printed;  // Before that an error may mean that the task has not started yet.
@@ -55,8 +55,8 @@ Result<void> print_logs(const Flags& flags) {
     auto same = find_task(*master, name, task->framework);
     if (same) {
       task = *std::move(same);
-      known = Clock::now();
-    } else if (Clock::now() > known + kFailover) {
+      known = LogClock::now();
+    } else if (LogClock::now() > known + kFailover) {
       return tl::unexpected(same.error());
     }
   }

@@ -107,7 +107,7 @@ std::string unknown_key(const CommandLine& line, const std::string& key) {
          (near.empty() ? "see `meseta help " + line.command + "`" : "did you mean " + near + "?");
 }
 
-bool known(const std::vector<const CommandLine*>& lines, const std::string& name) {
+bool is_known_flag(const std::vector<const CommandLine*>& lines, const std::string& name) {
   return std::any_of(lines.begin(), lines.end(),
                      [&](const CommandLine* line) { return line->find(name) != nullptr; });
 }
@@ -129,7 +129,7 @@ Result<void> add_file(const CommandLine& line, const std::string& path, Flags& f
   std::set<const Flag*> seen;
   for (const YamlEntry& entry : root->entries) {
     const Flag* const flag = entry.key == "config" ? nullptr : line.find(entry.key);
-    const bool of_another = entry.key != "config" && known(others, entry.key);
+    const bool of_another = entry.key != "config" && is_known_flag(others, entry.key);
     if (flag == nullptr && !line.configurable && of_another) continue;
     if (flag == nullptr) return refuse_at(entry.place, unknown_key(line, entry.key));
     if (!seen.insert(flag).second)
@@ -179,7 +179,8 @@ std::vector<std::string> unknown_variables(const CommandLine& line,
   if (!line.configurable && !is_client(line)) return warnings;
   const CommandLine part = settable(line);
   for (const auto& [variable, name, value] : variables()) {
-    if (part.find(name) != nullptr || is_set_by_mesos(name) || known(others, name)) continue;
+    if (part.find(name) != nullptr || is_set_by_mesos(name) || is_known_flag(others, name))
+      continue;
     if (const std::string advice = mesos_advice(name); line.configurable && !advice.empty()) {
       warnings.push_back(std::string(variable).append(": ignored: ").append(advice));
       continue;

@@ -13,7 +13,7 @@ namespace {
 using Samples = std::vector<double>;
 using MaybeNumber = std::optional<double>;
 
-double in_seconds(Duration time) { return static_cast<double>(time.ns) / 1e9; }
+double seconds_of(Duration time) { return static_cast<double>(time.ns) / 1e9; }
 double cpus_of_job(const TraceJob& job) {
   return job.tasks * static_cast<double>(job.cpus_milli) / 1000;
 }
@@ -33,7 +33,7 @@ Samples samples_of(JobList jobs, Value value) {
 Samples durations_of(JobList jobs) {
   Samples samples;
   for (const TraceJob* job : jobs) {
-    if (job->duration) samples.push_back(in_seconds(*job->duration));
+    if (job->duration) samples.push_back(seconds_of(*job->duration));
   }
   return samples;
 }
@@ -41,7 +41,7 @@ Samples durations_of(JobList jobs) {
 Samples gaps_of(JobList jobs) {
   Samples gaps;
   for (std::size_t i = 1; i < jobs.size(); ++i) {
-    gaps.push_back(in_seconds(jobs[i]->submit - jobs[i - 1]->submit));
+    gaps.push_back(seconds_of(jobs[i]->submit - jobs[i - 1]->submit));
   }
   return gaps;
 }
@@ -163,7 +163,7 @@ MaybeNumber distance_of(Samples a, Samples b) {
 std::vector<WorkloadFigure> workload_figures(JobList jobs, Duration start) {
   using enum WorkloadFigure::Unit;
   const auto count = static_cast<double>(jobs.size());
-  const double length = jobs.empty() ? 0 : in_seconds(jobs.back()->submit - jobs[0]->submit);
+  const double length = jobs.empty() ? 0 : seconds_of(jobs.back()->submit - jobs[0]->submit);
   const Samples tasks = samples_of(jobs, [](const TraceJob& job) { return job.tasks; });
   const Samples cpus = samples_of(jobs, cpus_of_job);
   const Samples gaps = gaps_of(jobs);
@@ -171,7 +171,7 @@ std::vector<WorkloadFigure> workload_figures(JobList jobs, Duration start) {
   const Samples failed = samples_of(
       jobs, [](const TraceJob& job) { return job.outcome == TraceOutcome::Failed ? 1 : 0; });
   const double work = sum_of_samples(samples_of(jobs, [](const TraceJob& job) {
-    return cpus_of_job(job) * in_seconds(job.duration.value_or(Duration{}));
+    return cpus_of_job(job) * seconds_of(job.duration.value_or(Duration{}));
   }));
   std::vector<WorkloadFigure> figures = {
       {"jobs", "jobs", Number, count},

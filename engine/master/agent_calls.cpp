@@ -14,7 +14,7 @@ namespace meseta::master {
 namespace {
 
 // Refuses unknown agents.
-Result<void> check(const State& m, AgentId agent) {
+Result<void> check_agent(const State& m, AgentId agent) {
   if (m.registry.agent(agent) != nullptr) return {};
   if (!agent.valid()) return refuse("agent: missing; expected the id of an agent");
   return refuse("agent: " + to_string(agent) +
@@ -22,8 +22,8 @@ Result<void> check(const State& m, AgentId agent) {
 }
 
 template <class Fact, class Call>
-void stage(State& m, const Call& call, Fact record, const Turn& turn) {
-  if (const auto valid = check(m, call.agent); !valid) {
+void stage_agent_call(State& m, const Call& call, Fact record, const Turn& turn) {
+  if (const auto valid = check_agent(m, call.agent); !valid) {
     return refuse_call(m, call.call, valid.error().message, turn);
   }
   persist_call(m, call.call, std::move(record), turn);
@@ -44,23 +44,23 @@ void send_drain(const State& m, Slot slot, const Turn& turn) {
 }  // namespace
 
 void on(State& m, const DeactivateAgent& call, const Turn& turn) {
-  stage(m, call, AgentDeactivated{call.agent}, turn);
+  stage_agent_call(m, call, AgentDeactivated{call.agent}, turn);
 }
 
 void on(State& m, const ReactivateAgent& call, const Turn& turn) {
-  stage(m, call, AgentReactivated{call.agent}, turn);
+  stage_agent_call(m, call, AgentReactivated{call.agent}, turn);
 }
 
 void on(State& m, const DrainAgent& call, const Turn& turn) {
   if (call.terms.grace_max && *call.terms.grace_max < Duration{}) {
     return refuse_call(m, call.call, "max_grace_period: negative; expected 0 or more", turn);
   }
-  stage(m, call, AgentDraining{call.agent, call.terms}, turn);
+  stage_agent_call(m, call, AgentDraining{call.agent, call.terms}, turn);
 }
 
 void on(State& m, const MarkAgentGone& call, const Turn& turn) {
   if (m.registry.gone(call.agent)) return reply(turn, turn.event.session, call.call, {});
-  stage(m, call, AgentGone{call.agent}, turn);
+  stage_agent_call(m, call, AgentGone{call.agent}, turn);
 }
 
 void on_durable(State& m, const AgentDeactivated& record, const Turn& turn) {

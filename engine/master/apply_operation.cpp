@@ -22,7 +22,7 @@ OperationCaller converter_of(const FrameworkRecord& framework, std::uint16_t rol
           .capabilities = framework.info->capabilities};
 }
 
-Result<Conversion> checked(State& m, const Bundle& bundle, const Operation& operation) {
+Result<Conversion> checked_conversion(State& m, const Bundle& bundle, const Operation& operation) {
   const FrameworkRecord& framework = m.frameworks[bundle.framework];
   if (auto valid = validate_operation_id(m, bundle.framework, operation.id); !valid) {
     return tl::unexpected(std::move(valid.error()));
@@ -63,7 +63,7 @@ Resources all_of(State& m, const Bundle& bundle, const Resources& from, const Tu
 void apply_operation(State& m, Bundle& bundle, const Operation& operation, const Turn& turn) {
   const FrameworkRecord& framework = m.frameworks[bundle.framework];
   const AgentId agent = m.agents[bundle.agent].id;
-  auto conversion = checked(m, bundle, operation);
+  auto conversion = checked_conversion(m, bundle, operation);
   if (!conversion) {
     return drop_operation(m, bundle.framework, agent, operation, conversion.error().message, turn);
   }

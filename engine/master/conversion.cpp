@@ -36,7 +36,7 @@ Check each_entry(std::string_view field, const Resources& resources, EntryCheck&
 }
 
 // Adds cards to an entry of gpus, if `held` has cards.
-Result<Resource> named(const Resource& entry, const Resources& held) {
+Result<Resource> entry_named(const Resource& entry, const Resources& held) {
   if (!entry.name.is(KnownName::Gpus)) return entry;
   auto assigned = Resources(entry).assign_cards(held);
   if (!assigned) return tl::unexpected(std::move(assigned.error()));
@@ -61,7 +61,7 @@ Result<Conversion> entry_by_entry(std::string_view field, const Resources& resou
   Conversion conversion;
   Resources left = held;
   for (const Resource& entry : resources.list()) {
-    auto given = named(before(entry), left);
+    auto given = entry_named(before(entry), left);
     if (!given) return refuse(std::string(field) + ": " + given.error().message);
     conversion.from.add(*given);
     conversion.to.add(after(entry, *given));

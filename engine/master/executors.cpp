@@ -10,13 +10,13 @@ namespace meseta::master {
 namespace {
 
 // Shared volumes are not consumed.
-Quantities taken(const ExecutorRecord& executor) {
+Quantities taken_by_executor(const ExecutorRecord& executor) {
   return executor.info->resources.non_shared().quantities();
 }
 
 // The role of its tasks.
-Text role_of(const RegisterAgent& message, const RegisterAgent::Hosted& hosted,
-             const FrameworkRecord& owner) {
+Text role_of_executor(const RegisterAgent& message, const RegisterAgent::Hosted& hosted,
+                      const FrameworkRecord& owner) {
   for (const RegisterAgent::Running& running : message.tasks) {
     const TaskInfo& task = *running.task;
     if (running.framework != hosted.framework || !task.executor || task.role.empty()) continue;
@@ -80,7 +80,7 @@ Slot find_executor(const State& m, Slot agent, Slot framework, const Text& name)
 }
 
 void add_executor(State& m, ExecutorRecord record) {
-  m.allocated += taken(record);
+  m.allocated += taken_by_executor(record);
   const Slot agent = record.agent;
   const Slot framework = record.framework;
   const Slot executor = m.executors.make(std::move(record));
@@ -91,7 +91,7 @@ void add_executor(State& m, ExecutorRecord record) {
 void remove_executor(State& m, Slot executor, Time now) {
   const ExecutorRecord& record = m.executors[executor];
   const FrameworkRecord& framework = m.frameworks[record.framework];
-  m.allocated -= taken(record);
+  m.allocated -= taken_by_executor(record);
   m.allocator->release(framework.id, framework.roles[record.role], m.agents[record.agent].id,
                        record.info->resources, now);
   unlink<&ExecutorRecord::of_agent>(m.executors, m.agents[record.agent].executors, executor);
@@ -136,7 +136,7 @@ void compare_executors(State& m, Slot agent, const RegisterAgent& message, const
       m.executors[known].seen = true;
     } else {
       FrameworkRecord& owner = m.frameworks[framework];
-      const std::uint16_t role = owner.place_of(role_of(message, hosted, owner));
+      const std::uint16_t role = owner.place_of(role_of_executor(message, hosted, owner));
       occupy(m,
              {.info = hosted.executor,
               .agent = agent,

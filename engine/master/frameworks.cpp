@@ -38,7 +38,7 @@ void arm(State& m, Slot slot, Duration timeout, const Turn& turn) {
            turn.now + std::min(timeout, m.options.failover_timeout_max));
 }
 
-void attach(State& m, Slot slot, const Turn& turn) {
+void attach_framework(State& m, Slot slot, const Turn& turn) {
   FrameworkRecord& framework = m.frameworks[slot];
   const SessionId session = turn.event.session;
   if (framework.session == session) return;
@@ -124,7 +124,7 @@ void connect(State& m, Slot slot, const Turn& turn) {
   turn.out.send(framework.session, Subscribed{framework.id});
 }
 
-void stage(State& m, Slot slot, const Turn& turn) {
+void stage_framework(State& m, Slot slot, const Turn& turn) {
   FrameworkRecord& framework = m.frameworks[slot];
   framework.state = FrameworkState::Subscribing;
   persist(m, FrameworkAdmitted{framework.id, framework.next}, turn);
@@ -165,8 +165,8 @@ void subscribe_new(State& m, FrameworkId id, const Subscribe& call, const Turn& 
                                        .caller = m.limiter->enter(call.info->principal),
                                        .subscription = turn.event.body,
                                        .next = call.info});
-  attach(m, slot, turn);
-  stage(m, slot, turn);
+  attach_framework(m, slot, turn);
+  stage_framework(m, slot, turn);
 }
 
 // The framework was known only by its tasks. From now on the limit of its principal applies to it.
@@ -198,7 +198,7 @@ void subscribe_again(State& m, Slot slot, const Subscribe& call, const Turn& tur
   }
   deactivate_framework(m, slot, turn);
   disarm_framework(m, slot, turn);
-  attach(m, slot, turn);
+  attach_framework(m, slot, turn);
   framework.subscription = turn.event.body;
   // If a record is being stored, the call is answered when the latest record is durable.
   if (storing && *framework.next == *next) {
@@ -206,7 +206,7 @@ void subscribe_again(State& m, Slot slot, const Subscribe& call, const Turn& tur
     return;
   }
   framework.next = next;
-  if (storing || !next.same(framework.info)) return stage(m, slot, turn);
+  if (storing || !next.same(framework.info)) return stage_framework(m, slot, turn);
   connect(m, slot, turn);
 }
 
@@ -214,7 +214,7 @@ void subscribe_again(State& m, Slot slot, const Subscribe& call, const Turn& tur
 // leader accepts it.
 void await_removal(State& m, Slot slot, const Turn& turn) {
   if (m.frameworks[slot].session == turn.event.session) return;
-  attach(m, slot, turn);
+  attach_framework(m, slot, turn);
   m.frameworks[slot].subscription = turn.event.body;
 }
 

@@ -8,7 +8,7 @@ namespace meseta::master {
 
 namespace {
 
-void release(State& m, Slot offer) {
+void release_inverse_offer(State& m, Slot offer) {
   const InverseOfferRecord& record = m.inverse_offers[offer];
   unlink<&InverseOfferRecord::of_agent>(m.inverse_offers, m.agents[record.agent].inverse_offers,
                                         offer);
@@ -36,7 +36,7 @@ void answer(State& m, const Call& call, Slot framework, std::uint64_t& counter, 
     m.allocator->answer_inverse(m.frameworks[framework].id, agent, turn.now, call.refuse);
     m.maintenance.answers[agent][m.frameworks[framework].id] = {std::is_same_v<Call, AcceptInverse>,
                                                                 turn.now};
-    release(m, offer);
+    release_inverse_offer(m, offer);
   }
 }
 
@@ -83,7 +83,7 @@ void rescind_inverse_offers_of_agents(State& m, std::span<const Slot> agents, co
         m.inverse_offers, m.agents[agent].inverse_offers, [&](Slot offer) {
           ++m.stats.inverse_offers_taken_back;
           batches.add(m.inverse_offers[offer].framework, m.inverse_offers[offer].id);
-          release(m, offer);
+          release_inverse_offer(m, offer);
         });
   }
   batches.send(turn.out);
@@ -93,7 +93,7 @@ void withdraw_inverse_offers(State& m, Slot framework) {
   for_each<&InverseOfferRecord::of_framework>(
       m.inverse_offers, m.frameworks[framework].inverse_offers, [&](Slot offer) {
         ++m.stats.inverse_offers_taken_back;
-        release(m, offer);
+        release_inverse_offer(m, offer);
       });
 }
 

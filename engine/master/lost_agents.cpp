@@ -20,7 +20,7 @@ void give_up(State& m, Slot slot, Time since, const Turn& turn) {
   if (m.lost.queue.size() == 1) removal_due(m, turn);
 }
 
-bool too_many(const State& m, std::size_t missing) {
+bool too_many_missing(const State& m, std::size_t missing) {
   const auto slots = m.agents.ordered();
   const auto reachable = std::count_if(slots.begin(), slots.end(), [&](Slot slot) {
     return m.agents[slot].state != AgentState::Unreachable;
@@ -60,7 +60,7 @@ void election_overdue(State& m, const Turn& turn) {
     const AgentRecord& agent = m.agents[slot];
     if (agent.state == AgentState::Awaited && !agent.armed) missing.push_back(slot);
   }
-  if (too_many(m, missing.size())) {
+  if (too_many_missing(m, missing.size())) {
     ++m.stats.recoveries_given_up;
     return resign(m, turn);
   }

@@ -16,7 +16,7 @@ namespace meseta::master {
 namespace {
 
 template <class Call>
-void stage(State& m, const Call& call, const Turn& turn) {
+void stage_maintenance(State& m, const Call& call, const Turn& turn) {
   auto record = check(call, m.maintenance.staged, m.options);
   if (!record) return refuse_call(m, call.call, record.error().message, turn);
   m.maintenance.staged.apply(*record);
@@ -42,7 +42,7 @@ Unavailability planned_for(const State& m, Slot agent) {
   return m.registry.maintenance().schedule()[*place].unavailability;
 }
 
-std::vector<AgentUse> uses_of(const State& m, Slot agent) {
+std::vector<AgentUse> uses_of_agent(const State& m, Slot agent) {
   std::map<FrameworkId, Resources> uses;
   m.tasks.for_each(m.agents[agent].tasks, [&](Slot task) {
     const TaskRecord& record = m.tasks[task];
@@ -90,9 +90,15 @@ void remove_agents_that_are_down(State& m, const Turn& turn) {
 
 }  // namespace
 
-void on(State& m, const UpdateMaintenance& call, const Turn& turn) { stage(m, call, turn); }
-void on(State& m, const StartMaintenance& call, const Turn& turn) { stage(m, call, turn); }
-void on(State& m, const StopMaintenance& call, const Turn& turn) { stage(m, call, turn); }
+void on(State& m, const UpdateMaintenance& call, const Turn& turn) {
+  stage_maintenance(m, call, turn);
+}
+void on(State& m, const StartMaintenance& call, const Turn& turn) {
+  stage_maintenance(m, call, turn);
+}
+void on(State& m, const StopMaintenance& call, const Turn& turn) {
+  stage_maintenance(m, call, turn);
+}
 
 void on_durable(State& m, const MaintenanceScheduled&, const Turn& turn) {
   schedule_agents(m, turn);
@@ -125,7 +131,7 @@ void schedule_agent(State& m, Slot agent) {
   record.unavailability = planned;
   m.maintenance.answers.erase(record.id);
   if (planned.empty()) return m.allocator->end_maintenance(record.id);
-  m.allocator->begin_maintenance(record.id, uses_of(m, agent));
+  m.allocator->begin_maintenance(record.id, uses_of_agent(m, agent));
 }
 
 }  // namespace meseta::master

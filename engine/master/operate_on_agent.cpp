@@ -26,7 +26,7 @@ Resources unused(State& m, Slot agent) {
   return all;
 }
 
-Result<Conversion> checked(State& m, Slot agent, const Operation& operation) {
+Result<Conversion> checked_for_agent(State& m, Slot agent, const Operation& operation) {
   const Resources there = unused(m, agent);
   const Resources& total = m.allocator->total(m.agents[agent].id);
   auto conversion = conversion_of(operation, {.is_operator = true}, {there, total});
@@ -49,7 +49,7 @@ Result<Conversion> checked(State& m, Slot agent, const Operation& operation) {
 }
 
 // Rescinds offers, oldest first, until all of `wanted` is free.
-void make_room(State& m, Slot agent, const Resources& wanted, const Turn& turn) {
+void make_room_on_agent(State& m, Slot agent, const Resources& wanted, const Turn& turn) {
   std::vector<OfferTable::Number> offers;
   Resources lacking = wanted;
   lacking.subtract_saturating(m.allocator->free(m.agents[agent].id));
@@ -75,10 +75,10 @@ void on(State& m, const OperateOnAgent& call, const Turn& turn) {
     return refuse_it("agent: " + to_string(call.agent) +
                      " is not connected; expected a connected agent");
   }
-  auto conversion = checked(m, agent, call.operation);
+  auto conversion = checked_for_agent(m, agent, call.operation);
   if (!conversion) return refuse_it(conversion.error().message);
   auto& [from, to] = *conversion;
-  make_room(m, agent, from, turn);
+  make_room_on_agent(m, agent, from, turn);
   const AgentId id = m.agents[agent].id;
   m.allocator->update_agent(id, m.allocator->total(id) - from + to, turn.now);
   send_operation(m,

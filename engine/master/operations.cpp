@@ -25,7 +25,7 @@ void answer_caller(State& m, Slot operation, const Turn& turn) {
 }
 
 // Whether the update shows that the master has wrong data about the agent's resources.
-bool note(State& m, Slot operation, const OperationStatus& status, const Turn& turn) {
+bool note_operation(State& m, Slot operation, const OperationStatus& status, const Turn& turn) {
   OperationRecord& record = m.operations[operation];
   const bool news = record.status.state == OperationState::Pending;
   record.status = status;
@@ -118,7 +118,7 @@ void on(State& m, const OperationUpdate& message, Slot agent, const Turn& turn) 
   }
 
   const Slot operation = m.operations.find(status.uuid);
-  const bool differs = operation != kNoSlot && note(m, operation, status, turn);
+  const bool differs = operation != kNoSlot && note_operation(m, operation, status, turn);
   const Slot framework = status.operation.empty() ? kNoSlot : m.frameworks.find(status.framework);
   if (framework != kNoSlot) {
     tell_outcome(m, framework, status, turn);

@@ -18,11 +18,11 @@ namespace {
 // All tickets are lower.
 constexpr std::uint64_t kNoTickets = std::uint64_t{1} << 63U;
 
-std::string at(std::string_view list, std::size_t i, std::string_view field) {
+std::string field_at(std::string_view list, std::size_t i, std::string_view field) {
   return std::string(list) + "[" + std::to_string(i) + "]" + std::string(field) + ": ";
 }
 
-std::string too_many(std::string_view list, std::size_t count, std::size_t most) {
+std::string too_long_list(std::string_view list, std::size_t count, std::size_t most) {
   return std::string(list) + ": " + std::to_string(count) + " entries are too many; at most " +
          std::to_string(most);
 }
@@ -36,14 +36,14 @@ std::vector<Text> roles_of(const std::vector<RoleWeight>& weights) {
 }
 
 Result<void> validate_weights(const std::vector<RoleWeight>& weights, std::size_t most) {
-  if (weights.size() > most) return refuse(too_many("weights", weights.size(), most));
+  if (weights.size() > most) return refuse(too_long_list("weights", weights.size(), most));
   for (std::size_t i = 0; i < weights.size(); ++i) {
     const auto& [role, weight_milli] = weights[i];
     if (auto valid = validate_role(role.view()); !valid) {
-      return refuse(at("weights", i, ".role") + valid.error().message);
+      return refuse(field_at("weights", i, ".role") + valid.error().message);
     }
     if (weight_milli < kWeightMilliMin || weight_milli > kWeightMilliMax) {
-      return refuse(at("weights", i, ".weight_milli") + std::to_string(weight_milli) +
+      return refuse(field_at("weights", i, ".weight_milli") + std::to_string(weight_milli) +
                     "; expected " + std::to_string(kWeightMilliMin) + " to " +
                     std::to_string(kWeightMilliMax));
     }
@@ -57,12 +57,12 @@ Result<void> validate_weights(const std::vector<RoleWeight>& weights, std::size_
 
 Result<void> validate_hostnames(const std::vector<Text>& hostnames) {
   if (hostnames.size() > kWhitelistMax) {
-    return refuse(too_many("hostnames", hostnames.size(), kWhitelistMax));
+    return refuse(too_long_list("hostnames", hostnames.size(), kWhitelistMax));
   }
   const auto empty = std::find(hostnames.begin(), hostnames.end(), Text());
   if (empty == hostnames.end()) return {};
   const auto place = static_cast<std::size_t>(empty - hostnames.begin());
-  return refuse(at("hostnames", place, "") + "empty; expected a hostname");
+  return refuse(field_at("hostnames", place, "") + "empty; expected a hostname");
 }
 
 // Whether the role is one of `roles`, which are sorted, or below one.

@@ -31,7 +31,7 @@ OperationVerdict verdict_on_unknown_operation(const State& m, AgentId id) {
   return {OperationState::Unknown, "Reconciliation: Operation is unknown to the agent"};
 }
 
-void answer_known(State& m, Slot operation, const Turn& turn) {
+void answer_known_operation(State& m, Slot operation, const Turn& turn) {
   const OperationRecord& record = m.operations[operation];
   OperationStatus status = record.status;
   status.uuid = {};
@@ -50,7 +50,7 @@ void on(State& m, const ReconcileOperations& call, Slot framework, const Turn& t
   for (const ReconcileOperations::Claim& claim : call.operations) {
     const auto known = record.operations.find(claim.operation);
     if (known != record.operations.end()) {
-      answer_known(m, known->second, turn);
+      answer_known_operation(m, known->second, turn);
       continue;
     }
     const OperationVerdict verdict = verdict_on_unknown_operation(m, claim.agent);
@@ -63,7 +63,8 @@ void on(State& m, const ReconcileOperations& call, Slot framework, const Turn& t
                  turn);
   }
   if (!call.operations.empty()) return;
-  for (const auto& [name, operation] : record.operations) answer_known(m, operation, turn);
+  for (const auto& [name, operation] : record.operations)
+    answer_known_operation(m, operation, turn);
 }
 
 }  // namespace meseta::master

@@ -14,7 +14,7 @@ bool is_number(std::string_view text) {
   return !text.empty() && text.find_first_not_of("0123456789.") == std::string_view::npos;
 }
 
-Result<Attribute> read_value(TextCursor& cursor, Attribute attribute) {
+Result<Attribute> read_attribute_value(TextCursor& cursor, Attribute attribute) {
   cursor.skip_blanks();
   const std::size_t column = cursor.column();
   if (cursor.peek() == '[') {
@@ -60,7 +60,7 @@ Result<Attribute> read_attribute(TextCursor& cursor) {
   }
   Attribute attribute;
   attribute.name = Text(name);
-  auto value = read_value(cursor, std::move(attribute));
+  auto value = read_attribute_value(cursor, std::move(attribute));
   if (!value) return value;
   cursor.skip_blanks();
   if (!cursor.at_end() && cursor.peek() != ';') {

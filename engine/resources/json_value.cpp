@@ -123,7 +123,7 @@ class Reader {
       if (!key) return tl::unexpected(key.error());
       if (!keys.insert(*key).second) {
         return TextCursor::refuse_at(
-            column, "field " + quoted(*key) + " is listed twice; expected it once");
+            column, "field " + meseta::quoted(*key) + " is listed twice; expected it once");
       }
       if (!cursor_.take(':')) return cursor_.refuse_here("expected ':' after a field's name");
       auto field = read(depth + 1);

@@ -21,7 +21,7 @@ std::string slurp(const std::filesystem::path& path) {
 }  // namespace
 
 Scratch::Scratch() {
-  std::string name = testing::TempDir() + "meseta-cli-XXXXXX";
+  std::string name = ::testing::TempDir() + "meseta-cli-XXXXXX";
   folder_ = mkdtemp(name.data());
 }
 

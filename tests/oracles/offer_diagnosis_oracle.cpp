@@ -10,7 +10,7 @@ namespace meseta::oracles {
 
 namespace {
 
-bool ordinary(const Resource& resource) {
+bool is_ordinary(const Resource& resource) {
   return resource.kind == ValueKind::Scalar && !resource.reservations && !resource.revocable;
 }
 
@@ -19,7 +19,7 @@ Resources at_most(const Resources& offer, const OfferDiagnosisOracle::Amounts& m
   offer.for_each([&](const Resource& resource) {
     const auto limit = most.find(std::string(resource.name.view()));
     Resources one(resource);
-    if (ordinary(resource) && limit != most.end()) {
+    if (is_ordinary(resource) && limit != most.end()) {
       one = one.shrink_to(resource.name, Quantity{limit->second});
     }
     kept += one;
@@ -36,7 +36,9 @@ Quantities missing(const Quantities& demand, const Resources& there) {
   return lacking;
 }
 
-bool glob(const std::string& regex, const std::string& text) { return glob_matches(regex, text); }
+bool matches_glob(const std::string& regex, const std::string& text) {
+  return glob_matches(regex, text);
+}
 
 }  // namespace
 
@@ -195,7 +197,7 @@ OfferDiagnosisOracle::Found OfferDiagnosisOracle::without_others(const Client& c
   if (!oracle_.agents_.at(agent).active) return {OfferObstacle::Deactivated, {}, {}, {}};
   const auto excluded =
       exclusion(oracle_.options_.rules, oracle_.frameworks_.at(client.first).terms, client.second,
-                oracle_.facts(agent), glob);
+                oracle_.facts(agent), matches_glob);
   if (excluded == Exclusion::NotWhitelisted) return {OfferObstacle::NotWhitelisted, {}, {}, {}};
   if (excluded == Exclusion::GpuAgent) return {OfferObstacle::GpuAgent, {}, {}, {}};
   if (excluded == Exclusion::RemoteRegion) return {OfferObstacle::RemoteRegion, {}, {}, {}};

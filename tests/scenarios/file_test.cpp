@@ -11,7 +11,7 @@ namespace {
 
 using testing::sample;
 
-std::string error_of(const Result<std::string>& result) {
+std::string error_of_file(const Result<std::string>& result) {
   return result ? "no error" : result.error().message;
 }
 
@@ -35,23 +35,23 @@ TEST(File, GzipMayHaveSeveralMembers) {
 TEST(File, DamagedOrCutOffGzipIsRefused) {
   const std::string packed = sample("sample.swf.gz");
   for (std::size_t size = 2; size < packed.size(); ++size) {
-    EXPECT_EQ(error_of(unpacked(packed.substr(0, size))),
+    EXPECT_EQ(error_of_file(unpacked(packed.substr(0, size))),
               "the gzip file is cut off; expected a complete file");
   }
   std::string damaged = packed;
   damaged[packed.size() - 6] ^= 1;  // In the checksum.
-  EXPECT_EQ(error_of(unpacked(damaged)), "the gzip file is damaged; expected a complete file");
+  EXPECT_EQ(error_of_file(unpacked(damaged)), "the gzip file is damaged; expected a complete file");
 }
 
 TEST(File, OtherCompressionsAndArchivesAreNamed) {
-  EXPECT_EQ(error_of(unpacked("\xfd\x37zXZ and more")),
+  EXPECT_EQ(error_of_file(unpacked("\xfd\x37zXZ and more")),
             "the file is compressed by xz; expected text or gzip, such as after unxz");
-  EXPECT_EQ(error_of(unpacked("BZh91AY&SY")),
+  EXPECT_EQ(error_of_file(unpacked("BZh91AY&SY")),
             "the file is compressed by bzip2; expected text or gzip, such as after bunzip2");
   EXPECT_EQ(
-      error_of(unpacked("PK\x03\x04")),
+      error_of_file(unpacked("PK\x03\x04")),
       "the file is a zip archive or a workbook; expected the file in it, or the table as CSV");
-  EXPECT_EQ(error_of(unpacked(std::string(257, 'x') + "ustar")),
+  EXPECT_EQ(error_of_file(unpacked(std::string(257, 'x') + "ustar")),
             "the file is a tar archive; expected the file in it");
 }
 
@@ -59,15 +59,15 @@ TEST(File, WhatWouldBecomeTooLargeIsRefused) {
   const std::string packed = sample("sample.swf.gz");
   const std::size_t size = sample("sample.swf").size();
   EXPECT_TRUE(unpacked(packed, size));
-  EXPECT_EQ(error_of(unpacked(packed, size - 1)),
+  EXPECT_EQ(error_of_file(unpacked(packed, size - 1)),
             "the file is too large; expected at most " + std::to_string(size - 1) + " bytes");
 }
 
 TEST(File, WhatCannotBeReadSaysWhy) {
   DiskFiles files;
-  EXPECT_EQ(error_of(files.read("nowhere.csv")),
+  EXPECT_EQ(error_of_file(files.read("nowhere.csv")),
             "cannot read nowhere.csv: No such file or directory; expected a readable file");
-  EXPECT_EQ(error_of(files.read("scenarios")),
+  EXPECT_EQ(error_of_file(files.read("scenarios")),
             "cannot read scenarios: Is a directory; expected a readable file");
 }
 

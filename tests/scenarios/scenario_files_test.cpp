@@ -16,7 +16,7 @@
 namespace meseta {
 namespace {
 
-Scenario read(const std::string& name, const std::vector<std::string>& overrides = {}) {
+Scenario read_shipped(const std::string& name, const std::vector<std::string>& overrides = {}) {
   const auto made = read_scenario("scenarios/" + name + ".yaml", overrides);
   EXPECT_TRUE(made) << made.error().message;
   return made ? *made : Scenario{};
@@ -41,14 +41,14 @@ TEST(ScenarioFiles, AllAreValidAndNamedLikeTheirFile) {
   std::size_t files = 0;
   for (const auto& entry : std::filesystem::directory_iterator("scenarios")) {
     if (entry.path().extension() != ".yaml") continue;
-    EXPECT_EQ(read(entry.path().stem()).name, entry.path().stem());
+    EXPECT_EQ(read_shipped(entry.path().stem()).name, entry.path().stem());
     ++files;
   }
   EXPECT_GE(files, 6);
 }
 
 TEST(ScenarioFiles, QuickstartIsAHundredAgentsThreeFrameworksAndALostRack) {
-  const Scenario quickstart = read("quickstart");
+  const Scenario quickstart = read_shipped("quickstart");
   EXPECT_EQ(agents_of(quickstart), 100);
   EXPECT_EQ(quickstart.frameworks.size(), 3);
   ASSERT_EQ(quickstart.faults.size(), 1);
@@ -56,7 +56,7 @@ TEST(ScenarioFiles, QuickstartIsAHundredAgentsThreeFrameworksAndALostRack) {
 }
 
 TEST(ScenarioFiles, C2mIsTwoMillionTasks) {
-  const Scenario c2m = read("c2m");
+  const Scenario c2m = read_shipped("c2m");
   EXPECT_EQ(agents_of(c2m), 6100);
   const FrameworkSpec& frameworks = c2m.frameworks.at(0);
   EXPECT_EQ(frameworks.count, 1000);
@@ -69,12 +69,12 @@ TEST(ScenarioFiles, C2mIsTwoMillionTasks) {
   EXPECT_EQ(framework_name(frameworks, 999), "batch-0999");
 
   const Scenario little =
-      read("c2m", {"cluster.agent.count=61", "frameworks.batch.count=10", "goals=[]"});
+      read_shipped("c2m", {"cluster.agent.count=61", "frameworks.batch.count=10", "goals=[]"});
   EXPECT_EQ(agents_of(little), 61);
 }
 
 TEST(ScenarioFiles, OpenbMakesAClassOfEachShapeAndKeepsTheNodesNames) {
-  const Scenario openb = read("openb");
+  const Scenario openb = read_shipped("openb");
   EXPECT_EQ(agents_of(openb), 40);
   EXPECT_EQ(openb.cluster.size(), 12);
   const auto found = std::find_if(openb.cluster.begin(), openb.cluster.end(),
@@ -102,11 +102,11 @@ TEST(ScenarioFiles, OpenbWritesPartsOfCpusWithThreeDecimals) {
 }
 
 TEST(ScenarioFiles, OpenbTightHasOneNodeOfEachModel) {
-  EXPECT_EQ(agents_of(read("openb-tight")), 8);
+  EXPECT_EQ(agents_of(read_shipped("openb-tight")), 8);
 }
 
 TEST(ScenarioFiles, OpenbPackedStartsAllAndEndsNone) {
-  const Scenario packed = read("openb-packed");
+  const Scenario packed = read_shipped("openb-packed");
   for (const TraceJob& job : packed.traces.at(0).jobs) {
     EXPECT_EQ(job.submit, Duration{});
     EXPECT_FALSE(job.duration || job.deadline);
@@ -114,8 +114,8 @@ TEST(ScenarioFiles, OpenbPackedStartsAllAndEndsNone) {
 }
 
 TEST(ScenarioFiles, ATracesDeadlineMovesWithItsSubmission) {
-  const Scenario recorded = read("openb");
-  const Scenario at_start = read("openb", {"traces.submit=at_start"});
+  const Scenario recorded = read_shipped("openb");
+  const Scenario at_start = read_shipped("openb", {"traces.submit=at_start"});
   for (std::size_t i = 0; i < recorded.traces[0].jobs.size(); ++i) {
     const TraceJob& a = recorded.traces[0].jobs[i];
     const TraceJob& b = at_start.traces[0].jobs[i];
@@ -124,11 +124,11 @@ TEST(ScenarioFiles, ATracesDeadlineMovesWithItsSubmission) {
 }
 
 TEST(ScenarioFiles, CompressedOrNotALogIsTheSame) {
-  EXPECT_EQ(read("swf"), read("swf", {"traces.jobs=sample.swf"}));
+  EXPECT_EQ(read_shipped("swf"), read_shipped("swf", {"traces.jobs=sample.swf"}));
 }
 
 TEST(ScenarioFiles, APathInAnOverrideIsRelativeToWhereItIsTyped) {
-  EXPECT_EQ(read("openb"), read("openb", {"traces.dir=scenarios/traces"}));
+  EXPECT_EQ(read_shipped("openb"), read_shipped("openb", {"traces.dir=scenarios/traces"}));
 }
 
 TEST(ScenarioFiles, ASelectionOfNothingNamesWhatThereIs) {
@@ -171,7 +171,7 @@ class RealOpenb : public ::testing::Test {
 };
 
 TEST_F(RealOpenb, HasItsNodesPodsAndPhases) {
-  const Scenario openb = read("openb", {dir()});
+  const Scenario openb = read_shipped("openb", {dir()});
   EXPECT_EQ(agents_of(openb), 1523);
   EXPECT_EQ(openb.cluster.size(), 27);
   const auto& jobs = openb.traces.at(0).jobs;
@@ -185,13 +185,13 @@ TEST_F(RealOpenb, HasItsNodesPodsAndPhases) {
 }
 
 TEST_F(RealOpenb, TheDefaultPodsAreTheSameWithoutModels) {
-  const Scenario openb = read("openb", {dir(), "traces.pods=openb_pod_list_default.csv"});
+  const Scenario openb = read_shipped("openb", {dir(), "traces.pods=openb_pod_list_default.csv"});
   EXPECT_EQ(gpu_milliseconds(openb), 185'395'450'660);
   for (const TraceJob& job : openb.traces.at(0).jobs) EXPECT_TRUE(job.models.empty());
 }
 
 TEST_F(RealOpenb, AHundredthOfItKeepsEachModelAndItsLargest) {
-  const Scenario tight = read("openb-tight", {dir()});
+  const Scenario tight = read_shipped("openb-tight", {dir()});
   std::map<std::string, std::uint64_t> nodes;
   for (const AgentClass& agents : tight.cluster) nodes[agents.gpu_model] += agents.count;
   EXPECT_EQ(nodes, (std::map<std::string, std::uint64_t>{{"", 3},

@@ -21,7 +21,7 @@ namespace fs = std::filesystem;
 
 namespace {
 
-constexpr std::chrono::seconds kPatience{10};
+constexpr std::chrono::seconds kLeftoverPatience{10};
 
 // How the processes of a task are recognized. A program can clear or overwrite its environment.
 struct Marks {
@@ -76,7 +76,7 @@ void kill_leftover_processes(const std::string& sandbox, int init) {
   const Marks marks{.variable = '\0' + ("MESOS_SANDBOX=" + sandbox) + '\0',
                     .output = (folder / "std").string(),
                     .session = init};
-  const auto end = std::chrono::steady_clock::now() + kPatience;
+  const auto end = std::chrono::steady_clock::now() + kLeftoverPatience;
   while (kill_those_found(marks) && std::chrono::steady_clock::now() < end) {
     std::this_thread::sleep_for(std::chrono::milliseconds(1));
   }

@@ -58,8 +58,8 @@ ContainerPlan::Mount::Kind mount_kind(Volume::From from) {
                                       : ContainerPlan::Mount::Kind::Sandbox;
 }
 
-Result<void> check(const Volume& volume, const ContainerConfig& container,
-                   const ContainerPlan& plan) {
+Result<void> check_volume(const Volume& volume, const ContainerConfig& container,
+                          const ContainerPlan& plan) {
   const std::string name = "volume " + volume.target + ": ";
   if (volume.from == Volume::From::Other) {
     return refuse(name + "expected a host_path or a sandbox_path");
@@ -96,7 +96,7 @@ Result<void> add_volumes(const ContainerConfig& container, ContainerPlan& plan) 
   if (volumes.size() > kVolumesMax) return refuse("expected at most 256 volumes");
   for (std::size_t i = 0; i < volumes.size(); ++i) {
     const Volume& volume = volumes[i];
-    if (auto good = check(volume, container, plan); !good) return good;
+    if (auto good = check_volume(volume, container, plan); !good) return good;
     for (std::size_t j = 0; j < i; ++j) {
       const std::string& other = volumes[j].target;
       if (holds(other, volume.target) || holds(volume.target, other)) {

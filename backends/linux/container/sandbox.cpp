@@ -41,7 +41,7 @@ std::string or_new(const std::string& container) {
   return container.empty() ? new_secret() : container;
 }
 
-Result<void> hand_over(const fs::path& sandbox, const std::optional<Owner>& owner) {
+Result<void> give_to_owner(const fs::path& sandbox, const std::optional<Owner>& owner) {
   if (!owner || chown(sandbox.c_str(), owner->uid, owner->gid) == 0) return {};
   return refuse("cannot give the sandbox to its user: " + std::string(strerror(errno)));
 }
@@ -57,7 +57,7 @@ Result<void> make_at(const fs::path& run, const std::optional<Owner>& owner) {
   }
   if (reason != 0)
     return refuse("cannot make the sandbox " + run.string() + ": " + strerror(reason));
-  if (auto given = hand_over(run, owner); !given) return given;
+  if (auto given = give_to_owner(run, owner); !given) return given;
   const fs::path latest = runs / "latest";
   fs::remove(latest, error);
   fs::create_directory_symlink(run.filename(), latest, error);
@@ -110,7 +110,7 @@ Result<std::string> make_member_sandbox(const std::string& executor, const std::
                                  error);
   }
   if (error) return refuse("cannot make the sandbox " + sandbox.string() + ": " + error.message());
-  if (auto given = hand_over(sandbox, owner); !given) return tl::unexpected(given.error());
+  if (auto given = give_to_owner(sandbox, owner); !given) return tl::unexpected(given.error());
   allow_traversal(executor, owner ? owner->uid : geteuid());
   return sandbox.string();
 }

@@ -223,7 +223,7 @@ ContainerSteps remove_container(const ContainerPlan& plan) {
       if (auto removed = remove_cgroup(cgroup->folder); !removed) result = removed;
     }
     if (!plan.scratch.empty()) remove_tree(plan.scratch);
-    if (!plan.image_use.empty()) unlink(plan.image_use.c_str());
+    if (!plan.image_use.empty()) ::unlink(plan.image_use.c_str());
     return result;
   }));
   return steps;

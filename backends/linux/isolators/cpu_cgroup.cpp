@@ -5,15 +5,14 @@
 #include <algorithm>
 #include <limits>
 
+#include "backends/linux/container/cgroup_bounds.hpp"
+
 namespace meseta {
 
 namespace {
 
-constexpr std::int64_t kSharesPerCpu = 1024;
 constexpr std::int64_t kSharesPerRevocableCpu = 10;  // As in Mesos.
-constexpr std::int64_t kSharesMin = 2;
 constexpr std::int64_t kSharesMax = 262'144;
-constexpr std::int64_t kPeriodMicros = 100'000;
 constexpr std::int64_t kQuotaMicrosMin = 1'000;
 constexpr double kMicros = 1e6;
 constexpr double kNanos = 1e9;

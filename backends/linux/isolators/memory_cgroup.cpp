@@ -6,13 +6,12 @@
 #include <limits>
 #include <string>
 
+#include "backends/linux/container/cgroup_bounds.hpp"
 #include "backends/linux/isolators/memory_pressure.hpp"
 
 namespace meseta {
 
 namespace {
-
-constexpr std::int64_t kMemoryMin = std::int64_t{32} << 20U;
 
 struct MemoryFiles {
   const char* soft;

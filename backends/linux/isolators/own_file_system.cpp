@@ -24,7 +24,7 @@ constexpr std::size_t kLayersMax = 125;                 // As for Docker.
 constexpr std::size_t kLoginsMax = 100'000;  // Bytes. The kernel takes variables of 128 KiB.
 
 // Files that a container needs to resolve host names.
-constexpr const char* kNames[]{"/etc/resolv.conf", "/etc/hosts"};
+constexpr const char* kNameFiles[]{"/etc/resolv.conf", "/etc/hosts"};
 
 // Variables of the agent by which programs find proxies and certificate authorities.
 constexpr const char* kNetworkVariables[]{"HTTPS_PROXY", "https_proxy",  "http_proxy",
@@ -84,7 +84,7 @@ Result<void> OwnFileSystem::prepare(const ContainerConfig& container, ContainerP
   mount_once({.kind = MountKind::Sys, .target = "/sys"}, plan);
   plan.mounts.push_back({.kind = MountKind::Devices, .target = "/dev"});
   mount_once({.kind = MountKind::Memory, .target = "/dev/shm"}, plan);
-  for (const char* const file : kNames) {
+  for (const char* const file : kNameFiles) {
     if (access(file, R_OK) != 0) continue;
     plan.mounts.push_back(
         {.kind = MountKind::Host, .read_only = true, .source = file, .target = file});

@@ -39,7 +39,7 @@ constexpr std::string_view kArchitecture = "arm64";
 constexpr std::string_view kArchitecture = "";
 #endif
 
-std::uint64_t number_in(const JsonValue& object, const char* key, std::uint64_t otherwise) {
+std::uint64_t number_of_key(const JsonValue& object, const char* key, std::uint64_t otherwise) {
   const JsonValue* const value = object.find(key);
   std::uint64_t number = otherwise;
   if (value != nullptr) {
@@ -58,7 +58,7 @@ std::optional<std::uint32_t> action_of(const JsonValue& rule, const char* key, c
   if (name == "SCMP_ACT_KILL" || name == "SCMP_ACT_KILL_THREAD") return SCMP_ACT_KILL_THREAD;
   if (name == "SCMP_ACT_KILL_PROCESS") return SCMP_ACT_KILL_PROCESS;
   if (name == "SCMP_ACT_TRAP") return SCMP_ACT_TRAP;
-  if (name == "SCMP_ACT_ERRNO") return SCMP_ACT_ERRNO(number_in(rule, code, EPERM));
+  if (name == "SCMP_ACT_ERRNO") return SCMP_ACT_ERRNO(number_of_key(rule, code, EPERM));
   return std::nullopt;
 }
 
@@ -74,10 +74,10 @@ std::optional<scmp_arg_cmp> comparison_of(const JsonValue& argument) {
   const JsonValue* const op = argument.find("op");
   for (const auto& [name, compare] : kOperators) {
     if (op == nullptr || op->text != name) continue;
-    return scmp_arg_cmp{.arg = static_cast<unsigned>(number_in(argument, "index", 0)),
+    return scmp_arg_cmp{.arg = static_cast<unsigned>(number_of_key(argument, "index", 0)),
                         .op = compare,
-                        .datum_a = number_in(argument, "value", 0),
-                        .datum_b = number_in(argument, "valueTwo", 0)};
+                        .datum_a = number_of_key(argument, "value", 0),
+                        .datum_b = number_of_key(argument, "valueTwo", 0)};
   }
   return std::nullopt;
 }

@@ -76,7 +76,7 @@ Quantities revocable_in_use(const Master& master) {
   return used;
 }
 
-CommonMetrics common_metrics_of(const MasterMetrics& from) {
+CommonMetrics common_metrics_of_master(const MasterMetrics& from) {
   CommonMetrics common{
       .key = "master", .name = "master", .uptime = from.uptime, .tasks = from.counters.ends()};
   const Master& master = from.master;
@@ -171,7 +171,7 @@ void MasterMetrics::write(MetricWriter& out) const {
   const std::uint64_t elected = master.leading() ? 1 : 0;
   out.add({"master/elected", "master_elected", "1 if this master is the leader, else 0."}, {},
           elected);
-  const CommonMetrics common = common_metrics_of(*this);
+  const CommonMetrics common = common_metrics_of_master(*this);
   common.write(out);
   write_peer_metrics(master, out);
   out.add(

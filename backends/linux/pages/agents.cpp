@@ -8,7 +8,7 @@ namespace meseta {
 
 namespace {
 
-void write_identity(const Page& page, AgentId id, const AgentInfo& info) {
+void write_agent_identity(const Page& page, AgentId id, const AgentInfo& info) {
   JsonWriter& json = page.json;
   json.key("id").text(to_string(id));
   json.key("hostname").text(info.hostname.view());
@@ -85,7 +85,7 @@ void write_slave_fields(const Page& page, const AgentRecord& agent, bool full) {
   const AgentUsage usage = usage_of(page.master, agent);
   const Resources used = page.view.visible(usage.used);
   const Resources offered = page.view.visible(usage.offered);
-  write_identity(page, agent.id, *agent.info);
+  write_agent_identity(page, agent.id, *agent.info);
   write_domain(agent.info->domain.view(), json);
   write_standing(page, agent);
   write_resources(total, json.key("resources"));
@@ -135,7 +135,7 @@ void write_recovered_slaves(const Page& page) {
   walk_agents(page, [&page](const AgentRecord& agent) {
     if (agent.state != AgentState::Awaited || !page.wants("slave_id", to_string(agent.id))) return;
     page.json.open_object();
-    write_identity(page, agent.id, *agent.info);
+    write_agent_identity(page, agent.id, *agent.info);
     page.json.key("resources");
     write_resources(page.view.visible(agent.info->resources), page.json);
     page.json.close();

@@ -46,7 +46,7 @@ void write_ids(const Page& page, std::string_view key, const std::vector<AgentId
   page.json.close();
 }
 
-void write_agent(const Page& page, const AgentRecord& agent, const AgentSummary& summary) {
+void write_agent_summary(const Page& page, const AgentRecord& agent, const AgentSummary& summary) {
   JsonWriter& json = page.json;
   json.open_object();
   write_slave_fields(page, agent, false);
@@ -77,7 +77,7 @@ void write_summary(const Page& page) {
   });
   begin_list(page, "slaves");
   walk_agents(page, [&page, summary](const AgentRecord& agent) {
-    if (is_listed(agent)) write_agent(page, agent, summary->agents[agent.id]);
+    if (is_listed(agent)) write_agent_summary(page, agent, summary->agents[agent.id]);
   });
   end(page);
   begin_list(page, "frameworks");

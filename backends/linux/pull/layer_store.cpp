@@ -25,7 +25,7 @@ namespace meseta {
 
 namespace {
 
-constexpr std::size_t kDigestKind = 7;  // Bytes of `sha256:`.
+constexpr std::size_t kDigestKindBytes = 7;  // Bytes of `sha256:`.
 
 tl::unexpected<Refusal> refuse_path(const std::string& path) {
   return refuse(path + ": " + strerror(errno));
@@ -72,12 +72,12 @@ Result<LayerStore> LayerStore::open(const std::string& folder, std::int64_t head
 }
 
 std::optional<std::string> LayerStore::find(const std::string& digest) const {
-  std::string path = folder_ + "/layers/" + digest.substr(kDigestKind);
+  std::string path = folder_ + "/layers/" + digest.substr(kDigestKindBytes);
   return exists(path) ? std::optional(std::move(path)) : std::nullopt;
 }
 
 Result<Descriptor> LayerStore::lock_source(const std::string& source) const {
-  return lock_layers(folder_, fetch_lock(digest_of(source).substr(kDigestKind)),
+  return lock_layers(folder_, fetch_lock(digest_of(source).substr(kDigestKindBytes)),
                      LayerLock::Exclusive);
 }
 
@@ -85,7 +85,7 @@ Result<std::string> LayerStore::get(const std::string& digest,
                                     const std::function<Result<void>(int folder)>& unpack) const {
   if (auto path = find(digest)) return *std::move(path);
   make_room();
-  const std::string name = digest.substr(kDigestKind);
+  const std::string name = digest.substr(kDigestKindBytes);
   const auto lock = lock_layers(folder_, unpack_lock(name), LayerLock::Exclusive);
   if (!lock) return tl::unexpected(lock.error());
   if (auto path = find(digest)) return *std::move(path);  // Another process has unpacked it.
@@ -114,7 +114,7 @@ Result<void> LayerStore::use(const std::string& container,
   if (!lock) return tl::unexpected(lock.error());
   const std::string path = folder_ + "/uses/" + container;
   std::ofstream file(path);
-  for (const std::string& digest : digests) file << digest.substr(kDigestKind) << "\n";
+  for (const std::string& digest : digests) file << digest.substr(kDigestKindBytes) << "\n";
   file.flush();
   return file ? Result<void>() : refuse_path(path);
 }

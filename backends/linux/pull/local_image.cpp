@@ -31,8 +31,8 @@ bool is_meant(const std::string& name, const Wanted& wanted) {
 }
 
 // The number of the image that is meant. `names`: the names, tags and digests of each.
-std::optional<std::size_t> choose(const std::vector<std::vector<std::string>>& names,
-                                  const Wanted& wanted) {
+std::optional<std::size_t> choose_by_name(const std::vector<std::vector<std::string>>& names,
+                                          const Wanted& wanted) {
   for (std::size_t i = 0; i < names.size(); ++i) {
     for (const std::string& name : names[i]) {
       if (is_meant(name, wanted)) return i;
@@ -72,7 +72,7 @@ Result<std::optional<FoundImage>> find_in_layout(const Files& files, const Wante
                      text_at(each, {"annotations", "org.opencontainers.image.ref.name"}),
                      text_at(each, {"annotations", "io.containerd.image.name"})});
   }
-  const auto chosen = choose(names, wanted);
+  const auto chosen = choose_by_name(names, wanted);
   if (!chosen) return std::nullopt;
   const std::string digest = text_at(manifests->items[*chosen], {"digest"});
   if (!is_image_digest(digest)) return refuse("index.json: a manifest has no SHA-256");
@@ -95,7 +95,7 @@ Result<std::optional<FoundImage>> find_saved(const Files& files, const std::stri
   if (!images) return refuse("manifest.json: " + images.error().message);
   std::vector<std::vector<std::string>> names;
   for (const JsonValue& each : images->items) names.push_back(texts_at(each, {"RepoTags"}));
-  const auto chosen = choose(names, wanted);
+  const auto chosen = choose_by_name(names, wanted);
   if (!chosen) return std::nullopt;
   const JsonValue& image = images->items[*chosen];
   auto config = files->read(text_at(image, {"Config"}), kDocumentMax);

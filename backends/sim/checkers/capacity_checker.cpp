@@ -8,14 +8,14 @@ namespace meseta {
 
 namespace {
 
-std::string name_of(const LaunchWatch::Run& run) {
+std::string name_of_run(const LaunchWatch::Run& run) {
   return "task " + run.task.name.str() + " of framework " + to_string(run.framework);
 }
 
 std::string excess_text(const LaunchWatch::Run& run, const Resources& free,
                         const Resources& total) {
   const Resources& wanted = *run.task.resources;
-  std::string text = "capacity: " + name_of(run) + " runs with " + to_string(wanted);
+  std::string text = "capacity: " + name_of_run(run) + " runs with " + to_string(wanted);
   if (!wanted.cards().empty()) text += " on GPUs " + to_string(wanted.cards());
   text += ", but the agent has only " + to_string(free);
   if (!free.cards().empty()) text += " on GPUs " + to_string(free.cards());
@@ -41,7 +41,7 @@ void CapacityChecker::launched(const Run& run, Time now) {
   Computer* const computer = find(run.place);
   if (computer == nullptr) {
     return violated(now, run.agent,
-                    "capacity: " + name_of(run) + " runs on a computer without an agent");
+                    "capacity: " + name_of_run(run) + " runs on a computer without an agent");
   }
   const Resources& wanted = *run.task.resources;
   if (computer->free.contains(wanted)) return computer->free.subtract(wanted.non_shared());

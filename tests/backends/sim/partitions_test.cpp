@@ -8,7 +8,7 @@ namespace {
 
 constexpr auto kCutOff = FaultSpec::Kind::CutOff;
 
-FrameworkSpec service(const std::string& name, std::uint32_t instances, bool partition_aware) {
+FrameworkSpec service_of(const std::string& name, std::uint32_t instances, bool partition_aware) {
   FrameworkSpec framework{
       .name = name, .failover_timeout = hours(1), .partition_aware = partition_aware};
   framework.service = ServiceLoad{.instances = instances, .task = {.resources = "cpus:1;mem:64"}};
@@ -23,7 +23,7 @@ class PartitionsTest : public testing::Test {
     scenario_.duration = hours(1);
     scenario_.cluster = {{.name = "near", .count = 9, .resources = "cpus:8;mem:4096"},
                          {.name = "far", .count = 1, .resources = "cpus:8;mem:4096"}};
-    scenario_.frameworks = {service("aware", 40, true), service("older", 40, false)};
+    scenario_.frameworks = {service_of("aware", 40, true), service_of("older", 40, false)};
   }
   World& run(Duration cut_off_for) {
     scenario_.faults = {{.kind = kCutOff, .at = minutes(10), .heal = cut_off_for, .agents = "far"}};

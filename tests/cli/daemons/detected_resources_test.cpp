@@ -28,7 +28,7 @@ std::vector<std::string> names(const std::string& text, const std::string& role 
   return names;
 }
 
-using testing::UnorderedElementsAre;
+using ::testing::UnorderedElementsAre;
 
 TEST(DetectedResources, AreThoseThatAreNotListed) {
   EXPECT_THAT(names("ports:[31000-32000]"), UnorderedElementsAre("cpus", "disk", "mem", "ports"));

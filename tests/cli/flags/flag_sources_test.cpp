@@ -63,7 +63,7 @@ TEST(FlagSources, AliasesAreKnownEverywhere) {
   const Scratch scratch;
   EXPECT_EQ(parse({"--log_level=info"})->get("logging-level"), "info");
   EXPECT_THAT(parse({"--log-levl=info"}).error().message,
-              testing::EndsWith("did you mean --log-level?"));
+              ::testing::EndsWith("did you mean --log-level?"));
   EXPECT_EQ(parse({"--config", scratch.write("c.yaml", "log-level: info")})->get("logging-level"),
             "info");
   const Variable variable("MESETA_LOG_LEVEL", "error");
@@ -109,9 +109,9 @@ TEST(FlagSources, UnknownVariablesAreToldWithTheMostSimilarName) {
   const Variable of_a_task("MESOS_SANDBOX", "/");
   const Variable of_another_program("OTHER_WORKDIR", "w");
   EXPECT_THAT(unknown_variables(line(), {&other}),
-              testing::ElementsAre("MESETA_QWERTYUIOP: unknown flag, ignored",
-                                   "MESOS_WORKDIR: unknown flag, ignored; did you mean "
-                                   "MESETA_WORK_DIR?"));
+              ::testing::ElementsAre("MESETA_QWERTYUIOP: unknown flag, ignored",
+                                     "MESOS_WORKDIR: unknown flag, ignored; did you mean "
+                                     "MESETA_WORK_DIR?"));
 }
 
 TEST(FlagSources, AMasterRefusesToLeadWithoutItsElection) {
@@ -119,7 +119,7 @@ TEST(FlagSources, AMasterRefusesToLeadWithoutItsElection) {
   auto flags = *parse_flags(line_of_mesos(), {});
   const auto added = add_sources(line_of_mesos(), flags);
   ASSERT_FALSE(added);
-  EXPECT_THAT(added.error().message, testing::StartsWith("MESOS_ZK: election with ZooKeeper"));
+  EXPECT_THAT(added.error().message, ::testing::StartsWith("MESOS_ZK: election with ZooKeeper"));
   EXPECT_TRUE(parse({}));
 }
 
@@ -127,16 +127,17 @@ TEST(FlagSources, AMasterRefusesToLeadWithoutItsElection) {
 TEST(FlagSources, WhatProtectsTheClusterIsNotIgnored) {
   {
     const Variable rules("MESOS_FIREWALL_RULES", "{}");
-    EXPECT_THAT(parse({}).error().message, testing::StartsWith("MESOS_FIREWALL_RULES: rules for"));
+    EXPECT_THAT(parse({}).error().message,
+                ::testing::StartsWith("MESOS_FIREWALL_RULES: rules for"));
   }
   for (const std::vector<std::string>& zk :
        {std::vector<std::string>{"--zk", "zk://127.0.0.1:2181/mesos"}, {"--zk=zk://127.0.0.1"}}) {
     EXPECT_THAT(parse(zk).error().message,
-                testing::StartsWith("--zk: election with ZooKeeper is not supported"));
+                ::testing::StartsWith("--zk: election with ZooKeeper is not supported"));
   }
   const Scratch scratch;
   EXPECT_THAT(error(scratch, "firewall_rules: {}"),
-              testing::StartsWith(":1:1: firewall_rules: rules for endpoints"));
+              ::testing::StartsWith(":1:1: firewall_rules: rules for endpoints"));
 }
 
 // Some programs that read a file of variables leave its quotes and CRLF in the values.
@@ -185,7 +186,7 @@ TEST(FlagSources, AClientTakesOnlyItsConnectionFromThem) {
   EXPECT_EQ(parse_client({"--master", "c:3"})->get("master"), "c:3");
   const std::string wrong = scratch.write("wrong.yaml", "mastr: a:1\n");
   EXPECT_THAT(parse_client({"--config", wrong}).error().message,
-              testing::EndsWith(":1:1: unknown flag 'mastr'; did you mean master?"));
+              ::testing::EndsWith(":1:1: unknown flag 'mastr'; did you mean master?"));
 }
 
 TEST(FlagSources, AClientWarnsOfVariablesLikeItsOwn) {
@@ -194,9 +195,9 @@ TEST(FlagSources, AClientWarnsOfVariablesLikeItsOwn) {
   const Variable unlike("MESETA_QWERTYUIOP", "1");
   const Variable of_a_daemon("MESOS_WORK_DIR", "w");
   EXPECT_THAT(unknown_variables(client_line(), {&master}),
-              testing::ElementsAre("MESETA_CREDENTAL: unknown flag, ignored; did you mean "
-                                   "MESETA_CREDENTIAL?"));
-  EXPECT_THAT(unknown_variables({.command = "run"}, {&master}), testing::IsEmpty());
+              ::testing::ElementsAre("MESETA_CREDENTAL: unknown flag, ignored; did you mean "
+                                     "MESETA_CREDENTIAL?"));
+  EXPECT_THAT(unknown_variables({.command = "run"}, {&master}), ::testing::IsEmpty());
 }
 
 TEST(FlagSources, VariablesOfMesosForTlsAreKnown) {
@@ -236,9 +237,9 @@ TEST(FlagSources, EntriesInTheFileCanBeAMapOrAList) {
             "ports:[1-2, 4];disks:{a, b}");
   EXPECT_EQ(attributes("attributes: [{name: a, type: SET}]"), R"([{"name":"a","type":"SET"}])");
   EXPECT_THAT(error(scratch, "attributes: {rack: {a: b}}"),
-              testing::StartsWith(":1:13: --attributes: 'rack': found a map; expected"));
-  EXPECT_THAT(error(scratch, "attributes: {rack: 'a;b'}"), testing::HasSubstr("found 'a;b'"));
-  EXPECT_THAT(error(scratch, "attributes: [[a]]"), testing::HasSubstr("found a list"));
+              ::testing::StartsWith(":1:13: --attributes: 'rack': found a map; expected"));
+  EXPECT_THAT(error(scratch, "attributes: {rack: 'a;b'}"), ::testing::HasSubstr("found 'a;b'"));
+  EXPECT_THAT(error(scratch, "attributes: [[a]]"), ::testing::HasSubstr("found a list"));
   EXPECT_EQ(error(scratch, "work_dir: [a, b]"),
             ":1:11: --work-dir: found a list; expected a single value, as on the command line");
 }
@@ -252,10 +253,10 @@ TEST(FlagSources, ErrorsInTheFileHaveTheirPlace) {
   EXPECT_EQ(error(scratch, "work-dir: a\nwork_dir: b"), ":2:1: --work-dir is set twice");
   EXPECT_EQ(error(scratch, "work-dir:"), ":1:1: --work-dir: missing value");
   EXPECT_EQ(error(scratch, "- a"), ":1:1: found a list; expected flags such as 'port: 5050'");
-  EXPECT_THAT(error(scratch, "a: ["), testing::HasSubstr("a list is not closed"));
+  EXPECT_THAT(error(scratch, "a: ["), ::testing::HasSubstr("a list is not closed"));
   EXPECT_EQ(error(scratch, ""), "");
   EXPECT_THAT(parse({"--config", scratch.path("none")}).error().message,
-              testing::StartsWith("--config: cannot read"));
+              ::testing::StartsWith("--config: cannot read"));
 }
 
 TEST(FlagSources, AnErrorBeginsWithThePlaceOfItsFlag) {

@@ -31,7 +31,7 @@ TEST(Flags, AreReadInEitherForm) {
   ASSERT_TRUE(flags) << flags.error().message;
   EXPECT_EQ(flags->argument(), "x.yaml");
   EXPECT_EQ(flags->get("seed"), "7");
-  EXPECT_THAT(flags->all("set"), testing::ElementsAre("a.b=c=d", "e=f"));
+  EXPECT_THAT(flags->all("set"), ::testing::ElementsAre("a.b=c=d", "e=f"));
   EXPECT_TRUE(flags->has("dry-run"));
 }
 
@@ -44,9 +44,10 @@ TEST(Flags, BooleansHaveTheFormsOfMesos) {
   EXPECT_EQ(parse({"x.yaml", "--strict"})->argument(), "x.yaml");
   EXPECT_TRUE(parse({"--dry_run=true", "x.yaml"})->has("dry-run"));
   EXPECT_FALSE(parse({"--no_dry_run", "x.yaml"})->has("dry-run"));
-  EXPECT_THAT(error({"x.yaml", "--no-seed"}), testing::HasSubstr("unknown flag --no-seed"));
-  EXPECT_THAT(error({"x.yaml", "--no-strict=true"}), testing::HasSubstr("unknown flag"));
-  EXPECT_THAT(error({"x.yaml", "--dry-run", "--no-dry-run"}), testing::HasSubstr("more than once"));
+  EXPECT_THAT(error({"x.yaml", "--no-seed"}), ::testing::HasSubstr("unknown flag --no-seed"));
+  EXPECT_THAT(error({"x.yaml", "--no-strict=true"}), ::testing::HasSubstr("unknown flag"));
+  EXPECT_THAT(error({"x.yaml", "--dry-run", "--no-dry-run"}),
+              ::testing::HasSubstr("more than once"));
 }
 
 TEST(Flags, ThatAreNotGivenAreAbsent) {
@@ -72,7 +73,7 @@ TEST(Flags, ErrorsNameTheFlag) {
   EXPECT_EQ(error({"x", "--seed", "1", "--seed", "2"}), "--seed is given more than once");
   EXPECT_EQ(error({"x", "--seed"}), "--seed: missing value; expected --seed N");
   EXPECT_EQ(error({"x", "--dry-run=yes"}), "--dry-run takes no value");
-  EXPECT_THAT(error({"x", "--dry"}), testing::HasSubstr("--dry"));  // Nothing is guessed.
+  EXPECT_THAT(error({"x", "--dry"}), ::testing::HasSubstr("--dry"));  // Nothing is guessed.
 }
 
 TEST(Flags, HelpNeedsNoArgument) { EXPECT_TRUE(parse({"--help"})->has("help")); }
@@ -91,7 +92,7 @@ TEST(Flags, ANumberIsTheWholeText) {
 TEST(Flags, AnErrorQuotesOnlyTheBeginningOfALongValue) {
   const std::string error = quoted_value("--resources", std::string(100'000, 'x'));
   EXPECT_LT(error.size(), 300U);
-  EXPECT_THAT(error, testing::EndsWith("xxx...'"));
+  EXPECT_THAT(error, ::testing::EndsWith("xxx...'"));
 }
 
 }  // namespace

@@ -31,7 +31,8 @@ Flags:
 TEST(HelpText, LongNamesHaveTheirTextBelow) {
   const std::string name(40, 'x');
   const std::string text = help_text({.command = "run", .flags = {{.name = name, .help = "Do."}}});
-  EXPECT_THAT(text, testing::HasSubstr("\n  --" + name + "\n      Do.\n  -h, --help\n      Print"));
+  EXPECT_THAT(text,
+              ::testing::HasSubstr("\n  --" + name + "\n      Do.\n  -h, --help\n      Print"));
 }
 
 TEST(HelpText, FlagsAreBelowTheirHeadings) {
@@ -39,16 +40,16 @@ TEST(HelpText, FlagsAreBelowTheirHeadings) {
                                       .flags = {{.name = "a", .help = "1.", .group = "General"},
                                                 {.name = "b", .help = "2.", .group = "TLS"},
                                                 {.name = "c", .help = "3.", .group = "General"}}});
-  EXPECT_THAT(text, testing::HasSubstr("General:\n  --a         1.\n  --c         3.\n"));
-  EXPECT_THAT(text, testing::HasSubstr("\nTLS:\n  --b         2.\n"));
+  EXPECT_THAT(text, ::testing::HasSubstr("General:\n  --a         1.\n  --c         3.\n"));
+  EXPECT_THAT(text, ::testing::HasSubstr("\nTLS:\n  --b         2.\n"));
 }
 
 TEST(HelpText, ExplainsTheKindsOfValuesThatOccur) {
   const std::string text =
       help_text({.command = "run",
                  .flags = {{.name = "for", .value = std::string(kDuration), .help = "1."}}});
-  EXPECT_THAT(text, testing::HasSubstr("\nValues:\n  DURATION  A number with a unit"));
-  EXPECT_THAT(text, testing::Not(testing::HasSubstr("BYTES")));
+  EXPECT_THAT(text, ::testing::HasSubstr("\nValues:\n  DURATION  A number with a unit"));
+  EXPECT_THAT(text, ::testing::Not(::testing::HasSubstr("BYTES")));
 }
 
 TEST(Wrapped, LinesFitUnlessAWordIsLonger) {

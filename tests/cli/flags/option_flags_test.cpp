@@ -167,7 +167,7 @@ TEST(OptionFlags, EachIsBounded) {
     for (const char* const value : bounds.bad) {
       const auto read = options(bounds.name, value);
       ASSERT_FALSE(read) << bounds.name << " " << value;
-      EXPECT_THAT(read.error().message, testing::HasSubstr("--" + std::string(bounds.name)));
+      EXPECT_THAT(read.error().message, ::testing::HasSubstr("--" + std::string(bounds.name)));
     }
   }
 }
@@ -175,7 +175,7 @@ TEST(OptionFlags, EachIsBounded) {
 TEST(OptionFlags, NoneIsWithoutABound) {
   std::vector<std::string> names;
   for (const Bounds& bounds : kBounds) names.emplace_back(bounds.name);
-  for (const OptionFlag& option : all()) EXPECT_THAT(names, testing::Contains(option.flag.name));
+  for (const OptionFlag& option : all()) EXPECT_THAT(names, ::testing::Contains(option.flag.name));
 }
 
 // A default that help shows is a valid value, and means the same.
@@ -200,7 +200,7 @@ TEST(OptionFlags, TheySetWhatTheySay) {
   EXPECT_EQ(options("domain", "eu/a")->policy.allocator.region, Text("eu"));
   const auto weights = options("weights", "a=1.5,b=2")->policy.allocator.weights;
   EXPECT_THAT(weights,
-              testing::ElementsAre(RoleWeight{Text("a"), 1500}, RoleWeight{Text("b"), 2000}));
+              ::testing::ElementsAre(RoleWeight{Text("a"), 1500}, RoleWeight{Text("b"), 2000}));
 }
 
 TEST(OptionFlags, AFileStandsForWhatIsInIt) {
@@ -208,10 +208,10 @@ TEST(OptionFlags, AFileStandsForWhatIsInIt) {
   const std::string file = "file://" + scratch.write("value", "20secs\n");
   EXPECT_EQ(options("offer-timeout", file)->policy.offer_timeout, seconds(20));
   EXPECT_THAT(options("offer-timeout", "file:///none").error().message,
-              testing::StartsWith("--offer-timeout: cannot read"));
+              ::testing::StartsWith("--offer-timeout: cannot read"));
   const std::string hosts = scratch.write("hosts", "a\r\n\nb\n");
   EXPECT_THAT(*options("whitelist", hosts)->policy.allocator.whitelist,
-              testing::ElementsAre(Text("a"), Text("b")));
+              ::testing::ElementsAre(Text("a"), Text("b")));
 }
 
 // What editors and container tools add to a text does not belong to it.
@@ -237,7 +237,7 @@ TEST(OptionFlags, AFileCanBeginWithAMarkAndHaveQuotes) {
                                           "\xEF\xBB\xBF"
                                           "a \r\n \n\tb");
   EXPECT_THAT(*options("whitelist", hosts)->policy.allocator.whitelist,
-              testing::ElementsAre(Text("a"), Text("b")));
+              ::testing::ElementsAre(Text("a"), Text("b")));
 }
 
 const Flag& flag_of(const CommandLine& line, const std::string& name) { return *line.find(name); }
@@ -257,7 +257,7 @@ TEST(OptionFlags, HelpHasDefaultsAndRanges) {
 TEST(OptionFlags, EachHasADescriptionADefaultAndAHeading) {
   const CommandLine line = with_options({.command = "master"}, all(), {.work = "w"});
   for (const Flag& flag : line.flags) {
-    EXPECT_THAT(flag.help, testing::EndsWith(".")) << flag.name;
+    EXPECT_THAT(flag.help, ::testing::EndsWith(".")) << flag.name;
     EXPECT_NE(flag.standard, "") << flag.name;
     EXPECT_NE(flag.group, "") << flag.name;
   }
@@ -267,7 +267,7 @@ TEST(OptionFlags, NoSecretIsAmongThoseThatAreShown) {
   const auto read = options("port", "1");
   EXPECT_EQ(read->flags.at("port"), "1");
   for (const auto& [name, value] : read->flags) {
-    EXPECT_THAT(name, testing::Not(testing::HasSubstr("credential")));
+    EXPECT_THAT(name, ::testing::Not(::testing::HasSubstr("credential")));
   }
 }
 

@@ -11,7 +11,7 @@
 namespace meseta::cli {
 namespace {
 
-using testing::ElementsAre;
+using ::testing::ElementsAre;
 
 TEST(Timeline, AKnownLengthHasExactlySoManyPoints) {
   Timeline timeline(4, seconds(8));
@@ -52,7 +52,7 @@ TEST(Timeline, MeansAreThoseOfAddingEachSpanToEachInterval) {
     timeline.close(end);
 
     const std::vector<double> means = timeline.means(gauge);
-    ASSERT_THAT(means.size(), testing::AllOf(testing::Ge(19), testing::Le(37))) << seed;
+    ASSERT_THAT(means.size(), ::testing::AllOf(::testing::Ge(19), ::testing::Le(37))) << seed;
     Duration left;
     for (const double mean : means) {
       const Duration right = std::min(left + timeline.interval(), end);

@@ -9,7 +9,7 @@
 namespace meseta::cli {
 namespace {
 
-class MesetaReplay : public testing::Test {
+class MesetaReplay : public ::testing::Test {
  protected:
   // Runs the small scenario with this seed and returns its digest.
   std::string record(const std::string& name, const std::string& flags = "") {

@@ -10,7 +10,7 @@
 namespace meseta::cli {
 namespace {
 
-using testing::HasSubstr;
+using ::testing::HasSubstr;
 
 TEST(CostWarning, ComesIfAMasterCouldNotHandleWhatCostsNothing) {
   const CostProfile& profile = default_cost_profile();

@@ -41,7 +41,7 @@ constexpr Trace kDefault{
     R"("failed": 1870, "killed": 0, "lost": 0, "error": 0, "pending": 0, "withdrawn": 1)",
     "185395450.66", 402, 10};
 
-class OpenbTrace : public testing::TestWithParam<Trace> {
+class OpenbTrace : public ::testing::TestWithParam<Trace> {
  protected:
   void SetUp() override {
     if (!std::filesystem::exists(kTraces)) GTEST_SKIP() << "needs the openb trace in " << kTraces;
@@ -87,7 +87,7 @@ TEST_P(OpenbTrace, OnAHundredthOfTheNodesPodsWaitForAReason) {
   EXPECT_NE(value_of(ran.out, "gpu_fragmentation"), "0");
 }
 
-INSTANTIATE_TEST_SUITE_P(Pods, OpenbTrace, testing::Values(kGpuSpec, kDefault),
+INSTANTIATE_TEST_SUITE_P(Pods, OpenbTrace, ::testing::Values(kGpuSpec, kDefault),
                          [](const auto& trace) {
                            return std::string(trace.index == 0 ? "WithModels" : "WithoutModels");
                          });

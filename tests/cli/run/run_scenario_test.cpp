@@ -23,7 +23,7 @@
 namespace meseta::cli {
 namespace {
 
-using testing::HasSubstr;
+using ::testing::HasSubstr;
 
 // The plan of `meseta run ARGUMENTS`.
 template <class... Argument>
@@ -39,10 +39,11 @@ struct Ended {
 };
 
 Ended run_here(const RunPlan& plan, const RunOptions& options) {
-  testing::internal::CaptureStdout();
-  testing::internal::CaptureStderr();
+  ::testing::internal::CaptureStdout();
+  ::testing::internal::CaptureStderr();
   const int status = run_scenario(plan, options);
-  return {status, testing::internal::GetCapturedStdout(), testing::internal::GetCapturedStderr()};
+  return {status, ::testing::internal::GetCapturedStdout(),
+          ::testing::internal::GetCapturedStderr()};
 }
 
 // Reports a violation for the task with this name.
@@ -79,8 +80,9 @@ TEST(RunScenario, ViolationsAreInTheJsonAndAGoalCanAskForNone) {
   const Ended ended = run_here(plan, {.checker = &checker});
 
   EXPECT_EQ(ended.status, 3) << ended.err;
-  EXPECT_THAT(ended.out, testing::ContainsRegex("\"violations\": \\[\n +\"at [0-9.]+s node [0-9]+: "
-                                                "launched 7\"\n"));
+  EXPECT_THAT(ended.out,
+              ::testing::ContainsRegex("\"violations\": \\[\n +\"at [0-9.]+s node [0-9]+: "
+                                       "launched 7\"\n"));
   EXPECT_THAT(ended.out, HasSubstr("\"met\": false"));
 }
 
@@ -133,7 +135,7 @@ TEST(RunScenarioDeathTest, AFailedCheckPrintsTheSeedAndTheLastFiftyEvents) {
   const RunPlan plan =
       plan_of(scratch.write("small.yaml", small_scenario()), std::string("--seed=5"));
 
-  EXPECT_DEATH(run_scenario(plan, {.checker = &checker}), testing::Truly(tells_all));
+  EXPECT_DEATH(run_scenario(plan, {.checker = &checker}), ::testing::Truly(tells_all));
 }
 
 // Ends the process at the launch of the task with this name, as a mistake in a policy would.

@@ -8,8 +8,8 @@
 namespace meseta::cli {
 namespace {
 
-using testing::ElementsAre;
-using testing::IsEmpty;
+using ::testing::ElementsAre;
+using ::testing::IsEmpty;
 
 std::vector<std::string> parts(const std::vector<Unsupported>& found) {
   std::vector<std::string> parts;
@@ -51,7 +51,7 @@ TEST(Unsupported, GoalsThatOnlyASimulationMeasuresAreLeftOut) {
 
 TEST(Unsupported, TheCardsOfATraceAreLeftOutToo) {
   Scenario openb = read("openb");
-  EXPECT_THAT(parts(strip_for_one_computer(openb)), testing::Contains("traces[0]"));
+  EXPECT_THAT(parts(strip_for_one_computer(openb)), ::testing::Contains("traces[0]"));
   EXPECT_THAT(strip_for_one_computer(openb), IsEmpty());
 }
 

@@ -57,7 +57,7 @@ TEST(OutputFileDeathTest, AKilledProgramLeavesNothing) {
         (*file)->write(std::string(3'000'000, 'b'));
         ::raise(SIGKILL);
       },
-      testing::KilledBySignal(SIGKILL), "");
+      ::testing::KilledBySignal(SIGKILL), "");
 
   EXPECT_TRUE(scratch.empty());
 }

@@ -13,7 +13,7 @@ namespace {
 
 std::string why_refused(const Acls& acls) { return refusal(validate_acls(acls)); }
 
-std::string of_users(const Entity& users) {
+std::string refusal_of_users(const Entity& users) {
   return why_refused(acls({{Action::RunTasks, any(), users}}));
 }
 
@@ -22,17 +22,17 @@ Entity of_size(std::size_t count) {
 }
 
 TEST(AclValidation, ValuesBelongToSomeAndToNothingElse) {
-  EXPECT_EQ(of_users(some({"root"})), "");
-  EXPECT_EQ(of_users(any()), "");
-  EXPECT_EQ(of_users(none()), "");
-  EXPECT_EQ(of_users(some({})),
+  EXPECT_EQ(refusal_of_users(some({"root"})), "");
+  EXPECT_EQ(refusal_of_users(any()), "");
+  EXPECT_EQ(refusal_of_users(none()), "");
+  EXPECT_EQ(refusal_of_users(some({})),
             "acls.run_tasks[0].users.values: empty; expected at least one, or type ANY or NONE");
   for (const auto type : {Entity::Type::Any, Entity::Type::None}) {
-    EXPECT_EQ(of_users({type, {Text("root")}}),
+    EXPECT_EQ(refusal_of_users({type, {Text("root")}}),
               "acls.run_tasks[0].users.values: not allowed with type ANY or NONE; expected type "
               "SOME or no values");
   }
-  EXPECT_EQ(of_users({static_cast<Entity::Type>(3), {}}),
+  EXPECT_EQ(refusal_of_users({static_cast<Entity::Type>(3), {}}),
             "acls.run_tasks[0].users.type: unknown; expected SOME, ANY or NONE");
 }
 
@@ -117,14 +117,14 @@ TEST(AclValidation, RolesAreValidWithAndWithoutAPattern) {
 }
 
 TEST(AclBounds, ValueBytes) {
-  EXPECT_EQ(of_users(some({std::string(1024, 'a')})), "");
-  EXPECT_EQ(of_users(some({std::string(1025, 'a')})),
+  EXPECT_EQ(refusal_of_users(some({std::string(1024, 'a')})), "");
+  EXPECT_EQ(refusal_of_users(some({std::string(1025, 'a')})),
             "acls.run_tasks[0].users.values[0]: 1025 bytes are too long; at most 1024");
 }
 
 TEST(AclBounds, ValuesOfAnEntity) {
-  EXPECT_EQ(of_users(of_size(4096)), "");
-  EXPECT_EQ(of_users(of_size(4097)),
+  EXPECT_EQ(refusal_of_users(of_size(4096)), "");
+  EXPECT_EQ(refusal_of_users(of_size(4097)),
             "acls.run_tasks[0].users.values: 4097 values are too many; at most 4096");
 }
 

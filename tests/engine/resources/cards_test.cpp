@@ -101,7 +101,7 @@ TEST(CardsDeathTest, ThatCannotExistAreABug) {
 // The model: an array.
 using Model = std::array<std::int64_t, 16>;
 
-Model model(const Cards& cards) {
+Model model_of_cards(const Cards& cards) {
   Model milli{};
   for (std::uint32_t card = 0; card < milli.size(); ++card) milli[card] = cards.get(card);
   return milli;
@@ -118,10 +118,10 @@ RC_GTEST_PROP(CardsProperty, AgreeWithAnArray, ()) {
   bool contained = true;
   std::int64_t total = 0;
   for (std::size_t i = 0; i < Model{}.size(); ++i) {
-    const std::int64_t x = model(a)[i];
-    const std::int64_t y = model(b)[i];
-    RC_ASSERT(model(sum)[i] == x + y);
-    RC_ASSERT(model(left)[i] == (x > y ? x - y : 0));
+    const std::int64_t x = model_of_cards(a)[i];
+    const std::int64_t y = model_of_cards(b)[i];
+    RC_ASSERT(model_of_cards(sum)[i] == x + y);
+    RC_ASSERT(model_of_cards(left)[i] == (x > y ? x - y : 0));
     contained = contained && x >= y;
     total += x;
   }

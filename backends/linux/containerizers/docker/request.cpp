@@ -6,6 +6,7 @@
 #include <map>
 #include <system_error>
 
+#include "backends/linux/container/cgroup_bounds.hpp"
 #include "backends/linux/containerizers/docker/parameters.hpp"
 #include "engine/resources/json_value.hpp"
 
@@ -18,10 +19,6 @@ using Volume = api::Container::Volume;
 constexpr const char* kImageLetters =
     "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-/:@";
 constexpr std::int64_t kNoLimit = std::numeric_limits<std::int64_t>::max();
-constexpr std::int64_t kSharesPerCpu = 1'024;
-constexpr std::int64_t kSharesMin = 2;
-constexpr std::int64_t kMemoryMin = std::int64_t{32} << 20U;  // Below that hardly anything starts.
-constexpr std::int64_t kPeriodMicros = 100'000;
 constexpr std::int64_t kQuotaMin = 1'000;
 constexpr std::int64_t kOomScore = 500;  // Of tasks that may use more than they asked for.
 

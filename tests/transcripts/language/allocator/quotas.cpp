@@ -7,7 +7,7 @@ namespace meseta::transcript {
 namespace {
 
 // A limit of 0 is a limit, too.
-std::string amount(const Limits& limits) {
+std::string amount_of_limits(const Limits& limits) {
   std::vector<std::string> parts;
   limits.for_each([&](const ResourceName& name, Quantity most) {
     parts.push_back(std::string(name.view()) + ":" + to_string(most));
@@ -32,7 +32,8 @@ void AllocatorSubject::quotas(Words& words) {
   quotas.for_each([&](const Text& role, const Quota&) { roles.push_back(role); });
   for (const Text& role : roles) {
     say(role.str() + " consumed " + transcript::amount(quotas.consumed(role)) + ", need " +
-        transcript::amount(quotas.need(role)) + ", room " + amount(quotas.room(quotas.hold(role))));
+        transcript::amount(quotas.need(role)) + ", room " +
+        amount_of_limits(quotas.room(quotas.hold(role))));
   }
   say("owed " + transcript::amount(quotas.owed()));
 }

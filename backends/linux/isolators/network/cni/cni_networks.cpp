@@ -102,7 +102,7 @@ Result<void> CniNetworks::remove(std::size_t index) const {
     // A configuration that ADD has refused fails each DEL, too. It must not keep the namespace.
     if (!done && result) outcome = tl::unexpected(done.error());
   }
-  if (outcome) unlink(result_path(index).c_str());
+  if (outcome) ::unlink(result_path(index).c_str());
   return outcome;
 }
 
