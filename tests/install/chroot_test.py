@@ -15,7 +15,7 @@ from pathlib import Path
 
 from commands import make_packages, run
 from debian_system import DebianSystem
-from previous_package import make_previous
+from previous_package import make_previous, releases
 
 BUILD = Path(sys.argv[1]).resolve()
 CLONE = "/srv/meseta"
@@ -47,7 +47,7 @@ def make_stand_in(development: Path, scratch: Path, stand_in: Path) -> None:
 
 class CleanDebian(unittest.TestCase):
     system: DebianSystem
-    previous: str
+    previous: list[str]
 
     @classmethod
     def setUpClass(cls) -> None:
@@ -59,7 +59,8 @@ class CleanDebian(unittest.TestCase):
         folder.mkdir(parents=True)
         for file in packages.values():
             shutil.copy(file, folder)
-        cls.previous = make_previous(packages["meseta"], scratch / "previous", cls.system.root / "srv/previous.deb")
+        cls.previous = [make_previous(packages["meseta"], archive, scratch / f"previous{n}", cls.system.root / f"srv/previous{n}.deb")
+                        for n, archive in enumerate(releases())]
         make_stand_in(packages["meseta-dev"], scratch / "stand-in", cls.system.root / "srv/stand-in.deb")
         # The booted system has no network, so what the packages depend on stays. The simulation shows that Debian has all of it.
         cls.system.chroot(f"""apt-get install --simulate {PACKAGES}/*.deb
@@ -140,8 +141,14 @@ class CleanDebian(unittest.TestCase):
             self.assertNotIn("path=/after", self.system.shell(f"test -s {log}.1; cat {log}.1"))
 
     def test_a_checkpointed_task_runs_on_during_an_upgrade_and_a_restart(self) -> None:
-        print(f"The previous package has {self.previous}.", file=sys.stderr)
-        self.start("/srv/previous.deb", "meseta-master meseta-agent")
+        for n, programs in enumerate(self.previous):
+            print(f"The previous package has {programs}.", file=sys.stderr)
+            if n > 0:
+                self.tearDown()
+            self.upgrade_and_restart(f"/srv/previous{n}.deb")
+
+    def upgrade_and_restart(self, previous: str) -> None:
+        self.start(previous, "meseta-master meseta-agent")
         pid = self.start_sleeper()
         owners = "find /var/lib/meseta/meseta-agent -name stdout -o -name checkpoint.db | sort | xargs stat -c '%U %n'"
         ids = "meseta agents --json | grep -o '\"id\": *\"[^\"]*\"'"

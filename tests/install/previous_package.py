@@ -1,6 +1,6 @@
 """Makes the package from which the upgrade is tested.
 
-It has the programs of the previous release, if MESETA_RELEASED names its `meseta` or an archive of it is beside the checkout. Otherwise
+It has the programs of a release, if MESETA_RELEASED names its `meseta` or an archive of it is beside the checkout. Otherwise
 it has the present programs. Its master runs as root, so the upgrade meets state that belongs to root.
 """
 
@@ -19,15 +19,22 @@ def remove_lines(file: Path, pattern: str) -> None:
     file.write_text(re.sub(f"(?m)^(?:{pattern}).*\n", "", file.read_text(encoding="utf-8")), encoding="utf-8")
 
 
-def make_previous(present: Path, scratch: Path, previous: Path) -> str:
+def releases() -> list[str | None]:
+    """The archives from which an upgrade is tested, or None if there are none."""
+    archives = [] if "MESETA_RELEASED" in os.environ else sorted(glob.glob(ARCHIVES))
+    return [*archives] if archives else [None]
+
+
+def make_previous(present: Path, archive: str | None, scratch: Path, previous: Path) -> str:
     """Returns which programs it has."""
     run("dpkg-deb", "--raw-extract", present, scratch)
     programs = "the released programs"
     if "MESETA_RELEASED" in os.environ:
         for name in ("meseta", "meseta-init", "meseta-fetch"):
             shutil.copy(Path(os.environ["MESETA_RELEASED"]).with_name(name), scratch / "usr/bin")
-    elif archives := sorted(glob.glob(ARCHIVES)):
-        run("tar", "-xf", archives[-1], "-C", scratch / "usr/bin")
+    elif archive:
+        run("tar", "-xf", archive, "-C", scratch / "usr/bin", "--exclude=modules")
+        programs = f"the programs of {Path(archive).name}"
         if not succeeds(scratch / "usr/bin/meseta", "version"):
             run("dpkg-deb", "--extract", present, scratch)
             programs = "the present programs, as the released ones need the libraries of another system"
