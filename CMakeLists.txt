@@ -3,13 +3,16 @@ project(meseta VERSION 0.1.0 DESCRIPTION "A deterministic cluster scheduler core
 
 option(BUILD_TESTING "Build the tests" ${PROJECT_IS_TOP_LEVEL})
 option(BUILD_BENCHMARKS "Build the benchmarks" ${PROJECT_IS_TOP_LEVEL})
-option(DEVELOPER "Warnings are errors, headers are checked to compile alone" OFF)
+option(DEVELOPER "Headers are checked to compile alone, and a missing package fails a test" OFF)
+option(MESETA_WERROR "Warnings are errors" OFF)
+option(MESETA_ALL_COLD "Optimise nothing, for a program that is needed soon and runs once" OFF)
 set(MESETA_SANITIZE "" CACHE STRING "Sanitizers for the libraries, such as address,undefined")
 set(MESETA_PARTS all CACHE STRING "What to build, a list of: engine sim linux all")
 
 list(APPEND CMAKE_MODULE_PATH "${PROJECT_SOURCE_DIR}/cmake")
 include(MesetaSetup)
 include(MesetaPrecompile)
+include(MesetaJoin)
 include(MesetaTargets)
 include(MesetaEmbed)
 include(MesetaModule)
@@ -49,6 +52,9 @@ meseta_subdirectory(backends/sim FOR sim)
 meseta_subdirectory(backends/linux FOR linux)
 meseta_subdirectory(cli FOR all)
 
+if(BUILD_TESTING OR BUILD_BENCHMARKS)
+  add_subdirectory(bench/allocator bench/allocator_workloads)  # build/bench/allocator is the program.
+endif()
 # Before bench, whose programs are tests too.
 if(BUILD_TESTING)
   enable_testing()

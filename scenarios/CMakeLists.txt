@@ -8,9 +8,9 @@ if(reader AND TARGET meseta::api_scenario_proto)
   find_package(yaml-cpp REQUIRED)
   find_package(ZLIB REQUIRED)
   find_package(simdjson REQUIRED)
-  # simdjson takes long to compile.
-  set_source_files_properties("${CMAKE_CURRENT_SOURCE_DIR}/formats/trace_json.cpp" PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
   meseta_library(scenarios EXCEPT ${plain} DEPS scenario engine_authorizer engine_limiter regex loader api_scenario_proto yaml-cpp
-                           ZLIB::ZLIB simdjson::simdjson)
+                           ZLIB::ZLIB simdjson::simdjson
+                 COLD build_allocators build_costs build_custom_policy build_faults build_policy build_service* cost_profile
+                      known_names overrides)
   meseta_embed(scenarios embedded_cost_profiles "${CMAKE_CURRENT_SOURCE_DIR}/profiles")
 endif()

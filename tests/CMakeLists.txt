@@ -2,6 +2,9 @@ find_package(GTest 1.12 REQUIRED)
 find_package(rapidcheck REQUIRED)
 include(GoogleTest)
 
+# The programs that `./dev test --quick` needs.
+add_custom_target(quick_tests)
+
 get_property(libraries GLOBAL PROPERTY meseta_libraries)
 set(engine_libraries ${libraries})
 list(FILTER engine_libraries INCLUDE REGEX "^engine_")
@@ -26,9 +29,6 @@ if(NOT MESETA_WITH_LINUX OR NOT MESETA_WITH_LUA)
   list(APPEND tests_left_out Readme.EachCommandInItWorks)
 endif()
 
-# It has the namespace meseta::testing, which would hide ::testing from the files after it.
-set_source_files_properties("${CMAKE_CURRENT_SOURCE_DIR}/cli/flags/mesos_flags_test.cpp" PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
-
 # The mirror: tests/engine/limiter is the test of engine/limiter, and linked with it. Those of the
 # daemons have a label, by which they are run where only they can find anything.
 foreach(library IN LISTS libraries)
@@ -44,9 +44,6 @@ foreach(library IN LISTS libraries)
   endif()
 endforeach()
 
-# The workloads of a benchmark, which others decide as well.
-meseta_library(bench_allocator_workloads APART FOLDER ../bench/allocator
-               EXCEPT machine_speed DEPS engine_allocator)
 meseta_test(bench/allocator DEPS bench_allocator_workloads tests_builders tests_oracles)
 
 # Modules that the loader and the program are tested with.

@@ -3,7 +3,11 @@ find_package(ZLIB REQUIRED)
 
 add_subdirectory(netlink)
 meseta_library(backends_linux DEPS netlink api engine_loop engine_master engine_agent regex report scenarios cast PkgConfig::sqlite3
-                                   PkgConfig::libcrypt PkgConfig::libjwt PkgConfig::libseccomp OpenSSL::SSL ZLIB::ZLIB spdlog::spdlog)
+                                   PkgConfig::libcrypt PkgConfig::libjwt PkgConfig::libseccomp OpenSSL::SSL ZLIB::ZLIB spdlog::spdlog
+               COLD container/* containerizers/* election/* hooks/* isolators/* launcher/* scenario/* web/*
+                    !containerizers/measure_containers !containerizers/process_usage
+                    endpoints/agent/* !endpoints/agent/*_feed endpoints/operators/*setting* endpoints/operators/obstacle_words
+                    endpoints/operators/why_page)
 target_compile_definitions(backends_linux PRIVATE "MESETA_VERSION=\"${PROJECT_VERSION}\"")
 target_include_directories(backends_linux SYSTEM PRIVATE "${MUSTACHE_INCLUDE_DIR}")
 if(MESETA_WITH_WEB)

@@ -1,5 +1,4 @@
-// meseta without daemons, which compile for as long as all the rest: `./dev run` shows a simulation
-// while there is no `meseta` yet.
+// meseta without daemons, for builds that leave out the Linux backend.
 #include "cli/meseta.hpp"
 
 int main(int argc, char** argv) { return meseta::cli::run_meseta(argc, argv); }

@@ -1,1 +1,1 @@
-meseta_library(engine_event DEPS engine_base engine_resources engine_constraints engine_demand)
+meseta_library(engine_event COLD print DEPS engine_base engine_resources engine_constraints engine_demand)

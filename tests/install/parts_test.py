@@ -19,7 +19,7 @@ PAGE = Path("docs/installing.md").read_text(encoding="utf-8")
 TITLES = {"LINUX": "Linux backend", "DOCKER": "Docker containerizer", "WEB": "Web page", "LUA": "Lua module",
           "JEMALLOC": "jemalloc"}
 DEVELOPER = ("-DDEVELOPER=ON", "-DBUILD_TESTING=ON", "-DBUILD_BENCHMARKS=ON")
-SIMULATOR = {"meseta", "meseta_simulator", "cli", "backends_sim"}
+SIMULATOR = {"meseta", "cli", "backends_sim"}
 DAEMONS = {"api", "backends_linux", "cli_daemons", "meseta_init", "meseta_fetch", "meseta_pull"}
 TARGETS = {"LINUX": DAEMONS, "DOCKER": {"meseta_docker"}, "LUA": {"meseta_lua"}}
 # The targets and tests that need a part, by example.

@@ -1,6 +1,7 @@
 # Failing scenarios that `meseta check` found and shrank. Each file is a test, seeds.NAME, that runs
 # it with the seed in the file. New files are added automatically.
 if(TARGET meseta)
+  add_dependencies(quick_tests meseta)
   file(GLOB files CONFIGURE_DEPENDS *.yaml)
   foreach(file IN LISTS files)
     get_filename_component(name "${file}" NAME_WE)

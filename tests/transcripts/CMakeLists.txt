@@ -1,10 +1,12 @@
 # Transcripts: a program that runs text files, and each of those files as a test. They are found by
 # themselves: a new .txt below this folder is a new test, transcripts.FOLDER.NAME.
-meseta_library(tests_transcripts FOLDER language
+meseta_library(tests_transcripts FOLDER language COLD ALL
   DEPS engine_master engine_agent engine_scheduler engine_allocator)
 
 add_executable(transcripts main.cpp)
+add_dependencies(quick_tests transcripts)
 meseta_compile_options(transcripts)
+meseta_join(transcripts COLD ALL)
 meseta_link(transcripts PRIVATE tests_transcripts)
 set_target_properties(transcripts PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}")
 

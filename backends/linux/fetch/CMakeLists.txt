@@ -2,6 +2,7 @@
 file(GLOB sources CONFIGURE_DEPENDS *.cpp)
 add_executable(meseta_fetch ${sources} ../os/percent.cpp)
 meseta_compile_options(meseta_fetch)
+meseta_join(meseta_fetch COLD ALL)
 meseta_link(meseta_fetch PRIVATE engine_base PkgConfig::libarchive PkgConfig::libcurl
             OpenSSL::Crypto ZLIB::ZLIB)
 set_target_properties(meseta_fetch PROPERTIES OUTPUT_NAME meseta-fetch

@@ -4,6 +4,7 @@ add_executable(meseta_init ${sources} ../container/kill_cgroup.cpp ../container/
                ../os/long_output.cpp ../os/percent.cpp)
 # Sanitizers cannot be linked statically.
 meseta_compile_options(meseta_init)
+meseta_join(meseta_init)
 target_compile_options(meseta_init PRIVATE -fno-sanitize=all)
 target_compile_features(meseta_init PRIVATE cxx_std_20)
 target_include_directories(meseta_init PRIVATE "${PROJECT_SOURCE_DIR}")

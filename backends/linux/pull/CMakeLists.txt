@@ -8,10 +8,8 @@ add_executable(meseta_pull ${sources} "${linux}/container/image_reference.cpp"
                "${linux}/container/unused_layers.cpp" "${linux}/container/plan.cpp" "${linux}/os/folder_tree.cpp" "${linux}/os/percent.cpp"
                "${linux}/os/read_file.cpp" "${resources}/json_value.cpp"
                "${resources}/text_cursor.cpp")
-# Its <filesystem> has another quoted() than json_value.cpp.
-set_source_files_properties("${linux}/container/unused_layers.cpp" PROPERTIES
-                            SKIP_UNITY_BUILD_INCLUSION ON)
 meseta_compile_options(meseta_pull)
+meseta_join(meseta_pull COLD ALL)
 target_compile_features(meseta_pull PRIVATE cxx_std_20)
 target_include_directories(meseta_pull PRIVATE "${PROJECT_SOURCE_DIR}")
 target_link_libraries(meseta_pull PRIVATE PkgConfig::libarchive PkgConfig::libcurl OpenSSL::Crypto)
