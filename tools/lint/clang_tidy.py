@@ -3,9 +3,9 @@
 
     tools/lint/clang_tidy.py [--build DIR] [--jobs N] [--seconds N] [FILE...]
 
-A unit joins up to eight sources, so their common headers, which take most of the time, are checked once. With FILEs, only
-units that contain one of them are checked. For a header this is the unit with its source, or else the header alone. Exit
-status 1 if there are findings.
+A unit joins many sources, so their common headers, which take most of the time, are checked once. With FILEs, each is checked
+alone, which also shows that it includes what it needs; if many are in one unit, that unit is checked instead. For a header
+its source is checked, or else the header alone. Exit status 1 if there are findings.
 """
 
 import argparse
@@ -27,12 +27,14 @@ TEST_CHECKS = ",-performance-*"
 HEADER_ALONE = "_verify_interface_header_sets/"
 # Removed from the commands, as a precompiled header would have to be built first.
 PRECOMPILED = re.compile(r" -include-pch \S+")
+# So many sources alone take about as long as their unit.
+ALONE_MAX = 5
 
 
 def units_of(build: str) -> dict[str, list[str]]:
     """The sources of each unit, by the unit's path. Generated code is omitted."""
     units: dict[str, list[str]] = {}
-    commands = []
+    commands: dict[str, dict[str, str]] = {}
     with open(os.path.join(build, "compile_commands.json"), encoding="utf-8") as file:
         for entry in json.load(file):
             path = entry["file"]
@@ -43,20 +45,25 @@ def units_of(build: str) -> dict[str, list[str]]:
                 with open(path, encoding="utf-8") as unit:
                     sources = re.findall(r'^#include ["<](.*?)[">]', unit.read(), re.MULTILINE)
             units[path] = [os.path.relpath(os.path.join(ROOT, source), ROOT) for source in sources]
-            commands.append({**entry, "command": PRECOMPILED.sub("", entry["command"])})
+            command = PRECOMPILED.sub("", entry["command"])
+            for file_name in dict.fromkeys([path, *(os.path.join(ROOT, source) for source in units[path])]):
+                commands.setdefault(file_name, {**entry, "file": file_name, "command": command.replace(path, file_name)})
     os.makedirs(os.path.join(build, "lint"), exist_ok=True)
     with open(os.path.join(build, "lint", "compile_commands.json"), "w", encoding="utf-8") as file:
-        json.dump(commands, file)
+        json.dump(list(commands.values()), file)
     return units
 
 
 def chosen(units: dict[str, list[str]], files: list[str]) -> list[str]:
-    """The units that contain one of the files, or all that are compiled for the program and its tests."""
+    """The sources of the files or their units, or all units that are compiled for the program and its tests."""
     joined = {unit: {stem(source) for source in sources} for unit, sources in units.items() if HEADER_ALONE not in unit}
     if not files:
         return list(joined)
     stems = {stem(file) for file in files}
-    found = [unit for unit, sources in joined.items() if stems & sources]
+    found: list[str] = []
+    for unit in joined:
+        sources = [os.path.join(ROOT, source) for source in units[unit] if stem(source) in stems]
+        found += [unit] if len(sources) > ALONE_MAX else [source for source in sources if source not in found]
     left = stems.difference(*joined.values())
     return found + [unit for unit, sources in units.items() if unit not in joined and stem(sources[0]) in left]
 
@@ -69,7 +76,7 @@ def findings(unit: str, build: str, end: float) -> str | None:
     """The output of clang-tidy for a unit, or None if the time was over."""
     if time.monotonic() > end:
         return None
-    checks = CHECKS + (TEST_CHECKS if os.path.relpath(unit, build).startswith("tests/") else "")
+    checks = CHECKS + (TEST_CHECKS if unit.startswith((f"{build}/tests/", f"{ROOT}/tests/")) else "")
     command = ["clang-tidy", "--quiet", "-p", os.path.join(build, "lint"), f"--header-filter={OWN}", f"--checks={checks}", unit]
     done = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=False)
     return done.stdout + (done.stderr if done.returncode != 0 and not done.stdout else "")
