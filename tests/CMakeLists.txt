@@ -89,6 +89,19 @@ add_test(NAME mutants_test COMMAND python3 tools/mutants/mutants_test.py
          WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
 set_tests_properties(rules rules_test mutants_test PROPERTIES LABELS tidy)
 
+if(CMAKE_UNITY_BUILD AND CMAKE_CXX_COMPILER_ID STREQUAL "Clang" AND NOT MESETA_ALL_COLD)
+  set(archives)
+  foreach(library IN LISTS libraries)
+    get_target_property(type ${library} TYPE)
+    if(type STREQUAL "STATIC_LIBRARY")
+      list(APPEND archives "$<TARGET_FILE:${library}>")
+    endif()
+  endforeach()
+  add_test(NAME cold_units COMMAND python3 tests/cold_units_test.py "${CMAKE_NM}" ${archives}
+           WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
+  set_tests_properties(cold_units PROPERTIES LABELS tidy)
+endif()
+
 add_subdirectory(clients)
 add_subdirectory(determinism)
 if(MESETA_WITH_LINUX)
