@@ -135,7 +135,7 @@ void AllocatorPair::advance(Duration by) {
     if (due && !batch_) RC_ASSERT(due->ns % interval_.ns == 0);
     now_ = next;
     if (now_ == grid && allocator_.next_run(now_) != now_) {
-      RC_ASSERT(oracle_.run(now_).empty());  // Otherwise next_run() missed a possible grant.
+      RC_ASSERT(AllocatorOracle(oracle_).run(now_).empty());  // Or next_run() missed a grant.
     }
   }
 }

@@ -54,7 +54,8 @@ class AllocatorPair {
   void check_diagnosis(std::uint32_t framework, std::uint32_t demand) const;
   [[nodiscard]] AllocatorStats stats() const { return allocator_.stats(); }
 
-  // The allocator makes the runs that it requests. The oracle also makes all others of the grid.
+  // Both make the runs that the allocator requests. A copy of the oracle makes all others of the
+  // grid, as a run also removes the filters that have ended.
   void advance(Duration by);
   void pause(bool paused);
 

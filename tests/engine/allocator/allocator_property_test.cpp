@@ -93,5 +93,22 @@ TEST(AllocatorHistory, AlsoIfAnotherFrameworkDeclinesThatAgent) {
           {});
 }
 
+// No call tells the time between the end of the refusal and the subscription that makes the rest of
+// the agent worth an offer. So the run for this refusal is still due.
+TEST(AllocatorHistory, ARefusalThatEndedOnAFullAgentMakesARunDueAfterALowerMinimum) {
+  compare({{3, 37, 49, 1},     // An agent.
+           {47, 2, 17, 47},    // Time passes,
+           {46, 40, 45, 16},   // and more.
+           {10, 27, 29, 25},   // A framework with four roles
+           {45, 8, 43, 56},    // is offered four parts,
+           {46, 14, 58, 16},   // and later
+           {26, 41, 48, 1},    // refuses one until the next interval.
+           {9, 23, 46, 7},     // Another framework
+           {46, 38, 16, 52},   // is offered all but 24 MB. The refusal ends.
+           {8, 36, 49, 4},     // A third takes any offer in a suppressed role.
+           {29, 18, 37, 44}},  // The second declines.
+          {.max_offer = "cpus:1;mem:200"});
+}
+
 }  // namespace
 }  // namespace meseta
