@@ -116,7 +116,7 @@ class Packages(unittest.TestCase):
         self.assertIn(same, self.depends("meseta-modules"))
         config = (self.unpacked / "usr/lib/cmake/meseta/meseta-config.cmake").read_text(encoding="utf-8")
         boost, = re.findall(r"(?m)^Boost_DIR:\w+=.*-(\d+\.\d+)\.\d+$", (BUILD / "CMakeCache.txt").read_text(encoding="utf-8"))
-        sought = re.findall(r"(?:find_dependency\((?:Boost \S+ COMPONENTS )?|pkg_check_modules\()([\w-]+)", config)
+        sought = re.findall(r"(?:find_dependency\((?:Boost \S+ CONFIG COMPONENTS )?|pkg_check_modules\()([\w-]+)", config)
         self.assertEqual(set(self.depends("meseta-dev")), {same, *(DEPENDENCIES[name].format(boost=boost) for name in sought)})
 
     def test_the_program_finds_the_lua_module(self) -> None:
