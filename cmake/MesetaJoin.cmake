@@ -105,11 +105,10 @@ function(meseta_join target)
   target_sources(${target} PRIVATE ${hot} ${cold})
   target_include_directories(${target} PRIVATE "${PROJECT_SOURCE_DIR}")
 
-  get_target_property(type ${target} TYPE)
   if(MESETA_ALL_COLD)
     list(APPEND cold ${hot})
     set(hot)
-  elseif(cold AND type STREQUAL "STATIC_LIBRARY")
+  elseif(cold)
     set_target_properties(${target} PROPERTIES CXX_COMPILER_LAUNCHER
       "${PROJECT_SOURCE_DIR}/cmake/cold_unit.sh;${CMAKE_NM};${CMAKE_OBJCOPY};${CMAKE_CXX_COMPILER_LAUNCHER}")
   endif()

@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-#include "tests/engine/allocator/law_cluster.hpp"
+#include "tests/oracles/law_cluster.hpp"
 
 namespace meseta {
 namespace {

@@ -11,7 +11,7 @@
 #include "tests/builders/resources.hpp"
 #include "tests/engine/allocator/allocator_pair.hpp"
 #include "tests/engine/allocator/draws.hpp"
-#include "tests/engine/allocator/law_cluster.hpp"
+#include "tests/oracles/law_cluster.hpp"
 
 namespace meseta::laws_test {
 namespace {

@@ -3,7 +3,7 @@
 
 #include "engine/resources/role.hpp"
 #include "engine/resources/text_form.hpp"
-#include "tests/engine/allocator/law_cluster.hpp"
+#include "tests/oracles/law_cluster.hpp"
 
 namespace meseta {
 

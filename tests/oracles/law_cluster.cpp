@@ -1,4 +1,4 @@
-#include "tests/engine/allocator/law_cluster.hpp"
+#include "tests/oracles/law_cluster.hpp"
 
 #include <algorithm>
 #include <utility>
