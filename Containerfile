@@ -14,6 +14,9 @@ RUN meseta-packages && meseta-packages tini && apt-get clean
 ARG FOLDER=/meseta
 WORKDIR $FOLDER
 COPY . .
+# So that any user can build here: docker run --user.
+RUN chmod 1777 .
+ENV CCACHE_DIR=$FOLDER/.cache/ccache
 
 ENV LANG=C.UTF-8
 # As the first process, it passes signals on and reaps orphans.

@@ -6,12 +6,20 @@
 #
 # PRECOMPILED: the kind of precompiled header (MesetaPrecompile.cmake).
 # COLD: ALL, or patterns for sources in or below the current folder, without `.cpp`. One with `!` takes sources out again.
-# Cold sources run once for a command or a container, so they are not optimised, which saves three quarters of their time.
-# cold_unit.sh keeps their code out of the hot units.
+# Cold sources run seldom, or beside much slower calls of the kernel. They are not optimised, which saves three quarters of their
+# time. cold_unit.sh keeps their code out of the hot units.
 
 # A larger unit saves little more, and is compiled again for each change of a source.
 set(meseta_hot_sources_max 30)
 set(meseta_cold_sources_max 50)
+
+# cold_unit.sh cannot rename the groups of constructors that g++ makes, or symbols in the files of link-time optimisation,
+# which builds with profiles lead to.
+set(meseta_has_cold_units FALSE)
+if(CMAKE_UNITY_BUILD AND CMAKE_CXX_COMPILER_ID STREQUAL "Clang" AND NOT CMAKE_INTERPROCEDURAL_OPTIMIZATION
+   AND NOT CMAKE_CXX_FLAGS MATCHES "-flto|-fprofile-")
+  set(meseta_has_cold_units TRUE)
+endif()
 
 # The sources of the next unit: as many whole folders as fit, or an equal part of a folder that is too large.
 function(meseta_next_unit out sources_max sources)
@@ -96,7 +104,7 @@ function(meseta_join target)
   endforeach()
   set_source_files_properties(${hot} PROPERTIES HEADER_FILE_ONLY ON)
   set(cold)
-  if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")  # g++ groups constructors under names that cold_unit.sh does not change.
+  if(meseta_has_cold_units)
     meseta_cold_sources(cold "${arg_COLD}" "${hot}")
   endif()
   list(REMOVE_ITEM hot "" ${cold})

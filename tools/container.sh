@@ -72,7 +72,7 @@ in_container() { # COMMAND...
     mkdir -p "$cache"
     flags+=(--volume "$(realpath "$cache"):/ccache" --env CCACHE_DIR=/ccache --env CCACHE_READONLY)
   fi
-  docker run --rm --network none --env JOBS --env RC_PARAMS "${flags[@]}" meseta "$@"
+  docker run --rm --network none --env CI --env JOBS --env RC_PARAMS "${flags[@]}" meseta "$@"
 }
 
 # Only the first process of the namespaces has this pid.

@@ -23,13 +23,14 @@ scenarios=(
   'c2m.yaml --set cluster.agent.count=61 --set frameworks.batch.count=10 --set goals=[]'
 )
 
-# The first process in the namespaces. The checkout is at /meseta, with a build/ of its own.
+# The first process in the namespaces. The checkout is at /meseta, with builds of its own.
 # shellcheck disable=SC2317  # It is called by its name.
 enter() { # FOLDER COMMAND...
   local root=$1/root
   mount --bind "$root" "$root"
   mount --bind . "$root/meseta"
   mount --bind "$1/build" "$root/meseta/build"
+  mount --bind "$1/build-first" "$root/meseta/build-first"
   mount -t proc proc "$root/proc"
   mount --rbind /dev "$root/dev"
   mount --rbind /sys "$root/sys"
@@ -80,7 +81,8 @@ compare_digests() {
 
 need_root
 make_tree trixie "$tree"
-mkdir -p build "$folder/build" "$tree/meseta"
+mkdir -p build build-first "$folder"/build{,-first} "$tree/meseta"
+chown --reference=. build build-first
 cp -L --remove-destination /etc/hosts /etc/resolv.conf "$tree/etc/"
 # The checkout may belong to another user than root.
 printf '[safe]\n\tdirectory = /meseta\n' >"$tree/etc/gitconfig"

@@ -4,7 +4,7 @@ find_package(ZLIB REQUIRED)
 add_subdirectory(netlink)
 meseta_library(backends_linux DEPS netlink api engine_loop engine_master engine_agent regex report scenarios cast PkgConfig::sqlite3
                                    PkgConfig::libcrypt PkgConfig::libjwt PkgConfig::libseccomp OpenSSL::SSL ZLIB::ZLIB spdlog::spdlog
-               COLD container/* containerizers/* election/* hooks/* isolators/* launcher/* scenario/* web/*
+               COLD container/* containerizers/* election/* isolators/* launcher/* scenario/* web/*
                     !containerizers/measure_containers !containerizers/process_usage
                     endpoints/agent/* !endpoints/agent/*_feed endpoints/operators/*setting* endpoints/operators/obstacle_words
                     endpoints/operators/why_page)
