@@ -26,7 +26,8 @@ meseta_embed(cli report_files "${CMAKE_CURRENT_BINARY_DIR}/report_files" "icon.s
 
 if(MESETA_WITH_LINUX)
   meseta_library(cli_daemons ONLY ${daemons} DEPS cli backends_linux
-    COLD * !import/* import/scenario_from !cluster/page_values !cluster/tasks !calibrate/master_wires !calibrate/mock_*)
+    COLD * !import/* import/scenario_from !cluster/page_values !cluster/tasks !calibrate/master_wires !calibrate/mock_*
+         !flags/option_flags !flags/security_flags)  # Each start of the program copies their tables.
 
   add_executable(meseta main.cpp)
   meseta_link(meseta PRIVATE cli cli_daemons)
