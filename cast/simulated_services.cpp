@@ -22,15 +22,15 @@ bool breaks_too_early(const services::Change& change, const services::State& sta
 
 Text SimulatedServices::payload(const services::Service& service, const services::TaskSpec& task,
                                 const services::Instance&) {
-  using Outcome = services::Behavior::Outcome;
+  using Ending = services::Behavior::Outcome;
   constexpr Duration kLongerThanAnyRun = days(7'300);
   const services::Behavior& behavior = task.simulated;
   switch (behavior.outcome) {
-    case Outcome::Fails:
+    case Ending::Fails:
       return encode({.runs = behavior.after, .outcome = TaskScript::Outcome::Fail});
-    case Outcome::Unhealthy:
+    case Ending::Unhealthy:
       return encode({.outcome = TaskScript::Outcome::Unhealthy});
-    case Outcome::Works:
+    case Ending::Works:
       break;
   }
   // Unlike a task that hangs, it ends at once when it is killed.
