@@ -103,8 +103,9 @@ class Limits(Docker):
         self.assertEqual(self.limits(), (512, 150_000, 64, 128))
 
     def test_the_output_is_kept_short(self):
-        output = self.run_task("seq 600000; ls /box/stdout", cpus=1).lstrip("\0")
-        self.assertTrue(output.endswith("\n600000\n/box/stdout\n"))
+        # One line: the engine logs line by line, and does not wait long for the rest when a container has ended.
+        output = self.run_task("seq 600000 | tr '\\n' ' '; ls /box/stdout", cpus=1).lstrip("\0")
+        self.assertEqual(output[-20:], " 600000 /box/stdout\n")
         self.assertLessEqual(len(output), 1 << 20)
 
     def test_resources_are_limits(self):
