@@ -1,9 +1,8 @@
 // The arguments of a script's functions are tables, which docs/modules.md describes.
 #pragma once
 
-#include <lua.hpp>
-
 #include "engine/allocator/allocation_policy.hpp"
+#include "modules/lua/lua_api.hpp"
 
 namespace meseta::lua {
 

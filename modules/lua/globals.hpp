@@ -5,7 +5,7 @@
 // (patterns, string.rep, table.move), and that could escape a limit (pcall, setmetatable).
 #pragma once
 
-#include <lua.hpp>
+#include "modules/lua/lua_api.hpp"
 
 namespace meseta::lua {
 

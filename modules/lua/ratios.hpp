@@ -1,10 +1,10 @@
 // Ratios are the exact fractions of scripts. They can be negated, and compared with numbers.
 #pragma once
 
-#include <lua.hpp>
 #include <optional>
 
 #include "engine/allocator/allocation_policy.hpp"
+#include "modules/lua/lua_api.hpp"
 
 namespace meseta::lua {
 

@@ -3,12 +3,12 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <lua.hpp>
 #include <memory>
 #include <string>
 #include <string_view>
 
 #include "engine/base/result.hpp"
+#include "modules/lua/lua_api.hpp"
 
 namespace meseta::lua {
 

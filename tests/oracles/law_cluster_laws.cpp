@@ -332,8 +332,8 @@ void LawCluster::check_frameworks() {
   for (const auto& [n, framework] : frameworks_) {
     for (const bool offered : {true, false}) {
       const Quantities told = offered ? allocator_.offered({1, n}) : allocator_.used({1, n});
-      const Quantities sum = sum_held([&, n = n](const Held& held) {
-        return held.client.framework == n && held.offered == offered;
+      const Quantities sum = sum_held([&, number = n](const Held& held) {
+        return held.client.framework == number && held.offered == offered;
       });
       if (told == sum) continue;
       return breaks("framework " + std::to_string(n) + (offered ? " is offered " : " uses ") +

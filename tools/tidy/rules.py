@@ -82,7 +82,7 @@ CONFINED: dict[str, tuple[list[str], str]] = {
     "backends/linux/net/socket.hpp": (["backends/linux/net"], "backends/linux/net/frame_stream.hpp or http.hpp"),
     "netlink": (["backends/linux/netlink"], "a header of backends/linux/netlink"),
     "backends/linux/netlink/libnl.hpp": (["backends/linux/netlink"], "another header of that folder"),
-    "lua.hpp": (["modules/lua"], "engine/allocator/allocation_policy.hpp"),
+    **{header: (["modules/lua"], "engine/allocator/allocation_policy.hpp") for header in ("lua.hpp", "lua.h", "lauxlib.h", "lualib.h")},
     "kainjow": (["backends/linux/services"], "backends/linux/services/listing_text.hpp"),
     "spdlog": (["backends/linux/log"], "backends/linux/log/event_log.hpp"),
 }
