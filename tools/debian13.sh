@@ -5,7 +5,7 @@
 # usage: tools/debian13.sh [COMMAND...]     with a command: runs only that on Debian 13
 #
 # The system and its build are kept in DEBIAN13_DIR, by default build-debian13. Remove the folder to
-# begin anew; nothing is mounted in it.
+# start again; nothing is mounted in it.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 # shellcheck source=tools/debian_tree.sh
