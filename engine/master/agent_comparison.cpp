@@ -67,7 +67,7 @@ void send_kill(State& m, Slot agent, FrameworkId framework, const Text& task, co
 // Handles a task that the agent did not report. The agent itself sends the final update, as it
 // repeats updates until they are acknowledged.
 void handle_unreported(State& m, Slot task, MissedTasks& missed, const Turn& turn) {
-  const TaskRecord& record = m.tasks[task];
+  TaskRecord& record = m.tasks[task];
   const FrameworkRecord& owner = m.frameworks[record.framework];
   if (is_launched_again(m, record)) {
     PROBE("master: a launch is repeated");
@@ -82,7 +82,10 @@ void handle_unreported(State& m, Slot task, MissedTasks& missed, const Turn& tur
     if (record.kill_wanted) send_kill(m, record.agent, owner.id, record.name, turn);
     return;
   }
-  if (!is_terminal(record.state)) return missed.tasks.push_back({owner.id, record.info});
+  if (!is_terminal(record.state)) {
+    record.missed = true;
+    return missed.tasks.push_back({owner.id, record.info});
+  }
   tell_of(m, task, record.state, StatusReason::Reconciliation, Text("Task is unknown to the agent"),
           turn);
   remove_task(m, task, turn.now);

@@ -112,8 +112,12 @@ void remove_executors_of_framework(State& m, Slot framework, Time now) {
 }
 
 bool is_launched_again(const State& m, const TaskRecord& task) {
-  return task.state == TaskState::Staging && !task.info->group &&
-         (!m.agents[task.agent].restarted || m.frameworks[task.framework].info->checkpoint);
+  if (task.state != TaskState::Staging || task.info->group || task.missed) return false;
+  const AgentRecord& agent = m.agents[task.agent];
+  if (agent.restarted && !m.frameworks[task.framework].info->checkpoint) return false;
+  const Ref<ExecutorInfo>& executor = task.info->executor;
+  return !executor || find_executor(m, task.agent, task.framework, executor->name) != kNoSlot ||
+         m.allocator->free(agent.id).contains(executor->resources);
 }
 
 void start_again(State& m, Slot task, Time now) {

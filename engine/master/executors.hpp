@@ -24,7 +24,8 @@ void remove_executors_of_framework(State& m, Slot framework, Time now);
 
 // Whether a task that is unknown to its reregistered agent is launched again. This is unsafe if an
 // earlier process of the agent may have launched it without a checkpoint, and for task groups, of
-// which a part may have been launched.
+// which a part may have been launched. If its executor has ended, the executor's resources must
+// still be free.
 [[nodiscard]] bool is_launched_again(const State& m, const TaskRecord& task);
 // Prepares to launch a task again, as the first message was lost. Adds its executor again if that
 // has ended in the meantime.

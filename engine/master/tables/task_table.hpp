@@ -33,6 +33,7 @@ struct alignas(64) TaskRecord {
   bool has_status = false;                      // An update was forwarded.
   bool kill_wanted = false;                     // The kill is repeated when the agent reregisters.
   bool seen = false;                            // Used only while an agent reregisters.
+  bool missed = false;                          // Its agent was asked for it, so it is not resent.
 
   // The state that the framework knows. `state` can be newer, if its update is not forwarded yet.
   [[nodiscard]] TaskState told() const { return has_status ? status_state : state; }
