@@ -198,14 +198,15 @@ void AllocatorOracle::decline(const Client& client, AgentId agent, const Resourc
                               Time now, Duration refuse) {
   expire(now);
   held_.take(client, agent, resources);
-  look(agent, grid_after(now));
   look_at_others(grid_after(now));
   const Time end = refuse > Duration{} ? now + std::max(refuse, options_.interval)
                                        : grid_after(now) - Duration{1};
   filters_.push_back({client, agent, resources, end});
   // If all clients would get the same offer, and none can have it now, nothing has changed.
-  const bool same_for_all = agents_.at(agent).total.reserved().empty();
-  if (!same_for_all || next_grant(agent) || !idle(agent)) look(agent, grid_after(now));
+  const Resources special = agents_.at(agent).total.filter([](const Resource& resource) {
+    return resource.reserved() || resource.revocable || resource.shared;
+  });
+  if (!special.empty() || !everybody_refuses(agent)) look(agent, grid_after(now));
 }
 
 void AllocatorOracle::rescind(const Client& client, AgentId agent, const Resources& resources,
@@ -264,6 +265,18 @@ bool AllocatorOracle::nobody_is_active() const {
   for (const auto& [id, framework] : frameworks_) {
     for (const auto& [role, membership] : framework.roles) {
       if (active({id, role})) return false;
+    }
+  }
+  return true;
+}
+
+bool AllocatorOracle::everybody_refuses(AgentId agent) const {
+  for (const auto& [id, framework] : frameworks_) {
+    for (const auto& [role, membership] : framework.roles) {
+      const Client client{id, role};
+      if (active(client) && !excluded(client, agent) && !refused(client, agent, free(agent))) {
+        return false;
+      }
     }
   }
   return true;

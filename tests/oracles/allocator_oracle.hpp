@@ -92,6 +92,7 @@ class AllocatorOracle {
   void look_changed(AgentId agent, Time now);
   [[nodiscard]] bool active(const Client& client) const;
   [[nodiscard]] bool nobody_is_active() const;
+  [[nodiscard]] bool everybody_refuses(AgentId agent) const;
   [[nodiscard]] const std::vector<Quantities>& smallest(const Client& client) const;
   [[nodiscard]] bool large_enough(const Resources& offer, const Client& client) const;
   [[nodiscard]] Resources there(AgentId agent) const;  // A shared volume counts once in a run.

@@ -110,5 +110,18 @@ TEST(AllocatorHistory, ARefusalThatEndedOnAFullAgentMakesARunDueAfterALowerMinim
           {.max_offer = "cpus:1;mem:200"});
 }
 
+// Nothing was left to examine after the refusal, so the released resources wait for the next
+// instant of the grid, although a new agent makes a run due at this one.
+TEST(AllocatorHistory, ARefusalByAllMakesNoRunDue) {
+  compare({{8, 0, 7, 1},    // A framework
+           {0, 1, 0, 50},   // and an agent.
+           {34, 0, 0, 0},   // A run.
+           {20, 0, 0, 0},   // It launches a task and refuses the rest.
+           {43, 57, 0, 0},  // At the next instant of the grid
+           {30, 0, 0, 0},   // the task ends,
+           {0, 0, 0, 0}},   // and another agent comes.
+          {});
+}
+
 }  // namespace
 }  // namespace meseta
