@@ -21,6 +21,7 @@ constexpr std::chrono::milliseconds kReconnectPause{500};
 
 constexpr std::string_view kExited = "Command exited with status ";
 constexpr std::string_view kTerminated = "Command terminated with signal ";
+constexpr std::string_view kLatestState = "Reconciliation: Latest task state";
 
 // Only the message of the update says how the task ended.
 int exit_status(std::string_view message) {
@@ -153,7 +154,10 @@ Result<void> SingleTask::answer_offers(std::vector<api::ClientOffer> offers) {
 
 // True: the task has ended.
 bool SingleTask::handle_update(const api::ClientStatus& status) {
-  state_unknown_ = false;
+  // Such an answer lacks the exit status. The agent repeats its own update, which has it.
+  state_unknown_ = status.message == kLatestState &&
+                   (status.state == "TASK_FAILED" || status.state == "TASK_KILLED");
+  if (state_unknown_) return false;
   if (!status.uuid.empty()) call(api::acknowledge_call(framework_, status));
   if (status.state == "TASK_RUNNING" && !follower_.joinable()) {
     follower_ = std::thread(&SingleTask::follow, this, masters_.copy(), status.agent);

@@ -126,11 +126,14 @@ class Execute(unittest.TestCase):
         master.stop(signal.SIGKILL)
         master.start()
         self.assertIn("reconnecting", process.stderr.readline())
-        # If the task ended before it has reconciled, it would learn the state, but not the exit status.
-        wait_until(lambda: master.page("/metrics/snapshot")["master/messages_reconcile_tasks"])
+        # The task fails before the client asks for it. The master's answer has no exit status.
+        process.send_signal(signal.SIGSTOP)
+        self.addCleanup(process.kill)
         for folder, names, _ in os.walk(agent.folder.name):
             if "latest" in names:
                 open(os.path.join(folder, "latest", "go"), "w", encoding="ascii").close()
+        wait_until(lambda: "TASK_FAILED" in str(master.page("/tasks")))
+        process.send_signal(signal.SIGCONT)
         out, error = process.communicate(timeout=120)
         self.assertEqual((out, process.returncode), ("ended\n", 7), error)
 
