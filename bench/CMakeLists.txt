@@ -10,7 +10,7 @@ endif()
 
 get_property(libraries GLOBAL PROPERTY meseta_libraries)
 list(REMOVE_ITEM libraries cli)
-meseta_benches(EXCEPT allocator ${left_out} DEPS ${libraries})
+meseta_benches(EXCEPT allocator ${left_out} COLD containers docker network pages DEPS ${libraries})
 
 meseta_find(missing libssl-dev CMAKE OpenSSL 3)
 if(missing)

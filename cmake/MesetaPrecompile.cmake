@@ -14,6 +14,21 @@ function(meseta_flags_of target out)
   set(${out} ${flags} ${options} "-std=c++${CMAKE_CXX_STANDARD}" PARENT_SCOPE)
 endfunction()
 
+# The library meseta_common_code has the inline functions and templates of the tests' header, so their units leave them out.
+function(meseta_add_common_code precompiled flags)
+  set(object "${PROJECT_BINARY_DIR}/common/code_cold_0.cpp.o")
+  add_custom_command(OUTPUT "${object}" "${precompiled}.names"
+    COMMAND "${PROJECT_SOURCE_DIR}/cmake/cold_unit.sh" "${CMAKE_NM}" "${CMAKE_OBJCOPY}" "${CMAKE_CXX_COMPILER}" ${flags}
+            -Wno-unused-command-line-argument -o "${object}" -c "${precompiled}"
+    DEPENDS "${precompiled}" WORKING_DIRECTORY "${PROJECT_BINARY_DIR}" COMMENT "Compiling the tests' common code" VERBATIM)
+  add_library(meseta_common_code STATIC "${object}")
+  set_target_properties(meseta_common_code PROPERTIES LINKER_LANGUAGE CXX)
+  target_link_libraries(meseta_common_code PRIVATE meseta::engine_event GTest::gmock rapidcheck)
+  # Some functions that no test uses call what a GoogleTest that was built as C++14 lacks.
+  target_link_options(meseta_common_code INTERFACE LINKER:--gc-sections)
+  add_dependencies(meseta_common_code meseta_common_tests)
+endfunction()
+
 # meseta_precompile(TARGET KIND [COLD] UNITS units...). COLD: the units are not optimised.
 function(meseta_precompile target kind)
   cmake_parse_arguments(PARSE_ARGV 2 arg "COLD" "" "UNITS")
@@ -21,13 +36,18 @@ function(meseta_precompile target kind)
     return()
   endif()
   string(TOUPPER "-DMESETA_COMMON_${kind}" define)
+  set(header "${PROJECT_SOURCE_DIR}/cmake/common.hpp")
+  set(with_code)
   if(kind STREQUAL "tests")
     list(APPEND define -DGTEST_HAS_PTHREAD=1)  # As GoogleTest's targets want it.
+    if(meseta_has_cold_units AND NOT MESETA_ALL_COLD)
+      set(header "${PROJECT_SOURCE_DIR}/cmake/common_code.hpp")
+      set(with_code -fpch-codegen)
+    endif()
   elseif(arg_COLD)
     string(APPEND kind _cold)
     list(APPEND define -O0)
   endif()
-  set(header "${PROJECT_SOURCE_DIR}/cmake/common.hpp")
   set(precompiled "${PROJECT_BINARY_DIR}/common/${kind}.pch")
   if(NOT TARGET meseta_common_${kind})
     file(MAKE_DIRECTORY "${PROJECT_BINARY_DIR}/common")
@@ -38,15 +58,22 @@ function(meseta_precompile target kind)
     file(RELATIVE_PATH relative "${PROJECT_BINARY_DIR}" "${header}")
     set(compile ${compiler} "-I${root}" "${relative}")
     add_custom_command(OUTPUT "${precompiled}" "${precompiled}.sum"
-      COMMAND ${compile} -Xclang -fno-pch-timestamp -fpch-instantiate-templates -o "${precompiled}"
+      COMMAND ${compile} -Xclang -fno-pch-timestamp -fpch-instantiate-templates ${with_code} -o "${precompiled}"
       COMMAND ${compile} -E -P -o "${precompiled}.txt"
       COMMAND "${CMAKE_COMMAND}" -E sha256sum "common/${kind}.pch.txt" > "${precompiled}.sum"
       COMMAND ${compiler} "-I${PROJECT_SOURCE_DIR}" "${header}" -M -MQ "${precompiled}" -MF "${precompiled}.d"
       DEPENDS "${header}" DEPFILE "${precompiled}.d" WORKING_DIRECTORY "${PROJECT_BINARY_DIR}"
       COMMENT "Precompiling common headers (${kind})" VERBATIM)
     add_custom_target(meseta_common_${kind} DEPENDS "${precompiled}")
+    if(with_code)
+      meseta_add_common_code("${precompiled}" "${flags}")
+    endif()
   endif()
   add_dependencies(${target} meseta_common_${kind})
+  if(with_code)
+    target_link_libraries(${target} PRIVATE meseta_common_code)
+    set_property(SOURCE ${arg_UNITS} APPEND PROPERTY OBJECT_DEPENDS "${precompiled}.names")
+  endif()
   # Ninja compiles in the build's folder, so the path is the same in every clone.
   set_property(SOURCE ${arg_UNITS} APPEND PROPERTY COMPILE_OPTIONS -include-pch "common/${kind}.pch")
   set_property(SOURCE ${arg_UNITS} APPEND PROPERTY OBJECT_DEPENDS "${precompiled}")

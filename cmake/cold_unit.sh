@@ -5,17 +5,28 @@
 #
 # Each unit has its own copy of these, and the linker keeps the first one that it sees. With equal names, optimised code
 # would call the unoptimised std::sort of a cold unit. Variables keep their names, as there must be only one of each.
+#
+# If the source is a precompiled header, its new names are kept in HEADER.names, for the units that call its functions.
 set -eu
 nm=$1 objcopy=$2
 shift 2
 "$@"
 
-while [ "$1" != -o ]; do shift; done
-case $2 in
-  *_cold_[0-9]*.cpp.o)
-    "$nm" --defined-only --portability "$2" >"$2.symbols"
-    awk '$2 == "W" && $1 ~ /^_Z/ { print $1, $1 ".unoptimised" }' "$2.symbols" >"$2.names"
-    "$objcopy" "--redefine-syms=$2.names" "$2"
-    rm "$2.symbols" "$2.names"
-    ;;
-esac
+header='' object='' source=''
+while [ $# -gt 1 ]; do
+  case $1 in
+    -include-pch) header=$2 ;;
+    -o) object=$2 ;;
+    -c) source=$2 ;;
+  esac
+  shift
+done
+case $object in *_cold_[0-9]*.cpp.o) ;; *) exit 0 ;; esac
+
+"$nm" --no-sort --portability "$object" >"$object.symbols"
+if [ -f "$header.names" ]; then set -- "$header.names"; else set --; fi
+awk 'FILENAME ~ /[.]names$/ { of_header[$1]; next }
+     $1 ~ /^_Z/ && ($2 == "W" || $1 in of_header) { print $1, $1 ".unoptimised" }' "$@" "$object.symbols" >"$object.renamed"
+"$objcopy" "--redefine-syms=$object.renamed" "$object"
+case $source in *.pch) cp "$object.renamed" "$source.names" ;; esac
+rm "$object.symbols" "$object.renamed"

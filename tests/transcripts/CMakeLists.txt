@@ -1,7 +1,10 @@
 # Transcripts: a program that runs text files, and each of those files as a test. They are found by
 # themselves: a new .txt below this folder is a new test, transcripts.FOLDER.NAME.
-meseta_library(tests_transcripts FOLDER language COLD ALL
-  DEPS engine_master engine_agent engine_scheduler engine_allocator)
+file(GLOB_RECURSE language CONFIGURE_DEPENDS language/*.cpp)
+add_library(tests_transcripts STATIC ${language})
+add_library(meseta::tests_transcripts ALIAS tests_transcripts)
+meseta_compile_as_tests(tests_transcripts)
+meseta_link(tests_transcripts PUBLIC engine_master engine_agent engine_scheduler engine_allocator)
 
 add_executable(transcripts main.cpp)
 add_dependencies(quick_tests transcripts)
