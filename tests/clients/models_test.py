@@ -26,7 +26,7 @@ class Queues(SimulationCase):
         self.assertAlmostEqual(statistics.mean(values), theory, delta=min(4 * error, theory / 10), msg=values)
 
     def compare(self, agents, cpus, between, offers):
-        service = 600
+        service = 120
         servers, load = agents * cpus, service / between
         scenario = {
             "cluster": [{"name": "a", "count": agents, "resources": f"cpus:{cpus};mem:4096"}],
@@ -46,10 +46,10 @@ class Queues(SimulationCase):
         self.assertAlmostEqual(erlang_c(2, 1), 1 / 3)
 
     def test_one_server(self):
-        self.compare(agents=1, cpus=1, between=1000, offers="all")
+        self.compare(agents=1, cpus=1, between=200, offers="all")
 
     def test_four_servers_on_two_agents(self):
-        self.compare(agents=2, cpus=2, between=200, offers="on_demand")
+        self.compare(agents=2, cpus=2, between=40, offers="on_demand")
 
 
 class Work(SimulationCase):

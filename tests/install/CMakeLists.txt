@@ -4,7 +4,8 @@ if(MESETA_SANITIZE)
   string(APPEND flags " -fsanitize=${MESETA_SANITIZE}")
 endif()
 
-set(building "CXX=${CMAKE_CXX_COMPILER}" "CXXFLAGS=${flags}" "CMAKE_GENERATOR=${CMAKE_GENERATOR}")
+# Projects that choose Release by default are not optimised either.
+set(building "CXX=${CMAKE_CXX_COMPILER}" "CXXFLAGS=${flags}" "CMAKE_GENERATOR=${CMAKE_GENERATOR}" CMAKE_BUILD_TYPE=None)
 if(MOLD)
   list(APPEND building LDFLAGS=-fuse-ld=mold)
 endif()

@@ -18,7 +18,6 @@ PATIENCE = 120  # Seconds for one step in the booted system.
 OWN_MOUNTS = ("unshare", "--mount", "--pid", "--fork", "--kill-child", "--mount-proc")
 ENVIRONMENT = ("env", "-i", "PATH=/usr/sbin:/usr/bin", "DEBIAN_FRONTEND=noninteractive")
 SETTINGS = {"etc/apt/apt.conf.d/test": 'APT::Get::Assume-Yes "true";\nAPT::Install-Recommends "false";\nAcquire::Languages "none";\n',
-            "etc/dpkg/dpkg.cfg.d/test": "force-unsafe-io\n",
             "etc/hostname": "node-1\n"}
 
 
@@ -63,7 +62,7 @@ def own_cgroups() -> Iterator[list[Path]]:
 class DebianSystem:
     def __init__(self, root: Path) -> None:
         require_namespaces()
-        require_program("debootstrap", "debootstrap")
+        require_program("mmdebstrap", "mmdebstrap")
         require_program("systemd-nspawn", "systemd-container")
         self.release = platform.freedesktop_os_release().get("VERSION_CODENAME", "")
         self.mirror = mirror_of(self.release)
@@ -73,7 +72,8 @@ class DebianSystem:
         self.init = ""  # The pid of its systemd.
 
     def bootstrap(self) -> None:
-        run(*OWN_MOUNTS, "env", *proxy_variables(), "debootstrap", "--variant=minbase", self.release, self.root, self.mirror)
+        run(*OWN_MOUNTS, "env", *proxy_variables(), "mmdebstrap", "--mode=root", "--variant=apt", "--include=mount",
+            "--dpkgopt=force-unsafe-io", "--skip=cleanup/apt/lists", self.release, self.root, self.mirror)
         for path, text in SETTINGS.items():
             (self.root / path).write_text(text, encoding="utf-8")
 

@@ -142,6 +142,9 @@ class Lintian(unittest.TestCase):
         tags = [path.read_text(encoding="utf-8") for path in Path("/usr/share/lintian/tags").rglob("*.tag")]
         checks = {check for tag in tags if re.search(r"(?m)^Severity: error", tag) for check in re.findall(r"(?m)^Check: (\S+)", tag)}
         self.assertIn("files/permissions", checks)
+        # It needs more than a minute for the symbols of the static libraries.
+        if not os.environ.get("FULL_SIZE"):
+            del packages["meseta-dev"]
         run("lintian", "--fail-on", "error", "--check-part", ",".join(sorted(checks)), *packages.values())
 
 

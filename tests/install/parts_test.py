@@ -164,11 +164,14 @@ class Options(Case):
 @unittest.skipUnless(shutil.which("dpkg-query"), "needs dpkg-query to find the files of packages")
 class Packages(Case):
     def test_each_missing_package_is_named(self) -> None:
+        """For any two packages of a part, there is a run that lacks only one of them."""
         self.expect(self.configure())
         for part in ("LINUX", "WEB", "LUA", "JEMALLOC"):
-            for package in packages_of(part):
-                with self.subTest(package):
-                    self.expect_missing(self.configure(hidden=files_of(package)), part, package)
+            packages = packages_of(part)
+            for bit in range(len(packages).bit_length()):
+                missing = [package for number, package in enumerate(packages, 1) if number >> bit & 1]
+                with self.subTest(missing):
+                    self.expect_missing(self.configure(hidden=files_of(*missing)), part, *missing)
 
     def test_a_library_with_another_api_is_named_with_its_version(self) -> None:
         own = next(file for file in files_of("libjwt-dev") if file.name == "libjwt.pc")
