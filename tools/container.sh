@@ -70,7 +70,8 @@ in_container() { # COMMAND...
   read -ra flags <<<"${RUN_FLAGS:-}"
   if [[ $release == "$(own_release)" ]] && cache=$(ccache --get-config cache_dir 2>/dev/null); then
     mkdir -p "$cache"
-    flags+=(--volume "$(realpath "$cache"):/ccache" --env CCACHE_DIR=/ccache --env CCACHE_READONLY)
+    flags+=(--volume "$(realpath "$cache"):/ccache" --env CCACHE_DIR=/ccache --env CCACHE_READONLY
+      --env CCACHE_TEMPDIR=/tmp)
   fi
   docker run --rm --network none --env CI --env JOBS --env RC_PARAMS "${flags[@]}" meseta "$@"
 }
