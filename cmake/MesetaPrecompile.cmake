@@ -20,7 +20,8 @@ function(meseta_add_common_code precompiled flags)
   add_custom_command(OUTPUT "${object}" "${precompiled}.names"
     COMMAND "${PROJECT_SOURCE_DIR}/cmake/cold_unit.sh" "${CMAKE_NM}" "${CMAKE_OBJCOPY}" "${CMAKE_CXX_COMPILER}" ${flags}
             -Wno-unused-command-line-argument -o "${object}" -c "${precompiled}"
-    DEPENDS "${precompiled}" WORKING_DIRECTORY "${PROJECT_BINARY_DIR}" COMMENT "Compiling the tests' common code" VERBATIM)
+    DEPENDS "${precompiled}" "${PROJECT_SOURCE_DIR}/cmake/cold_unit.sh" WORKING_DIRECTORY "${PROJECT_BINARY_DIR}"
+    COMMENT "Compiling the tests' common code" VERBATIM)
   add_library(meseta_common_code STATIC "${object}")
   set_target_properties(meseta_common_code PROPERTIES LINKER_LANGUAGE CXX)
   target_link_libraries(meseta_common_code PRIVATE meseta::engine_event GTest::gmock rapidcheck)
