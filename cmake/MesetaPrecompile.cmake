@@ -41,7 +41,8 @@ function(meseta_precompile target kind)
   set(with_code)
   if(kind STREQUAL "tests")
     list(APPEND define -DGTEST_HAS_PTHREAD=1)  # As GoogleTest's targets want it.
-    if(meseta_has_cold_units AND NOT MESETA_ALL_COLD)
+    # With clang 19, units call a constructor of <compare> that neither they nor the header's code have.
+    if(meseta_has_cold_units AND NOT MESETA_ALL_COLD AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 15)
       set(header "${PROJECT_SOURCE_DIR}/cmake/common_code.hpp")
       set(with_code -fpch-codegen)
     endif()
