@@ -9,7 +9,7 @@
 #   CONTAINER_DIR   keeps the images. Default: build-container. Nothing is mounted in it
 #   RUN_FLAGS       more flags for `docker run`, such as `--user 1000`
 #
-# If the release is this computer's, the container shares the compiler's cache with it.
+# If the release is this computer's, a container of root shares the compiler's cache with it.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 # shellcheck source=tools/debian_tree.sh
@@ -68,10 +68,10 @@ build_image() {
 in_container() { # COMMAND...
   local flags cache
   read -ra flags <<<"${RUN_FLAGS:-}"
-  if [[ $release == "$(own_release)" ]] && cache=$(ccache --get-config cache_dir 2>/dev/null); then
+  # Even a cache that is only read must be writable, which it is not for another user.
+  if [[ $release == "$(own_release)" && ${RUN_FLAGS:-} != *--user* ]] && cache=$(ccache --get-config cache_dir 2>/dev/null); then
     mkdir -p "$cache"
-    flags+=(--volume "$(realpath "$cache"):/ccache" --env CCACHE_DIR=/ccache --env CCACHE_READONLY
-      --env CCACHE_TEMPDIR=/tmp)
+    flags+=(--volume "$(realpath "$cache"):/ccache" --env CCACHE_DIR=/ccache --env CCACHE_READONLY)
   fi
   docker run --rm --network none --env CI --env JOBS --env RC_PARAMS "${flags[@]}" meseta "$@"
 }
