@@ -270,18 +270,6 @@ bool AllocatorOracle::nobody_is_active() const {
   return true;
 }
 
-bool AllocatorOracle::everybody_refuses(AgentId agent) const {
-  for (const auto& [id, framework] : frameworks_) {
-    for (const auto& [role, membership] : framework.roles) {
-      const Client client{id, role};
-      if (active(client) && !excluded(client, agent) && !refused(client, agent, free(agent))) {
-        return false;
-      }
-    }
-  }
-  return true;
-}
-
 bool AllocatorOracle::refused(const Client& client, AgentId agent, const Resources& offer) const {
   return std::any_of(filters_.begin(), filters_.end(), [&](const Filter& filter) {
     return filter.client == client && filter.agent == agent && filter.refused.contains(offer);

@@ -194,6 +194,18 @@ std::optional<AllocatorOracle::Grant> AllocatorOracle::offer(const Client& clien
   return grant;
 }
 
+bool AllocatorOracle::everybody_refuses(AgentId agent) const {
+  for (const auto& [id, framework] : frameworks_) {
+    for (const auto& [role, membership] : framework.roles) {
+      const Client client{id, role};
+      if (active(client) && !excluded(client, agent) && !refused(client, agent, free(agent))) {
+        return false;
+      }
+    }
+  }
+  return true;
+}
+
 // A client is blocked if no agent can be offered to it, without agents that wait for a later run.
 void AllocatorOracle::find_blocked(Time now) {
   const QuotaOracle quotas = this->quotas();
