@@ -154,10 +154,10 @@ class Options(Case):
         configured = self.configure(*DEVELOPER)
         self.expect(configured)
         self.assertEqual(configured.warnings, [])
-        for part in TITLES:
-            with self.subTest(part):
-                configured = self.configure(*DEVELOPER, *(f"-DMESETA_{one}={'OFF' if one == part else 'ON'}" for one in TITLES))
-                self.expect(configured, **{part: f"MESETA_{part} is OFF"})
+        for parts in ["LINUX"], ["DOCKER", "LUA"], ["WEB", "JEMALLOC"]:
+            with self.subTest(parts):
+                configured = self.configure(*DEVELOPER, *(f"-DMESETA_{one}={'OFF' if one in parts else 'ON'}" for one in TITLES))
+                self.expect(configured, **{part: f"MESETA_{part} is OFF" for part in parts})
                 self.assertEqual(configured.warnings, [])
 
 
