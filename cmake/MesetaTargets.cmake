@@ -224,7 +224,7 @@ function(meseta_benches)
 endfunction()
 
 # meseta_bench(NAME sources... [DEPS libraries...]): the target bench_NAME, which is a part of `benches`.
-# Tests run an unoptimised copy, which takes a third of the time to compile. With them, `all` has only that one.
+# Tests run tiny_NAME, an unoptimised copy that compiles faster. With BUILD_TESTING, `all` builds only that copy.
 function(meseta_bench name)
   cmake_parse_arguments(PARSE_ARGV 1 arg "" "" "DEPS")
   add_executable(bench_${name} ${arg_UNPARSED_ARGUMENTS})

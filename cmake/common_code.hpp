@@ -1,5 +1,6 @@
-// Code that many programs of tests need. It is their precompiled header, and so is compiled
-// once instead of once for each (MesetaPrecompile.cmake). Nothing here is called.
+// The precompiled header of the tests (MesetaPrecompile.cmake). These functions are no tests, and
+// are never called. They only use templates that many tests use too, so that the compiler makes
+// their code once instead of once for each program. Leaving one out only costs time.
 #pragma once
 
 #include <gmock/gmock.h>
@@ -53,8 +54,8 @@ void use_vector(T& value) {
 
 template <class T>
 void use_comparison(const T& value) {
-  EXPECT_EQ(value, value);
-  EXPECT_EQ(std::vector<T>{value}, std::vector<T>{value});
+  EXPECT_EQ(value, T{});
+  EXPECT_EQ(std::vector<T>{value}, std::vector<T>{});
 }
 
 template <class T>
@@ -111,7 +112,7 @@ inline void use_libraries(std::string& text, Text& name, int number, std::uint32
   use_comparison(number);
   use_comparison(count);
   use_comparison(size);
-  EXPECT_EQ(text.empty(), text.empty());
+  EXPECT_EQ(text.empty(), name.empty());
   EXPECT_EQ(size, count);
   EXPECT_EQ(amount, number);
   EXPECT_THAT(text, testing::HasSubstr(""));

@@ -154,7 +154,7 @@ Result<void> SingleTask::answer_offers(std::vector<api::ClientOffer> offers) {
 
 // True: the task has ended.
 bool SingleTask::handle_update(const api::ClientStatus& status) {
-  // Such an answer lacks the exit status. The agent repeats its own update, which has it.
+  // An answer to a reconciliation lacks the exit status. Wait for the agent's update, which has it.
   state_unknown_ = status.message == kLatestState &&
                    (status.state == "TASK_FAILED" || status.state == "TASK_KILLED");
   if (state_unknown_) return false;

@@ -202,7 +202,7 @@ void AllocatorOracle::decline(const Client& client, AgentId agent, const Resourc
   const Time end = refuse > Duration{} ? now + std::max(refuse, options_.interval)
                                        : grid_after(now) - Duration{1};
   filters_.push_back({client, agent, resources, end});
-  // If all clients would get the same offer, and none can have it now, nothing has changed.
+  // If all clients would get the same offer, and all refuse it now, nothing has changed.
   const Resources special = agents_.at(agent).total.filter([](const Resource& resource) {
     return resource.reserved() || resource.revocable || resource.shared;
   });

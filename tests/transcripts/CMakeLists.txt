@@ -1,7 +1,9 @@
 # Transcripts: a program that runs text files, and each of those files as a test. They are found by
 # themselves: a new .txt below this folder is a new test, transcripts.FOLDER.NAME.
 file(GLOB_RECURSE language CONFIGURE_DEPENDS language/*.cpp)
+file(GLOB_RECURSE headers CONFIGURE_DEPENDS language/*.hpp)
 add_library(tests_transcripts STATIC ${language})
+target_sources(tests_transcripts PUBLIC FILE_SET HEADERS BASE_DIRS "${PROJECT_SOURCE_DIR}" FILES ${headers})
 add_library(meseta::tests_transcripts ALIAS tests_transcripts)
 meseta_compile_as_tests(tests_transcripts)
 meseta_link(tests_transcripts PUBLIC engine_master engine_agent engine_scheduler engine_allocator)
