@@ -4,10 +4,16 @@ find_package(ZLIB REQUIRED)
 add_subdirectory(netlink)
 meseta_library(backends_linux DEPS netlink api engine_loop engine_master engine_agent regex report scenarios cast PkgConfig::sqlite3
                                    PkgConfig::libcrypt PkgConfig::libjwt PkgConfig::libseccomp OpenSSL::SSL ZLIB::ZLIB spdlog::spdlog
-               COLD container/* containerizers/* election/* isolators/* launcher/* scenario/* web/*
-                    !containerizers/measure_containers !containerizers/process_usage
+               COLD election/* scenario/* web/* daemon/oversubscription daemon/whitelist_watch log/log_toggle
                     endpoints/agent/* !endpoints/agent/*_feed endpoints/operators/*setting* endpoints/operators/obstacle_words
-                    endpoints/operators/why_page)
+                    endpoints/operators/why_page services/listing_*
+                    # What each start and end of a task runs is hot.
+                    container/capability_names container/container_namespace container/image_reference
+                    container/leftover_processes container/network_folder container/registry_login container/unused_layers
+                    containerizers/checks containerizers/docker/* containerizers/fetch_command containerizers/known_isolators
+                    containerizers/module_containerizer containerizers/port_watch
+                    isolators/* !isolators/cpu_cgroup !isolators/memory_cgroup !isolators/own_file_system
+                    launcher/* !launcher/container_launcher !launcher/task_*)
 target_compile_definitions(backends_linux PRIVATE "MESETA_VERSION=\"${PROJECT_VERSION}\"")
 target_include_directories(backends_linux SYSTEM PRIVATE "${MUSTACHE_INCLUDE_DIR}")
 if(MESETA_WITH_WEB)
