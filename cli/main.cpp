@@ -5,6 +5,7 @@
 #include "cli/import/scenario_from.hpp"
 #include "cli/meseta.hpp"
 #include "cli/mesos/mesos_programs.hpp"
+#include "cli/run/known_backends.hpp"
 #include "cli/run/real_run.hpp"
 #include "cli/services/services.hpp"
 

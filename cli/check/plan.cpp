@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "cli/flags/exit_status.hpp"
+#include "cli/flags/jobs_flag.hpp"
 #include "cli/terminal/output_file.hpp"
 #include "cli/trials/in_parallel.hpp"
 #include "cli/trials/seeds.hpp"

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <boost/program_options.hpp>
-#include <charconv>
 
 #include "cli/flags/mesos_names.hpp"
 #include "engine/base/number_text.hpp"
@@ -230,16 +229,6 @@ Result<Flags> parse_flags(const CommandLine& line, std::span<const std::string> 
   return flags;
 }
 
-std::string quoted_value(const std::string& flag, const std::string& value) {
-  constexpr std::size_t kQuotedMax = 200;  // Bytes.
-  return flag + ": '" + value.substr(0, kQuotedMax) + (value.size() > kQuotedMax ? "...'" : "'");
-}
-
-tl::unexpected<Refusal> invalid_value(const std::string& flag, const std::string& value,
-                                      const std::string& expected) {
-  return refuse(quoted_value(flag, value) + ": expected " + expected);
-}
-
 Result<Duration> duration_in(const Flags& flags, const std::string& name,
                              const std::string& standard, const DurationBounds& bounds) {
   const std::string text = flags.get(name).value_or(standard);
@@ -248,18 +237,6 @@ Result<Duration> duration_in(const Flags& flags, const std::string& name,
     return Duration{*ns};
   return invalid_value(flags.placed("--" + name), text,
                        "a duration from " + bounds.min + " to " + bounds.max);
-}
-
-Result<std::uint64_t> parse_number(const std::string& flag, const std::string& text,
-                                   std::uint64_t min, std::uint64_t max) {
-  std::uint64_t number = 0;
-  const char* const end = text.data() + text.size();
-  const auto [rest, error] = std::from_chars(text.data(), end, number);
-  if (error != std::errc{} || rest != end || number < min || number > max) {
-    return invalid_value(
-        flag, text, "a whole number from " + std::to_string(min) + " to " + std::to_string(max));
-  }
-  return number;
 }
 
 }  // namespace meseta::cli

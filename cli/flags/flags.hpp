@@ -13,6 +13,7 @@
 #include <string_view>
 #include <vector>
 
+#include "cli/flags/flag_value.hpp"
 #include "engine/base/result.hpp"
 #include "engine/base/time.hpp"
 
@@ -90,14 +91,6 @@ class Flags {
 [[nodiscard]] Result<Flags> parse_flags(const CommandLine& line,
                                         std::span<const std::string> arguments);
 
-// `--port: '70000'`, with which errors about a value begin. Long values are cut.
-[[nodiscard]] std::string quoted_value(const std::string& flag, const std::string& value);
-
-// The error `--port: '70000': expected 0 to 65535`.
-[[nodiscard]] tl::unexpected<Refusal> invalid_value(const std::string& flag,
-                                                    const std::string& value,
-                                                    const std::string& expected);
-
 // The least and the largest duration, as users write them.
 struct DurationBounds {
   std::string min;
@@ -107,10 +100,5 @@ struct DurationBounds {
 [[nodiscard]] Result<Duration> duration_in(const Flags& flags, const std::string& name,
                                            const std::string& standard,
                                            const DurationBounds& bounds);
-
-// The whole text as a number in this range. Errors begin with `flag`.
-[[nodiscard]] Result<std::uint64_t> parse_number(const std::string& flag, const std::string& text,
-                                                 std::uint64_t min = 0,
-                                                 std::uint64_t max = UINT64_MAX);
 
 }  // namespace meseta::cli

@@ -10,8 +10,6 @@ namespace meseta::cli {
 
 namespace {
 
-std::vector<std::string> loaded_by;
-
 Result<std::vector<std::string>> manifests_in(const std::string& folder) {
   auto files = setting_files(folder);
   if (!files) {
@@ -41,7 +39,7 @@ Result<void> load_libraries(const Flags& flags) {
   if (auto loaded = process_modules().load(libraries); !loaded) {
     return refuse("--" + flag + ": " + loaded.error().message);
   }
-  loaded_by = {"--" + flag, list ? *list : *folder};
+  add_module_argument("--" + flag, list ? *list : *folder);
   return {};
 }
 
@@ -79,10 +77,8 @@ Result<void> load_modules(const Flags& flags) {
   if (auto selected = process_modules().select_authorizer(*authorizer); !selected) {
     return refuse("--authorizer: " + selected.error().message);
   }
-  loaded_by.insert(loaded_by.end(), {"--authorizer", *authorizer});
+  add_module_argument("--authorizer", *authorizer);
   return {};
 }
-
-const std::vector<std::string>& module_arguments() { return loaded_by; }
 
 }  // namespace meseta::cli

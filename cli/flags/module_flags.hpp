@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "cli/flags/flags.hpp"
+#include "cli/run/module_arguments.hpp"
 
 namespace meseta::cli {
 
@@ -17,8 +18,5 @@ namespace meseta::cli {
 // Loads what the flags name into process_modules(), and selects its authorizer. Errors begin with
 // the flag.
 [[nodiscard]] Result<void> load_modules(const Flags& flags);
-
-// The arguments with which another process loads the same modules.
-[[nodiscard]] const std::vector<std::string>& module_arguments();
 
 }  // namespace meseta::cli

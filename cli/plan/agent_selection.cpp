@@ -8,7 +8,7 @@
 #include <unordered_set>
 #include <utility>
 
-#include "cli/flags/flags.hpp"
+#include "cli/flags/flag_value.hpp"
 #include "scenarios/known_names.hpp"
 
 namespace meseta::cli::planning {

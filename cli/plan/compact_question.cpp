@@ -6,6 +6,7 @@
 #include "cli/plan/compaction.hpp"
 #include "cli/plan/estimate.hpp"
 #include "cli/plan/plan_commands.hpp"
+#include "cli/plan/question_flags.hpp"
 #include "cli/plan/recorded_state.hpp"
 #include "cli/plan/state_source.hpp"
 #include "cli/terminal/readable.hpp"

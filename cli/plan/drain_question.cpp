@@ -6,6 +6,7 @@
 #include "cli/plan/goal_runs.hpp"
 #include "cli/plan/packing.hpp"
 #include "cli/plan/plan_commands.hpp"
+#include "cli/plan/question_flags.hpp"
 #include "cli/plan/state_source.hpp"
 #include "cli/terminal/readable.hpp"
 #include "engine/resources/text_form.hpp"

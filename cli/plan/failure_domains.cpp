@@ -5,7 +5,7 @@
 #include <set>
 
 #include "cast/workloads.hpp"
-#include "cli/flags/flags.hpp"
+#include "cli/flags/flag_value.hpp"
 #include "scenarios/forms.hpp"
 #include "scenarios/known_names.hpp"
 

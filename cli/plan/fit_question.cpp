@@ -6,6 +6,7 @@
 #include "cli/plan/estimate.hpp"
 #include "cli/plan/failure_domains.hpp"
 #include "cli/plan/plan_commands.hpp"
+#include "cli/plan/question_flags.hpp"
 #include "cli/plan/room.hpp"
 #include "cli/plan/state_source.hpp"
 #include "cli/plan/wanted_task.hpp"

@@ -1,64 +1,11 @@
 #include "cli/plan/question.hpp"
 
-#include <algorithm>
 #include <utility>
 
-#include "cli/flags/exit_status.hpp"
-#include "cli/flags/module_flags.hpp"
-#include "cli/flags/shell_word.hpp"
-#include "cli/terminal/output_file.hpp"
+#include "cli/flags/flag_value.hpp"
 #include "cli/trials/trial.hpp"
-#include "engine/base/number_text.hpp"
 
 namespace meseta::cli::planning {
-
-namespace {
-
-constexpr std::uint64_t kQuestionSeedsMax = 10'000;
-
-std::string command_of_question(const CommandLine& line, const Flags& flags) {
-  std::string command = "meseta " + line.command + " " + shell_word(flags.argument());
-  for (const Flag& flag : line.flags) {
-    if (flag.name == "jobs" || flag.name == "json" || flag.name == "out") continue;
-    if (flag.value.empty()) {
-      if (flags.has(flag.name)) command += " --" + flag.name;
-      continue;
-    }
-    for (const std::string& value : flags.all(flag.name)) {
-      command += " --" + flag.name + " " + shell_word(value);
-    }
-  }
-  return command;
-}
-
-}  // namespace
-
-CommandLine with_question_flags(CommandLine line, const std::string& seeds) {
-  line.argument = "SCENARIO";
-  line.flags.insert(line.flags.end(),
-                    {{.name = "set",
-                      .value = "PATH=VALUE",
-                      .help = "Replace a value of the scenario, such as cluster.rack-a.count=20.",
-                      .repeatable = true},
-                     {.name = "seeds",
-                      .value = "A..B",
-                      .help = "Seeds to use, at most " + std::to_string(kQuestionSeedsMax) + ".",
-                      .standard = seeds},
-                     jobs_flag(),
-                     {.name = "json", .help = "Print the answer as one JSON object."},
-                     {.name = "out",
-                      .value = "DIR",
-                      .help = "Folder for answer.json and report.html.",
-                      .standard = "none"}});
-  return with_authorizer_flag(std::move(line));
-}
-
-Flag goal_flag() {
-  return {.name = "goal",
-          .value = "GOAL",
-          .help = "Add a goal to those of the scenario, such as 'waiting.p99 < 1m'.",
-          .repeatable = true};
-}
 
 Result<void> add_goals(RunPlan& plan, const std::vector<std::string>& goals) {
   for (const std::string& text : goals) {
@@ -75,50 +22,6 @@ Result<void> add_goals(RunPlan& plan, const std::vector<std::string>& goals) {
     plan.goals.push_back(*std::move(goal));
   }
   return {};
-}
-
-Result<Question> read_question(const CommandLine& line, const Flags& flags) {
-  const auto seeds =
-      parse_seeds(flags.get("seeds").value_or(line.find("seeds")->standard), kQuestionSeedsMax);
-  if (!seeds) return tl::unexpected(seeds.error());
-  const auto jobs = jobs_of(flags);
-  if (!jobs) return tl::unexpected(jobs.error());
-  if (const auto out = flags.get("out")) {
-    if (auto checked = check_folder("--out", *out); !checked)
-      return tl::unexpected(checked.error());
-  }
-  std::vector<std::string> warnings;
-  auto plan = plan_trial(flags.argument(), flags.all("set"), &warnings);
-  if (!plan) return tl::unexpected(plan.error());
-  for (const std::string& warning : warnings) complain("warning: " + warning);
-  if (auto added = add_goals(*plan, flags.all("goal")); !added)
-    return tl::unexpected(added.error());
-  return Question{.command = command_of_question(line, flags),
-                  .overrides = flags.all("set"),
-                  .plan = *std::move(plan),
-                  .seeds = *seeds,
-                  .jobs = *jobs,
-                  .json = flags.has("json"),
-                  .out = flags.get("out")};
-}
-
-std::vector<std::string> listed_values(const Flags& flags, const std::string& name) {
-  std::vector<std::string> values;
-  for (const std::string& list : flags.all(name)) {
-    for (std::size_t at = 0; (at = list.find_first_not_of(", \t\r\n", at)) != std::string::npos;) {
-      const std::size_t end = std::min(list.find_first_of(", \t\r\n", at), list.size());
-      values.push_back(list.substr(at, end - at));
-      at = end;
-    }
-  }
-  return values;
-}
-
-Result<std::uint64_t> share_in(const Flags& flags, const std::string& name,
-                               const std::string& standard) {
-  const std::string text = flags.get(name).value_or(standard);
-  if (const auto share = parse_odds(text)) return static_cast<std::uint64_t>(*share);
-  return invalid_value("--" + name, text, "a percentage up to 100%, such as " + standard);
 }
 
 }  // namespace meseta::cli::planning

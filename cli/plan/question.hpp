@@ -8,11 +8,11 @@
 #include <string>
 #include <vector>
 
-#include "cli/flags/flags.hpp"
 #include "cli/run/run_plan.hpp"
 #include "cli/trials/in_parallel.hpp"
 #include "cli/trials/seeds.hpp"
 #include "engine/event/decoder.hpp"
+#include "engine/event/encoder.hpp"
 
 namespace meseta::cli::planning {
 
@@ -26,19 +26,8 @@ struct Question {
   std::optional<std::string> out;
 };
 
-// Adds the flags of all questions. `seeds` is the default of `--seeds`.
-[[nodiscard]] CommandLine with_question_flags(CommandLine line, const std::string& seeds);
-// Reads the scenario, with the goals of `--goal`, and prints its warnings.
-[[nodiscard]] Result<Question> read_question(const CommandLine& line, const Flags& flags);
 // Adds goals of the command line to those of the scenario.
 [[nodiscard]] Result<void> add_goals(RunPlan& plan, const std::vector<std::string>& goals);
-[[nodiscard]] Flag goal_flag();
-
-// The values of a repeatable flag, each of which can be a list with commas.
-[[nodiscard]] std::vector<std::string> listed_values(const Flags& flags, const std::string& name);
-// A percentage, in millionths.
-[[nodiscard]] Result<std::uint64_t> share_in(const Flags& flags, const std::string& name,
-                                             const std::string& standard);
 
 // Results come back from their processes as bytes.
 template <class T>

@@ -4,6 +4,7 @@
 
 #include "cli/plan/answer.hpp"
 #include "cli/plan/plan_commands.hpp"
+#include "cli/plan/question_flags.hpp"
 #include "cli/plan/size_search.hpp"
 #include "cli/terminal/readable.hpp"
 

@@ -10,7 +10,7 @@
 
 #include "cli/plan/answer.hpp"
 #include "cli/plan/cluster_state.hpp"
-#include "cli/plan/question.hpp"
+#include "cli/plan/question_flags.hpp"
 
 namespace meseta::cli::planning {
 

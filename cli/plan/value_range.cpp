@@ -3,7 +3,7 @@
 #include <numeric>
 #include <vector>
 
-#include "cli/flags/flags.hpp"
+#include "cli/flags/flag_value.hpp"
 #include "engine/base/number_text.hpp"
 #include "report/measure.hpp"
 

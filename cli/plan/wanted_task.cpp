@@ -4,7 +4,7 @@
 #include <set>
 
 #include "cast/unwrap.hpp"
-#include "cli/plan/question.hpp"
+#include "cli/plan/question_flags.hpp"
 #include "engine/resources/text_form.hpp"
 #include "scenarios/known_names.hpp"
 

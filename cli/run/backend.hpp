@@ -1,8 +1,6 @@
-// Backend: a way to run the scenario of `meseta run`. Every program has the simulator; main() can
-// add others.
+// Backend is a way to run a scenario: simulated, or with real tasks.
 #pragma once
 
-#include <span>
 #include <string>
 #include <vector>
 
@@ -25,10 +23,5 @@ struct Backend {
   // Removes what the backend does not support from a scenario. Null: it supports everything.
   std::vector<Unsupported> (*strip)(Scenario& scenario) = nullptr;
 };
-
-std::span<const Backend> backends();
-void add_backend(const Backend& backend);
-// Null: unknown name.
-const Backend* find_backend(const std::string& name);
 
 }  // namespace meseta::cli

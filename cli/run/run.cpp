@@ -2,6 +2,7 @@
 
 #include "cli/flags/exit_status.hpp"
 #include "cli/flags/module_flags.hpp"
+#include "cli/run/run_flags.hpp"
 #include "cli/run/run_scenario.hpp"
 
 namespace meseta::cli {

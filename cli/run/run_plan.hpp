@@ -1,11 +1,10 @@
-// RunPlan: the valid command line of `meseta run`.
+// RunPlan is one run of a scenario, checked: what is run, and which files are written.
 #pragma once
 
 #include <optional>
 #include <string>
 #include <vector>
 
-#include "cli/flags/flags.hpp"
 #include "engine/base/result.hpp"
 #include "report/goals.hpp"
 #include "scenarios/scenario.hpp"
@@ -35,9 +34,6 @@ struct RunPlan {
   bool chart = false;
   std::vector<std::string> compare_with;  // Allocation policies besides that of the scenario.
 };
-
-// Writes nothing. Errors about the scenario begin with FILE:LINE:COLUMN.
-[[nodiscard]] Result<RunPlan> plan_run(const Flags& flags);
 
 // The plan of one of the runs that `plan` compares.
 RunPlan with_policy(RunPlan plan, const std::string& allocator);

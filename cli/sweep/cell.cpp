@@ -4,7 +4,7 @@
 #include <sstream>
 #include <utility>
 
-#include "cli/flags/module_flags.hpp"
+#include "cli/run/module_arguments.hpp"
 #include "cli/trials/in_parallel.hpp"
 #include "cli/trials/trial.hpp"
 #include "engine/event/decoder.hpp"

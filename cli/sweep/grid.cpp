@@ -5,7 +5,7 @@
 #include <string_view>
 #include <utility>
 
-#include "cli/flags/flags.hpp"
+#include "cli/flags/flag_value.hpp"
 #include "engine/base/number_text.hpp"
 #include "report/measure.hpp"
 #include "workload/trace/table.hpp"

@@ -7,8 +7,10 @@
 #include <utility>
 
 #include "cli/flags/exit_status.hpp"
+#include "cli/flags/jobs_flag.hpp"
 #include "cli/flags/module_flags.hpp"
 #include "cli/sweep/sweep_files.hpp"
+#include "cli/sweep/sweep_flags.hpp"
 #include "cli/sweep/sweep_page.hpp"
 #include "cli/sweep/sweep_text.hpp"
 #include "cli/sweep/sweeper.hpp"

@@ -1,4 +1,4 @@
-// SweepPlan is the valid command line of `meseta sweep`.
+// SweepPlan is all runs of a sweep, checked, and where their results go.
 //
 // Runs are numbered by cell, then by seed.
 #pragma once
@@ -8,7 +8,6 @@
 #include <string>
 #include <vector>
 
-#include "cli/flags/flags.hpp"
 #include "cli/sweep/cell.hpp"
 #include "cli/sweep/grid.hpp"
 #include "cli/trials/seeds.hpp"
@@ -39,7 +38,13 @@ struct SweepPlan {
   }
 };
 
-// Reads the scenario of each cell, and writes nothing.
-[[nodiscard]] Result<SweepPlan> plan_sweep(const Flags& flags);
+struct SweepValues {
+  std::vector<std::string> set;   // `PATH=VALUE`, for all cells.
+  std::vector<std::string> vary;  // One for each axis, as parse_axis() reads it.
+};
+
+// Adds the grid, the overrides, the cells and the columns. Reads the scenario of each cell, and
+// writes nothing.
+[[nodiscard]] Result<SweepPlan> plan_sweep(SweepPlan plan, const SweepValues& given);
 
 }  // namespace meseta::cli

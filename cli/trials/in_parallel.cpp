@@ -2,7 +2,6 @@
 
 #include <fcntl.h>
 #include <poll.h>
-#include <sched.h>
 #include <sys/prctl.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -22,7 +21,6 @@ namespace meseta::cli {
 
 namespace {
 
-constexpr std::uint64_t kPiecesAtOnceMax = 1024;
 // The exit status of a piece whose bytes are an error. Others than this and 0 mean a crash.
 constexpr int kPieceRefused = 77;
 
@@ -132,25 +130,6 @@ Result<std::vector<std::string>> in_parallel(std::size_t count, unsigned jobs,
   }
   if (failed) return tl::unexpected(failed->result.error());
   return results;
-}
-
-Flag jobs_flag() {
-  return {.name = "jobs",
-          .value = "N",
-          .help = "Number of runs at the same time. It does not change the results.",
-          .range = "1 to " + std::to_string(kPiecesAtOnceMax),
-          .standard = "the number of cores"};
-}
-
-Result<unsigned> jobs_of(const Flags& flags) {
-  if (const auto text = flags.get("jobs")) {
-    return parse_number("--jobs", *text, 1, kPiecesAtOnceMax).map([](std::uint64_t number) {
-      return static_cast<unsigned>(number);
-    });
-  }
-  cpu_set_t cores;
-  if (::sched_getaffinity(0, sizeof cores, &cores) != 0) return 1U;
-  return static_cast<unsigned>(CPU_COUNT(&cores));
 }
 
 }  // namespace meseta::cli

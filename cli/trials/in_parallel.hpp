@@ -10,8 +10,8 @@
 #include <string>
 #include <vector>
 
-#include "cli/flags/flags.hpp"
 #include "engine/base/result.hpp"
+#include "engine/base/time.hpp"
 
 namespace meseta::cli {
 
@@ -52,9 +52,5 @@ class Pieces {
 
   std::vector<Running> running_;
 };
-
-// `--jobs`, and its value: by default the number of cores that this process may use.
-Flag jobs_flag();
-[[nodiscard]] Result<unsigned> jobs_of(const Flags& flags);
 
 }  // namespace meseta::cli

@@ -1,6 +1,6 @@
 #include "cli/trials/seeds.hpp"
 
-#include "cli/flags/flags.hpp"
+#include "cli/flags/flag_value.hpp"
 
 namespace meseta::cli {
 

@@ -17,6 +17,7 @@
 
 #include "cli/commands.hpp"
 #include "cli/run/run.hpp"
+#include "cli/run/run_flags.hpp"
 #include "engine/base/check.hpp"
 #include "tests/cli/program.hpp"
 

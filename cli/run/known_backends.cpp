@@ -1,4 +1,4 @@
-#include "cli/run/backend.hpp"
+#include "cli/run/known_backends.hpp"
 
 #include <algorithm>
 

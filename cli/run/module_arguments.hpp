@@ -1,0 +1,12 @@
+// Module arguments are the flags with which another process loads the same modules as this one.
+#pragma once
+
+#include <string>
+#include <vector>
+
+namespace meseta::cli {
+
+[[nodiscard]] const std::vector<std::string>& module_arguments();
+void add_module_argument(const std::string& flag, const std::string& value);
+
+}  // namespace meseta::cli

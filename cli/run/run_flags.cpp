@@ -1,0 +1,167 @@
+#include "cli/run/run_flags.hpp"
+
+#include <array>
+#include <filesystem>
+#include <utility>
+
+#include "cli/flags/exit_status.hpp"
+#include "cli/run/known_backends.hpp"
+#include "cli/terminal/output_file.hpp"
+#include "engine/event/history.hpp"
+#include "loader/modules.hpp"
+#include "scenarios/part_place.hpp"
+#include "scenarios/reader.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+// Leaves room for the other fields in the first record of a history.
+constexpr std::size_t kConfigurationMax = kHistoryRecordMax - 1024;
+
+constexpr std::array kOutFiles{"report.html", "summary.json", "summary.txt", "timeseries.csv",
+                               "waits.csv",   "jobs.csv",     "history.bin"};
+
+Result<const Backend*> backend_of(const Flags& flags) {
+  const std::string name = flags.get("backend").value_or("sim");
+  if (const Backend* const backend = find_backend(name)) return backend;
+  std::string names;
+  for (const Backend& known : backends()) names += (names.empty() ? "" : " or ") + known.name;
+  return invalid_value("--backend", name, names);
+}
+
+// Removes what the backend does not support from the scenario, or refuses it.
+Result<void> fit_to_backend(const Flags& flags, RunPlan& plan) {
+  if (plan.backend->strip == nullptr) return {};
+  for (const Unsupported& found : plan.backend->strip(plan.scenario)) {
+    const std::string message =
+        place_of_part(plan.scenario_path, flags.all("set"), found.part) + ": " + found.why;
+    if (!found.expected.empty()) return refuse(message + "; expected " + found.expected);
+    if (!flags.has("skip-unsupported")) {
+      return refuse(message + "; remove this part, or add --skip-unsupported");
+    }
+    plan.left_out.push_back(message);
+  }
+  return {};
+}
+
+Result<void> check_policies(const RunPlan& plan) {
+  for (const auto& [flag, given] : {std::pair{"--trace", plan.trace.has_value()},
+                                    {"--history", plan.history.has_value()},
+                                    {"--chart", plan.chart}}) {
+    if (!given || plan.compare_with.empty()) continue;
+    return refuse(
+        std::string(flag) +
+        ": the scenario compares several policies; add --set policy.compare_with=[] to run one");
+  }
+  Result<void> checked = process_modules().check_policy(plan.scenario.policy.allocator);
+  for (const std::string& name : plan.compare_with) {
+    if (checked) checked = process_modules().check_policy(name);
+  }
+  return checked;
+}
+
+// Also for paths that do not exist yet.
+bool is_same_path(const std::filesystem::path& one, const std::filesystem::path& other) {
+  std::error_code ignored;
+  const auto whole = [&](const std::filesystem::path& path) {
+    return std::filesystem::weakly_canonical(std::filesystem::absolute(path, ignored), ignored) /
+           "";
+  };
+  return whole(one) == whole(other);
+}
+
+Result<void> check_trace(const RunPlan& plan, const std::filesystem::path& trace,
+                         std::vector<std::string> taken) {
+  if (plan.history) taken.push_back(*plan.history);
+  for (const char* const name : kOutFiles) {
+    if (plan.out) taken.push_back(*plan.out + "/" + name);
+  }
+  for (const std::string& path : taken) {
+    if (trace.empty() || !is_same_path(trace, path)) continue;
+    return refuse(quoted_value("--trace", trace) +
+                  ": the run reads or writes this file already; choose another name");
+  }
+  std::error_code ignored;
+  const bool in_new_folder = plan.out && !std::filesystem::exists(*plan.out, ignored) &&
+                             trace.has_filename() && is_same_path(trace.parent_path(), *plan.out);
+  return in_new_folder ? Result<void>{} : check_file("--trace", trace);
+}
+
+Result<void> read_report_points(const Flags& flags, RunPlan& plan) {
+  const auto text = flags.get("report-points");
+  if (!text) return {};
+  const auto points = parse_number("--report-points", *text, kReportPointsMin, kReportPointsMax);
+  if (!points) return tl::unexpected(points.error());
+  if (!plan.out && !plan.trace) {
+    return refuse("--report-points: nothing is written that has points; add --out or --trace");
+  }
+  plan.report_points = *points;
+  return {};
+}
+
+Result<void> check_out(const std::string& out, const std::vector<std::string>& inputs) {
+  for (const char* const name : kOutFiles) {
+    for (const std::string& input : inputs) {
+      if (out.empty() || !is_same_path(out + "/" + name, input)) continue;
+      return refuse(quoted_value("--out", out) + ": the results would replace " + input +
+                    ", which the scenario reads; choose another folder");
+    }
+  }
+  return check_folder("--out", out);
+}
+
+Result<void> check_outputs(const RunPlan& plan, const std::vector<std::string>& inputs) {
+  if (plan.out) {
+    if (auto checked = check_out(*plan.out, inputs); !checked) return checked;
+  }
+  if (plan.trace) {
+    if (auto checked = check_trace(plan, *plan.trace, inputs); !checked) return checked;
+  }
+  if (!plan.history) return {};
+  if (plan.configuration.size() > kConfigurationMax) {
+    return refuse("--history: the scenario with its traces is too large for a history");
+  }
+  return check_file("--history", *plan.history);
+}
+
+}  // namespace
+
+Result<RunPlan> plan_run(const Flags& flags) {
+  RunPlan plan{.scenario_path = flags.argument(),
+               .out = flags.get("out"),
+               .history = flags.get("history"),
+               .trace = flags.get("trace"),
+               .json = flags.has("json"),
+               .chart = flags.has("chart")};
+  if (auto read = read_report_points(flags, plan); !read) return tl::unexpected(read.error());
+  const auto backend = backend_of(flags);
+  if (!backend) return tl::unexpected(backend.error());
+  plan.backend = *backend;
+  std::optional<std::uint64_t> seed;
+  if (const auto text = flags.get("seed")) {
+    const auto number = parse_number("--seed", *text);
+    if (!number) return tl::unexpected(number.error());
+    seed = *number;
+  }
+  const std::vector<std::string> overrides = flags.all("set");
+  auto file = read_scenario_file(plan.scenario_path, overrides);
+  if (!file) return tl::unexpected(file.error());
+  for (const std::string& warning : file->warnings) complain("warning: " + warning);
+  plan.scenario = std::move(file->scenario);
+  plan.compare_with = std::move(file->compare_with);
+  if (auto checked = check_policies(plan); !checked) return tl::unexpected(checked.error());
+  if (seed) plan.scenario.seed = *seed;
+  if (auto fits = fit_to_backend(flags, plan); !fits) return tl::unexpected(fits.error());
+  auto goals = goals_of(plan.scenario_path, plan.scenario);
+  if (!goals) return tl::unexpected(goals.error());
+  plan.goals = std::move(*goals);
+  if (plan.out || plan.history) plan.configuration = encode_scenario(plan.scenario);
+  if (auto checked = check_outputs(plan, file->inputs); !checked)
+    return tl::unexpected(checked.error());
+  plan.again =
+      command_without_seed(plan, overrides) + " --seed " + std::to_string(plan.scenario.seed);
+  return plan;
+}
+
+}  // namespace meseta::cli

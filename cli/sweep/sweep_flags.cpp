@@ -1,0 +1,78 @@
+#include "cli/sweep/sweep_flags.hpp"
+
+#include <algorithm>
+#include <cstdlib>
+#include <initializer_list>
+#include <thread>
+#include <utility>
+
+#include "cli/flags/jobs_flag.hpp"
+#include "cli/flags/shell_word.hpp"
+#include "cli/run/module_arguments.hpp"
+#include "cli/terminal/output_file.hpp"
+#include "engine/resources/text_cursor.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+std::optional<std::uint64_t> number_of_launcher(std::initializer_list<const char*> variables) {
+  for (const char* const variable : variables) {
+    const char* const text = std::getenv(variable);
+    if (const auto number = text == nullptr ? std::nullopt : read_number(text)) return number;
+  }
+  return std::nullopt;
+}
+
+// Ranks on one computer share its cores.
+Result<unsigned> jobs_of_rank(const Flags& flags) {
+  auto jobs = jobs_of(flags);
+  const auto ranks = number_of_launcher({"OMPI_COMM_WORLD_LOCAL_SIZE", "MPI_LOCALNRANKS"});
+  if (!jobs || flags.has("jobs") || ranks.value_or(0) == 0) return jobs;
+  const std::uint64_t share = std::thread::hardware_concurrency() / *ranks;
+  return static_cast<unsigned>(std::clamp<std::uint64_t>(share, 1, *jobs));
+}
+
+std::string command_of_sweep(const Flags& flags) {
+  std::vector<std::string> words{flags.argument()};
+  for (const std::string flag : {"set", "vary", "seeds", "show"}) {
+    for (const std::string& value : flags.all(flag))
+      words.insert(words.end(), {"--" + flag, value});
+  }
+  return "meseta sweep" + shell_words(words) + shell_words(module_arguments());
+}
+
+// 0 without mpirun or srun.
+std::uint64_t rank_of_process() {
+  return number_of_launcher({"OMPI_COMM_WORLD_RANK", "PMI_RANK", "PMIX_RANK", "SLURM_PROCID"})
+      .value_or(0);
+}
+
+}  // namespace
+
+Result<SweepPlan> plan_sweep(const Flags& flags) {
+  SweepPlan plan{.scenario_path = flags.argument(),
+                 .command = command_of_sweep(flags),
+                 .shown = flags.all("show"),
+                 .out = flags.get("out"),
+                 .json = flags.has("json"),
+                 .speaks = rank_of_process() == 0};
+  const auto seeds = parse_seeds(flags.get("seeds").value_or("1..10"), kSweepRunsMax);
+  if (!seeds) return tl::unexpected(seeds.error());
+  plan.seeds = *seeds;
+  const auto jobs = jobs_of_rank(flags);
+  if (!jobs) return tl::unexpected(jobs.error());
+  plan.jobs = *jobs;
+  const auto patience = duration_in(flags, "take-over-after", "1m", {"2s", "24h"});
+  if (!patience) return tl::unexpected(patience.error());
+  plan.take_over_after = *patience;
+  if (plan.out) {
+    if (auto checked = check_folder("--out", *plan.out); !checked)
+      return tl::unexpected(checked.error());
+  } else if (!plan.speaks) {
+    return refuse("several ranks need a folder that all of them see; add --out DIR");
+  }
+  return plan_sweep(std::move(plan), {.set = flags.all("set"), .vary = flags.all("vary")});
+}
+
+}  // namespace meseta::cli
