@@ -18,7 +18,7 @@ include(MesetaEmbed)
 include(MesetaModule)
 include(MesetaParts)
 
-# Each is an option, such as MESETA_LINUX. docs/installing.md lists them.
+# Each is an option, such as MESETA_LINUX. docs/start/installing.md lists them.
 meseta_part(LINUX "Linux backend" FOR linux PACKAGES
   "libarchive-dev PKG_CONFIG libarchive libarchive"
   "libcrypt-dev PKG_CONFIG libcrypt libcrypt"

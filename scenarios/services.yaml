@@ -3,7 +3,7 @@
 #     build/meseta run scenarios/services.yaml      # on three simulated racks
 #     build/meseta check scenarios/services.yaml    # under random faults
 #
-# `meseta up` runs such a file on a real cluster (docs/services.md).
+# `meseta up` runs such a file on a real cluster (docs/services/README.md).
 services:
   - name: web
     instances: 10

@@ -81,7 +81,7 @@ if ! command -v dpkg-query >/dev/null; then
     say "this system has no dpkg, so it is not checked that it has what Debian calls: $*"
   else
     say "this system has no dpkg, so nothing is installed, and CMake will say what is missing." \
-      "The Containerfile has all that is needed (docs/installing.md)."
+      "The Containerfile has all that is needed (docs/start/installing.md)."
   fi
   exit 0
 fi
@@ -109,7 +109,7 @@ fi
 choose
 if [[ ${#unknown[@]} -gt 0 ]]; then
   say "apt has no package for: ${unknown[*]}. Check the network and the sources of apt" \
-    "(Ubuntu needs 'universe'), or use the Containerfile (docs/installing.md)."
+    "(Ubuntu needs 'universe'), or use the Containerfile (docs/start/installing.md)."
   exit 2
 fi
 say "installing ${chosen[*]}"

@@ -1,7 +1,7 @@
 // The Mesos programs are mesos-master, mesos-agent, mesos-slave and mesos-init-wrapper.
 //
 // Meseta acts as one of them if it is started by that name, or has the name as its first argument.
-// docs/migrating.md describes them.
+// docs/mesos/migrating.md describes them.
 #pragma once
 
 #include <optional>

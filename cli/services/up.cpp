@@ -31,7 +31,7 @@ const CommandLine kUpLine{
         "The first `up` is the scheduler, and runs until `meseta down` or Ctrl-C. Services run on "
         "after Ctrl-C, and `meseta up` without a file continues to watch them. While a scheduler "
         "runs, `up` gives it the file and follows the update. The exit status is 1 if that fails. "
-        "docs/services.md has an example.",
+        "docs/services/README.md has an example.",
     .flags = {
         {.name = "detach",
          .help = "Start the scheduler in the background, with its log in the state folder.",

@@ -254,8 +254,8 @@ TEST(Readme, EachExitStatusHasItsMeaning) {
 
 TEST(Readme, ItsSizesAreThoseOfTheScenarioAndThePage) {
   const std::string page = text_of("README.md");
-  EXPECT_EQ(figure_after(page, "(docs/planning.md) answers "),
-            lines_with(text_of("docs/planning.md"), "## "));
+  EXPECT_EQ(figure_after(page, "(docs/planning/README.md) answers "),
+            lines_with(text_of("docs/planning/README.md"), "## "));
   const Scenario scenario = scenario_of("quickstart");
   std::uint32_t agents = 0;
   for (const AgentClass& some : scenario.cluster) agents += some.count;

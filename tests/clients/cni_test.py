@@ -95,7 +95,7 @@ class CniTest(AgentTest):
 
 class Networks(CniTest):
     def test_the_commands_of_the_page(self) -> None:
-        docs_test.check_page(self, "docs/operators/cni.md", self.folder, 7, lambda text: text)
+        docs_test.check_page(self, "docs/containers/cni.md", self.folder, 7, lambda text: text)
 
     def test_several_networks_are_joined_and_reported(self) -> None:
         (self.folder / "old.conf").write_text(json.dumps({"cniVersion": "0.2.0", "name": "old", **bridge(1)}))

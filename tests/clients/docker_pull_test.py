@@ -104,7 +104,7 @@ class Images(Docker):
                     text = text.replace(written, meant)
                 return text
 
-            docs_test.check_page(self, "docs/docker.md", folder, 9, adapted)
+            docs_test.check_page(self, "docs/containers/docker.md", folder, 9, adapted)
 
 
 if __name__ == "__main__":

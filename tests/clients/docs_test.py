@@ -79,7 +79,7 @@ class Docs(unittest.TestCase):
 
     @needs_containers
     def test_containers(self):
-        self.check("docs/operators/containers.md", "--isolation=cgroups/mem", commands=12)
+        self.check("docs/containers/isolation.md", "--isolation=cgroups/mem", commands=12)
 
     def check(self, page, *flags, commands=16):
         cluster = Cluster(*flags)

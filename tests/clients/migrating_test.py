@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Tests mesos-master, mesos-agent and mesos-init-wrapper with each flag of docs/mesos_flags.md."""
+"""Tests mesos-master, mesos-agent and mesos-init-wrapper with each flag of docs/mesos/flags.md."""
 
 import json
 import os
@@ -26,7 +26,7 @@ class Row(NamedTuple):
 
 
 def rows(program: str) -> list[Row]:
-    sections = dict(re.findall(r"^## (\S+)\n(.*?)(?=^## |\Z)", Path("docs/mesos_flags.md").read_text(encoding="utf-8"), re.M | re.S))
+    sections = dict(re.findall(r"^## (\S+)\n(.*?)(?=^## |\Z)", Path("docs/mesos/flags.md").read_text(encoding="utf-8"), re.M | re.S))
     found = re.findall(r"^\| `--(\w+)` \| (\w+)(?: as `\S+`)?(?:, unless `(\S+)`)? \| (.*) \|$", sections["Both"] + sections[program], re.M)
     return [Row(name, fate, usual, words.replace("`", "")) for name, fate, usual, words in found]
 
@@ -166,7 +166,7 @@ class Flags(ModuleCase):
 
     def test_the_commands_of_the_page_work(self) -> None:
         master, agent = str(free_port()), str(free_port())
-        check_page(self, "docs/migrating.md", self.folder, 12,
+        check_page(self, "docs/mesos/migrating.md", self.folder, 12,
                    lambda text: re.sub(r"(127.0.0.1:|=)5050", rf"\g<1>{master}", text).replace("=5051", f"={agent}"))
 
 

@@ -29,7 +29,7 @@ class Guides(unittest.TestCase):
             return re.sub("|".join(PORTS), lambda port: ports[port[0]], text).replace("$SOURCE", os.getcwd())
 
         with tempfile.TemporaryDirectory(prefix="meseta-") as folder:
-            docs_test.check_page(self, "docs/operating.md", folder, 60, adapted, patience=240)
+            docs_test.check_page(self, "docs/operators/operating.md", folder, 60, adapted, patience=240)
 
     def test_quotas_weights_and_reservations(self) -> None:
         self.check("docs/operators/quotas.md", commands=11)

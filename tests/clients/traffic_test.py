@@ -146,7 +146,7 @@ class Page(unittest.TestCase):
         need("busybox", "curl", "jq", "gnuplot")
         make_computers()
         with tempfile.TemporaryDirectory() as folder:
-            docs_test.check_page(self, "docs/networking.md", folder, 12, lambda text: text.replace("dev eth0", "dev public"))
+            docs_test.check_page(self, "docs/containers/networking.md", folder, 12, lambda text: text.replace("dev eth0", "dev public"))
             with open(folder + "/traffic.svg", encoding="utf-8") as graph:
                 self.assertIn("<path", graph.read())
             with open(folder + "/sent.txt", encoding="utf-8") as samples:

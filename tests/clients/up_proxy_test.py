@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Tests services in containers and behind real proxies, and runs docs/services.md. All of it is in a network of its own."""
+"""Tests services in containers and behind real proxies, and runs docs/services/README.md. All of it is in a network of its own."""
 
 import contextlib
 import http.client
@@ -24,7 +24,7 @@ from service_case import QUICK_MASTER, Json, ServiceCase, service
 from sizes import sized
 from two_computers import need
 
-PAGE = "docs/services.md"
+PAGE = "docs/services/README.md"
 PROXY = 8080
 AT_ONCE = sized(2, 4)
 INSTANCES = sized(8, 20)

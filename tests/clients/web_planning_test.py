@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Runs the commands of docs/planning.md, and opens their reports. MESETA_REWRITE=1 takes the page's pictures anew."""
+"""Runs the commands of docs/planning/README.md, and opens their reports. MESETA_REWRITE=1 takes the page's pictures anew."""
 
 import base64
 import os
@@ -13,7 +13,7 @@ sys.path.insert(0, os.path.dirname(__file__))
 from browser import BrowserCase, main
 from docs_test import check_page, steps
 
-PAGE = Path("docs/planning.md")
+PAGE = Path("docs/planning/README.md")
 # The first and the last section of a report that its picture shows. For the others it is the first chart.
 SECTIONS = {"fit": ("headlines", "chart-1"), "swf": ("gantt", "gantt"), "quickstart": ("summary", "utilization")}
 
@@ -31,11 +31,11 @@ class Planning(BrowserCase):
         for question in questions:
             (command, _), = steps(question)
             name, = re.findall(r"--out out/(\w+)", command)
-            self.assertEqual(re.findall(r"!\[.+\]\((.+)\)", question), [f"planning/pictures/{name}.png"])
+            self.assertEqual(re.findall(r"!\[.+\]\((.+)\)", question), [f"pictures/{name}.png"])
             picture = self.picture(folder / "out" / name / "report.html", *SECTIONS.get(name, ("chart-1", "chart-1")))
             if os.environ.get("MESETA_REWRITE"):
-                (PAGE.parent / f"planning/pictures/{name}.png").write_bytes(picture)
-            self.assertTrue((PAGE.parent / f"planning/pictures/{name}.png").read_bytes().startswith(b"\x89PNG"))
+                (PAGE.parent / f"pictures/{name}.png").write_bytes(picture)
+            self.assertTrue((PAGE.parent / f"pictures/{name}.png").read_bytes().startswith(b"\x89PNG"))
 
     def picture(self, report: Path, first: str, last: str) -> bytes:
         self.emulate((1100, 1400), "light")

@@ -57,7 +57,7 @@ if(TARGET cli)
   set_tests_properties(install.tutorial PROPERTIES LABELS install TIMEOUT 600 PROCESSORS 3 COST 25 ENVIRONMENT "${building}")
 endif()
 
-# What docs/modules.md says, with only the installed package.
+# What docs/modules/README.md says, with only the installed package.
 if(TARGET cli_daemons AND TARGET meseta_lua)
   meseta_install_script(modules modules_test.py "${PROJECT_BINARY_DIR}" "${CMAKE_CURRENT_BINARY_DIR}/modules"
                         OWN_NETWORK BUSY 20 ENVIRONMENT ${building})

@@ -28,8 +28,8 @@ SLEEPER = "exec /srv/client execute --master 127.0.0.1:5050 --name sleeper --use
 
 
 def first_steps() -> list[tuple[str, str]]:
-    """The commands of docs/installing.md, each with its output. `...` stands for anything."""
-    page = Path("docs/installing.md").read_text(encoding="utf-8")
+    """The commands of docs/start/installing.md, each with its output. `...` stands for anything."""
+    page = Path("docs/start/installing.md").read_text(encoding="utf-8")
     return [(command, re.sub(r"(?m)^    ", "", output).strip())
             for command, output in re.findall(r"(?m)^    \$ (.*)\n((?:    (?!\$ ).*\n)*)", page)]
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Follows docs/modules.md with nothing but the installed package.
+"""Follows docs/modules/README.md with nothing but the installed package.
 
     tests/install/modules_test.py BUILD SCRATCH
 """
@@ -15,7 +15,7 @@ from pathlib import Path
 
 BUILD, SCRATCH = (Path(argument).resolve() for argument in sys.argv[1:3])
 PREFIX = SCRATCH / "prefix"
-PAGE = Path("docs/modules.md").read_text(encoding="utf-8")
+PAGE = Path("docs/modules/README.md").read_text(encoding="utf-8")
 
 
 def shell(commands: str) -> str:

@@ -1,4 +1,4 @@
-// The references in docs/planning/scenarios.md and docs/operators/service_files.md are made of
+// The references in docs/planning/scenarios.md and docs/services/service_files.md are made of
 // api/meseta/scenario.proto: its comments, and the rules that the reader enforces.
 #include <google/protobuf/descriptor.h>
 #include <google/protobuf/descriptor.pb.h>
@@ -29,7 +29,7 @@ using google::protobuf::EnumValueDescriptor;
 using google::protobuf::FieldDescriptor;
 
 constexpr const char* kPage = "docs/planning/scenarios.md";
-constexpr const char* kServicesPage = "docs/operators/service_files.md";
+constexpr const char* kServicesPage = "docs/services/service_files.md";
 
 // The schema with its comments. Compiled descriptors have none, so protoc reads the file again.
 class Comments {
@@ -133,7 +133,7 @@ std::string type_of(const FieldDescriptor& field) {
   if (const Descriptor* const part = field.message_type()) {
     const bool elsewhere = is_of_services(*part) != is_of_services(*field.containing_type());
     return list + "[" + std::string(part->name()) + "](" +
-           (elsewhere ? "../operators/service_files.md" : "") + "#" +
+           (elsewhere ? "../services/service_files.md" : "") + "#" +
            lower(std::string(part->name())) + ")";
   }
   if (field.cpp_type() == FieldDescriptor::CPPTYPE_BOOL) return "`true` or `false`";
