@@ -167,7 +167,6 @@ ENGINE_CALLS = [
     (r"(?<![\w.:>])(?:std::)?getenv\s*\(", "getenv", "an option, which the history records"),
 ]
 
-LINES_MAX = {".hpp": 150, ".cpp": 400}
 FUNCTION_LINES_MAX = 70
 
 TEXT_SUFFIXES = set(

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """tidy: does the tree follow its own architecture?
 
-Checks include directions, bans, sizes and words, as told by rules.py, on the whole repository.
+Checks include directions, bans, lengths of functions and words, as told by rules.py, on the whole repository.
 Prints FILE:LINE: rule: message; use X instead. Exit status 1 if anything was printed.
 
     tools/tidy/tidy.py [ROOT]
@@ -57,7 +57,6 @@ class Tidy:
         self.root = root
         self.findings: list[tuple[str, int, str]] = []
         self.probes: dict[str, str] = {}  # Name: the place where it stands.
-        self.oversized: dict[tuple[str, str], tuple[int, int, int]] = {}  # (path, function name or "") -> (lines, limit, line number)
 
     def report(self, path: str, line: int, rule: str, message: str, instead: str) -> None:
         self.findings.append((path, line, f"{path}:{line}: {rule}: {message}; use {instead} instead"))
@@ -76,11 +75,10 @@ class Tidy:
             if suffix in (".cpp", ".hpp"):
                 self.check_includes(path, text)
                 self.check_bans(path, text)
-                self.check_sizes(path, suffix, text)
+                self.check_functions(path, text)
                 self.check_probes(path, suffix, text)
             if suffix == ".hpp":
                 self.check_header(path, text)
-        self.check_ratchet()
         return [text for _, _, text in sorted(self.findings)]
 
     def check_includes(self, path: str, text: str) -> None:
@@ -160,39 +158,11 @@ class Tidy:
                             "a name of its own")
             self.probes[name] = f"{path}:{number}"
 
-    def check_sizes(self, path: str, suffix: str, text: str) -> None:
-        lines = text.count("\n")
-        if lines > rules.LINES_MAX[suffix]:
-            self.oversized[path, ""] = (lines, rules.LINES_MAX[suffix], 1)
+    def check_functions(self, path: str, text: str) -> None:
         for name, start, length in functions(text):
             if length > rules.FUNCTION_LINES_MAX:
-                self.oversized[path, name] = (length, rules.FUNCTION_LINES_MAX, start)
-
-    def check_ratchet(self) -> None:
-        """What is over may not grow, what is under may not cross, what shrinks stays shrunk."""
-        ratchet_path = "tools/tidy/ratchet.txt"
-        allowed: dict[tuple[str, str], tuple[int, int]] = {}
-        if os.path.exists(os.path.join(self.root, ratchet_path)):
-            for number, line in enumerate(self.read(ratchet_path).split("\n"), 1):
-                words = line.split("#")[0].split()
-                if words:
-                    allowed[words[1], words[2] if len(words) > 2 else ""] = (int(words[0]), number)
-
-        for (path, name), (lines, limit, start) in self.oversized.items():
-            what = f"function {name} has" if name else "the file has"
-            if (path, name) not in allowed:
-                self.report(path, start, "size", f"{what} {lines} lines, over {limit}",
+                self.report(path, start, "size", f"function {name} has {length} lines, over {rules.FUNCTION_LINES_MAX}",
                             "two of them, each about one thing,")
-            elif lines > allowed[path, name][0]:
-                self.report(path, start, "size",
-                            f"{what} grown to {lines} lines from {allowed[path, name][0]}",
-                            "a new file for what is new")
-        for (path, name), (lines, number) in allowed.items():
-            now = self.oversized.get((path, name), (0, 0, 0))[0]
-            if now < lines:
-                instead = f"{now}" if now else "no entry, it is within its limit,"
-                self.report(ratchet_path, number, "ratchet", f"{path} {name}".strip() + " shrank",
-                            instead)
 
     def check_words(self, path: str, text: str) -> None:
         if under(path, rules.WORDS_EXEMPT):

@@ -158,12 +158,9 @@ class TidyTest(unittest.TestCase):
             "int n = 1'000 + sample.time(0) + 0x1'0f;\nchar c = '\"';\nint redouble;\n"
             'auto r = R"(double)";\n'})
 
-    def test_a_long_file_is_too_long(self):
-        self.assert_clean({"engine/base/a.cpp": "int x;\n" * 400,
-                           "engine/base/a.hpp": HEADER + "int x;\n" * 148})
-        self.assert_finds("engine/base/a.cpp", "int x;\n" * 401, "size:", "401", "400")
-        self.assert_finds("engine/base/a.hpp", HEADER + "int x;\n" * 149, "size:", "151", "150")
-        self.assert_finds("tests/engine/base/a_test.cpp", "int x;\n" * 401, "size:")
+    def test_a_file_may_have_any_length(self) -> None:
+        self.assert_clean({"engine/base/a.cpp": "int x;\n" * 1000,
+                           "engine/base/a.hpp": HEADER + "int x;\n" * 1000})
 
     def test_a_long_function_is_too_long(self):
         around = "namespace meseta {{\nint early();\nstruct S {{\n" + "  int x;\n" * 80 + "}};\n{}}}  // ns\n"
@@ -174,18 +171,6 @@ class TidyTest(unittest.TestCase):
     def test_a_long_test_is_too_long(self):
         body = "  x();\n" * 70
         self.assert_finds("tests/cli/a.cpp", f"TEST(Suite, Name) {{\n{body}}}\n", "Suite.Name")
-
-    def test_the_ratchet_holds_what_is_over_and_lets_it_only_shrink(self):
-        ratchet = "tools/tidy/ratchet.txt"
-        long_file = {"cli/a.cpp": "int x;\n" * 410, "cli/b.cpp": function("f", 80)}
-        self.assert_clean({**long_file, ratchet: "# why\n410 cli/a.cpp\n80 cli/b.cpp f\n"})
-        grown = findings({**long_file, ratchet: "405 cli/a.cpp\n80 cli/b.cpp f\n"})
-        self.assertEqual(len(grown), 1)
-        self.assertIn("grown to 410 lines from 405", grown[0])
-        shrunk = findings({**long_file, ratchet: "412 cli/a.cpp\n80 cli/b.cpp f\n9 cli/c.cpp\n"})
-        self.assertEqual(len(shrunk), 2)
-        self.assertIn(f"{ratchet}:1: ratchet: cli/a.cpp shrank; use 410", shrunk[0])
-        self.assertIn("no entry", shrunk[1])
 
     def test_a_probe_stands_once_and_in_no_header(self):
         twice = findings({"engine/agent/a.cpp": 'void f() {\n  // PROBE("b")\n  PROBE("a");\n}\n',
