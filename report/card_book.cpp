@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "engine/base/check.hpp"
+#include "engine/base/int128.hpp"
 
 namespace meseta {
 
@@ -16,8 +17,8 @@ constexpr std::int64_t fragmented(std::int64_t held) { return held == 0 ? 0 : kW
 
 void CardBook::move_to(Time now) {
   CHECK(now >= now_);
-  free_sum_ += Wide{capacity_ - held_} * (now - now_).ns;
-  fragmented_sum_ += Wide{fragmented_} * (now - now_).ns;
+  free_sum_ += Int128{capacity_ - held_} * (now - now_).ns;
+  fragmented_sum_ += Int128{fragmented_} * (now - now_).ns;
   now_ = now;
 }
 
@@ -45,16 +46,16 @@ void CardBook::take(std::uint32_t agent, const Cards& cards, Time now) {
 void CardBook::leave(std::uint32_t agent, const Cards& cards, Duration held, Time now) {
   move_to(now);
   change(agent, cards, false);
-  ended_sum_ += Wide{cards.total().milli} * held.ns;
+  ended_sum_ += Int128{cards.total().milli} * held.ns;
 }
 
 GpuUse CardBook::use(Time end) const {
   CHECK(end >= now_);
-  const Wide rest = (end - now_).ns;
-  const Wide free = free_sum_ + (capacity_ - held_) * rest;
-  const Wide scattered = fragmented_sum_ + fragmented_ * rest;
-  const auto part = [](Wide some, Wide all) {
-    return fraction_of(static_cast<UnsignedWide>(some), static_cast<UnsignedWide>(all));
+  const Int128 rest = (end - now_).ns;
+  const Int128 free = free_sum_ + (capacity_ - held_) * rest;
+  const Int128 scattered = fragmented_sum_ + fragmented_ * rest;
+  const auto part = [](Int128 some, Int128 all) {
+    return fraction_of(static_cast<Uint128>(some), static_cast<Uint128>(all));
   };
   constexpr std::int64_t kSecond = 1'000'000'000;
   return {.seconds_milli = static_cast<std::int64_t>((ended_sum_ + kSecond / 2) / kSecond),

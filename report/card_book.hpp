@@ -11,6 +11,7 @@
 #include <cstdint>
 #include <vector>
 
+#include "engine/base/int128.hpp"
 #include "engine/base/time.hpp"
 #include "engine/resources/cards.hpp"
 #include "report/summary.hpp"
@@ -48,9 +49,9 @@ class CardBook {
   std::int64_t held_ = 0;
   std::int64_t held_max_ = 0;
   std::int64_t fragmented_ = 0;
-  Wide free_sum_ = 0;  // All sums are in thousandths times nanoseconds.
-  Wide fragmented_sum_ = 0;
-  Wide ended_sum_ = 0;
+  Int128 free_sum_ = 0;  // All sums are in thousandths times nanoseconds.
+  Int128 fragmented_sum_ = 0;
+  Int128 ended_sum_ = 0;
   std::vector<std::vector<std::uint16_t>> agents_;  // Used part of each card, by agent.
 };
 

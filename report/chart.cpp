@@ -5,8 +5,8 @@
 #include <string_view>
 
 #include "engine/base/check.hpp"
+#include "engine/base/int128.hpp"
 #include "report/measure.hpp"
-#include "report/wide.hpp"
 
 namespace meseta {
 
@@ -51,7 +51,7 @@ std::vector<std::int64_t> resampled(const ChartSeries& series, std::size_t colum
 // value is above 0.
 std::int64_t steps_of(std::int64_t value, std::int64_t top, std::int64_t steps) {
   if (value <= 0 || top <= 0) return 0;
-  const auto scaled = static_cast<std::int64_t>((Wide{value} * steps + top / 2) / top);
+  const auto scaled = static_cast<std::int64_t>((Int128{value} * steps + top / 2) / top);
   return std::clamp<std::int64_t>(scaled, 1, steps);
 }
 

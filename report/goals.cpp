@@ -7,12 +7,12 @@
 
 #include "engine/base/check.hpp"
 #include "engine/base/closest.hpp"
+#include "engine/base/int128.hpp"
 #include "engine/base/number_text.hpp"
 #include "engine/event/kind.hpp"
 #include "engine/resources/text_cursor.hpp"
 #include "report/goal_value.hpp"
 #include "report/measures.hpp"
-#include "report/wide.hpp"
 
 namespace meseta {
 
@@ -91,13 +91,13 @@ std::optional<Goal::Op> find_op(std::string_view text) {
   return std::nullopt;
 }
 
-constexpr Wide ten_to(unsigned n) {
-  Wide power = 1;
+constexpr Int128 ten_to(unsigned n) {
+  Int128 power = 1;
   while (n-- > 0) power *= 10;
   return power;
 }
 
-bool holds(Goal::Op op, Wide left, Wide right) {
+bool holds(Goal::Op op, Int128 left, Int128 right) {
   switch (op) {
     case Goal::Op::Less:
       return left < right;
@@ -229,9 +229,9 @@ GoalResult evaluate(const Goal& goal, const Summary& summary) {
     }
   }
   CHECK(measure.has_value());
-  const Wide left = Wide{measure->value} * ten_to(goal.decimals);
+  const Int128 left = Int128{measure->value} * ten_to(goal.decimals);
   // The bound of a duration is in nanoseconds, whatever the unit in the report.
-  const Wide right = Wide{goal.bound} * (measure->is_span() ? 1 : ten_to(measure->decimals()));
+  const Int128 right = Int128{goal.bound} * (measure->is_span() ? 1 : ten_to(measure->decimals()));
   return {goal.expr, *measure, measure->present && holds(goal.op, left, right)};
 }
 

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <array>
 
+#include "engine/base/int128.hpp"
+
 namespace meseta {
 
 namespace {
@@ -13,8 +15,7 @@ constexpr std::uint64_t magnitude(std::int64_t value) {
 
 // value / divisor with one decimal, rounded half up, without `.0`.
 std::string one_decimal(std::uint64_t value, std::uint64_t divisor) {
-  const auto tenths =
-      static_cast<std::uint64_t>((UnsignedWide{value} * 10 + divisor / 2) / divisor);
+  const auto tenths = static_cast<std::uint64_t>((Uint128{value} * 10 + divisor / 2) / divisor);
   std::string text = with_separators(tenths / 10);
   if (tenths % 10 != 0) text += "." + std::to_string(tenths % 10);
   return text;
@@ -46,7 +47,7 @@ std::string long_span(std::uint64_t ns) {
 
 }  // namespace
 
-Fraction fraction_of(UnsignedWide part, UnsignedWide whole) {
+Fraction fraction_of(Uint128 part, Uint128 whole) {
   if (whole == 0) return {};
   // Keeps the product below 2^128. The error is far below a millionth.
   while (part >> 100U != 0 || whole >> 100U != 0) {

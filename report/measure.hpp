@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <string>
 
+#include "engine/base/int128.hpp"
 #include "engine/base/time.hpp"
 #include "report/wide.hpp"
 
@@ -20,7 +21,7 @@ struct Fraction {
 };
 
 // Rounded half up. 0 if `whole` is 0. `part` can be larger than `whole`.
-Fraction fraction_of(UnsignedWide part, UnsignedWide whole);
+Fraction fraction_of(Uint128 part, Uint128 whole);
 
 struct Measure {
   enum class Unit : std::uint8_t {

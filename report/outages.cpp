@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "engine/base/check.hpp"
+#include "engine/base/int128.hpp"
 
 namespace meseta {
 
@@ -11,7 +12,7 @@ void Outages::add_service(std::uint32_t instances, Time start) {
                        .instances = std::vector<Instance>(instances, Instance{.since = start}),
                        .missing = instances,
                        .missing_since = start,
-                       .began = Wide{start.ns} * instances});
+                       .began = Int128{start.ns} * instances});
 }
 
 void Outages::up(std::size_t service, std::uint32_t instance, Time now) {
@@ -36,15 +37,15 @@ void Outages::down(std::size_t service, std::uint32_t instance, Time now) {
   if (of.missing++ == 0) of.missing_since = gone.since;
 }
 
-Wide Outages::missing(std::size_t service, Time now) const {
+Int128 Outages::missing(std::size_t service, Time now) const {
   const Service& of = services_[service];
-  return of.ended + std::max<Wide>(Wide{now.ns} * of.missing - of.began, 0);
+  return of.ended + std::max<Int128>(Int128{now.ns} * of.missing - of.began, 0);
 }
 
 Outage Outages::of(std::size_t service, Time end) const {
   const Service& of = services_[service];
   if (end <= of.start) return {};  // There was nothing to measure.
-  constexpr Wide kMilli = 1'000'000;
+  constexpr Int128 kMilli = 1'000'000;
   Outage outage{
       .instances = of.instances.size(),
       .seconds_milli = static_cast<std::int64_t>((missing(service, end) + kMilli / 2) / kMilli),

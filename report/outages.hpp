@@ -12,6 +12,7 @@
 #include <cstdint>
 #include <vector>
 
+#include "engine/base/int128.hpp"
 #include "engine/base/time.hpp"
 #include "report/summary.hpp"
 #include "report/wide.hpp"
@@ -35,7 +36,7 @@ class Outages {
   // From the start to `end`, which is not before the last change.
   [[nodiscard]] Outage of(std::size_t service, Time end) const;
   // Sum of the times without an instance, in nanoseconds.
-  [[nodiscard]] Wide missing(std::size_t service, Time now) const;
+  [[nodiscard]] Int128 missing(std::size_t service, Time now) const;
 
  private:
   struct Instance {
@@ -48,8 +49,8 @@ class Outages {
     std::uint32_t missing = 0;  // Instances without a task.
     Time missing_since;         // When the first of them ended.
     Time back;                  // The latest start of a task.
-    Wide ended = 0;             // Sum of the outages that have ended, in nanoseconds.
-    Wide began = 0;             // Sum of the starts of the others.
+    Int128 ended = 0;           // Sum of the outages that have ended, in nanoseconds.
+    Int128 began = 0;           // Sum of the starts of the others.
     Duration longest;
     Duration recovery;
   };

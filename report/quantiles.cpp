@@ -4,6 +4,7 @@
 #include <bit>
 
 #include "engine/base/check.hpp"
+#include "engine/base/int128.hpp"
 #include "engine/base/vectors.hpp"
 
 namespace meseta {
@@ -58,7 +59,7 @@ void Quantiles::add(Duration sample) {
 
 Duration Quantiles::at(std::uint32_t per_mille) {
   CHECK(count_ > 0 && per_mille <= 1000);
-  const auto wanted = static_cast<std::uint64_t>((UnsignedWide{count_} * per_mille + 999) / 1000);
+  const auto wanted = static_cast<std::uint64_t>((Uint128{count_} * per_mille + 999) / 1000);
   const std::uint64_t rank = std::max<std::uint64_t>(wanted, 1);
   if (rank == count_) return max_;
   if (buckets_.empty()) {
@@ -74,7 +75,7 @@ Duration Quantiles::at(std::uint32_t per_mille) {
 
 Duration Quantiles::mean() const {
   CHECK(count_ > 0);
-  return {static_cast<std::int64_t>(sum_ / static_cast<Wide>(count_))};
+  return {static_cast<std::int64_t>(sum_ / static_cast<Int128>(count_))};
 }
 
 Spread Quantiles::spread() {

@@ -14,6 +14,7 @@
 #include <cstdint>
 #include <vector>
 
+#include "engine/base/int128.hpp"
 #include "engine/base/time.hpp"
 #include "report/wide.hpp"
 
@@ -56,7 +57,7 @@ class Quantiles {
   std::uint64_t count_ = 0;
   Duration min_;
   Duration max_;
-  Wide sum_ = 0;  // In nanoseconds.
+  Int128 sum_ = 0;  // In nanoseconds.
 };
 
 }  // namespace meseta

@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "engine/base/int128.hpp"
 #include "report/table.hpp"
 
 namespace meseta {
@@ -56,8 +57,8 @@ std::string heading(const Summary& summary) {
           "\n";
   text += plural(summary.events, "event");
   if (summary.wall > Duration{}) {
-    const UnsignedWide rate =
-        UnsignedWide{summary.events} * 1'000'000'000 / static_cast<std::uint64_t>(summary.wall.ns);
+    const Uint128 rate =
+        Uint128{summary.events} * 1'000'000'000 / static_cast<std::uint64_t>(summary.wall.ns);
     text += ", " + with_separators(static_cast<std::uint64_t>(rate)) + " per second";
   }
   return text + ", " + bytes_text(summary.peak_rss_bytes) + " of memory\n\n";

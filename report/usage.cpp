@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "engine/base/int128.hpp"
+
 namespace meseta {
 
 Usage::Amounts Usage::amounts_of(const Resources& resources) {
@@ -16,29 +18,30 @@ Usage::Amounts Usage::amounts_of(const Quantities& quantities) {
 void Usage::open(Account& account, const Amounts& amounts, Time start) {
   for (std::size_t i = 0; i < kNames; ++i) {
     account.held[i] += amounts[i];
-    account.started[i] += Wide{amounts[i]} * start.ns;
+    account.started[i] += Int128{amounts[i]} * start.ns;
   }
 }
 
 void Usage::close(Account& account, const Amounts& amounts, Time start, Time end) {
   for (std::size_t i = 0; i < kNames; ++i) {
     account.held[i] -= amounts[i];
-    account.started[i] -= Wide{amounts[i]} * start.ns;
-    account.ended[i] += Wide{amounts[i]} * (end - start).ns;
+    account.started[i] -= Int128{amounts[i]} * start.ns;
+    account.ended[i] += Int128{amounts[i]} * (end - start).ns;
   }
 }
 
 Usage::Integrals Usage::sums(const Account& account, Time now) {
   Integrals sums = account.ended;
   for (std::size_t i = 0; i < kNames; ++i) {
-    sums[i] += Wide{account.held[i]} * now.ns - account.started[i];
+    sums[i] += Int128{account.held[i]} * now.ns - account.started[i];
   }
   return sums;
 }
 
 void Usage::count_share(Framework& framework, Time now) {
   const Name name = framework.dominant;
-  framework.while_dominant[name] += Wide{framework.account.held[name]} * (now - framework.since).ns;
+  framework.while_dominant[name] +=
+      Int128{framework.account.held[name]} * (now - framework.since).ns;
   framework.since = now;
 }
 
@@ -46,7 +49,7 @@ Usage::Name Usage::dominant(const Amounts& held) const {
   Name most = Cpus;
   for (const Name name : {Mem, Gpus}) {
     if (total_[name] == 0) continue;
-    const bool more = Wide{held[name]} * total_[most] > Wide{held[most]} * total_[name];
+    const bool more = Int128{held[name]} * total_[most] > Int128{held[most]} * total_[name];
     if (total_[most] == 0 || more) most = name;
   }
   return most;
@@ -104,17 +107,17 @@ Usage::Integrals Usage::integrals(FrameworkId id, Time now) const {
   return framework == nullptr ? Integrals{} : sums(framework->account, now);
 }
 
-Usage::Wide Usage::share_integral(FrameworkId id, Time now) const {
+Int128 Usage::share_integral(FrameworkId id, Time now) const {
   const Framework* const found = find(id);
   if (found == nullptr) return 0;
   Framework counted = *found;
   count_share(counted, now);
-  Wide sum = 0;
+  Int128 sum = 0;
   for (std::size_t i = 0; i < kNames; ++i) {
     if (total_[i] == 0) continue;
     // In two steps, so that the product fits.
-    const Wide whole = counted.while_dominant[i] / total_[i];
-    const Wide rest = counted.while_dominant[i] % total_[i];
+    const Int128 whole = counted.while_dominant[i] / total_[i];
+    const Int128 rest = counted.while_dominant[i] % total_[i];
     sum += whole * kShareUnits + rest * kShareUnits / total_[i];
   }
   return sum;

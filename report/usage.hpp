@@ -19,6 +19,7 @@
 #include <vector>
 
 #include "engine/base/id_lookup.hpp"
+#include "engine/base/int128.hpp"
 #include "engine/base/time.hpp"
 #include "engine/resources/resources.hpp"
 
@@ -26,12 +27,12 @@ namespace meseta {
 
 class Usage {
  public:
-  __extension__ using Wide = __int128;
+  using Wide [[deprecated("use Int128")]] = Int128;
 
   enum Name : std::size_t { Cpus, Mem, Gpus };
   static constexpr std::size_t kNames = 3;
   using Amounts = std::array<std::int64_t, kNames>;  // In thousandths.
-  using Integrals = std::array<Wide, kNames>;        // In thousandths times nanoseconds.
+  using Integrals = std::array<Int128, kNames>;      // In thousandths times nanoseconds.
 
   // `total` is what the cluster has. Dominant shares are fractions of it.
   explicit Usage(const Amounts& total) : total_(total) {}
@@ -57,7 +58,7 @@ class Usage {
   // Integral of the dominant share over time, in kShareUnits per nanosecond. The error is less than
   // kNames units. A share is at most 1, so ten years are less than 2^91.
   static constexpr std::int64_t kShareUnits = std::int64_t{1} << 32U;
-  [[nodiscard]] Wide share_integral(FrameworkId framework, Time now) const;
+  [[nodiscard]] Int128 share_integral(FrameworkId framework, Time now) const;
 
  private:
   struct Account {

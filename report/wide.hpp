@@ -1,10 +1,11 @@
-// Wide is a 128-bit integer, for products of two 64-bit numbers: amounts times nanoseconds, and
-// ratios that are compared without rounding.
+// Wide and UnsignedWide are deprecated names of Int128 and Uint128.
 #pragma once
+
+#include "engine/base/int128.hpp"
 
 namespace meseta {
 
-__extension__ using Wide = __int128;
-__extension__ using UnsignedWide = unsigned __int128;
+using Wide [[deprecated("use Int128")]] = Int128;
+using UnsignedWide [[deprecated("use Uint128")]] = Uint128;
 
 }  // namespace meseta

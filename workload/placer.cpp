@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "engine/base/check.hpp"
+#include "engine/base/int128.hpp"
 #include "workload/cards_choice.hpp"
 
 namespace meseta {
@@ -14,7 +15,6 @@ constexpr std::uint8_t kUnknown = UINT8_MAX;
 constexpr std::uint8_t kFits = UINT8_MAX - 1;
 
 // Large enough for products of totals: cards have at most 2^32 thousandths, cpus 2^52.
-__extension__ using Wide = __int128;
 
 std::uint32_t largest_card(const Resources& left) {
   const Cards free = left.cards();
@@ -170,8 +170,8 @@ Placer::Score Placer::score(const Demand& demand, const Bin& bin) const {
 std::int64_t Placer::stranded(std::int64_t cpus, std::int64_t cards) const {
   const auto [cpus_all, cards_all] = classes_.per_card();
   if (cpus_all == 0) return 0;
-  const Wide usable = Wide{cpus} * cards_all;  // Times cpus_all.
-  if (usable >= Wide{cards} * cpus_all) return 0;
+  const Int128 usable = Int128{cpus} * cards_all;  // Times cpus_all.
+  if (usable >= Int128{cards} * cpus_all) return 0;
   // A division of 64 bits is several times faster.
   const auto low = static_cast<std::int64_t>(usable);
   return cards - (low == usable ? low / cpus_all : static_cast<std::int64_t>(usable / cpus_all));

@@ -3,14 +3,13 @@
 #include <algorithm>
 
 #include "engine/base/check.hpp"
+#include "engine/base/int128.hpp"
 
 namespace meseta {
 
 namespace {
 
-__extension__ using Wide = __int128;
-
-constexpr Wide kBillion = 1'000'000'000;
+constexpr Int128 kBillion = 1'000'000'000;
 constexpr Duration kOffsetMax = days(3653);
 
 template <class Number>
@@ -20,14 +19,14 @@ Number floor_quotient(Number a, Number b) {
 }
 
 // What fits into 64 bits, as a drift nearly always does, is divided much faster there.
-Wide floor_divide(Wide a, Wide b) {
+Int128 floor_divide(Int128 a, Int128 b) {
   const auto low = static_cast<std::int64_t>(a);
   return low == a ? floor_quotient(low, static_cast<std::int64_t>(b)) : floor_quotient(a, b);
 }
 
-Time clamp(Wide ns) {
-  const Wide low = INT64_MIN;
-  const Wide high = kTimeMax.ns - 1;
+Time clamp(Int128 ns) {
+  const Int128 low = INT64_MIN;
+  const Int128 high = kTimeMax.ns - 1;
   return {static_cast<std::int64_t>(std::clamp(ns, low, high))};
 }
 
@@ -51,17 +50,17 @@ void SimClock::change(NodeId node, Duration leap, std::int64_t drift_ppb) {
 }
 
 Time SimClock::skewed_local(const NodeClock& clock, Time global) {
-  const Wide elapsed = Wide{global.ns} - clock.start.ns;
-  const Wide gained = floor_divide(elapsed * clock.skew.drift_ppb, kBillion);
-  return clamp(Wide{global.ns} + clock.skew.offset.ns + gained);
+  const Int128 elapsed = Int128{global.ns} - clock.start.ns;
+  const Int128 gained = floor_divide(elapsed * clock.skew.drift_ppb, kBillion);
+  return clamp(Int128{global.ns} + clock.skew.offset.ns + gained);
 }
 
 // With d = t - start and q = 10^9 + drift, local(t) is start + offset + floor(d * q / 10^9), so
 // local(t) >= l exactly from d = ceil((l - start - offset) * 10^9 / q) on.
 Time SimClock::skewed_global(const NodeClock& clock, Time local) {
-  const Wide shown = Wide{local.ns} - clock.start.ns - clock.skew.offset.ns;
-  const Wide elapsed = -floor_divide(-shown * kBillion, kBillion + clock.skew.drift_ppb);
-  return clamp(Wide{clock.start.ns} + elapsed);
+  const Int128 shown = Int128{local.ns} - clock.start.ns - clock.skew.offset.ns;
+  const Int128 elapsed = -floor_divide(-shown * kBillion, kBillion + clock.skew.drift_ppb);
+  return clamp(Int128{clock.start.ns} + elapsed);
 }
 
 }  // namespace meseta

@@ -5,6 +5,7 @@
 #include <numeric>
 #include <utility>
 
+#include "engine/base/int128.hpp"
 #include "engine/resources/text_cursor.hpp"
 
 namespace meseta::cli {
@@ -36,12 +37,11 @@ std::string partition_attribute(const std::string& partition) { return "partitio
 // Whole units in proportion to the weights, which add up to `sum`.
 std::vector<std::int64_t> split_by_weight(std::int64_t sum,
                                           const std::vector<std::int64_t>& weights) {
-  __extension__ using Product = __int128;
   std::int64_t all = std::accumulate(weights.begin(), weights.end(), std::int64_t{0});
   std::vector<std::int64_t> shares;
   for (const std::int64_t weight : weights) {
     shares.push_back(
-        all == 0 ? 0 : static_cast<std::int64_t>(Product{sum / 1000} * weight / all) * 1000);
+        all == 0 ? 0 : static_cast<std::int64_t>(Int128{sum / 1000} * weight / all) * 1000);
     sum -= shares.back();
     all -= weight;
   }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "engine/base/int128.hpp"
 #include "report/csv.hpp"
 #include "report/measure.hpp"
 
@@ -46,8 +47,8 @@ void append_job_run(std::string& line, const TaskRecord& task, const RunLayout& 
     append_job_field(line, decimal(time.ns, 9));
   }
   constexpr std::int64_t kMillion = 1'000'000;
-  const Wide stretch = ran.ns == 0 ? 0 : Wide{turnaround.ns} * kMillion / ran.ns;
-  const auto bounded = static_cast<std::int64_t>(std::min<Wide>(stretch, INT64_MAX));
+  const Int128 stretch = ran.ns == 0 ? 0 : Int128{turnaround.ns} * kMillion / ran.ns;
+  const auto bounded = static_cast<std::int64_t>(std::min<Int128>(stretch, INT64_MAX));
   append_job_field(line, ran.ns == 0 ? "" : decimal(bounded, 6));
   append_job_field(line, interval_set(task.cpus, layout.agents[task.agent].first_cpu));
 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <string_view>
 
+#include "engine/base/int128.hpp"
 #include "report/measure.hpp"
 #include "scenarios/cost_profile.hpp"
 
@@ -15,18 +16,18 @@ constexpr Duration kSaturationMin = seconds(1);
 
 // Work of a master, and the type of message that made the most of it.
 struct MasterWork {
-  Wide all = 0;
-  Wide most = 0;
+  Int128 all = 0;
+  Int128 most = 0;
   std::string worst;
 
-  void add(std::string_view type, Wide time) {
+  void add(std::string_view type, Int128 time) {
     all += time;
     if (time > most) worst = type;
     most = std::max(most, time);
   }
   [[nodiscard]] std::string part_of(Duration span) const {
     return to_text(Measure::fraction(
-        fraction_of(static_cast<UnsignedWide>(all), static_cast<std::uint64_t>(span.ns))));
+        fraction_of(static_cast<Uint128>(all), static_cast<std::uint64_t>(span.ns))));
   }
 };
 
@@ -53,7 +54,7 @@ std::string estimate_warning(const Scenario& scenario, const Summary& summary) {
     for (const MessageCount& message : summary.messages) {
       if (message.type != cost.type) continue;
       work.add(cost.type,
-               Wide{(cost.base + cost.per_item).ns} * static_cast<std::int64_t>(message.count));
+               Int128{(cost.base + cost.per_item).ns} * static_cast<std::int64_t>(message.count));
     }
   }
   if (work.all < kSaturationMin.ns || work.all * 2 < summary.simulated.ns) return {};

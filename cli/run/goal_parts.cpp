@@ -3,13 +3,15 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/base/int128.hpp"
+
 namespace meseta::cli {
 
 namespace {
 
-Fraction ratio(Wide part, Wide whole) {
+Fraction ratio(Int128 part, Int128 whole) {
   if (part <= 0 || whole <= 0) return {};
-  return fraction_of(static_cast<UnsignedWide>(part), static_cast<UnsignedWide>(whole));
+  return fraction_of(static_cast<Uint128>(part), static_cast<Uint128>(whole));
 }
 
 // What ended in the part, and what there was at its end.

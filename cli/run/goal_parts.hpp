@@ -14,6 +14,7 @@
 #include <span>
 #include <vector>
 
+#include "engine/base/int128.hpp"
 #include "report/counts.hpp"
 #include "report/goals.hpp"
 #include "report/quantiles.hpp"
@@ -32,7 +33,7 @@ class GoalParts {
     TaskCounts tasks;
     Usage::Integrals used{};  // For one framework: its dominant share, in place of the first.
     Usage::Integrals capacity{};
-    Wide missing = 0;  // Of the instances of services, in nanoseconds.
+    Int128 missing = 0;  // Of the instances of services, in nanoseconds.
     std::uint64_t instances = 0;
   };
   using Count = std::function<Totals(std::optional<std::uint32_t> framework)>;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "engine/base/int128.hpp"
 #include "report/quantiles.hpp"
 
 namespace meseta::cli {
@@ -23,8 +24,8 @@ class JobFigures {
         job.waited + (waits ? std::max(end - job.since, Duration{}) : Duration{});
     waiting_.add(waited);
     if (job.withdrawn || !job.runs) return;
-    const Wide milli =
-        Wide{(waited + *job.runs).ns} * 1000 / std::max(*job.runs, kSlowdownBound).ns;
+    const Int128 milli =
+        Int128{(waited + *job.runs).ns} * 1000 / std::max(*job.runs, kSlowdownBound).ns;
     slowdown_.add(Duration{std::max<std::int64_t>(static_cast<std::int64_t>(milli), 1000)});
   }
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "engine/base/int128.hpp"
 #include "workload/load.hpp"
 
 namespace meseta::cli {
@@ -48,7 +49,7 @@ std::uint32_t OutageWatch::instances(std::uint32_t framework) const {
   return service == SIZE_MAX ? 0 : outages_.instances(service);
 }
 
-Wide OutageWatch::missing(std::uint32_t framework, Time now) const {
+Int128 OutageWatch::missing(std::uint32_t framework, Time now) const {
   const std::size_t service = service_of_[framework];
   return service == SIZE_MAX ? 0 : outages_.missing(service, now);
 }

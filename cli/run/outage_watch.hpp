@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "backends/sim/checkers/checker.hpp"
+#include "engine/base/int128.hpp"
 #include "report/outages.hpp"
 #include "scenarios/scenario.hpp"
 #include "workload/census.hpp"
@@ -25,7 +26,7 @@ class OutageWatch final : public Checker {
   [[nodiscard]] Outage of(std::uint32_t framework, Time end) const;
   [[nodiscard]] std::uint32_t instances(std::uint32_t framework) const;
   // Sum of the times without an instance until now, in nanoseconds.
-  [[nodiscard]] Wide missing(std::uint32_t framework, Time now) const;
+  [[nodiscard]] Int128 missing(std::uint32_t framework, Time now) const;
 
  private:
   struct Instance {

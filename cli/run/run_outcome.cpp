@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "cli/run/job_figures.hpp"
+#include "engine/base/int128.hpp"
 #include "workload/load_follower.hpp"
 #include "workload/runner.hpp"
 
@@ -19,10 +20,10 @@ std::vector<std::string> class_names(const Scenario& scenario, std::size_t other
   return names;
 }
 
-Fraction mean(Wide sum, std::int64_t total, Duration span) {
+Fraction mean(Int128 sum, std::int64_t total, Duration span) {
   if (sum <= 0 || total <= 0 || span <= Duration{}) return {};
-  return fraction_of(static_cast<UnsignedWide>(sum),
-                     static_cast<UnsignedWide>(total) * static_cast<std::uint64_t>(span.ns));
+  return fraction_of(static_cast<Uint128>(sum),
+                     static_cast<Uint128>(total) * static_cast<std::uint64_t>(span.ns));
 }
 
 void add_waiting_of(const LoadFollower& policy, std::uint32_t framework, Time end, Tally& tally) {

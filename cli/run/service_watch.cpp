@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "engine/base/int128.hpp"
 #include "report/outages.hpp"
 #include "services/status.hpp"
 #include "workload/task_script.hpp"
@@ -57,7 +58,7 @@ ServiceWatch::Course ServiceWatch::follow(std::vector<Step> steps, Time end) {
   Time complete_at = last;
   for (const Step& step : steps) {
     if (running < wanted) {
-      course.missing += Wide{(step.at - last).ns} * (wanted - running);
+      course.missing += Int128{(step.at - last).ns} * (wanted - running);
       summary.outage.recovery = std::max(summary.outage.recovery, step.at - complete_at);
     } else {
       complete_at = step.at;
@@ -69,7 +70,7 @@ ServiceWatch::Course ServiceWatch::follow(std::vector<Step> steps, Time end) {
     summary.most = std::max(summary.most, static_cast<std::uint64_t>(running));
     summary.outage.instances = std::max<std::uint64_t>(summary.outage.instances, wanted);
   }
-  constexpr Wide kMilli = 1'000'000;
+  constexpr Int128 kMilli = 1'000'000;
   summary.wanted = static_cast<std::uint64_t>(wanted);
   summary.running = static_cast<std::uint64_t>(running);
   summary.fewest = static_cast<std::uint64_t>(fewest.value_or(0));
@@ -100,8 +101,8 @@ Outage ServiceWatch::outage(Time end) const {
   return sum;
 }
 
-Wide ServiceWatch::missing(Time end) const {
-  Wide sum = 0;
+Int128 ServiceWatch::missing(Time end) const {
+  Int128 sum = 0;
   for (const auto& [name, steps] : steps_) sum += follow(steps, end).missing;
   return sum;
 }

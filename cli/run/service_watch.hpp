@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "backends/sim/checkers/checker.hpp"
+#include "engine/base/int128.hpp"
 #include "report/summary.hpp"
 #include "report/wide.hpp"
 #include "scenarios/scenario.hpp"
@@ -29,7 +30,7 @@ class ServiceWatch final : public Checker {
   [[nodiscard]] std::vector<ServiceSummary> summaries(const services::State* state, Time end) const;
   // Of all services together, until `end`.
   [[nodiscard]] Outage outage(Time end) const;
-  [[nodiscard]] Wide missing(Time end) const;
+  [[nodiscard]] Int128 missing(Time end) const;
 
  private:
   struct Step {
@@ -39,7 +40,7 @@ class ServiceWatch final : public Checker {
   };
   struct Course {
     ServiceSummary summary;
-    Wide missing = 0;
+    Int128 missing = 0;
   };
 
   [[nodiscard]] std::vector<Step>* steps_of(const Run& run);

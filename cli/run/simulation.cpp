@@ -6,6 +6,7 @@
 #include "cli/run/cost_warning.hpp"
 #include "cli/run/record_watch.hpp"
 #include "cli/run/run_plan.hpp"
+#include "engine/base/int128.hpp"
 #include "engine/resources/text_form.hpp"
 
 namespace meseta::cli {
@@ -87,13 +88,13 @@ GoalParts::Totals Simulation::totals(std::optional<std::uint32_t> framework) con
     totals.tasks = task_counts(tally_.of(*framework));
     totals.tasks.running = usage.running(id);
     totals.used[Usage::Cpus] = usage.share_integral(id, now);
-    totals.capacity[Usage::Cpus] = Wide{Usage::kShareUnits} * past;
+    totals.capacity[Usage::Cpus] = Int128{Usage::kShareUnits} * past;
   } else {
     totals.tasks = task_counts(tally_.total());
     totals.tasks.running = usage.running();
     totals.used = usage.integrals(now);
     for (std::size_t i = 0; i < Usage::kNames; ++i) {
-      totals.capacity[i] = Wide{usage.total()[i]} * past;
+      totals.capacity[i] = Int128{usage.total()[i]} * past;
     }
   }
   for (std::uint32_t i = 0; i < world_.cast().count(Boot::Role::Scheduler); ++i) {

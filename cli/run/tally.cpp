@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "cli/record/run_recorder.hpp"
+#include "engine/base/int128.hpp"
 
 namespace meseta::cli {
 
@@ -157,7 +158,7 @@ void Tally::fill_waits(Summary& summary, std::span<const std::string> class_name
         {.reason = reason,
          .tasks = group.tasks,
          .unplaced = group.unplaced,
-         .mean = Duration{static_cast<std::int64_t>(group.sum / static_cast<Wide>(group.tasks))},
+         .mean = Duration{static_cast<std::int64_t>(group.sum / static_cast<Int128>(group.tasks))},
          .max = group.max,
          .example = group.example.str()});
   }

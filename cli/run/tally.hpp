@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "cli/run/goal_parts.hpp"
+#include "engine/base/int128.hpp"
 #include "report/quantiles.hpp"
 #include "report/sample.hpp"
 #include "report/summary.hpp"
@@ -73,7 +74,7 @@ class Tally final : public Census {
   struct Group {
     std::uint64_t tasks = 0;
     std::uint64_t unplaced = 0;
-    Wide sum = 0;
+    Int128 sum = 0;
     Duration max;
     Text example;
   };

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstdio>
 
+#include "engine/base/int128.hpp"
 #include "report/measure.hpp"
 
 namespace meseta::cli {
@@ -35,9 +36,10 @@ std::string progress_text(const ProgressState& state, Duration elapsed) {
   }
   const Fraction fraction = done(state);
   if (fraction.millionths > 0 && fraction.millionths < 1'000'000) {
-    const Wide left = Wide{elapsed.ns} * (1'000'000 - fraction.millionths) / fraction.millionths;
+    const Int128 left =
+        Int128{elapsed.ns} * (1'000'000 - fraction.millionths) / fraction.millionths;
     text += ", " + std::to_string(fraction.millionths / 10'000) + " %, " +
-            to_text(Duration{static_cast<std::int64_t>(std::min<Wide>(left, days(999).ns)) /
+            to_text(Duration{static_cast<std::int64_t>(std::min<Int128>(left, days(999).ns)) /
                              seconds(1).ns * seconds(1).ns}) +
             " left";
   }

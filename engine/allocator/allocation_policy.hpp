@@ -19,6 +19,7 @@
 #include <memory>
 #include <string_view>
 
+#include "engine/base/int128.hpp"
 #include "engine/base/result.hpp"
 #include "engine/constraints/agent_facts.hpp"
 #include "engine/resources/quantities.hpp"
@@ -41,9 +42,7 @@ struct Ratio {
   }
   friend std::weak_ordering operator<=>(const Ratio& a, const Ratio& b) {
     if (a.whole == b.whole && a.weight_milli == b.weight_milli) return a.part <=> b.part;
-    __extension__ using Product = __int128;
-    return Product{a.part} * b.whole * b.weight_milli <=>
-           Product{b.part} * a.whole * a.weight_milli;
+    return Int128{a.part} * b.whole * b.weight_milli <=> Int128{b.part} * a.whole * a.weight_milli;
   }
 };
 

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "engine/allocator/fair_order.hpp"
+#include "engine/base/int128.hpp"
 
 namespace meseta {
 
@@ -23,9 +24,8 @@ constexpr std::uint32_t kScansMax = 4;
 
 // Most siblings have equal weights, and then each side takes a single multiplication.
 std::weak_ordering compare_ratios(const Ratio& a, const Ratio& b) {
-  __extension__ using Product = __int128;
   if (a.weight_milli != b.weight_milli) return a <=> b;
-  return Product{a.part} * b.whole <=> Product{b.part} * a.whole;
+  return Int128{a.part} * b.whole <=> Int128{b.part} * a.whole;
 }
 
 }  // namespace

@@ -15,14 +15,18 @@
 #include <vector>
 
 #include "engine/allocator/options.hpp"
+#include "engine/base/int128.hpp"
 #include "engine/resources/quantities.hpp"
 
 namespace meseta {
 
-__extension__ using Wide = unsigned __int128;
+// The namespace lets a source include this header and the one with the signed Wide.
+inline namespace share_names {
+using Wide [[deprecated("use Uint128")]] = Uint128;
+}  // namespace share_names
 
-constexpr Wide product(std::int64_t a, std::int64_t b) {
-  return Wide{static_cast<std::uint64_t>(a)} * static_cast<std::uint64_t>(b);
+constexpr Uint128 product(std::int64_t a, std::int64_t b) {
+  return Uint128{static_cast<std::uint64_t>(a)} * static_cast<std::uint64_t>(b);
 }
 
 struct DominantShare {
@@ -36,7 +40,7 @@ struct DominantShare {
   }
 
  private:
-  static Wide scaled(const DominantShare& a, const DominantShare& b) {
+  static Uint128 scaled(const DominantShare& a, const DominantShare& b) {
     return product(b.whole, b.weight_milli) * static_cast<std::uint64_t>(a.part);
   }
 };

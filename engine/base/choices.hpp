@@ -12,6 +12,7 @@
 #include <string_view>
 
 #include "engine/base/check.hpp"
+#include "engine/base/int128.hpp"
 #include "engine/base/time.hpp"
 
 namespace meseta {
@@ -43,11 +44,10 @@ class Choices {
   // Uniform in [low, high].
   [[nodiscard]] Duration between(Duration low, Duration high, Site site, std::uint64_t entity,
                                  std::uint64_t ordinal) const {
-    __extension__ using Product = unsigned __int128;
     CHECK(low <= high);
     const auto first = static_cast<std::uint64_t>(low.ns);
     const std::uint64_t span = static_cast<std::uint64_t>(high.ns) - first;
-    const Product word = choose(site, entity, ordinal);
+    const Uint128 word = choose(site, entity, ordinal);
     const auto step = static_cast<std::uint64_t>((word * span + word) >> 64U);
     return {static_cast<std::int64_t>(first + step)};
   }

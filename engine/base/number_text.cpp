@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <array>
 
+#include "engine/base/int128.hpp"
+
 namespace meseta {
 
 namespace {
@@ -32,12 +34,11 @@ std::optional<std::int64_t> take_decimal(std::string_view& rest, std::int64_t un
   }
   if (whole.empty() || whole.size() > 18 || decimals.size() > 18) return std::nullopt;
 
-  __extension__ using Sum = __int128;
-  Sum value = 0;
+  Int128 value = 0;
   for (const char c : whole) value = value * 10 + (c - '0');
   value *= unit;
-  Sum divisor = 1;
-  Sum numerator = 0;
+  Int128 divisor = 1;
+  Int128 numerator = 0;
   for (const char c : decimals) {
     numerator = numerator * 10 + (c - '0');
     divisor *= 10;

@@ -6,6 +6,7 @@
 #include <string>
 
 #include "engine/base/check.hpp"
+#include "engine/base/int128.hpp"
 #include "engine/limiter/rate_limiter.hpp"
 #include "engine/resources/decimal.hpp"
 #include "engine/resources/text_cursor.hpp"
@@ -14,12 +15,10 @@ namespace meseta {
 
 namespace {
 
-__extension__ using Wide = unsigned __int128;
-
 constexpr std::size_t kDigitsMax = 18;
 
-Wide power_of_ten(std::int64_t exponent) {
-  Wide power = 1;
+Uint128 power_of_ten(std::int64_t exponent) {
+  Uint128 power = 1;
   for (std::int64_t i = 0; i < exponent; ++i) power *= 10;
   return power;
 }
@@ -47,12 +46,12 @@ Result<Duration> parse_qps(std::string_view text) {
   std::uint64_t mantissa = 0;
   for (const char c : digits) mantissa = mantissa * 10 + static_cast<std::uint64_t>(c - '0');
   const std::int64_t exponent = decimal->point - static_cast<std::int64_t>(digits.size());
-  const Wide numerator = power_of_ten(9 + std::max<std::int64_t>(-exponent, 0));
-  const Wide denominator = mantissa * power_of_ten(exponent);
+  const Uint128 numerator = power_of_ten(9 + std::max<std::int64_t>(-exponent, 0));
+  const Uint128 denominator = mantissa * power_of_ten(exponent);
   CHECK(denominator > 0);
   if (denominator > numerator) return refuse_it(kTooLarge);
-  const Wide interval = (numerator + denominator - 1) / denominator;
-  if (interval > static_cast<Wide>(kRateIntervalMax.ns)) return refuse_it(kTooSmall);
+  const Uint128 interval = (numerator + denominator - 1) / denominator;
+  if (interval > static_cast<Uint128>(kRateIntervalMax.ns)) return refuse_it(kTooSmall);
   return nanoseconds(static_cast<std::int64_t>(interval));
 }
 

@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "engine/base/int128.hpp"
 #include "engine/resources/text_cursor.hpp"
 #include "scenarios/formats/trace_json.hpp"
 #include "workload/trace/table.hpp"
@@ -47,7 +48,7 @@ class BatsimReader {
   }
 
  private:
-  __extension__ using Nanoseconds = __int128;
+  using Nanoseconds = Int128;
 
   static constexpr int kNestingMax = 32;
   static constexpr std::int64_t kAmountMax = 999'999'999'999'999'999;

@@ -3,11 +3,11 @@
 #include <algorithm>
 #include <tuple>
 
+#include "engine/base/int128.hpp"
+
 namespace meseta::oracles {
 
 namespace {
-
-__extension__ using Huge = unsigned __int128;
 
 bool names(const std::set<std::string>& roles, const std::string& role) {
   return roles.empty() || roles.count(role) > 0;
@@ -305,7 +305,8 @@ AllocatorOracle::Fraction AllocatorOracle::share(const Quantities& held) const {
   totals.for_each([&](const ResourceName& name, Quantity total) {
     if (options_.excluded_names.count(std::string(name.view())) > 0) return;
     const Fraction fraction{held.get(name).milli, total.milli};
-    if (Huge(fraction.part) * Huge(most.whole) > Huge(most.part) * Huge(fraction.whole)) {
+    if (Uint128(fraction.part) * Uint128(most.whole) >
+        Uint128(most.part) * Uint128(fraction.whole)) {
       most = fraction;
     }
   });
@@ -327,8 +328,8 @@ bool AllocatorOracle::node_before(const std::string& a, const std::string& b) co
   };
   const Fraction x = share(held_below(a));
   const Fraction y = share(held_below(b));
-  const Huge left = Huge(x.part) * Huge(y.whole) * Huge(weight(b));
-  const Huge right = Huge(y.part) * Huge(x.whole) * Huge(weight(a));
+  const Uint128 left = Uint128(x.part) * Uint128(y.whole) * Uint128(weight(b));
+  const Uint128 right = Uint128(y.part) * Uint128(x.whole) * Uint128(weight(a));
   return std::tuple(left, granted(a)) < std::tuple(right, granted(b)) ||
          (left == right && granted(a) == granted(b) && a < b);
 }

@@ -3,6 +3,8 @@
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>
 
+#include "engine/base/int128.hpp"
+
 namespace meseta {
 namespace {
 
@@ -25,7 +27,7 @@ TEST(Measure, AFractionIsRoundedHalfUp) {
 TEST(Measure, AFractionOfNothingIsNothing) { EXPECT_EQ(fraction_of(5, 0).millionths, 0); }
 
 TEST(Measure, AFractionOfLargeNumbersDoesNotOverflow) {
-  EXPECT_EQ(fraction_of(UnsignedWide{1} << 126U, UnsignedWide{1} << 127U).millionths, 500'000);
+  EXPECT_EQ(fraction_of(Uint128{1} << 126U, Uint128{1} << 127U).millionths, 500'000);
 }
 
 TEST(Measure, PeopleReadShortNumbers) {

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "engine/base/choices.hpp"
-#include "report/wide.hpp"
+#include "engine/base/int128.hpp"
 
 namespace meseta {
 namespace {
@@ -76,7 +76,7 @@ TEST_P(ManyQuantiles, AreWithinAThousandthOfTheSortedOnes) {
     if (samples.size() < Quantiles::kExactMax || per_mille == 1000) {
       EXPECT_EQ(off, 0) << per_mille;
     } else {
-      EXPECT_LE(Wide{off} * 1000, Wide{exact}) << per_mille << ": " << exact;
+      EXPECT_LE(Int128{off} * 1000, Int128{exact}) << per_mille << ": " << exact;
     }
   }
 }

@@ -6,13 +6,14 @@
 #include <algorithm>
 #include <vector>
 
+#include "engine/base/int128.hpp"
 #include "tests/builders/resources.hpp"
 
 namespace meseta {
 namespace {
 
 constexpr FrameworkId kFramework{1, 0};
-constexpr Usage::Wide kUnits = Usage::kShareUnits;
+constexpr Int128 kUnits = Usage::kShareUnits;
 
 Time at_s(std::int64_t s) { return Time{} + seconds(s); }
 
@@ -79,7 +80,7 @@ RC_GTEST_PROP(UsageProperty, AgreesWithTheSumOverIntervals, ()) {
   const auto other = *rc::gen::inRange<std::int64_t>(1, 1'000);
   Usage usage({total, other, 0});
   std::vector<Resources> running;
-  Usage::Wide exact = 0;  // In nanoseconds times both totals.
+  Int128 exact = 0;  // In nanoseconds times both totals.
   std::int64_t cpus = 0;
   std::int64_t mem = 0;
   Time now;
@@ -87,7 +88,7 @@ RC_GTEST_PROP(UsageProperty, AgreesWithTheSumOverIntervals, ()) {
       *rc::gen::container<std::vector<std::uint16_t>>(rc::gen::arbitrary<std::uint16_t>());
   for (const std::uint16_t step : steps) {
     const Duration gap = nanoseconds(step % 97);
-    exact += std::max(Usage::Wide{cpus} * other, Usage::Wide{mem} * total) * gap.ns;
+    exact += std::max(Int128{cpus} * other, Int128{mem} * total) * gap.ns;
     now = now + gap;
     if (step % 2 == 0 || running.empty()) {
       Resources held;
@@ -105,10 +106,10 @@ RC_GTEST_PROP(UsageProperty, AgreesWithTheSumOverIntervals, ()) {
       mem -= held.mem().milli;
     }
   }
-  const Usage::Wide most = exact * kUnits / (Usage::Wide{total} * other);
-  const Usage::Wide counted = usage.share_integral(kFramework, now);
+  const Int128 most = exact * kUnits / (Int128{total} * other);
+  const Int128 counted = usage.share_integral(kFramework, now);
   RC_ASSERT(counted <= most);
-  RC_ASSERT(most - counted < static_cast<Usage::Wide>(Usage::kNames));
+  RC_ASSERT(most - counted < static_cast<Int128>(Usage::kNames));
 }
 
 }  // namespace

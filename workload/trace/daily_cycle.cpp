@@ -2,14 +2,14 @@
 
 #include <algorithm>
 
+#include "engine/base/int128.hpp"
+
 namespace meseta {
 
 namespace {
 
-__extension__ using CycleProduct = __int128;
-
 // `time` * `numerator` / `denominator`.
-Duration stretched(Duration time, CycleProduct numerator, CycleProduct denominator) {
+Duration stretched(Duration time, Int128 numerator, Int128 denominator) {
   return {static_cast<std::int64_t>(time.ns * numerator / denominator)};
 }
 
@@ -17,7 +17,7 @@ Duration stretched(Duration time, CycleProduct numerator, CycleProduct denominat
 
 DailyCycle::DailyCycle(std::span<const Duration> arrivals, Duration length) {
   // Of each hour, and summed up. Those of an even day are the same.
-  std::array<CycleProduct, kHours + 1> rates{};
+  std::array<Int128, kHours + 1> rates{};
   std::array<std::int64_t, kHours> counts{};
   for (const Duration at : arrivals) ++counts[static_cast<std::size_t>(at % days(1) / hours(1))];
   const bool even = length < kLengthMin || arrivals.empty();
@@ -25,7 +25,7 @@ DailyCycle::DailyCycle(std::span<const Duration> arrivals, Duration length) {
     // The last day is not complete, so it has only some of the hours.
     const Duration last = length % days(1) - hours(static_cast<std::int64_t>(hour));
     const Duration seen = hours(length / days(1)) + std::clamp(last, Duration{}, hours(1));
-    const CycleProduct rate = even ? 1 : (CycleProduct{counts[hour]} << 64U) / seen.ns;
+    const Int128 rate = even ? 1 : (Int128{counts[hour]} << 64U) / seen.ns;
     rates[hour + 1] = rates[hour] + rate;
   }
   for (std::size_t hour = 0; hour <= kHours; ++hour) {

@@ -6,14 +6,13 @@
 #include <tuple>
 #include <utility>
 
+#include "engine/base/int128.hpp"
 #include "workload/trace/scaling.hpp"
 #include "workload/trace/shuffle.hpp"
 
 namespace meseta {
 
 namespace {
-
-__extension__ using ModelProduct = __int128;
 
 constexpr Site kFirstCut("trace.model.cut");
 constexpr Site kRunOrder("trace.model.runs");
@@ -129,12 +128,12 @@ std::uint64_t WorkloadModel::initial_count(const Options& options) const {
 }
 
 std::uint64_t WorkloadModel::later_count(const Options& options) const {
-  const ModelProduct recorded = ModelProduct{cycle_.even_time(length_).ns} * 1000;
+  const Int128 recorded = Int128{cycle_.even_time(length_).ns} * 1000;
   if (later_.empty() || recorded == 0) return 0;
-  const ModelProduct wanted = ModelProduct{cycle_.even_time(options.length.value_or(length_)).ns} *
-                              options.scale_milli * static_cast<std::int64_t>(later_.size());
+  const Int128 wanted = Int128{cycle_.even_time(options.length.value_or(length_)).ns} *
+                        options.scale_milli * static_cast<std::int64_t>(later_.size());
   return static_cast<std::uint64_t>(
-      std::clamp<ModelProduct>((wanted + recorded / 2) / recorded, 0, UINT32_MAX));
+      std::clamp<Int128>((wanted + recorded / 2) / recorded, 0, UINT32_MAX));
 }
 
 std::uint64_t WorkloadModel::count_of(std::span<const TraceJob> jobs, const Options& options) {
@@ -172,12 +171,12 @@ void WorkloadModel::draw_later(const Options& options, const Choices& choices,
                                    options.entity, choices);
   if (order.empty()) return;
   // The gaps are stretched to fill the length. The first one is split between both ends.
-  ModelProduct all = 1;
+  Int128 all = 1;
   for (const std::uint32_t pattern : order) all += later_[pattern].gap.ns;
-  const ModelProduct unit = all / INT64_MAX + 1;  // Keeps the product below within 128 bits.
+  const Int128 unit = all / INT64_MAX + 1;  // Keeps the product below within 128 bits.
   const Duration length = options.length.value_or(length_);
   const Duration even_length = cycle_.even_time(length);
-  ModelProduct at = -choices.between({}, later_[order[0]].gap, kPhase, options.entity, 0).ns;
+  Int128 at = -choices.between({}, later_[order[0]].gap, kPhase, options.entity, 0).ns;
   for (std::size_t i = 0; i < order.size(); ++i) {
     const Pattern& pattern = later_[order[i]];
     at += pattern.gap.ns;

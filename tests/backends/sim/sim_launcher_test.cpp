@@ -4,6 +4,7 @@
 
 #include <string>
 
+#include "engine/base/int128.hpp"
 #include "tests/backends/sim/sim_bench.hpp"
 #include "tests/builders/resources.hpp"
 #include "workload/task_script.hpp"
@@ -124,7 +125,7 @@ TEST(SimLauncher, UsageIsExactToTheNanosecond) {
   }
   bench.run_for(minutes(5));
 
-  Usage::Wide lasted = 0;
+  Int128 lasted = 0;
   for (int i = 1; i <= 100; ++i) lasted += (seconds(i) + nanoseconds(i)).ns;
   const auto sums = bench.sim_launcher().usage().integrals(bench.clock().now());
   EXPECT_TRUE(sums[Usage::Cpus] == lasted * 2'000);
@@ -142,7 +143,7 @@ TEST(SimLauncher, WhatRunsCountsUpToNow) {
   bench.run_for(seconds(10));
   const auto after = bench.sim_launcher().usage().integrals(bench.clock().now());
 
-  EXPECT_TRUE(after[Usage::Cpus] - before[Usage::Cpus] == Usage::Wide{seconds(10).ns} * 2'000);
+  EXPECT_TRUE(after[Usage::Cpus] - before[Usage::Cpus] == Int128{seconds(10).ns} * 2'000);
   EXPECT_TRUE(bench.sim_launcher().usage().integrals(kFramework, bench.clock().now()) == after);
 }
 

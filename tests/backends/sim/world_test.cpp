@@ -6,6 +6,8 @@
 #include <string>
 #include <vector>
 
+#include "engine/base/int128.hpp"
+
 namespace meseta {
 namespace {
 
@@ -76,8 +78,7 @@ TEST(World, ARunWithoutDurationEndsWhenTheLastTaskHas) {
   EXPECT_GT(world.end(), Time{} + seconds(40));
   EXPECT_LT(world.end(), Time{} + minutes(2));
   // Each task was used for exactly as long as it lasted.
-  const Usage::Wide cpu_time =
-      (Usage::Wide{seconds(10).ns} * 100 + Usage::Wide{seconds(20).ns} * 300);
+  const Int128 cpu_time = (Int128{seconds(10).ns} * 100 + Int128{seconds(20).ns} * 300);
   EXPECT_TRUE(world.usage().integrals(world.now())[Usage::Cpus] == cpu_time * 1'000);
   EXPECT_EQ(world.usage().running(), 0);
 

@@ -5,18 +5,18 @@
 #include <numeric>
 #include <string>
 
+#include "engine/base/int128.hpp"
+
 namespace meseta::bench {
 
 namespace {
-
-__extension__ using Huge = __int128;
 
 struct Fraction {
   std::int64_t part = 0;
   std::int64_t whole = 1;
 
   friend bool operator<(const Fraction& a, const Fraction& b) {
-    return Huge{a.part} * b.whole < Huge{b.part} * a.whole;
+    return Int128{a.part} * b.whole < Int128{b.part} * a.whole;
   }
 };
 
