@@ -2,8 +2,8 @@
 //
 //     instances: 3, at_once: 1        old  old  old
 //                                     old  old  old  new      new is launched
-//                                     old  old  ---  new      new is proven, old drains and is
-//                                     killed old  old  new  new      and so on
+//                                     old  old  ---  new      new is proven, old drains, is killed
+//                                     old  old  new  new      and so on
 //
 // One rule covers first launches, updates, rollbacks, scaling and the loss of agents:
 //

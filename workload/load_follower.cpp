@@ -92,8 +92,8 @@ void LoadFollower::settle(Calls& calls) {
                 waits_ && outlook.tried && !goes_on && load_->next() == kTimeMax);
 }
 
-void LoadFollower::want_offers(bool wanted, bool anew, Calls& calls) {
-  if (wanted && (suppressed_ || anew)) calls.revive();
+void LoadFollower::want_offers(bool wanted, bool revive, Calls& calls) {
+  if (wanted && (suppressed_ || revive)) calls.revive();
   if (!wanted && !suppressed_) calls.suppress();
   suppressed_ = !wanted;
 }

@@ -76,8 +76,8 @@ class LoadFollower : public SchedulerPolicy, public Invariants, private Submissi
   // A callback of the derived class begins with advance() and ends with settle().
   void advance(Time now);
   void settle(Calls& calls);
-  // Asks for offers, or for none. `anew`: also for those that it has refused.
-  void want_offers(bool wanted, bool anew, Calls& calls);
+  // Asks for offers, or for none. `revive`: also clear the filters.
+  void want_offers(bool wanted, bool revive, Calls& calls);
 
   [[nodiscard]] Ref<TaskInfo> launch(std::uint32_t task, AgentId agent, Ref<Resources> resources);
   void kill(std::uint32_t task, Calls& calls);  // If it is live.

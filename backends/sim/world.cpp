@@ -103,8 +103,8 @@ void World::begin() {
   for (std::uint32_t i = 0; i < cast_.count(Boot::Role::Scheduler); ++i) {
     boot(Boot::Role::Scheduler, i);
   }
-  Hands& hands = *this;
-  faults_ = std::make_unique<Faults>(Faults::World{hands, cast_, loop_, clock_, agenda_, network_,
+  ProcessControl& control = *this;
+  faults_ = std::make_unique<Faults>(Faults::World{control, cast_, loop_, clock_, agenda_, network_,
                                                    store_, launcher_, election_, checkers_},
                                      scenario_, options_.start);
 }
@@ -135,7 +135,7 @@ Skew World::skew(Boot::Role role, std::uint32_t index) const {
   return faults_ ? skew_with(faults_->troubles(), where, skew, clock_.now()) : skew;
 }
 
-Hands::Seat World::seat(Boot::Role role, std::uint32_t index) const {
+ProcessControl::Seat World::seat(Boot::Role role, std::uint32_t index) const {
   return {place(role, index), process(role, index).node};
 }
 

@@ -31,7 +31,7 @@
 
 namespace meseta {
 
-class World final : private Hands, private Inboxes::Gate {
+class World final : private ProcessControl, private Inboxes::Gate {
  public:
   using Options = WorldOptions;
 
@@ -47,7 +47,8 @@ class World final : private Hands, private Inboxes::Gate {
   // Ends the run. During an event, that event is the last one.
   void stop() { stopped_ = true; }
   [[nodiscard]] bool over() const { return over_; }
-  [[nodiscard]] bool stuck() const { return stuck_.stuck(); }  // Tasks wait in vain.
+  // The waiting tasks can never be placed.
+  [[nodiscard]] bool stuck() const { return stuck_.stuck(); }
   // The checker must outlive this.
   void add_checker(Checker& checker) { checkers_.add(checker); }
 

@@ -33,7 +33,7 @@ struct Turn {
 
 class Worker {
  public:
-  // Real time after which a trial is held to hang.
+  // Real time after which a trial counts as hung.
   static constexpr Duration kTrialMax = minutes(2);
 
   [[nodiscard]] static Result<std::unique_ptr<Worker>> start();

@@ -51,7 +51,7 @@ Packing::Packing(const ClusterState& state)
   for (const ClusterState::Host& host : state.agents) open_.push_back(host.up && host.offered);
   for (std::uint32_t i = 0; i < state.tasks.size(); ++i) {
     const std::uint32_t agent = state.tasks[i].agent;
-    (agent == kNowhere ? homeless_ : tasks_of_[agent]).push_back(i);
+    (agent == kNowhere ? unplaced_ : tasks_of_[agent]).push_back(i);
   }
   add_rows();
   add_searches();
@@ -113,11 +113,12 @@ void Packing::add_searches() {
     for (std::size_t i = 0; i < sums.size(); ++i) {
       share = std::max(share, static_cast<double>(search.needs[i]) / std::max(sums[i], 1.0));
     }
-    const bool choosy = !shape.models.empty() || !state_.tenants[shape.tenant].excluded.empty();
+    const bool constrained =
+        !shape.models.empty() || !state_.tenants[shape.tenant].excluded.empty();
     const bool cards = shape.needs.resources.gpus() > Quantity{};
     search.difficult =
-        choosy || cards || share * static_cast<double>(free_.size()) > kDifficultShare;
-    sizes.emplace_back(choosy, cards, share, index);
+        constrained || cards || share * static_cast<double>(free_.size()) > kDifficultShare;
+    sizes.emplace_back(constrained, cards, share, index);
     const auto rows = rows_of(shape);
     for (std::size_t i = 0; i < rows.size(); ++i) {
       // What a quota forbids in the state, it can allow after a removal.
@@ -167,7 +168,7 @@ Packing::Moves Packing::remove(std::span<const std::uint32_t> agents, std::uint6
         keys.emplace_back(key_of(task, searches_[state_.tasks[task].shape]), task);
       }
     };
-    add(homeless_);
+    add(unplaced_);
     for (const std::uint32_t agent : agents) add(tasks_of_[agent]);
     std::sort(keys.begin(), keys.end());
     std::vector<std::uint32_t> tasks;

@@ -93,7 +93,7 @@ class Packing {
   std::vector<bool> touched_;
   std::vector<std::vector<Seat>> seats_;
   std::vector<std::vector<std::uint32_t>> tasks_of_;
-  std::vector<std::uint32_t> homeless_;
+  std::vector<std::uint32_t> unplaced_;
   std::vector<Row> rows_;
   std::vector<std::uint32_t> row_of_;  // By tenant. kNowhere: it has no reservations.
   std::vector<Search> searches_;       // By shape.

@@ -26,7 +26,7 @@ void Allocator::State::classify(AgentSlot slot) {
 void Allocator::add_agent(AgentId agent, const Resources& total, Time now,
                           const AgentFacts& facts) {
   State& state = *state_;
-  state.see(now);
+  state.advance_to(now);
   const AgentSlot slot = state.agents.make({.free = total});
   CHECK(state.agent_slots.insert(agent, slot));
   if (state.agent_ids.size() <= slot) state.agent_ids.resize(slot + 1);
@@ -48,7 +48,7 @@ void Allocator::prefetch(AgentId agent) const {
 
 void Allocator::remove_agent(AgentId agent, Time now) {
   State& state = *state_;
-  state.see(now);
+  state.advance_to(now);
   const AgentSlot slot = state.agent_slot(agent);
   const State::Agent& record = state.agents[slot];
   CHECK(record.free == record.total && record.missing.empty() && !state.volumes.any(slot));
@@ -71,7 +71,7 @@ void Allocator::remove_agent(AgentId agent, Time now) {
 
 void Allocator::update_agent(AgentId agent, const Resources& total, Time now) {
   State& state = *state_;
-  state.see(now);
+  state.advance_to(now);
   const AgentSlot slot = state.agent_slot(agent);
   State::Agent& record = state.agents[slot];
   Resources held = record.total;
@@ -97,7 +97,7 @@ void Allocator::deactivate_agent(AgentId agent) {
 
 void Allocator::activate_agent(AgentId agent, Time now) {
   State& state = *state_;
-  state.see(now);
+  state.advance_to(now);
   const AgentSlot slot = state.agent_slot(agent);
   if (state.agents[slot].active) return;
   state.agents[slot].active = true;
@@ -109,7 +109,7 @@ void Allocator::activate_agent(AgentId agent, Time now) {
 
 void Allocator::drop_filters(AgentId agent, Time now) {
   State& state = *state_;
-  state.see(now);
+  state.advance_to(now);
   const AgentSlot slot = state.agent_slot(agent);
   state.filters.drop_agent(slot);
   state.candidates.changed(slot, now);

@@ -11,7 +11,7 @@ namespace meseta {
 namespace {
 
 // The non-revocable part of a total with these scalars.
-Quantities lasting(const Resources& total, Quantities scalars) {
+Quantities non_revocable(const Resources& total, Quantities scalars) {
   for_each_listed(total, [&](const Resource& resource) {
     if (resource.revocable) scalars.subtract(resource.name, resource.scalar);
   });
@@ -33,12 +33,12 @@ void Allocator::State::change_total(const Resources& before, const Resources& af
   if (!before.empty()) {
     const Quantities gone = before.scalars();
     totals -= gone;
-    capacity -= lasting(before, gone);
+    capacity -= non_revocable(before, gone);
     count_reserved(before, false);
   }
-  const Quantities come = after.scalars();
-  totals += come;
-  capacity += lasting(after, come);
+  const Quantities added = after.scalars();
+  totals += added;
+  capacity += non_revocable(after, added);
   order->set_totals(totals);
   count_reserved(after, true);
 }
@@ -62,7 +62,7 @@ void Allocator::State::find_unsatisfied() {
 
 // During a run it only gets smaller, as a grant lowers the pool by at least the amount by which it
 // lowers the unsatisfied guarantees.
-Limits Allocator::State::most(ClientSlot client) const {
+Limits Allocator::State::offer_limit(ClientSlot client) const {
   const RoleSlot role = clients[client].quota;
   Limits most = quotas.room(role);
   most.lower(options.max_offer);
@@ -92,7 +92,7 @@ std::optional<Resources> Allocator::State::offer(AgentSlot slot, ClientSlot clie
   const Resources& all = agent.mixed ? role_offer(agent, client).resources : agent.free;
   if (!large_enough(counting(slot, all), client)) return std::nullopt;
   if (!cuts()) return all;
-  const Limits limits = most(client);
+  const Limits limits = offer_limit(client);
   const Quantities ordinary = all.ordinary();
   if (limits.cap(ordinary) == ordinary) return all;
   Resources part = limits.cut(all);
@@ -118,7 +118,7 @@ std::optional<Resources> Allocator::State::owed_offer(AgentSlot slot, ClientSlot
 
 Result<void> Allocator::set_quotas(const std::vector<QuotaConfig>& configs, bool forced, Time now) {
   State& state = *state_;
-  state.see(now);
+  state.advance_to(now);
   auto done = configure(state.quotas, configs, {.forced = forced, .capacity = &state.capacity});
   if (!done) return done;
   state.candidates.for_each_idle([&](AgentSlot agent) { state.pool_again(agent); });

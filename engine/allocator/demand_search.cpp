@@ -28,7 +28,7 @@ Allocator::DemandSearch::DemandSearch(State& state, ClientSlot client)
       client_(client),
       demand_(state.demands.of(client)),
       spread_(demand_.placement() == PreferredPlacement::Spread) {
-  if (state.cuts()) limits_ = state.most(client);
+  if (state.cuts()) limits_ = state.offer_limit(client);
 }
 
 void Allocator::DemandSearch::update_index() {

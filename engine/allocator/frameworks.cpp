@@ -53,7 +53,7 @@ void Allocator::State::wake(ClientSlot client) {
     return demands.due.set(client);
   }
   if (candidates.none_idle()) return;
-  if (!cuts() || within_reach(client, most(client))) return candidates.all();
+  if (!cuts() || within_reach(client, offer_limit(client))) return candidates.all();
   candidates.for_each_idle([&](AgentSlot agent) {
     if (agents[agent].mixed) candidates.ready(agent);
   });

@@ -75,7 +75,7 @@ void Allocator::decline(FrameworkId framework, const Text& role, AgentId agent,
                                          std::span<const DeclinedOffer> offers, Time now,
                                          std::optional<Duration> refuse) {
   State& state = *state_;
-  state.see(now);
+  state.advance_to(now);
   const ClientSlot client = state.client_slot(framework, role);
   const Time end = state.end_of_refusal(now, refuse);
   const Time grid = state.turns.end();
@@ -99,7 +99,7 @@ void Allocator::rescind(FrameworkId framework, const Text& role, AgentId agent,
                         const Resources& resources, Time now) {
   if (resources.empty()) return;
   State& state = *state_;
-  state.see(now);
+  state.advance_to(now);
   const auto [client, slot] = state.take_offer_back(framework, role, agent, resources);
   if (state.active_clients.test(client)) {
     state.refuse_offer(client, slot, resources, state.end_of_turn(now));
@@ -111,7 +111,7 @@ void Allocator::recall(FrameworkId framework, const Text& role, AgentId agent,
                        const Resources& resources, Time now) {
   if (resources.empty()) return;
   State& state = *state_;
-  state.see(now);
+  state.advance_to(now);
   const auto [client, slot] = state.take_offer_back(framework, role, agent, resources);
   state.free_again(slot, now);
 }
@@ -134,7 +134,7 @@ void Allocator::launch(FrameworkId framework, const Text& role, AgentId agent,
 void Allocator::release(FrameworkId framework, const Text& role, AgentId agent,
                         const Resources& resources, Time now) {
   State& state = *state_;
-  state.see(now);
+  state.advance_to(now);
   const AgentSlot slot = state.agent_slot(agent);
   const ClientSlot client = state.client_slot(framework, role);
   const Resources& taken = state.unshared(slot, resources);
@@ -154,7 +154,7 @@ void Allocator::release(FrameworkId framework, const Text& role, AgentId agent,
 void Allocator::occupy(FrameworkId framework, const Text& role, AgentId agent,
                        const Resources& resources, Time now) {
   State& state = *state_;
-  state.see(now);
+  state.advance_to(now);
   const ClientSlot client = state.client_made(state.framework_slot(framework), role);
   const AgentSlot slot = state.agent_slot(agent);
   State::Agent& record = state.agents[slot];

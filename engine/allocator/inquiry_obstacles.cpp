@@ -126,7 +126,7 @@ std::optional<ObstacleDetails> Allocator::Inquiry::cut_down(const Ask& ask, Agen
   part = limits.cut(offer);
   if (!enough(ask, counting(slot, part))) return cut_by(OfferObstacle::MaxOffer);
   before = part;
-  part = state_.most(ask.client).cut(offer);
+  part = state_.offer_limit(ask.client).cut(offer);
   if (!enough(ask, counting(slot, part))) return cut_by(OfferObstacle::Headroom);
   offer = std::move(part);
   return std::nullopt;

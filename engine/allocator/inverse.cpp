@@ -61,7 +61,7 @@ void Allocator::end_maintenance(AgentId agent) {
 
 void Allocator::run_inverse(Time now, std::vector<InverseGrant>& grants) {
   State& state = *state_;
-  state.see(now);
+  state.advance_to(now);
   std::vector<Maintenance::Pair> pairs;
   state.maintenance.take(now, pairs);
   if (pairs.empty()) return;
@@ -78,7 +78,7 @@ void Allocator::run_inverse(Time now, std::vector<InverseGrant>& grants) {
 void Allocator::answer_inverse(FrameworkId framework, AgentId agent, Time now,
                                std::optional<Duration> refuse) {
   State& state = *state_;
-  state.see(now);
+  state.advance_to(now);
   const Maintenance::Pair pair{state.agent_slot(agent), state.framework_slot(framework)};
   CHECK(state.maintenance.asked(pair));
   state.maintenance.take_back(pair);

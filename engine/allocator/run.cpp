@@ -151,7 +151,7 @@ void Allocator::State::examine_for(ClientSlot client, std::vector<Grant>& grants
 
 void Allocator::run(Time now, std::vector<Grant>& grants) {
   State& state = *state_;
-  state.see(now);
+  state.advance_to(now);
   ++state.stats.runs;
   if (state.paused || state.active_clients.empty()) return;
 

@@ -30,7 +30,8 @@ class AllocatorBooks::State {
   explicit State(AllocatorOptions given);  // CHECKs that the policy is known.
 
   // Must be called first in each function with a `now`. Handles the filters that have ended.
-  void see(Time now);
+  void advance_to(Time now);
+  [[deprecated("use advance_to")]] void see(Time now) { advance_to(now); }
   void expire(Time now);
 
   [[nodiscard]] AgentSlot agent_slot(AgentId agent) const;
@@ -100,7 +101,10 @@ class AllocatorBooks::State {
   void count_reserved(const Resources& total, bool there);
   void pool_again(AgentSlot agent);
   void find_unsatisfied();
-  [[nodiscard]] Limits most(ClientSlot client) const;
+  [[nodiscard]] Limits offer_limit(ClientSlot client) const;
+  [[deprecated("use offer_limit")]] [[nodiscard]] Limits most(ClientSlot client) const {
+    return offer_limit(client);
+  }
   [[nodiscard]] bool within_reach(ClientSlot client, const Limits& most) const;
   std::optional<Resources> offer(AgentSlot agent, ClientSlot client);
   std::optional<Resources> owed_offer(AgentSlot agent, ClientSlot client);
@@ -145,7 +149,7 @@ class AllocatorBooks::State {
   RunNotes notes;
 };
 
-inline void AllocatorBooks::State::see(Time now) {
+inline void AllocatorBooks::State::advance_to(Time now) {
   CHECK(seen <= now);
   seen = now;
   if (now >= turns.end() || filters.next_end().value_or(kTimeMax) < now) expire(now);

@@ -97,7 +97,7 @@ const Bits& Allocator::State::not_excluded(AgentSlot slot) {
 
 void Allocator::set_facts(AgentId agent, const AgentFacts& facts, Time now) {
   State& state = *state_;
-  state.see(now);
+  state.advance_to(now);
   const AgentSlot slot = state.agent_slot(agent);
   const AgentFacts& known = state.exclusions.facts(slot);
   if (known == facts) return;
@@ -109,7 +109,7 @@ void Allocator::set_facts(AgentId agent, const AgentFacts& facts, Time now) {
 
 void Allocator::set_whitelist(const std::optional<std::vector<Text>>& hostnames, Time now) {
   State& state = *state_;
-  state.see(now);
+  state.advance_to(now);
   std::vector<AgentSlot> admitted = state.exclusions.set_whitelist(hostnames);
   std::sort(admitted.begin(), admitted.end(),
             [&](AgentSlot a, AgentSlot b) { return state.agent_ids[a] < state.agent_ids[b]; });

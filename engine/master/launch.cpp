@@ -25,8 +25,8 @@ constexpr std::string_view kLaunchHasNoId =
 
 // Fills in the role and the GPU cards, if the task does not name them. The cards are chosen so that
 // as many as possible stay whole.
-Result<Ref<TaskInfo>> filled_in(const FrameworkInfo& framework, const Text& role,
-                                const Resources& remainder, const Ref<TaskInfo>& task) {
+Result<Ref<TaskInfo>> add_defaults(const FrameworkInfo& framework, const Text& role,
+                                   const Resources& remainder, const Ref<TaskInfo>& task) {
   const Resources& taken = *task->resources;
   const bool needs_role = task->role.empty() && framework.roles.size() > 1;
   const bool needs_cards = taken.gpus() > Quantity{} && taken.cards().empty();
@@ -58,10 +58,10 @@ Result<void> validate_itself(const State& m, Bundle& bundle, const TaskInfo& wan
 }
 
 // `left` is the available resources.
-Result<Ref<TaskInfo>> fitted(const State& m, const Bundle& bundle, const Resources& left,
-                             const Ref<TaskInfo>& wanted) {
+Result<Ref<TaskInfo>> check_fit(const State& m, const Bundle& bundle, const Resources& left,
+                                const Ref<TaskInfo>& wanted) {
   const FrameworkRecord& framework = m.frameworks[bundle.framework];
-  auto task = filled_in(*framework.info, framework.roles[bundle.role], left, wanted);
+  auto task = add_defaults(*framework.info, framework.roles[bundle.role], left, wanted);
   if (!task) return task;
   const Resources& taken = *(*task)->resources;
   if (!left.contains(taken)) {
@@ -72,7 +72,8 @@ Result<Ref<TaskInfo>> fitted(const State& m, const Bundle& bundle, const Resourc
 }
 
 // The resources for tasks, without those of an executor that must be started for them.
-Result<Resources> left_beside(const State& m, const Bundle& bundle, const ExecutorInfo& executor) {
+Result<Resources> subtract_executor(const State& m, const Bundle& bundle,
+                                    const ExecutorInfo& executor) {
   const Slot known = find_executor(m, bundle.agent, bundle.framework, executor.name);
   if (known != kNoSlot) {
     if (*m.executors[known].info == executor) return bundle.remainder;
@@ -130,13 +131,13 @@ Result<Ref<TaskInfo>> checked(const State& m, Bundle& bundle, const Ref<TaskInfo
     return tl::unexpected(std::move(valid.error()));
   }
   if (!wanted->executor) {
-    if (wanted->command) return fitted(m, bundle, bundle.remainder, wanted);
+    if (wanted->command) return check_fit(m, bundle, bundle.remainder, wanted);
     return refuse("Task has neither a command nor an executor; expected one");
   }
   if (wanted->command) return refuse("Task has both a command and an executor; expected one");
-  const auto left = left_beside(m, bundle, *wanted->executor);
+  const auto left = subtract_executor(m, bundle, *wanted->executor);
   if (!left) return tl::unexpected(left.error());
-  return fitted(m, bundle, *left, wanted);
+  return check_fit(m, bundle, *left, wanted);
 }
 
 void launch(State& m, Bundle& bundle, const Ref<TaskInfo>& wanted, const Turn& turn) {
@@ -186,7 +187,7 @@ Result<Tasks> checked(const State& m, Bundle& bundle, const Operation::LaunchGro
   if (auto valid = validate_itself(m, bundle, group); !valid) {
     return tl::unexpected(std::move(valid.error()));
   }
-  auto left = left_beside(m, bundle, *group.executor);
+  auto left = subtract_executor(m, bundle, *group.executor);
   if (!left) return tl::unexpected(std::move(left.error()));
   Bundle trial = bundle;
   trial.remainder = *std::move(left);
@@ -198,7 +199,7 @@ Result<Tasks> checked(const State& m, Bundle& bundle, const Operation::LaunchGro
     TaskInfo info = *wanted;
     info.executor = group.executor;
     info.group = together;
-    auto task = fitted(m, trial, trial.remainder, make_ref(std::move(info)));
+    auto task = check_fit(m, trial, trial.remainder, make_ref(std::move(info)));
     if (!task) return refuse("Task '" + wanted->name.str() + "': " + task.error().message);
     take(trial, *(*task)->resources);
     tasks.push_back(*std::move(task));

@@ -1,4 +1,4 @@
-// add_task() is one of the functions for the master's records of tasks. KILL calls are here, too.
+// The master's task records, and KILL.
 #pragma once
 
 #include "engine/event/calls.hpp"

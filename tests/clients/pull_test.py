@@ -228,7 +228,7 @@ class Names(ImageTest):
         image = self.image("a")
         for why, name, text in (("column 1", "index.json", b"x"), ("manifests", "index.json", b"{}"),
                                 ("no SHA-256", "index.json", b'{"manifests": [{"digest": "../x"}]}'),
-                                ("is another", "blobs/" + digest(image.config).replace(":", "/"), b"x"),
+                                ("digest mismatch", "blobs/" + digest(image.config).replace(":", "/"), b"x"),
                                 ("larger than", "index.json", b" " * (1 << 20) + b"{}")):
             image.write_layout(self.images + "/broken")
             with open(f"{self.images}/broken/{name}", "wb") as file:
@@ -256,7 +256,7 @@ class Names(ImageTest):
                          [["A=b c", "D="], ["/e", ""], ["x\ny"], ["/srv"]])
         for user in "nobody", "web:none", "4294967295", "-1":
             Image(files, User=user).save(self.images + "/one.tar")
-            self.refused("as which it wants to run", "one")
+            self.refused("not found in the image", "one")
 
 
 class Registries(ImageTest):
@@ -331,7 +331,7 @@ class Registries(ImageTest):
         pages = dict(self.server.pages)
         for key in digest(self.image.packed[0]), digest(self.image.config):
             self.server.pages = {**pages, "/v2/team/app/blobs/" + key: (200, {}, b"x")}
-            self.refused("is another", name)
+            self.refused("digest mismatch", name)
         for status, why in (404, "no such image"), (403, "access denied"), (429, "too many"), (500, "500"):
             self.server.pages = {"/v2/team/app/manifests/1": (status, {}, b"")}
             self.refused(why, name)

@@ -1,4 +1,4 @@
-// What an init owes to agents, whatever kind of container it has (see init_protocol.hpp).
+// Start-up and status reports of an init, for any kind of container (see init_protocol.hpp).
 #pragma once
 
 #include <csignal>

@@ -51,8 +51,8 @@ namespace protocol = init_protocol;
 
 struct Task {
   std::string folder;
-  Ids owner;  // That was asked for.
-  Ids user;   // Of its programs: an image can name another one.
+  Ids requested_user;
+  Ids user;  // Of its programs: an image can name another one.
   const char* life;
   Output output;
   char** program;
@@ -96,8 +96,8 @@ std::string make_cgroups(const ContainerPlan& plan) {
 // The sandbox was made for the user that was asked for.
 void pull(Task& task, const ErrorPipe& errors) {
   pull_image(task.folder, task.plan, errors);
-  task.user = user_of(task.plan, task.owner);
-  if (task.user.uid == task.owner.uid) return;
+  task.user = user_of(task.plan, task.requested_user);
+  if (task.user.uid == task.requested_user.uid) return;
   const auto give = [&](int file) { return fchown(file, task.user.uid, task.user.gid) == 0; };
   const int sandbox = open(".", O_RDONLY | O_DIRECTORY | O_CLOEXEC);
   errors.check(give(sandbox) && give(STDOUT_FILENO) && give(STDERR_FILENO), "sandbox");
@@ -146,13 +146,13 @@ void fetch(const Task& task, const Membership& cgroups, const ErrorPipe& errors)
   task.progress.enter(Progress::Step::Fetch);
   fetch(task, cgroups, errors);
   task.progress.enter(Progress::Step::Execute);
-  enter_network(task.plan, errors);  // Image and files have come over that of the host.
+  enter_network(task.plan, errors);  // Image and files were fetched over the host's network.
   const std::string& name = task.plan.hostname;
   if (!name.empty()) errors.check(sethostname(name.data(), name.size()) == 0, "hostname");
   if ((task.plan.namespaces & CLONE_NEWNS) != 0) {
-    enter_file_system(task.plan, task.owner, errors);
+    enter_file_system(task.plan, task.requested_user, errors);
   }
-  enter_working_folder(task.plan, task.owner, errors);
+  enter_working_folder(task.plan, task.requested_user, errors);
   if ((task.plan.namespaces & CLONE_NEWPID) != 0) {
     run_inner_init(task, cgroups, error_pipe, end_pipe);
   }
@@ -215,7 +215,7 @@ std::string run_container(Task task) {
 
 int main(char** arguments) {
   Task task{.folder = arguments[1],
-            .owner = parse_ids(arguments[2]),
+            .requested_user = parse_ids(arguments[2]),
             .user = parse_ids(arguments[2]),
             .life = arguments[3],
             .output = Output(arguments[4]),

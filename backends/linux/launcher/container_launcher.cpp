@@ -48,7 +48,7 @@ Result<void> ContainerLauncher::join(NodeId agent, std::string work, std::option
   return {};
 }
 
-// Again and again, as what removes a container, such as the Docker engine, may be away for a while.
+// Repeated, because the Docker engine can be down.
 void ContainerLauncher::sweep(NodeId agent) {
   const auto host = agents_.find(agent);
   if (host == agents_.end() || !containerizers_->sweeps()) return;
@@ -152,32 +152,32 @@ void ContainerLauncher::prepared(const Key& key, std::uint64_t launch,
   const auto task = tasks_.find(key);
   if (task == tasks_.end() || task->second.launch != launch) return;
   auto ready = task->second.ready.get();
-  tell(key, steps.container, steps);
+  report_steps(key, steps.container, steps);
   if (ready) return begin(key, task->second, *std::move(ready));
   tasks_.erase(task);
   report(key, {.how = ContainerEnd::How::Unlaunchable, .message = ready.error().message});
 }
 
-void ContainerLauncher::begin(const Key& key, Task& its, TaskLaunch::Ready ready) {
-  its.containerizer = ready.containerizer;
-  its.containerizer->launch(std::move(ready.launch), std::move(ready.plan),
-                            callbacks(key, its.container));
-  watch(key, its);
-  if (its.killed) its.containerizer->kill(its.container, *its.killed);
+void ContainerLauncher::begin(const Key& key, Task& task, TaskLaunch::Ready ready) {
+  task.containerizer = ready.containerizer;
+  task.containerizer->launch(std::move(ready.launch), std::move(ready.plan),
+                             callbacks(key, task.container));
+  watch(key, task);
+  if (task.killed) task.containerizer->kill(task.container, *task.killed);
 }
 
 Containerizer::Callbacks ContainerLauncher::callbacks(const Key& key,
                                                       const std::string& container) {
-  return {.progress = [this, key,
-                       container](const ContainerSteps& steps) { tell(key, container, steps); },
+  return {.progress = [this, key, container](
+                          const ContainerSteps& steps) { report_steps(key, container, steps); },
           .started = [this, key, container] { started(key, container); }};
 }
 
-void ContainerLauncher::watch(const Key& key, const Task& its) {
-  its.containerizer->wait(its.container,
-                          [this, key, container = its.container](const ContainerEnd& end) {
-                            ended(key, container, end);
-                          });
+void ContainerLauncher::watch(const Key& key, const Task& task) {
+  task.containerizer->wait(task.container,
+                           [this, key, container = task.container](const ContainerEnd& end) {
+                             ended(key, container, end);
+                           });
 }
 
 ContainerLauncher::Task* ContainerLauncher::find(const Key& key, const std::string& container) {
@@ -186,18 +186,18 @@ ContainerLauncher::Task* ContainerLauncher::find(const Key& key, const std::stri
 }
 
 void ContainerLauncher::started(const Key& key, const std::string& container) {
-  Task* const its = find(key, container);
-  if (its == nullptr) return;
-  its->started = true;
-  its->since = reactor_.clock().now();
+  Task* const task = find(key, container);
+  if (task == nullptr) return;
+  task->started = true;
+  task->since = reactor_.clock().now();
   if (listener_.started && listener_.started(key.agent, {key.framework, key.task})) return;
-  reactor_.loop().post(key.agent, TaskStarted{key.framework, key.task}, its->since);
+  reactor_.loop().post(key.agent, TaskStarted{key.framework, key.task}, task->since);
   reactor_.turn();
   fault_point("start: told");
 }
 
-void ContainerLauncher::tell(const Key& key, const std::string& container,
-                             const ContainerSteps& steps) const {
+void ContainerLauncher::report_steps(const Key& key, const std::string& container,
+                                     const ContainerSteps& steps) const {
   if (!observer_ || !agents_.contains(key.agent)) return;
   for (const ContainerStep& step : steps.list) {
     observer_({{key.framework, key.task}, container, step});
@@ -210,12 +210,12 @@ void ContainerLauncher::ended(const Key& key, const std::string& container, Cont
   if (task.eviction && end.killed) end.limitation = task.eviction;
   if (task.started) {
     const Duration ran = reactor_.clock().now() - task.since;
-    tell(key, container, {.container = {}, .list = {{"wait", ran, end_failure(end)}}});
+    report_steps(key, container, {.container = {}, .list = {{"wait", ran, end_failure(end)}}});
   }
-  tell(key, container, end.steps);
+  report_steps(key, container, end.steps);
   if (task.outlives) return report(key, end);
   task.containerizer->destroy(task.folder, [=, this](const ContainerSteps& steps) {
-    tell(key, container, steps);
+    report_steps(key, container, steps);
     if (agents_.contains(key.agent)) report(key, end);
   });
 }
@@ -289,7 +289,7 @@ void ContainerLauncher::reap(NodeId agent, FrameworkId framework, const Text& ta
   const TaskFolder away = folder.put_away();
   containerizers_->of(away).destroy(
       away, [this, key, container = away.container()](const ContainerSteps& steps) {
-        tell(key, container, steps);
+        report_steps(key, container, steps);
       });
 }
 

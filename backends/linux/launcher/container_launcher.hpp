@@ -100,13 +100,14 @@ class ContainerLauncher final : public HostLauncher {
 
   [[nodiscard]] Result<TaskLaunch> describe_launch(NodeId agent, const RunTask& run) const;
   void prepared(const Key& key, std::uint64_t launch, const ContainerSteps& steps);
-  void begin(const Key& key, Task& its, TaskLaunch::Ready ready);
+  void begin(const Key& key, Task& task, TaskLaunch::Ready ready);
   [[nodiscard]] Containerizer::Callbacks callbacks(const Key& key, const std::string& container);
-  void watch(const Key& key, const Task& its);
+  void watch(const Key& key, const Task& task);
   void started(const Key& key, const std::string& container);
   void ended(const Key& key, const std::string& container, ContainerEnd end);
   void report(const Key& key, const ContainerEnd& end);
-  void tell(const Key& key, const std::string& container, const ContainerSteps& steps) const;
+  void report_steps(const Key& key, const std::string& container,
+                    const ContainerSteps& steps) const;
   // Null: the task is unknown, or has another container.
   [[nodiscard]] Task* find(const Key& key, const std::string& container);
 

@@ -60,7 +60,7 @@ unsigned HttpCall::status() const {
   return answer_->parser.is_header_done() ? answer_->parser.get().result_int() : 0;
 }
 
-Result<void> HttpCall::go_on() {
+Result<void> HttpCall::send_and_receive() {
   while (!unsent_.empty()) {
     const ssize_t sent = send(socket_.get(), unsent_.data(), unsent_.size(), MSG_NOSIGNAL);
     if (sent < 0 && errno != EAGAIN) return refuse(strerror(errno));

@@ -1,6 +1,6 @@
 // HttpCall is one HTTP request over a socket file, for programs that wait with poll(2).
 //
-//     begin --> go_on, each time when the descriptor is ready --> done
+//     begin --> send_and_receive, each time when the descriptor is ready --> done
 //
 // The answer can be read while it comes, such as the progress of a long job. Destroying the call
 // cancels it. Part of meseta-docker: standard library and Beast's parser only.
@@ -29,7 +29,7 @@ class HttpCall {
   [[nodiscard]] int descriptor() const { return socket_.get(); }
   [[nodiscard]] short events() const;  // To wait for with poll(2).
   // Sends and receives what can be without waiting. Refused: the connection is broken.
-  [[nodiscard]] Result<void> go_on();
+  [[nodiscard]] Result<void> send_and_receive();
 
   [[nodiscard]] unsigned status() const;  // 0: not known yet.
   [[nodiscard]] bool done() const;        // The answer is complete.

@@ -12,7 +12,7 @@
 namespace meseta {
 
 struct Security {
-  Credentials credentials;  // Of all clients.
+  Credentials credentials;  // Principals and secrets of all clients.
   // Which clients must authenticate:
   bool frameworks = false;
   bool agents = false;

@@ -84,13 +84,13 @@ Result<std::string> find_image_user(const std::string& user,
                                     [&](const Fields& line) { return number_in(line[2]) == uid; });
     if (found != users.end()) account = &*found;
   }
-  if (!uid) return refuse("the image has no user '" + name + "', as which it wants to run");
+  if (!uid) return refuse("user '" + name + "' not found in the image");
   std::optional<std::uint32_t> gid = account == nullptr ? 0 : number_in((*account)[3]);
   if (!group.empty()) {
     const Fields* const known = find(groups, group);
     gid = known == nullptr ? number_in(group) : number_in((*known)[2]);
   }
-  if (!gid) return refuse("the image has no group '" + group + "', as which it wants to run");
+  if (!gid) return refuse("group '" + group + "' not found in the image");
 
   std::string owner =
       std::to_string(*uid) + ":" + std::to_string(*gid) + ":" + std::to_string(*gid);

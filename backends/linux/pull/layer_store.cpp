@@ -46,7 +46,7 @@ Result<void> make_own(const std::string& path) {
   return {};
 }
 
-// Who can write in the folder could replace the layers. A sticky folder stays as it is.
+// A user with write access could replace the layers. A sticky folder stays as it is.
 Result<void> close_to_others(const std::string& path) {
   constexpr mode_t kOthersWrite = S_IWGRP | S_IWOTH;
   struct stat about {};

@@ -48,7 +48,9 @@ std::string path_of(const std::string& digest) {
 
 Result<std::string> read_blob(const Files& files, const std::string& digest) {
   auto text = files->read(path_of(digest), kDocumentMax);
-  if (text && digest_of(*text) != digest) return refuse("the content of " + digest + " is another");
+  if (text && digest_of(*text) != digest) {
+    return refuse("digest mismatch: expected " + digest + ", got " + digest_of(*text));
+  }
   return text;
 }
 

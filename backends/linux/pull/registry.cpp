@@ -120,7 +120,7 @@ Result<std::string> Registry::text(const std::string& path, const std::string& d
       });
   if (!got) return tl::unexpected(got.error());
   if (!digest.empty() && digest_of(text) != digest) {
-    return refuse("the content of " + digest + " is another");
+    return refuse("digest mismatch: expected " + digest + ", got " + digest_of(text));
   }
   return text;
 }
@@ -153,7 +153,9 @@ Result<NextBytes> Registry::layer(const std::string& digest, Descriptor file) {
     return Result<void>();
   });
   if (!got) return tl::unexpected(got.error());
-  if (hash.digest() != digest) return refuse("the content of " + digest + " is another");
+  if (const std::string actual = hash.digest(); actual != digest) {
+    return refuse("digest mismatch: expected " + digest + ", got " + actual);
+  }
   lseek(file.get(), 0, SEEK_SET);
   return bytes_of(std::move(file));
 }

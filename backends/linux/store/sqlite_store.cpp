@@ -53,7 +53,8 @@ void SqliteStore::written(NodeId id, const std::vector<std::uint64_t>& tickets) 
   if (found == nodes_.end()) return;
   Node& node = found->second;
   Result<void> stored = node.writing.get();
-  if (stored && node.holds && !node.holds()) stored = refuse("another master may lead by now");
+  if (stored && node.is_still_leader && !node.is_still_leader())
+    stored = refuse("another master may lead by now");
   report(id, tickets, stored.has_value());
   if (!stored) {  // Later records are refused, too, so that the log has no gaps.
     failed_(node.log->path(), stored.error().message);
@@ -77,10 +78,10 @@ void SqliteStore::report(NodeId id, const std::vector<std::uint64_t>& tickets, b
 }
 
 // Nothing waits for records of the previous epoch.
-void SqliteStore::elect(NodeId master, Epoch epoch, std::function<bool()> holds) {
+void SqliteStore::elect(NodeId master, Epoch epoch, std::function<bool()> is_still_leader) {
   Node& node = nodes_.at(master);
   node.epoch = epoch;
-  node.holds = std::move(holds);
+  node.is_still_leader = std::move(is_still_leader);
   node.tickets.clear();
   node.records.clear();
 }

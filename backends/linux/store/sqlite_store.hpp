@@ -26,8 +26,8 @@ class SqliteStore final : public Store {
   // Waits for the present write. Later records of the node are refused.
   void leave(NodeId node);
   // The master writes in this epoch from now on. What it has written counts only if it is still the
-  // leader after that, so `holds` is asked then. Null: nobody can replace it.
-  void elect(NodeId master, Epoch epoch, std::function<bool()> holds = nullptr);
+  // leader after that, so `is_still_leader` is asked then. Null: nobody can replace it.
+  void elect(NodeId master, Epoch epoch, std::function<bool()> is_still_leader = nullptr);
   void on_step_down(std::function<void(NodeId)> resigned) { resigned_ = std::move(resigned); }
   // Called with the path of a log that could not be written, and the reason.
   using Failed = std::function<void(const std::string& path, const std::string& why)>;
@@ -40,10 +40,10 @@ class SqliteStore final : public Store {
   struct Node {
     std::shared_ptr<RecordLog> log;
     Epoch epoch;
-    std::function<bool()> holds;         // Null for other nodes.
-    std::vector<std::string> records;    // Of the next transaction.
-    std::vector<std::uint64_t> tickets;  // One for each of these records.
-    std::future<Result<void>> writing;   // The present transaction. Not valid if there is none.
+    std::function<bool()> is_still_leader;  // Null for other nodes.
+    std::vector<std::string> records;       // Of the next transaction.
+    std::vector<std::uint64_t> tickets;     // One for each of these records.
+    std::future<Result<void>> writing;      // The present transaction. Not valid if there is none.
   };
 
   void write_all();

@@ -116,10 +116,10 @@ void AuthorizationChecker::writes(const Event& event, Time now) const {
   }
 }
 
-Happenings AuthorizationChecker::watched() const {
-  return Happenings::heard<RegisterAgent>() |
-         Happenings::sent<RunTask, RunTaskGroup, Subscribed, AgentRegistered, ApplyOperation>() |
-         Happenings::wanted(Want::Verb::Persist);
+EventFilter AuthorizationChecker::watched() const {
+  return EventFilter::heard<RegisterAgent>() |
+         EventFilter::sent<RunTask, RunTaskGroup, Subscribed, AgentRegistered, ApplyOperation>() |
+         EventFilter::wanted(Want::Verb::Persist);
 }
 
 void AuthorizationChecker::handled(const Handled& what, std::span<const Want> wants, Time now) {

@@ -23,7 +23,7 @@ class AuthorizationChecker final : public Checker {
                        std::shared_ptr<const AuthorizationPolicy> policy = nullptr)
       : books_(books), acls_(std::move(acls)), policy_(std::move(policy)) {}
 
-  [[nodiscard]] Happenings watched() const override;
+  [[nodiscard]] EventFilter watched() const override;
   void handled(const Handled& what, std::span<const Want> wants, Time now) override;
 
  private:

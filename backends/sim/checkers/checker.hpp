@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-#include "backends/sim/checkers/happenings.hpp"
+#include "backends/sim/checkers/event_filter.hpp"
 #include "backends/sim/checkers/violations.hpp"
 #include "backends/sim/launch_watch.hpp"
 #include "engine/loop/dispatcher.hpp"
@@ -72,7 +72,7 @@ class Checker : public LaunchWatch {
   // ended.
   virtual void restored(std::size_t /*records*/, Time /*now*/) {}
   // The checker is shown events with at least one of these.
-  [[nodiscard]] virtual Happenings watched() const { return {}; }
+  [[nodiscard]] virtual EventFilter watched() const { return {}; }
 
  protected:
   void violated(Time now, NodeId node, const std::string& what) const {

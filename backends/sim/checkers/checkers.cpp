@@ -37,7 +37,7 @@ void Checkers::own(std::unique_ptr<Checker> checker) {
 
 void Checkers::add(Checker& checker) {
   checker.report_to(violations_);
-  audience_.add(checker);
+  checker_list_.add(checker);
 }
 
 void Checkers::watch(Dispatcher& dispatcher, const SimClock& clock, const Scenario& scenario,
@@ -66,28 +66,28 @@ void Checkers::watch(Dispatcher& dispatcher, const SimClock& clock, const Scenar
 }
 
 void Checkers::handled(const Handled& what, std::span<const Want> wants) {
-  audience_.show(what, wants, clock_->now());
+  checker_list_.show(what, wants, clock_->now());
   if (next_ != nullptr) next_->handled(what, wants);
 }
 
 void Checkers::launched(const Run& run, Time now) {
-  for (Checker* const checker : audience_.all()) checker->launched(run, now);
+  for (Checker* const checker : checker_list_.all()) checker->launched(run, now);
 }
 
 void Checkers::ended(const Run& run, TaskState state, Time now) {
-  for (Checker* const checker : audience_.all()) checker->ended(run, state, now);
+  for (Checker* const checker : checker_list_.all()) checker->ended(run, state, now);
 }
 
 void Checkers::gone(const Run& run, Time now) {
-  for (Checker* const checker : audience_.all()) checker->gone(run, now);
+  for (Checker* const checker : checker_list_.all()) checker->gone(run, now);
 }
 
 void Checkers::look(const Sight& sight) {
-  for (Checker* const checker : audience_.all()) checker->look(sight);
+  for (Checker* const checker : checker_list_.all()) checker->look(sight);
 }
 
 void Checkers::restored(std::size_t records, Time now) {
-  for (Checker* const checker : audience_.all()) checker->restored(records, now);
+  for (Checker* const checker : checker_list_.all()) checker->restored(records, now);
 }
 
 }  // namespace meseta

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "backends/sim/checkers/audience.hpp"
+#include "backends/sim/checkers/checker_list.hpp"
 #include "backends/sim/sim_clock.hpp"
 #include "cast/scenario_components.hpp"
 
@@ -45,7 +45,7 @@ class Checkers final : public LaunchWatch, private Observer {
   const ScenarioComponents& cast_;
   Violations violations_;
   std::vector<std::unique_ptr<Checker>> owned_;
-  Audience audience_;
+  CheckerList checker_list_;
   const SimClock* clock_ = nullptr;  // Null before watch().
   Observer* next_ = nullptr;
 };

@@ -160,7 +160,7 @@ void LeaderBooks::hear(const Event& event) {
   if (body.is<Decline>()) answer(body.as<Decline>().offers, event.session);
 }
 
-// The agent is registered with the tasks it has greeted with.
+// The agent is registered with the tasks in its RegisterAgent.
 void LeaderBooks::welcome(AgentId id, SessionId session) {
   const auto greeting = greetings_.find(session);
   const bool again = !agent_sessions_.insert({session, id}).second;
@@ -254,12 +254,12 @@ void LeaderBooks::begin(const Elected& elected, NodeId leader) {
   for (const Record& record : elected.records) apply(record);
 }
 
-Happenings LeaderBooks::watched() const {
-  return Happenings::heard<Elected, Stored, SessionClosed, RegisterAgent, OperationUpdate,
-                           Subscribe, Update, Accept, Decline>() |
-         Happenings::sent<AgentRegistered, Subscribed, Offers, Rescind, ApplyOperation, AckForward,
-                          RunTask, RunTaskGroup>() |
-         Happenings::wanted(Want::Verb::Close) | Happenings::wanted(Want::Verb::Persist);
+EventFilter LeaderBooks::watched() const {
+  return EventFilter::heard<Elected, Stored, SessionClosed, RegisterAgent, OperationUpdate,
+                            Subscribe, Update, Accept, Decline>() |
+         EventFilter::sent<AgentRegistered, Subscribed, Offers, Rescind, ApplyOperation, AckForward,
+                           RunTask, RunTaskGroup>() |
+         EventFilter::wanted(Want::Verb::Close) | EventFilter::wanted(Want::Verb::Persist);
 }
 
 void LeaderBooks::handled(const Handled& what, std::span<const Want> wants, Time) {

@@ -77,7 +77,7 @@ class LeaderBooks final : public Checker {
   // As in its last Subscribe; null if it has not subscribed.
   [[nodiscard]] Ref<FrameworkInfo> info(FrameworkId framework) const;
 
-  [[nodiscard]] Happenings watched() const override;
+  [[nodiscard]] EventFilter watched() const override;
   void handled(const Handled& what, std::span<const Want> wants, Time now) override;
 
  private:

@@ -33,10 +33,10 @@ void MemoryChecker::hear(const Body& body, Tasks& tasks) {
   }
 }
 
-Happenings MemoryChecker::watched() const {
-  return Happenings::heard<Boot, RunTask, RunTaskGroup, MissedTasks, AckForward, TaskEnded,
-                           ShutdownFramework, ShutdownAgent>() |
-         Happenings::sent<Update>();
+EventFilter MemoryChecker::watched() const {
+  return EventFilter::heard<Boot, RunTask, RunTaskGroup, MissedTasks, AckForward, TaskEnded,
+                            ShutdownFramework, ShutdownAgent>() |
+         EventFilter::sent<Update>();
 }
 
 void MemoryChecker::handled(const Handled& what, std::span<const Want> wants, Time) {

@@ -29,7 +29,7 @@ class MemoryChecker final : public Checker {
 
   void look(const Sight& sight) override;
 
-  [[nodiscard]] Happenings watched() const override;
+  [[nodiscard]] EventFilter watched() const override;
   void handled(const Handled& what, std::span<const Want> wants, Time now) override;
 
  private:

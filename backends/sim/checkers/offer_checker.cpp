@@ -33,9 +33,9 @@ void OfferChecker::runs(FrameworkId framework, const Text& task, const Leader& l
                to_string(framework) + ", but the framework accepted no valid offer for it");
 }
 
-Happenings OfferChecker::watched() const {
-  return Happenings::heard<Elected, Accept, RegisterAgent, Decline>() |
-         Happenings::sent<Subscribed, Offers, Rescind, RunTask, RunTaskGroup>();
+EventFilter OfferChecker::watched() const {
+  return EventFilter::heard<Elected, Accept, RegisterAgent, Decline>() |
+         EventFilter::sent<Subscribed, Offers, Rescind, RunTask, RunTaskGroup>();
 }
 
 void OfferChecker::handled(const Handled& what, std::span<const Want> wants, Time now) {

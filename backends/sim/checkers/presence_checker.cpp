@@ -64,9 +64,9 @@ void PresenceChecker::hear(const StatusUpdate& status, Time now) {
   believe(task, !over, now);
 }
 
-Happenings PresenceChecker::watched() const {
-  return Happenings::heard<SessionClosed, Boot, AgentRegistered, Subscribed, UpdateForward>() |
-         Happenings::sent<Kill, Accept>() | Happenings::wanted(Want::Verb::Close);
+EventFilter PresenceChecker::watched() const {
+  return EventFilter::heard<SessionClosed, Boot, AgentRegistered, Subscribed, UpdateForward>() |
+         EventFilter::sent<Kill, Accept>() | EventFilter::wanted(Want::Verb::Close);
 }
 
 void PresenceChecker::handled(const Handled& what, std::span<const Want> wants, Time now) {

@@ -43,7 +43,7 @@ class PresenceChecker final : public Checker {
   void gone(const Run& run, Time now) override;
   void look(const Sight& sight) override;
 
-  [[nodiscard]] Happenings watched() const override;
+  [[nodiscard]] EventFilter watched() const override;
   void handled(const Handled& what, std::span<const Want> wants, Time now) override;
 
  private:

@@ -60,7 +60,7 @@ void QuotaChecker::check(const QuotaConfig& quota, const Offers& offers, Time no
   }
 }
 
-Happenings QuotaChecker::watched() const { return Happenings::sent<Offers>(); }
+EventFilter QuotaChecker::watched() const { return EventFilter::sent<Offers>(); }
 
 void QuotaChecker::handled(const Handled& what, std::span<const Want> wants, Time now) {
   if (what.target != books_.leader()) return;

@@ -23,7 +23,7 @@ class QuotaChecker final : public Checker {
   QuotaChecker(const LeaderBooks& books, std::vector<QuotaConfig> quotas)
       : books_(books), quotas_(std::move(quotas)) {}
 
-  [[nodiscard]] Happenings watched() const override;
+  [[nodiscard]] EventFilter watched() const override;
   void handled(const Handled& what, std::span<const Want> wants, Time now) override;
 
  private:

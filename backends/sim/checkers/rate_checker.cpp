@@ -42,9 +42,9 @@ void RateChecker::served(FrameworkId framework, Time local, Time now) {
                print_seconds(limit->interval.ns));
 }
 
-Happenings RateChecker::watched() const {
-  return Happenings::heard<Elected, Stored>() |
-         Happenings::sent<AckForward, KillTask, RunTask, RunTaskGroup, UpdateForward>();
+EventFilter RateChecker::watched() const {
+  return EventFilter::heard<Elected, Stored>() |
+         EventFilter::sent<AckForward, KillTask, RunTask, RunTaskGroup, UpdateForward>();
 }
 
 void RateChecker::handled(const Handled& what, std::span<const Want> wants, Time now) {

@@ -27,7 +27,7 @@ class RateChecker final : public Checker {
   RateChecker(const LeaderBooks& books, RateLimits limits)
       : books_(books), limits_(std::move(limits)), first_(limits_) {}
 
-  [[nodiscard]] Happenings watched() const override;
+  [[nodiscard]] EventFilter watched() const override;
   void handled(const Handled& what, std::span<const Want> wants, Time now) override;
 
  private:

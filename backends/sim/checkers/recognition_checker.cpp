@@ -54,9 +54,9 @@ void RecognitionChecker::launched(const Run& run, Time now) {
                to_string(run.framework) + " was started twice on a computer");
 }
 
-Happenings RecognitionChecker::watched() const {
-  return Happenings::heard<Elected, RegisterAgent>() |
-         Happenings::sent<ShutdownFramework, ShutdownAgent>();
+EventFilter RecognitionChecker::watched() const {
+  return EventFilter::heard<Elected, RegisterAgent>() |
+         EventFilter::sent<ShutdownFramework, ShutdownAgent>();
 }
 
 void RecognitionChecker::handled(const Handled& what, std::span<const Want> wants, Time now) {

@@ -29,7 +29,7 @@ class RecognitionChecker final : public Checker {
     running_.erase({{run.framework, run.task.name}, run.place});
   }
 
-  [[nodiscard]] Happenings watched() const override;
+  [[nodiscard]] EventFilter watched() const override;
   void handled(const Handled& what, std::span<const Want> wants, Time now) override;
 
  private:

@@ -99,8 +99,8 @@ void ReconciliationChecker::check_each(std::span<const Want> wants, Time now) co
   }
 }
 
-Happenings ReconciliationChecker::watched() const {
-  return Happenings::heard<Reconcile>() | Happenings::sent<UpdateForward>();
+EventFilter ReconciliationChecker::watched() const {
+  return EventFilter::heard<Reconcile>() | EventFilter::sent<UpdateForward>();
 }
 
 void ReconciliationChecker::handled(const Handled& what, std::span<const Want> wants, Time now) {

@@ -27,7 +27,7 @@ class ReconciliationChecker final : public Checker {
   // `books` must be shown each event first.
   explicit ReconciliationChecker(const LeaderBooks& books) : books_(books) {}
 
-  [[nodiscard]] Happenings watched() const override;
+  [[nodiscard]] EventFilter watched() const override;
   void handled(const Handled& what, std::span<const Want> wants, Time now) override;
 
  private:

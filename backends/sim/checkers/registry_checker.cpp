@@ -88,8 +88,8 @@ void RegistryChecker::written(const Record& record, Write write, Time now) {
   }
 }
 
-Happenings RegistryChecker::watched() const {
-  return Happenings::heard<Elected, Stored>() | Happenings::wanted(Want::Verb::Persist);
+EventFilter RegistryChecker::watched() const {
+  return EventFilter::heard<Elected, Stored>() | EventFilter::wanted(Want::Verb::Persist);
 }
 
 void RegistryChecker::handled(const Handled& what, std::span<const Want> wants, Time now) {

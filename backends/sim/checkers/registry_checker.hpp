@@ -28,7 +28,7 @@ namespace meseta {
 
 class RegistryChecker final : public Checker {
  public:
-  [[nodiscard]] Happenings watched() const override;
+  [[nodiscard]] EventFilter watched() const override;
   void handled(const Handled& what, std::span<const Want> wants, Time now) override;
   void restored(std::size_t records, Time) override { restored_ = records; }
 

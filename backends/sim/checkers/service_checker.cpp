@@ -4,8 +4,8 @@
 
 namespace meseta {
 
-Happenings ServiceChecker::watched() const {
-  return Happenings::heard<Boot, Subscribed, UpdateForward>() | Happenings::sent<Accept, Kill>();
+EventFilter ServiceChecker::watched() const {
+  return EventFilter::heard<Boot, Subscribed, UpdateForward>() | EventFilter::sent<Accept, Kill>();
 }
 
 void ServiceChecker::handled(const Handled& what, std::span<const Want> wants, Time now) {

@@ -24,7 +24,7 @@ class ServiceChecker final : public Checker {
   // The cast must have services, and outlive this.
   explicit ServiceChecker(const ScenarioComponents& cast) : cast_(cast) {}
 
-  [[nodiscard]] Happenings watched() const override;
+  [[nodiscard]] EventFilter watched() const override;
   void handled(const Handled& what, std::span<const Want> wants, Time now) override;
 
  private:

@@ -6,8 +6,8 @@
 
 namespace meseta {
 
-Happenings SuccessionChecker::watched() const {
-  return Happenings::heard<FrameworkError>() | Happenings::sent<Subscribe>();
+EventFilter SuccessionChecker::watched() const {
+  return EventFilter::heard<FrameworkError>() | EventFilter::sent<Subscribe>();
 }
 
 void SuccessionChecker::handled(const Handled& what, std::span<const Want> wants, Time now) {

@@ -13,7 +13,7 @@ namespace meseta {
 
 class SuccessionChecker final : public Checker {
  public:
-  [[nodiscard]] Happenings watched() const override;
+  [[nodiscard]] EventFilter watched() const override;
   void handled(const Handled& what, std::span<const Want> wants, Time now) override;
 
  private:

@@ -134,10 +134,10 @@ void UpdateChecker::launches(FrameworkId framework, const Accept& call) {
   });
 }
 
-Happenings UpdateChecker::watched() const {
-  return Happenings::heard<AckForward, Subscribed, UpdateForward>() |
-         Happenings::sent<Subscribe, Accept, Update, Ack>() |
-         Happenings::wanted(Want::Verb::Persist);
+EventFilter UpdateChecker::watched() const {
+  return EventFilter::heard<AckForward, Subscribed, UpdateForward>() |
+         EventFilter::sent<Subscribe, Accept, Update, Ack>() |
+         EventFilter::wanted(Want::Verb::Persist);
 }
 
 void UpdateChecker::handled(const Handled& what, std::span<const Want> wants, Time now) {

@@ -33,7 +33,7 @@ namespace meseta {
 
 class UpdateChecker final : public Checker {
  public:
-  [[nodiscard]] Happenings watched() const override;
+  [[nodiscard]] EventFilter watched() const override;
   void handled(const Handled& what, std::span<const Want> wants, Time now) override;
   void restored(std::size_t, Time) override { ++backups_; }
 

@@ -29,9 +29,9 @@ void ClockFaults::change(const Fault& fault, Duration leap) {
       processes_.restart(fault.role, victim);
       continue;
     }
-    const NodeId node = hands_.seat(fault.role, victim).node;
+    const NodeId node = control_.seat(fault.role, victim).node;
     if (!node.valid()) continue;
-    const std::int64_t drift = hands_.skew(fault.role, victim).drift_ppb;
+    const std::int64_t drift = control_.skew(fault.role, victim).drift_ppb;
     if (drift != 0) PROBE("clock: the clock of a process is fast or slow");
     if (leap > Duration{}) PROBE("clock: the clock of a process jumps ahead");
     loop_.change_clock(node, [&] { clock_.change(node, leap, drift); });

@@ -13,8 +13,8 @@ Skew skew_with(const Troubles& troubles, Place place, Skew skew, Time now);
 
 class ClockFaults final : public FaultGroup {
  public:
-  ClockFaults(const Hands& hands, Loop& loop, SimClock& clock, ProcessFaults& processes)
-      : hands_(hands), loop_(loop), clock_(clock), processes_(processes) {}
+  ClockFaults(const ProcessControl& control, Loop& loop, SimClock& clock, ProcessFaults& processes)
+      : control_(control), loop_(loop), clock_(clock), processes_(processes) {}
 
   void begin(const Fault& fault, Time now) override;
   void heal(const Fault& fault, Time) override { change(fault, {}); }
@@ -22,7 +22,7 @@ class ClockFaults final : public FaultGroup {
  private:
   void change(const Fault& fault, Duration leap);
 
-  const Hands& hands_;
+  const ProcessControl& control_;
   Loop& loop_;
   SimClock& clock_;
   ProcessFaults& processes_;

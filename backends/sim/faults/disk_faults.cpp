@@ -7,7 +7,7 @@ namespace meseta {
 void DiskFaults::begin(const Fault& fault, Time) {
   if (fault.kind != Trouble::CrashInWrite) return;
   for (const std::uint32_t victim : fault.victims) {
-    store_.in_next_sync(hands_.seat(fault.role, victim).place,
+    store_.in_next_sync(control_.seat(fault.role, victim).place,
                         [this, role = fault.role, victim] { processes_.restart(role, victim); });
   }
 }
@@ -16,7 +16,7 @@ void DiskFaults::begin(const Fault& fault, Time) {
 void DiskFaults::heal(const Fault& fault, Time) {
   if (fault.kind != Trouble::CrashInWrite) return;
   for (const std::uint32_t victim : fault.victims) {
-    store_.in_next_sync(hands_.seat(fault.role, victim).place, {});
+    store_.in_next_sync(control_.seat(fault.role, victim).place, {});
   }
 }
 

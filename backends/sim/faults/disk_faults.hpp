@@ -12,14 +12,14 @@ class SimStore;
 
 class DiskFaults final : public FaultGroup {
  public:
-  DiskFaults(const Hands& hands, SimStore& store, ProcessFaults& processes)
-      : hands_(hands), store_(store), processes_(processes) {}
+  DiskFaults(const ProcessControl& control, SimStore& store, ProcessFaults& processes)
+      : control_(control), store_(store), processes_(processes) {}
 
   void begin(const Fault& fault, Time now) override;
   void heal(const Fault& fault, Time now) override;
 
  private:
-  const Hands& hands_;
+  const ProcessControl& control_;
   SimStore& store_;
   ProcessFaults& processes_;
 };

@@ -7,11 +7,12 @@
 
 namespace meseta {
 
-FaultPlan::FaultPlan(Agenda& agenda, Hands& hands, Troubles& troubles, const Groups& groups,
-                     const Topology& topology, const Scenario& scenario, Time start)
+FaultPlan::FaultPlan(Agenda& agenda, ProcessControl& control, Troubles& troubles,
+                     const Groups& groups, const Topology& topology, const Scenario& scenario,
+                     Time start)
     : agenda_(agenda),
       doer_(agenda.enroll(*this)),
-      hands_(hands),
+      control_(control),
       troubles_(troubles),
       groups_(groups) {
   for (const FaultSpec& spec : scenario.faults) {
@@ -39,7 +40,7 @@ FaultGroup* FaultPlan::group(const Fault& fault) const {
 void FaultPlan::begin(Planned& planned, Time now) {
   Fault& fault = planned.fault;
   if (planned.of_leader) {
-    const auto leader = hands_.leading_master();
+    const auto leader = control_.leading_master();
     if (leader) fault.victims = {*leader};
   }
   ++begun_;
@@ -47,7 +48,7 @@ void FaultPlan::begin(Planned& planned, Time now) {
     ++active_;
     std::vector<Place> places;
     for (const std::uint32_t victim : fault.victims) {
-      places.push_back(hands_.seat(fault.role, victim).place);
+      places.push_back(control_.seat(fault.role, victim).place);
     }
     troubles_.begin(fault.number, fault.kind, std::move(places), fault.size, planned.until);
   }

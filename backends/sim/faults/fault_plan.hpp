@@ -6,7 +6,7 @@
 
 #include "backends/sim/agenda.hpp"
 #include "backends/sim/faults/group.hpp"
-#include "backends/sim/faults/hands.hpp"
+#include "backends/sim/faults/process_control.hpp"
 #include "backends/sim/faults/troubles.hpp"
 #include "backends/sim/topology.hpp"
 #include "scenarios/fault_kinds.hpp"
@@ -19,7 +19,7 @@ class FaultPlan final : private Agenda::Doer {
   using Groups = std::array<FaultGroup*, FaultKind::kGroups>;
 
   // All but the topology and the scenario must outlive the plan.
-  FaultPlan(Agenda& agenda, Hands& hands, Troubles& troubles, const Groups& groups,
+  FaultPlan(Agenda& agenda, ProcessControl& control, Troubles& troubles, const Groups& groups,
             const Topology& topology, const Scenario& scenario, Time start);
 
   // Faults that have begun and not healed.
@@ -43,7 +43,7 @@ class FaultPlan final : private Agenda::Doer {
 
   Agenda& agenda_;
   Agenda::DoerId doer_;
-  Hands& hands_;
+  ProcessControl& control_;
   Troubles& troubles_;
   Groups groups_;
   std::vector<Planned> faults_;

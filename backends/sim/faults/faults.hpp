@@ -21,7 +21,7 @@ class Faults {
  public:
   // The parts that faults act on.
   struct World {
-    Hands& hands;
+    ProcessControl& hands;
     const SimCast& cast;
     Loop& loop;
     SimClock& clock;

@@ -30,7 +30,7 @@ void IdentityFaults::begin(const Fault& fault, Time now) {
   for (const std::uint32_t victim : fault.victims) {
     processes_.reboot(Boot::Role::Agent, victim, [&] {
       if (fault.kind == Trouble::OtherCluster) return enter_other_cluster(victim);
-      hands_.reformat(Boot::Role::Agent, victim);
+      control_.reformat(Boot::Role::Agent, victim);
     });
   }
 }
@@ -60,7 +60,7 @@ void IdentityFaults::enter_other_cluster(std::uint32_t agent) {
   const std::uint32_t next = (agent + 1) % cast_.count(Boot::Role::Agent);
   AgentIdentity identity{{1, next}, kOtherCluster};
   std::vector<Ref<Record>> records;
-  for (Record& record : store_.records(hands_.seat(Boot::Role::Agent, next).place)) {
+  for (Record& record : store_.records(control_.seat(Boot::Role::Agent, next).place)) {
     if (const auto* const known = std::get_if<AgentIdentity>(&record)) {
       if (known->agent.valid()) identity.agent = known->agent;
       continue;
@@ -70,13 +70,14 @@ void IdentityFaults::enter_other_cluster(std::uint32_t agent) {
   identity.agent.cluster = kOtherCluster;
   records.push_back(make_ref(Record{identity}));
   own.records =
-      store_.replace_disk(hands_.seat(Boot::Role::Agent, agent).place, std::move(records));
+      store_.replace_disk(control_.seat(Boot::Role::Agent, agent).place, std::move(records));
 }
 
 void IdentityFaults::leave_other_cluster(std::uint32_t agent) {
   const auto own = own_disks_.find(agent);
   if (--own->second.faults > 0) return;
-  store_.replace_disk(hands_.seat(Boot::Role::Agent, agent).place, std::move(own->second.records));
+  store_.replace_disk(control_.seat(Boot::Role::Agent, agent).place,
+                      std::move(own->second.records));
   own_disks_.erase(own);
 }
 

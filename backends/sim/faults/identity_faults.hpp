@@ -21,9 +21,9 @@ class SimStore;
 
 class IdentityFaults final : public FaultGroup {
  public:
-  IdentityFaults(Hands& hands, const ScenarioComponents& cast, SimStore& store, Checkers& checkers,
-                 ProcessFaults& processes, OperatorFaults& operators)
-      : hands_(hands),
+  IdentityFaults(ProcessControl& control, const ScenarioComponents& cast, SimStore& store,
+                 Checkers& checkers, ProcessFaults& processes, OperatorFaults& operators)
+      : control_(control),
         cast_(cast),
         store_(store),
         checkers_(checkers),
@@ -44,7 +44,7 @@ class IdentityFaults final : public FaultGroup {
   void enter_other_cluster(std::uint32_t agent);
   void leave_other_cluster(std::uint32_t agent);
 
-  Hands& hands_;
+  ProcessControl& control_;
   const ScenarioComponents& cast_;
   SimStore& store_;
   Checkers& checkers_;

@@ -36,7 +36,7 @@ void mend(Links& links, Trouble kind, Place place) {
 void NetworkFaults::begin(const Fault& fault, Time) {
   std::vector<Place> places;
   for (const std::uint32_t victim : fault.victims) {
-    const auto [place, node] = hands_.seat(fault.role, victim);
+    const auto [place, node] = control_.seat(fault.role, victim);
     places.push_back(place);
     cut(network_.links(), fault.kind, place);
     if (!node.valid()) continue;
@@ -52,7 +52,7 @@ void NetworkFaults::begin(const Fault& fault, Time) {
 
 void NetworkFaults::heal(const Fault& fault, Time) {
   for (const std::uint32_t victim : fault.victims) {
-    mend(network_.links(), fault.kind, hands_.seat(fault.role, victim).place);
+    mend(network_.links(), fault.kind, control_.seat(fault.role, victim).place);
   }
   if (fault.kind == Trouble::Split) network_.links().unite(fault.number);
   review();

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "backends/sim/faults/group.hpp"
-#include "backends/sim/faults/hands.hpp"
+#include "backends/sim/faults/process_control.hpp"
 
 namespace meseta {
 
@@ -11,8 +11,8 @@ class SimNetwork;
 
 class NetworkFaults final : public FaultGroup {
  public:
-  NetworkFaults(const Hands& hands, SimNetwork& network, SimElection& election)
-      : hands_(hands), network_(network), election_(election) {}
+  NetworkFaults(const ProcessControl& control, SimNetwork& network, SimElection& election)
+      : control_(control), network_(network), election_(election) {}
 
   void begin(const Fault& fault, Time now) override;
   void heal(const Fault& fault, Time now) override;
@@ -21,7 +21,7 @@ class NetworkFaults final : public FaultGroup {
   void review();
 
  private:
-  const Hands& hands_;
+  const ProcessControl& control_;
   SimNetwork& network_;
   SimElection& election_;
 };

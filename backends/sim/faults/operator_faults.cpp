@@ -51,7 +51,7 @@ void OperatorFaults::look_soon(Time now) {
 void OperatorFaults::due(std::uint64_t, std::uint32_t mark, Time now) {
   if (mark != mark_ || now > until_) return;
   now_ = now;
-  const Master* const leading = hands_.leader();
+  const Master* const leading = control_.leader();
   bool satisfied = leading != nullptr && leading->leading();
   if (satisfied) {
     const Registry& known = leading->registry();
@@ -69,10 +69,10 @@ void OperatorFaults::due(std::uint64_t, std::uint32_t mark, Time now) {
 // The operator needs no session, as it does not read the answers.
 template <class Call>
 bool OperatorFaults::say(Call call) {
-  const auto leader = hands_.leading_master();
+  const auto leader = control_.leading_master();
   if (!leader) return true;
   call.call = ++calls_;
-  const NodeId node = hands_.seat(Boot::Role::Master, *leader).node;
+  const NodeId node = control_.seat(Boot::Role::Master, *leader).node;
   loop_.deliver(node, {}, loop_.dispatcher().bodies().make(std::move(call)), now_);
   return true;
 }

@@ -14,7 +14,7 @@
 
 #include "backends/sim/agenda.hpp"
 #include "backends/sim/faults/group.hpp"
-#include "backends/sim/faults/hands.hpp"
+#include "backends/sim/faults/process_control.hpp"
 #include "cast/scenario_components.hpp"
 #include "engine/loop/loop.hpp"
 #include "engine/registry/registry.hpp"
@@ -23,9 +23,9 @@ namespace meseta {
 
 class OperatorFaults final : public FaultGroup, private Agenda::Doer {
  public:
-  OperatorFaults(const Hands& hands, Loop& loop, Agenda& agenda, const ScenarioComponents& cast,
-                 const PolicySpec& policy)
-      : hands_(hands),
+  OperatorFaults(const ProcessControl& control, Loop& loop, Agenda& agenda,
+                 const ScenarioComponents& cast, const PolicySpec& policy)
+      : control_(control),
         loop_(loop),
         agenda_(agenda),
         doer_(agenda.enroll(*this)),
@@ -61,7 +61,7 @@ class OperatorFaults final : public FaultGroup, private Agenda::Doer {
   [[nodiscard]] std::map<Text, std::int64_t> principals(Trouble kind) const;
   [[nodiscard]] std::vector<MaintenanceWindow> schedule() const;
 
-  const Hands& hands_;
+  const ProcessControl& control_;
   Loop& loop_;
   Agenda& agenda_;
   Agenda::DoerId doer_;

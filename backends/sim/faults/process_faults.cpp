@@ -9,19 +9,19 @@ ProcessFaults::Taken& ProcessFaults::taken(Boot::Role role, std::uint32_t victim
 }
 
 void ProcessFaults::boot(Boot::Role role, std::uint32_t victim) {
-  hands_.boot(role, victim);
-  if (taken(role, victim).paused > 0) hands_.pause(role, {&victim, 1});
+  control_.boot(role, victim);
+  if (taken(role, victim).paused > 0) control_.pause(role, {&victim, 1});
 }
 
 void ProcessFaults::restart(Boot::Role role, std::uint32_t victim) {
   if (taken(role, victim).any()) return;
-  hands_.end(role, victim);
+  control_.end(role, victim);
   boot(role, victim);
 }
 
 void ProcessFaults::reboot(Boot::Role role, std::uint32_t victim,
                            const std::function<void()>& meanwhile) {
-  if (taken(role, victim).lost == 0) hands_.vanish(role, victim);
+  if (taken(role, victim).lost == 0) control_.vanish(role, victim);
   meanwhile();
   if (!taken(role, victim).any()) boot(role, victim);
 }
@@ -32,7 +32,7 @@ void ProcessFaults::restart_all(Boot::Role role, std::uint32_t count,
   for (std::uint32_t victim = 0; victim < count; ++victim) {
     if (!taken(role, victim).any()) up.push_back(victim);
   }
-  for (const std::uint32_t victim : up) hands_.end(role, victim);
+  for (const std::uint32_t victim : up) control_.end(role, victim);
   meanwhile();
   for (const std::uint32_t victim : up) boot(role, victim);
 }
@@ -53,7 +53,7 @@ void ProcessFaults::pause(const Fault& fault) {
     Taken& by = taken(fault.role, victim);
     if (by.paused++ == 0 && !by.any()) stopped.push_back(victim);
   }
-  hands_.pause(fault.role, stopped);
+  control_.pause(fault.role, stopped);
 }
 
 void ProcessFaults::resume(const Fault& fault) {
@@ -62,7 +62,7 @@ void ProcessFaults::resume(const Fault& fault) {
     Taken& by = taken(fault.role, victim);
     if (--by.paused == 0 && !by.any()) going.push_back(victim);
   }
-  hands_.resume(fault.role, going);
+  control_.resume(fault.role, going);
 }
 
 void ProcessFaults::take(const Fault& fault, std::uint32_t victim) {
@@ -70,17 +70,17 @@ void ProcessFaults::take(const Fault& fault, std::uint32_t victim) {
   Taken& by = taken(role, victim);
   switch (fault.kind) {
     case Trouble::Crash:
-      if (by.crashed++ == 0 && by.lost == 0) hands_.end(role, victim);
+      if (by.crashed++ == 0 && by.lost == 0) control_.end(role, victim);
       return;
     case Trouble::Restart:
       return restart(role, victim);
     case Trouble::Reboot:
       if (by.any()) return;
-      hands_.vanish(role, victim);
+      control_.vanish(role, victim);
       return boot(role, victim);
     default:
-      if (by.lost++ == 0) hands_.vanish(role, victim);
-      if (fault.kind == Trouble::Reformat) hands_.reformat(role, victim);
+      if (by.lost++ == 0) control_.vanish(role, victim);
+      if (fault.kind == Trouble::Reformat) control_.reformat(role, victim);
   }
 }
 

@@ -9,13 +9,13 @@
 #include <vector>
 
 #include "backends/sim/faults/group.hpp"
-#include "backends/sim/faults/hands.hpp"
+#include "backends/sim/faults/process_control.hpp"
 
 namespace meseta {
 
 class ProcessFaults final : public FaultGroup {
  public:
-  explicit ProcessFaults(Hands& hands) : hands_(hands) {}
+  explicit ProcessFaults(ProcessControl& control) : control_(control) {}
 
   void begin(const Fault& fault, Time now) override;
   void heal(const Fault& fault, Time now) override;
@@ -46,7 +46,7 @@ class ProcessFaults final : public FaultGroup {
   void give_back(const Fault& fault, std::uint32_t victim);
   void boot(Boot::Role role, std::uint32_t victim);
 
-  Hands& hands_;
+  ProcessControl& control_;
   std::array<std::vector<Taken>, 3> taken_;  // By role and index.
 };
 

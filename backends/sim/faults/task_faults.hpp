@@ -3,7 +3,7 @@
 #pragma once
 
 #include "backends/sim/faults/group.hpp"
-#include "backends/sim/faults/hands.hpp"
+#include "backends/sim/faults/process_control.hpp"
 
 namespace meseta {
 
@@ -11,13 +11,14 @@ class SimLauncher;
 
 class TaskFaults final : public FaultGroup {
  public:
-  TaskFaults(const Hands& hands, SimLauncher& launcher) : hands_(hands), launcher_(launcher) {}
+  TaskFaults(const ProcessControl& control, SimLauncher& launcher)
+      : control_(control), launcher_(launcher) {}
 
   void begin(const Fault& fault, Time now) override;
   void heal(const Fault&, Time) override {}
 
  private:
-  const Hands& hands_;
+  const ProcessControl& control_;
   SimLauncher& launcher_;
 };
 

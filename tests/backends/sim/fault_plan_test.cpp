@@ -14,7 +14,7 @@ using Did = std::vector<std::string>;
 
 // Records the nodes that are removed (-), killed (x), booted (+), paused (|) and resumed (>), and
 // those with an erased disk (?).
-struct Recorded final : Hands {
+struct Recorded final : ProcessControl {
   void vanish(Boot::Role role, std::uint32_t index) override {
     did.push_back("-" + name(role, index));
   }
@@ -77,20 +77,20 @@ class FaultPlanTest : public testing::Test {
 
   FaultPlan& plan(std::vector<FaultSpec> faults) {
     scenario_.faults = std::move(faults);
-    return plan_.emplace(agenda_, hands_, troubles_, FaultPlan::Groups{&processes_, &links_},
+    return plan_.emplace(agenda_, control_, troubles_, FaultPlan::Groups{&processes_, &links_},
                          *topology_, scenario_, Time{});
   }
   Did run() {
     while (agenda_.next() < kTimeMax) agenda_.step();
-    return hands_.did;
+    return control_.did;
   }
 
   Scenario scenario_;
   std::optional<Topology> topology_;
   Agenda agenda_;
-  Recorded hands_;
-  ProcessFaults processes_{hands_};
-  CutLinks links_{hands_.did};
+  Recorded control_;
+  ProcessFaults processes_{control_};
+  CutLinks links_{control_.did};
   Troubles troubles_;
   std::optional<FaultPlan> plan_;
 };
@@ -103,7 +103,7 @@ TEST_F(FaultPlanTest, ALostDomainComesBackWhenItIsHealed) {
   EXPECT_EQ(agenda_.next(), Time{} + seconds(12));
   agenda_.step();
 
-  EXPECT_EQ(hands_.did, (Did{"-agent0", "-agent1", "+agent0", "+agent1"}));
+  EXPECT_EQ(control_.did, (Did{"-agent0", "-agent1", "+agent0", "+agent1"}));
   EXPECT_EQ(made.active(), 0);
   EXPECT_EQ(made.begun(), 1);
 }
@@ -146,9 +146,9 @@ TEST_F(FaultPlanTest, MastersAreHitByNumberOrAll) {
 
 TEST_F(FaultPlanTest, TheLeaderIsTheOneOfThatInstantAndComesBackWhoeverLeadsThen) {
   plan({{.kind = kCrash, .at = seconds(1), .heal = seconds(9), .master = "leader"}});
-  hands_.leads = 2;
+  control_.leads = 2;
   agenda_.step();
-  hands_.leads = 0;
+  control_.leads = 0;
 
   EXPECT_EQ(run(), (Did{"xmaster2", "+master2"}));
 }

@@ -25,7 +25,7 @@ int minor_of(const std::string& version) {
 
 }  // namespace
 
-Result<void> Patience::await(int descriptor, short events) const {
+Result<void> WaitLimit::await(int descriptor, short events) const {
   std::array<pollfd, 2> both{{{descriptor, events, 0}, {cancel, POLLIN, 0}}};
   const auto span_ms = static_cast<int>(timeout / milliseconds(1));
   while (poll(both.data(), both.size(), span_ms) < 0 && errno == EINTR) continue;
@@ -34,7 +34,7 @@ Result<void> Patience::await(int descriptor, short events) const {
   return refuse("no answer within " + std::to_string(timeout / seconds(1)) + " s");
 }
 
-bool Patience::cancelled() const {
+bool WaitLimit::cancelled() const {
   pollfd asked{.fd = cancel, .events = POLLIN, .revents = 0};
   return poll(&asked, 1, 0) > 0;
 }
@@ -83,15 +83,15 @@ Result<DockerEngine::Answer> DockerEngine::remove(const std::string& container) 
   return ask("DELETE", "/containers/" + container + "?force=1&v=1");
 }
 
-DockerEngine DockerEngine::with(Patience patience) const {
+DockerEngine DockerEngine::with(WaitLimit wait_limit) const {
   DockerEngine same = *this;
-  same.patience_ = patience;
+  same.wait_limit_ = wait_limit;
   return same;
 }
 
 Result<void> DockerEngine::advance(HttpCall& call) const {
-  auto went = patience_.await(call.descriptor(), call.events());
-  if (went) went = call.go_on();
+  auto went = wait_limit_.await(call.descriptor(), call.events());
+  if (went) went = call.send_and_receive();
   if (!went) return about(went.error());
   return {};
 }

@@ -16,7 +16,7 @@
 namespace meseta {
 
 // How long an answer is waited for.
-struct Patience {
+struct WaitLimit {
   Duration timeout = seconds(30);
   int cancel = -1;  // The wait ends when this descriptor is readable; -1: none.
 
@@ -27,12 +27,12 @@ struct Patience {
 
 class DockerEngine {
  public:
-  explicit DockerEngine(std::string socket, Patience patience = {})
-      : socket_(std::move(socket)), patience_(patience) {}
+  explicit DockerEngine(std::string socket, WaitLimit wait_limit = {})
+      : socket_(std::move(socket)), wait_limit_(wait_limit) {}
 
-  [[nodiscard]] Patience patience() const { return patience_; }
+  [[nodiscard]] WaitLimit wait_limit() const { return wait_limit_; }
   // The same engine, with the version that was negotiated.
-  [[nodiscard]] DockerEngine with(Patience patience) const;
+  [[nodiscard]] DockerEngine with(WaitLimit wait_limit) const;
 
   struct Answer {
     unsigned status = 0;
@@ -67,7 +67,7 @@ class DockerEngine {
   [[nodiscard]] tl::unexpected<Refusal> about(const Refusal& error) const;
 
   std::string socket_;
-  Patience patience_;
+  WaitLimit wait_limit_;
   std::string version_;  // `/v1.41`; empty: not negotiated yet.
 };
 

@@ -68,14 +68,15 @@ void EngineWorker::wake() {
 }
 
 void EngineWorker::run() {
-  const Patience patience{.timeout = options_.timeout, .cancel = stopped_.get()};
+  const WaitLimit wait_limit{.timeout = options_.timeout, .cancel = stopped_.get()};
   while (await_work()) {
     take_jobs();
-    DockerEngine engine(options_.socket, patience);  // After a restart it can have another version.
+    DockerEngine engine(options_.socket,
+                        wait_limit);  // After a restart it can have another version.
     send_updates(engine);
     if (!jobs_.labels.empty()) follow_events(engine);
     if (jobs_.sweep) sweep(engine);
-    send_removals(patience);
+    send_removals(wait_limit);
   }
   take_jobs();
   send_removals({.timeout = kLastRemoval});
@@ -113,7 +114,7 @@ void EngineWorker::follow_events(DockerEngine& engine) {
     lines_ = {};
   }
   const bool subscribed = events_->status() == 200;
-  const bool open = events_->go_on() && !events_->done();
+  const bool open = events_->send_and_receive() && !events_->done();
   // No event tells of the containers that were created before.
   if (!subscribed && events_->status() == 200) jobs_.sweep = true;
   for (const JsonValue& event : lines_.read(events_->take())) {
@@ -160,13 +161,13 @@ void EngineWorker::send_updates(DockerEngine& engine) {
   }
 }
 
-void EngineWorker::send_removals(Patience patience) {
+void EngineWorker::send_removals(WaitLimit wait_limit) {
   std::set<std::string> away;  // Sockets.
   std::erase_if(jobs_.removals, [&](const auto& removal) {
     const auto& [name, socket] = removal;
     if (away.contains(socket)) return false;
     // If the engine refuses, the next sweep finds the container.
-    const bool answered = DockerEngine(socket, patience).remove(name).has_value();
+    const bool answered = DockerEngine(socket, wait_limit).remove(name).has_value();
     if (!answered) away.insert(socket);
     return answered;
   });

@@ -51,7 +51,7 @@ class EngineWorker {
   void sweep(DockerEngine& engine);
   void note_if_orphan(const std::string& id, const JsonValue* labels);
   void send_updates(DockerEngine& engine);
-  void send_removals(Patience patience);
+  void send_removals(WaitLimit wait_limit);
 
   DockerOptions options_;
   Descriptor woken_;    // An eventfd.

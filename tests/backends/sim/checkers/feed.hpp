@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "backends/sim/checkers/audience.hpp"
+#include "backends/sim/checkers/checker_list.hpp"
 
 namespace meseta {
 
@@ -15,7 +15,7 @@ class Feed {
   template <class... Checkers>
   explicit Feed(Checkers&... checkers) {
     (checkers.report_to(violations_), ...);
-    (audience_.add(checkers), ...);
+    (checker_list_.add(checkers), ...);
   }
 
   using Wants = std::function<void(Outbox&)>;
@@ -29,7 +29,7 @@ class Feed {
     if (wants) wants(out_);
     now_ = now_ + seconds(1);
     const Handled what{++number_, now_, node, {bodies_.make(std::move(event)), session, from}};
-    audience_.show(what, out_.wants(), now_);
+    checker_list_.show(what, out_.wants(), now_);
   }
   // The node sends a message.
   template <EventType T>
@@ -42,7 +42,7 @@ class Feed {
   [[nodiscard]] std::vector<std::string> found() const { return violations_.texts(); }
 
  private:
-  Audience audience_;
+  CheckerList checker_list_;
   Violations violations_{{}};
   Bodies bodies_;
   Outbox out_{bodies_};

@@ -169,7 +169,7 @@ class Exec {
       } else if (all[3].revents != 0) {
         input.go_on(call.descriptor());
       }
-      const bool connected = call.go_on().has_value();
+      const bool connected = call.send_and_receive().has_value();
       streams.write(call.take());
       // The connection is reset if the command ends before it has read its input.
       if (!connected) return options_.input;

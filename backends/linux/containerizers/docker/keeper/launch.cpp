@@ -79,7 +79,7 @@ Result<void> take_step(const char* step, const std::function<Result<void>()>& wo
 Result<void> Launch::take(const char* step, Result<void> (Launch::*work)()) {
   const auto unless_ended = [&]() -> Result<void> {
     auto done = (this->*work)();
-    ended_ = ended_ || (!done && engine_.patience().cancelled());
+    ended_ = ended_ || (!done && engine_.wait_limit().cancelled());
     if (ended_) return refuse(kEnded);
     return done;
   };
@@ -135,14 +135,14 @@ Result<void> Launch::fetch() {
 Result<void> Launch::pull() {
   const auto image = parse_image_reference(plan_.docker.image, kDockerHub);
   if (!image) return tl::unexpected(image.error());
-  const auto login = login_for(image->registry, plan_, engine_.patience());
+  const auto login = login_for(image->registry, plan_, engine_.wait_limit());
   if (!login) return tl::unexpected(login.error());
   auto call = engine_.begin("POST", pull_target(*image), "", login_header(*login, image->registry));
   if (!call) return tl::unexpected(call.error());
   JsonLines progress;
   while (!call->done()) {
     // A pull can wait long for other pulls. So it has no time limit while the engine responds.
-    while (!engine_.patience().await(call->descriptor(), call->events())) {
+    while (!engine_.wait_limit().await(call->descriptor(), call->events())) {
       if (const auto alive = engine_.ask("GET", "/_ping"); !alive) return failure_of(alive);
     }
     if (auto went = engine_.advance(*call); !went) return went;
@@ -157,9 +157,9 @@ Result<void> Launch::pull() {
 
 // The engine goes on with a short request that is cancelled. The removal should come after it.
 Result<DockerEngine::Answer> Launch::complete(HttpCall& call) {
-  if (engine_.patience().cancelled()) return refuse(kEnded);  // Nothing has been sent.
+  if (engine_.wait_limit().cancelled()) return refuse(kEnded);  // Nothing has been sent.
   auto answer = engine_.finish(call);
-  if (!answer && engine_.patience().cancelled()) {
+  if (!answer && engine_.wait_limit().cancelled()) {
     static_cast<void>(engine_.with({.timeout = kAnswerAfterSignal}).finish(call));
   }
   return answer;

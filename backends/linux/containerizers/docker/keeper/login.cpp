@@ -50,7 +50,7 @@ std::string text_at(const std::string& path) {
 
 // A helper reads the name of a registry, and prints the login or an error.
 Result<RegistryLogin> ask_helper(const std::string& program, const std::string& server,
-                                 const ContainerPlan& plan, Patience patience) {
+                                 const ContainerPlan& plan, WaitLimit wait_limit) {
   const Descriptor input(memfd_create("registry", MFD_CLOEXEC));
   const Descriptor output(memfd_create("login", MFD_CLOEXEC));
   const bool ready = output.get() >= 0 && pwrite(input.get(), server.data(), server.size(), 0) > 0;
@@ -63,7 +63,7 @@ Result<RegistryLogin> ask_helper(const std::string& program, const std::string& 
   }
   setpgid(helper, helper);
   const Descriptor process(static_cast<int>(syscall(SYS_pidfd_open, helper, 0)));
-  const auto ended = patience.await(process.get(), POLLIN);
+  const auto ended = wait_limit.await(process.get(), POLLIN);
   if (!ended) kill(-helper, SIGKILL);
   int status = 0;
   waitpid(helper, &status, 0);
@@ -83,7 +83,7 @@ Result<RegistryLogin> ask_helper(const std::string& program, const std::string& 
 }  // namespace
 
 Result<RegistryLogin> login_for(const std::string& registry, const ContainerPlan& plan,
-                                Patience patience) {
+                                WaitLimit wait_limit) {
   for (const char* const path : {".docker/config.json", ".dockercfg"}) {
     // Docker, too, ignores a file that is malformed.
     if (auto own = find_login(text_at(path), registry); own && !own->empty()) return own;
@@ -92,7 +92,7 @@ Result<RegistryLogin> login_for(const std::string& registry, const ContainerPlan
   auto login = find_login(config.starts_with('/') ? text_at(config) : config, registry);
   if (!login || login->helper.empty()) return login;
   const std::string program = "docker-credential-" + login->helper;
-  const auto kept = ask_helper(program, login_server(registry), plan, patience);
+  const auto kept = ask_helper(program, login_server(registry), plan, wait_limit);
   if (!kept) return refuse(program + ": " + kept.error().message);
   return kept->empty() ? login : kept;
 }

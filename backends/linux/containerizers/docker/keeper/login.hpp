@@ -15,8 +15,8 @@
 
 namespace meseta::docker {
 
-// `patience`: with a helper.
+// `wait_limit`: with a helper.
 [[nodiscard]] Result<RegistryLogin> login_for(const std::string& registry,
-                                              const ContainerPlan& plan, Patience patience);
+                                              const ContainerPlan& plan, WaitLimit wait_limit);
 
 }  // namespace meseta::docker

@@ -66,7 +66,7 @@ bool keep(const ContainerPlan& plan, char** arguments, const sigset_t& signals) 
   sigdelset(&ends, SIGCHLD);
   const Descriptor asked(signalfd(-1, &ends, SFD_CLOEXEC));
   const Duration timeout = milliseconds(std::atoll(arguments[5]));
-  const Patience brief{.timeout = std::min(timeout, kLastRequests)};
+  const WaitLimit brief{.timeout = std::min(timeout, kLastRequests)};
   DockerEngine engine(plan.docker.socket, {.timeout = timeout, .cancel = asked.get()});
   const init::Ids owner = init::parse_ids(arguments[2]);
   Launch launch(plan, owner, signals, engine);

@@ -33,7 +33,7 @@ std::optional<int> code_in(const std::string& text) {
 
 // The answer, once it is complete. The call is reset then, and when its connection breaks.
 std::optional<DockerEngine::Answer> answer_of(std::optional<HttpCall>& call) {
-  if (call && !call->go_on()) call.reset();
+  if (call && !call->send_and_receive()) call.reset();
   if (!call || !call->done()) return std::nullopt;
   DockerEngine::Answer answer{call->status(), call->take()};
   call.reset();
@@ -73,7 +73,7 @@ void Watch::limit_wait() {
 }
 
 std::chrono::nanoseconds Watch::timeout() const {
-  return std::chrono::nanoseconds(engine_.patience().timeout.ns);
+  return std::chrono::nanoseconds(engine_.wait_limit().timeout.ns);
 }
 
 void Watch::wait_for_exit() {
@@ -106,7 +106,7 @@ void Watch::serve_calls(Clock::time_point until, int signals) {
     dead_ = true;
     process_ = Descriptor();
   }
-  std::erase_if(kills_, [](HttpCall& call) { return !call.go_on() || call.done(); });
+  std::erase_if(kills_, [](HttpCall& call) { return !call.send_and_receive() || call.done(); });
   copy_output();
   read_exit();
   if (hidden_ && Clock::now() >= retry_) exit_.reset();
@@ -115,7 +115,7 @@ void Watch::serve_calls(Clock::time_point until, int signals) {
 
 void Watch::copy_output() {
   if (!output_) return;
-  const bool open = output_->go_on().has_value() && !output_->done();
+  const bool open = output_->send_and_receive().has_value() && !output_->done();
   const std::string part = output_->take();
   if (output_->status() / 100 == 2) streams_.write(part);  // Otherwise it is an error.
   if (!open) output_.reset();

@@ -1,4 +1,4 @@
-// Audience is a list of checkers that shows each of them only the events it watches.
+// CheckerList is a list of checkers that shows each of them only the events it watches.
 #pragma once
 
 #include <array>
@@ -10,7 +10,7 @@
 
 namespace meseta {
 
-class Audience {
+class CheckerList {
  public:
   static constexpr std::size_t kMax = 32;
 
@@ -24,7 +24,10 @@ class Audience {
 
  private:
   std::vector<Checker*> all_;
-  std::array<std::uint32_t, Happenings::kSize> watchers_{};  // By happening, a bit for each.
+  std::array<std::uint32_t, EventFilter::kSize>
+      watchers_{};  // By EventFilter::place(), a bit for each checker.
 };
+
+using Audience [[deprecated("use CheckerList")]] = CheckerList;
 
 }  // namespace meseta

@@ -1,4 +1,4 @@
-// Hands is what faults can do to the processes of a World.
+// ProcessControl is what faults can do to the processes of a World.
 #pragma once
 
 #include <cstdint>
@@ -13,7 +13,7 @@ namespace meseta {
 
 class Master;
 
-class Hands {
+class ProcessControl {
  public:
   // A computer and its process, which is invalid while it is down.
   struct Seat {
@@ -21,9 +21,9 @@ class Hands {
     NodeId node;
   };
 
-  Hands() = default;
-  Hands(const Hands&) = delete;
-  Hands& operator=(const Hands&) = delete;
+  ProcessControl() = default;
+  ProcessControl(const ProcessControl&) = delete;
+  ProcessControl& operator=(const ProcessControl&) = delete;
 
   // The computer ends, with its process, its tasks, unsynced writes, and all links. Its peers are
   // not told. Does nothing if it has ended before.
@@ -47,7 +47,9 @@ class Hands {
   [[nodiscard]] virtual std::optional<std::uint32_t> leading_master() const = 0;
 
  protected:
-  ~Hands() = default;
+  ~ProcessControl() = default;
 };
+
+using Hands [[deprecated("use ProcessControl")]] = ProcessControl;
 
 }  // namespace meseta

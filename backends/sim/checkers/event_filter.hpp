@@ -1,6 +1,6 @@
-// Happenings is a set of kinds of events, sent messages and other wants.
+// EventFilter is a set of kinds of events, sent messages and other wants.
 //
-// Most events matter to few checkers. Each checker names the happenings it watches, and is shown
+// Most events matter to few checkers. Each checker names the kinds it watches, and is shown
 // only events with one of them.
 #pragma once
 
@@ -12,31 +12,31 @@
 
 namespace meseta {
 
-class Happenings {
+class EventFilter {
  public:
   static constexpr std::size_t kSize =
       2 * std::size_t{kKinds} + static_cast<std::size_t>(Want::Verb::Check) + 1;
 
   // heard: events of these kinds; sent: messages of these kinds; wanted: other wants of this verb.
   template <EventType... T>
-  [[nodiscard]] static Happenings heard() {
-    Happenings all;
+  [[nodiscard]] static EventFilter heard() {
+    EventFilter all;
     (all.set_.set(place(kind_of<T>)), ...);
     return all;
   }
   template <EventType... T>
-  [[nodiscard]] static Happenings sent() {
-    Happenings all;
+  [[nodiscard]] static EventFilter sent() {
+    EventFilter all;
     (all.set_.set(kKinds + kind_of<T>), ...);
     return all;
   }
-  [[nodiscard]] static Happenings wanted(Want::Verb verb) {
-    Happenings one;
+  [[nodiscard]] static EventFilter wanted(Want::Verb verb) {
+    EventFilter one;
     one.set_.set(place(verb));
     return one;
   }
 
-  friend Happenings operator|(Happenings a, const Happenings& b) {
+  friend EventFilter operator|(EventFilter a, const EventFilter& b) {
     a.set_ |= b.set_;
     return a;
   }
@@ -55,5 +55,7 @@ class Happenings {
 
   std::bitset<kSize> set_;
 };
+
+using Happenings [[deprecated("use EventFilter")]] = EventFilter;
 
 }  // namespace meseta
