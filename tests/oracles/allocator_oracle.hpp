@@ -14,12 +14,37 @@
 
 #include "engine/base/id.hpp"
 #include "engine/base/time.hpp"
+#include "engine/constraints/agent_facts.hpp"
 #include "engine/resources/resources.hpp"
-#include "tests/oracles/allocator_oracle_entries.hpp"
 #include "tests/oracles/allocator_oracle_holdings.hpp"
 #include "tests/oracles/allocator_oracle_terms.hpp"
 
 namespace meseta::oracles {
+
+struct OracleAgent {
+  Resources total;
+  AgentFacts facts;
+  bool active = true;
+  std::optional<Time> not_before;  // Runs do not examine the agent before this.
+  bool freed = false;              // A batch is due for it.
+};
+struct OracleMembership {
+  bool subscribed = false;
+  bool suppressed = false;
+};
+struct OracleFramework {
+  std::string name;
+  bool active = true;
+  ExclusionTerms terms;
+  OracleSizes smallest;
+  std::map<std::string, OracleMembership> roles;  // All roles that it has had.
+};
+struct OracleFilter {
+  OracleClient client;
+  AgentId agent;
+  Resources refused;
+  Time end;
+};
 
 class AllocatorOracle {
  public:
