@@ -53,8 +53,9 @@ void SqliteStore::written(NodeId id, const std::vector<std::uint64_t>& tickets) 
   if (found == nodes_.end()) return;
   Node& node = found->second;
   Result<void> stored = node.writing.get();
-  if (stored && node.is_still_leader && !node.is_still_leader())
+  if (stored && node.is_still_leader && !node.is_still_leader()) {
     stored = refuse("another master may lead by now");
+  }
   report(id, tickets, stored.has_value());
   if (!stored) {  // Later records are refused, too, so that the log has no gaps.
     failed_(node.log->path(), stored.error().message);

@@ -24,8 +24,8 @@ class CheckerList {
 
  private:
   std::vector<Checker*> all_;
-  std::array<std::uint32_t, EventFilter::kSize>
-      watchers_{};  // By EventFilter::place(), a bit for each checker.
+  // By EventFilter::place(), a bit for each checker.
+  std::array<std::uint32_t, EventFilter::kSize> watchers_{};
 };
 
 using Audience [[deprecated("use CheckerList")]] = CheckerList;

@@ -71,8 +71,8 @@ void EngineWorker::run() {
   const WaitLimit wait_limit{.timeout = options_.timeout, .cancel = stopped_.get()};
   while (await_work()) {
     take_jobs();
-    DockerEngine engine(options_.socket,
-                        wait_limit);  // After a restart it can have another version.
+    // After a restart it can have another version.
+    DockerEngine engine(options_.socket, wait_limit);
     send_updates(engine);
     if (!jobs_.labels.empty()) follow_events(engine);
     if (jobs_.sweep) sweep(engine);
