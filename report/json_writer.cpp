@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "engine/base/check.hpp"
-#include "report/measure.hpp"
+#include "report/numbers.hpp"
 
 namespace meseta {
 

@@ -9,6 +9,7 @@
 
 #include "engine/base/int128.hpp"
 #include "engine/base/time.hpp"
+#include "report/numbers.hpp"
 #include "report/wide.hpp"
 
 namespace meseta {
@@ -67,14 +68,7 @@ struct Measure {
   friend bool operator==(const Measure&, const Measure&) = default;
 };
 
-// value / 10^decimals, exact, without trailing zeros: `12`, `0.25`, `-3.001`.
-std::string decimal(std::int64_t value, unsigned decimals);
-
 // As in the summary: `2,000,000`, `58.3 %`, `12.5 ms`, `2d 3h`. `-` if there is no measurement.
 std::string to_text(const Measure& measure);
-std::string to_text(Duration span);
-std::string with_separators(std::uint64_t n);
-// `512 B`, `1.2 GiB`
-std::string bytes_text(std::uint64_t bytes);
 
 }  // namespace meseta

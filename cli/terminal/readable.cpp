@@ -6,7 +6,7 @@
 #include <cstdint>
 #include <utility>
 
-#include "report/measure.hpp"
+#include "report/numbers.hpp"
 
 namespace meseta::cli {
 
