@@ -21,7 +21,7 @@ else()
 endif()
 
 # The other programs in peers/ need SimGrid and ns-3, so peers/compare.py builds them.
-meseta_bench(peers_engine peers/engine.cpp DEPS engine_loop workload)
+meseta_bench(peers_engine peers/engine.cpp DEPS engine_loop model_workload)
 
 meseta_add_module(bench_by_share modules/by_share.cpp)
 meseta_compile_options(bench_by_share)

@@ -18,7 +18,7 @@
 #include "engine/base/check.hpp"
 #include "engine/base/choices.hpp"
 #include "engine/base/digest.hpp"
-#include "regex/re2_matchers.hpp"
+#include "text/re2_matchers.hpp"
 
 namespace meseta::bench {
 namespace {

@@ -24,7 +24,7 @@
 #include "backends/sim/world.hpp"
 #include "bench/queue_record.hpp"
 #include "engine/base/choices.hpp"
-#include "scenarios/reader.hpp"
+#include "model/reader/reader.hpp"
 
 namespace meseta::bench {
 namespace {

@@ -17,7 +17,7 @@
 #include "engine/base/check.hpp"
 #include "engine/base/digest.hpp"
 #include "engine/resources/text_form.hpp"
-#include "loader/modules.hpp"
+#include "modules/loader/modules.hpp"
 
 namespace meseta::bench {
 namespace {

@@ -15,7 +15,7 @@
 #include "cli/run/run.hpp"
 #include "cli/sweep/sweep.hpp"
 #include "cli/trace/trace.hpp"
-#include "report/closest.hpp"
+#include "engine/base/closest.hpp"
 
 namespace meseta::cli {
 

@@ -4,7 +4,7 @@
 #include "cli/flags/exit_status.hpp"
 #include "cli/flags/help_text.hpp"
 #include "cli/manual/command_list.hpp"
-#include "cli/terminal/terminal.hpp"
+#include "text/terminal.hpp"
 
 namespace meseta::cli {
 

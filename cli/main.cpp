@@ -1,13 +1,13 @@
-#include "cli/calibrate/calibrate.hpp"
-#include "cli/cluster/cluster.hpp"
 #include "cli/commands.hpp"
-#include "cli/daemons/serve.hpp"
-#include "cli/import/scenario_from.hpp"
+#include "cli/linux/cluster/cluster.hpp"
+#include "cli/linux/daemons/serve.hpp"
+#include "cli/linux/mesos/mesos_programs.hpp"
+#include "cli/linux/scenarios/calibrate.hpp"
+#include "cli/linux/scenarios/real_run.hpp"
+#include "cli/linux/scenarios/scenario_from.hpp"
+#include "cli/linux/services/services.hpp"
 #include "cli/meseta.hpp"
-#include "cli/mesos/mesos_programs.hpp"
 #include "cli/run/known_backends.hpp"
-#include "cli/run/real_run.hpp"
-#include "cli/services/services.hpp"
 
 int main(int argc, char** argv) {
   namespace cli = meseta::cli;

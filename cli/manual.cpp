@@ -2,7 +2,7 @@
 #include "cli/commands.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/manual/man_pages.hpp"
-#include "cli/terminal/output_file.hpp"
+#include "text/output_file.hpp"
 
 namespace meseta::cli {
 

@@ -1,5 +1,5 @@
 // run_meseta: the whole program. A main() with policies of its own adds them first, and then calls
-// it (see workload/custom_policies.hpp).
+// it (see model/workload/custom_policies.hpp).
 #pragma once
 
 namespace meseta::cli {

@@ -30,8 +30,10 @@ list(FILTER libraries INCLUDE REGEX "^engine_")
 meseta_install(engine ${libraries} module)
 install(FILES cmake/MesetaModule.cmake DESTINATION "${package_dir}" COMPONENT engine)
 if(TARGET cli)
-  meseta_install(cli api_scenario_proto backends_sim cast cli loader regex report scenario scenarios services workload)
+  meseta_install(cli api_scenario_proto backends_sim cli modules_loader planning services text
+                 model_components model_reader model_results model_scenario model_traces model_workload)
 endif()
+include(MesetaOlderNames)
 
 configure_package_config_file(cmake/Config.cmake.in "${PROJECT_BINARY_DIR}/meseta-config.cmake"
   INSTALL_DESTINATION "${package_dir}" PATH_VARS CMAKE_INSTALL_BINDIR)
@@ -59,9 +61,9 @@ function(meseta_install_programs)
   get_property(helpers GLOBAL PROPERTY meseta_helpers)
   install(TARGETS meseta ${helpers} ${ARGN})
   set(scripts Manual)
-  if(TARGET cli_daemons)
+  if(TARGET cli_linux)
     list(APPEND scripts System)
-    install(FILES systemd/users.conf DESTINATION lib/sysusers.d RENAME meseta.conf ${ARGN})
+    install(FILES packaging/systemd/users.conf DESTINATION lib/sysusers.d RENAME meseta.conf ${ARGN})
   endif()
   # These files depend on the prefix, which is known only when they are installed (cmake --install --prefix).
   # They are written in a folder for each destination, so that installations can run at the same time.

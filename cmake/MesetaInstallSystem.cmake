@@ -1,7 +1,7 @@
 # Runs during the installation (MesetaInstall.cmake): installs what makes the daemons services of a system.
 
 foreach(unit meseta-master.service meseta-agent.service meseta-up.service)
-  configure_file("${source}/systemd/${unit}.in" "${scratch}/${unit}" @ONLY)
+  configure_file("${source}/packaging/systemd/${unit}.in" "${scratch}/${unit}" @ONLY)
   file(INSTALL DESTINATION "${prefix}/lib/systemd/system" TYPE FILE FILES "${scratch}/${unit}")
 endforeach()
 

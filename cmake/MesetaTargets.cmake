@@ -35,7 +35,7 @@ function(meseta_compile_options target)
   endif()
   # An event passes through dozens of small functions with CHECKs, which clang finds too long to inline.
   if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang" AND NOT MESETA_SANITIZE
-     AND target MATCHES "^(engine_[a-z]+|workload|backends_sim)$")
+     AND target MATCHES "^(engine_[a-z]+|model_workload|backends_sim)$")
     target_compile_options(${target} PRIVATE -mllvm -inline-threshold=700)
   endif()
   set(engine "${PROJECT_SOURCE_DIR}/engine")
@@ -68,27 +68,26 @@ function(meseta_compile_as_tests target)
   target_link_libraries(${target} PRIVATE GTest::gmock rapidcheck_gtest rapidcheck)
 endfunction()
 
-# meseta_library(NAME [OWN_FLAGS] [FOLDER folder] [ONLY names...] [EXCEPT names...] [COLD patterns...] [DEPS libraries...])
+# meseta_library(NAME [OWN_FLAGS] [FOLDER folder] [EXCEPT names...] [INTERNAL names...] [COLD patterns...] [DEPS libraries...])
 # The .cpp and .hpp files below this folder as one static library; of headers only, an interface one.
-# main.cpp never belongs to a library, nor does a folder with a CMakeLists.txt of its own. ONLY and
-# EXCEPT, names without suffix, cut a folder in two. COLD: see meseta_join().
+# main.cpp never belongs to a library, nor does a folder with a CMakeLists.txt of its own. COLD: see meseta_join().
+# EXCEPT: files that do not belong to it. INTERNAL: headers that are not installed. Both are names without suffix.
 # OWN_FLAGS: its flags differ from those of the precompiled headers.
 function(meseta_library name)
-  cmake_parse_arguments(PARSE_ARGV 1 arg "OWN_FLAGS" "FOLDER" "ONLY;EXCEPT;COLD;DEPS")
+  cmake_parse_arguments(PARSE_ARGV 1 arg "OWN_FLAGS" "FOLDER" "EXCEPT;INTERNAL;COLD;DEPS")
   cmake_path(APPEND CMAKE_CURRENT_SOURCE_DIR ${arg_FOLDER} OUTPUT_VARIABLE folder)
   file(GLOB_RECURSE sources RELATIVE "${folder}" CONFIGURE_DEPENDS "${folder}/*.cpp")
   file(GLOB_RECURSE headers RELATIVE "${folder}" CONFIGURE_DEPENDS "${folder}/*.hpp")
   file(GLOB_RECURSE left_out RELATIVE "${folder}" "${folder}/CMakeLists.txt")
   list(REMOVE_ITEM left_out CMakeLists.txt)
-  list(TRANSFORM left_out REPLACE "^(.*)/CMakeLists.txt$" "^\\1/[^/]+$")
+  list(TRANSFORM left_out REPLACE "^(.*)/CMakeLists.txt$" "^\\1/")
   string(JOIN "|" except main ${arg_EXCEPT})
   string(JOIN "|" left_out "(^|/)(${except})[.][ch]pp$" ${left_out})
-  list(JOIN arg_ONLY "|" only)
+  foreach(header IN LISTS arg_INTERNAL)
+    list(FILTER headers EXCLUDE REGEX "(^|/)${header}[.]hpp$")
+  endforeach()
   foreach(files sources headers)
     list(FILTER ${files} EXCLUDE REGEX "${left_out}")
-    if(only)
-      list(FILTER ${files} INCLUDE REGEX "(^|/)(${only})[.][ch]pp$")
-    endif()
     list(TRANSFORM ${files} PREPEND "${folder}/")
   endforeach()
 

@@ -24,7 +24,7 @@
 #include "engine/event/bodies.hpp"
 #include "engine/event/outbox.hpp"
 #include "engine/master/master.hpp"
-#include "scenarios/scenario.hpp"
+#include "model/scenario/scenario.hpp"
 
 namespace meseta::common_code {
 

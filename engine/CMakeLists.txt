@@ -1,6 +1,5 @@
 # In the direction of dependencies; a folder may use those before it as tools/tidy allows.
 foreach(folder base resources constraints demand event ports
-               clock transport store launcher  # Older paths of the ports' headers.
                allocator authorizer limiter registry reconciler
                master agent scheduler
                loop)

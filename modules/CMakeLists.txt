@@ -18,6 +18,7 @@ function(meseta_own_module name)
   set_property(GLOBAL APPEND PROPERTY meseta_modules ${name})
 endfunction()
 
+add_subdirectory(loader)
 add_subdirectory(log_hook)
 if(MESETA_WITH_LINUX)
   add_subdirectory(jwt)

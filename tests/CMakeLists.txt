@@ -21,8 +21,8 @@ endforeach()
 set(files_left_out)
 set(tests_left_out)
 if(NOT MESETA_WITH_LINUX)
-  list(APPEND files_left_out cli/daemons/detected_resources_test.cpp cli/flags/option_flags_test.cpp cli/help_test.cpp)
-  list(APPEND files_left_out cli/calibrate/cost_fit_test.cpp)
+  file(GLOB_RECURSE files_left_out RELATIVE "${CMAKE_CURRENT_SOURCE_DIR}" cli/linux/* planning/calibrate/* planning/import/*)
+  list(APPEND files_left_out cli/help_test.cpp)
   list(APPEND tests_left_out MesetaRun.UnsupportedPartsAreRefusedAtTheirPlace MesetaRun.AnUnknownBackendIsRefusedWithTheKnownOnes)
 endif()
 if(NOT MESETA_WITH_LINUX OR NOT MESETA_WITH_LUA)
@@ -31,7 +31,10 @@ endif()
 
 # The mirror: tests/engine/limiter is the test of engine/limiter, and linked with it. Those of the
 # daemons have a label, by which they are run where only they can find anything.
-foreach(library IN LISTS libraries)
+# A library in the folder of `cli` or `planning` shares the test program of that folder.
+set(mirrored_libraries ${libraries})
+list(FILTER mirrored_libraries EXCLUDE REGEX "^(cli|planning)_")
+foreach(library IN LISTS mirrored_libraries)
   get_target_property(folder ${library} MESETA_FOLDER)
   string(REPLACE "/" "_" mirrored "${folder}")
   if(mirrored STREQUAL library)
@@ -50,21 +53,25 @@ meseta_test(bench/allocator DEPS bench_allocator_workloads tests_builders tests_
 
 # Modules that the loader and the program are tested with.
 add_subdirectory(sample_modules)
-target_compile_definitions(loader_test PRIVATE "SAMPLE_MODULES=\"$<TARGET_FILE_DIR:samples>\"")
-add_dependencies(loader_test samples kind_samples other_samples crashing_sample)
+target_compile_definitions(modules_loader_test PRIVATE "SAMPLE_MODULES=\"$<TARGET_FILE_DIR:samples>\"")
+add_dependencies(modules_loader_test samples kind_samples other_samples crashing_sample)
 if(TARGET meseta_lua)
-  meseta_test(modules DEPS loader ${support})
-  target_compile_definitions(modules_test PRIVATE "LUA_MODULE=\"$<TARGET_FILE:meseta_lua>\"")
-  add_dependencies(modules_test meseta_lua)
+  meseta_test(modules/lua DEPS modules_loader ${support})
+  target_compile_definitions(modules_lua_test PRIVATE "LUA_MODULE=\"$<TARGET_FILE:meseta_lua>\"")
+  add_dependencies(modules_lua_test meseta_lua)
 endif()
 
 # The command line is tested from outside.
 if(TARGET cli_test AND TARGET meseta)
   target_compile_definitions(cli_test PRIVATE "MESETA_BINARY=\"$<TARGET_FILE:meseta>\"")
   add_dependencies(cli_test meseta)
-  if(TARGET cli_daemons)
-    target_link_libraries(cli_test PRIVATE meseta::cli_daemons)
+  if(TARGET cli_linux)
+    target_link_libraries(cli_test PRIVATE meseta::cli_linux)
   endif()
+endif()
+
+if(TARGET planning_import)
+  meseta_link(planning_test PRIVATE planning_calibrate planning_import)
 endif()
 
 if(TARGET backends_linux_test)

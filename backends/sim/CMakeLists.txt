@@ -1,2 +1,1 @@
-meseta_library(backends_sim
-  DEPS cast report)
+meseta_library(backends_sim DEPS model_components model_results)

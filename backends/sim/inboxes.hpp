@@ -27,7 +27,7 @@
 #include "engine/base/lookup.hpp"
 #include "engine/event/kind.hpp"
 #include "engine/loop/loop.hpp"
-#include "scenarios/network.hpp"
+#include "model/scenario/network.hpp"
 
 namespace meseta {
 

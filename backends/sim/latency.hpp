@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "engine/base/choices.hpp"
-#include "workload/distribution.hpp"
+#include "model/workload/distribution.hpp"
 
 namespace meseta {
 

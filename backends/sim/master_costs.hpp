@@ -26,7 +26,7 @@
 
 #include "engine/base/id.hpp"
 #include "engine/event/body.hpp"
-#include "scenarios/network.hpp"
+#include "model/scenario/network.hpp"
 
 namespace meseta {
 

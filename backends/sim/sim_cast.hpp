@@ -2,7 +2,7 @@
 #pragma once
 
 #include "backends/sim/topology.hpp"
-#include "cast/scenario_components.hpp"
+#include "model/components/scenario_components.hpp"
 
 namespace meseta {
 

@@ -5,7 +5,7 @@
 
 #include "engine/base/check.hpp"
 #include "engine/base/lookup.hpp"
-#include "workload/task_script.hpp"
+#include "model/workload/task_script.hpp"
 
 namespace meseta {
 

@@ -28,7 +28,7 @@
 #include "engine/event/reports.hpp"
 #include "engine/loop/loop.hpp"
 #include "engine/ports/launcher.hpp"
-#include "report/usage.hpp"
+#include "model/results/usage.hpp"
 
 namespace meseta {
 

@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "cast/scenario_components.hpp"
+#include "model/components/scenario_components.hpp"
 
 namespace meseta {
 

@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-#include "scenarios/scenario.hpp"
+#include "model/scenario/scenario.hpp"
 
 namespace meseta {
 

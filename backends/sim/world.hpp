@@ -27,7 +27,7 @@
 #include "backends/sim/sim_store.hpp"
 #include "backends/sim/stuck_watch.hpp"
 #include "backends/sim/world_options.hpp"
-#include "report/series.hpp"
+#include "model/results/series.hpp"
 
 namespace meseta {
 

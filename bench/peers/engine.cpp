@@ -14,7 +14,7 @@
 
 #include "bench/peers/model.hpp"
 #include "engine/loop/loop.hpp"
-#include "workload/batch.hpp"
+#include "model/workload/batch.hpp"
 
 namespace meseta::bench {
 namespace {

@@ -7,9 +7,9 @@
 #include "cli/check/verdict.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/flags/module_flags.hpp"
-#include "cli/terminal/output_file.hpp"
-#include "cli/terminal/progress.hpp"
-#include "cli/terminal/terminal.hpp"
+#include "planning/run/progress.hpp"
+#include "text/output_file.hpp"
+#include "text/terminal.hpp"
 
 namespace meseta::cli {
 

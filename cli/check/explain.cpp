@@ -8,8 +8,8 @@
 #include "cli/check/shrink.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/flags/module_flags.hpp"
-#include "cli/flags/shell_word.hpp"
-#include "cli/terminal/output_file.hpp"
+#include "text/output_file.hpp"
+#include "text/shell_word.hpp"
 
 namespace meseta::cli {
 

@@ -5,14 +5,14 @@
 
 #include "cli/flags/exit_status.hpp"
 #include "cli/flags/jobs_flag.hpp"
-#include "cli/terminal/output_file.hpp"
-#include "cli/trials/in_parallel.hpp"
-#include "cli/trials/seeds.hpp"
-#include "loader/modules.hpp"
-#include "report/closest.hpp"
-#include "scenarios/fault_kinds.hpp"
-#include "scenarios/forms.hpp"
-#include "scenarios/reader.hpp"
+#include "engine/base/closest.hpp"
+#include "model/reader/reader.hpp"
+#include "model/scenario/fault_kinds.hpp"
+#include "model/scenario/forms.hpp"
+#include "modules/loader/modules.hpp"
+#include "planning/trials/in_parallel.hpp"
+#include "planning/trials/seeds.hpp"
+#include "text/output_file.hpp"
 
 namespace meseta::cli {
 

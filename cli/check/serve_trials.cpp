@@ -8,8 +8,8 @@
 
 #include "cli/check/frames.hpp"
 #include "cli/check/worker.hpp"
-#include "cli/terminal/crash_report.hpp"
-#include "loader/modules.hpp"
+#include "modules/loader/modules.hpp"
+#include "planning/run/crash_report.hpp"
 
 namespace meseta::cli {
 

@@ -6,15 +6,15 @@
 #include <utility>
 
 #include "cli/check/worker.hpp"
-#include "loader/modules.hpp"
-#include "scenarios/fault_kinds.hpp"
-#include "scenarios/fault_size.hpp"
-#include "scenarios/file.hpp"
-#include "scenarios/forms.hpp"
-#include "scenarios/reader.hpp"
-#include "scenarios/reduction.hpp"
-#include "scenarios/scenario_tree.hpp"
-#include "scenarios/yaml_text.hpp"
+#include "model/reader/reader.hpp"
+#include "model/reader/reduction.hpp"
+#include "model/reader/scenario_tree.hpp"
+#include "model/scenario/fault_kinds.hpp"
+#include "model/scenario/fault_size.hpp"
+#include "model/scenario/forms.hpp"
+#include "modules/loader/modules.hpp"
+#include "text/file.hpp"
+#include "text/yaml_text.hpp"
 
 namespace meseta::cli {
 

@@ -3,9 +3,9 @@
 #include <algorithm>
 
 #include "engine/base/probe.hpp"
-#include "report/json_writer.hpp"
-#include "report/measure.hpp"
-#include "scenarios/fault_kinds.hpp"
+#include "model/results/measure.hpp"
+#include "model/scenario/fault_kinds.hpp"
+#include "text/json_writer.hpp"
 
 namespace meseta::cli {
 

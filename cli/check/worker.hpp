@@ -14,8 +14,8 @@
 #include <vector>
 
 #include "backends/sim/check/trial.hpp"
-#include "cli/terminal/stopwatch.hpp"
 #include "engine/base/result.hpp"
+#include "planning/run/stopwatch.hpp"
 
 namespace meseta::cli {
 

@@ -12,8 +12,8 @@
 #include "cli/flags/flag_text.hpp"
 #include "cli/flags/mesos_names.hpp"
 #include "cli/flags/yaml_setting.hpp"
-#include "scenarios/file.hpp"
-#include "scenarios/yaml.hpp"
+#include "text/file.hpp"
+#include "text/yaml.hpp"
 
 namespace meseta::cli {
 

@@ -4,8 +4,8 @@
 #include <filesystem>
 #include <string_view>
 
-#include "scenarios/file.hpp"
-#include "scenarios/text_encoding.hpp"
+#include "text/file.hpp"
+#include "text/text_encoding.hpp"
 
 namespace meseta::cli {
 

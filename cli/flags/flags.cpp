@@ -4,8 +4,8 @@
 #include <boost/program_options.hpp>
 
 #include "cli/flags/mesos_names.hpp"
+#include "engine/base/closest.hpp"
 #include "engine/base/number_text.hpp"
-#include "report/closest.hpp"
 
 namespace meseta::cli {
 

@@ -13,9 +13,9 @@
 #include <string_view>
 #include <vector>
 
-#include "cli/flags/flag_value.hpp"
 #include "engine/base/result.hpp"
 #include "engine/base/time.hpp"
+#include "text/flag_value.hpp"
 
 namespace meseta::cli {
 

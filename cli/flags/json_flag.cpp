@@ -3,8 +3,8 @@
 #include "cli/flags/exit_status.hpp"
 #include "cli/flags/json_place.hpp"
 #include "engine/resources/json_value.hpp"
-#include "scenarios/file.hpp"
-#include "scenarios/text_encoding.hpp"
+#include "text/file.hpp"
+#include "text/text_encoding.hpp"
 
 namespace meseta::cli {
 

@@ -4,7 +4,7 @@
 
 #include "cli/flags/flag_text.hpp"
 #include "cli/flags/json_flag.hpp"
-#include "loader/modules.hpp"
+#include "modules/loader/modules.hpp"
 
 namespace meseta::cli {
 

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "cli/flags/flags.hpp"
-#include "cli/run/module_arguments.hpp"
+#include "planning/run/module_arguments.hpp"
 
 namespace meseta::cli {
 

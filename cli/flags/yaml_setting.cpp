@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "scenarios/json_text.hpp"
+#include "text/json_text.hpp"
 
 namespace meseta::cli {
 

@@ -10,7 +10,7 @@
 #include <string>
 
 #include "cli/flags/flags.hpp"
-#include "scenarios/yaml.hpp"
+#include "text/yaml.hpp"
 
 namespace meseta::cli {
 

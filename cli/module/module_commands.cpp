@@ -5,9 +5,9 @@
 #include "cli/flags/exit_status.hpp"
 #include "cli/flags/module_flags.hpp"
 #include "cli/module/module_project.hpp"
-#include "cli/terminal/output_file.hpp"
-#include "loader/modules.hpp"
-#include "report/table.hpp"
+#include "modules/loader/modules.hpp"
+#include "text/output_file.hpp"
+#include "text/table.hpp"
 
 namespace meseta::cli {
 

@@ -6,7 +6,7 @@
 #include <string_view>
 
 #include "cli/flags/flags.hpp"
-#include "loader/manifest.hpp"
+#include "modules/loader/manifest.hpp"
 
 namespace meseta {
 

@@ -4,10 +4,10 @@
 #include <cctype>
 
 #include "cli/flags/help_text.hpp"
-#include "cli/plan/estimate.hpp"
-#include "cli/terminal/output_file.hpp"
-#include "cli/terminal/readable.hpp"
-#include "report/table.hpp"
+#include "planning/questions/estimate.hpp"
+#include "text/output_file.hpp"
+#include "text/readable.hpp"
+#include "text/table.hpp"
 
 namespace meseta::cli::planning {
 

@@ -7,9 +7,9 @@
 #include <vector>
 
 #include "cli/flags/exit_status.hpp"
-#include "cli/html/figure_page.hpp"
-#include "cli/plan/question.hpp"
-#include "report/json_writer.hpp"
+#include "cli/plan/question_flags.hpp"
+#include "planning/report/figure_page.hpp"
+#include "text/json_writer.hpp"
 
 namespace meseta::cli::planning {
 

@@ -2,15 +2,15 @@
 #include <algorithm>
 #include <numeric>
 
-#include "cli/plan/agent_selection.hpp"
-#include "cli/plan/compaction.hpp"
-#include "cli/plan/estimate.hpp"
 #include "cli/plan/plan_commands.hpp"
 #include "cli/plan/question_flags.hpp"
-#include "cli/plan/recorded_state.hpp"
 #include "cli/plan/state_source.hpp"
-#include "cli/terminal/readable.hpp"
 #include "engine/base/number_text.hpp"
+#include "planning/questions/agent_selection.hpp"
+#include "planning/questions/compaction.hpp"
+#include "planning/questions/estimate.hpp"
+#include "planning/questions/recorded_state.hpp"
+#include "text/readable.hpp"
 
 namespace meseta::cli::planning {
 

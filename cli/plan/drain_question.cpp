@@ -2,14 +2,14 @@
 #include <algorithm>
 #include <array>
 
-#include "cli/plan/agent_selection.hpp"
-#include "cli/plan/goal_runs.hpp"
-#include "cli/plan/packing.hpp"
 #include "cli/plan/plan_commands.hpp"
 #include "cli/plan/question_flags.hpp"
 #include "cli/plan/state_source.hpp"
-#include "cli/terminal/readable.hpp"
 #include "engine/resources/text_form.hpp"
+#include "planning/questions/agent_selection.hpp"
+#include "planning/questions/goal_runs.hpp"
+#include "planning/questions/packing.hpp"
+#include "text/readable.hpp"
 
 namespace meseta::cli::planning {
 

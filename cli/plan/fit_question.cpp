@@ -3,14 +3,14 @@
 #include <map>
 #include <numeric>
 
-#include "cli/plan/estimate.hpp"
-#include "cli/plan/failure_domains.hpp"
 #include "cli/plan/plan_commands.hpp"
 #include "cli/plan/question_flags.hpp"
-#include "cli/plan/room.hpp"
 #include "cli/plan/state_source.hpp"
 #include "cli/plan/wanted_task.hpp"
 #include "engine/resources/text_form.hpp"
+#include "planning/questions/estimate.hpp"
+#include "planning/questions/failure_domains.hpp"
+#include "planning/questions/room.hpp"
 
 namespace meseta::cli::planning {
 

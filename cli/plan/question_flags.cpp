@@ -6,10 +6,10 @@
 #include "cli/flags/exit_status.hpp"
 #include "cli/flags/jobs_flag.hpp"
 #include "cli/flags/module_flags.hpp"
-#include "cli/flags/shell_word.hpp"
-#include "cli/terminal/output_file.hpp"
-#include "cli/trials/trial.hpp"
 #include "engine/base/number_text.hpp"
+#include "planning/trials/trial.hpp"
+#include "text/output_file.hpp"
+#include "text/shell_word.hpp"
 
 namespace meseta::cli::planning {
 

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "cli/flags/flags.hpp"
-#include "cli/plan/question.hpp"
+#include "planning/questions/question.hpp"
 
 namespace meseta::cli::planning {
 

@@ -5,8 +5,8 @@
 #include "cli/plan/answer.hpp"
 #include "cli/plan/plan_commands.hpp"
 #include "cli/plan/question_flags.hpp"
-#include "cli/plan/size_search.hpp"
-#include "cli/terminal/readable.hpp"
+#include "planning/questions/size_search.hpp"
+#include "text/readable.hpp"
 
 namespace meseta::cli::planning {
 

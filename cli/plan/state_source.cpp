@@ -2,12 +2,12 @@
 
 #include <algorithm>
 
-#include "cli/plan/agent_selection.hpp"
-#include "cli/plan/estimate.hpp"
-#include "cli/plan/recorded_state.hpp"
-#include "cli/plan/simulated_state.hpp"
-#include "cli/terminal/readable.hpp"
 #include "engine/base/number_text.hpp"
+#include "planning/questions/agent_selection.hpp"
+#include "planning/questions/estimate.hpp"
+#include "planning/questions/recorded_state.hpp"
+#include "planning/questions/simulated_state.hpp"
+#include "text/readable.hpp"
 
 namespace meseta::cli::planning {
 

@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "cli/plan/answer.hpp"
-#include "cli/plan/cluster_state.hpp"
 #include "cli/plan/question_flags.hpp"
+#include "planning/questions/cluster_state.hpp"
 
 namespace meseta::cli::planning {
 

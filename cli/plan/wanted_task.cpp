@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <set>
 
-#include "cast/unwrap.hpp"
 #include "cli/plan/question_flags.hpp"
 #include "engine/resources/text_form.hpp"
-#include "scenarios/known_names.hpp"
+#include "model/components/unwrap.hpp"
+#include "text/known_names.hpp"
 
 namespace meseta::cli::planning {
 

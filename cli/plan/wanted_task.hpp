@@ -6,7 +6,7 @@
 
 #include "cli/flags/flags.hpp"
 #include "engine/demand/role_demand.hpp"
-#include "scenarios/scenario.hpp"
+#include "model/scenario/scenario.hpp"
 
 namespace meseta::cli::planning {
 

@@ -10,14 +10,14 @@
 #include "cli/replay/history_diff.hpp"
 #include "cli/replay/mapped_file.hpp"
 #include "cli/replay/replay.hpp"
-#include "cli/run/simulation.hpp"
-#include "cli/terminal/crash_report.hpp"
-#include "cli/terminal/progress.hpp"
-#include "cli/terminal/terminal.hpp"
 #include "engine/event/history.hpp"
-#include "loader/modules.hpp"
-#include "report/measure.hpp"
-#include "workload/custom_policies.hpp"
+#include "model/results/measure.hpp"
+#include "model/workload/custom_policies.hpp"
+#include "modules/loader/modules.hpp"
+#include "planning/run/crash_report.hpp"
+#include "planning/run/progress.hpp"
+#include "planning/run/simulation.hpp"
+#include "text/terminal.hpp"
 
 namespace meseta::cli {
 

@@ -5,7 +5,7 @@
 #include <span>
 #include <string>
 
-#include "cli/run/backend.hpp"
+#include "planning/run/backend.hpp"
 
 namespace meseta::cli {
 

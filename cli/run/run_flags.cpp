@@ -6,11 +6,11 @@
 
 #include "cli/flags/exit_status.hpp"
 #include "cli/run/known_backends.hpp"
-#include "cli/terminal/output_file.hpp"
 #include "engine/event/history.hpp"
-#include "loader/modules.hpp"
-#include "scenarios/part_place.hpp"
-#include "scenarios/reader.hpp"
+#include "model/reader/part_place.hpp"
+#include "model/reader/reader.hpp"
+#include "modules/loader/modules.hpp"
+#include "text/output_file.hpp"
 
 namespace meseta::cli {
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "cli/flags/flags.hpp"
-#include "cli/run/run_plan.hpp"
+#include "planning/run/run_plan.hpp"
 
 namespace meseta::cli {
 

@@ -10,19 +10,19 @@
 #include <vector>
 
 #include "cli/flags/exit_status.hpp"
-#include "cli/record/comparison_page.hpp"
-#include "cli/record/run_page.hpp"
-#include "cli/record/run_recorder.hpp"
-#include "cli/run/backend.hpp"
-#include "cli/run/simulation.hpp"
-#include "cli/terminal/crash_report.hpp"
-#include "cli/terminal/output_file.hpp"
-#include "cli/terminal/stopwatch.hpp"
-#include "loader/modules.hpp"
-#include "report/comparison.hpp"
-#include "report/csv.hpp"
-#include "report/summary_json.hpp"
-#include "report/summary_text.hpp"
+#include "model/results/comparison.hpp"
+#include "model/results/csv.hpp"
+#include "model/results/summary_json.hpp"
+#include "model/results/summary_text.hpp"
+#include "modules/loader/modules.hpp"
+#include "planning/report/comparison_page.hpp"
+#include "planning/report/run_page.hpp"
+#include "planning/report/run_recorder.hpp"
+#include "planning/run/backend.hpp"
+#include "planning/run/crash_report.hpp"
+#include "planning/run/simulation.hpp"
+#include "planning/run/stopwatch.hpp"
+#include "text/output_file.hpp"
 
 namespace meseta::cli {
 

@@ -2,12 +2,13 @@
 #pragma once
 
 #include "backends/sim/checkers/checker.hpp"
-#include "cli/run/run_histories.hpp"
-#include "cli/run/run_outcome.hpp"
-#include "cli/run/run_plan.hpp"
-#include "cli/terminal/progress.hpp"
-#include "cli/terminal/terminal.hpp"
-#include "report/summary.hpp"
+#include "cli/run/run_flags.hpp"
+#include "model/results/summary.hpp"
+#include "planning/run/progress.hpp"
+#include "planning/run/run_histories.hpp"
+#include "planning/run/run_outcome.hpp"
+#include "planning/run/run_plan.hpp"
+#include "text/terminal.hpp"
 
 namespace meseta::cli {
 

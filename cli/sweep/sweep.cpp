@@ -9,13 +9,13 @@
 #include "cli/flags/exit_status.hpp"
 #include "cli/flags/jobs_flag.hpp"
 #include "cli/flags/module_flags.hpp"
-#include "cli/sweep/sweep_files.hpp"
 #include "cli/sweep/sweep_flags.hpp"
-#include "cli/sweep/sweep_page.hpp"
-#include "cli/sweep/sweep_text.hpp"
-#include "cli/sweep/sweeper.hpp"
-#include "cli/terminal/output_file.hpp"
-#include "cli/trials/in_parallel.hpp"
+#include "planning/sweep/sweep_files.hpp"
+#include "planning/sweep/sweep_page.hpp"
+#include "planning/sweep/sweep_text.hpp"
+#include "planning/sweep/sweeper.hpp"
+#include "planning/trials/in_parallel.hpp"
+#include "text/output_file.hpp"
 
 namespace meseta::cli {
 

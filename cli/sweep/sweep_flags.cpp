@@ -7,10 +7,10 @@
 #include <utility>
 
 #include "cli/flags/jobs_flag.hpp"
-#include "cli/flags/shell_word.hpp"
-#include "cli/run/module_arguments.hpp"
-#include "cli/terminal/output_file.hpp"
 #include "engine/resources/text_cursor.hpp"
+#include "planning/run/module_arguments.hpp"
+#include "text/output_file.hpp"
+#include "text/shell_word.hpp"
 
 namespace meseta::cli {
 

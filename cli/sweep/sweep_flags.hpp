@@ -2,7 +2,7 @@
 #pragma once
 
 #include "cli/flags/flags.hpp"
-#include "cli/sweep/sweep_plan.hpp"
+#include "planning/sweep/sweep_plan.hpp"
 
 namespace meseta::cli {
 

@@ -8,13 +8,13 @@
 #include <utility>
 #include <vector>
 
-#include "cast/trace_jobs.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/flags/module_flags.hpp"
-#include "cli/trace/workload_figures.hpp"
-#include "report/json_writer.hpp"
-#include "report/table.hpp"
-#include "scenarios/reader.hpp"
+#include "model/components/trace_jobs.hpp"
+#include "model/reader/reader.hpp"
+#include "planning/run/workload_figures.hpp"
+#include "text/json_writer.hpp"
+#include "text/table.hpp"
 
 namespace meseta::cli {
 

@@ -9,7 +9,7 @@
 //     message for the author of the regex. It throws no exceptions.
 //  4. A matcher must remain valid after the end of its factory.
 //
-// Meseta uses the implementation in `regex/re2_matchers.hpp`.
+// Meseta uses the implementation in `text/re2_matchers.hpp`.
 #pragma once
 
 #include <memory>

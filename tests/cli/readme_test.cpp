@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "engine/resources/json_value.hpp"
-#include "scenarios/reader.hpp"
+#include "model/reader/reader.hpp"
 #include "tests/cli/program.hpp"
 
 namespace meseta::cli::readme {

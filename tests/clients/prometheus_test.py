@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Prometheus accepts /metrics, and the files in monitoring/ work with what it scrapes."""
+"""Prometheus accepts /metrics, and the files in packaging/monitoring/ work with what it scrapes."""
 
 import contextlib
 import json
@@ -21,7 +21,7 @@ from busy_cluster import ODD, BusyCluster, get
 from cluster import Daemon, free_port, started, wait_until
 from two_computers import need
 
-MONITORING = pathlib.Path("monitoring")
+MONITORING = pathlib.Path("packaging/monitoring")
 # For each alert the series with which it fires within an hour: a first value, and what is added each minute.
 TROUBLE = {
     "NoLeader": {"meseta_master_elected": "0+0x60"},
@@ -47,7 +47,7 @@ def promtool(*arguments: str, page: bytes = b"") -> None:
 
 
 class Prometheus:
-    """It runs with the files of monitoring/, but for the ports and the intervals."""
+    """It runs with the files of packaging/monitoring/, but for the ports and the intervals."""
 
     def __init__(self, test: unittest.TestCase, cluster: BusyCluster) -> None:
         folder = test.enterContext(tempfile.TemporaryDirectory())

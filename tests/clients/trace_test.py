@@ -84,7 +84,7 @@ class Examples(TraceCase):
 
     def test_the_samples_are_what_their_script_makes(self) -> None:
         folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
-        subprocess.run([sys.executable, ROOT / "scenarios/traces/make_samples.py"], cwd=folder, check=True)
+        subprocess.run([sys.executable, ROOT / "tools/make_sample_traces.py"], cwd=folder, check=True)
         made = [file for file in folder.iterdir() if file.suffix != ".gz"]
         self.assertEqual(len(made), 10)
         for file in made:

@@ -10,8 +10,8 @@
 #include "engine/limiter/rate_limits.hpp"
 #include "engine/resources/json_form.hpp"
 #include "engine/resources/text_form.hpp"
-#include "scenarios/text_encoding.hpp"
 #include "tests/fuzz/fuzzer.hpp"
+#include "text/text_encoding.hpp"
 
 namespace meseta {
 

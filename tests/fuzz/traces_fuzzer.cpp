@@ -7,16 +7,16 @@
 #include <vector>
 
 #include "engine/base/check.hpp"
-#include "scenarios/formats/batsim.hpp"
-#include "scenarios/formats/google.hpp"
-#include "scenarios/formats/philly.hpp"
+#include "model/traces/azure.hpp"
+#include "model/traces/batsim.hpp"
+#include "model/traces/google.hpp"
+#include "model/traces/openb.hpp"
+#include "model/traces/philly.hpp"
+#include "model/traces/scaling.hpp"
+#include "model/traces/swf.hpp"
+#include "model/traces/task_list.hpp"
+#include "model/traces/workload_model.hpp"
 #include "tests/fuzz/fuzzer.hpp"
-#include "workload/trace/azure.hpp"
-#include "workload/trace/openb.hpp"
-#include "workload/trace/scaling.hpp"
-#include "workload/trace/swf.hpp"
-#include "workload/trace/task_list.hpp"
-#include "workload/trace/workload_model.hpp"
 
 namespace meseta {
 

@@ -3,7 +3,7 @@
 #include <tuple>
 #include <vector>
 
-#include "scenarios/reader.hpp"
+#include "model/reader/reader.hpp"
 #include "tests/fuzz/fuzzer.hpp"
 
 namespace meseta {

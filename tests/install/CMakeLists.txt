@@ -58,12 +58,12 @@ if(TARGET cli)
 endif()
 
 # What docs/modules/README.md says, with only the installed package.
-if(TARGET cli_daemons AND TARGET meseta_lua)
+if(TARGET cli_linux AND TARGET meseta_lua)
   meseta_install_script(modules modules_test.py "${PROJECT_BINARY_DIR}" "${CMAKE_CURRENT_BINARY_DIR}/modules"
                         OWN_NETWORK BUSY 20 ENVIRONMENT ${building})
 endif()
 
-if(TARGET cli_daemons)
+if(TARGET cli_linux)
   meseta_install_script(units units_test.py "${PROJECT_BINARY_DIR}" "${CMAKE_CURRENT_BINARY_DIR}/units")
   meseta_install_script(capabilities_page capabilities_test.py Capabilities.test_the_page_names_each)
   meseta_install_script(capabilities capabilities_test.py Capabilities.test_they_are_enough_for_the_isolators

@@ -20,11 +20,11 @@ TITLES = {"LINUX": "Linux backend", "DOCKER": "Docker containerizer", "WEB": "We
           "JEMALLOC": "jemalloc"}
 DEVELOPER = ("-DDEVELOPER=ON", "-DBUILD_TESTING=ON", "-DBUILD_BENCHMARKS=ON")
 SIMULATOR = {"meseta", "cli", "backends_sim"}
-DAEMONS = {"api", "backends_linux", "cli_daemons", "meseta_init", "meseta_fetch", "meseta_pull"}
+DAEMONS = {"api", "backends_linux", "cli_linux", "meseta_init", "meseta_fetch", "meseta_pull"}
 TARGETS = {"LINUX": DAEMONS, "DOCKER": {"meseta_docker"}, "LUA": {"meseta_lua"}}
 # The targets and tests that need a part, by example.
 DEVELOPER_TARGETS = {"LINUX": {"backends_linux_test", "api_test", "fuzzers", "bench_daemon", "bench_pages"},
-                     "DOCKER": {"bench_docker"}, "LUA": {"modules_test"}}
+                     "DOCKER": {"bench_docker"}, "LUA": {"modules_lua_test"}}
 TESTS = {"LINUX": {"clients.framework", "install.units", "bench.network"}, "DOCKER": {"clients.docker", "clients.podman"},
          "WEB": {"clients.web_files"}, "LUA": {"install.modules"}}
 

@@ -6,7 +6,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "workload/trace/trace.hpp"
+#include "model/traces/trace.hpp"
 
 namespace meseta {
 

@@ -4,8 +4,6 @@ A folder that is not named here has no rule about what it includes, and nobody i
 folder, say in LAYERS what it may see.
 """
 
-# Older paths of the headers in engine/ports, for programs that include them.
-_FORWARDING = ["engine/clock", "engine/transport", "engine/store", "engine/launcher"]
 _POLICIES = [
     "engine/allocator",
     "engine/authorizer",
@@ -16,18 +14,21 @@ _POLICIES = [
 _BELOW_POLICIES = ["engine/base", "engine/resources", "engine/constraints", "engine/demand"]
 _BELOW_COMPONENTS = _BELOW_POLICIES + ["engine/event"] + _POLICIES
 _ENGINE = ["engine"]
-_LOADER = ["modules", "loader"]
-_SIM = _ENGINE + ["workload", "services", "report", "scenarios", "regex", "cast"] + _LOADER
+_BELOW_MODEL = _ENGINE + ["text", "modules", "services"]
+_SIM = _BELOW_MODEL + ["model"]
+_BELOW_PLANNING = _SIM + ["api", "backends"]
 
-# The rooms of the daemons and of the program, the lowest first: each may include those before it.
+# The rooms of larger folders, the lowest first: each may include those before it.
+_MODEL = ["traces", "workload", "scenario", "components"]
 _LINUX = [
     "os", "reactor", "net", "store", "fetch", "netlink", "container", "pull", "isolators", "init",
     "containerizers", "hooks", "launcher", "log", "election", "metrics", "pages", "transport", "endpoints",
     "web", "daemon", "scenario", "services",
 ]
+_PLANNING = ["report", "run", "trials", "sweep", "questions", "import", "calibrate"]
 _CLI = [
-    "flags", "terminal", "manual", "html", "record", "run", "replay", "trace", "trials", "check", "sweep", "plan", "module",
-    "cluster", "import", "services", "daemons", "calibrate", "mesos",
+    "flags", "manual", "run", "replay", "trace", "check", "sweep", "plan", "module",
+    "linux/options", "linux/cluster", "linux/services", "linux/daemons", "linux/scenarios", "linux/mesos",
 ]
 
 
@@ -45,33 +46,35 @@ LAYERS: dict[str, list[str]] = {
     "engine/demand": ["engine/base", "engine/resources", "engine/constraints"],
     "engine/event": _BELOW_POLICIES,
     "engine/ports": _BELOW_POLICIES + ["engine/event"],
-    **{folder: ["engine/ports"] for folder in _FORWARDING},
     **{policy: _BELOW_POLICIES for policy in _POLICIES},
     "engine/registry": _BELOW_POLICIES + ["engine/event"],  # It applies the records that are stored.
     "engine/master": _BELOW_COMPONENTS,
     "engine/agent": _BELOW_COMPONENTS,
     "engine/scheduler": _BELOW_COMPONENTS,
     "engine/loop": _BELOW_POLICIES + ["engine/event", "engine/ports"],
+    "text": _BELOW_POLICIES + ["engine/event"],
     "modules": _ENGINE,
-    "loader": _ENGINE + ["modules"],
-    "workload": _ENGINE,
+    "modules/loader": _ENGINE + ["modules"],
     "services": _ENGINE,
-    "report": _ENGINE,
-    "regex": ["engine/base", "engine/constraints"],
-    "api": _ENGINE + ["services"],
-    "scenarios": _ENGINE + ["api", "workload", "services", "regex"] + _LOADER,
-    "cast": _ENGINE + ["workload", "services", "scenarios", "regex"] + _LOADER,
+    "api": _ENGINE + ["text", "services"],
+    **_floors("model", _MODEL, _BELOW_MODEL),
+    "model/reader": _BELOW_MODEL + ["api", "model/traces", "model/workload", "model/scenario"],
+    "model/results": _ENGINE + ["text"],
     "backends/sim": _SIM,
     "backends/linux": [],  # Each file belongs in a room.
     **_floors("backends/linux", _LINUX, _SIM + ["api"]),
-    "cli": _SIM + ["api", "backends", "cli"],  # main() and the list of subcommands.
-    **_floors("cli", _CLI, _SIM + ["api", "backends"]),
-    "bench": _SIM + ["api", "backends"],
-    "tests": _SIM + ["api", "backends", "cli", "bench"],
+    **_floors("planning", _PLANNING, _BELOW_PLANNING),
+    "cli": _BELOW_PLANNING + ["planning", "cli"],  # main() and the list of subcommands.
+    **_floors("cli", _CLI, _BELOW_PLANNING + ["planning"]),
+    "bench": _BELOW_PLANNING + ["planning"],
+    "tests": _BELOW_PLANNING + ["planning", "cli", "bench"],
 }
 
+# These include the paths that an installation has for released programs.
+OLDER_PATH_USERS = ["tests/install/released"]
+
 # Generated protobuf headers: the codec, the scenario reader, and their tests.
-PROTOBUF_USERS = ["api", "scenarios", "tests/api", "tests/scenarios"]
+PROTOBUF_USERS = ["api", "model/reader", "tests/api", "tests/model/reader"]
 
 # Headers that compile slowly or belong to one library, and the folders that hide them from all others:
 # path, or folder of headers: (who may include it, what the others use). Tests may include them all.
@@ -119,7 +122,9 @@ DETERMINISTIC_HEADERS = {
     "future": _THREADS,
     "condition_variable": _THREADS,
 }
-DETERMINISTIC = ["engine", "workload", "services", "report", "scenarios", "regex", "cast", "backends/sim"]
+DETERMINISTIC = ["engine", "text", "services", "model", "backends/sim"]
+# No run uses these: they round numbers for people, and read the date.
+DETERMINISTIC_EXEMPT = ["text/readable.cpp", "text/utc_time.cpp"]
 
 # What to say about a header of the engine that is not on its list.
 ENGINE_INSTEAD = {

@@ -102,11 +102,11 @@ class Tidy:
     def check_own_include(self, path: str, number: int, layer: str | None, included: str) -> None:
         if included.endswith(".pb.h"):
             if not under(path, rules.PROTOBUF_USERS):
-                self.report(path, number, "protobuf", f"{included} outside api/ and scenarios/",
+                self.report(path, number, "protobuf", f"{included} outside api/ and model/reader/",
                             "the engine's types, which api/'s codec translates")
             return
         target = layer_of(included)
-        if layer is None:
+        if layer is None or under(path, rules.OLDER_PATH_USERS):
             return
         if target is None:
             self.report(path, number, "include", f"{included} is in no layer",
@@ -122,13 +122,13 @@ class Tidy:
             if included not in rules.ENGINE_HEADERS and included not in extra:
                 instead = rules.ENGINE_INSTEAD.get(included, rules.ENGINE_INSTEAD_DEFAULT)
                 self.report(path, number, "header", f"<{included}> in the engine", instead)
-        elif under(path, rules.DETERMINISTIC) and included in rules.DETERMINISTIC_HEADERS:
+        elif is_deterministic(path) and included in rules.DETERMINISTIC_HEADERS:
             self.report(path, number, "header", f"<{included}> in {layer_of(path)}",
                         rules.DETERMINISTIC_HEADERS[included])
 
     def check_bans(self, path: str, text: str) -> None:
         bans = []
-        if under(path, rules.DETERMINISTIC):
+        if is_deterministic(path):
             bans += rules.DETERMINISTIC_CALLS
         if under(path, ["engine"]):
             exempt = rules.ENGINE_CALLS_EXEMPT.get(path, set())
@@ -182,6 +182,10 @@ class Tidy:
 
 
 @functools.cache
+def is_deterministic(path: str) -> bool:
+    return under(path, rules.DETERMINISTIC) and path not in rules.DETERMINISTIC_EXEMPT
+
+
 def layer_of(path: str) -> str | None:
     """The longest folder of LAYERS that `path` lies in, or None."""
     found = [folder for folder in rules.LAYERS if under(path, [folder])]

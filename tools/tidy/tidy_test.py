@@ -50,8 +50,8 @@ class TidyTest(unittest.TestCase):
                 '#include "engine/master/master.hpp"\n',
             "engine/loop/loop.cpp": '#include "engine/ports/clock.hpp"\n',
             "api/codec.cpp": '#include "api/mesos/v1/mesos.pb.h"\n#include "engine/base/id.hpp"\n',
-            "scenarios/reader.cpp": '#include "api/meseta/scenario.pb.h"\n#include <random_x>\n',
-            "backends/sim/world.cpp": '#include "scenarios/scenario.hpp"\n#include <functional>\n',
+            "model/reader/reader.cpp": '#include "api/meseta/scenario.pb.h"\n#include <random_x>\n',
+            "backends/sim/world.cpp": '#include "model/scenario/scenario.hpp"\n#include <functional>\n',
             "backends/linux/clock.cpp": "#include <chrono>\n#include <thread>\n",
             "cli/main.cpp": '#include "backends/sim/world.hpp"\n#include <iostream>\n',
             "tests/cli/run/run_test.cpp": '#include "cli/run/run.hpp"\n',
@@ -63,16 +63,16 @@ class TidyTest(unittest.TestCase):
             ("engine/base/a.cpp", "engine/event/event.hpp"),
             ("engine/resources/a.cpp", "engine/event/event.hpp"),
             ("engine/event/a.cpp", "engine/allocator/allocator.hpp"),
-            ("engine/clock/a.cpp", "engine/master/master.hpp"),
+            ("engine/ports/a.cpp", "engine/master/master.hpp"),
             ("engine/limiter/a.cpp", "engine/ports/clock.hpp"),
             ("engine/allocator/a.cpp", "engine/limiter/rate_limiter.hpp"),
             ("engine/master/a.cpp", "engine/agent/agent.hpp"),
             ("engine/agent/a.cpp", "engine/ports/transport.hpp"),
             ("engine/loop/a.cpp", "engine/master/master.hpp"),
             ("engine/scheduler/a.cpp", "api/codec.hpp"),
-            ("workload/a.cpp", "report/summary.hpp"),
-            ("report/a.cpp", "backends/sim/world.hpp"),
-            ("scenarios/a.cpp", "backends/sim/world.hpp"),
+            ("model/workload/a.cpp", "model/results/summary.hpp"),
+            ("model/results/a.cpp", "backends/sim/world.hpp"),
+            ("model/reader/a.cpp", "backends/sim/world.hpp"),
             ("backends/sim/a.cpp", "backends/linux/reactor/reactor.hpp"),
             ("backends/sim/a.cpp", "api/codec.hpp"),
             ("backends/linux/a.cpp", "backends/linux/os/owner.hpp"),
@@ -80,8 +80,8 @@ class TidyTest(unittest.TestCase):
             ("backends/linux/launcher/a.cpp", "backends/linux/transport/peer_codec.hpp"),
             ("backends/linux/daemon/a.cpp", "cli/flags/flags.hpp"),
             ("cli/a.cpp", "tests/agent.hpp"),
-            ("cli/terminal/a.cpp", "cli/run/run.hpp"),
-            ("cli/run/a.cpp", "cli/daemons/serve.hpp"),
+            ("planning/run/a.cpp", "cli/run/run.hpp"),
+            ("cli/run/a.cpp", "cli/linux/daemons/serve.hpp"),
             ("cli/run/a.cpp", "cli/commands.hpp"),
         ]:
             with self.subTest(f"{path} {included}"):
@@ -119,7 +119,7 @@ class TidyTest(unittest.TestCase):
                 self.assert_finds("engine/master/a.cpp", f"#include <{header}>\n", "header:", instead)
 
     def test_what_must_repeat_includes_nothing_that_does_not(self):
-        for path in ["workload/a.cpp", "report/a.cpp", "scenarios/a.cpp", "backends/sim/a.cpp"]:
+        for path in ["model/workload/a.cpp", "model/results/a.cpp", "model/reader/a.cpp", "backends/sim/a.cpp"]:
             for header in ["random", "chrono", "cmath", "unordered_set"]:
                 with self.subTest(f"{path} {header}"):
                     self.assert_finds(path, f"#include <{header}>\n", "header:")
@@ -185,10 +185,10 @@ class TidyTest(unittest.TestCase):
                 self.assert_finds("README.md", f"fine\n{word}\n", ":2: word:")
 
     def test_a_header_opens_with_a_comment(self):
-        self.assert_finds("report/a.hpp", "#pragma once\n", "comment:")
+        self.assert_finds("model/results/a.hpp", "#pragma once\n", "comment:")
 
     def test_a_header_is_guarded(self):
-        self.assert_finds("report/a.hpp", "// A thing.\n", "pragma:")
+        self.assert_finds("model/results/a.hpp", "// A thing.\n", "pragma:")
 
 
 if __name__ == "__main__":

@@ -1,4 +1,4 @@
-// A report: one file with these scripts and the data that they show. cli/html and cli/record write it.
+// A report: one file with these scripts and the data that they show. planning/report writes it.
 import {figurePage} from './figures/page.js';
 import {showFrame} from './parts/frame.js';
 import {comparisonPage} from './run/comparison.js';

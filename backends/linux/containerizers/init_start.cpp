@@ -17,8 +17,8 @@
 #include "backends/linux/os/descriptor.hpp"
 #include "backends/linux/os/fault_point.hpp"
 #include "backends/linux/os/spawn.hpp"
-#include "backends/linux/os/try.hpp"
 #include "backends/linux/os/window_size.hpp"
+#include "engine/base/try.hpp"
 
 namespace meseta {
 

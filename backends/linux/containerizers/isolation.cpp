@@ -16,7 +16,7 @@
 #include "backends/linux/isolators/network/listening_ports.hpp"
 #include "backends/linux/os/folder_tree.hpp"
 #include "backends/linux/os/read_file.hpp"
-#include "backends/linux/os/try.hpp"
+#include "engine/base/try.hpp"
 
 namespace meseta {
 

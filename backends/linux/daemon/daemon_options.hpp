@@ -18,7 +18,7 @@
 #include "engine/agent/agent.hpp"
 #include "engine/master/master.hpp"
 #include "modules/hook.hpp"
-#include "regex/re2_matchers.hpp"
+#include "text/re2_matchers.hpp"
 
 namespace meseta {
 

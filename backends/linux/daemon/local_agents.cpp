@@ -13,9 +13,9 @@
 #include "backends/linux/launcher/service_unit.hpp"
 #include "backends/linux/os/folder_tree.hpp"
 #include "backends/linux/os/read_file.hpp"
-#include "backends/linux/os/try.hpp"
 #include "backends/linux/store/cluster_identity.hpp"
 #include "engine/agent/checkpoint.hpp"
+#include "engine/base/try.hpp"
 
 namespace meseta {
 

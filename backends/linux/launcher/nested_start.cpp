@@ -11,8 +11,8 @@
 
 #include "backends/linux/container/init_protocol.hpp"
 #include "backends/linux/os/spawn.hpp"
-#include "backends/linux/os/try.hpp"
 #include "backends/linux/os/window_size.hpp"
+#include "engine/base/try.hpp"
 
 namespace meseta {
 

@@ -3,7 +3,7 @@
 #include <optional>
 #include <string>
 
-#include "scenarios/forms.hpp"
+#include "model/scenario/forms.hpp"
 
 namespace meseta {
 

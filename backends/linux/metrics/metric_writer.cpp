@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "backends/linux/os/percent.hpp"
-#include "report/measure.hpp"
+#include "model/results/measure.hpp"
 
 namespace meseta {
 

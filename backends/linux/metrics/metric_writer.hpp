@@ -18,7 +18,7 @@
 
 #include "backends/linux/metrics/timings.hpp"
 #include "engine/resources/quantity.hpp"
-#include "report/json_writer.hpp"
+#include "text/json_writer.hpp"
 
 namespace meseta {
 

@@ -12,7 +12,7 @@
 #include <cstdio>
 
 #include "backends/linux/netlink/libnl.hpp"
-#include "backends/linux/os/try.hpp"
+#include "engine/base/try.hpp"
 
 namespace meseta::netlink {
 

@@ -9,8 +9,8 @@
 #include <utility>
 
 #include "backends/linux/os/descriptor.hpp"
-#include "backends/linux/os/try.hpp"
 #include "engine/base/check.hpp"
+#include "engine/base/try.hpp"
 
 namespace meseta {
 

@@ -25,7 +25,7 @@
 #include "engine/agent/agent.hpp"
 #include "engine/authorizer/approver.hpp"
 #include "engine/ports/clock.hpp"
-#include "report/json_writer.hpp"
+#include "text/json_writer.hpp"
 
 namespace meseta {
 

@@ -14,7 +14,7 @@
 #include "backends/linux/net/http_message.hpp"
 #include "engine/base/time.hpp"
 #include "engine/event/messages.hpp"
-#include "report/json_writer.hpp"
+#include "text/json_writer.hpp"
 
 namespace meseta {
 

@@ -5,7 +5,7 @@
 
 #include "backends/linux/net/request_origin.hpp"
 #include "engine/authorizer/validation.hpp"
-#include "report/json_writer.hpp"
+#include "text/json_writer.hpp"
 
 namespace meseta {
 

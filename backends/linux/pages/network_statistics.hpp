@@ -6,7 +6,7 @@
 
 #include "backends/linux/container/network_usage.hpp"
 #include "backends/linux/metrics/metric_writer.hpp"
-#include "report/json_writer.hpp"
+#include "text/json_writer.hpp"
 
 namespace meseta {
 

@@ -17,7 +17,7 @@
 #include "backends/linux/pages/steps.hpp"
 #include "engine/master/master.hpp"
 #include "engine/master/view.hpp"
-#include "report/json_writer.hpp"
+#include "text/json_writer.hpp"
 
 namespace meseta {
 

@@ -29,7 +29,7 @@
 #include "backends/linux/os/percent.hpp"
 #include "backends/linux/os/read_file.hpp"
 #include "engine/resources/json_value.hpp"
-#include "report/json_writer.hpp"
+#include "text/json_writer.hpp"
 
 namespace meseta {
 

@@ -14,9 +14,9 @@
 #include <vector>
 
 #include "backends/linux/daemon/daemon.hpp"
-#include "cast/scenario_components.hpp"
-#include "report/series.hpp"
-#include "report/usage.hpp"
+#include "model/components/scenario_components.hpp"
+#include "model/results/series.hpp"
+#include "model/results/usage.hpp"
 
 namespace meseta {
 

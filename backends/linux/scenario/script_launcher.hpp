@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "backends/linux/launcher/host_launcher.hpp"
-#include "workload/task_script.hpp"
+#include "model/workload/task_script.hpp"
 
 namespace meseta {
 

@@ -8,8 +8,8 @@
 
 #include "backends/linux/os/durable_file.hpp"
 #include "backends/linux/os/spawn.hpp"
-#include "backends/linux/os/try.hpp"
 #include "backends/linux/services/listing_text.hpp"
+#include "engine/base/try.hpp"
 
 namespace meseta {
 

@@ -9,8 +9,8 @@
 #include "api/service_task.hpp"
 #include "backends/linux/election/folder_election.hpp"
 #include "backends/linux/os/machine.hpp"
-#include "backends/linux/os/try.hpp"
-#include "regex/re2_matchers.hpp"
+#include "engine/base/try.hpp"
+#include "text/re2_matchers.hpp"
 
 namespace meseta {
 

@@ -15,8 +15,8 @@
 #include "backends/linux/os/owner.hpp"
 #include "backends/linux/os/read_file.hpp"
 #include "backends/linux/os/secret.hpp"
-#include "backends/linux/os/try.hpp"
 #include "engine/base/crc32c.hpp"
+#include "engine/base/try.hpp"
 #include "engine/event/decoder.hpp"
 
 namespace meseta {

@@ -13,7 +13,7 @@
 #include <vector>
 
 #include "engine/loop/dispatcher.hpp"
-#include "scenarios/scenario.hpp"
+#include "model/scenario/scenario.hpp"
 
 namespace meseta {
 

@@ -15,7 +15,7 @@
 #include "backends/sim/launch_watch.hpp"
 #include "engine/loop/dispatcher.hpp"
 #include "engine/resources/quantities.hpp"
-#include "workload/census.hpp"
+#include "model/workload/census.hpp"
 
 namespace meseta {
 

@@ -16,7 +16,7 @@
 #include "backends/sim/checkers/service_checker.hpp"
 #include "backends/sim/checkers/succession_checker.hpp"
 #include "backends/sim/checkers/update_checker.hpp"
-#include "loader/modules.hpp"
+#include "modules/loader/modules.hpp"
 
 namespace meseta {
 

@@ -10,7 +10,7 @@
 
 #include "backends/sim/checkers/checker_list.hpp"
 #include "backends/sim/sim_clock.hpp"
-#include "cast/scenario_components.hpp"
+#include "model/components/scenario_components.hpp"
 
 namespace meseta {
 

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "engine/base/time.hpp"
-#include "scenarios/scenario.hpp"
+#include "model/scenario/scenario.hpp"
 
 namespace meseta {
 

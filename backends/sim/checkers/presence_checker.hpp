@@ -22,7 +22,7 @@
 
 #include "backends/sim/checkers/leader_books.hpp"
 #include "engine/base/lookup.hpp"
-#include "scenarios/scenario.hpp"
+#include "model/scenario/scenario.hpp"
 
 namespace meseta {
 

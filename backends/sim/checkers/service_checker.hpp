@@ -14,7 +14,7 @@
 #include <string>
 
 #include "backends/sim/checkers/checker.hpp"
-#include "cast/scenario_components.hpp"
+#include "model/components/scenario_components.hpp"
 #include "services/state.hpp"
 
 namespace meseta {

@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "engine/base/probe.hpp"
-#include "workload/load.hpp"
+#include "model/workload/load.hpp"
 
 namespace meseta {
 

@@ -7,7 +7,7 @@
 
 #include "engine/base/check.hpp"
 #include "engine/base/choices.hpp"
-#include "scenarios/fault_kinds.hpp"
+#include "model/scenario/fault_kinds.hpp"
 
 namespace meseta {
 

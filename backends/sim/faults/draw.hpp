@@ -14,7 +14,7 @@
 #include <span>
 #include <vector>
 
-#include "scenarios/scenario.hpp"
+#include "model/scenario/scenario.hpp"
 
 namespace meseta {
 

@@ -9,7 +9,7 @@
 #include "backends/sim/faults/process_control.hpp"
 #include "backends/sim/faults/troubles.hpp"
 #include "backends/sim/topology.hpp"
-#include "scenarios/fault_kinds.hpp"
+#include "model/scenario/fault_kinds.hpp"
 
 namespace meseta {
 

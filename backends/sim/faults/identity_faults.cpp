@@ -6,7 +6,7 @@
 
 #include "backends/sim/checkers/checkers.hpp"
 #include "backends/sim/sim_store.hpp"
-#include "scenarios/fault_kinds.hpp"
+#include "model/scenario/fault_kinds.hpp"
 
 namespace meseta {
 

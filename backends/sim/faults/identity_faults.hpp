@@ -8,7 +8,7 @@
 #include "backends/sim/faults/group.hpp"
 #include "backends/sim/faults/operator_faults.hpp"
 #include "backends/sim/faults/process_faults.hpp"
-#include "scenarios/scenario.hpp"
+#include "model/scenario/scenario.hpp"
 
 namespace meseta {
 

@@ -6,9 +6,9 @@
 
 #include "backends/sim/faults/victims.hpp"
 #include "engine/base/probe.hpp"
-#include "scenarios/fault_kinds.hpp"
-#include "workload/load.hpp"
-#include "workload/task_script.hpp"
+#include "model/scenario/fault_kinds.hpp"
+#include "model/workload/load.hpp"
+#include "model/workload/task_script.hpp"
 
 namespace meseta {
 

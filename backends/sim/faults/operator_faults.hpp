@@ -15,9 +15,9 @@
 #include "backends/sim/agenda.hpp"
 #include "backends/sim/faults/group.hpp"
 #include "backends/sim/faults/process_control.hpp"
-#include "cast/scenario_components.hpp"
 #include "engine/loop/loop.hpp"
 #include "engine/registry/registry.hpp"
+#include "model/components/scenario_components.hpp"
 
 namespace meseta {
 

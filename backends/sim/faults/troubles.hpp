@@ -11,7 +11,7 @@
 
 #include "backends/sim/links.hpp"
 #include "engine/base/time.hpp"
-#include "scenarios/fault.hpp"
+#include "model/scenario/fault.hpp"
 
 namespace meseta {
 

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "cli/meseta.hpp"
-#include "workload/custom_policies.hpp"
+#include "model/workload/custom_policies.hpp"
 
 using meseta::Duration;
 using meseta::WaitingTask;

@@ -8,8 +8,8 @@
 
 #include "cli/meseta.hpp"
 #include "engine/resources/text_form.hpp"
-#include "workload/custom_policies.hpp"
-#include "workload/task_script.hpp"
+#include "model/workload/custom_policies.hpp"
+#include "model/workload/task_script.hpp"
 
 using meseta::AgentId;
 using meseta::Calls;

@@ -1,5 +1,6 @@
 // The simulator against the contracts of the four ports.
 #include "backends/sim/session_layer.hpp"
+#include "model/workload/task_script.hpp"
 #include "tests/backends/sim/sim_bench.hpp"
 #include "tests/contracts/clock_contract.hpp"
 #include "tests/contracts/launcher_contract.hpp"
@@ -8,7 +9,6 @@
 #include "tests/contracts/session_contract.hpp"
 #include "tests/contracts/store_contract.hpp"
 #include "tests/contracts/watch_contract.hpp"
-#include "workload/task_script.hpp"
 
 namespace meseta::contracts {
 namespace {

@@ -9,7 +9,7 @@
 
 #include "backends/sim/check/trial.hpp"
 #include "backends/sim/world.hpp"
-#include "workload/custom_policies.hpp"
+#include "model/workload/custom_policies.hpp"
 
 namespace meseta::deciding_policy_test {
 namespace {

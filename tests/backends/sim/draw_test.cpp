@@ -6,7 +6,7 @@
 #include <set>
 
 #include "backends/sim/faults/victims.hpp"
-#include "scenarios/fault_kinds.hpp"
+#include "model/scenario/fault_kinds.hpp"
 
 namespace meseta {
 namespace {

@@ -1,6 +1,6 @@
 // Each kind of fault alone changes the run and causes a rare case. After the fault the cluster
 // recovers.
-#include "scenarios/fault_kinds.hpp"
+#include "model/scenario/fault_kinds.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -12,11 +12,11 @@
 #include <vector>
 
 #include "backends/sim/world.hpp"
+#include "model/workload/load.hpp"
 #include "tests/builders/acls.hpp"
 #include "tests/builders/agent.hpp"
 #include "tests/builders/framework.hpp"
 #include "tests/builders/task.hpp"
-#include "workload/load.hpp"
 
 namespace meseta::hostile_framework_test {
 namespace {

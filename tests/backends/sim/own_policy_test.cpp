@@ -7,8 +7,8 @@
 #include "backends/sim/check/trial.hpp"
 #include "backends/sim/world.hpp"
 #include "engine/resources/text_form.hpp"
-#include "workload/custom_policies.hpp"
-#include "workload/task_script.hpp"
+#include "model/workload/custom_policies.hpp"
+#include "model/workload/task_script.hpp"
 
 namespace meseta {
 namespace {

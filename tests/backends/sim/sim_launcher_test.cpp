@@ -5,9 +5,9 @@
 #include <string>
 
 #include "engine/base/int128.hpp"
+#include "model/workload/task_script.hpp"
 #include "tests/backends/sim/sim_bench.hpp"
 #include "tests/builders/resources.hpp"
-#include "workload/task_script.hpp"
 
 namespace meseta::sim_launcher_test {
 namespace {

@@ -4,7 +4,7 @@
 
 #include <vector>
 
-#include "scenarios/fault_kinds.hpp"
+#include "model/scenario/fault_kinds.hpp"
 
 namespace meseta {
 namespace {

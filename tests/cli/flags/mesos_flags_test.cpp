@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <regex>
 
-#include "tests/scenarios/generated_docs.hpp"
+#include "tests/model/reader/generated_docs.hpp"
 
 namespace meseta::cli {
 namespace {

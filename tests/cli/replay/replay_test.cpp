@@ -1,10 +1,10 @@
 #include <gtest/gtest.h>
 
-#include "cli/terminal/output_file.hpp"
 #include "engine/event/encoder.hpp"
 #include "engine/event/history.hpp"
-#include "scenarios/reader.hpp"
+#include "model/reader/reader.hpp"
 #include "tests/cli/program.hpp"
+#include "text/output_file.hpp"
 
 namespace meseta::cli {
 namespace {

@@ -4,7 +4,7 @@
 #include <cmath>
 #include <string>
 
-#include "cli/run/simulation.hpp"
+#include "planning/run/simulation.hpp"
 
 namespace meseta::cli {
 namespace {

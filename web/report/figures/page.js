@@ -1,4 +1,4 @@
-// The answer of `meseta plan` or `meseta sweep`: cli/html/figure_page.hpp.
+// The answer of `meseta plan` or `meseta sweep`: planning/report/figure_page.hpp.
 import {chooser, headlines, noteCard, textTable} from '../parts/widgets.js';
 import {StepChart} from './step_chart.js';
 

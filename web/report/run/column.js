@@ -1,4 +1,4 @@
-// Reads the numbers of cli/html/page_column.hpp, each column when it is first needed.
+// Reads the numbers of planning/report/page_column.hpp, each column when it is first needed.
 
 const decoded = new WeakMap();
 

@@ -1,4 +1,4 @@
-// One scenario with several allocation policies: cli/record/comparison_page.hpp.
+// One scenario with several allocation policies: planning/report/comparison_page.hpp.
 import {element} from '../../app/common/dom.js';
 import {StepChart} from '../figures/step_chart.js';
 import {headlines, noteCard, textTable} from '../parts/widgets.js';

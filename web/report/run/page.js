@@ -1,4 +1,4 @@
-// The report of one run: cli/record/run_page.hpp.
+// The report of one run: planning/report/run_page.hpp.
 import {element} from '../../app/common/dom.js';
 import {headlines, noteCard, textTable} from '../parts/widgets.js';
 import {courseCharts, resourcesOf, sentences} from './course.js';

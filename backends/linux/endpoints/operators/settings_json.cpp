@@ -4,7 +4,7 @@
 
 #include "engine/limiter/qps.hpp"
 #include "engine/resources/json_value.hpp"
-#include "report/json_writer.hpp"
+#include "text/json_writer.hpp"
 
 namespace meseta {
 

@@ -5,7 +5,7 @@
 
 #include "backends/linux/endpoints/operators/obstacle_words.hpp"
 #include "engine/resources/role.hpp"
-#include "report/json_writer.hpp"
+#include "text/json_writer.hpp"
 
 namespace meseta {
 

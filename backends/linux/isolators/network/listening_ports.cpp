@@ -6,7 +6,7 @@
 
 #include "backends/linux/netlink/tcp_sockets.hpp"
 #include "backends/linux/os/processes.hpp"
-#include "backends/linux/os/try.hpp"
+#include "engine/base/try.hpp"
 
 namespace meseta {
 

@@ -5,9 +5,9 @@
 
 #include <string>
 
+#include "model/workload/task_script.hpp"
 #include "tests/backends/sim/sim_bench.hpp"
 #include "tests/builders/agent.hpp"
-#include "workload/task_script.hpp"
 
 namespace meseta::capacity_checker_test {
 namespace {

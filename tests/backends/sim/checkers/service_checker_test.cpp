@@ -5,7 +5,7 @@
 
 #include "backends/sim/check/trial.hpp"
 #include "backends/sim/world.hpp"
-#include "scenarios/fault_kinds.hpp"
+#include "model/scenario/fault_kinds.hpp"
 
 namespace meseta::service_checker_test {
 namespace {

@@ -8,8 +8,8 @@
 #include <system_error>
 #include <utility>
 
-#include "backends/linux/os/try.hpp"
-#include "scenarios/file.hpp"
+#include "engine/base/try.hpp"
+#include "text/file.hpp"
 
 namespace meseta {
 

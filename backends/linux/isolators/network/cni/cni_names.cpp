@@ -12,7 +12,7 @@
 #include <fstream>
 
 #include "backends/linux/os/read_file.hpp"
-#include "backends/linux/os/try.hpp"
+#include "engine/base/try.hpp"
 
 namespace meseta {
 

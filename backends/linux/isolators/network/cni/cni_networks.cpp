@@ -9,7 +9,7 @@
 #include "backends/linux/isolators/network/cni/cni_plugin.hpp"
 #include "backends/linux/os/durable_file.hpp"
 #include "backends/linux/os/read_file.hpp"
-#include "backends/linux/os/try.hpp"
+#include "engine/base/try.hpp"
 
 namespace meseta {
 

@@ -24,10 +24,10 @@
 #include "backends/linux/os/file_lock.hpp"
 #include "backends/linux/os/processes.hpp"
 #include "backends/linux/os/spawn.hpp"
-#include "backends/linux/os/try.hpp"
 #include "engine/base/number_text.hpp"
+#include "engine/base/try.hpp"
 #include "engine/resources/text_cursor.hpp"
-#include "scenarios/text_encoding.hpp"
+#include "text/text_encoding.hpp"
 
 namespace meseta {
 

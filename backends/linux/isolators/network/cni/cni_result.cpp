@@ -5,7 +5,7 @@
 #include <span>
 
 #include "backends/linux/isolators/network/cni/cni_config.hpp"
-#include "backends/linux/os/try.hpp"
+#include "engine/base/try.hpp"
 
 namespace meseta {
 

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "backends/linux/os/try.hpp"
+#include "engine/base/try.hpp"
 
 namespace meseta::port_mapping {
 

@@ -9,7 +9,7 @@
 
 #include "backends/linux/container/network_folder.hpp"
 #include "backends/linux/netlink/queueing.hpp"
-#include "backends/linux/os/try.hpp"
+#include "engine/base/try.hpp"
 
 namespace meseta::port_mapping {
 

@@ -1,0 +1,43 @@
+#include <algorithm>
+
+#include "cli/flags/exit_status.hpp"
+#include "cli/linux/cluster/cluster.hpp"
+#include "cli/linux/cluster/known_agent.hpp"
+#include "text/readable.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+Rows rows_of_agents(Json page) {
+  Rows rows;
+  for (const Json agent : list_in(page, "slaves")) {
+    rows.push_back({text_in(agent, "hostname"), text_in(agent, "id"), state_of_agent(agent),
+                    share_in(agent, "cpus"), share_in(agent, "mem"), share_in(agent, "disk"),
+                    share_in(agent, "gpus"), readable_age(age_in(agent, "registered_time"))});
+  }
+  const auto add_missing = [&](const char* list, const char* state) {
+    for (const Json agent : list_in(page, list)) {
+      rows.push_back(
+          {text_in(agent, "hostname"), text_in(agent, "id"), state, "-", "-", "-", "-", "-"});
+    }
+  };
+  add_missing("recovered_slaves", "reregistering");
+  add_missing("unreachable_slaves", "unreachable");
+  std::sort(rows.begin(), rows.end());
+  rows.insert(rows.begin(), {"HOSTNAME", "AGENT", "STATE", "CPUS", "MEM", "DISK", "GPUS", "AGE"});
+  return rows;
+}
+
+int agents(const Flags& flags) { return print_page(flags, "/slaves", "", 3, rows_of_agents); }
+
+}  // namespace
+
+Command agents_command() {
+  static const CommandLine kLine = MasterQuery::line(
+      {.command = "agents",
+       .summary = "List agents with their state, and their used and total resources."});
+  return {Purpose::Inspect, &kLine, agents};
+}
+
+}  // namespace meseta::cli

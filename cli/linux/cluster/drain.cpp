@@ -1,0 +1,109 @@
+// `meseta drain`, `deactivate` and `reactivate`: take an agent out of service, and back.
+#include <chrono>
+#include <thread>
+
+#include "backends/linux/os/percent.hpp"
+#include "cli/linux/cluster/cluster.hpp"
+#include "cli/linux/cluster/known_agent.hpp"
+#include "cli/linux/cluster/master_command.hpp"
+#include "engine/base/number_text.hpp"
+#include "engine/base/try.hpp"
+#include "planning/run/stopwatch.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+constexpr const char* kDrainTimeout = "10m";
+constexpr std::chrono::milliseconds kDrainPoll(200);
+constexpr Duration kPageAgeMax = seconds(2);  // So long a page may still show the state before.
+
+// The next leader continues a drain, so a master that does not answer is no reason to stop.
+Result<void> await_drained(MasterQuery& master, const KnownAgent& agent, Duration timeout,
+                           bool gone) {
+  for (const Stopwatch watch;; std::this_thread::sleep_for(kDrainPoll)) {
+    const bool fresh = watch.elapsed() > kPageAgeMax;
+    const auto page = master.get("/slaves", "slave_id=" + percent_encoded(agent.id));
+    if (page) {
+      const std::vector<KnownAgent> found = agents_named(*page, agent.id);
+      const std::string state = found.empty() ? "removed" : state_of_agent(found.front().entry);
+      if (state == (gone ? "removed" : "drained")) return {};
+      if (state == "removed" || (state == "active" && fresh)) {
+        return refuse("the agent " + agent.hostname + " was " +
+                      (found.empty() ? "removed" : "reactivated") + " while it was draining");
+      }
+    }
+    if (watch.elapsed() < timeout) continue;
+    TRY(page);
+    return refuse("the agent " + agent.hostname + " is still draining after " +
+                  print_duration(timeout.ns) + "; see `meseta agents` and `meseta tasks`");
+  }
+}
+
+Result<std::string> drain(MasterQuery& master, const Flags& flags) {
+  const auto timeout = duration_in(flags, "timeout", kDrainTimeout, {"1s", "7d"});
+  TRY(timeout);
+  const auto grace = duration_in(flags, "max-grace-period", "0s", {"0s", "7d"});
+  TRY(grace);
+  const auto agent = find_agent(master, flags.argument());
+  TRY(agent);
+  const bool gone = flags.has("mark-gone");
+  std::string fields = agent->id_field() + (gone ? R"(,"mark_gone":true)" : "");
+  if (flags.has("max-grace-period")) {
+    fields += R"(,"max_grace_period":{"seconds":)" + std::to_string(grace->ns / seconds(1).ns) +
+              R"(,"nanos":)" + std::to_string(grace->ns % seconds(1).ns) + "}";
+  }
+  TRY(master.change("DRAIN_AGENT", fields, Repeat::Never));
+  if (flags.has("detach")) return report_line("Draining the agent " + agent->hostname);
+  TRY(await_drained(master, *agent, *timeout, gone));
+  return report_line("Drained the agent " + agent->hostname + (gone ? " and marked it gone" : ""));
+}
+
+Result<std::string> deactivate(MasterQuery& master, const Flags& flags) {
+  const auto agent = find_agent(master, flags.argument());
+  TRY(agent);
+  TRY(master.change("DEACTIVATE_AGENT", agent->id_field(), Repeat::Never));
+  return report_line("Deactivated the agent " + agent->hostname);
+}
+
+Result<std::string> reactivate(MasterQuery& master, const Flags& flags) {
+  const auto agent = find_agent(master, flags.argument());
+  TRY(agent);
+  TRY(master.change("REACTIVATE_AGENT", agent->id_field(), Repeat::Never));
+  return report_line("Reactivated the agent " + agent->hostname);
+}
+
+}  // namespace
+
+std::vector<Command> drain_commands() {
+  return {
+      command_of<drain>(
+          {.command = "drain",
+           .argument = "AGENT",
+           .summary = "Stop offering an agent, and kill its tasks.",
+           .about = "AGENT is an id or a hostname. The command waits until the tasks have ended "
+                    "and their frameworks have acknowledged that. `meseta reactivate` undoes it.",
+           .flags = {{.name = "max-grace-period",
+                      .value = std::string(kDuration),
+                      .help = "Longest time for a task to end by itself.",
+                      .range = "0s to 7d",
+                      .standard = "the grace period of each task"},
+                     {.name = "mark-gone",
+                      .help = "Remove the agent when it is drained. This cannot be undone."},
+                     {.name = "detach", .help = "Do not wait."},
+                     {.name = "timeout",
+                      .value = std::string(kDuration),
+                      .help = "Time to wait. Then the command fails, but draining continues.",
+                      .range = "1s to 7d",
+                      .standard = kDrainTimeout}}}),
+      command_of<deactivate>({.command = "deactivate",
+                              .argument = "AGENT",
+                              .summary = "Stop offering an agent. Its tasks run on.",
+                              .about = "AGENT is an id or a hostname."}),
+      command_of<reactivate>({.command = "reactivate",
+                              .argument = "AGENT",
+                              .summary = "Offer a drained or deactivated agent again.",
+                              .about = "AGENT is an id or a hostname."})};
+}
+
+}  // namespace meseta::cli

@@ -1,0 +1,105 @@
+// `meseta events`: prints the changes of tasks, agents and frameworks as they happen.
+#include <array>
+#include <chrono>
+#include <thread>
+
+#include "cli/flags/exit_status.hpp"
+#include "cli/linux/cluster/cluster.hpp"
+#include "cli/linux/cluster/master_command.hpp"
+#include "planning/run/stopwatch.hpp"
+#include "text/utc_time.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+constexpr Duration kResubscribeMax = minutes(1);  // Enough to replace a leader that hangs.
+constexpr std::chrono::milliseconds kResubscribePause(250);
+
+// What a line shows, and where the content of an event can have it.
+constexpr auto kEventFields = std::to_array<std::pair<const char*, const char*>>(
+    {{"task", "/task/task_id/value"},
+     {"task", "/status/task_id/value"},
+     {"state", "/task/state"},
+     {"state", "/state"},
+     {"name", "/framework/framework_info/name"},
+     {"name", "/framework_info/name"},
+     {"framework", "/task/framework_id/value"},
+     {"framework", "/framework_id/value"},
+     {"framework", "/framework/framework_info/id/value"},
+     {"framework", "/framework_info/id/value"},
+     {"connected", "/framework/connected"},
+     {"hostname", "/agent/agent_info/hostname"},
+     {"agent", "/task/agent_id/value"},
+     {"agent", "/status/agent_id/value"},
+     {"agent", "/agent/agent_info/id/value"},
+     {"agent", "/agent_id/value"},
+     {"healthy", "/status/healthy"},
+     {"reason", "/status/reason"},
+     {"message", "/status/message"}});
+
+std::string event_line(Json event) {
+  const std::string type = text_in(event, "type");
+  const Json content = object_in(event, content_key(type));
+  std::string line = utc_text(utc_now()) + " " + type;
+  if (type == "SUBSCRIBED") {
+    for (const std::string list : {"agents", "frameworks", "tasks"}) {
+      const Json part = object_in(content, "/get_state/get_" + list);
+      line += " " + list + "=" + std::to_string(list_in(part, list).size());
+    }
+  }
+  for (const auto& [name, place] : kEventFields) {
+    Json value;
+    if (content.at_pointer(place).get(value) != simdjson::SUCCESS) continue;
+    const std::string text = text_in(content, place);
+    const bool word = !text.empty() && text.find_first_of(" \"=") == std::string::npos;
+    line += std::string(" ") + name + "=" + (word ? text : simdjson::minify(value));
+  }
+  return report_line(line);
+}
+
+Result<std::unique_ptr<RecordStream>> resubscribe(MasterQuery& master) {
+  for (const Stopwatch watch;;) {
+    std::this_thread::sleep_for(kResubscribePause);
+    auto stream = master.subscribe();
+    if (stream || watch.elapsed() > kResubscribeMax) return stream;
+  }
+}
+
+int print_events(const Flags& flags) {
+  auto master = MasterQuery::of(flags);
+  if (!master) return bad_input(master.error().message);
+  simdjson::dom::parser parser;
+  auto stream = master->subscribe();
+  for (bool begun = false; stream;) {
+    const auto record = (*stream)->next();
+    if (!record && !begun) return bad_input("no events from the master: " + record.error().message);
+    begun = record.has_value();
+    if (!record) {
+      complain("warning: " + record.error().message + "; subscribing again, events may be missed");
+      stream = resubscribe(*master);
+      continue;
+    }
+    Json event;
+    if (parser.parse(*record).get(event) != simdjson::SUCCESS) {
+      return bad_input("an event is not JSON; expected the address of a master");
+    }
+    if (text_in(event, "type") == "HEARTBEAT") continue;
+    const std::string line = flags.has("json") ? shown_json(*record) : event_line(event);
+    if (print_out(line, Met) != Met) return BadInput;
+  }
+  return bad_input(stream.error().message);
+}
+
+}  // namespace
+
+Command events_command() {
+  static const CommandLine kLine = MasterQuery::line(
+      {.command = "events",
+       .summary = "Print changes of tasks, agents and frameworks until Ctrl-C.",
+       .about = "Each event is one line. If the leader ends, the command looks for the next one "
+                "for a minute, and begins again with SUBSCRIBED."});
+  return {Purpose::Inspect, &kLine, print_events};
+}
+
+}  // namespace meseta::cli

@@ -1,0 +1,164 @@
+// `meseta exec`: runs a command in the container of a task, as a session of its agent.
+#include <sys/wait.h>
+
+#include <cstdio>
+#include <cstdlib>
+#include <thread>
+#include <utility>
+
+#include "api/agent_client.hpp"
+#include "backends/linux/net/media_types.hpp"
+#include "backends/linux/net/record_io.hpp"
+#include "backends/linux/os/secret.hpp"
+#include "cli/flags/exit_status.hpp"
+#include "cli/linux/cluster/cluster.hpp"
+#include "cli/linux/cluster/exec_input.hpp"
+#include "cli/linux/cluster/known_task.hpp"
+#include "text/raw_terminal.hpp"
+#include "text/screen.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+constexpr int kAfterSignal = 128;  // Plus its number, as in the shell.
+
+CommandLine exec_line() {
+  return {
+      .command = "exec",
+      .argument = "TASK",
+      .summary = "Run a command in the container of a running task.",
+      .about =
+          "The command has the files, network, limits and environment of the task. It ends when "
+          "this program or the task does. The exit status is that of the command, or 128 plus the "
+          "signal that ended it. "
+          "Example: meseta exec web -it -- sh",
+      .flags = {{.name = "interactive",
+                 .help = "Pass the standard input on to the command.",
+                 .letter = "i"},
+                {.name = "tty", .help = "Give the command a terminal.", .letter = "t"},
+                {.name = "user",
+                 .value = "NAME",
+                 .help = "User to run the command as.",
+                 .standard = "that of the task"},
+                framework_flag()},
+      .takes_command = true};
+}
+
+// The first line of what an agent answers.
+tl::unexpected<Refusal> agent_refusal(const std::string& body) {
+  return refuse("the agent of the task: " + without_controls(body.substr(0, body.find('\n'))));
+}
+
+struct ExecSession {
+  HttpClient agent;
+  api::ContainerPath container;
+
+  [[nodiscard]] static HttpRequest call(std::string body) {
+    const std::string type(media_type(api::Encoding::Protobuf));
+    return {.method = "POST",
+            .path = "/api/v1",
+            .headers = {{"Content-Type", type}, {"Accept", type}},
+            .body = std::move(body)};
+  }
+
+  [[nodiscard]] HttpRequest input_call() const {
+    HttpRequest request = call(with_size_line(api::first_input_record(container)));
+    request.headers = {{"Content-Type", kRecordIoType},
+                       {"Message-Content-Type", std::string(media_type(api::Encoding::Protobuf))}};
+    return request;
+  }
+
+  [[nodiscard]] Result<std::string> ask(const HttpRequest& request) const {
+    auto answer = agent.ask(request);
+    if (!answer) return agent_refusal(answer.error().message);
+    if (answer->status != 200) return agent_refusal(answer->body);
+    return std::move(answer->body);
+  }
+
+  // If it fails, so does the output, or the command has ended.
+  void send_input(ExecInput& input) const {
+    const HttpRequest request = input_call();
+    std::string first = request.body;
+    static_cast<void>(agent.upload(request, [&] {
+      if (!first.empty()) return std::exchange(first, {});
+      const auto io = input.next();
+      return io ? with_size_line(api::input_record(*io)) : "";
+    }));
+  }
+};
+
+Result<ExecSession> exec_session(const Flags& flags) {
+  auto master = MasterQuery::of(flags);
+  if (!master) return tl::unexpected(master.error());
+  auto task = find_task(*master, flags.argument(), flags.get("framework").value_or(""));
+  if (!task) return tl::unexpected(task.error());
+  if (task->ended || task->container.empty()) {
+    return refuse("the task '" + flags.argument() +
+                  (task->ended ? "' has ended" : "' is not running yet"));
+  }
+  task->container.push_back("exec-" + new_secret());
+  return master->agent(task->agent).map([&](const HttpClient& agent) {
+    return ExecSession{agent, task->container};
+  });
+}
+
+Result<void> print_session(RecordStream& output) {
+  for (;;) {
+    const auto io = output.next().and_then(api::read_output_record);
+    if (!io) return output.whole() ? Result<void>() : agent_refusal(io.error().message);
+    std::FILE* const to = io->type == api::ProcessIo::Type::Stderr ? stderr : stdout;
+    if (std::fwrite(io->data.data(), 1, io->data.size(), to) != io->data.size() ||
+        std::fflush(to) != 0) {
+      return refuse("cannot write the output of the command");
+    }
+  }
+}
+
+// Returns the status of waitpid(2).
+Result<int> run_session(const Flags& flags) {
+  const ExecInput::Options options{.interactive = flags.has("interactive"),
+                                   .terminal = flags.has("tty")};
+  ExecInput input(options);
+  const auto session = exec_session(flags);
+  if (!session) return tl::unexpected(session.error());
+  api::SessionCommand command{.words = flags.command(), .user = flags.get("user").value_or("")};
+  if (options.terminal) {
+    command.terminal = own_window();
+    if (const char* const type = std::getenv("TERM")) command.terminal_type = type;
+  }
+  auto output =
+      session->agent.listen(ExecSession::call(api::session_call(session->container, command)));
+  if (!output) return agent_refusal(output.error().message);
+  // The answer to the real input is read only at its end, too late for a refusal.
+  if (options.interactive) {
+    if (auto allowed = session->ask(session->input_call()); !allowed)
+      return tl::unexpected(allowed.error());
+  }
+  std::optional<RawTerminal> raw;
+  if (options.interactive && options.terminal) raw.emplace();
+  std::thread sender([&] { session->send_input(input); });
+  const Result<void> printed = print_session(**output);
+  raw.reset();
+  // The sender may be waiting for an agent that no longer answers.
+  if (!printed) std::_Exit(bad_input(printed.error().message));
+  input.stop();
+  sender.join();
+  return session->ask(ExecSession::call(api::wait_call(session->container)))
+      .and_then(api::read_exit_status);
+}
+
+int exec(const Flags& flags) {
+  const Result<int> status = run_session(flags);
+  if (!status) return bad_input(status.error().message);
+  return WIFSIGNALED(*status) ? kAfterSignal + WTERMSIG(*status) : WEXITSTATUS(*status);
+}
+
+}  // namespace
+
+Command exec_command() {
+  static const CommandLine kLine = MasterQuery::connected(exec_line());
+  return {Purpose::RunTasks, &kLine, exec};
+}
+
+}  // namespace meseta::cli

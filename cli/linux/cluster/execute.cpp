@@ -1,0 +1,273 @@
+// `meseta execute`: runs one task, here or in a cluster, and prints its output.
+#include <csignal>
+#include <stop_token>
+#include <thread>
+
+#include "api/client.hpp"
+#include "api/unknown_fields.hpp"
+#include "backends/linux/daemon/daemon.hpp"
+#include "backends/linux/os/machine.hpp"
+#include "backends/linux/os/owner.hpp"
+#include "backends/linux/os/temporary_folder.hpp"
+#include "cli/flags/exit_status.hpp"
+#include "cli/flags/init_path.hpp"
+#include "cli/flags/json_flag.hpp"
+#include "cli/flags/module_flags.hpp"
+#include "cli/linux/cluster/cluster.hpp"
+#include "cli/linux/cluster/docker_flags.hpp"
+#include "cli/linux/cluster/single_task.hpp"
+#include "cli/linux/options/option_flags.hpp"
+#include "cli/linux/options/security_flags.hpp"
+#include "engine/base/number_text.hpp"
+#include "engine/resources/json_value.hpp"
+#include "engine/resources/quantity.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+constexpr Duration kFailoverTimeout = minutes(1);
+constexpr Duration kFailoverTimeoutMax = hours(24 * 7);
+
+const CommandLine kExecuteLine{
+    .command = "execute",
+    .summary = "Run one task and print its output.",
+    .about =
+        "Without --master the task runs in a cluster of its own on this computer, which ends with "
+        "the task. Ctrl-C kills the task. The exit status is the one of the task, or 128 and the "
+        "number of the signal that ended it.",
+    .flags = {
+        {.name = "command", .value = "LINE", .help = "Command to run in a shell."},
+        {.name = "task",
+         .value = std::string(kJson),
+         .help = "Task as a TaskInfo of Mesos, instead of --command, --name, --cpus and --mem. Ids "
+                 "are optional."},
+        {.name = "name", .value = "NAME", .help = "Name of the task.", .standard = "task"},
+        {.name = "cpus", .value = "N", .help = "CPUs of the task.", .standard = "0.1"},
+        {.name = "mem", .value = "MB", .help = "Memory of the task in MB.", .standard = "32"},
+        {.name = "env",
+         .value = "NAME=VALUE",
+         .help = "Environment variable of the task.",
+         .repeatable = true},
+        {.name = "user",
+         .value = "NAME",
+         .help = "User that the task runs as.",
+         .standard = "the user of this command"},
+        {.name = "docker-image",
+         .value = "NAME",
+         .help = "Docker image to run the task in. Without --command it runs what the image says."},
+        {.name = "volume",
+         .value = "HOST:CONTAINER[:ro]",
+         .help = "Folder of the agent that the Docker container sees.",
+         .repeatable = true},
+        {.name = "port",
+         .value = "HOST:CONTAINER",
+         .help = "Port of the agent that leads to one of the Docker container.",
+         .repeatable = true},
+        {.name = "network",
+         .value = "NAME",
+         .help = "Network of the Docker container: host, bridge, none, or one of the engine's.",
+         .standard = "host, or bridge with --port"},
+        {.name = "role",
+         .value = "ROLE",
+         .help = "Role whose resources the task uses.",
+         .standard = "*"},
+        {.name = "checkpoint", .help = "Let the task run on while its agent restarts."},
+        {.name = "failover-timeout",
+         .value = std::string(kDuration),
+         .help = "Time to reconnect if the connection to the master is lost. Then the task is "
+                 "killed.",
+         .range = "0s to 7d",
+         .standard = "1m"},
+        {.name = "master",
+         .value = "HOST:PORT",
+         .help = "Master address, or unix://FILE for a socket. Several addresses are separated by "
+                 "commas.",
+         .standard = "a cluster of its own"},
+        MasterQuery::timeout_flag()}};
+
+sigset_t termination_signals() {
+  sigset_t signals;
+  sigemptyset(&signals);
+  sigaddset(&signals, SIGINT);
+  sigaddset(&signals, SIGTERM);
+  return signals;
+}
+
+Result<int> run_task(Result<MasterQuery> masters, const api::DescribedTask& task,
+                     SingleTask::Options options) {
+  if (!masters) return tl::unexpected(masters.error());
+  options.framework.gpus = task.resources.gpus() > Quantity{};
+  options.framework.revocable = !task.resources.revocable().empty();
+  SingleTask framework(*std::move(masters), task, std::move(options));
+  const std::jthread signal_handler([&framework](const std::stop_token& stop) {
+    const sigset_t signals = termination_signals();
+    constexpr timespec kPause{.tv_sec = 0, .tv_nsec = 20'000'000};
+    constexpr int kPausesBeforeReport = 150;  // 3 seconds.
+    for (int pauses = 0; !stop.stop_requested(); ++pauses) {
+      if (pauses == kPausesBeforeReport) framework.report_waiting();
+      if (const int signal = sigtimedwait(&signals, nullptr, &kPause); signal > 0) {
+        framework.interrupt(signal);
+      }
+    }
+  });
+  return framework.run();
+}
+
+// Starts a cluster for this task only.
+Result<int> run_in_own_cluster(const Flags& flags, const api::DescribedTask& task,
+                               SingleTask::Options own) {
+  Daemon::Options options{.init = path_of_init(), .port = 0};
+  if (auto read = read_options(flags, container_options(), options); !read) {
+    return tl::unexpected(read.error());
+  }
+  if (auto added = add_container_modules(options); !added) return tl::unexpected(added.error());
+  if (task.docker && !flags.has("containerizers")) options.containerizers = "docker";
+  const auto work = TemporaryFolder::make();
+  if (!work) return tl::unexpected(work.error());
+  options.work = (*work)->path();
+  options.resources =
+      machine_resources(options.work, 1) +
+      task.resources.filter([](const Resource& one) { return one.kind == ValueKind::Ranges; });
+  auto cluster = Daemon::start(std::move(options));
+  if (!cluster) return tl::unexpected(cluster.error());
+  std::thread loop([&] { (*cluster)->run(); });
+  own.one_agent = true;
+  own.framework.failover_timeout = 0;
+  const std::string address = "127.0.0.1:" + std::to_string((*cluster)->port());
+  Result<int> status =
+      run_task(MasterQuery::at({address}, {}, HttpClient::Timeouts().answer), task, std::move(own));
+  (*cluster)->stop();
+  loop.join();
+  return status;
+}
+
+Result<double> amount_of(const Flags& flags, const std::string& name, double standard) {
+  const auto text = flags.get(name);
+  if (!text) return standard;
+  const auto quantity = parse_quantity(*text);
+  if (!quantity) return invalid_value("--" + name, *text, "a number such as 4 or 0.125");
+  return static_cast<double>(quantity->milli) / 1000;
+}
+
+Result<api::DescribedTask> described_task(const Flags& flags, const api::ClientTask& standard) {
+  for (const char* const name : {"command", "name", "cpus", "mem", "env", "user", "docker-image",
+                                 "volume", "port", "network"}) {
+    if (flags.has(name)) {
+      return refuse("--task and --" + std::string(name) + " cannot be combined");
+    }
+  }
+  const auto json = json_of_flag("task", *flags.get("task"));
+  if (!json) return tl::unexpected(json.error());
+  // parse_json() finds the column of an error, and read_task() does not.
+  if (const auto valid = parse_json(json->text); !valid) {
+    return refuse(json->describe(valid.error().message));
+  }
+  warn_of(*json, api::unknown_task_fields(json->text));
+  auto task = api::read_task(json->text, standard);
+  if (!task) return refuse(json->describe(task.error().message));
+  return task;
+}
+
+Result<api::DescribedTask> task_of(const Flags& flags) {
+  const auto cpus = amount_of(flags, "cpus", 0.1);
+  if (!cpus) return tl::unexpected(cpus.error());
+  const auto mem = amount_of(flags, "mem", 32);
+  if (!mem) return tl::unexpected(mem.error());
+  api::ClientTask task{.name = flags.get("name").value_or("task"),
+                       .command = flags.get("command").value_or(""),
+                       .cpus = *cpus,
+                       .mem = *mem,
+                       .user = flags.get("user").value_or("")};
+  for (const std::string& variable : flags.all("env")) {
+    const std::size_t end = variable.find('=');
+    if (end == 0 || end == std::string::npos) {
+      return invalid_value("--env", variable, "NAME=VALUE");
+    }
+    task.environment.emplace_back(variable.substr(0, end), variable.substr(end + 1));
+  }
+  if (flags.has("task")) return described_task(flags, task);
+  auto docker = docker_of(flags);
+  if (!docker) return tl::unexpected(docker.error());
+  task.docker = *std::move(docker);
+  if (flags.has("command") || task.docker) return api::describe(task);
+  return refuse("missing --command or --task; expected for example --command 'echo hello'");
+}
+
+// The options of containers are for a cluster of its own: other agents have theirs.
+Result<void> check_no_options(const Flags& flags) {
+  std::vector<std::string> names{"modules", "modules-dir"};
+  for (const OptionFlag& option : container_options()) names.push_back(option.flag.name);
+  for (const std::string& name : names) {
+    if (flags.has(name)) {
+      return refuse(flags.placed("--master") + " and --" + name +
+                    " cannot be combined; set it for the agents instead");
+    }
+  }
+  return {};
+}
+
+Result<SingleTask::Options> task_options_of(const Flags& flags) {
+  SingleTask::Options options{.framework = {.name = "execute",
+                                            .user = own_user(),
+                                            .role = flags.get("role").value_or(""),
+                                            .checkpoint = flags.has("checkpoint")}};
+  Duration timeout = kFailoverTimeout;
+  if (const auto text = flags.get("failover-timeout")) {
+    const auto ns = parse_duration(*text);
+    if (!ns || Duration{*ns} > kFailoverTimeoutMax) {
+      return invalid_value("--failover-timeout", *text, "a duration from 0s to 7d");
+    }
+    timeout = Duration{*ns};
+  }
+  options.framework.failover_timeout = static_cast<double>(timeout.ns) / 1e9;
+  return options;
+}
+
+// Runs the task in the cluster of --master. If the address is not from the command line, the user
+// is told which cluster it is.
+Result<int> run_in_cluster(const Flags& flags, const std::string& master,
+                           const api::DescribedTask& task, SingleTask::Options options) {
+  if (const auto good = check_no_options(flags); !good) return tl::unexpected(good.error());
+  auto masters = MasterQuery::of(flags);
+  if (!masters) return tl::unexpected(masters.error());
+  if (const std::string source = flags.source("master"); !source.empty()) {
+    complain("using the cluster at " + master + ", which is set by " + source);
+  }
+  return run_task(std::move(masters), task, std::move(options));
+}
+
+// A cluster of its own needs no credential and no TLS, and has no next master.
+void warn_of_unused(const Flags& flags) {
+  for (const char* const name : {"credential", "ssl-enabled", "request-timeout"}) {
+    if (flags.has(name) && flags.source(name).empty()) {
+      complain("warning: --" + std::string(name) + ": ignored without --master");
+    }
+  }
+}
+
+int execute(const Flags& flags) {
+  const auto task = task_of(flags);
+  if (!task) return bad_input(task.error().message);
+  const auto options = task_options_of(flags);
+  if (!options) return bad_input(options.error().message);
+  const auto master = flags.get("master");
+  if (!master) warn_of_unused(flags);
+
+  // Blocked before other threads start, so that only the signal handler gets them.
+  const sigset_t signals = termination_signals();
+  sigprocmask(SIG_BLOCK, &signals, nullptr);
+  const Result<int> status = master ? run_in_cluster(flags, *master, *task, *options)
+                                    : run_in_own_cluster(flags, *task, *options);
+  return status ? *status : bad_input(status.error().message);
+}
+
+}  // namespace
+
+Command execute_command() {
+  static const CommandLine kWhole = with_module_flags(
+      with_options(with_client_security(kExecuteLine), container_options(), {}), "Containers");
+  return {Purpose::RunTasks, &kWhole, execute};
+}
+
+}  // namespace meseta::cli

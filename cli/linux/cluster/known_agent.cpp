@@ -1,0 +1,50 @@
+#include "cli/linux/cluster/known_agent.hpp"
+
+#include "engine/base/try.hpp"
+#include "engine/resources/json_value.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+// A master of the previous release has only `active`.
+bool is_connected(Json agent) { return is_set(agent, "connected") || is_set(agent, "active"); }
+
+}  // namespace
+
+std::string KnownAgent::id_field() const {
+  return R"("agent_id":{"value":)" + json_quoted(id) + "}";
+}
+
+std::vector<KnownAgent> agents_named(Json page, std::string_view name) {
+  std::vector<KnownAgent> connected;
+  std::vector<KnownAgent> others;
+  for (const char* const list : {"slaves", "recovered_slaves", "unreachable_slaves"}) {
+    for (const Json entry : list_in(page, list)) {
+      const KnownAgent agent{text_in(entry, "id"), text_in(entry, "hostname"), entry};
+      if (agent.id == name) return {agent};
+      if (!same_name(agent.hostname, name)) continue;
+      (is_connected(entry) ? connected : others).push_back(agent);
+    }
+  }
+  return connected.empty() ? others : connected;
+}
+
+Result<KnownAgent> find_agent(MasterQuery& master, const std::string& name) {
+  const auto page = master.get("/slaves");
+  TRY(page);
+  const std::vector<KnownAgent> agents = agents_named(*page, name);
+  if (agents.size() == 1) return agents.front();
+  if (agents.empty()) return refuse("unknown agent '" + name + "'; see `meseta agents`");
+  return refuse(std::to_string(agents.size()) + " agents have the hostname '" + name +
+                "'; use an id from `meseta agents`");
+}
+
+std::string state_of_agent(Json agent) {
+  const std::string draining = text_in(agent, "/drain_info/state");
+  if (!draining.empty()) return draining == "DRAINED" ? "drained" : "draining";
+  if (!is_connected(agent)) return "disconnected";
+  return is_set(agent, "deactivated") ? "deactivated" : "active";
+}
+
+}  // namespace meseta::cli

@@ -1,0 +1,68 @@
+#include "cli/linux/cluster/known_task.hpp"
+
+#include "api/client.hpp"
+#include "backends/linux/os/percent.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+std::vector<std::string> container_of_task(Json task) {
+  std::vector<std::string> path;
+  for (const Json status : list_in(task, "statuses")) {
+    auto id = status["container_status"]["container_id"];
+    for (Json one; id.get(one) == simdjson::SUCCESS; id = one["parent"])
+      path.insert(path.begin(), text_in(one, "value"));
+    if (!path.empty()) break;
+  }
+  return path;
+}
+
+}  // namespace
+
+Result<KnownTask> find_task(MasterQuery& master, const std::string& name,
+                            const std::string& framework) {
+  const auto page = master.get("/tasks", "limit=1&task_id=" + percent_encoded(name) +
+                                             "&framework_id=" + percent_encoded(framework));
+  if (!page) return tl::unexpected(page.error());
+  const std::vector<Json> tasks = list_in(*page, "tasks");
+  if (tasks.empty() && !framework.empty()) {
+    const auto id = find_framework(master, framework);
+    if (!id) return tl::unexpected(id.error());
+    if (*id != framework) return find_task(master, name, *id);
+  }
+  if (tasks.empty()) return refuse("unknown task '" + name + "'; see `meseta tasks --all`");
+  const Json task = tasks.front();
+  if (text_in(task, "state") == "TASK_UNREACHABLE")
+    return refuse("the agent of the task '" + name + "' is unreachable; see `meseta agents`");
+  const std::string executor = text_in(task, "executor_id");
+  return KnownTask{.framework = text_in(task, "framework_id"),
+                   .executor = executor.empty() ? name : executor,
+                   .member = executor.empty() ? "" : name,
+                   .agent = text_in(task, "slave_id"),
+                   .container = container_of_task(task),
+                   .ended = api::ClientStatus{.state = text_in(task, "state")}.terminal()};
+}
+
+Result<std::string> find_framework(MasterQuery& master, const std::string& name) {
+  if (name.empty()) return refuse("empty name of a framework; see `meseta frameworks`");
+  const auto page = master.get("/state-summary");
+  if (!page) return tl::unexpected(page.error());
+  std::vector<std::string> ids;
+  for (const Json framework : list_in(*page, "frameworks")) {
+    if (text_in(framework, "id") == name) return name;
+    if (text_in(framework, "name") == name) ids.push_back(text_in(framework, "id"));
+  }
+  if (ids.size() <= 1) return ids.empty() ? name : ids.front();
+  return refuse(std::to_string(ids.size()) + " frameworks have the name '" + name +
+                "'; use an id from `meseta frameworks`");
+}
+
+Flag framework_flag() {
+  return {.name = "framework",
+          .value = "FRAMEWORK",
+          .help = "Id or name of the task's framework.",
+          .standard = "any"};
+}
+
+}  // namespace meseta::cli

@@ -1,0 +1,31 @@
+// KnownTask: the task that the user of a command refers to.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "cli/linux/cluster/master_query.hpp"
+
+namespace meseta::cli {
+
+struct KnownTask {
+  std::string framework;
+  std::string executor;
+  std::string member;  // The id of the task, if its executor may run several. Else empty.
+  std::string agent;
+  std::vector<std::string> container;  // Its id, after those of its parents. Empty: not known yet.
+  bool ended = false;
+};
+
+// The newest task with this id. `framework`: the id of its framework. Empty: any framework.
+[[nodiscard]] Result<KnownTask> find_task(MasterQuery& master, const std::string& name,
+                                          const std::string& framework);
+
+// --framework
+[[nodiscard]] Flag framework_flag();
+
+// The id of the framework with this id or name. Refuses a name that several frameworks have. Other
+// texts are returned as they are: the framework may have ended, or be hidden from this reader.
+[[nodiscard]] Result<std::string> find_framework(MasterQuery& master, const std::string& name);
+
+}  // namespace meseta::cli

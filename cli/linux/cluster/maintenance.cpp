@@ -1,0 +1,226 @@
+// `meseta maintenance`: plans when machines are away, and takes them down and up.
+#include <arpa/inet.h>
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include "cli/flags/exit_status.hpp"
+#include "cli/linux/cluster/cluster.hpp"
+#include "cli/linux/cluster/known_agent.hpp"
+#include "cli/linux/cluster/master_command.hpp"
+#include "engine/base/number_text.hpp"
+#include "engine/base/try.hpp"
+#include "engine/resources/json_value.hpp"
+#include "text/screen.hpp"
+#include "text/utc_time.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+constexpr std::string_view kWindows = "/get_maintenance_schedule/schedule/windows";
+
+std::string machine_name(Json machine) {
+  const std::string hostname = text_in(machine, "hostname");
+  const std::string ip = text_in(machine, "ip");
+  return hostname.empty() || ip.empty() ? hostname + ip : hostname + " (" + ip + ")";
+}
+
+// `1 accepted, 0 declined, 2 unanswered`, of the frameworks that were asked to leave the machine.
+std::string inverse_offer_answers(Json draining) {
+  std::map<std::string, std::size_t> counts;
+  for (const Json status : list_in(draining, "statuses")) ++counts[text_in(status, "status")];
+  if (counts.empty()) return "-";
+  return std::to_string(counts["ACCEPT"]) + " accepted, " + std::to_string(counts["DECLINE"]) +
+         " declined, " + std::to_string(counts["UNKNOWN"]) + " unanswered";
+}
+
+Result<std::string> list_maintenance(MasterQuery& master, const Flags& flags) {
+  const auto states = master.read("GET_MAINTENANCE_STATUS");
+  TRY(states);
+  const Json status = object_in(*states, "/get_maintenance_status/status");
+  const std::string status_json = simdjson::minify(status);
+  std::set<std::string> down;
+  for (const Json machine : list_in(status, "down_machines")) down.insert(machine_name(machine));
+  std::map<std::string, std::string> answers;
+  for (const Json machine : list_in(status, "draining_machines")) {
+    answers[machine_name(object_in(machine, "id"))] = inverse_offer_answers(machine);
+  }
+  const auto plan = master.read("GET_MAINTENANCE_SCHEDULE");
+  TRY(plan);
+  if (flags.has("json")) {
+    return shown_json(R"({"status":)" + status_json + R"(,"schedule":)" +
+                      simdjson::minify(object_in(*plan, "/get_maintenance_schedule/schedule")) +
+                      "}");
+  }
+  Rows rows;
+  for (const Json window : list_in(*plan, kWindows)) {
+    const auto start = integer_in(window, "/unavailability/start/nanoseconds");
+    const auto duration = integer_in(window, "/unavailability/duration/nanoseconds");
+    for (const Json machine : list_in(window, "machine_ids")) {
+      const std::string name = machine_name(machine);
+      rows.push_back({name, down.contains(name) ? "down" : "scheduled", utc_text(start.value_or(0)),
+                      duration ? print_duration(*duration) : "-",
+                      answers.contains(name) ? answers[name] : "-"});
+    }
+  }
+  return sorted_table({"MACHINE", "STATE", "START", "DURATION", "FRAMEWORKS"}, rows, 5);
+}
+
+bool is_ip(const std::string& name) {
+  in_addr address{};
+  return inet_pton(AF_INET, name.c_str(), &address) == 1;
+}
+
+std::string window_json(const std::vector<std::string>& machines, const std::string& time) {
+  return R"({"machine_ids":)" + json_list(machines) + R"(,"unavailability":)" + time + "}";
+}
+
+// The schedule, cut in two by the machines that the user has named.
+struct SplitSchedule {
+  std::vector<std::string> named;          // JSON of those machines, as the schedule has them.
+  std::vector<std::string> other_windows;  // JSON of the windows, without those machines.
+  std::set<std::string> unscheduled;       // Names that the schedule does not have.
+  std::set<std::string> without_agent;     // Names that are not the hostname of an agent.
+};
+
+Result<SplitSchedule> split_schedule(MasterQuery& master, const Flags& flags) {
+  auto names = listed_names(flags.argument());
+  TRY(names);
+  const auto page = master.get("/slaves");
+  TRY(page);
+  SplitSchedule split;
+  for (std::string& name : *names) {
+    const std::vector<KnownAgent> agents = agents_named(*page, name);
+    if (agents.empty()) split.without_agent.insert(name);
+    if (!agents.empty()) name = agents.front().hostname;
+    split.unscheduled.insert(name);
+  }
+  const auto plan = master.read("GET_MAINTENANCE_SCHEDULE");
+  TRY(plan);
+  for (const Json window : list_in(*plan, kWindows)) {
+    std::vector<std::string> others;
+    for (const Json machine : list_in(window, "machine_ids")) {
+      const auto is_its = [&](const std::string& name) {
+        return same_name(name, text_in(machine, "hostname")) || name == text_in(machine, "ip");
+      };
+      const bool named = std::any_of(names->begin(), names->end(), is_its);
+      (named ? split.named : others).push_back(simdjson::minify(machine));
+      std::erase_if(split.unscheduled, is_its);
+    }
+    if (others.empty()) continue;
+    split.other_windows.push_back(
+        window_json(others, simdjson::minify(object_in(window, "unavailability"))));
+  }
+  return split;
+}
+
+// The same, but all machines must be in the schedule.
+Result<SplitSchedule> scheduled_machines(MasterQuery& master, const Flags& flags) {
+  auto split = split_schedule(master, flags);
+  if (!split || split->unscheduled.empty()) return split;
+  return refuse("the machine '" + *split->unscheduled.begin() +
+                "' is not in the schedule; see `meseta maintenance`");
+}
+
+Result<void> replace_schedule(MasterQuery& master, const std::vector<std::string>& windows) {
+  return master.change("UPDATE_MAINTENANCE_SCHEDULE",
+                       R"("schedule":{"windows":)" + json_list(windows) + "}", Repeat::Harmless);
+}
+
+Result<std::string> unavailability_json(const Flags& flags) {
+  const std::string text = flags.get("start").value_or("0s");
+  auto start = parse_utc(text);
+  if (const auto delay = duration_in(flags, "start", "0s", {"0s", "3650d"})) {
+    start = utc_now() + delay->ns;
+  }
+  if (!start) {
+    return invalid_value("--start", text,
+                         "a time such as 2030-01-31T22:00:00Z, or a duration from 0s to 3650d");
+  }
+  std::string json = R"({"start":{"nanoseconds":)" + std::to_string(*start) + "}";
+  if (flags.has("duration")) {
+    const auto duration = duration_in(flags, "duration", "", {"1s", "3650d"});
+    TRY(duration);
+    json += R"(,"duration":{"nanoseconds":)" + std::to_string(duration->ns) + "}";
+  }
+  return json + "}";
+}
+
+Result<std::string> schedule_machines(MasterQuery& master, const Flags& flags) {
+  const auto time = unavailability_json(flags);
+  TRY(time);
+  auto split = split_schedule(master, flags);
+  TRY(split);
+  for (const std::string& name : split->unscheduled) {
+    const bool unknown = split->without_agent.contains(name);
+    const bool by_ip = unknown && is_ip(name);
+    if (unknown && !by_ip) {
+      complain("warning: no agent has the hostname '" + without_controls(name) + "'");
+    }
+    split->named.push_back((by_ip ? R"({"ip":)" : R"({"hostname":)") + json_quoted(name) + "}");
+  }
+  split->other_windows.push_back(window_json(split->named, *time));
+  TRY(replace_schedule(master, split->other_windows));
+  return report_line("Scheduled the maintenance of " + flags.argument());
+}
+
+Result<std::string> cancel_machines(MasterQuery& master, const Flags& flags) {
+  const auto split = scheduled_machines(master, flags);
+  TRY(split);
+  TRY(replace_schedule(master, split->other_windows));
+  return report_line("Cancelled the maintenance of " + flags.argument());
+}
+
+Result<void> change_machines(MasterQuery& master, const Flags& flags, const std::string& call) {
+  const auto split = scheduled_machines(master, flags);
+  TRY(split);
+  return master.change(call, R"("machines":)" + json_list(split->named), Repeat::Never);
+}
+
+Result<std::string> take_down(MasterQuery& master, const Flags& flags) {
+  TRY(change_machines(master, flags, "START_MAINTENANCE"));
+  return report_line("Started the maintenance of " + flags.argument());
+}
+
+Result<std::string> bring_up(MasterQuery& master, const Flags& flags) {
+  TRY(change_machines(master, flags, "STOP_MAINTENANCE"));
+  return report_line("Ended the maintenance of " + flags.argument());
+}
+
+CommandLine machines_line(const std::string& verb, std::string summary,
+                          std::vector<Flag> flags = {}) {
+  return {.command = "maintenance " + verb,
+          .argument = "MACHINE,...",
+          .summary = std::move(summary),
+          .about = "MACHINE is a hostname, an IP address, or the id of an agent on the machine.",
+          .flags = std::move(flags)};
+}
+
+}  // namespace
+
+std::vector<Command> maintenance_commands() {
+  return {
+      command_of<list_maintenance>({.command = "maintenance",
+                                    .summary = "Show or change the maintenance of machines.",
+                                    .flags = {json_flag()}}),
+      command_of<schedule_machines>(machines_line(
+          "schedule", "Tell frameworks when machines will be away.",
+          {{.name = "start",
+            .value = "TIME",
+            .help = "Beginning: a time such as 2030-01-31T22:00:00Z, or a duration from now, "
+                    "of at most 3650d.",
+            .standard = "0s"},
+           {.name = "duration",
+            .value = std::string(kDuration),
+            .help = "Expected length of the maintenance.",
+            .range = "1s to 3650d",
+            .standard = "no end"}})),
+      command_of<cancel_machines>(machines_line("cancel", "Remove machines from the schedule.")),
+      command_of<take_down>(
+          machines_line("down", "Shut down the agents of scheduled machines, with their tasks.")),
+      command_of<bring_up>(machines_line("up", "Admit agents of these machines again."))};
+}
+
+}  // namespace meseta::cli

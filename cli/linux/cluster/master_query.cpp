@@ -1,0 +1,242 @@
+#include "cli/linux/cluster/master_query.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <thread>
+
+#include "backends/linux/net/address.hpp"
+#include "backends/linux/net/credentials.hpp"
+#include "backends/linux/os/percent.hpp"
+#include "cli/flags/exit_status.hpp"
+#include "cli/linux/options/security_flags.hpp"
+#include "engine/base/check.hpp"
+#include "engine/base/try.hpp"
+#include "planning/run/stopwatch.hpp"
+#include "text/screen.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+constexpr std::string_view kLocalMaster = "127.0.0.1:5050";  // Where `meseta local` listens.
+constexpr const char* kRequestTimeout = "30s";
+constexpr std::chrono::milliseconds kElectionPause(200);
+
+std::string first_line_of(const std::string& text) {
+  return without_controls(text.substr(0, text.find('\n')));
+}
+
+std::string refusal_in(const HttpResponse& answer) {
+  std::string text = first_line_of(answer.body);
+  if (text.empty()) text = "the master answers with status " + std::to_string(answer.status);
+  return answer.status == 401 ? text + "; check --credential" : text;
+}
+
+HttpRequest operator_call(const std::string& type, const std::string& fields = "") {
+  const std::string content =
+      fields.empty() ? "" : ",\"" + content_key(type) + "\":{" + fields + "}";
+  return {.method = "POST",
+          .path = "/api/v1",
+          .headers = {{"Content-Type", "application/json"}, {"Accept", "application/json"}},
+          .body = R"({"type":")" + type + "\"" + content + "}"};
+}
+
+}  // namespace
+
+Flag json_flag() { return {.name = "json", .help = "Print the answer of the master as JSON."}; }
+
+Flag request_timeout_flag(const std::string& help) {
+  return {.name = "request-timeout",
+          .value = std::string(kDuration),
+          .help = help,
+          .range = "100ms to 1h",
+          .standard = kRequestTimeout};
+}
+
+Result<Duration> request_timeout(const Flags& flags) {
+  return duration_in(flags, "request-timeout", kRequestTimeout, {"100ms", "1h"});
+}
+
+Flag MasterQuery::timeout_flag() {
+  return request_timeout_flag(
+      "Time to wait for a master before the next one is tried, and for an election. It can be set "
+      "wherever --master can.");
+}
+
+CommandLine MasterQuery::connected(CommandLine line) {
+  line.flags.push_back(
+      {.name = "master",
+       .value = "HOST:PORT",
+       .help = "Master address, or unix://FILE for a socket. Several addresses are separated by "
+               "commas.",
+       .standard = std::string(kLocalMaster)});
+  line.flags.push_back(timeout_flag());
+  return with_client_security(std::move(line));
+}
+
+CommandLine MasterQuery::line(CommandLine line) {
+  line.flags.push_back(json_flag());
+  return connected(std::move(line));
+}
+
+Result<MasterQuery> MasterQuery::of(const Flags& flags) {
+  const auto caller = caller_of(flags);
+  if (!caller) return refuse(flags.placed(caller.error().message));
+  const auto timeout = request_timeout(flags);
+  TRY(timeout);
+  const auto addresses = parse_addresses(flags.get("master").value_or(std::string(kLocalMaster)));
+  if (!addresses) return refuse(flags.placed("--master: " + addresses.error().message));
+  return at(*addresses, *caller, *timeout);
+}
+
+Result<MasterQuery> MasterQuery::at(const std::vector<std::string>& addresses, const Caller& caller,
+                                    Duration timeout) {
+  MasterQuery query;
+  query.caller_ = caller;
+  query.timeout_ = timeout;
+  for (const std::string& address : addresses) {
+    const auto client = HttpClient::of(address, caller, {.answer = timeout});
+    TRY(client);
+    query.masters_.push_back({address, *client});
+  }
+  return query;
+}
+
+MasterQuery MasterQuery::copy() const {
+  MasterQuery query;
+  query.masters_ = masters_;
+  query.caller_ = caller_;
+  query.timeout_ = timeout_;
+  return query;
+}
+
+HttpClient MasterQuery::client() const {
+  std::vector<std::string> addresses;
+  for (const Candidate& master : masters_) addresses.push_back(master.address);
+  auto all = HttpClient::of(separated(addresses, ","), caller_, {.answer = timeout_});
+  CHECK(all.has_value());  // at() has parsed each address.
+  return *std::move(all);
+}
+
+Result<void> MasterQuery::send(const HttpRequest& request, Repeat repeat) {
+  return try_masters([&](const HttpClient& master) { return master.ask(request); }, repeat,
+                     [] { return true; });
+}
+
+Result<std::unique_ptr<RecordStream>> MasterQuery::listen(const HttpRequest& request,
+                                                          const Patient& patient) {
+  std::unique_ptr<RecordStream> stream;
+  const auto attempt = [&](const HttpClient& master) {
+    return master.open(request).map([&](std::unique_ptr<RecordStream> opened) {
+      stream = std::move(opened);
+      return stream->head();
+    });
+  };
+  TRY(try_masters(attempt, Repeat::Harmless, patient));
+  return stream;
+}
+
+Result<void> MasterQuery::try_masters(const Attempt& attempt, Repeat repeat,
+                                      const Patient& patient) {
+  for (const Stopwatch watch;; std::this_thread::sleep_for(kElectionPause)) {
+    std::vector<std::string> errors;
+    bool electing = false;
+    while (errors.size() < masters_.size()) {
+      const auto& [address, client] = masters_.front();
+      auto answer = attempt(client);
+      if (answer && answer->status != 503) {
+        if (answer->status / 100 != 2) return refuse(refusal_in(*answer));
+        body_ = std::move(answer->body);
+        return {};
+      }
+      const std::string error =
+          answer ? address + ": " + refusal_in(*answer) : first_line_of(answer.error().message);
+      // A master that loses its leadership answers with 503, too, and may have stored the change.
+      if (repeat == Repeat::Never) {
+        return refuse(error + "; the change may have been applied, so check before you repeat it");
+      }
+      // An error about another address means that a standby still redirects to the last leader.
+      electing = electing || answer || !error.starts_with(address);
+      errors.push_back(error);
+      std::rotate(masters_.begin(), masters_.begin() + 1, masters_.end());
+    }
+    if (!electing) {
+      return refuse("no answer from the master: " + separated(errors, "; ") +
+                    "; start one with `meseta local`, or set --master");
+    }
+    if (watch.elapsed() >= timeout_ || !patient()) {
+      return refuse("no answer from a leading master: " + separated(errors, "; "));
+    }
+  }
+}
+
+Result<Json> MasterQuery::fetch(const HttpRequest& request) {
+  TRY(send(request, Repeat::Harmless));
+  Json page;
+  if (parser_.parse(body_).get(page) != simdjson::SUCCESS) {
+    return refuse("the answer to " + request.path +
+                  " is not JSON; expected the address of a master");
+  }
+  return page;
+}
+
+Result<Json> MasterQuery::get(const std::string& path, const std::string& query) {
+  return fetch({.method = "GET", .path = path, .query = query});
+}
+
+Result<Json> MasterQuery::read(const std::string& type) { return fetch(operator_call(type)); }
+
+Result<std::unique_ptr<RecordStream>> MasterQuery::subscribe() {
+  TRY(read("GET_MASTER"));  // Finds a master that answers.
+  auto stream = masters_.front().client.listen(operator_call("SUBSCRIBE"));
+  if (!stream) return refuse("cannot subscribe: " + first_line_of(stream.error().message));
+  return stream;
+}
+
+Result<void> MasterQuery::change(const std::string& type, const std::string& fields,
+                                 Repeat repeat) {
+  return send(operator_call(type, fields), repeat);
+}
+
+Result<void> MasterQuery::post(const std::string& path, const std::string& query) {
+  return send({.method = "POST", .path = path, .query = query}, Repeat::Never);
+}
+
+Result<void> MasterQuery::put(const std::string& path, const std::string& json) {
+  return send({.method = "PUT",
+               .path = path,
+               .headers = {{"Content-Type", "application/json"}},
+               .body = json},
+              Repeat::Harmless);
+}
+
+std::string MasterQuery::principal() const {
+  const std::string_view header = caller_.authorization;
+  const auto credential = basic_credential(header.substr(header.find(' ') + 1));
+  return credential ? credential->principal : "";
+}
+
+Result<HttpClient> MasterQuery::agent(const std::string& id) {
+  const auto page = get("/slaves", "slave_id=" + percent_encoded(id));
+  if (!page) return tl::unexpected(page.error());
+  const std::vector<Json> agents = list_in(*page, "slaves");
+  if (agents.empty())
+    return refuse("the agent " + id + " of this task is not connected to the master");
+  const std::string pid = text_in(agents.front(), "pid");  // `slave(1)@IP:PORT`
+  std::string address = pid.substr(pid.find('@') + 1);
+  // An agent that listens on all addresses is found by its hostname.
+  if (address.starts_with("0.0.0.0:")) address.replace(0, 7, text_in(agents.front(), "hostname"));
+  return HttpClient::of(address, caller_, {.answer = timeout_});
+}
+
+int print_page(const Flags& flags, const std::string& path, const std::string& query,
+               std::size_t left, const std::function<Rows(Json page)>& rows) {
+  auto master = MasterQuery::of(flags);
+  if (!master) return bad_input(master.error().message);
+  const auto page = master->get(path, query);
+  if (!page) return bad_input(page.error().message);
+  if (flags.has("json")) return print_out(shown_json(master->body()), Met);
+  return print_out(shown_table(rows(*page), left), Met);
+}
+
+}  // namespace meseta::cli

@@ -1,0 +1,97 @@
+// MasterQuery is the connection of a command to the masters of a cluster.
+//
+// A request goes to the master that answered last, and then to the others. During an election it is
+// repeated until --request-timeout is over. Errors have no characters that control a terminal.
+#pragma once
+
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "backends/linux/net/http_client.hpp"
+#include "cli/flags/flags.hpp"
+#include "text/page_values.hpp"
+
+namespace meseta::cli {
+
+// Whether a change is sent again if it is unknown what became of it.
+enum class Repeat : std::uint8_t {
+  Harmless,
+  Never,  // Read something before, which finds a master that answers.
+};
+
+[[nodiscard]] Flag json_flag();
+// `help` says what the command waits for.
+[[nodiscard]] Flag request_timeout_flag(const std::string& help);
+[[nodiscard]] Result<Duration> request_timeout(const Flags& flags);
+
+// The values that get() and read() return are valid until the next request.
+class MasterQuery {
+ public:
+  struct Candidate {
+    std::string address;
+    HttpClient client;
+  };
+
+  // The --request-timeout of commands that use masters.
+  [[nodiscard]] static Flag timeout_flag();
+  // The line with the flags --master and --request-timeout, and those of security.
+  [[nodiscard]] static CommandLine connected(CommandLine line);
+  // The same, and with --json.
+  [[nodiscard]] static CommandLine line(CommandLine line);
+  // For the masters of --master, or else the one of `meseta local`.
+  [[nodiscard]] static Result<MasterQuery> of(const Flags& flags);
+  [[nodiscard]] static Result<MasterQuery> at(const std::vector<std::string>& addresses,
+                                              const Caller& caller, Duration timeout);
+  // Another connection to the same masters, for another thread.
+  [[nodiscard]] MasterQuery copy() const;
+
+  // Gets a page.
+  [[nodiscard]] Result<Json> get(const std::string& path, const std::string& query = "");
+  // Makes a call of the operator API, such as GET_QUOTA.
+  [[nodiscard]] Result<Json> read(const std::string& type);
+  // The last answer as text.
+  [[nodiscard]] const std::string& body() const { return body_; }
+  // The events of the operator API, in JSON.
+  [[nodiscard]] Result<std::unique_ptr<RecordStream>> subscribe();
+  // The records that answer a request. It awaits an election only while `patient` returns true.
+  using Patient = std::function<bool()>;
+  [[nodiscard]] Result<std::unique_ptr<RecordStream>> listen(const HttpRequest& request,
+                                                             const Patient& patient);
+  // A client for all masters, which begins with the one that answered last.
+  [[nodiscard]] HttpClient client() const;
+
+  // These ask for changes. `fields` are the members of the call's content, in JSON.
+  [[nodiscard]] Result<void> change(const std::string& type, const std::string& fields,
+                                    Repeat repeat);
+  [[nodiscard]] Result<void> post(const std::string& path, const std::string& query);  // Once.
+  [[nodiscard]] Result<void> put(const std::string& path, const std::string& json);
+
+  // A client for the agent with this id.
+  [[nodiscard]] Result<HttpClient> agent(const std::string& id);
+  // That of --credential, or empty.
+  [[nodiscard]] std::string principal() const;
+  [[nodiscard]] const std::vector<Candidate>& masters() const { return masters_; }
+
+ private:
+  using Attempt = std::function<Result<HttpResponse>(const HttpClient&)>;
+
+  MasterQuery() = default;
+  [[nodiscard]] Result<void> try_masters(const Attempt& attempt, Repeat repeat,
+                                         const Patient& patient);
+  [[nodiscard]] Result<void> send(const HttpRequest& request, Repeat repeat);
+  [[nodiscard]] Result<Json> fetch(const HttpRequest& request);
+
+  std::vector<Candidate> masters_;  // The first one is asked first.
+  Caller caller_;
+  Duration timeout_;
+  std::string body_;
+  simdjson::dom::parser parser_;
+};
+
+// Prints a page: unchanged with --json, else as a table, whose first `left` columns are aligned
+// left. Returns the exit status.
+int print_page(const Flags& flags, const std::string& path, const std::string& query,
+               std::size_t left, const std::function<Rows(Json page)>& rows);
+
+}  // namespace meseta::cli

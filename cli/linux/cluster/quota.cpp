@@ -1,0 +1,135 @@
+// `meseta quota`: shows, sets and removes the guarantees and limits of roles.
+#include <algorithm>
+#include <cmath>
+#include <optional>
+#include <set>
+#include <sstream>
+
+#include "cli/linux/cluster/cluster.hpp"
+#include "cli/linux/cluster/master_command.hpp"
+#include "engine/base/try.hpp"
+#include "engine/resources/json_value.hpp"
+#include "engine/resources/quantities.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+constexpr std::string_view kQuotaConfigs = "/get_quota/status/configs";
+
+// `cpus:4;mem:1024`, as the flags take it, or `-`.
+std::string quota_text(Json config, std::string_view key) {
+  std::vector<std::string> amounts;
+  for (const auto& [name, amount] : members_in(config, key)) {
+    const auto milli = static_cast<std::int64_t>(std::llround(number_in(amount, "value") * 1000));
+    amounts.push_back(name + ":" + to_string(Quantity{milli}));
+  }
+  std::sort(amounts.begin(), amounts.end());
+  return amounts.empty() ? "-" : separated(amounts, ";");
+}
+
+Result<std::string> list_quotas(MasterQuery& master, const Flags& flags) {
+  const auto answer = master.read("GET_QUOTA");
+  TRY(answer);
+  if (flags.has("json")) return shown_json(master.body());
+  Rows rows;
+  for (const Json config : list_in(*answer, kQuotaConfigs)) {
+    rows.push_back(
+        {text_in(config, "role"), quota_text(config, "guarantees"), quota_text(config, "limits")});
+  }
+  return sorted_table({"ROLE", "GUARANTEE", "LIMIT"}, rows, 3);
+}
+
+// The value of a flag as a map of the API. Resources would drop an amount of 0, which is a limit.
+Result<std::string> quota_json(const std::string& flag, const std::string& text) {
+  if (text == "none" || text == "-") return "{}";
+  std::vector<std::string> members;
+  std::set<std::string> names;
+  std::istringstream entries(text);
+  for (std::string entry; std::getline(entries >> std::ws, entry, ';');) {
+    const std::size_t colon = entry.find(':');
+    const std::string name = entry.substr(0, colon);
+    const auto amount = parse_quantity(colon == std::string::npos ? "" : entry.substr(colon + 1));
+    if (!amount || !parse_resource_name(name)) {
+      return invalid_value(flag, entry, "a name and a number, as in 'cpus:2;mem:1024'");
+    }
+    if (!names.insert(name).second) return invalid_value(flag, text, name + " only once");
+    members.push_back(json_quoted(name) + R"(:{"value":)" + to_string(*amount) + "}");
+  }
+  if (members.empty()) return invalid_value(flag, text, "resources, or none");
+  return "{" + separated(members, ",") + "}";
+}
+
+// Empty: the role has none.
+Result<std::optional<Json>> present_quota(MasterQuery& master, const std::string& role) {
+  const auto answer = master.read("GET_QUOTA");
+  TRY(answer);
+  for (const Json config : list_in(*answer, kQuotaConfigs)) {
+    if (text_in(config, "role") == role) return std::optional<Json>(config);
+  }
+  return std::optional<Json>();
+}
+
+Result<void> update_quota(MasterQuery& master, const Flags& flags, const std::string& amounts) {
+  return master.change("UPDATE_QUOTA",
+                       R"("quota_configs":[{"role":)" + json_quoted(flags.argument()) + amounts +
+                           R"(}],"force":)" + (flags.has("force") ? "true" : "false"),
+                       Repeat::Harmless);
+}
+
+Result<std::string> set_quota(MasterQuery& master, const Flags& flags) {
+  if (!flags.has("guarantee") && !flags.has("limit")) {
+    return refuse("missing quota; expected --guarantee, --limit or both");
+  }
+  const auto present = present_quota(master, flags.argument());
+  TRY(present);
+  std::string amounts;
+  for (const std::string name : {"guarantee", "limit"}) {
+    const std::string kept = *present ? quota_text(**present, name + "s") : "none";
+    const auto json = quota_json("--" + name, flags.get(name).value_or(kept));
+    TRY(json);
+    amounts += ",\"" + name + "s\":" + *json;
+  }
+  TRY(update_quota(master, flags, amounts));
+  return report_line("Set the quota of the role " + flags.argument());
+}
+
+Result<std::string> remove_quota(MasterQuery& master, const Flags& flags) {
+  const auto present = present_quota(master, flags.argument());
+  TRY(present);
+  if (!*present) {
+    return refuse("the role '" + flags.argument() + "' has no quota; see `meseta quota`");
+  }
+  TRY(update_quota(master, flags, ""));
+  return report_line("Removed the quota of the role " + flags.argument());
+}
+
+Flag quota_flag(const std::string& name, const std::string& help) {
+  return {.name = name,
+          .value = "AMOUNTS",
+          .help = help + ", such as 'cpus:8;mem:16384', or none. mem and disk are in MB.",
+          .standard = "unchanged"};
+}
+
+}  // namespace
+
+std::vector<Command> quota_commands() {
+  return {command_of<list_quotas>({.command = "quota",
+                                   .summary = "Show or change the guarantees and limits of roles.",
+                                   .flags = {json_flag()}}),
+          command_of<set_quota>(
+              {.command = "quota set",
+               .argument = "ROLE",
+               .summary = "Set the guarantee or the limit of a role.",
+               .about = "Both include the roles below it. No task is killed for a quota.",
+               .flags = {quota_flag("guarantee", "Resources to keep free for the role"),
+                         quota_flag("limit", "Most resources that the role may consume"),
+                         {.name = "force",
+                          .help = "Allow a guarantee above the size of the cluster, and a limit "
+                                  "below what the role consumes."}}}),
+          command_of<remove_quota>({.command = "quota remove",
+                                    .argument = "ROLE",
+                                    .summary = "Remove the guarantee and the limit of a role."})};
+}
+
+}  // namespace meseta::cli

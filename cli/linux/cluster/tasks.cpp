@@ -1,0 +1,43 @@
+#include "api/client.hpp"
+#include "cli/flags/exit_status.hpp"
+#include "cli/linux/cluster/cluster.hpp"
+#include "cli/linux/cluster/master_query.hpp"
+#include "text/readable.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+// How long ago the task reached its state.
+double age_of_state(Json task) {
+  const std::vector<Json> statuses = list_in(task, "statuses");
+  return statuses.empty() ? -1 : age_in(statuses.back(), "timestamp");
+}
+
+int tasks(const Flags& flags) {
+  return print_page(flags, "/tasks", "limit=-1", 4, [&](Json page) {
+    Rows rows{{"TASK", "STATE", "FRAMEWORK", "AGENT", "CPUS", "MEM", "SINCE"}};
+    for (const Json task : list_in(page, "tasks")) {
+      const std::string state = text_in(task, "state");
+      if (!flags.has("all") && api::ClientStatus{.state = state}.terminal()) continue;
+      const Json resources = object_in(task, "resources");
+      rows.push_back({text_in(task, "id"), state, text_in(task, "framework_id"),
+                      text_in(task, "slave_id"), readable_number(number_in(resources, "cpus")),
+                      readable_size(number_in(resources, "mem")),
+                      readable_age(age_of_state(task))});
+    }
+    return rows;
+  });
+}
+
+}  // namespace
+
+Command tasks_command() {
+  static const CommandLine kLine =
+      MasterQuery::line({.command = "tasks",
+                         .summary = "List tasks, the newest first.",
+                         .flags = {{.name = "all", .help = "Include tasks that have ended."}}});
+  return {Purpose::Inspect, &kLine, tasks};
+}
+
+}  // namespace meseta::cli

@@ -1,0 +1,107 @@
+// `meseta top`: the frameworks and agents that have the most resources allocated.
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <map>
+
+#include "cli/flags/exit_status.hpp"
+#include "cli/linux/cluster/cluster.hpp"
+#include "cli/linux/cluster/known_agent.hpp"
+#include "cli/linux/cluster/refresh.hpp"
+#include "engine/base/try.hpp"
+#include "text/readable.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+constexpr std::array kTopResources{"cpus", "mem", "disk", "gpus"};
+constexpr std::size_t kTopFrameworksMax = 8;  // On a screen, where the agents need room too.
+
+using TopAmounts = std::map<std::string, double>;
+using RankedRows = std::multimap<double, std::vector<std::string>, std::greater<>>;
+
+TopAmounts amounts_of(const std::vector<Json>& entries, std::string_view key) {
+  TopAmounts sum;
+  for (const char* const name : kTopResources) sum[name] = sum_over(entries, key, name);
+  return sum;
+}
+
+// Completes the row of an agent or a framework. Its rank is its largest share of any resource.
+void add_ranked(std::vector<std::string> row, Json entry, const TopAmounts& all, RankedRows& to) {
+  const TopAmounts used = amounts_of({entry}, "used_resources");
+  row.push_back(readable_number(number_in(entry, "TASK_RUNNING")));
+  double share = 0;
+  for (const char* const name : kTopResources) {
+    row.push_back(readable_amount(name, used.at(name)));
+    if (all.at(name) > 0) share = std::max(share, used.at(name) / all.at(name));
+  }
+  row.push_back(readable_number(std::round(1000 * share) / 10) + "%");
+  to.emplace(share, std::move(row));
+}
+
+std::string ranked_table(const char* kind, const RankedRows& ranked, std::size_t rows_max) {
+  Rows rows{{kind, "STATE", "RUNNING", "CPUS", "MEM", "DISK", "GPUS", "SHARE"}};
+  for (const auto& [share, row] : ranked) {
+    if (rows.size() <= rows_max) rows.push_back(row);
+  }
+  const std::size_t hidden = ranked.size() + 1 - rows.size();
+  return shown_table(rows, 2) + (hidden > 0 ? "... and " + std::to_string(hidden) + " more\n" : "");
+}
+
+std::string top_text(Json page, std::size_t frameworks_max) {
+  const std::vector<Json> entries = list_in(page, "slaves");
+  const TopAmounts all = amounts_of(entries, "resources");
+  const TopAmounts used = amounts_of(entries, "used_resources");
+  std::vector<std::string> totals;
+  totals.reserve(kTopResources.size());
+  for (const std::string name : kTopResources) {
+    totals.push_back(name + " " + readable_amount(name, used.at(name)) + "/" +
+                     readable_amount(name, all.at(name)));
+  }
+  RankedRows of_frameworks;
+  for (const Json entry : list_in(page, "frameworks")) {
+    add_ranked({text_in(entry, "name"), is_set(entry, "active") ? "active" : "disconnected"}, entry,
+               all, of_frameworks);
+  }
+  RankedRows of_agents;
+  for (const Json entry : entries) {
+    add_ranked({text_in(entry, "hostname"), state_of_agent(entry)}, entry,
+               amounts_of({entry}, "resources"), of_agents);
+  }
+  return separated(totals, ", ") + "\n\n" +
+         ranked_table("FRAMEWORK", of_frameworks, frameworks_max) + "\n" +
+         ranked_table("AGENT", of_agents, of_agents.size());
+}
+
+int show_top(const Flags& flags) {
+  const auto interval = refresh_interval(flags);
+  if (!interval) return bad_input(interval.error().message);
+  auto master = MasterQuery::of(flags);
+  if (!master) return bad_input(master.error().message);
+  const auto first = master->get("/state-summary");
+  if (!first) return bad_input(first.error().message);
+  if (flags.has("json")) return print_out(shown_json(master->body()), Met);
+  if (!refreshes(flags)) return print_out(top_text(*first, SIZE_MAX), Met);
+  return keep_refreshing({top_text(*first, kTopFrameworksMax)}, *interval,
+                         [&]() -> Result<ScreenText> {
+                           const auto page = master->get("/state-summary");
+                           TRY(page);
+                           return ScreenText{top_text(*page, kTopFrameworksMax)};
+                         });
+}
+
+}  // namespace
+
+Command top_command() {
+  static const CommandLine kLine = MasterQuery::line(
+      {.command = "top",
+       .summary = "Show the busiest frameworks and agents.",
+       .about = "The amounts are those allocated to tasks; `meseta containers` shows measured "
+                "ones. SHARE is the largest part of any resource: of the cluster for a framework, "
+                "and of its own for an agent. On a terminal the tables are refreshed until Ctrl-C.",
+       .flags = {interval_flag(), once_flag()}});
+  return {Purpose::Inspect, &kLine, show_top};
+}
+
+}  // namespace meseta::cli

@@ -1,0 +1,52 @@
+// `meseta weights`: shows and sets the weights of roles.
+#include "cli/linux/cluster/cluster.hpp"
+#include "cli/linux/cluster/master_command.hpp"
+#include "cli/linux/options/option_flags.hpp"
+#include "engine/base/try.hpp"
+#include "engine/resources/json_value.hpp"
+#include "text/readable.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+Result<std::string> list_weights(MasterQuery& master, const Flags& flags) {
+  const auto answer = master.read("GET_WEIGHTS");
+  TRY(answer);
+  if (flags.has("json")) return shown_json(master.body());
+  Rows rows;
+  for (const Json info : list_in(*answer, "/get_weights/weight_infos")) {
+    rows.push_back({text_in(info, "role"), readable_number(number_in(info, "weight"))});
+  }
+  return sorted_table({"ROLE", "WEIGHT"}, rows, 1);
+}
+
+Result<std::string> set_weights(MasterQuery& master, const Flags& flags) {
+  const auto weights = parse_weights("weights", flags.argument());
+  TRY(weights);
+  if (weights->empty()) return invalid_value("weights", "", "ROLE=N, such as eng=2");
+  std::vector<std::string> infos;
+  for (const RoleWeight& weight : *weights) {
+    infos.push_back(R"({"role":)" + json_quoted(weight.role.view()) + R"(,"weight":)" +
+                    to_string(Quantity{weight.weight_milli}) + "}");
+  }
+  TRY(master.change("UPDATE_WEIGHTS", R"("weight_infos":)" + json_list(infos), Repeat::Harmless));
+  return report_line("Set the weights " + flags.argument());
+}
+
+}  // namespace
+
+std::vector<Command> weights_commands() {
+  return {command_of<list_weights>({.command = "weights",
+                                    .summary = "Show or change the weights of roles.",
+                                    .about = "Roles that are not listed have the weight 1.",
+                                    .flags = {json_flag()}}),
+          command_of<set_weights>(
+              {.command = "weights set",
+               .argument = "ROLE=N,...",
+               .summary = "Set the weights of some roles, from 0.001 to 1048.576.",
+               .about = "A role with the weight 2 gets twice the share of a role with the weight "
+                        "1. Other roles keep their weights."})};
+}
+
+}  // namespace meseta::cli

@@ -1,0 +1,48 @@
+// `meseta why`: the master's reason why a task, a framework or a role receives nothing.
+#include "backends/linux/os/percent.hpp"
+#include "cli/linux/cluster/cluster.hpp"
+#include "cli/linux/cluster/known_task.hpp"
+#include "cli/linux/cluster/master_command.hpp"
+#include "engine/base/try.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+Result<std::string> explain(MasterQuery& master, const Flags& flags) {
+  const std::string& task = flags.argument();
+  const auto role = flags.get("role");
+  const auto framework = flags.get("framework");
+  if (role.has_value() == (framework || !task.empty())) {
+    return refuse("expected one of TASK, --framework FRAMEWORK and --role ROLE");
+  }
+  std::vector<std::string> query;
+  if (role) query.push_back("role=" + percent_encoded(*role));
+  if (!task.empty()) query.push_back("task_id=" + percent_encoded(task));
+  if (framework) {
+    const auto id = find_framework(master, *framework);
+    TRY(id);
+    query.push_back("framework_id=" + percent_encoded(*id));
+  }
+  const auto answer = master.get("/why", separated(query, "&"));
+  TRY(answer);
+  return flags.has("json") ? shown_json(master.body()) : report_line(text_in(*answer, "sentence"));
+}
+
+}  // namespace
+
+Command why_command() {
+  return command_of<explain>(
+      {.command = "why",
+       .argument = "TASK",
+       .argument_optional = true,
+       .summary = "Explain why a task, a framework or a role receives nothing.",
+       .flags = {{.name = "framework",
+                  .value = "FRAMEWORK",
+                  .help = "Id or name of the framework to explain, or of the task's framework."},
+                 {.name = "role", .value = "ROLE", .help = "Role to explain."},
+                 json_flag()}},
+      Purpose::Inspect);
+}
+
+}  // namespace meseta::cli

@@ -1,0 +1,230 @@
+// master, agent and local: the same process, with a master, an agent, or both.
+#include "cli/linux/daemons/serve.hpp"
+
+#include <csignal>
+#include <string>
+
+#include "backends/linux/daemon/daemon.hpp"
+#include "backends/linux/launcher/agent_cleanup.hpp"
+#include "backends/linux/net/address.hpp"
+#include "cli/flags/exit_status.hpp"
+#include "cli/flags/init_path.hpp"
+#include "cli/flags/json_flag.hpp"
+#include "cli/flags/module_flags.hpp"
+#include "cli/linux/daemons/detected_resources.hpp"
+#include "cli/linux/daemons/log_folder.hpp"
+#include "cli/linux/daemons/module_failures.hpp"
+#include "cli/linux/options/option_flags.hpp"
+#include "cli/linux/options/security_flags.hpp"
+#include "engine/resources/text_form.hpp"
+#include "modules/loader/modules.hpp"
+#include "text/output_file.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+constexpr std::uint64_t kAgentsMax = 1'000;
+constexpr std::uint16_t kAgentPort = 5'051;
+
+const Flag kConfig{.name = "config",
+                   .value = "FILE",
+                   .help = "YAML file that sets flags.",
+                   .standard = "none",
+                   .group = "General"};
+const Flag kAgents{
+    .name = "agents",
+    .value = "N",
+    .help = "Number of agents. Detected resources and all ports are divided among them.",
+    .range = "1 to 1000",
+    .standard = "1",
+    .group = "General"};
+const Flag kMaster{.name = "master",
+                   .value = "HOST:PORT,...",
+                   .help =
+                       "Master addresses. Required. With several masters one address is enough "
+                       "to find the leader, but more are safer.",
+                   .group = "General"};
+const Flag kRecover{.name = "recover",
+                    .value = "HOW",
+                    .help =
+                        "What to do with tasks that an earlier agent left in --work-dir. "
+                        "reconnect: continue them. cleanup: kill them and exit; the next agent "
+                        "in that folder registers as a new one.",
+                    .standard = "reconnect",
+                    .group = "General"};
+const Flag kStandby{.name = "standby",
+                    .help =
+                        "Wait as a standby while another master in the same --work-dir is the "
+                        "leader, and redirect clients to it.",
+                    .group = "General"};
+
+// What distinguishes the three subcommands: their options, and the defaults of these.
+struct Kind {
+  OptionFlags table;
+  Daemon::Options options;
+};
+
+const Kind& local_kind() {
+  static const Kind kKind{joined({daemon_options(), master_options(), agent_options()}),
+                          {.work = "meseta-local",
+                           .agent = {.reports_transitions = true},
+                           .log_level = LogLevel::Info}};
+  return kKind;
+}
+
+const Kind& master_kind() {
+  static const Kind kKind{joined({daemon_options(), master_options()}),
+                          {.work = "meseta-master", .agents = 0, .log_level = LogLevel::Info}};
+  return kKind;
+}
+
+const Kind& agent_kind() {
+  static const Kind kKind{joined({daemon_options(), agent_options()}),
+                          {.work = "meseta-agent",
+                           .port = kAgentPort,
+                           .agent = {.reports_transitions = true},
+                           .log_level = LogLevel::Info}};
+  return kKind;
+}
+
+const CommandLine& local_line() {
+  static const CommandLine kLine = with_container_access(with_master_security(with_options(
+      with_authorizer_flag(
+          {.command = "local",
+           .summary = "Run a master and agents in one process on this computer.",
+           .about =
+               "Frameworks subscribe at http://IP:PORT/api/v1/scheduler. Ctrl-C stops the cluster. "
+               "If it is started again with the same --work-dir, it continues where it stopped.",
+           .flags = {kConfig, kAgents, log_dir_flag()},
+           .configurable = true},
+          "Modules"),
+      local_kind().table, local_kind().options)));
+  return kLine;
+}
+
+const CommandLine& master_line() {
+  static const CommandLine kLine = with_master_security(with_options(
+      with_authorizer_flag(
+          {.command = "master",
+           .summary = "Run a master.",
+           .about =
+               "Agents and frameworks connect to the same port. Ctrl-C stops the master. If it is "
+               "started again with the same --work-dir, it continues where it stopped.",
+           .flags = {kConfig, kStandby, log_dir_flag()},
+           .configurable = true},
+          "Modules"),
+      master_kind().table, master_kind().options));
+  return kLine;
+}
+
+const CommandLine& agent_line() {
+  static const CommandLine kLine = with_container_access(with_agent_security(with_options(
+      with_authorizer_flag(
+          {.command = "agent",
+           .summary = "Run an agent, which runs tasks on this computer.",
+           .about = "Ctrl-C stops the agent. Checkpointed tasks keep running, and an agent that is "
+                    "started again with the same --work-dir recovers them.",
+           .flags = {kConfig, kMaster, kRecover, log_dir_flag()},
+           .configurable = true},
+          "Modules"),
+      agent_kind().table, agent_kind().options)));
+  return kLine;
+}
+
+// The options that the flags set, for all three subcommands.
+Result<Daemon::Options> options_of(const Flags& flags, const Kind& kind, const CommandLine& line) {
+  Daemon::Options options = kind.options;
+  options.init = path_of_init();
+  options.master = flags.get("master").value_or("");
+  if (auto read = read_options(flags, kind.table, options); !read) {
+    return tl::unexpected(read.error());
+  }
+  if (auto added = add_container_modules(options); !added) return tl::unexpected(added.error());
+  options.policy.authorization_policy = process_modules().authorizer();
+  if (auto read = read_security(flags, options); !read) return tl::unexpected(read.error());
+  if (auto opened = open_log_in(flags, line); !opened) return tl::unexpected(opened.error());
+  show_other_flags(line, flags, options);
+  return options;
+}
+
+int refused_flag(const Flags& flags, const Refusal& refusal) {
+  return bad_input(flags.placed(refusal.message));
+}
+
+// Prints the address and serves until a signal stops the process.
+int serve(const Flags& flags, const std::string& what, Daemon::Options options) {
+  std::signal(SIGPIPE, SIG_IGN);  // The reader of the log may have ended.
+  if (const auto made = make_folder(options.work); !made) {
+    return bad_input("--work-dir: " + made.error().message);
+  }
+  if (const auto added = add_detected(flags, options); !added) {
+    return refused_flag(flags, added.error());
+  }
+  log_module_failures(options.log_level);
+  const auto anonymous = process_modules().start_anonymous();
+  if (!anonymous) return bad_input("cannot start the " + what + ": " + anonymous.error().message);
+  const auto daemon = Daemon::start(options);
+  if (!daemon && daemon.error().message.starts_with("--"))
+    return refused_flag(flags, daemon.error());
+  if (!daemon) return bad_input("cannot start the " + what + ": " + daemon.error().message);
+  const std::string scheme = options.security.caller.tls ? " at https://" : " at http://";
+  std::string text = what + scheme + options.ip + ":" + std::to_string((*daemon)->port());
+  if (options.agents > 0) text += ", " + to_string((*daemon)->resources());
+  const int printed = print_out(text + ", files in " + options.work + "\n", Met);
+  if (printed != Met) return printed;
+  (*daemon)->stop_on_signal();
+  (*daemon)->run();
+  return Met;
+}
+
+int local(const Flags& flags) {
+  auto options = options_of(flags, local_kind(), local_line());
+  if (!options) return refused_flag(flags, options.error());
+  const auto agents = parse_number("--agents", flags.get("agents").value_or("1"), 1, kAgentsMax);
+  if (!agents) return refused_flag(flags, agents.error());
+  options->agents = static_cast<std::uint32_t>(*agents);
+  return serve(flags,
+               "master and " + std::to_string(*agents) + (*agents == 1 ? " agent" : " agents"),
+               *std::move(options));
+}
+
+int master(const Flags& flags) {
+  auto options = options_of(flags, master_kind(), master_line());
+  if (!options) return refused_flag(flags, options.error());
+  options->standby = flags.has("standby");
+  return serve(flags, "master", *std::move(options));
+}
+
+int clean_up(const Daemon::Options& options) {
+  const auto ended = clean_up_agents(options.work, options.containers);
+  if (!ended) return bad_input(ended.error().message);
+  return print_out(std::to_string(*ended) + (*ended == 1 ? " task" : " tasks") + " ended\n", Met);
+}
+
+int agent(const Flags& flags) {
+  auto options = options_of(flags, agent_kind(), agent_line());
+  if (!options) return refused_flag(flags, options.error());
+  const std::string recover = flags.get("recover").value_or("reconnect");
+  if (recover == "cleanup") return clean_up(*options);
+  if (recover != "reconnect") {
+    return refused_flag(flags, invalid_value("--recover", recover, "reconnect or cleanup").value());
+  }
+  if (options->master.empty()) {
+    return bad_input("missing --master; expected HOST:PORT, such as --master 127.0.0.1:5050");
+  }
+  if (const auto masters = parse_addresses(options->master); !masters) {
+    return refused_flag(flags, {"--master: " + masters.error().message});
+  }
+  return serve(flags, "agent", *std::move(options));
+}
+
+}  // namespace
+
+Command local_command() { return {Purpose::Start, &local_line(), local}; }
+
+Command master_command() { return {Purpose::Start, &master_line(), master}; }
+
+Command agent_command() { return {Purpose::Start, &agent_line(), agent}; }
+
+}  // namespace meseta::cli

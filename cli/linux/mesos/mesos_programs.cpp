@@ -1,0 +1,149 @@
+#include "cli/linux/mesos/mesos_programs.hpp"
+
+#include <algorithm>
+#include <boost/algorithm/string/replace.hpp>
+#include <utility>
+
+#include "cli/flags/exit_status.hpp"
+#include "cli/flags/flag_sources.hpp"
+#include "cli/flags/module_flags.hpp"
+#include "cli/linux/mesos/mesos_translation.hpp"
+#include "engine/resources/json_value.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+constexpr const char* kMesosUsage = R"(Usage: mesos-master [--NAME=VALUE]...
+       mesos-agent [--NAME=VALUE]...
+       mesos-init-wrapper master|slave [--etc=DIR] [--NAME=VALUE]...
+
+Run a master or an agent of Meseta with the flags and MESOS_ variables of
+Apache Mesos 0.20 to 1.11. Each flag is applied, ignored with a warning, or
+refused. The flags of `meseta master` and `meseta agent` can be given, too.
+
+mesos-init-wrapper also reads the files of the Mesos packages: default/mesos*,
+mesos-master/ and mesos-slave/.
+
+Flags:
+  --etc=DIR
+      Folder of these files. Default: /etc.
+  --print-config
+      Print a file for --config of `meseta master` or `meseta agent`, and exit.
+  --help, --version
+      Print this help, or the version.
+)";
+
+// Removes the setting of the command line with this name, and returns its value.
+std::optional<std::string> take_setting(MesosSettings& settings, const std::string& name) {
+  const auto found = std::find_if(settings.begin(), settings.end(), [&](const MesosSetting& one) {
+    return boost::replace_all_copy(one.name, "_", "-") == name;
+  });
+  if (found == settings.end()) return std::nullopt;
+  std::string value = found->value;
+  settings.erase(found);
+  return value;
+}
+
+// Mesos listens on all addresses, with or without authentication.
+Result<void> add_mesos_defaults(MesosDaemon daemon, const CommandLine& line, Flags& flags) {
+  if (auto added = flags.add(*line.find("ip"), "0.0.0.0", ""); !added) return added;
+  if (flags.get("ip")->starts_with("127.") || flags.has("ssl-require-client-cert")) return {};
+  const auto needed = daemon == MesosDaemon::Master
+                          ? std::vector{"authenticate-frameworks", "authenticate-agents",
+                                        "authenticate-http-readwrite"}
+                          : std::vector{"authenticate-http-readonly"};
+  std::string missing;
+  for (const char* const name : needed) {
+    if (!flags.has(name)) missing.append(missing.empty() ? "--" : ", --").append(name);
+  }
+  if (missing.empty() || flags.has("insecure") || flags.get("insecure")) return {};
+  complain("warning: other computers can connect without authentication, as with Mesos; add " +
+           missing + ", or --insecure to accept that");
+  return flags.add(*line.find("insecure"), "true", "");
+}
+
+std::string config_text(const CommandLine& line, const Flags& flags) {
+  std::string text;
+  for (const Flag& flag : line.flags) {
+    const auto value = flag.value.empty() && flags.has(flag.name) ? "true" : flags.get(flag.name);
+    if (!value || flag.name == "config") continue;
+    const bool is_bool = *value == "true" || *value == "false";
+    text += boost::replace_all_copy(flag.name, "-", "_") + ": " +
+            (is_bool ? *value : json_quoted(*value)) + "\n";
+  }
+  return text;
+}
+
+Result<Flags> flags_of_mesos(MesosDaemon daemon, const Command& command, const Command& other,
+                             MesosSettings settings) {
+  const CommandLine& line = *command.line;
+  if (auto taken = take_mesos_variables(daemon, settings); !taken)
+    return tl::unexpected(taken.error());
+  const auto translation = translate_mesos(daemon, line, settings);
+  if (!translation) return tl::unexpected(translation.error());
+  for (const std::string& warning : translation->warnings) complain("warning: " + warning);
+  Flags flags;
+  Result<void> added;
+  for (const auto& [name, value, place] : translation->flags) {
+    if (added) added = flags.add(*line.find(name), value, place);
+  }
+  if (added) added = add_sources(line, flags);
+  if (added) added = add_mesos_defaults(daemon, line, flags);
+  if (!added) return tl::unexpected(added.error());
+  for (const std::string& warning : unknown_variables(line, {other.line})) {
+    complain("warning: " + warning);
+  }
+  return flags;
+}
+
+int run_mesos_daemon(MesosDaemon daemon, bool with_files, std::span<const std::string> arguments,
+                     const Command& command, const Command& other) {
+  MesosSettings settings;
+  if (const auto read = read_mesos_arguments(arguments, settings); !read) {
+    return bad_input(read.error().message);
+  }
+  if (take_setting(settings, "help") == "true") return print_out(kMesosUsage, Met);
+  if (take_setting(settings, "version") == "true")
+    return print_out("meseta " MESETA_VERSION "\n", Met);
+  const bool prints = take_setting(settings, "print-config") == "true";
+  if (with_files) {
+    const std::string etc = take_setting(settings, "etc").value_or("/etc");
+    if (const auto read = read_mesos_files(daemon, etc, settings); !read) {
+      return bad_input(read.error().message);
+    }
+  }
+  const auto flags = flags_of_mesos(daemon, command, other, std::move(settings));
+  if (!flags) return bad_input(flags.error().message);
+  if (prints) return print_out(config_text(*command.line, *flags), Met);
+  if (const auto loaded = load_modules(*flags); !loaded) {
+    return bad_input(flags->placed(loaded.error().message));
+  }
+  return command.run(*flags);
+}
+
+}  // namespace
+
+std::optional<int> run_mesos_program(std::span<const std::string> words, const Command& master,
+                                     const Command& agent) {
+  for (std::size_t at = 0; at < std::min<std::size_t>(words.size(), 2); ++at) {
+    std::string name = words[at].substr(words[at].rfind('/') + 1);
+    std::span<const std::string> arguments = words.subspan(at + 1);
+    const bool wrapper = name == "mesos-init-wrapper";
+    if (wrapper && !arguments.empty()) {
+      if (arguments.front() == "--help") return print_out(kMesosUsage, Met);
+      name = "mesos-" + arguments.front();
+      arguments = arguments.subspan(1);
+    }
+    if (name == "mesos-master") {
+      return run_mesos_daemon(MesosDaemon::Master, wrapper, arguments, master, agent);
+    }
+    if (name == "mesos-agent" || name == "mesos-slave") {
+      return run_mesos_daemon(MesosDaemon::Agent, wrapper, arguments, agent, master);
+    }
+    if (wrapper) return bad_input("mesos-init-wrapper: expected master or slave");
+  }
+  return std::nullopt;
+}
+
+}  // namespace meseta::cli

@@ -1,0 +1,63 @@
+// The options of the isolators `network/cni` and `network/ports`, with the names of Mesos.
+#include "cli/linux/options/option_flags.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+std::string& cni_configs(Daemon::Options& o) { return o.containers.cni.config_folder; }
+std::string& cni_plugins(Daemon::Options& o) { return o.containers.cni.plugin_folders; }
+Duration& cni_timeout(Daemon::Options& o) { return o.containers.cni.plugin_timeout; }
+Duration& ports_interval(Daemon::Options& o) { return o.containers.port_watch.interval; }
+bool& ports_enforced(Daemon::Options& o) { return o.containers.port_watch.enforced; }
+bool& agent_ports_only(Daemon::Options& o) { return o.containers.port_watch.agent_ports_only; }
+
+Result<void> read_isolated_ports(const std::string& value, Daemon::Options& to) {
+  const auto ports = parse_ranges(value);
+  if (!ports || ports->empty() || ports->list().back().end > UINT16_MAX) {
+    return invalid_value("--container-ports-isolated-range", value,
+                         "ports from 0 to 65535, as in '[1-32000]'");
+  }
+  to.containers.port_watch.isolated = ports->list();
+  return {};
+}
+
+std::string show_isolated_ports(const Daemon::Options& options) {
+  const Ranges ports(options.containers.port_watch.isolated);
+  return ports.empty() ? "" : to_string(ports);
+}
+
+}  // namespace
+
+OptionFlags container_network_options() {
+  return {
+      text_flag({.name = "network-cni-config-dir",
+                 .value = "DIR",
+                 .help = "Folder with a file for each network of the isolator network/cni.",
+                 .standard = "none"},
+                cni_configs),
+      text_flag({.name = "network-cni-plugins-dir",
+                 .value = "DIR:...",
+                 .help = "Folders of CNI plugins."},
+                cni_plugins),
+      duration_flag("network-cni-plugin-timeout", "Time after which a CNI plugin is killed.",
+                    cni_timeout, {milliseconds(1), minutes(10)}),
+      duration_flag("container-ports-watch-interval",
+                    "Interval between checks of the isolator network/ports.", ports_interval,
+                    {milliseconds(1), days(1)}),
+      bool_flag(
+          "enforce-container-ports",
+          "Kill containers that listen on ports they do not own. Needs the isolator network/ports.",
+          ports_enforced),
+      bool_flag("check-agent-port-range-only",
+                "Let network/ports check only the ports that the agent offers.", agent_ports_only),
+      parsed_flag({.name = "container-ports-isolated-range",
+                   .value = "RANGES",
+                   .help = "Ports that network/ports checks, such as '[1-32000]'.",
+                   .range = "0 to 65535",
+                   .standard = "all"},
+                  read_isolated_ports, show_isolated_ports),
+  };
+}
+
+}  // namespace meseta::cli

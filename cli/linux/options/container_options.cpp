@@ -1,0 +1,164 @@
+// The options of containers. They have the names of Mesos where they mean the same.
+#include <filesystem>
+
+#include "api/unknown_fields.hpp"
+#include "backends/linux/net/socket_file.hpp"
+#include "cli/flags/json_flag.hpp"
+#include "cli/linux/options/option_flags.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+using Options = Daemon::Options;
+
+std::string& containerizers(Options& o) { return o.containerizers; }
+std::string& isolation(Options& o) { return o.isolation; }
+std::string& cgroups_root(Options& o) { return o.containers.cgroups_root; }
+std::string& images_folder(Options& o) { return o.containers.images; }
+std::string& docker_registry(Options& o) { return o.containers.registry; }
+std::string& image_store(Options& o) { return o.sandboxes.image_store; }
+std::string& seccomp_folder(Options& o) { return o.containers.seccomp_folder; }
+std::string& seccomp_profile(Options& o) { return o.containers.seccomp_profile; }
+Duration& docker_timeout(Options& o) { return o.docker.timeout; }
+bool& docker_kill_orphans(Options& o) { return o.docker.kill_orphans; }
+bool& cfs_quota(Options& o) { return o.containers.cfs_quota; }
+bool& swap_limited(Options& o) { return o.containers.swap_limited; }
+std::uint32_t& processes_max(Options& o) { return o.containers.pids_max; }
+bool& disk_enforced(Options& o) { return o.containers.disk_enforced; }
+Duration& disk_interval(Options& o) { return o.containers.disk_interval; }
+
+Result<void> read_default_container(const std::string& value, Options& to) {
+  const auto json = json_of_flag("default-container-info", value);
+  if (!json) return tl::unexpected(json.error());
+  warn_of(*json, api::unknown_container_fields(json->text));
+  return store(*json, api::parse_container(json->text), to.containers.otherwise);
+}
+
+// As in DOCKER_HOST, or the path alone.
+Result<void> read_docker_socket(const std::string& value, Options& to) {
+  constexpr std::string_view kScheme = "unix://";
+  const std::string path = value.starts_with(kScheme) ? value.substr(kScheme.size()) : value;
+  if (!is_socket_path(path)) {
+    return invalid_value(
+        "--docker-socket", value,
+        "an absolute path of at most " + std::to_string(kSocketPathMax) + " bytes");
+  }
+  to.docker.socket = path;
+  return {};
+}
+
+// A file is read again for each container, as logins expire.
+Result<void> read_docker_config(const std::string& value, Options& to) {
+  const auto json = json_of_flag("docker-config", value);
+  if (!json) return tl::unexpected(json.error());
+  if (auto valid = check_json(*json); !valid) return valid;
+  to.docker.config =
+      json->file.empty() ? json->text : std::filesystem::absolute(json->file).string();
+  return {};
+}
+
+Result<void> read_sandbox_folder(const std::string& value, Options& to) {
+  if (!value.starts_with('/') || value.size() < 2 || value.find(':') != std::string::npos) {
+    return invalid_value("--sandbox-directory", value, "an absolute path without colons");
+  }
+  to.docker.sandbox_folder = value;
+  return {};
+}
+
+// Of images and of the Docker engine.
+OptionFlags image_flags() {
+  return {
+      text_flag({.name = "images-dir",
+                 .value = "DIR",
+                 .help = "Folder of images: unpacked ones, OCI layouts, and archives of "
+                         "'docker save'.",
+                 .standard = "none"},
+                images_folder),
+      text_flag({.name = "docker-registry",
+                 .value = "HOST[:PORT]",
+                 .help = "Registry of Docker images that are not in --images-dir and whose name "
+                         "has no registry."},
+                docker_registry),
+      text_flag({.name = "docker-store-dir",
+                 .value = "DIR",
+                 .help = "Folder of the layers of pulled images.",
+                 .standard = "a folder in --work-dir"},
+                image_store),
+      parsed_flag({.name = "docker-socket",
+                   .value = "PATH",
+                   .help = "Socket of the Docker engine, for --containerizers=docker."},
+                  read_docker_socket, [](const Options& o) { return o.docker.socket; }),
+      parsed_flag({.name = "docker-config",
+                   .value = std::string(kJson),
+                   .help = "Docker's config.json with the logins for private registries.",
+                   .standard = "none"},
+                  read_docker_config, show_nothing),
+      duration_flag("docker-timeout", "Time to wait for an answer of the Docker engine.",
+                    docker_timeout, {seconds(1), days(1)}),
+      bool_flag("docker-kill-orphans",
+                "Remove this agent's Docker containers of which it has no record.",
+                docker_kill_orphans),
+      parsed_flag({.name = "sandbox-directory",
+                   .value = "DIR",
+                   .help = "Where Docker containers see their sandbox."},
+                  read_sandbox_folder, [](const Options& o) { return o.docker.sandbox_folder; }),
+  };
+}
+
+OptionFlags container_flags() {
+  return {
+      text_flag({.name = "containerizers",
+                 .value = "NAME,...",
+                 .help = "Containerizers to try for each task, in this order: mesos, process, "
+                         "docker, or modules."},
+                containerizers),
+      text_flag(
+          {.name = "isolation",
+           .value = "NAME,...",
+           .help = "Isolators of the containers, such as 'namespaces/pid,cgroups/mem', or modules.",
+           .standard = "none"},
+          isolation),
+      text_flag({.name = "cgroups-root",
+                 .value = "NAME",
+                 .help = "Parent cgroup of the cgroups of all containers."},
+                cgroups_root),
+      bool_flag("cgroups-enable-cfs",
+                "Limit containers to the CPUs they asked for, even if others are idle.", cfs_quota),
+      bool_flag("cgroups-limit-swap",
+                "Limit memory and swap of a container together. Needs the isolator cgroups/mem.",
+                swap_limited),
+      count_flag("cgroups-pids-max", "Largest number of processes and threads of a container.",
+                 processes_max, {1, 4'194'304}),
+      parsed_flag({.name = "default-container-info",
+                   .value = std::string(kJson),
+                   .help = "ContainerInfo of Mesos, for tasks without one.",
+                   .standard = "none"},
+                  read_default_container, show_nothing),
+      bool_flag("enforce-container-disk-quota",
+                "Kill containers whose sandbox is larger than the disk they asked for. Needs "
+                "the isolator disk/du.",
+                disk_enforced),
+      duration_flag("container-disk-watch-interval", "Interval between disk usage checks.",
+                    disk_interval, {milliseconds(1), days(1)}),
+      text_flag({.name = "seccomp-config-dir",
+                 .value = "DIR",
+                 .help = "Folder of seccomp profiles, in the format of Docker.",
+                 .standard = "none"},
+                seccomp_folder),
+      text_flag({.name = "seccomp-profile-name",
+                 .value = "NAME",
+                 .help = "Seccomp profile for tasks that name none.",
+                 .standard = "none"},
+                seccomp_profile),
+  };
+}
+
+}  // namespace
+
+OptionFlags container_options() {
+  return in_group("Containers",
+                  joined({container_flags(), image_flags(), container_network_options()}));
+}
+
+}  // namespace meseta::cli

@@ -1,0 +1,170 @@
+// The options of masters, other than those of offers. They have the names of Mesos where they mean
+// the same.
+#include <algorithm>
+#include <charconv>
+#include <filesystem>
+#include <system_error>
+
+#include "cli/flags/json_flag.hpp"
+#include "cli/linux/options/option_flags.hpp"
+#include "engine/limiter/rate_limiter.hpp"
+#include "engine/limiter/rate_limits.hpp"
+#include "engine/resources/quantity.hpp"
+#include "model/scenario/forms.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+using Options = Daemon::Options;
+
+constexpr std::uint32_t kRememberedMax = 1'000'000;
+
+Result<void> read_rate_limits(const std::string& value, Options& to) {
+  const auto json = json_of_flag("rate-limits", value);
+  if (!json) return tl::unexpected(json.error());
+  return store(*json, parse_rate_limits_json(json->text), to.policy.rate_limits);
+}
+
+Result<void> read_removal_limit(const std::string& text, Options& to) {
+  const auto share = parse_odds(text);
+  if (!share) {
+    return invalid_value("--recovery-agent-removal-limit", text, "0% to 100%, such as 10%");
+  }
+  to.policy.recovery_agent_removals_per_million = static_cast<std::uint32_t>(*share);
+  return {};
+}
+
+std::string show_removal_limit(const Options& options) {
+  return to_string(Quantity{options.policy.recovery_agent_removals_per_million / 10}) + "%";
+}
+
+// `2/1mins`: two agents a minute.
+Result<void> read_removal_rate(const std::string& text, Options& to) {
+  const std::size_t slash = std::min(text.find('/'), text.size());
+  const auto count = parse_number("", text.substr(0, slash));
+  const auto span = parse_duration(std::string_view(text).substr(std::min(slash + 1, text.size())));
+  const Duration interval{count && *count > 0 && *count <= UINT32_MAX && span
+                              ? *span / static_cast<std::int64_t>(*count)
+                              : 0};
+  if (interval < kRateIntervalMin || interval > kRateIntervalMax) {
+    return invalid_value("--agent-removal-rate-limit", text,
+                         "N/DURATION such as 1/10m, and at least 1/1h");
+  }
+  to.policy.agent_removal_interval = interval;
+  return {};
+}
+
+Result<void> read_cluster_id(const std::string& text, Options& to) {
+  constexpr std::size_t kDigits = 8;
+  const char* const end = text.data() + text.size();
+  const auto read = std::from_chars(text.data(), end, to.cluster_id.value, 16);
+  if (text.size() == kDigits && read.ptr == end && to.cluster_id.valid()) return {};
+  return invalid_value("--cluster-id", text, "8 hexadecimal digits, such as c0ffee01");
+}
+
+Result<void> read_webui_dir(const std::string& text, Options& to) {
+  std::error_code error;
+  if (!std::filesystem::is_regular_file(text + "/index.html", error) &&
+      !std::filesystem::is_regular_file(text + "/master/static/index.html", error)) {
+    return invalid_value("--webui-dir", text, "a folder with an index.html");
+  }
+  to.webui_dir = text;
+  return {};
+}
+
+Duration& leader_timeout(Options& o) { return o.leader_timeout; }
+Duration& heartbeat_interval(Options& o) { return o.heartbeat_interval; }
+Duration& stream_timeout(Options& o) { return o.event_stream_timeout; }
+bool& registry_upgrade(Options& o) { return o.upgrade_registry; }
+std::string& cluster_name(Options& o) { return o.cluster; }
+std::uint32_t& frameworks_kept(Options& o) { return o.policy.completed_frameworks_max; }
+std::uint32_t& tasks_kept(Options& o) { return o.policy.completed_tasks_per_framework_max; }
+std::uint32_t& agents_kept(Options& o) { return o.policy.unreachable_agents_max; }
+Duration& ping_interval(Options& o) { return o.policy.agent_ping_interval; }
+std::uint32_t& pings_max(Options& o) { return o.policy.agent_pings_missed_max; }
+Duration& reregister_timeout(Options& o) { return o.policy.agent_reregister_timeout; }
+
+OptionFlags general_options_of_master() {
+  return {
+      text_flag({.name = "cluster",
+                 .value = "NAME",
+                 .help = "Name of the cluster, which the master reports to clients.",
+                 .standard = "none"},
+                cluster_name),
+      parsed_flag({.name = "cluster-id",
+                   .value = "ID",
+                   .help = "Id of the cluster, as 8 hexadecimal digits. Needed if the work "
+                           "directory of its masters was lost: agents refuse another cluster.",
+                   .standard = "the stored one, or a random one"},
+                  read_cluster_id, show_nothing),
+      parsed_flag({.name = "webui-dir",
+                   .value = "DIR",
+                   .help = "Folder with the files of the web page, such as those of Mesos.",
+                   .standard = "the built-in page"},
+                  read_webui_dir, [](const Options& options) { return options.webui_dir; }),
+      duration_flag("leader-timeout",
+                    "With --standby, replace a leader that hangs for this long. That takes a "
+                    "little more than twice the time.",
+                    leader_timeout, {seconds(1), days(1)}),
+      duration_flag("heartbeat-interval",
+                    "Interval between heartbeats on the streams of frameworks and operators.",
+                    heartbeat_interval, {milliseconds(100), seconds(15)}),
+      duration_flag("event-stream-timeout",
+                    "Time after which an operator that does not read its events is disconnected.",
+                    stream_timeout, {seconds(1), hours(1)}),
+      bool_flag("upgrade-registry",
+                "With --standby, convert the registry of an earlier release. Masters of that "
+                "release can no longer take over, so upgrade them first. Without --standby the "
+                "registry is always converted.",
+                registry_upgrade),
+      {{.name = "rate-limits",
+        .value = std::string(kJson),
+        .help = "Limits on the rate of calls from frameworks.",
+        .standard = "no limits"},
+       read_rate_limits,
+       show_nothing},
+      count_flag("max-completed-frameworks", "Number of ended frameworks to remember.",
+                 frameworks_kept, {0, kRememberedMax}),
+      count_flag("max-completed-tasks-per-framework",
+                 "Number of ended tasks to remember for each framework.", tasks_kept,
+                 {0, kRememberedMax}),
+  };
+}
+
+OptionFlags agent_health_options() {
+  return {
+      duration_flag("agent-ping-timeout", "Interval between pings of an agent.", ping_interval,
+                    {milliseconds(1), days(1)}),
+      count_flag("max-agent-ping-timeouts",
+                 "Number of missed pings after which an agent is marked unreachable.", pings_max,
+                 {1, 1'000'000}),
+      duration_flag("agent-reregister-timeout",
+                    "Time for agents to reregister after a lost connection or a master failover. "
+                    "Then they are marked unreachable.",
+                    reregister_timeout, {milliseconds(1), days(365)}),
+      parsed_flag({.name = "recovery-agent-removal-limit",
+                   .value = "PERCENT",
+                   .help = "Largest share of agents that may be removed after a failover. If more "
+                           "are missing, none is removed and the master resigns.",
+                   .range = "0% to 100%"},
+                  read_removal_limit, show_removal_limit),
+      parsed_flag({.name = "agent-removal-rate-limit",
+                   .value = "N/DURATION",
+                   .help = "Largest rate at which agents are marked unreachable, such as 1/10m. At "
+                           "least 1/1h.",
+                   .standard = "no limit"},
+                  read_removal_rate, show_nothing),
+      count_flag("registry-max-agent-count", "Number of unreachable agents to remember.",
+                 agents_kept, {1, kRememberedMax}),
+  };
+}
+
+}  // namespace
+
+OptionFlags master_options() {
+  return joined({in_group("Master", general_options_of_master()), offer_options(),
+                 in_group("Agent health", agent_health_options())});
+}
+
+}  // namespace meseta::cli

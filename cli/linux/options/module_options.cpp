@@ -1,0 +1,133 @@
+// The options that select modules of a daemon. They have the names of Mesos.
+#include <algorithm>
+#include <sstream>
+#include <utility>
+
+#include "cli/linux/options/option_flags.hpp"
+#include "modules/loader/guards.hpp"
+#include "modules/loader/modules.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+constexpr const char* kModulesGroup = "Modules";
+
+std::vector<std::string> names_in(const std::string& list) {
+  std::vector<std::string> names;
+  std::istringstream words(list);
+  for (std::string name; std::getline(words, name, ',');) names.push_back(name);
+  return names;
+}
+
+template <class Interface>
+Result<ModuleInstance<Interface>> created(const std::string& flag, const std::string& name) {
+  auto made = process_modules().create<Interface>(name);
+  if (!made) return refuse("--" + flag + ": " + made.error().message);
+  return made;
+}
+
+// Null if there are no names.
+template <class Interface>
+Result<std::shared_ptr<Interface>> chain_of(const std::string& flag,
+                                            const std::vector<std::string>& names) {
+  std::vector<ModuleInstance<Interface>> chain;
+  for (const std::string& name : names) {
+    if (std::count(names.begin(), names.end(), name) > 1) {
+      return refuse(std::string("--").append(flag).append(": ").append(name) + " is given twice");
+    }
+    auto made = created<Interface>(flag, name);
+    if (!made) return tl::unexpected(made.error());
+    chain.push_back(*std::move(made));
+  }
+  return chain.empty() ? nullptr : guarded(std::move(chain));
+}
+
+Result<void> read_hooks(const std::string& text, Daemon::Options& to) {
+  return chain_of<Hook>("hooks", names_in(text)).map([&](auto chain) {
+    to.hook = std::move(chain);
+  });
+}
+
+Result<void> read_authenticators(const std::string& text, Daemon::Options& to) {
+  std::vector<std::string> names = names_in(text);
+  std::erase(names, "basic");  // It is that of --credentials.
+  return chain_of<HttpAuthenticator>("http-authenticators", names).map([&](auto chain) {
+    to.security.authenticator = std::move(chain);
+  });
+}
+
+// A flag for a module of which each agent creates its own object.
+template <class Interface>
+OptionFlag per_agent(const std::string& flag, std::string help,
+                     Field<std::function<Result<std::shared_ptr<Interface>>()>> field) {
+  const auto read = [flag, field](const std::string& name, Daemon::Options& to) -> Result<void> {
+    if (name.empty()) return {};
+    const auto make = [flag, name] {
+      return created<Interface>(flag, name).map([](auto one) { return guarded(std::move(one)); });
+    };
+    field(to) = make;
+    return make().map([](const auto&) {});  // Shows its errors before the daemon makes anything.
+  };
+  return parsed_flag({.name = flag, .value = "NAME", .help = std::move(help), .standard = "none"},
+                     read, show_nothing);
+}
+
+// Creates the modules among the names. Other names are checked by the daemon.
+template <class Interface>
+Result<void> add_loaded(const std::string& flag, const std::string& list,
+                        std::map<std::string, std::shared_ptr<const Interface>, std::less<>>& to) {
+  for (const std::string& name : names_in(list)) {
+    if (!process_modules().all().contains(name)) continue;
+    auto made = created<Interface>(flag, name);
+    if (!made) return tl::unexpected(made.error());
+    to[name] = guarded(*std::move(made));
+  }
+  return {};
+}
+
+Duration& estimate_interval(Daemon::Options& o) { return o.oversubscription.estimate_interval; }
+Duration& correction_interval(Daemon::Options& o) { return o.oversubscription.correction_interval; }
+
+}  // namespace
+
+OptionFlags daemon_module_options() {
+  return in_group(
+      kModulesGroup,
+      {parsed_flag({.name = "hooks",
+                    .value = "NAME,...",
+                    .help = "Modules that change or watch tasks and agents, in this order.",
+                    .standard = "none"},
+                   read_hooks, show_nothing),
+       parsed_flag(
+           {.name = "http-authenticators",
+            .value = "NAME,...",
+            .help = "Modules that authenticate clients, in this order, after --credentials.",
+            .standard = "none"},
+           read_authenticators, show_nothing)});
+}
+
+OptionFlags agent_module_options() {
+  return in_group(
+      kModulesGroup,
+      {per_agent<ResourceEstimator>(
+           "resource-estimator",
+           "Module that says which unused resources are offered as revocable.",
+           [](Daemon::Options & o) -> auto& { return o.oversubscription.estimator; }),
+       duration_flag("oversubscribed-resources-interval",
+                     "Interval between calls of the resource estimator.", estimate_interval,
+                     {Duration{}, days(1)}),
+       per_agent<QosController>(
+           "qos-controller", "Module that kills tasks with revocable resources to protect others.",
+           [](Daemon::Options & o) -> auto& { return o.oversubscription.controller; }),
+       duration_flag("qos-correction-interval-min", "Interval between calls of the QoS controller.",
+                     correction_interval, {Duration{}, days(1)})});
+}
+
+Result<void> add_container_modules(Daemon::Options& options) {
+  IsolationOptions& to = options.containers;
+  if (auto added = add_loaded("isolation", options.isolation, to.isolators); !added) return added;
+  return add_loaded("containerizers", options.containerizers, to.containerizers);
+}
+
+}  // namespace meseta::cli

@@ -1,0 +1,85 @@
+// The options for the address of a daemon. They have the names of Mesos where they mean the same.
+#include <arpa/inet.h>
+
+#include <algorithm>
+
+#include "backends/linux/net/socket_file.hpp"
+#include "cli/linux/options/option_flags.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+constexpr std::size_t kHostnameMax = 253;  // Bytes; RFC 1035.
+
+Result<void> read_port(const std::string& text, Daemon::Options& to) {
+  const auto port = parse_number("--port", text, 0, UINT16_MAX);
+  if (!port) return tl::unexpected(port.error());
+  to.port = static_cast<std::uint16_t>(*port);
+  return {};
+}
+
+Result<void> read_ip(const std::string& text, Daemon::Options& to) {
+  in_addr address{};
+  if (inet_pton(AF_INET, text.c_str(), &address) != 1) {
+    return invalid_value("--ip", text, "an IPv4 address such as 127.0.0.1");
+  }
+  to.ip = text;
+  return {};
+}
+
+Result<void> read_hostname(const std::string& text, Daemon::Options& to) {
+  const bool good = std::none_of(text.begin(), text.end(),
+                                 [](char c) { return c <= ' ' || c == '\x7f' || c == '/'; });
+  if (text.empty() || text.size() > kHostnameMax || !good) {
+    return invalid_value("--hostname", text,
+                         "1 to 253 bytes without spaces, control characters and '/'");
+  }
+  to.hostname = text;
+  return {};
+}
+
+Result<void> read_socket_file(const std::string& text, Daemon::Options& to) {
+  if (!is_socket_path(text)) {
+    return invalid_value(
+        "--domain-socket-location", text,
+        "an absolute path of at most " + std::to_string(kSocketPathMax) + " bytes");
+  }
+  to.socket_file = text;
+  return {};
+}
+
+std::uint32_t& connections_max(Daemon::Options& o) { return o.connections_max; }
+
+}  // namespace
+
+OptionFlags network_options() {
+  return in_group(
+      "Network",
+      {
+          parsed_flag({.name = "port",
+                       .value = "N",
+                       .help = "Port to listen on. 0 selects a free port.",
+                       .range = "0 to 65535"},
+                      read_port, [](const Daemon::Options& o) { return std::to_string(o.port); }),
+          parsed_flag({.name = "ip", .value = "ADDRESS", .help = "IPv4 address to listen on."},
+                      read_ip, [](const Daemon::Options& o) { return o.ip; }),
+          parsed_flag({.name = "hostname",
+                       .value = "NAME",
+                       .help = "Name under which clients and other daemons reach this daemon.",
+                       .standard = "the address of a master, the hostname of an agent's computer"},
+                      read_hostname, [](const Daemon::Options& o) { return o.hostname; }),
+          parsed_flag({.name = "domain-socket-location",
+                       .value = "FILE",
+                       .help = "Unix socket to listen on as well. Only the user that runs the "
+                               "daemon, and root, can connect to it.",
+                       .standard = "none"},
+                      read_socket_file, [](const Daemon::Options& o) { return o.socket_file; }),
+          count_flag("max-connections",
+                     "Number of connections to keep open, at most half of the files that the "
+                     "daemon can open. With more, the longest idle one is closed.",
+                     connections_max, {1, 1'000'000}),
+      });
+}
+
+}  // namespace meseta::cli

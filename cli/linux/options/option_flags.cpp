@@ -1,0 +1,233 @@
+#include "cli/linux/options/option_flags.hpp"
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+#include "cli/flags/flag_text.hpp"
+#include "cli/flags/json_flag.hpp"
+#include "model/scenario/forms.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+std::string name_in_mesos(std::string name) {
+  std::replace(name.begin(), name.end(), '-', '_');
+  return name;
+}
+
+struct TimeUnit {
+  const char* of_mesos;
+  const char* brief;  // In help and errors.
+  Duration span;
+};
+constexpr std::array<TimeUnit, 8> kTimeUnits{{{"weeks", "w", days(7)},
+                                              {"days", "d", days(1)},
+                                              {"hrs", "h", hours(1)},
+                                              {"mins", "m", minutes(1)},
+                                              {"secs", "s", seconds(1)},
+                                              {"ms", "ms", milliseconds(1)},
+                                              {"us", "us", microseconds(1)},
+                                              {"ns", "ns", nanoseconds(1)}}};
+
+// `7d`, `15s`
+std::string brief(Duration span) {
+  for (const TimeUnit& unit : kTimeUnits) {
+    if (span.ns == 0 || span % unit.span != Duration{} || unit.span > days(1)) continue;
+    return std::to_string(span / unit.span) + unit.brief;
+  }
+  return "0s";
+}
+
+constexpr std::array<const char*, 5> kByteUnits{"B", "KB", "MB", "GB", "TB"};  // Each 1024 times.
+
+std::string show_bytes(std::uint64_t bytes) {
+  std::size_t unit = 0;
+  for (; bytes > 0 && bytes % 1024 == 0 && unit + 1 < kByteUnits.size(); ++unit) bytes /= 1024;
+  return std::to_string(bytes) + kByteUnits[unit];
+}
+
+std::optional<std::uint64_t> parse_bytes(const std::string& text, std::uint64_t max) {
+  const std::size_t end = std::min(text.find_first_not_of("0123456789"), text.size());
+  const auto number = parse_number("", text.substr(0, end));
+  if (!number || *number > max) return std::nullopt;
+  std::uint64_t bytes = *number;
+  const std::string name = end == text.size() ? "B" : text.substr(end);
+  for (const char* const unit : kByteUnits) {
+    if (name == unit) return bytes;
+    bytes *= 1024;
+    if (bytes > max) break;
+  }
+  return std::nullopt;
+}
+
+std::string range_text(Span span) { return brief(span.min) + " to " + brief(span.max); }
+
+std::string show_optional(const std::optional<Duration>& span) { return span ? show(*span) : ""; }
+
+// T: Duration, or one that may be absent.
+template <class T>
+OptionFlag any_duration_flag(Flag flag, Field<T> field, Span span) {
+  flag.value = kDuration;
+  flag.range = range_text(span);
+  const auto read = [name = "--" + flag.name, range = flag.range, field, span](
+                        const std::string& text, Daemon::Options& to) -> Result<void> {
+    const auto ns = parse_duration(text);
+    if (!ns || Duration{*ns} < span.min || Duration{*ns} > span.max) {
+      return invalid_value(name, text, "a duration from " + range);
+    }
+    field(to) = Duration{*ns};
+    return {};
+  };
+  return parsed_flag(std::move(flag), read,
+                     [field](Daemon::Options options) { return show_optional(field(options)); });
+}
+
+}  // namespace
+
+std::string show(Duration span) {
+  for (const TimeUnit& unit : kTimeUnits) {
+    if (span.ns != 0 && span % unit.span == Duration{}) {
+      return std::to_string(span / unit.span) + unit.of_mesos;
+    }
+  }
+  return "0secs";
+}
+
+OptionFlag parsed_flag(Flag flag,
+                       std::function<Result<void>(const std::string&, Daemon::Options&)> parse,
+                       std::function<std::string(Daemon::Options)> show) {
+  const auto read = [name = flag.name, parse = std::move(parse)](
+                        const std::string& given, Daemon::Options& to) -> Result<void> {
+    const auto text = flag_text(name, given);
+    return text ? parse(*text, to) : tl::unexpected(text.error());
+  };
+  return {std::move(flag), read, std::move(show)};
+}
+
+OptionFlag duration_flag(std::string name, std::string help, Field<Duration> field, Span span) {
+  return any_duration_flag({.name = std::move(name), .help = std::move(help)}, field, span);
+}
+
+OptionFlag duration_flag(std::string name, std::string help, Field<std::optional<Duration>> field,
+                         Span span, std::string standard) {
+  return any_duration_flag(
+      {.name = std::move(name), .help = std::move(help), .standard = std::move(standard)}, field,
+      span);
+}
+
+OptionFlag count_flag(std::string name, std::string help, Field<std::uint32_t> field, Range range) {
+  const auto read = [flag = "--" + name, field, range](const std::string& text,
+                                                       Daemon::Options& to) -> Result<void> {
+    const auto value = parse_number(flag, text, range.min, range.max);
+    if (!value) return tl::unexpected(value.error());
+    field(to) = static_cast<std::uint32_t>(*value);
+    return {};
+  };
+  return parsed_flag({.name = std::move(name),
+                      .value = "N",
+                      .help = std::move(help),
+                      .range = std::to_string(range.min) + " to " + std::to_string(range.max)},
+                     read,
+                     [field](Daemon::Options options) { return std::to_string(field(options)); });
+}
+
+OptionFlag bytes_flag(std::string name, std::string help, Field<std::int64_t> field, Range range) {
+  const std::string bounds = show_bytes(range.min) + " to " + show_bytes(range.max);
+  const auto read = [flag = "--" + name, field, range, bounds](
+                        const std::string& text, Daemon::Options& to) -> Result<void> {
+    const auto value = parse_bytes(text, range.max);
+    if (!value || *value < range.min) {
+      return invalid_value(flag, text, "a size from " + bounds + ", such as 32MB");
+    }
+    field(to) = static_cast<std::int64_t>(*value);
+    return {};
+  };
+  return parsed_flag({.name = std::move(name),
+                      .value = std::string(kBytes),
+                      .help = std::move(help),
+                      .range = bounds},
+                     read, [field](Daemon::Options options) {
+                       return show_bytes(static_cast<std::uint64_t>(field(options)));
+                     });
+}
+
+OptionFlag bool_flag(std::string name, std::string help, Field<bool> field) {
+  const auto read = [flag = "--" + name, field](const std::string& text,
+                                                Daemon::Options& to) -> Result<void> {
+    if (text != "true" && text != "false") return invalid_value(flag, text, "true or false");
+    field(to) = text == "true";
+    return {};
+  };
+  return parsed_flag(
+      {.name = std::move(name), .value = std::string(kBool), .help = std::move(help)}, read,
+      [field](Daemon::Options options) { return field(options) ? "true" : "false"; });
+}
+
+OptionFlag text_flag(Flag flag, Field<std::string> field) {
+  constexpr std::size_t kTextMax = 4'096;
+  const auto read = [name = "--" + flag.name, field](const std::string& text,
+                                                     Daemon::Options& to) -> Result<void> {
+    if (text.empty() || !is_line(text, kTextMax)) {
+      return invalid_value(name, text, "one line of 1 to 4096 bytes");
+    }
+    field(to) = text;
+    return {};
+  };
+  return parsed_flag(std::move(flag), read,
+                     [field](Daemon::Options options) { return field(options); });
+}
+
+OptionFlags in_group(const std::string& heading, OptionFlags table) {
+  for (OptionFlag& option : table) option.flag.group = heading;
+  return table;
+}
+
+OptionFlags joined(std::initializer_list<OptionFlags> tables) {
+  OptionFlags all;
+  for (const OptionFlags& table : tables) all.insert(all.end(), table.begin(), table.end());
+  return all;
+}
+
+CommandLine with_options(CommandLine line, const OptionFlags& table,
+                         const Daemon::Options& standard) {
+  for (const OptionFlag& option : table) {
+    Flag flag = option.flag;
+    const std::string value = option.show(standard);
+    const auto ns = flag.value == kDuration ? parse_duration(value) : std::nullopt;
+    if (!value.empty()) flag.standard = ns ? brief(Duration{*ns}) : value;
+    line.flags.push_back(std::move(flag));
+  }
+  return line;
+}
+
+Result<void> read_options(const Flags& flags, const OptionFlags& table, Daemon::Options& to) {
+  for (const OptionFlag& option : table) {
+    const std::string& name = option.flag.name;
+    const auto given = flags.get(name);
+    if (given) {
+      if (auto read = option.read(*given, to); !read) return read;
+    }
+    to.flags[name_in_mesos(name)] = given ? *given : option.show(to);
+  }
+  return {};
+}
+
+void show_other_flags(const CommandLine& line, const Flags& flags, Daemon::Options& to) {
+  for (const Flag& flag : line.flags) {
+    const std::string key = name_in_mesos(flag.name);
+    if (to.flags.contains(key)) continue;
+    if (flag.value.empty()) {
+      to.flags[key] = flags.has(flag.name) ? "true" : "false";
+      continue;
+    }
+    std::string value = flags.get(flag.name).value_or(flag.value == kBool ? flag.standard : "");
+    if (flag.value == kJson) value = file_of_json_flag(value);
+    if (!value.empty()) to.flags[key] = std::move(value);
+  }
+  const auto frameworks = to.flags.find("authenticate_frameworks");
+  if (frameworks != to.flags.end()) to.flags["authenticate_http_frameworks"] = frameworks->second;
+}
+
+}  // namespace meseta::cli

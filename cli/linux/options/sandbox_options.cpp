@@ -1,0 +1,91 @@
+// The options of sandboxes and of the fetcher cache. They have the names of Mesos.
+#include <utility>
+
+#include "backends/linux/launcher/sandbox_gc.hpp"
+#include "cli/flags/exit_status.hpp"
+#include "cli/linux/options/option_flags.hpp"
+#include "engine/resources/quantity.hpp"
+#include "model/scenario/forms.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+constexpr std::int64_t kWholeDiskMilli = 1'000;
+constexpr std::uint64_t kSizeMax = std::uint64_t{1} << 44U;  // Of a file, on most disks.
+
+std::int64_t& stdout_size(Daemon::Options& o) { return o.sandboxes.stdout_bytes_max; }
+std::int64_t& stderr_size(Daemon::Options& o) { return o.sandboxes.stderr_bytes_max; }
+std::int64_t& cache_size(Daemon::Options& o) { return o.sandboxes.fetch_cache_bytes_max; }
+std::string& cache_folder(Daemon::Options& o) { return o.sandboxes.fetch_cache; }
+Duration& sandbox_delay(Daemon::Options& o) { return o.sandbox_gc.delay; }
+Duration& sandbox_pause(Daemon::Options& o) { return o.sandbox_gc.pause; }
+
+Result<void> read_headroom(const std::string& text, Daemon::Options& to) {
+  const auto milli = parse_thousandths(text);
+  if (!milli || *milli > kWholeDiskMilli) {
+    return invalid_value("--gc-disk-headroom", text, "a number from 0 to 1, such as 0.1");
+  }
+  to.sandbox_gc.headroom_milli = *milli;
+  return {};
+}
+
+std::string show_headroom(const Daemon::Options& options) {
+  return to_string(Quantity{options.sandbox_gc.headroom_milli});
+}
+
+// Shorter times are valid because Mesos and earlier releases accept them.
+OptionFlag delay_flag() {
+  OptionFlag flag = duration_flag("gc-delay",
+                                  "Time after which the sandbox of an ended task is removed. It "
+                                  "gets shorter as the disk fills up, down to one minute.",
+                                  sandbox_delay, {Duration{}, days(365)});
+  flag.read = [read = std::move(flag.read)](const std::string& text,
+                                            Daemon::Options& to) -> Result<void> {
+    if (auto done = read(text, to); !done) return done;
+    if (sandbox_delay(to) < SandboxGc::kDelayMin) {
+      complain("warning: --gc-delay: '" + text + "': sandboxes are kept for at least one minute");
+    }
+    return {};
+  };
+  return flag;
+}
+
+}  // namespace
+
+OptionFlags sandbox_options() {
+  return in_group(
+      "Sandboxes",
+      {
+          bytes_flag("max-stdout-size",
+                     "Largest size of a task's stdout. When it is reached, the older half is "
+                     "removed.",
+                     stdout_size, {4'096, kSizeMax}),
+          bytes_flag("max-stderr-size",
+                     "Largest size of a task's stderr. When it is reached, the older half is "
+                     "removed.",
+                     stderr_size, {4'096, kSizeMax}),
+          bytes_flag("fetcher-cache-size",
+                     "Largest size of the cache of fetched files, for each user. 0 disables the "
+                     "cache.",
+                     cache_size, {0, kSizeMax}),
+          text_flag({.name = "fetcher-cache-dir",
+                     .value = "DIR",
+                     .help = "Folder of the cache of fetched files.",
+                     .standard = "a folder in --work-dir"},
+                    cache_folder),
+          delay_flag(),
+          parsed_flag({.name = "gc-disk-headroom",
+                       .value = "FRACTION",
+                       .help = "Part of the disk to keep free. With less free space, sandboxes of "
+                               "ended tasks are kept for one minute only.",
+                       .range = "0 to 1"},
+                      read_headroom, show_headroom),
+          duration_flag(
+              "disk-watch-interval",
+              "Interval between disk usage checks, after which old sandboxes are removed.",
+              sandbox_pause, {milliseconds(1), days(1)}),
+      });
+}
+
+}  // namespace meseta::cli

@@ -1,0 +1,253 @@
+#include "cli/linux/options/security_flags.hpp"
+
+#include <sys/stat.h>
+
+#include <initializer_list>
+#include <sstream>
+#include <utility>
+
+#include "cli/flags/exit_status.hpp"
+#include "cli/flags/json_flag.hpp"
+#include "engine/base/try.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+using List = std::vector<Flag>;
+
+constexpr const char* kAccess = "Authentication and authorization";
+
+List tls_flags() {
+  List flags{{.name = "ssl-enabled", .help = "Use TLS for all connections."},
+             {.name = "ssl-cert-file",
+              .value = "FILE",
+              .help = "Certificate to present, in PEM.",
+              .standard = "none"},
+             {.name = "ssl-key-file",
+              .value = "FILE",
+              .help = "Private key of that certificate, in PEM. Only its owner may have access."},
+             {.name = "ssl-ca-file",
+              .value = "FILE",
+              .help = "Certificates of the certificate authorities (CA) to trust, in PEM.",
+              .standard = "those that this computer trusts"},
+             {.name = "ssl-verify-server-cert",
+              .value = std::string(kBool),
+              .help = "Verify the server's certificate.",
+              .standard = "true"}};
+  for (Flag& flag : flags) flag.group = "TLS";
+  return flags;
+}
+
+// For daemons, to authenticate clients. `credentials` is the name that Mesos gives to that flag,
+// `required` has flags for clients that only masters have, and `change` is what operators can do.
+List authentication_flags(const std::string& credentials, const List& required,
+                          const std::string& change) {
+  List flags{{.name = credentials,
+              .value = std::string(kJson),
+              .help = "Principals and secrets with which clients can authenticate.",
+              .standard = "none"}};
+  flags.insert(flags.end(), required.begin(), required.end());
+  flags.push_back({.name = "authenticate-http-readwrite",
+                   .help = "Require operators to authenticate before they change " + change + "."});
+  flags.push_back({.name = "authenticate-http-readonly",
+                   .help = "Require authentication to read state and sandboxes."});
+  flags.push_back({.name = "insecure", .help = "Allow remote access without authentication."});
+  for (Flag& flag : flags) flag.group = kAccess;
+  return flags;
+}
+
+Flag credential_flag() {
+  return {
+      .name = "credential",
+      .value = std::string(kJson),
+      .help = "Credential to authenticate with: {\"principal\": \"NAME\", \"secret\": \"TEXT\"}.",
+      .standard = "none",
+      .group = kAccess};
+}
+
+Flag client_certificate_flag() {
+  return {.name = "ssl-require-client-cert",
+          .help = "Require a certificate from clients, issued by a CA in --ssl-ca-file.",
+          .group = "TLS"};
+}
+
+CommandLine with(CommandLine line, std::initializer_list<List> lists) {
+  for (const List& flags : lists) line.flags.insert(line.flags.end(), flags.begin(), flags.end());
+  return line;
+}
+
+tl::unexpected<Refusal> without_credentials(const std::string& flag) {
+  return refuse("--" + flag +
+                ": no client could authenticate; add --credentials, or for an agent "
+                "--http-credentials, or a module with --http-authenticators");
+}
+
+Result<void> read_principals(const Flags& flags, const std::string& flag, const Security& security,
+                             std::set<std::string>& to) {
+  const auto names = flags.get(flag);
+  if (!names) return {};
+  if (!security.can_authenticate()) return without_credentials(flag);
+  std::istringstream list(*names + ",");
+  for (std::string name; std::getline(list, name, ',');) {
+    if (name.empty()) return invalid_value("--" + flag, *names, "principals, as in 'ann,bob'");
+    to.insert(name);
+  }
+  return {};
+}
+
+Result<void> read_admins(const Flags& flags, Security& security) {
+  TRY(read_principals(flags, "acl-admins", security, security.acl_admins));
+  security.containers.executors = flags.has("executor-containers");
+  security.containers.all = flags.get("container-admins") == "*";
+  if (security.containers.all) return {};
+  return read_principals(flags, "container-admins", security, security.containers.admins);
+}
+
+// Refuses a daemon that other computers can reach if it would not authenticate all clients that can
+// change something or read sandboxes.
+Result<void> check_exposure(const Flags& flags, const Daemon::Options& options) {
+  const Security& security = options.security;
+  const bool certified = security.caller.tls && security.caller.tls->options().require_client;
+  if (options.ip.starts_with("127.") || certified || flags.has("insecure")) return {};
+  std::string missing;
+  const auto need = [&](bool given, const char* flag) {
+    if (!given) missing += (missing.empty() ? "" : ", ") + std::string(flag);
+  };
+  if (options.master.empty()) {
+    need(security.frameworks, "--authenticate-frameworks");
+    need(security.agents, "--authenticate-agents");
+  }
+  if (options.master.empty() || security.containers.all) {
+    need(security.writers, "--authenticate-http-readwrite");
+  }
+  if (options.agents > 0) need(security.readers, "--authenticate-http-readonly");
+  if (missing.empty()) return {};
+  return refuse("--ip: '" + options.ip +
+                "': other computers could connect without authentication; add " + missing +
+                ", or allow that with --insecure");
+}
+
+// Secrets should be readable only by the user that needs them.
+void warn_of_readers(const Flags& flags, const std::string& name) {
+  std::string path = file_of_json_flag(flags.get(name).value_or(""));
+  const auto config = flags.get("config");  // Which can contain the secrets themselves.
+  if (path.empty() && config && flags.source(name).starts_with(*config + ":")) path = *config;
+  struct stat status {};
+  if (path.empty() || stat(path.c_str(), &status) != 0 || (status.st_mode & S_IROTH) == 0) return;
+  complain("warning: --" + name + ": " + path +
+           ": other users can read the secrets; run `chmod o= " + path + "`");
+}
+
+}  // namespace
+
+CommandLine with_client_security(CommandLine line) {
+  line.flags.push_back({.name = "config",
+                        .value = "FILE",
+                        .help = "YAML file that sets --master, --credential and the TLS flags.",
+                        .standard = "none"});
+  return with(std::move(line), {{credential_flag()}, tls_flags()});
+}
+
+CommandLine with_agent_security(CommandLine line) {
+  return with(std::move(line),
+              {{credential_flag()},
+               tls_flags(),
+               authentication_flags("http-credentials", {}, "containers or the log level"),
+               {client_certificate_flag()}});
+}
+
+CommandLine with_container_access(CommandLine line) {
+  const List flags{
+      {.name = "container-admins",
+       .value = "NAMES",
+       .help = "Principals that may run programs through the agent's operator API, as 'meseta "
+               "exec' does, separated by commas. '*' is every client. Only --acls keep them from "
+               "running programs as root.",
+       .standard = "none, but '*' for 'meseta local' without authentication and authorization",
+       .group = kAccess},
+      {.name = "executor-containers",
+       .help = "Let custom executors launch and use containers that are nested in their own.",
+       .group = kAccess}};
+  return with(std::move(line), {flags});
+}
+
+CommandLine with_master_security(CommandLine line) {
+  const List required{
+      {.name = "authenticate-frameworks", .help = "Require frameworks to authenticate."},
+      {.name = "authenticate-agents", .help = "Require agents to authenticate."},
+      {.name = "acl-admins",
+       .value = "NAMES",
+       .help = "Principals that may replace the ACLs at run time, separated by commas.",
+       .standard = "none"},
+  };
+  return with(std::move(line),
+              {authentication_flags("credentials", required, "the cluster or the log level"),
+               tls_flags(),
+               {client_certificate_flag()}});
+}
+
+Result<Caller> caller_of(const Flags& flags) {
+  Caller caller;
+  if (auto read = read_json_flag(flags, "credential", authorization_of, caller.authorization);
+      !read) {
+    return tl::unexpected(read.error());
+  }
+  warn_of_readers(flags, "credential");
+  if (!flags.has("ssl-enabled")) {
+    // --ssl-enabled=false is for one command, so the other flags may stay in the file. But whoever
+    // requires certificates of clients must not go without TLS by mistake.
+    const bool off = flags.get("ssl-enabled").has_value();
+    for (const char* const name : {"ssl-require-client-cert", "ssl-cert-file", "ssl-key-file",
+                                   "ssl-ca-file", "ssl-verify-server-cert"}) {
+      if (flags.has(name)) return refuse("--" + std::string(name) + " needs --ssl-enabled");
+      if (off) break;
+    }
+    return caller;
+  }
+  if (flags.has("ssl-require-client-cert") && !flags.get("ssl-ca-file")) {
+    return refuse(
+        "--ssl-require-client-cert: any certificate of a public authority would be accepted; add "
+        "--ssl-ca-file with the CA of your clients");
+  }
+  const std::string verify = flags.get("ssl-verify-server-cert").value_or("true");
+  if (verify != "true" && verify != "false") {
+    return invalid_value("--ssl-verify-server-cert", verify, "true or false");
+  }
+  auto tls = Tls::load({.certificate = flags.get("ssl-cert-file").value_or(""),
+                        .key = flags.get("ssl-key-file").value_or(""),
+                        .authorities = flags.get("ssl-ca-file").value_or(""),
+                        .verify_server = verify == "true",
+                        .require_client = flags.has("ssl-require-client-cert")});
+  if (!tls) return refuse("--ssl-enabled: " + tls.error().message);
+  caller.tls = *std::move(tls);
+  return caller;
+}
+
+Result<void> read_security(const Flags& flags, Daemon::Options& options) {
+  Security& security = options.security;
+  for (const char* const name : {"credentials", "http-credentials"}) {
+    if (auto read = read_json_flag(flags, name, Credentials::parse, security.credentials); !read) {
+      return read;
+    }
+    warn_of_readers(flags, name);
+  }
+  security.frameworks = flags.has("authenticate-frameworks");
+  security.agents = flags.has("authenticate-agents");
+  security.readers = flags.has("authenticate-http-readonly");
+  security.writers = flags.has("authenticate-http-readwrite");
+  for (const char* const name : {"authenticate-frameworks", "authenticate-agents",
+                                 "authenticate-http-readonly", "authenticate-http-readwrite"}) {
+    if (flags.has(name) && !security.can_authenticate()) return without_credentials(name);
+  }
+  TRY(read_admins(flags, security));
+  auto caller = caller_of(flags);
+  if (!caller) return tl::unexpected(caller.error());
+  if (caller->tls && caller->tls->options().certificate.empty()) {
+    return refuse("--ssl-enabled needs --ssl-cert-file and --ssl-key-file");
+  }
+  security.caller = *std::move(caller);
+  return check_exposure(flags, options);
+}
+
+}  // namespace meseta::cli

@@ -1,0 +1,154 @@
+#include "cli/linux/scenarios/real_run.hpp"
+
+#include <csignal>
+#include <optional>
+#include <utility>
+
+#include "backends/linux/os/temporary_folder.hpp"
+#include "backends/linux/scenario/real_world.hpp"
+#include "cli/flags/init_path.hpp"
+#include "cli/run/run_scenario.hpp"
+#include "planning/report/run_recorder.hpp"
+#include "planning/run/crash_report.hpp"
+#include "planning/run/stopwatch.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+// Blocks SIGINT and SIGTERM while it exists. They are delivered afterwards.
+class BlockedSignals {
+ public:
+  BlockedSignals() {
+    sigset_t asked;
+    sigemptyset(&asked);
+    sigaddset(&asked, SIGINT);
+    sigaddset(&asked, SIGTERM);
+    sigprocmask(SIG_BLOCK, &asked, &before_);
+  }
+  ~BlockedSignals() { sigprocmask(SIG_SETMASK, &before_, nullptr); }
+  BlockedSignals(const BlockedSignals&) = delete;
+  BlockedSignals& operator=(const BlockedSignals&) = delete;
+
+ private:
+  sigset_t before_{};
+};
+
+// Passes the events on to the histories and the recorder. Agents show in theirs what tasks do.
+class RealWatch final : public Observer {
+ public:
+  RealWatch(RunHistories& histories, RunRecorder* recorder, const Census& census)
+      : histories_(histories), recorder_(recorder), census_(census) {}
+
+  // Before the first event.
+  void watch(RealWorld& world) { world_ = &world; }
+
+  void handled(const Handled& what, std::span<const Want> wants) override {
+    histories_.handled(what, wants);
+    if (recorder_ == nullptr) return;
+    if (!std::exchange(begun_, true)) {
+      recorder_->begin({.census = &census_, .cast = &world_->cast(), .start = world_->begin()});
+      recorder_->set(Recording::AgentsUp, world_->begin(), world_->cast().count(Boot::Role::Agent));
+    }
+    recorder_->handled(what, wants, what.now);
+    if (what.event.body.is<Boot>() && what.event.as<Boot>().role == Boot::Role::Agent) {
+      agents_[what.target] = what.event.as<Boot>().index;
+    }
+    if (const std::uint32_t* const agent = agents_.find(what.target)) record(*agent, what, wants);
+    if (recorder_->failed()) world_->stop();
+  }
+
+ private:
+  void record(std::uint32_t agent, const Handled& what, std::span<const Want> wants) {
+    if (what.event.body.is<TaskStarted>()) {
+      const auto& started = what.event.as<TaskStarted>();
+      recorder_->start(agent, started.framework, started.task, what.now);
+    } else if (what.event.body.is<TaskEnded>()) {
+      const auto& ended = what.event.as<TaskEnded>();
+      recorder_->conclude(agent, ended.framework, ended.task, ended.state);
+      recorder_->release(agent, ended.framework, ended.task, what.now);
+    }
+    for (const Want& want : wants) {
+      if (want.verb != Want::Verb::Launch) continue;
+      const RunTask& run = want.body.as<RunTask>();
+      recorder_->place(agent, run.framework, *run.task, what.now);
+    }
+  }
+
+  RunHistories& histories_;
+  RunRecorder* recorder_;
+  const Census& census_;
+  RealWorld* world_ = nullptr;
+  bool begun_ = false;
+  Lookup<NodeId, std::uint32_t> agents_;
+};
+
+RunOutcome outcome_of_world(const RealWorld& world, const Scenario& scenario, Tally& tally) {
+  EndedRun run{.backend = "linux",
+               .scenario = scenario,
+               .cast = world.cast(),
+               .loop = world.loop(),
+               .usage = world.usage(),
+               .series = world.series(),
+               .master = world.master().stats(),
+               .frameworks = {},
+               .begin = world.begin(),
+               .end = world.end(),
+               .now = world.end()};
+  for (std::uint32_t i = 0; i < world.cast().count(Boot::Role::Scheduler); ++i) {
+    run.frameworks.push_back(world.framework_id(i));
+  }
+  RunOutcome outcome = outcome_of(run, tally);
+  outcome.interrupted = world.interrupted();
+  return outcome;
+}
+
+Result<RunOutcome> run_for_real(const RunPlan& plan, const RunOptions& options,
+                                RunHistories& histories, Progress& progress) {
+  const Stopwatch watch;
+  std::optional<BlockedSignals> blocked(std::in_place);  // So that the folder is removed.
+  const auto work = TemporaryFolder::make();
+  if (!work) return tl::unexpected(work.error());
+  Tally tally(framework_count(plan.scenario));
+  if (options.recorder != nullptr) tally.tell(*options.recorder);
+  RealWatch real_watch(histories, options.recorder, tally);
+  const bool watched = histories.any() || options.recorder != nullptr;
+  std::optional<Time> begin;
+  const auto show = [&](Time now, std::uint64_t events) {
+    if (!begin) begin = now;
+    if (!progress.due()) return;
+    progress.show({.simulated = now - *begin,
+                   .real = true,
+                   .duration = plan.scenario.duration,
+                   .events = events,
+                   .tasks_ended = tally.total().ended(),
+                   .tasks = tally.total().submitted});
+  };
+  const auto world = RealWorld::start(plan.scenario, tally,
+                                      {.work = (*work)->path(),
+                                       .init = path_of_init(),
+                                       .observer = watched ? &real_watch : nullptr,
+                                       .progress = show});
+  if (!world) return tl::unexpected(world.error());
+  real_watch.watch(**world);
+  blocked.reset();
+  const Dispatcher& dispatcher = (*world)->loop().dispatcher();
+  const CrashReport crash(plan.again, dispatcher);
+  histories.on_failure([&world] { (*world)->stop(); });
+  (*world)->run();
+  if (auto finished = finish_histories(histories, options, dispatcher); !finished) {
+    return tl::unexpected(finished.error());
+  }
+  RunOutcome outcome = outcome_of_world(**world, plan.scenario, tally);
+  if (options.recorder != nullptr) options.recorder->finish((*world)->end());
+  outcome.summary.wall = watch.elapsed();
+  return outcome;
+}
+
+}  // namespace
+
+Backend linux_backend() {
+  return {.name = "linux", .run = run_for_real, .strip = strip_for_one_computer};
+}
+
+}  // namespace meseta::cli

@@ -1,0 +1,149 @@
+#include "cli/linux/scenarios/scenario_from.hpp"
+
+#include <filesystem>
+#include <string>
+#include <utility>
+
+#include "cli/flags/exit_status.hpp"
+#include "cli/linux/cluster/master_command.hpp"
+#include "engine/base/try.hpp"
+#include "model/scenario/forms.hpp"
+#include "planning/import/imported_scenario.hpp"
+#include "planning/import/snapshot_reader.hpp"
+#include "text/file.hpp"
+#include "text/output_file.hpp"
+#include "text/screen.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+constexpr const char* kImportedFile = "cluster.yaml";
+
+std::vector<std::string> source_files(const Flags& flags) {
+  std::vector<std::string> files = flags.command();
+  if (!flags.argument().empty()) files.insert(files.begin(), flags.argument());
+  return files;
+}
+
+Result<void> check_import_target(const std::string& path, const Flags& flags) {
+  TRY(check_file("--out", path));
+  std::error_code ignored;
+  if (!std::filesystem::exists(std::filesystem::symlink_status(path, ignored))) return {};
+  for (const std::string& source : source_files(flags)) {
+    if (!std::filesystem::equivalent(source, path, ignored)) continue;
+    return refuse("--out: '" + path + "' is one of the files to read; expected another name");
+  }
+  if (flags.has("force")) return {};
+  return refuse("--out: '" + path + "' exists; expected another name, or --force to replace it");
+}
+
+Result<ImportOptions> import_options(const Flags& flags) {
+  const std::filesystem::path path = flags.get("out").value_or(kImportedFile);
+  if (path.extension() != ".yaml" && path.extension() != ".yml") {
+    return invalid_value("--out", path.string(), "a file whose name ends with .yaml");
+  }
+  ImportOptions options{.scenario_path = path.string(),
+                        .task_path = (path.parent_path() / path.stem()).string() + "-tasks.csv",
+                        .anonymous = flags.has("anonymous"),
+                        .simplify = {.all_agents = flags.has("all-agents")}};
+  if (const auto attributes = flags.get("domain-from")) {
+    auto names = listed_names(*attributes);
+    if (!names || names->empty() || names->size() > kDomainPartsMax) {
+      return invalid_value("--domain-from", *attributes, "1 to 8 attributes, such as hall,rack");
+    }
+    options.simplify.domain_from = *std::move(names);
+  }
+  TRY(check_import_target(options.scenario_path, flags));
+  TRY(check_import_target(options.task_path, flags));
+  return options;
+}
+
+Result<void> read_import_sources(const Flags& flags, SnapshotReader& reader) {
+  const std::vector<std::string> files = source_files(flags);
+  if (files.empty()) {
+    auto master = MasterQuery::of(flags);
+    TRY(master);
+    for (const char* const path : {"/state", "/roles"}) {
+      const auto page = master->get(path);
+      TRY(page);
+      TRY(reader.add(*page, path));
+    }
+  } else if (flags.has("master") && flags.source("master").empty()) {
+    return refuse("--master is given together with files; expected one of them");
+  }
+  for (const std::string& file : files) {
+    const auto content = DiskFiles().read(file == "-" ? "/dev/stdin" : file);
+    TRY(content);
+    TRY(reader.add(*content, file));
+  }
+  return {};
+}
+
+// Neither file gets its name before both are written.
+Result<void> write_imported(const ImportedScenario& made, const ImportOptions& options) {
+  const auto scenario = OutputFile::create(options.scenario_path);
+  TRY(scenario);
+  (*scenario)->write(made.yaml);
+  if (!made.task_list.empty() && !(*scenario)->failed()) {
+    TRY(write_file(options.task_path, made.task_list));
+  }
+  return (*scenario)->commit();
+}
+
+Result<std::string> import_cluster(const Flags& flags) {
+  const auto options = import_options(flags);
+  TRY(options);
+  SnapshotReader reader;
+  TRY(read_import_sources(flags, reader));
+  const auto made = import_snapshot(reader.finish(), *options);
+  TRY(made);
+  TRY(write_imported(*made, *options));
+  for (const std::string& warning : made->warnings) complain("warning: " + warning);
+  const std::string list = made->task_list.empty() ? "" : " and " + options->task_path;
+  return without_controls("Wrote " + options->scenario_path + list + ": " + made->summary) + ".\n";
+}
+
+int scenario_from(const Flags& flags) {
+  const auto report = import_cluster(flags);
+  return report ? print_out(*report, Met) : bad_input(without_controls(report.error().message));
+}
+
+int scenario_alone(const Flags& /*flags*/) {
+  return bad_input("missing subcommand; expected `meseta scenario from`");
+}
+
+}  // namespace
+
+std::vector<Command> scenario_commands() {
+  static const CommandLine kGroup{.command = "scenario",
+                                  .summary = "Write a scenario of a real cluster."};
+  static const CommandLine kFrom = MasterQuery::connected(
+      {.command = "scenario from",
+       .argument = "FILE...",
+       .argument_optional = true,
+       .summary = "Write a scenario with the agents, tasks, weights and quotas of a cluster.",
+       .about = "Without files it asks a master of Meseta or Mesos. A file has /state or /roles of "
+                "such a master, the output of `kubectl get nodes,pods -A -o json`, or that of "
+                "Slurm's `sinfo --json` or `squeue --json`. Tables of sinfo and squeue are read, "
+                "too. `-` is the standard input. Warnings say what was left out.",
+       .flags = {{.name = "out",
+                  .value = "FILE",
+                  .help = "Scenario to write. The tasks of NAME.yaml are in NAME-tasks.csv.",
+                  .standard = kImportedFile},
+                 {.name = "force", .help = "Replace these files if they exist."},
+                 {.name = "anonymous",
+                  .help = "Replace the names of agents, frameworks, roles, tasks, attributes and "
+                          "domains, and the values of attributes, by numbers."},
+                 {.name = "all-agents",
+                  .help = "Keep agents that take no new tasks, such as drained ones, as ordinary "
+                          "agents with their tasks."},
+                 {.name = "domain-from",
+                  .value = "NAME,...",
+                  .help = "Attributes or labels whose values are the domain of an agent, the "
+                          "largest first. At most 8.",
+                  .standard = "the region and zone of the agent"}}});
+  return {{Purpose::Simulate, &kGroup, scenario_alone}, {Purpose::Simulate, &kFrom, scenario_from}};
+}
+
+}  // namespace meseta::cli

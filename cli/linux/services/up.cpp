@@ -1,0 +1,179 @@
+// `meseta up`: gives a services file to the scheduler, and becomes the scheduler if none runs.
+#include <fcntl.h>
+#include <unistd.h>
+
+#include <cerrno>
+#include <cstdlib>
+#include <cstring>
+
+#include "backends/linux/os/owner.hpp"
+#include "backends/linux/services/services_scheduler.hpp"
+#include "cli/flags/exit_status.hpp"
+#include "cli/linux/cluster/master_command.hpp"
+#include "cli/linux/services/scheduler_client.hpp"
+#include "cli/linux/services/services.hpp"
+#include "cli/linux/services/stack_file.hpp"
+#include "engine/base/try.hpp"
+#include "text/screen.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+constexpr const char* kUsualLease = "10s";
+
+const CommandLine kUpLine{
+    .command = "up",
+    .argument = "FILE",
+    .argument_optional = true,
+    .summary = "Run the services and jobs of a file, and keep them running.",
+    .about =
+        "The first `up` is the scheduler, and runs until `meseta down` or Ctrl-C. Services run on "
+        "after Ctrl-C, and `meseta up` without a file continues to watch them. While a scheduler "
+        "runs, `up` gives it the file and follows the update. The exit status is 1 if that fails. "
+        "docs/services/README.md has an example.",
+    .flags = {
+        {.name = "detach",
+         .help = "Start the scheduler in the background, with its log in the state folder.",
+         .letter = "d"},
+        {.name = "standby",
+         .help = "Start another scheduler, which takes over when the leading one ends or hangs."},
+        {.name = "set",
+         .value = "PATH=VALUE",
+         .help = "Change a value of the file, as in services.web.image=nginx:1.27.",
+         .repeatable = true},
+        {.name = "leader-timeout",
+         .value = std::string(kDuration),
+         .help = "Lease of the leading scheduler. One that hangs is replaced after a little more "
+                 "than twice this time.",
+         .range = "1s to 20s",
+         .standard = kUsualLease}}};
+
+// Services must not reach another cluster than the one in which they run.
+Result<void> check_same_cluster(const StateFolder& folder, const std::string& known,
+                                const ServicesScheduler::Options& options) {
+  for (const std::string& address : listed_names(known).value_or(std::vector<std::string>())) {
+    if (("," + options.addresses + ",").find("," + address + ",") != std::string::npos) return {};
+  }
+  return refuse("the services of " + folder.path() + " use the master " + known + ", not " +
+                options.addresses + "; choose another --state-dir for another cluster, or name " +
+                "an old address, too, if the masters have moved");
+}
+
+// A folder that is in use has the defaults of --framework and --master.
+Result<ServicesScheduler::Options> scheduler_options(Flags flags, const StateFolder& folder) {
+  const auto stored = folder.load();
+  TRY(stored);
+  const Enrollment& known = stored->framework;
+  const bool is_bound = !known.masters.empty() && (!known.id.empty() || folder.has_scheduler());
+  if (is_bound || !stored->state.services.empty()) {
+    TRY(flags.add({.name = "framework", .value = "NAME"}, known.name, folder.path()));
+    TRY(flags.add({.name = "master", .value = "HOST:PORT"}, known.masters, folder.path()));
+  }
+  const auto name = framework_name_in(flags);
+  TRY(name);
+  const auto lease = duration_in(flags, "leader-timeout", kUsualLease, {"1s", "20s"});
+  TRY(lease);
+  const auto query = MasterQuery::of(flags);
+  TRY(query);
+  ServicesScheduler::Options options{.name = *name,
+                                     .user = own_user(),
+                                     .principal = query->principal(),
+                                     .standby = flags.has("standby"),
+                                     .lease = *lease};
+  for (const auto& [address, client] : query->masters()) {
+    options.addresses += (options.addresses.empty() ? "" : ",") + address;
+    options.masters.push_back(client);
+  }
+  if (is_bound) TRY(check_same_cluster(folder, known.masters, options));
+  return options;
+}
+
+// Threads may still wait for a master, so the process ends without destroying what they use.
+[[noreturn]] void be_scheduler(const StateFolder& folder, ServicesScheduler::Options options) {
+  ServicesScheduler scheduler(folder, std::move(options));
+  const auto ran = scheduler.run();
+  const int status = ran ? Met : bad_input(without_controls(ran.error().message));
+  if (ran && !folder.report().value_or(ServicesReport()).services.empty()) {
+    complain("the services run on; `meseta up` continues to watch them");
+  }
+  std::fflush(nullptr);
+  std::_Exit(status);
+}
+
+// The process has no threads yet.
+Result<void> detach_scheduler(const StateFolder& folder, ServicesScheduler::Options options) {
+  const std::string path = folder.path() + "/log";
+  const int log = open(path.c_str(), O_WRONLY | O_CREAT | O_APPEND | O_NOFOLLOW, 0600);
+  if (log < 0) return refuse(path + ": " + strerror(errno));
+  const pid_t child = fork();
+  if (child < 0) return refuse(std::string("cannot start the scheduler: ") + strerror(errno));
+  if (child > 0) {
+    close(log);
+    complain("the scheduler is process " + std::to_string(child) + ", and logs to " + path);
+    return {};
+  }
+  setsid();
+  dup2(open("/dev/null", O_RDONLY), STDIN_FILENO);
+  dup2(log, STDOUT_FILENO);
+  dup2(log, STDERR_FILENO);
+  closefrom(STDERR_FILENO + 1);
+  be_scheduler(folder, std::move(options));
+}
+
+Result<int> up_with_file(const Flags& flags) {
+  if (flags.has("standby")) {
+    return refuse("--standby takes no file, as the services may have changed when it takes over");
+  }
+  const auto wait = wait_in(flags);
+  TRY(wait);
+  auto stack = read_stack(flags.argument(), flags.all("set"));
+  TRY(stack);
+  const services::Change change{.stack = *std::move(stack)};
+  const auto folder = state_folder_in(flags, true);
+  TRY(folder);
+  auto options = scheduler_options(flags, *folder);
+  TRY(options);
+  const auto request = folder->submit(change);
+  TRY(request);
+  if (!folder->has_scheduler()) {
+    options->own_request = *request;
+    if (!flags.has("detach")) be_scheduler(*folder, *std::move(options));
+    TRY(detach_scheduler(*folder, *std::move(options)));
+  }
+  return follow_request(*folder, *request, change, *wait);
+}
+
+Result<int> up_without_file(const Flags& flags) {
+  if (flags.has("set")) return refuse("--set needs a file");
+  const auto folder = state_folder_in(flags, flags.has("standby"));
+  TRY(folder);
+  auto options = scheduler_options(flags, *folder);
+  TRY(options);
+  if (!options->standby && folder->has_scheduler()) {
+    return refuse("a scheduler runs in " + folder->path() +
+                  " already; give it a file, or add --standby");
+  }
+  const StoredServices stored = folder->load().value_or(StoredServices());
+  if (!options->standby && stored.state.services.empty() && stored.framework.id.empty()) {
+    return refuse("there are no services in " + folder->path() +
+                  "; start some with `meseta up FILE`");
+  }
+  if (!flags.has("detach")) be_scheduler(*folder, *std::move(options));
+  TRY(detach_scheduler(*folder, *std::move(options)));
+  return Met;
+}
+
+int up(const Flags& flags) {
+  const auto status = flags.argument().empty() ? up_without_file(flags) : up_with_file(flags);
+  return status ? *status : bad_input(status.error().message);
+}
+
+}  // namespace
+
+Command up_command() {
+  static const CommandLine kLine = MasterQuery::connected(with_wait(kUpLine));
+  return {Purpose::Services, &kLine, up};
+}
+
+}  // namespace meseta::cli

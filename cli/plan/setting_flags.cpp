@@ -1,0 +1,43 @@
+#include "cli/flags/flags.hpp"
+#include "planning/questions/setting.hpp"
+
+namespace meseta::cli::planning {
+
+std::vector<Flag> Setting::flags() {
+  return {{.name = "class",
+           .value = "NAME",
+           .help = "Class of agents whose number to find. With the wildcards * and ?, all matching "
+                   "classes get the same number.",
+           .standard = "the only class"},
+          {.name = "setting",
+           .value = "PATH",
+           .help = "Setting whose value to find, with a path as for --set. In PATH=TEXT, the value "
+                   "replaces {} in the text.",
+           .standard = "none"},
+          {.name = "min",
+           .value = "VALUE",
+           .help = "Lowest value to try: a number, a duration or a percentage.",
+           .standard = "0 for --class if other agents remain, else one step"},
+          {.name = "max",
+           .value = "VALUE",
+           .help = "Highest value to try. Required for settings other than numbers of agents.",
+           .standard = "ten times the agents of the class, at least 100"},
+          {.name = "step",
+           .value = "VALUE",
+           .help = "Distance between two values.",
+           .standard = "1, or the last decimal or unit of the bounds"},
+          {.name = "largest",
+           .help = "Find the largest value instead of the smallest, such as that of a load."}};
+}
+
+Result<Setting> Setting::read(const Question& question, const Flags& flags) {
+  return read(question, Options{.of_class = flags.get("class"),
+                                .path = flags.get("setting"),
+                                .min = flags.get("min"),
+                                .max = flags.get("max"),
+                                .step = flags.get("step"),
+                                .largest = flags.has("largest"),
+                                .goals = flags.all("goal")});
+}
+
+}  // namespace meseta::cli::planning

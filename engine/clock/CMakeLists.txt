@@ -1,1 +1,0 @@
-meseta_library(engine_clock DEPS engine_ports)

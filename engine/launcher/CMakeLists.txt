@@ -1,1 +1,0 @@
-meseta_library(engine_launcher DEPS engine_ports)

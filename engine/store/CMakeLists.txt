@@ -1,1 +1,0 @@
-meseta_library(engine_store DEPS engine_ports)

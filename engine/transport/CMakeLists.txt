@@ -1,1 +1,0 @@
-meseta_library(engine_transport DEPS engine_ports)

@@ -1,6 +1,0 @@
-meseta_library(loader OWN_FLAGS COLD * !guarded_access !guarded_hooks !guarded_policy DEPS module)
-target_link_libraries(loader PUBLIC ${CMAKE_DL_LIBS})
-# These checks compare the addresses of type information, of which each module has its own copy.
-if(MESETA_SANITIZE MATCHES "undefined" AND CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
-  target_compile_options(loader PRIVATE -fno-sanitize=function,vptr)
-endif()

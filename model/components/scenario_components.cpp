@@ -1,0 +1,206 @@
+#include "model/components/scenario_components.hpp"
+
+#include <utility>
+
+#include "engine/base/check.hpp"
+#include "model/components/unwrap.hpp"
+#include "model/workload/load_follower.hpp"
+#include "modules/loader/modules.hpp"
+#include "services/policy.hpp"
+#include "text/re2_matchers.hpp"
+
+namespace meseta {
+
+namespace {
+
+constexpr std::size_t kViolationsMax = 100;
+
+// The component of a framework: a driver with its policy.
+struct Scheduler final : Component {
+  Scheduler(Driver::Options options, std::shared_ptr<SchedulerPolicy> its_policy,
+            std::shared_ptr<PolicyCount> its_count, std::shared_ptr<InvariantWatch> its_watch)
+      : policy(std::move(its_policy)),
+        count(std::move(its_count)),
+        watch(std::move(its_watch)),
+        driver(std::move(options), *policy) {}
+
+  void handle(const Event& event, Time now, Outbox& out) override {
+    driver.handle(event, now, out);
+    if (count) count->handled(event, now, out.wants());
+    if (watch) watch->look();
+  }
+
+  std::shared_ptr<SchedulerPolicy> policy;
+  std::shared_ptr<PolicyCount> count;     // Null if the policy counts its tasks itself.
+  std::shared_ptr<InvariantWatch> watch;  // Null unless it is a custom one with invariants.
+  Driver driver;
+};
+
+}  // namespace
+
+MasterOptions master_options(const PolicySpec& policy) {
+  MasterOptions options;
+  options.allocator.policy = Text(policy.allocator);
+  options.allocator.policy_maker = process_modules().policy_maker(policy.allocator);
+  options.allocator.interval = policy.allocation_interval;
+  options.allocator.batch = policy.allocation_batch;
+  options.allocator.smallest_offers =
+      unwrap(parse_smallest_offers(policy.min_allocatable_resources));
+  options.allocator.max_offer = unwrap(parse_max_offer(policy.max_offer));
+  options.allocator.quotas = policy.quotas;
+  options.allocator.weights = policy.weights;
+  for (const std::string& name : policy.fair_sharing_excluded_resource_names) {
+    options.allocator.excluded_names.emplace_back(name);
+  }
+  options.allocator.filter_gpu_resources = policy.filter_gpu_resources;
+  options.allocator.region = AgentFacts::of({}, policy.domain, {}).region.value_or(Text());
+  if (policy.whitelist) {
+    options.allocator.whitelist.emplace();
+    for (const std::string& name : *policy.whitelist) {
+      options.allocator.whitelist->emplace_back(name);
+    }
+  }
+  options.offer_timeout = policy.offer_timeout;
+  options.agent_ping_interval = policy.agent_ping_timeout;
+  options.agent_pings_missed_max = policy.max_agent_ping_timeouts;
+  options.agent_reregister_timeout = policy.agent_reregister_timeout;
+  options.rate_limits = policy.rate_limits;
+  options.acls = policy.acls;
+  options.authorization_policy = process_modules().authorizer();
+  options.recovery_agent_removals_per_million = policy.recovery_agent_removals_per_million;
+  options.agent_removal_interval = policy.agent_removal_interval;
+  options.text_matchers = std::make_shared<Re2Matchers>();
+  return options;
+}
+
+ScenarioComponents::ScenarioComponents(const Scenario& scenario, std::uint64_t seed, Census& census)
+    : scenario_(scenario),
+      choices_(seed),
+      census_(census),
+      classes_(agent_classes(scenario)),
+      master_options_(master_options(scenario.policy)) {
+  master_options_.allocator.seed = seed;
+  for (const AgentClass& agent_class : scenario.cluster) add_agents(agent_class);
+  for (const FrameworkSpec& framework : scenario.frameworks) add_frameworks(framework);
+  fronts_.resize(frameworks_.size());
+  policies_.resize(frameworks_.size());
+  counts_.resize(frameworks_.size());
+  watches_.resize(frameworks_.size());
+}
+
+void ScenarioComponents::add_agents(const AgentClass& agent_class) {
+  AgentInfo info = agent_info(agent_class);
+  const Quantities each = info.resources.scalars();
+  for (std::uint32_t member = 0; member < agent_class.count; ++member) {
+    info.hostname = Text(agent_name(agent_class, member));
+    agents_.push_back(make_ref(info));
+    total_ += each;
+  }
+}
+
+void ScenarioComponents::add_frameworks(const FrameworkSpec& spec) {
+  FrameworkInfo info;
+  info.user = Text(spec.user);
+  info.principal = Text(spec.principal);
+  info.roles = {Text(spec.role)};
+  info.capabilities = spec.capabilities;
+  if (spec.runs_services()) {
+    services::State wanted;
+    unwrap(services::make_change(spec.changes.front(), wanted));
+    info.roles = wanted.roles();
+    info.capabilities.gpu_resources = wanted.needs_gpus();
+  }
+  info.failover_timeout = spec.failover_timeout;
+  info.checkpoint = spec.checkpoint;
+  info.partition_aware = spec.partition_aware;
+  if (!spec.offer_constraints.empty()) {
+    info.constraints.roles = {{Text(spec.role), spec.offer_constraints}};
+  }
+  if (!spec.min_allocatable_resources.empty()) {
+    info.smallest_offers = {
+        {Text(spec.role), unwrap(parse_smallest_offers(spec.min_allocatable_resources))}};
+  }
+  for (std::uint32_t member = 0; member < spec.count; ++member) {
+    info.name = Text(framework_name(spec, member));
+    frameworks_.push_back({&spec, make_ref(info)});
+  }
+}
+
+void ScenarioComponents::watch_custom_policy(std::uint32_t index) {
+  const SchedulerPolicy* const policy = policies_[index].get();
+  if (dynamic_cast<const LoadFollower*>(policy) == nullptr) {
+    counts_[index] = std::make_shared<PolicyCount>(index, census_);
+  }
+  const auto* const invariants = dynamic_cast<const Invariants*>(policy);
+  if (invariants == nullptr) return;
+  const auto report = [this, index](const std::string& what) {
+    const std::string text = "policy: framework " + framework(index)->name.str() + ": " + what;
+    if (on_violation_) return on_violation_(index, text);
+    if (violations_.size() < kViolationsMax) violations_.push_back(text);
+  };
+  watches_[index] = std::make_shared<InvariantWatch>(*invariants, report);
+}
+
+std::uint32_t ScenarioComponents::count(Boot::Role role) const {
+  switch (role) {
+    case Boot::Role::Master:
+      return scenario_.policy.masters;
+    case Boot::Role::Agent:
+      return static_cast<std::uint32_t>(agents_.size());
+    case Boot::Role::Scheduler:
+      return static_cast<std::uint32_t>(frameworks_.size());
+  }
+  return 0;
+}
+
+std::optional<std::uint32_t> ScenarioComponents::services_index() const {
+  if (frameworks_.empty() || !frameworks_.back().spec->runs_services()) return std::nullopt;
+  return count(Boot::Role::Scheduler) - 1;
+}
+
+const services::State* ScenarioComponents::services() const {
+  if (!services_index() || !policies_.back()) return nullptr;
+  return &static_cast<const services::ServicesPolicy&>(*policies_.back()).state();
+}
+
+std::unique_ptr<Component> ScenarioComponents::make(const Boot& boot) {
+  if (boot.index >= count(boot.role)) return nullptr;
+  return create(boot.role, boot.index).component;
+}
+
+ProcessComponent ScenarioComponents::create(Boot::Role role, std::uint32_t index) {
+  CHECK(index < count(role));
+  ProcessComponent made;
+  switch (role) {
+    case Boot::Role::Master: {
+      auto master = std::make_unique<Master>(master_options_);
+      made.master = master.get();
+      made.component = std::move(master);
+      break;
+    }
+    case Boot::Role::Agent: {
+      auto agent = std::make_unique<Agent>(Agent::Options{.info = agents_[index]});
+      made.agent = agent.get();
+      made.component = std::move(agent);
+      break;
+    }
+    case Boot::Role::Scheduler: {
+      const auto& [spec, info] = frameworks_[index];
+      std::shared_ptr<SchedulerPolicy>& policy = policies_[index];
+      if (!policy) {
+        policy = make_policy(scenario_, *spec, index, choices_, classes_, census_);
+        fronts_[index] = front(index, policy);
+        if (!spec->policy.empty()) watch_custom_policy(index);
+      }
+      auto scheduler = std::make_unique<Scheduler>(
+          Driver::Options{.info = info, .reconciliation_interval = spec->reconciliation_interval},
+          fronts_[index], counts_[index], watches_[index]);
+      made.driver = &scheduler->driver;
+      made.component = std::move(scheduler);
+      break;
+    }
+  }
+  return made;
+}
+
+}  // namespace meseta

@@ -1,0 +1,51 @@
+#include "model/components/simulated_services.hpp"
+
+#include <algorithm>
+
+#include "model/workload/task_script.hpp"
+
+namespace meseta {
+
+namespace {
+
+// Faults can delay the first version of a service until after its update. If that is to a broken
+// one, there would be nothing to return to, and no scheduler could recover.
+bool breaks_too_early(const services::Change& change, const services::State& state) {
+  return std::any_of(change.subjects.begin(), change.subjects.end(), [&](const auto& subject) {
+    const services::Service* const service = state.find(subject.name);
+    return service != nullptr && !service->terms.job && !service->stable && subject.simulated &&
+           subject.simulated->outcome != services::Behavior::Outcome::Works;
+  });
+}
+
+}  // namespace
+
+Text SimulatedServices::payload(const services::Service& service, const services::TaskSpec& task,
+                                const services::Instance&) {
+  using Ending = services::Behavior::Outcome;
+  constexpr Duration kLongerThanAnyRun = days(7'300);
+  const services::Behavior& behavior = task.simulated;
+  switch (behavior.outcome) {
+    case Ending::Fails:
+      return encode({.runs = behavior.after, .outcome = TaskScript::Outcome::Fail});
+    case Ending::Unhealthy:
+      return encode({.outcome = TaskScript::Outcome::Unhealthy});
+    case Ending::Works:
+      break;
+  }
+  // Unlike a task that hangs, it ends at once when it is killed.
+  return encode({.runs = service.terms.job ? behavior.after : kLongerThanAnyRun});
+}
+
+Time SimulatedServices::make_changes(services::State& state, Time now) {
+  start_ = std::min(start_, now);  // A fault can set the clock back.
+  for (; !left_.empty(); left_ = left_.subspan(1)) {
+    if (now < start_ + left_.front().at) return start_ + left_.front().at;
+    if (breaks_too_early(left_.front(), state)) continue;
+    // A change can be refused, as for a user: a rollback needs an earlier version.
+    static_cast<void>(services::make_change(left_.front(), state));
+  }
+  return kTimeMax;
+}
+
+}  // namespace meseta

@@ -1,0 +1,161 @@
+#include "model/components/workloads.hpp"
+
+#include <map>
+#include <string>
+#include <utility>
+#include <variant>
+#include <vector>
+
+#include "engine/base/check.hpp"
+#include "engine/resources/text_form.hpp"
+#include "model/components/job_terms.hpp"
+#include "model/components/simulated_services.hpp"
+#include "model/components/trace_jobs.hpp"
+#include "model/components/unwrap.hpp"
+#include "model/scenario/pinned_jobs.hpp"
+#include "model/workload/batch.hpp"
+#include "model/workload/custom_policies.hpp"
+#include "model/workload/job_runner.hpp"
+#include "model/workload/policy_runner.hpp"
+#include "model/workload/runner.hpp"
+#include "model/workload/service.hpp"
+#include "model/workload/trace_replay.hpp"
+#include "text/re2_matchers.hpp"
+
+namespace meseta {
+
+namespace {
+
+Demand demand_of(const TaskShape& shape) {
+  Demand demand{.resources = unwrap(parse_resources(shape.resources)),
+                .cards = shape.cards,
+                .card_milli = shape.card_milli};
+  for (const std::string& model : shape.gpu_models) demand.models.emplace_back(model);
+  return demand;
+}
+
+std::unique_ptr<TraceReplay> make_replay(const Scenario& scenario, const TraceLoad& load,
+                                         const Choices& choices, JobBook& book,
+                                         AgentClasses& classes) {
+  TraceJobs from = trace_jobs(scenario, load, choices);
+  auto replay =
+      std::make_unique<TraceReplay>(from.jobs, std::move(from.which), std::move(from.drawn));
+  replay->note_jobs_in(book);
+  replay->unpin(classes.pins().refused);
+  return replay;
+}
+
+std::unique_ptr<Load> make_load(const Scenario& scenario, const FrameworkSpec& spec,
+                                const Choices& choices, std::uint32_t framework,
+                                AgentClasses& classes, Census& census) {
+  CHECK(spec.service.has_value() + spec.batch.has_value() + spec.trace.has_value() == 1);
+  if (spec.service) {
+    const ServiceLoad& from = *spec.service;
+    return std::make_unique<Service>(Service::Options{.instances = from.instances,
+                                                      .demand = demand_of(from.task),
+                                                      .start = from.start,
+                                                      .lifetime = from.lifetime,
+                                                      .restart_delay = from.restart_delay,
+                                                      .fail_per_million = from.fail_per_million},
+                                     choices, framework);
+  }
+  if (spec.batch) {
+    const BatchLoad& from = *spec.batch;
+    return std::make_unique<Batch>(Batch::Options{.tasks = from.tasks,
+                                                  .demand = demand_of(from.task),
+                                                  .start = from.start,
+                                                  .arrivals = from.arrivals,
+                                                  .duration = from.duration,
+                                                  .fail_per_million = from.fail_per_million,
+                                                  .hang_per_million = from.hang_per_million},
+                                   choices, framework);
+  }
+  return make_replay(scenario, *spec.trace, choices, census.jobs(framework), classes);
+}
+
+Placement placement_of(FrameworkSpec::Placement placement) {
+  return placement == FrameworkSpec::Placement::BestFit ? Placement::BestFit : Placement::FirstFit;
+}
+
+CustomPolicy custom_policy_of(const FrameworkSpec& spec) {
+  if (spec.policy.empty()) return {};
+  std::map<std::string, std::string> given;
+  for (const PolicyParameter& parameter : spec.parameters) given[parameter.name] = parameter.value;
+  Parameters parameters(std::move(given));
+  CustomPolicy made = make_policy_with(spec.policy, parameters);
+  CHECK(made.index() != 0);
+  return made;
+}
+
+// Null unless the policy is of this kind.
+template <class Kind>
+std::unique_ptr<Kind> take_policy(CustomPolicy& policy) {
+  auto* const found = std::get_if<std::unique_ptr<Kind>>(&policy);
+  return found == nullptr ? nullptr : std::move(*found);
+}
+
+}  // namespace
+
+AgentInfo agent_info(const AgentClass& agents) {
+  AgentInfo info;
+  info.resources = unwrap(unwrap(parse_resources(agents.resources)).with_whole_cards());
+  info.attributes = unwrap(parse_attributes(agents.attributes));
+  info.domain = Text(agents.domain);
+  if (!agents.gpu_model.empty()) {
+    Attribute model;
+    model.name = Text(AgentClasses::kModelAttribute);
+    model.text = Text(agents.gpu_model);
+    info.attributes.list.push_back(std::move(model));
+  }
+  return info;
+}
+
+AgentClasses agent_classes(const Scenario& scenario) {
+  std::vector<AgentClasses::Class> classes;
+  for (const AgentClass& agents : scenario.cluster) {
+    classes.push_back({Text(agents.name), agents.count, agent_info(agents)});
+  }
+  AgentClasses made(std::move(classes));
+  PinnedJobs pinned = pinned_jobs(scenario);
+  made.pins() = {.any = pinned.any, .refused = std::move(pinned.refused)};
+  return made;
+}
+
+std::unique_ptr<SchedulerPolicy> make_policy(const Scenario& scenario, const FrameworkSpec& spec,
+                                             std::uint32_t framework, const Choices& choices,
+                                             AgentClasses& classes, Census& census) {
+  if (spec.runs_services()) {
+    return std::make_unique<services::ServicesPolicy>(
+        services::State(), std::make_shared<SimulatedServices>(spec.changes),
+        std::make_shared<Re2Matchers>());
+  }
+  CustomPolicy custom = custom_policy_of(spec);
+  if (auto own = take_policy<SchedulerPolicy>(custom)) return own;
+  const Placer::Options placer{.placement = placement_of(spec.placement),
+                               .tasks_per_offer_max = spec.tasks_per_accept_max};
+  const LoadFollower::Options following{.framework = framework,
+                                        .refuse = spec.refuse_seconds,
+                                        .placer = placer,
+                                        .polls_every = spec.polls_every};
+  if (starts_jobs_whole(spec)) {
+    return std::make_unique<JobRunner>(
+        following, job_terms(scenario, spec),
+        make_replay(scenario, *spec.trace, choices, census.jobs(framework), classes),
+        take_policy<JobPolicy>(custom), classes, census);
+  }
+  std::unique_ptr<Load> load = make_load(scenario, spec, choices, framework, classes, census);
+  if (auto own = take_policy<TaskPolicy>(custom)) {
+    return std::make_unique<PolicyRunner>(following, std::move(load), std::move(own), classes,
+                                          census);
+  }
+  Runner::Options options{.framework = framework,
+                          .refuse = spec.refuse_seconds,
+                          .suppress_when_idle = spec.suppress_when_idle,
+                          .placer = placer,
+                          .polls_every = spec.polls_every};
+  options.role = Text(spec.role);
+  if (spec.on_demand) options.on_demand = Text(spec.role);
+  return std::make_unique<Runner>(options, std::move(load), classes, census);
+}
+
+}  // namespace meseta

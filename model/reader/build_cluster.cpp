@@ -1,0 +1,150 @@
+// The agents of a scenario.
+#include <algorithm>
+#include <map>
+#include <set>
+#include <string_view>
+#include <tuple>
+
+#include "engine/resources/text_cursor.hpp"
+#include "model/reader/builders.hpp"
+#include "model/reader/resource_texts.hpp"
+
+namespace meseta {
+
+namespace {
+
+constexpr std::uint64_t kAgentsMax = 1'000'000;
+
+AgentClass build_class(const scenario::AgentClass& from, const Building& building) {
+  const std::int64_t gpus = gpus_milli(from.resources());
+  if (gpus % 1000 != 0) {
+    building.refuse(from, "resources",
+                    "agents have whole GPU cards; expected an integer such as gpus:8");
+  }
+  if (from.has_devices() && gpus == 0) {
+    building.refuse(from, "devices",
+                    "the agents have no GPUs; expected them in resources, such as gpus:4");
+  }
+  const auto named = std::min(from.names_size(), static_cast<int>(from.count()));
+  return {.name = from.name(),
+          .count = from.count(),
+          .resources = from.resources(),
+          .gpu_model = from.devices().model(),
+          .attributes = from.attributes(),
+          .domain = from.domain(),
+          .agent_names = {from.names().begin(), from.names().begin() + named}};
+}
+
+// Whether `name` is that of a numbered agent, such as `rack-0007`.
+bool is_numbered_agent(const std::string& name,
+                       const std::map<std::string_view, const AgentClass*>& classes) {
+  const auto found = classes.find(std::string_view(name).substr(0, name.rfind('-')));
+  if (found == classes.end()) return false;
+  const AgentClass numbered{.name = found->second->name, .count = found->second->count};
+  const auto index = find_agent(numbered, name);
+  return index && *index >= found->second->agent_names.size();
+}
+
+// Tasks and faults refer to agents by name. The classes of the file are the first of `cluster`.
+void check_agent_names(const scenario::Scenario& from, const std::vector<AgentClass>& cluster,
+                       const Building& building) {
+  std::map<std::string_view, const AgentClass*> classes;
+  for (const AgentClass& agents : cluster) classes.emplace(agents.name, &agents);
+  std::set<std::string_view> seen;
+  for (int of = 0; of < from.cluster_size(); ++of) {
+    int item = 0;
+    for (const std::string& name : cluster[static_cast<std::size_t>(of)].agent_names) {
+      if (name.empty() || !seen.insert(name).second || is_numbered_agent(name, classes)) {
+        return building.findings.refuse(
+            building.places.of_item(from.cluster(of), "names", item),
+            name.empty()
+                ? "the name of an agent is empty; expected a host name"
+                : "two agents have the name " + meseta::quoted(name) + "; expected unique names");
+      }
+      ++item;
+    }
+  }
+}
+
+std::string mem_text(std::int64_t mib) {
+  return mib % 1024 == 0 ? std::to_string(mib / 1024) + "g" : std::to_string(mib) + "m";
+}
+
+// With three decimals or none: `1.500`. Faults refer to classes by name, so this form is fixed.
+std::string cpus_text(std::int64_t milli) {
+  std::string text = std::to_string(milli / 1000);
+  if (milli % 1000 == 0) return text;
+  return text + "." + std::to_string(1000 + milli % 1000).substr(1);
+}
+
+// `G2-96c-384g-8gpu`, `cpu-32c-256g`, `cpu-1.500c-2g`.
+AgentClass class_of_shape(const TraceNode& node) {
+  const std::string cpus = cpus_text(node.cpus_milli);
+  AgentClass made;
+  made.name =
+      (node.model.empty() ? "cpu" : node.model) + "-" + cpus + "c-" + mem_text(node.mem_mib);
+  made.resources = "cpus:" + cpus + ";mem:" + std::to_string(node.mem_mib);
+  if (node.cards > 0) {
+    made.name += "-" + std::to_string(node.cards) + "gpu";
+    made.resources += ";gpus:" + std::to_string(node.cards);
+  }
+  made.gpu_model = node.model;
+  return made;
+}
+
+// Nodes of the same shape become one class. The classes are ordered by shape, their nodes as in the
+// trace.
+std::vector<AgentClass> classes_of_nodes(const std::vector<TraceNode>& nodes) {
+  using Shape = std::tuple<std::string, std::uint32_t, std::int64_t, std::int64_t>;
+  std::map<Shape, AgentClass> classes;
+  for (const TraceNode& node : nodes) {
+    const auto [found, added] =
+        classes.try_emplace({node.model, node.cards, node.cpus_milli, node.mem_mib}, AgentClass{});
+    if (added) found->second = class_of_shape(node);
+    ++found->second.count;
+    found->second.agent_names.push_back(node.name);
+  }
+  std::vector<AgentClass> list;
+  list.reserve(classes.size());
+  for (auto& [shape, agents] : classes) list.push_back(std::move(agents));
+  return list;
+}
+
+}  // namespace
+
+std::vector<AgentClass> build_cluster(const scenario::Scenario& from,
+                                      const std::vector<LoadedTrace>& traces,
+                                      const Building& building) {
+  std::vector<AgentClass> cluster;
+  std::set<std::string> names;
+  std::uint64_t agents = 0;
+  const auto add = [&](AgentClass made, const google::protobuf::Message& at) {
+    agents += made.count;
+    if (!names.insert(made.name).second) {
+      building.refuse(at, "name",
+                      "two classes of agents have the name " + meseta::quoted(made.name) +
+                          "; expected unique names");
+    }
+    cluster.push_back(std::move(made));
+  };
+  for (const auto& agent_class : from.cluster()) {
+    add(build_class(agent_class, building), agent_class);
+  }
+  for (const LoadedTrace& trace : traces) {
+    for (AgentClass& made : classes_of_nodes(trace.nodes)) add(std::move(made), *trace.source);
+  }
+  check_agent_names(from, cluster, building);
+  if (agents == 0) {
+    building.refuse(from, "cluster",
+                    "the cluster has no agents; expected at least one, as in "
+                    "{name: rack, count: 10, resources: \"cpus:16;mem:65536\"}");
+  }
+  if (agents > kAgentsMax) {
+    building.refuse(
+        from, "cluster",
+        "the cluster has " + std::to_string(agents) + " agents; expected at most 1000000");
+  }
+  return cluster;
+}
+
+}  // namespace meseta

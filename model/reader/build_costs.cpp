@@ -1,0 +1,71 @@
+// The costs of a scenario, with those of its profile.
+#include <google/protobuf/descriptor.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <utility>
+
+#include "model/reader/builders.hpp"
+#include "model/reader/cost_profile.hpp"
+
+namespace meseta {
+
+namespace {
+
+CostProfile build_profile(const scenario::Costs& from, FileReader& files,
+                          const Building& building) {
+  const auto& [places, findings] = building;
+  if (!from.has_profile()) {
+    const bool has_own = places.given(from, "receive") || places.given(from, "handle");
+    return has_own ? CostProfile{} : default_cost_profile();
+  }
+  if (from.profile() == "default") return default_cost_profile();
+  if (from.profile() == "none") return {};
+  const TextPlace place = places.of(from, "profile");
+  std::filesystem::path path(from.profile());
+  if (!place.overridden()) {
+    path = std::filesystem::path(findings.sources().file).parent_path() / path;
+  }
+  const std::string name = path.lexically_normal().string();
+  const auto text = files.read(name);
+  if (!text) {
+    findings.refuse(place, text.error().message + " (profile is default, none or a file)");
+    return {};
+  }
+  auto profile = parse_cost_profile(*text, name);
+  if (profile) return *std::move(profile);
+  findings.refuse(profile.error());
+  return {};
+}
+
+CostSpec own_costs(const scenario::Costs& from) {
+  CostSpec made;
+  made.receive = nanoseconds(from.receive());
+  made.inbox_max = from.inbox_max();
+  made.inbox_per_session_max = from.inbox_per_session_max();
+  const auto& type = *scenario::MessageCosts::descriptor();
+  for (int i = 0; i < type.field_count(); ++i) {
+    const auto& field = *type.field(i);
+    const std::int64_t cost = from.handle().GetReflection()->GetInt64(from.handle(), &field);
+    if (cost > 0)
+      made.handle.push_back({.type = std::string(field.name()), .cost = nanoseconds(cost)});
+  }
+  std::sort(made.handle.begin(), made.handle.end(),
+            [](const auto& a, const auto& b) { return a.type < b.type; });
+  return made;
+}
+
+}  // namespace
+
+CostSpec build_costs(const scenario::Costs& from, FileReader& files, const Building& building) {
+  CostSpec made = own_costs(from);
+  made.master = build_profile(from, files, building);
+  if (made.master.empty() || made.receive > Duration{} || !made.handle.empty()) return made;
+  // A real master stops reading, and breaks no session.
+  if (!building.places.given(from, "inbox_max")) made.inbox_max = kLongestInbox;
+  if (!building.places.given(from, "inbox_per_session_max"))
+    made.inbox_per_session_max = kLongestInbox;
+  return made;
+}
+
+}  // namespace meseta

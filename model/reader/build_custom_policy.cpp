@@ -1,0 +1,83 @@
+#include "model/reader/build_custom_policy.hpp"
+
+#include <algorithm>
+#include <map>
+#include <memory>
+#include <string>
+#include <variant>
+
+#include "engine/resources/text_cursor.hpp"
+#include "model/workload/custom_policies.hpp"
+#include "text/known_names.hpp"
+
+namespace meseta {
+
+namespace {
+
+void check_policy_parameters(const scenario::Framework& from, const Parameters& read,
+                             const Building& building) {
+  const std::vector<std::string>& known = read.known();
+  const auto& problem = read.problem();
+  for (const scenario::Parameter& given : from.parameters()) {
+    if (std::find(known.begin(), known.end(), given.name()) == known.end()) {
+      building.refuse(given, {},
+                      "policy " + meseta::quoted(from.policy()) + " has no parameter " +
+                          meseta::quoted(given.name()) + known_names(given.name(), known, "none"));
+    } else if (problem && problem->name == given.name()) {
+      building.refuse(given, {}, problem->message);
+    }
+  }
+  if (problem) building.refuse(from, "parameters", problem->message);
+}
+
+void check_policy_load(const scenario::Framework& from, const CustomPolicy& policy,
+                       const Building& building, FrameworkSpec& made) {
+  const std::string name = "policy " + meseta::quoted(from.policy());
+  const bool has_load = made.service || made.batch || made.trace;
+  if (std::holds_alternative<std::unique_ptr<SchedulerPolicy>>(policy)) {
+    if (!has_load) return;
+    building.refuse(from, "policy",
+                    name + " brings its own tasks; expected no service, batch or trace");
+  } else if (std::holds_alternative<std::unique_ptr<TaskPolicy>>(policy)) {
+    if (!has_load) {
+      building.refuse(from, "policy",
+                      name + " has no tasks to place; expected one of service, batch, trace");
+    } else if (made.trace && made.trace->start != TraceLoad::Start::Apart) {
+      building.refuse(from.trace(), "start",
+                      name + " places single tasks, not whole jobs; expected start: apart");
+    }
+  } else if (!made.trace) {
+    building.refuse(from, "policy", name + " has no jobs to order; expected a trace");
+  } else if (from.trace().start() == scenario::TracePart::APART) {
+    building.refuse(from.trace(), "start",
+                    "start is 'apart', but " + name + " orders whole jobs; expected easy or fcfs");
+  } else if (made.trace->start == TraceLoad::Start::Apart) {
+    made.trace->start = TraceLoad::Start::Easy;
+  }
+}
+
+}  // namespace
+
+void build_custom_policy(const scenario::Framework& from, const Building& building,
+                         FrameworkSpec& made) {
+  if (from.policy().empty()) {
+    if (from.parameters().empty()) return;
+    return building.refuse(from, "parameters", "parameters is given without policy; expected both");
+  }
+  made.policy = from.policy();
+  std::map<std::string, std::string> given;
+  for (const scenario::Parameter& one : from.parameters()) given[one.name()] = one.value();
+  for (const auto& [name, value] : given) made.parameters.push_back({name, value});
+  Parameters parameters(given);
+  const CustomPolicy policy = make_policy_with(from.policy(), parameters);
+  if (std::holds_alternative<std::monostate>(policy)) {
+    return building.refuse(
+        from, "policy",
+        "this program has no policy " + meseta::quoted(from.policy()) +
+            known_names(from.policy(), custom_policies(), "service, batch or trace"));
+  }
+  check_policy_parameters(from, parameters, building);
+  check_policy_load(from, policy, building, made);
+}
+
+}  // namespace meseta

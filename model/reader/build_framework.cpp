@@ -1,0 +1,265 @@
+// The frameworks of a scenario, and what they run.
+#include <algorithm>
+#include <set>
+
+#include "engine/base/number_text.hpp"
+#include "engine/resources/text_cursor.hpp"
+#include "model/reader/build_custom_policy.hpp"
+#include "model/reader/builders.hpp"
+#include "model/reader/resource_texts.hpp"
+#include "text/known_names.hpp"
+
+namespace meseta {
+
+namespace {
+
+constexpr std::uint64_t kFrameworksMax = 100'000;
+constexpr Duration kArrivalsMax = days(3650);
+
+TaskShape build_task(const scenario::Task& from, const Building& building) {
+  if (gpus_milli(from.resources()) != 0) {
+    building.refuse(
+        from, "resources",
+        "tasks have no gpus in resources; expected cards: 1, with card_milli: 500 for half a card");
+  }
+  if (from.cards() == 0) {
+    for (const char* const field : {"card_milli", "models"}) {
+      if (!building.places.given(from, field)) continue;
+      building.refuse(from, field, std::string(field) + " is given without cards; expected both");
+    }
+  }
+  TaskShape made{.resources = from.resources(),
+                 .cards = from.cards(),
+                 .card_milli = from.cards() == 0 ? 0 : from.card_milli(),
+                 .gpu_models = {from.models().begin(), from.models().end()}};
+  std::sort(made.gpu_models.begin(), made.gpu_models.end());
+  made.gpu_models.erase(std::unique(made.gpu_models.begin(), made.gpu_models.end()),
+                        made.gpu_models.end());
+  return made;
+}
+
+Arrivals build_arrivals(const scenario::Batch& batch, const Building& building) {
+  const scenario::Arrivals& from = batch.arrivals();
+  const int given = int{from.has_at_once()} + int{from.has_every()} + int{from.has_poisson()} +
+                    int{from.has_within()};
+  if (given != 1 && batch.has_arrivals()) {
+    building.refuse(from, {},
+                    "arrivals has " + std::to_string(given) +
+                        " keys; expected exactly one of at_once, every, poisson, within");
+  }
+  if (from.has_at_once() && !from.at_once()) {
+    building.refuse(from, "at_once",
+                    "at_once is 'false'; expected true, or one of every, poisson, within");
+  }
+  const auto last_by = [&](const char* field, std::int64_t interval) {
+    if (batch.tasks() == 0 || interval <= kArrivalsMax.ns / batch.tasks()) return;
+    building.refuse(
+        from, field,
+        "the last of " + std::to_string(batch.tasks()) +
+            " tasks would arrive after more than ten years; expected a shorter time between them");
+  };
+  if (from.has_every()) {
+    last_by("every", from.every());
+    return {.kind = Arrivals::Kind::Every, .interval = nanoseconds(from.every())};
+  }
+  if (from.has_poisson()) {
+    last_by("poisson", from.poisson());
+    return {.kind = Arrivals::Kind::Poisson, .interval = nanoseconds(from.poisson())};
+  }
+  if (from.has_within()) {
+    return {.kind = Arrivals::Kind::Within, .interval = nanoseconds(from.within())};
+  }
+  return {};
+}
+
+bool always_zero(const Distribution& d) {
+  const auto nothing = [](const Distribution::Weighted& row) { return row.value == Duration{}; };
+  return d.base == Duration{} && d.spread == Duration{} && d.center == Duration{} &&
+         std::all_of(d.values.begin(), d.values.end(), nothing);
+}
+
+ServiceLoad build_service(const scenario::Service& from, const Building& building) {
+  ServiceLoad made{.instances = from.instances(),
+                   .task = build_task(from.task(), building),
+                   .start = nanoseconds(from.start()),
+                   .lifetime = {},
+                   .restart_delay = nanoseconds(from.restart_delay()),
+                   .fail_per_million = from.fail()};
+  if (from.has_lifetime()) {
+    made.lifetime = build_distribution(from.lifetime(), building);
+    // Otherwise tasks could end and be replaced forever at one instant.
+    if (always_zero(*made.lifetime)) {
+      building.refuse(from, "lifetime", "lifetime is always 0s; expected a longer one");
+    }
+  } else if (from.fail() > 0) {
+    building.refuse(from, "fail",
+                    "fail is given without lifetime; expected both, as tasks fail at the end of "
+                    "their lifetime");
+  }
+  return made;
+}
+
+BatchLoad build_batch(const scenario::Batch& from, const Building& building) {
+  return {.tasks = from.tasks(),
+          .task = build_task(from.task(), building),
+          .start = nanoseconds(from.start()),
+          .arrivals = build_arrivals(from, building),
+          .duration = build_distribution(from.duration(), building),
+          .fail_per_million = from.fail(),
+          .hang_per_million = from.hang()};
+}
+
+TraceLoad::Start build_start(const scenario::TracePart& from, bool parallel) {
+  switch (from.start()) {
+    case scenario::TracePart::EASY:
+      return TraceLoad::Start::Easy;
+    case scenario::TracePart::FCFS:
+      return TraceLoad::Start::Fcfs;
+    case scenario::TracePart::APART:
+      return TraceLoad::Start::Apart;
+    default:
+      return parallel ? TraceLoad::Start::Easy : TraceLoad::Start::Apart;
+  }
+}
+
+// Only the built-in policy for single tasks puts a task on its recorded agent.
+void warn_of_recorded_agents(const scenario::Framework& from, const TraceLoad& load,
+                             const TraceSpec& trace, const Building& building) {
+  if (load.start == TraceLoad::Start::Apart && from.policy().empty()) return;
+  const auto runs = [&](std::uint32_t job) { return !trace.jobs[job].agent.empty(); };
+  if (std::none_of(load.jobs.begin(), load.jobs.end(), runs)) return;
+  building.findings.warn(building.places.of(from, "trace"),
+                         "the agents that the trace names are ignored with a custom policy, and "
+                         "with start: easy or fcfs; the tasks are placed again");
+}
+
+void build_load(const scenario::Framework& from, const std::vector<LoadedTrace>& traces,
+                const Building& building, FrameworkSpec& made) {
+  const int loads = int{from.has_service()} + int{from.has_batch()} + int{from.has_trace()};
+  if (loads > 1) {
+    building.refuse(from, {},
+                    "framework " + meseta::quoted(from.name()) + " has " + std::to_string(loads) +
+                        " things to run; expected only one of service, batch, trace");
+  } else if (from.has_service()) {
+    made.service = build_service(from.service(), building);
+  } else if (from.has_batch()) {
+    made.batch = build_batch(from.batch(), building);
+  } else if (from.has_trace() && from.count() != 1) {
+    building.refuse(
+        from, "count",
+        "count is '" + std::to_string(from.count()) + "'; expected 1 for a framework with a trace");
+  } else if (from.has_trace()) {
+    made.trace = build_trace_load(from.trace(), traces, building);
+    if (building.findings.any()) return;
+    made.trace->start = build_start(from.trace(), traces[made.trace->trace].parallel);
+    warn_of_recorded_agents(from, *made.trace, traces[made.trace->trace].spec, building);
+  } else if (from.policy().empty()) {
+    building.refuse(from, {},
+                    "framework " + meseta::quoted(from.name()) +
+                        " has nothing to run; expected one of service, batch, trace, policy");
+  }
+  if (!building.findings.any()) build_custom_policy(from, building, made);
+}
+
+// Without `duration` a run ends with the last task.
+void check_ends(const FrameworkSpec& made, const scenario::Framework& from,
+                const std::vector<LoadedTrace>& traces, const Building& building) {
+  const char* why = nullptr;
+  const char* field = nullptr;
+  if (made.service && made.service->instances > 0) {
+    field = "service", why = "is a service";
+  } else if (made.batch && made.batch->hang_per_million > 0) {
+    field = "batch", why = "has tasks that hang";
+  } else if (made.trace && traces[made.trace->trace].endless) {
+    field = "trace", why = traces[made.trace->trace].source->end() == scenario::Trace::NEVER
+                               ? "has a trace with end: never"
+                               : "has a trace with tasks without a duration";
+  } else if (!made.service && !made.batch && !made.trace) {
+    field = "policy", why = "has a custom policy";
+  }
+  if (why == nullptr) return;
+  building.refuse(from, field,
+                  "framework " + meseta::quoted(made.name) + " " + why +
+                      ", so the run never ends; expected a duration in the scenario");
+}
+
+FrameworkSpec build_framework(const scenario::Scenario& all, const scenario::Framework& from,
+                              const std::vector<LoadedTrace>& traces, const Building& building) {
+  FrameworkSpec made;
+  made.name = from.name();
+  made.count = from.count();
+  made.role = from.role();
+  made.user = from.user();
+  made.principal = from.principal();
+  made.failover_timeout = nanoseconds(from.failover_timeout());
+  made.checkpoint = from.checkpoint();
+  build_terms(from, building, made);
+  made.refuse_seconds = nanoseconds(from.refuse_seconds());
+  if (from.has_polls_every()) made.polls_every = nanoseconds(from.polls_every());
+  made.reconciliation_interval = nanoseconds(from.reconciliation_interval());
+  if (Duration{} < made.reconciliation_interval && made.reconciliation_interval < minutes(5)) {
+    building.refuse(from, "reconciliation_interval",
+                    "reconciliation_interval is '" +
+                        print_duration(from.reconciliation_interval()) +
+                        "'; expected 0s, or at least 5m");
+  }
+  made.suppress_when_idle = from.suppress_when_idle();
+  made.on_demand = from.offers() == scenario::Framework::ON_DEMAND;
+  if (made.on_demand && !from.policy().empty()) {
+    building.refuse(
+        from, "offers",
+        "offers is 'on_demand', but a custom policy asks for offers itself; expected 'all'");
+  }
+  made.tasks_per_accept_max = from.tasks_per_accept_max();
+  made.placement = from.placement() == scenario::Framework::BEST_FIT
+                       ? FrameworkSpec::Placement::BestFit
+                       : FrameworkSpec::Placement::FirstFit;
+  const auto& roles = all.policy().roles();
+  if (!roles.empty() && made.role != "*" &&
+      std::find(roles.begin(), roles.end(), made.role) == roles.end()) {
+    building.refuse(from, "role",
+                    "role " + meseta::quoted(made.role) + " is not in policy.roles" +
+                        known_names(made.role, {roles.begin(), roles.end()}, "any"));
+  }
+  build_load(from, traces, building, made);
+  if (!all.has_duration() && !building.findings.any()) check_ends(made, from, traces, building);
+  return made;
+}
+
+std::uint64_t tasks_of(const FrameworkSpec& framework) {
+  if (framework.service) return std::uint64_t{framework.count} * framework.service->instances;
+  if (framework.batch) return std::uint64_t{framework.count} * framework.batch->tasks;
+  return 0;
+}
+
+}  // namespace
+
+std::vector<FrameworkSpec> build_frameworks(const scenario::Scenario& from,
+                                            const std::vector<LoadedTrace>& traces,
+                                            const Building& building) {
+  std::vector<FrameworkSpec> frameworks;
+  std::set<std::string> names;
+  std::uint64_t tasks = 0;
+  for (const auto& one : from.frameworks()) {
+    FrameworkSpec made = build_framework(from, one, traces, building);
+    tasks += tasks_of(made);
+    if (names.size() + made.count > kFrameworksMax) {
+      building.refuse(one, "count",
+                      "the scenario has too many frameworks; expected at most 100000");
+    }
+    if (tasks > kTasksMax) {
+      building.refuse(one, {}, "the scenario has too many tasks; expected at most 100000000");
+    }
+    for (std::uint32_t i = 0; i < made.count && !building.findings.any(); ++i) {
+      if (names.insert(framework_name(made, i)).second) continue;
+      building.refuse(one, "name",
+                      "two frameworks have the name " + meseta::quoted(framework_name(made, i)) +
+                          "; expected unique names");
+    }
+    if (building.findings.any()) break;
+    frameworks.push_back(std::move(made));
+  }
+  return frameworks;
+}
+
+}  // namespace meseta

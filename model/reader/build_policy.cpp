@@ -1,0 +1,237 @@
+// The network and the policy of a scenario.
+#include <google/protobuf/descriptor.h>
+
+#include <algorithm>
+
+#include "engine/allocator/options.hpp"
+#include "engine/authorizer/acls_json.hpp"
+#include "engine/authorizer/old_acl_fields.hpp"
+#include "engine/authorizer/validation.hpp"
+#include "engine/base/number_text.hpp"
+#include "engine/limiter/rate_limits.hpp"
+#include "engine/resources/text_cursor.hpp"
+#include "model/reader/builders.hpp"
+#include "model/reader/resource_texts.hpp"
+#include "text/known_names.hpp"
+
+namespace meseta {
+
+namespace {
+
+int kinds_given(const scenario::Distribution& from) {
+  return int{from.has_fixed()} + int{from.has_min() || from.has_max()} +
+         int{from.has_exponential()} + int{from.has_lognormal()} + int{from.empirical_size() > 0};
+}
+
+void build_table(const scenario::Distribution& from, Distribution& made, const Building& building) {
+  std::uint64_t sum = 0;
+  for (const auto& row : from.empirical()) {
+    made.values.push_back({.value = nanoseconds(row.value()), .weight = row.weight()});
+    sum += row.weight();
+  }
+  if (sum > UINT32_MAX) {
+    building.refuse(
+        from, "empirical",
+        "the weights add up to " + std::to_string(sum) + "; expected at most 4294967295");
+  }
+}
+
+void check_role(const scenario::Policy& from, const google::protobuf::Message& at,
+                const std::string& role, const Building& building) {
+  const auto& roles = from.roles();
+  if (roles.empty() || role == "*") return;
+  if (std::find(roles.begin(), roles.end(), role) != roles.end()) return;
+  building.refuse(at, "role",
+                  "role " + meseta::quoted(role) + " is not in policy.roles" +
+                      known_names(role, {roles.begin(), roles.end()}, "any"));
+}
+
+// The engine's errors mostly say what they expect.
+std::string with_expected(const std::string& error, const std::string& expected) {
+  return error.find("; expected ") == std::string::npos ? error + "; expected " + expected : error;
+}
+
+void build_max_offer(const scenario::Policy& from, PolicySpec& made, const Building& building) {
+  made.max_offer = from.max_offer();
+  const Result<Limits> most = parse_max_offer(from.max_offer());
+  if (!most) {
+    return building.refuse(
+        from, "max_offer",
+        "max_offer is " + meseta::quoted(from.max_offer()) + ": " +
+            with_expected(most.error().message, "resources such as cpus:4;mem:8192"));
+  }
+  const auto smallest = parse_smallest_offers(from.min_allocatable_resources());
+  if (!smallest) return;  // Its own field reports that.
+  const auto fits = [&](const Quantities& wanted) { return most->cap(wanted) == wanted; };
+  if (std::any_of(smallest->begin(), smallest->end(), fits)) return;
+  building.refuse(from, "max_offer",
+                  "max_offer is " + meseta::quoted(from.max_offer()) +
+                      ", less than the smallest offer; expected at least one of " +
+                      meseta::quoted(from.min_allocatable_resources()) +
+                      " (min_allocatable_resources)");
+}
+
+// Read one by one, because a limit of 0 counts. Names that are given twice are an error of the
+// quota.
+std::vector<Quantities::Amount> build_quota_amounts(const scenario::Policy::Quota& from,
+                                                    std::string_view field, std::string_view text,
+                                                    const Building& building) {
+  std::vector<Quantities::Amount> made;
+  for (std::string_view left = text; !left.empty();) {
+    const std::string_view part = left.substr(0, left.find(';'));
+    left.remove_prefix(std::min(left.size(), part.size() + 1));
+    const Result<Quantities> amount = parse_quantities(part);
+    if (!amount || part.empty()) {
+      building.refuse(from, field,
+                      std::string(field) + " is " + meseta::quoted(std::string(text)) +
+                          "; expected resources such as cpus:10;mem:65536");
+      return made;
+    }
+    const ResourceName name(part.substr(0, part.find(':')));
+    made.push_back({name, amount->get(name)});
+  }
+  return made;
+}
+
+void build_quotas(const scenario::Policy& from, PolicySpec& made, const Building& building) {
+  for (const scenario::Policy::Quota& quota : from.quotas()) {
+    check_role(from, quota, quota.role(), building);
+    made.quotas.push_back(
+        {.role = Text(quota.role()),
+         .guarantees = build_quota_amounts(quota, "guarantees", quota.guarantees(), building),
+         .limits = build_quota_amounts(quota, "limits", quota.limits(), building)});
+  }
+  if (const auto valid = check(Quotas(), made.quotas, {}); !valid) {
+    building.refuse(from, "quotas", with_expected(valid.error().message, "consistent quotas"));
+  }
+}
+
+// Reads the value of a Mesos flag. Its errors name columns of the JSON, which the file may not
+// have.
+template <class Form>
+void build_form(const scenario::Policy& from, const char* field, const std::string& text,
+                Result<Form> (*parse)(std::string_view), Form& made, const Building& building) {
+  if (text.empty()) return;
+  Result<Form> read = parse(text);
+  if (read) {
+    made = std::move(*read);
+    return;
+  }
+  const std::string why = split_column(read.error().message).second;
+  building.refuse(from, field,
+                  with_expected((why.starts_with(field) ? "" : std::string(field) + ": ") + why,
+                                "a value as for the flag of Mesos"));
+}
+
+Result<Acls> parse_acls(std::string_view text) {
+  Result<Acls> acls = parse_acls_json(text);
+  if (!acls) return acls;
+  if (auto valid = validate_acls(*acls, {}); !valid) return tl::unexpected(valid.error());
+  return acls;
+}
+
+void build_acls(const scenario::Policy& from, PolicySpec& made, const Building& building) {
+  build_form(from, "acls", from.acls(), parse_acls, made.acls, building);
+  for (const std::string& old : old_acl_fields(from.acls())) {
+    building.findings.warn(building.places.of(from, "acls"), split_column(old).second);
+  }
+}
+
+}  // namespace
+
+Distribution build_distribution(const scenario::Distribution& from, const Building& building) {
+  Distribution made;
+  if (const int given = kinds_given(from); given != 1) {
+    building.refuse(
+        from, {},
+        (given == 0 ? "the distribution is empty; expected one"
+                    : "there are " + std::to_string(given) + " distributions; expected only one") +
+            " of fixed, min with max, exponential, lognormal, empirical");
+    return made;
+  }
+  if (from.has_min() != from.has_max()) {
+    const std::string given = from.has_min() ? "min" : "max";
+    building.refuse(from, given, given + " is given alone; expected both min and max");
+    return made;
+  }
+  if (from.has_fixed()) return Distribution::fixed(nanoseconds(from.fixed()));
+  if (from.has_min()) {
+    if (from.max() < from.min()) {
+      building.refuse(from, "max",
+                      "max is '" + print_duration(from.max()) +
+                          "', less than min; expected at least " + print_duration(from.min()));
+    }
+    return Distribution::uniform(nanoseconds(from.min()), nanoseconds(from.max()));
+  }
+  if (from.has_exponential()) {
+    made.kind = Distribution::Kind::Exponential;
+    made.base = nanoseconds(from.exponential().base());
+    made.center = nanoseconds(from.exponential().mean());
+  } else if (from.has_lognormal()) {
+    made.kind = Distribution::Kind::Lognormal;
+    made.base = nanoseconds(from.lognormal().base());
+    made.center = nanoseconds(from.lognormal().median());
+    made.sigma_milli = from.lognormal().sigma();
+  } else {
+    made.kind = Distribution::Kind::Empirical;
+    build_table(from, made, building);
+  }
+  return made;
+}
+
+NetworkSpec build_network(const scenario::Network& from, const Building& building) {
+  NetworkSpec made;
+  if (from.has_latency()) made.latency = build_distribution(from.latency(), building);
+  made.session_breaks_per_hour_milli = from.session_breaks_per_hour();
+  made.break_detected_within = nanoseconds(from.break_detected_within());
+  made.clock_offset_max = nanoseconds(from.clocks().offset_max());
+  made.clock_drift_ppm_max = from.clocks().drift_ppm_max();
+  return made;
+}
+
+PolicySpec build_policy(const scenario::Policy& from, const Building& building) {
+  PolicySpec made;
+  made.masters = from.masters();
+  made.allocation_interval = nanoseconds(from.allocation_interval());
+  made.allocation_batch.reset();
+  if (from.offers_on_release()) made.allocation_batch = nanoseconds(from.allocation_batch());
+  if (from.has_offer_timeout()) made.offer_timeout = nanoseconds(from.offer_timeout());
+  made.min_allocatable_resources = from.min_allocatable_resources();
+  made.agent_ping_timeout = nanoseconds(from.agent_ping_timeout());
+  made.max_agent_ping_timeouts = from.max_agent_ping_timeouts();
+  made.agent_reregister_timeout = nanoseconds(from.agent_reregister_timeout());
+  made.recovery_agent_removals_per_million = from.recovery_agent_removal_limit();
+  if (from.has_agent_removal_interval()) {
+    made.agent_removal_interval = nanoseconds(from.agent_removal_interval());
+  }
+  made.roles.assign(from.roles().begin(), from.roles().end());
+  made.fair_sharing_excluded_resource_names.assign(
+      from.fair_sharing_excluded_resource_names().begin(),
+      from.fair_sharing_excluded_resource_names().end());
+  made.filter_gpu_resources = from.filter_gpu_resources();
+  made.domain = from.domain();
+  if (building.places.given(from, "whitelist")) {
+    made.whitelist.emplace(from.whitelist().begin(), from.whitelist().end());
+  }
+  build_max_offer(from, made, building);
+  build_quotas(from, made, building);
+  build_form(from, "rate_limits", from.rate_limits(), parse_rate_limits_json, made.rate_limits,
+             building);
+  build_acls(from, made, building);
+  for (const auto& weight : from.weights()) {
+    made.weights.push_back({.role = Text(weight.role()), .weight_milli = weight.weight()});
+    check_role(from, weight, weight.role(), building);
+    const auto twice = std::count_if(from.weights().begin(), from.weights().end(),
+                                     [&](const auto& w) { return w.role() == weight.role(); });
+    if (twice > 1) {
+      building.refuse(weight, "role",
+                      "role " + meseta::quoted(weight.role()) + " has " + std::to_string(twice) +
+                          " weights; expected one");
+    }
+  }
+  std::sort(made.weights.begin(), made.weights.end(),
+            [](const RoleWeight& a, const RoleWeight& b) { return a.role < b.role; });
+  return made;
+}
+
+}  // namespace meseta

@@ -1,0 +1,232 @@
+// What an instance of a service or a run of a job is made of.
+#include <algorithm>
+#include <set>
+
+#include "engine/resources/text_cursor.hpp"
+#include "engine/resources/text_form.hpp"
+#include "model/reader/build_services.hpp"
+#include "services/agent_filter.hpp"
+#include "text/re2_matchers.hpp"
+
+namespace meseta {
+
+namespace {
+
+using services::TaskSpec;
+
+// In canonical form, so that another way to write them is no new version.
+std::string build_amounts(const scenario::ServiceOrJob& from, const Building& building) {
+  const Resources resources = parse_resources(from.resources()).value_or(Resources());
+  bool plain = !resources.empty();
+  resources.for_each([&](const Resource& one) {
+    plain = plain && one.ordinary() && !one.disk && validate_whole_gpus(one).has_value();
+    for (const auto& [written, meant] :
+         {std::pair{"cpu", "cpus"}, {"gpu", "gpus"}, {"memory", "mem"}}) {
+      if (one.name.view() != written) continue;
+      building.refuse(from, "resources",
+                      std::string("unknown resource '") + written + "'; expected '" + meant + "'");
+    }
+  });
+  if (plain) return to_string(resources);
+  building.refuse(from, "resources",
+                  "resources is " + meseta::quoted(from.resources()) +
+                      "; expected amounts such as cpus:0.5;mem:256, with whole gpus; the keys "
+                      "ports and role are for the rest");
+  return {};
+}
+
+bool is_variable_name(std::string_view name) {
+  const auto is_letter = [](char c) {
+    return c == '_' || ('a' <= (c | 0x20) && (c | 0x20) <= 'z');
+  };
+  return !name.empty() && is_letter(name.front()) &&
+         std::all_of(name.begin(), name.end(),
+                     [&](char c) { return is_letter(c) || ('0' <= c && c <= '9'); });
+}
+
+std::vector<services::NamedText> build_environment(const scenario::ServiceOrJob& from,
+                                                   const Building& building) {
+  std::vector<services::NamedText> made;
+  std::set<std::string> names;
+  for (const bool secret : {false, true}) {
+    for (const scenario::Variable& one : secret ? from.secrets() : from.environment()) {
+      const std::string variable = "the variable " + meseta::quoted(one.name());
+      if (!is_variable_name(one.name())) {
+        building.refuse(one, {}, variable + " has an invalid name; expected letters, digits and _");
+      } else if (!names.insert(one.name()).second) {
+        building.refuse(one, {}, variable + " is set twice; expected it in environment or secrets");
+      } else if (secret && one.value().empty()) {
+        building.refuse(one, {}, variable + " has no file; expected the path of its secret");
+      }
+      made.push_back({.name = one.name()});
+      (secret ? made.back().source : made.back().text) = one.value();
+    }
+  }
+  std::sort(made.begin(), made.end(), [](const auto& a, const auto& b) { return a.name < b.name; });
+  return made;
+}
+
+std::vector<services::NamedText> build_files(const scenario::ServiceOrJob& from,
+                                             const Building& building) {
+  std::vector<services::NamedText> made;
+  std::set<std::string> names;
+  for (const std::string& path : from.files()) {
+    made.push_back({.name = path.substr(path.rfind('/') + 1), .source = path});
+    if (names.insert(made.back().name).second) continue;
+    building.refuse(from, "files",
+                    "two files have the name " + meseta::quoted(made.back().name) +
+                        "; expected unique names, as all are put into the sandbox");
+  }
+  if (!made.empty() && from.command().empty()) {
+    building.refuse(from, "files", "files is given without command; expected both");
+  }
+  return made;
+}
+
+std::vector<services::Port> build_ports(const scenario::ServiceOrJob& from,
+                                        const Building& building) {
+  std::vector<services::Port> made;
+  std::set<std::string> names;
+  std::set<std::uint32_t> fixed;
+  for (const scenario::Port& port : from.ports()) {
+    if (!port.name().empty() && !(is_label(port.name()) && names.insert(port.name()).second)) {
+      building.refuse(port, "name",
+                      "name is " + meseta::quoted(port.name()) +
+                          "; expected a unique name of lower-case letters, digits and '-'");
+    }
+    if (port.host() != 0 && !fixed.insert(port.host()).second) {
+      building.refuse(port, "host", "two ports have the same host; expected different ones");
+    }
+    made.push_back({.inner = port.port(),
+                    .host = port.host(),
+                    .name = port.name(),
+                    .udp = port.protocol() == scenario::Port::UDP});
+  }
+  return made;
+}
+
+std::vector<services::Volume> build_volumes(const scenario::ServiceOrJob& from,
+                                            const Building& building) {
+  std::vector<services::Volume> made;
+  for (int i = 0; i < from.volumes_size(); ++i) {
+    std::string text = from.volumes(i);
+    const bool read_only = text.ends_with(":ro");
+    if (read_only || text.ends_with(":rw")) text.resize(text.size() - 3);
+    const std::size_t colon = text.find(':');
+    if (colon == 0 || colon == std::string::npos || colon != text.rfind(':') ||
+        colon + 1 == text.size()) {
+      building.findings.refuse(building.places.of_item(from, "volumes", i),
+                               "the volume is " + meseta::quoted(from.volumes(i)) +
+                                   "; expected HOST:CONTAINER or HOST:CONTAINER:ro");
+      break;
+    }
+    made.push_back({text.substr(0, colon), text.substr(colon + 1), read_only});
+  }
+  return made;
+}
+
+services::Health build_health(const scenario::ServiceOrJob& service, const Building& building) {
+  if (!service.has_health()) return {};
+  const scenario::Health& from = service.health();
+  if (int{!from.http().empty()} + int{from.tcp()} + int{!from.command().empty()} != 1) {
+    building.refuse(from, {}, "expected exactly one of http, tcp and command in health");
+  }
+  services::Health made{.kind = from.tcp() ? CheckKind::Tcp : CheckKind::Command,
+                        .target = from.http() + from.command(),
+                        .interval = nanoseconds(from.interval()),
+                        .timeout = nanoseconds(from.timeout()),
+                        .grace = nanoseconds(from.grace()),
+                        .failures_max = from.failures()};
+  if (!from.http().empty()) made.kind = CheckKind::Http;
+  if (made.kind == CheckKind::Http && !made.target.starts_with('/')) {
+    building.refuse(from, "http",
+                    "http is " + meseta::quoted(made.target) + "; expected a path such as /health");
+  }
+  if (made.kind == CheckKind::Command) return made;
+  const auto& ports = service.ports();
+  const auto port = std::find_if(ports.begin(), ports.end(), [&](const scenario::Port& one) {
+    return one.protocol() == scenario::Port::TCP &&
+           (from.port().empty() || from.port() == one.name() ||
+            from.port() == std::to_string(one.port()));
+  });
+  if (port == ports.end()) {
+    building.refuse(from, "port",
+                    "the service has no such TCP port to check; expected it in ports, as in "
+                    "ports: [80]");
+  }
+  made.port = static_cast<std::uint32_t>(port - ports.begin());
+  return made;
+}
+
+std::vector<services::Constraint> build_agent_constraints(const scenario::ServiceOrJob& from,
+                                                          const Building& building) {
+  std::vector<services::Constraint> made;
+  Re2Matchers matchers;
+  for (int i = 0; i < from.constraints_size(); ++i) {
+    const auto constraint = services::parse_constraint(from.constraints(i), matchers);
+    if (constraint) {
+      made.push_back(*constraint);
+    } else {
+      building.findings.refuse(building.places.of_item(from, "constraints", i),
+                               "the constraint is " + meseta::quoted(from.constraints(i)) + ": " +
+                                   constraint.error().message);
+    }
+  }
+  return made;
+}
+
+TaskSpec::Containerizer build_containerizer(const scenario::ServiceOrJob& from,
+                                            const Building& building) {
+  if (from.containerizer() == scenario::ServiceOrJob::MESOS) return TaskSpec::Containerizer::Mesos;
+  if (from.containerizer() == scenario::ServiceOrJob::ANY) return TaskSpec::Containerizer::Any;
+  if (from.image().empty()) {
+    building.refuse(from, "containerizer", "containerizer is docker without image; expected both");
+  }
+  return TaskSpec::Containerizer::Docker;
+}
+
+}  // namespace
+
+services::Behavior build_behavior(const scenario::Behavior& from, const scenario::ServiceOrJob& of,
+                                  const Building& building) {
+  if (from.outcome() == scenario::Behavior::UNHEALTHY && !of.has_health()) {
+    building.refuse(
+        from, "outcome",
+        meseta::quoted(of.name()) + " has no health check to fail; expected works or fails");
+  }
+  using Outcome = services::Behavior::Outcome;
+  services::Behavior made{.after = nanoseconds(from.after())};
+  if (from.outcome() == scenario::Behavior::FAILS) made.outcome = Outcome::Fails;
+  if (from.outcome() == scenario::Behavior::UNHEALTHY) made.outcome = Outcome::Unhealthy;
+  return made;
+}
+
+TaskSpec build_service_task(const scenario::ServiceOrJob& from, const Building& building) {
+  if (from.image().empty() && from.command().empty()) {
+    building.refuse(
+        from, {},
+        meseta::quoted(from.name()) + " has nothing to run; expected image, command, or both");
+  }
+  return {.image = from.image(),
+          .command = from.command(),
+          .resources = build_amounts(from, building),
+          .role = from.role(),
+          .user = from.user(),
+          .network = from.network(),
+          .containerizer = build_containerizer(from, building),
+          .environment = build_environment(from, building),
+          .files = build_files(from, building),
+          .uris = {from.uris().begin(), from.uris().end()},
+          .ports = build_ports(from, building),
+          .volumes = build_volumes(from, building),
+          .health = build_health(from, building),
+          .constraints = build_agent_constraints(from, building),
+          .spread = from.spread().by(),
+          .spread_max = from.spread().max(),
+          .stop_grace = nanoseconds(from.stop_grace()),
+          .run_time_max = nanoseconds(from.timeout()),
+          .simulated = from.has_simulate() ? build_behavior(from.simulate(), from, building)
+                                           : services::Behavior()};
+}
+
+}  // namespace meseta

@@ -1,0 +1,216 @@
+// The services and jobs of a scenario, and the changes that a simulation makes to them.
+#include "model/reader/build_services.hpp"
+
+#include <algorithm>
+#include <map>
+
+#include "engine/resources/text_cursor.hpp"
+#include "engine/resources/text_form.hpp"
+#include "services/schedule.hpp"
+#include "services/state.hpp"
+#include "text/known_names.hpp"
+
+namespace meseta {
+
+namespace {
+
+using Definition = scenario::ServiceOrJob;
+using Definitions = std::map<std::string, const Definition*>;
+
+std::vector<std::string> defined_names(const Definitions& definitions) {
+  std::vector<std::string> names;
+  for (const auto& [name, definition] : definitions) names.push_back(name);
+  return names;
+}
+
+void refuse_keys_of_the_other(const Definition& from, bool job, const Building& building) {
+  const std::vector<const char*> of_services{"instances", "ports", "health", "update", "spread"};
+  const std::vector<const char*> of_jobs{"schedule", "retries", "timeout"};
+  for (const char* const key : job ? of_services : of_jobs) {
+    if (!building.places.given(from, key)) continue;
+    building.refuse(from, key,
+                    std::string("a ") + (job ? "job" : "service") + " has no " + key +
+                        "; expected it only in " + (job ? "services" : "jobs"));
+  }
+}
+
+services::Terms build_service_terms(const Definition& from, bool job, const Building& building) {
+  services::Terms made{.job = job,
+                       .instances = from.instances(),
+                       .depends_on = {from.depends_on().begin(), from.depends_on().end()},
+                       .backoff = nanoseconds(from.backoff()),
+                       .backoff_max = nanoseconds(from.backoff_max()),
+                       .schedule = from.schedule(),
+                       .retries = from.retries()};
+  if (!building.places.given(from, "backoff_max")) {
+    made.backoff_max = std::max(made.backoff_max, made.backoff);
+  } else if (made.backoff_max < made.backoff) {
+    building.refuse(from, "backoff_max", "backoff_max is below backoff; expected at least backoff");
+  }
+  if (from.has_update()) {
+    const scenario::Update& update = from.update();
+    made.update = {.at_once = update.at_once(),
+                   .unavailable = update.unavailable(),
+                   .failures_max = update.failures(),
+                   .rolls_back = update.on_failure() == scenario::Update::ROLLBACK,
+                   .healthy_for = nanoseconds(update.healthy_for()),
+                   .drain = nanoseconds(update.drain()),
+                   .timeout = nanoseconds(update.timeout())};
+  }
+  if (const auto valid = services::Schedule::parse(made.schedule);
+      !made.schedule.empty() && !valid) {
+    building.refuse(from, "schedule",
+                    "schedule is " + meseta::quoted(made.schedule) + ": " + valid.error().message);
+  }
+  return made;
+}
+
+// Removes all that depend on nothing that is left. What remains is part of a cycle, or behind one.
+void check_dependencies(Definitions left, const Building& building) {
+  for (const auto& [name, from] : left) {
+    for (int i = 0; i < from->depends_on_size(); ++i) {
+      const std::string& other = from->depends_on(i);
+      const auto found = left.find(other);
+      if (found != left.end() && found->second->schedule().empty()) continue;
+      return building.findings.refuse(
+          building.places.of_item(*from, "depends_on", i),
+          found == left.end() ? "the file has no service or job " + meseta::quoted(other) +
+                                    known_names(other, defined_names(left), "none")
+                              : meseta::quoted(other) +
+                                    " has a schedule; expected a service, or a job without one");
+    }
+  }
+  const auto is_free = [&](const auto& entry) {
+    const auto& others = entry.second->depends_on();
+    return std::none_of(others.begin(), others.end(),
+                        [&](const std::string& other) { return left.contains(other); });
+  };
+  while (std::erase_if(left, is_free) > 0) continue;
+  if (left.empty()) return;
+  building.refuse(*left.begin()->second, "depends_on",
+                  "the dependencies of " + meseta::quoted(left.begin()->first) +
+                      " contain a cycle; expected an order in which all can start");
+}
+
+services::Stack build_stack(const scenario::Scenario& from, const Building& building,
+                            Definitions& definitions) {
+  services::Stack stack;
+  std::uint64_t instances = 0;
+  for (const bool job : {false, true}) {
+    for (const Definition& one : job ? from.jobs() : from.services()) {
+      if (!is_label(one.name())) {
+        building.refuse(one, "name",
+                        "name is " + meseta::quoted(one.name()) +
+                            "; expected lower-case letters, digits and '-', as it is used in DNS");
+      } else if (!definitions.emplace(one.name(), &one).second) {
+        building.refuse(one, "name",
+                        "two services or jobs have the name " + meseta::quoted(one.name()) +
+                            "; expected unique names");
+      }
+      instances += job ? 0 : one.instances();
+      if (instances > services::kInstancesMax || definitions.size() > services::kServicesMax) {
+        building.refuse(one, "instances",
+                        "the file is too large; expected at most 1000 services and jobs, with "
+                        "10000 instances together");
+      }
+      refuse_keys_of_the_other(one, job, building);
+      stack.services.push_back(
+          {one.name(), build_service_task(one, building), build_service_terms(one, job, building)});
+    }
+  }
+  if (!building.findings.any()) check_dependencies(definitions, building);
+  if (building.places.given(from, "listings")) stack.listings.emplace();
+  for (const scenario::Listing& listing : from.listings()) {
+    stack.listings->push_back({.file = {.name = listing.file(), .source = listing.template_()},
+                               .reload = listing.reload()});
+  }
+  return stack;
+}
+
+services::Change build_change(const scenario::Change& from, const Definitions& definitions,
+                              const Building& building) {
+  using Kind = services::Change::Kind;
+  const std::map<int, Kind> kinds{{scenario::Change::UPDATE, Kind::Restart},
+                                  {scenario::Change::SCALE, Kind::Scale},
+                                  {scenario::Change::ROLLBACK, Kind::Rollback},
+                                  {scenario::Change::DOWN, Kind::Down}};
+  services::Change made{.kind = kinds.at(from.kind()),
+                        .subjects = {{.name = from.service(), .instances = from.instances()}},
+                        .at = nanoseconds(from.at())};
+  if (!definitions.contains(from.service())) {
+    building.refuse(from, "service",
+                    "the file has no service or job " + meseta::quoted(from.service()) +
+                        known_names(from.service(), defined_names(definitions), "none"));
+  }
+  if (from.has_instances() != (made.kind == Kind::Scale)) {
+    building.refuse(from, "instances", "expected instances if the kind is scale, and only then");
+  }
+  if (from.has_simulate() && made.kind != Kind::Restart) {
+    building.refuse(from, "simulate", "expected simulate only if the kind is update");
+  }
+  if (from.has_simulate() && definitions.contains(from.service())) {
+    made.subjects.front().simulated =
+        build_behavior(from.simulate(), *definitions.at(from.service()), building);
+  }
+  return made;
+}
+
+// Tries each change, except rollbacks: whether one is possible depends on the run.
+void add_changes(const scenario::Scenario& from, const Definitions& definitions,
+                 const Building& building, std::vector<services::Change>& changes) {
+  std::vector<const scenario::Change*> ordered;
+  for (const scenario::Change& change : from.changes()) ordered.push_back(&change);
+  std::stable_sort(ordered.begin(), ordered.end(),
+                   [](const auto* a, const auto* b) { return a->at() < b->at(); });
+  services::State state;
+  static_cast<void>(services::make_change(changes.front(), state));
+  for (const scenario::Change* const change : ordered) {
+    changes.push_back(build_change(*change, definitions, building));
+    if (change->kind() == scenario::Change::ROLLBACK) continue;
+    const auto made = services::make_change(changes.back(), state);
+    if (!made) return building.refuse(*change, {}, made.error().message);
+  }
+}
+
+void add_usual_ports(std::vector<AgentClass>& cluster) {
+  for (AgentClass& agents : cluster) {
+    const auto resources = parse_resources(agents.resources);
+    if (!resources || !resources->ports().empty() || agents.resources.starts_with('[')) continue;
+    agents.resources += ";ports:[31000-32000]";
+  }
+}
+
+}  // namespace
+
+bool is_label(std::string_view name) {
+  return !name.ends_with('-') &&
+         name.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-") == std::string_view::npos;
+}
+
+std::optional<FrameworkSpec> build_services(const scenario::Scenario& from,
+                                            const Building& building, Scenario& within) {
+  if (from.services().empty() && from.jobs().empty()) {
+    if (from.changes().empty() && from.listings().empty()) return std::nullopt;
+    building.refuse(from, from.changes().empty() ? "listings" : "changes",
+                    "the file has neither services nor jobs; expected at least one of them");
+    return std::nullopt;
+  }
+  FrameworkSpec made{.name = services::kFrameworkName,
+                     .failover_timeout = services::kFailoverTimeout,
+                     .checkpoint = true,
+                     .policy = FrameworkSpec::kServices};
+  made.capabilities.revocable_resources = made.capabilities.shared_resources = false;
+  Definitions definitions;
+  made.changes = {{.stack = build_stack(from, building, definitions)}};
+  if (!building.findings.any()) add_changes(from, definitions, building, made.changes);
+  made.role = made.changes.front().stack.services.front().task.role;
+  for (const FrameworkSpec& other : within.frameworks) {
+    if (other.name != made.name) continue;
+    building.refuse(from, "frameworks",
+                    "the framework 'services' runs the services and jobs; expected another name");
+  }
+  add_usual_ports(within.cluster);
+  return made;
+}
+
+}  // namespace meseta

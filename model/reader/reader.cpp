@@ -1,0 +1,127 @@
+#include "model/reader/reader.hpp"
+
+#include <utility>
+
+#include "model/reader/build_services.hpp"
+#include "model/reader/builders.hpp"
+#include "model/reader/resource_warnings.hpp"
+#include "model/reader/scenario_tree.hpp"
+#include "model/scenario/pinned_jobs.hpp"
+
+namespace meseta {
+
+namespace {
+
+std::vector<GoalSpec> build_goals(const scenario::Scenario& from, const Building& building) {
+  std::vector<GoalSpec> goals;
+  for (int i = 0; i < from.goals_size(); ++i) {
+    const TextPlace place = building.places.of_item(from, "goals", i);
+    goals.push_back({.expr = from.goals(i),
+                     .line = place.overridden() ? 0 : place.line,
+                     .column = place.overridden() ? 0 : place.column});
+  }
+  return goals;
+}
+
+Scenario build(const scenario::Scenario& from, FileReader& files, const Building& building) {
+  Scenario made;
+  made.name = from.name();
+  made.seed = from.seed();
+  if (from.has_duration()) made.duration = nanoseconds(from.duration());
+  made.network = build_network(from.network(), building);
+  made.costs = build_costs(from.costs(), files, building);
+  made.policy = build_policy(from.policy(), building);
+  if (building.findings.any()) return made;
+
+  std::vector<LoadedTrace> traces = load_traces(from, files, building);
+  if (building.findings.any()) return made;
+  made.cluster = build_cluster(from, traces, building);
+  made.frameworks = build_frameworks(from, traces, building);
+  if (auto framework = build_services(from, building, made)) {
+    made.frameworks.push_back(*std::move(framework));
+  }
+  warn_of_resources(from, made, building);
+  made.faults = build_faults(from, made, building);
+  made.goals = build_goals(from, building);
+  for (LoadedTrace& trace : traces) made.traces.push_back(std::move(trace.spec));
+  if (building.findings.any()) return made;
+  for (const std::string& warning : pinned_jobs(made).warnings) building.findings.warn(warning);
+  return made;
+}
+
+// Parts that are not given have their defaults, too.
+void add_missing_parts(YamlNode& root) {
+  for (const char* const key : {"network", "costs", "policy"}) {
+    if (root.find(key) != nullptr) continue;
+    YamlNode empty;
+    empty.kind = YamlNode::Kind::Map;
+    empty.place = root.place;
+    root.entries.push_back({.key = key, .place = root.place, .value = std::move(empty)});
+  }
+}
+
+Result<ScenarioFile> parse_file(std::string_view yaml, std::string_view file_name,
+                                const std::vector<std::string>& overrides, FileReader& files) {
+  const Sources sources{.file = std::string(file_name), .overrides = overrides};
+  auto root = scenario_tree(yaml, sources);
+  if (!root) return tl::unexpected(root.error());
+  if (root->kind == YamlNode::Kind::Map) add_missing_parts(*root);
+
+  Findings findings(sources);
+  Places places;
+  scenario::Scenario message;
+  read_message(*root, message, places, findings);
+  if (findings.any()) return tl::unexpected(*findings.error());
+  const Building building{places, findings};
+  const std::vector<std::string> allocators = build_allocators(message.policy(), files, building);
+  ScenarioFile made{.scenario = build(message, files, building),
+                    .compare_with = {allocators.begin() + 1, allocators.end()}};
+  if (findings.any()) return tl::unexpected(*findings.error());
+  made.scenario.policy.allocator = allocators.front();
+  made.warnings = findings.warnings();
+  return made;
+}
+
+class NotedFiles final : public FileReader {
+ public:
+  Result<std::string> read(const std::string& path) override {
+    paths_.push_back(path);
+    return disk_.read(path);
+  }
+  [[nodiscard]] const std::vector<std::string>& paths() const { return paths_; }
+
+ private:
+  DiskFiles disk_;
+  std::vector<std::string> paths_;
+};
+
+Result<Scenario> scenario_in(Result<ScenarioFile> file, std::vector<std::string>* warnings) {
+  if (!file) return tl::unexpected(file.error());
+  if (warnings != nullptr) *warnings = std::move(file->warnings);
+  return std::move(file->scenario);
+}
+
+}  // namespace
+
+Result<Scenario> parse_scenario(std::string_view yaml, std::string_view file_name,
+                                const std::vector<std::string>& overrides, FileReader& files,
+                                std::vector<std::string>* warnings) {
+  return scenario_in(parse_file(yaml, file_name, overrides, files), warnings);
+}
+
+Result<ScenarioFile> read_scenario_file(const std::string& path,
+                                        const std::vector<std::string>& overrides) {
+  NotedFiles files;
+  const auto text = files.read(path);
+  if (!text) return tl::unexpected(text.error());
+  auto file = parse_file(*text, path, overrides, files);
+  if (file) file->inputs = files.paths();
+  return file;
+}
+
+Result<Scenario> read_scenario(const std::string& path, const std::vector<std::string>& overrides,
+                               std::vector<std::string>* warnings) {
+  return scenario_in(read_scenario_file(path, overrides), warnings);
+}
+
+}  // namespace meseta

@@ -1,0 +1,111 @@
+#include "model/reader/resource_warnings.hpp"
+
+#include <algorithm>
+#include <set>
+#include <string_view>
+
+#include "engine/base/closest.hpp"
+#include "engine/resources/quantities.hpp"
+#include "engine/resources/resources.hpp"
+#include "engine/resources/text_cursor.hpp"
+#include "engine/resources/text_form.hpp"
+
+namespace meseta {
+
+namespace {
+
+using Names = std::set<std::string>;
+
+const std::vector<std::string>& standard_names() {
+  static const std::vector<std::string> kNames = {"cpus", "mem", "gpus", "disk", "ports"};
+  return kNames;
+}
+
+Names names_in(const std::string& resources) {
+  Names names;
+  if (const auto parsed = parse_resources(resources)) {
+    for (const Resource& one : parsed->list()) names.insert(std::string(one.name.view()));
+  }
+  return names;
+}
+
+// `mem` for `memory`: closest() finds only words of a similar length.
+std::string similar(const std::string& name, const std::vector<std::string>& candidates) {
+  const auto longer = std::find_if(candidates.begin(), candidates.end(), [&](const auto& other) {
+    return name.starts_with(other) || other.starts_with(name);
+  });
+  return longer != candidates.end() ? *longer : std::string(closest(name, candidates));
+}
+
+std::string question(const std::string& suggestion) {
+  return suggestion.empty() ? "" : "; did you mean " + meseta::quoted(suggestion) + "?";
+}
+
+class ResourceChecker {
+ public:
+  ResourceChecker(const scenario::Scenario& from, const Scenario& made, const Building& building)
+      : from_(from), building_(building) {
+    for (const AgentClass& agents : made.cluster) offered_.merge(names_in(agents.resources));
+    for (const scenario::Framework& framework : from.frameworks()) {
+      if (const auto* const task = task_of(framework)) needed_.merge(names_in(task->resources()));
+    }
+  }
+
+  // A resource that no task needs, and whose name is similar to one that these agents lack.
+  void check_agents() {
+    for (const scenario::AgentClass& agents : from_.cluster()) {
+      const Names own = names_in(agents.resources());
+      for (const std::string& name : own) {
+        const std::string meant = similar(name, standard_names());
+        if (needed_.contains(name) || meant.empty() || own.contains(meant)) continue;
+        if (!explained_.insert(meant).second) continue;
+        warn(agents, "no task needs the resource " + meseta::quoted(name) + question(meant));
+      }
+    }
+  }
+
+  void check_tasks() {
+    const std::vector<std::string> offered(offered_.begin(), offered_.end());
+    for (const scenario::Framework& framework : from_.frameworks()) {
+      const auto* const task = task_of(framework);
+      if (task == nullptr) continue;
+      for (const std::string& name : names_in(task->resources())) {
+        if (offered_.contains(name) || !explained_.insert(name).second) continue;
+        warn(*task, "no agent has the resource " + meseta::quoted(name) +
+                        ", so these tasks cannot run" + question(similar(name, offered)));
+      }
+    }
+  }
+
+ private:
+  // Null for jobs of a trace.
+  static const scenario::Task* task_of(const scenario::Framework& framework) {
+    if (framework.has_service()) return &framework.service().task();
+    return framework.has_batch() ? &framework.batch().task() : nullptr;
+  }
+
+  void warn(const google::protobuf::Message& at, const std::string& what) {
+    building_.findings.warn(building_.places.of(at, "resources"), what);
+  }
+
+  const scenario::Scenario& from_;
+  const Building& building_;
+  Names offered_;
+  Names needed_;
+  Names explained_;
+};
+
+}  // namespace
+
+void warn_of_resources(const scenario::Scenario& from, const Scenario& made,
+                       const Building& building) {
+  const bool custom =
+      std::any_of(made.frameworks.begin(), made.frameworks.end(),
+                  [](const auto& one) { return !one.service && !one.batch && !one.trace; });
+  if (custom) return;  // Their tasks are not known here.
+  ResourceChecker checker(from, made, building);
+  checker.check_agents();
+  checker.check_tasks();
+}
+
+}  // namespace meseta

@@ -1,0 +1,95 @@
+#include "model/reader/scenario_tree.hpp"
+
+#include <algorithm>
+#include <string>
+#include <utility>
+
+#include "model/reader/overrides.hpp"
+#include "model/scenario/forms.hpp"
+
+namespace meseta {
+
+namespace {
+
+constexpr int kRacks = 3;
+
+void move_to_start(YamlNode& node) {
+  node.place = {};
+  for (YamlNode& item : node.items) move_to_start(item);
+  for (YamlEntry& entry : node.entries) {
+    entry.place = {};
+    move_to_start(entry.value);
+  }
+}
+
+void add_default(YamlNode& root, const std::string& key, const std::string& value) {
+  if (root.find(key) != nullptr) return;
+  auto added = parse_yaml(key + ": " + value, {});
+  if (!added) return;  // Too large, for a list of services that is refused later.
+  move_to_start(*added);
+  root.entries.push_back(std::move(added->entries.front()));
+}
+
+// Before the overrides, which can change it.
+void add_default_cluster(YamlNode& root) {
+  std::string racks;
+  for (int number = 1; number <= kRacks; ++number) {
+    const std::string rack = "rack-" + std::to_string(number);
+    racks += "{name: " + rack + ", count: 4, resources: 'cpus:16;mem:65536;disk:1048576', " +
+             "attributes: 'rack:" + rack + "', domain: region/" + rack + "},";
+  }
+  add_default(root, "name", "services");
+  add_default(root, "duration", "20m");
+  if (root.find("traces") == nullptr) add_default(root, "cluster", "[" + racks + "]");
+}
+
+// Empty unless it is valid. Errors are reported when the tree is read.
+std::string name_in(const YamlNode& item) {
+  const YamlNode* const name = item.find("name");
+  return name != nullptr && is_name(name->text) ? name->text : "";
+}
+
+void add_default_events(YamlNode& root) {
+  const auto duration = parse_duration(root.find("duration")->text);
+  if (!duration || *duration < seconds(4).ns) return;
+  const std::int64_t quarter = *duration / seconds(4).ns * seconds(1).ns;
+  std::string updates;
+  if (const YamlNode* const services = root.find("services")) {
+    for (const YamlNode& service : services->items) {
+      if (name_in(service).empty()) continue;
+      updates += "{at: " + print_duration(quarter) + ", kind: update, service: '" +
+                 name_in(service) + "'},";
+    }
+  }
+  add_default(root, "changes", "[" + updates + "]");
+
+  const YamlNode* const cluster = root.find("cluster");
+  if (cluster == nullptr) return;
+  std::vector<std::string> classes;
+  for (const YamlNode& agents : cluster->items) {
+    const YamlNode* const count = agents.find("count");
+    if (count != nullptr && count->text != "0") classes.push_back(name_in(agents));
+  }
+  if (classes.empty()) return;
+  const std::string lost = classes.size() > 1 ? classes.back() : classes.back() + "-0000";
+  if (!is_name(lost)) return;
+  add_default(root, "faults",
+              "[{at: " + print_duration(2 * quarter) + ", kind: lose, agents: '" + lost +
+                  "', for: " + print_duration(quarter) + "}]");
+}
+
+}  // namespace
+
+Result<YamlNode> scenario_tree(std::string_view yaml, const Sources& sources) {
+  auto root = parse_yaml(yaml, sources);
+  if (!root) return root;
+  const bool has_services = root->find("services") != nullptr || root->find("jobs") != nullptr;
+  if (has_services) add_default_cluster(*root);
+  if (auto applied = apply_overrides(*root, sources); !applied) {
+    return tl::unexpected(applied.error());
+  }
+  if (has_services) add_default_events(*root);
+  return root;
+}
+
+}  // namespace meseta

@@ -1,0 +1,198 @@
+#include "model/reader/trace_formats.hpp"
+
+#include <algorithm>
+#include <filesystem>
+#include <type_traits>
+#include <utility>
+
+#include "engine/base/check.hpp"
+#include "model/traces/azure.hpp"
+#include "model/traces/batsim.hpp"
+#include "model/traces/google.hpp"
+#include "model/traces/openb.hpp"
+#include "model/traces/philly.hpp"
+#include "model/traces/swf.hpp"
+#include "model/traces/task_list.hpp"
+
+namespace meseta {
+
+namespace {
+
+// Reads the file that a field names. Empty without one, and after an error.
+template <class Parse, class... Options>
+auto parsed_file(const TraceSource& source, std::string_view field, Parse parse,
+                 const Options&... options) {
+  using Parsed = typename std::invoke_result_t<Parse, std::string_view, std::string_view,
+                                               Options...>::value_type;
+  const scenario::Trace& from = source.from;
+  const std::string& file = field == "nodes"  ? from.nodes()
+                            : field == "pods" ? from.pods()
+                                              : from.jobs();
+  if (file.empty() || source.building.findings.any()) return Parsed{};
+  const std::string path = source.path_of(file);
+  const auto bytes = source.files.read(path);
+  if (!bytes) {
+    source.building.refuse(from, field, bytes.error().message);
+    return Parsed{};
+  }
+  auto rows = parse(*bytes, path, options...);
+  if (rows) return *std::move(rows);
+  source.building.findings.refuse(rows.error());
+  return Parsed{};
+}
+
+std::vector<TraceNode> openb_nodes(const TraceSource& source) {
+  return parsed_file(source, "nodes", parse_openb_nodes);
+}
+
+Recording openb_jobs(const TraceSource& source) {
+  const OpenbUse use{.submit = source.from.submit() == scenario::Trace::AT_CREATION,
+                     .end = source.from.end() != scenario::Trace::NEVER};
+  Recording made = Recording::with_labels({"qos"});
+  for (const OpenbPod& pod : parsed_file(source, "pods", read_openb_pods, use)) {
+    made.add(job_of(pod), {pod.qos});
+  }
+  return made;
+}
+
+void drop_jobs_without_run_time(const TraceSource& source, SwfLog& log) {
+  const auto first = std::find_if(log.jobs.begin(), log.jobs.end(), lacks_run_time);
+  if (first == log.jobs.end()) return;
+  const std::string such =
+      "neither run time nor CPU time, such as job " + std::to_string(first->number);
+  const auto dropped = std::erase_if(log.jobs, lacks_run_time);
+  const std::string path = source.path_of(source.from.jobs());
+  if (log.jobs.empty()) {
+    source.building.refuse(
+        source.from, "jobs",
+        "all jobs of " + path + " have " + such + "; expected one that ran, or end: never");
+  }
+  log.warnings.push_back(path + ": left out: " + std::to_string(dropped) + " jobs with " + such);
+}
+
+Recording swf_jobs(const TraceSource& source) {
+  SwfLog log = parsed_file(source, "jobs", read_swf);
+  if (source.from.end() != scenario::Trace::NEVER) drop_jobs_without_run_time(source, log);
+  const SwfProcessor processor{.cpus_milli = source.from.cpus_per_processor(),
+                               .mem_mib = source.from.mem_per_processor()};
+  Recording made = Recording::with_labels({"queue", "partition", "user", "group"});
+  made.warnings = std::move(log.warnings);
+  made.jobs.reserve(log.jobs.size());
+  for (const SwfJob& job : log.jobs) {
+    made.add(job_of(job, processor), {std::to_string(job.queue), std::to_string(job.partition),
+                                      std::to_string(job.user), std::to_string(job.group)});
+  }
+  return made;
+}
+
+Recording listed_jobs(const TraceSource& source) {
+  TaskList list = parsed_file(source, "jobs", read_task_list);
+  Recording made = Recording::with_labels({"framework"});
+  made.jobs.reserve(list.jobs.size());
+  for (std::size_t i = 0; i < list.jobs.size(); ++i) {
+    made.add(std::move(list.jobs[i]), {list.frameworks[i]});
+  }
+  return made;
+}
+
+Recording batsim_jobs(const TraceSource& source) {
+  const scenario::Trace& from = source.from;
+  BatsimHost host{.cpus_milli = from.cpus_per_processor(), .mem_mib = from.mem_per_processor()};
+  if (from.has_gflops_per_processor()) host.megaflops = from.gflops_per_processor();
+  return parsed_file(source, "jobs", read_batsim, host);
+}
+
+GoogleMachine largest_machine(const scenario::Trace& from) {
+  return {.cpus_milli = from.machine_cpus(), .mem_mib = from.machine_mem()};
+}
+
+std::vector<TraceNode> google_nodes(const TraceSource& source) {
+  return parsed_file(source, "nodes", read_google_machines, largest_machine(source.from));
+}
+
+Recording google_jobs(const TraceSource& source) {
+  return parsed_file(source, "jobs", read_google_instances, largest_machine(source.from));
+}
+
+Recording azure_jobs(const TraceSource& source) { return parsed_file(source, "jobs", read_azure); }
+
+PhillyCard philly_card(const scenario::Trace& from) {
+  return {.cpus_milli = from.cpus_per_processor(), .mem_mib = from.mem_per_processor()};
+}
+
+std::vector<TraceNode> philly_nodes(const TraceSource& source) {
+  return parsed_file(source, "nodes", read_philly_machines, philly_card(source.from));
+}
+
+Recording philly_jobs(const TraceSource& source) {
+  return parsed_file(source, "jobs", read_philly_jobs, philly_card(source.from));
+}
+
+}  // namespace
+
+std::string TraceSource::path_of(const std::string& file) const {
+  std::filesystem::path path(from.dir());
+  if (!building.places.of(from, "dir").overridden()) {
+    path = std::filesystem::path(building.findings.sources().file).parent_path() / path;
+  }
+  return (path / file).lexically_normal().string();
+}
+
+const std::vector<TraceFormat>& trace_formats() {
+  using Trace = scenario::Trace;
+  static const std::vector<TraceFormat> kFormats = {
+      {.id = Trace::OPENB,
+       .name = "openb",
+       .files = "nodes, pods or both",
+       .fields = {"nodes", "pods", "nodes_divisor"},
+       .nodes = openb_nodes,
+       .jobs = openb_jobs},
+      {.id = Trace::SWF,
+       .name = "swf",
+       .files = "jobs",
+       .fields = {"jobs", "cpus_per_processor", "mem_per_processor"},
+       .parallel = true,
+       .jobs = swf_jobs},
+      {.id = Trace::TASKS,
+       .name = "tasks",
+       .files = "jobs",
+       .fields = {"jobs"},
+       .jobs = listed_jobs},
+      {.id = Trace::BATSIM,
+       .name = "batsim",
+       .files = "jobs",
+       .fields = {"jobs", "cpus_per_processor", "mem_per_processor", "gflops_per_processor"},
+       .parallel = true,
+       .jobs = batsim_jobs},
+      {.id = Trace::GOOGLE,
+       .name = "google",
+       .files = "nodes, jobs or both",
+       .fields = {"nodes", "jobs", "nodes_divisor", "machine_cpus", "machine_mem"},
+       .nodes = google_nodes,
+       .jobs = google_jobs},
+      {.id = Trace::AZURE,
+       .name = "azure",
+       .files = "jobs",
+       .fields = {"jobs"},
+       .jobs = azure_jobs},
+      {.id = Trace::PHILLY,
+       .name = "philly",
+       .files = "nodes, jobs or both",
+       .fields = {"nodes", "jobs", "nodes_divisor", "cpus_per_processor", "mem_per_processor"},
+       .parallel = true,
+       .nodes = philly_nodes,
+       .jobs = philly_jobs},
+  };
+  return kFormats;
+}
+
+const TraceFormat& format_of(const scenario::Trace& trace) {
+  const auto& formats = trace_formats();
+  const auto found = std::find_if(formats.begin(), formats.end(), [&](const TraceFormat& format) {
+    return format.id == trace.format();
+  });
+  CHECK(found != formats.end());
+  return *found;
+}
+
+}  // namespace meseta

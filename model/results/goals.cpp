@@ -1,0 +1,238 @@
+#include "model/results/goals.hpp"
+
+#include <algorithm>
+#include <array>
+#include <optional>
+#include <utility>
+
+#include "engine/base/check.hpp"
+#include "engine/base/closest.hpp"
+#include "engine/base/int128.hpp"
+#include "engine/base/number_text.hpp"
+#include "engine/event/kind.hpp"
+#include "engine/resources/text_cursor.hpp"
+#include "model/results/goal_value.hpp"
+#include "model/results/measures.hpp"
+
+namespace meseta {
+
+namespace {
+
+constexpr std::array<std::pair<std::string_view, Goal::Op>, 6> kOps{{
+    {"<", Goal::Op::Less},
+    {"<=", Goal::Op::LessEqual},
+    {"==", Goal::Op::Equal},
+    {"!=", Goal::Op::NotEqual},
+    {">=", Goal::Op::GreaterEqual},
+    {">", Goal::Op::Greater},
+}};
+
+struct Token {
+  std::string_view text;  // Empty at the end of the goal.
+  std::size_t offset = 0;
+};
+
+// The words of a goal. An operator needs no spaces around it.
+class Tokens {
+ public:
+  explicit Tokens(std::string_view expr) : expr_(expr) {}
+
+  Token next() {
+    while (at_ < expr_.size() && expr_[at_] == ' ') ++at_;
+    const std::size_t start = at_;
+    if (at_ == expr_.size()) return {{}, start};
+    const bool sign = is_op(expr_[at_]);
+    while (at_ < expr_.size() && expr_[at_] != ' ' && is_op(expr_[at_]) == sign) ++at_;
+    return {expr_.substr(start, at_ - start), start};
+  }
+
+ private:
+  static bool is_op(char c) { return c == '<' || c == '=' || c == '!' || c == '>'; }
+
+  std::string_view expr_;
+  std::size_t at_ = 0;
+};
+
+std::string meant(std::string_view word, std::span<const std::string> candidates,
+                  const std::string& otherwise) {
+  const std::string_view near = closest(word, candidates);
+  return near.empty() ? otherwise : "did you mean '" + std::string(near) + "'?";
+}
+
+tl::unexpected<GoalProblem> problem(const Token& token, std::string message) {
+  return tl::unexpected<GoalProblem>(GoalProblem{token.offset, std::move(message)});
+}
+
+std::vector<NamedMeasure> all_measures() {
+  const std::array<std::uint64_t, kKinds> none{};
+  Summary summary;
+  summary.messages = message_counts(none);
+  return measures(summary);
+}
+
+std::vector<std::string> paths_of(const std::vector<NamedMeasure>& measures) {
+  std::vector<std::string> paths;
+  paths.reserve(measures.size());
+  for (const NamedMeasure& named : measures) paths.push_back(named.path);
+  return paths;
+}
+
+std::optional<Measure> find(const std::vector<NamedMeasure>& measures, std::string_view path) {
+  for (const NamedMeasure& named : measures) {
+    if (named.path == path) return named.measure;
+  }
+  return std::nullopt;
+}
+
+std::optional<Goal::Op> find_op(std::string_view text) {
+  for (const auto& [name, op] : kOps) {
+    if (name == text) return op;
+  }
+  return std::nullopt;
+}
+
+constexpr Int128 ten_to(unsigned n) {
+  Int128 power = 1;
+  while (n-- > 0) power *= 10;
+  return power;
+}
+
+bool holds(Goal::Op op, Int128 left, Int128 right) {
+  switch (op) {
+    case Goal::Op::Less:
+      return left < right;
+    case Goal::Op::LessEqual:
+      return left <= right;
+    case Goal::Op::Equal:
+      return left == right;
+    case Goal::Op::NotEqual:
+      return left != right;
+    case Goal::Op::GreaterEqual:
+      return left >= right;
+    case Goal::Op::Greater:
+      return left > right;
+  }
+  return false;
+}
+
+std::optional<GoalProblem> problem_with(const Token& framework,
+                                        std::span<const std::string> frameworks) {
+  if (framework.text.empty()) {
+    return GoalProblem{framework.offset,
+                       "there is no name after 'for'; expected that of a framework"};
+  }
+  if (std::find(frameworks.begin(), frameworks.end(), framework.text) != frameworks.end()) {
+    return std::nullopt;
+  }
+  return GoalProblem{framework.offset,
+                     "there is no framework " + quoted(framework.text) + "; " +
+                         meant(framework.text, frameworks, "expected a framework of the scenario")};
+}
+
+// Reads what follows the value: the framework and the times, which are in this order.
+tl::expected<Goal, GoalProblem> parse_scope(Tokens& tokens,
+                                            std::span<const std::string> frameworks) {
+  constexpr std::array<std::string_view, 3> kKeywords{"for", "from", "to"};
+  Goal goal;
+  const auto* next = kKeywords.begin();
+  for (Token keyword = tokens.next(); !keyword.text.empty(); keyword = tokens.next()) {
+    const auto* const found = std::find(next, kKeywords.end(), keyword.text);
+    if (found == kKeywords.end()) {
+      return problem(keyword, "unexpected " + quoted(keyword.text) +
+                                  "; expected 'for FRAMEWORK', then 'from TIME', then 'to TIME'");
+    }
+    next = found + 1;
+    const Token value = tokens.next();
+    if (keyword.text == "for") {
+      if (auto wrong = problem_with(value, frameworks)) return tl::unexpected(std::move(*wrong));
+      goal.framework = std::string(value.text);
+      continue;
+    }
+    const auto time = parse_duration(value.text);
+    if (!time || (keyword.text == "to" && *time <= goal.from.ns)) {
+      return problem(value, "invalid time " + quoted(value.text) + " after " +
+                                quoted(keyword.text) + "; expected a duration such as 10m" +
+                                (time ? ", later than that after 'from'" : ""));
+    }
+    (keyword.text == "to" ? goal.to.emplace() : goal.from) = Duration{*time};
+  }
+  return goal;
+}
+
+// Whether the figure exists for a part of a run.
+bool known_of_parts(std::string_view path) {
+  if (path == "tasks.running_max") return false;
+  const auto begins = [path](std::string_view group) { return path.starts_with(group); };
+  constexpr std::array<std::string_view, 4> kGroups{"tasks.", "launch_latency.", "waiting.",
+                                                    "utilization."};
+  return std::any_of(kGroups.begin(), kGroups.end(), begins) || path == "dominant_share" ||
+         path == "outage.instance_seconds";
+}
+
+}  // namespace
+
+std::vector<std::string> goal_paths() { return paths_of(all_measures()); }
+
+std::vector<std::string> framework_goal_paths() { return paths_of(measures(FrameworkSummary{})); }
+
+tl::expected<Goal, GoalProblem> parse_goal(std::string_view expr,
+                                           std::span<const std::string> frameworks) {
+  Tokens tokens(expr);
+  const Token path = tokens.next();
+  const Token op = tokens.next();
+  const Token value = tokens.next();
+  if (path.text.empty()) {
+    return problem(path, "the goal is empty; expected one such as tasks.lost == 0");
+  }
+  auto goal = parse_scope(tokens, frameworks);
+  if (!goal) return goal;
+
+  const bool of_framework = !goal->framework.empty();
+  const auto known = of_framework ? measures(FrameworkSummary{}) : all_measures();
+  const auto measure = find(known, path.text);
+  if (!measure) {
+    const std::string what = of_framework ? "a framework has no path " : "there is no path ";
+    return problem(path, what + quoted(path.text) + "; " +
+                             meant(path.text, paths_of(known), "expected one such as tasks.lost"));
+  }
+  if (goal->partial() && !known_of_parts(path.text)) {
+    return problem(path, quoted(path.text) +
+                             " is known only for the whole run; expected no 'from' and no 'to'");
+  }
+  const auto found_op = find_op(op.text);
+  if (!found_op) {
+    return problem(
+        op, (op.text.empty() ? "there is no operator" : "unknown operator " + quoted(op.text)) +
+                "; expected one of < <= == != >= >");
+  }
+  const auto bound = parse_goal_value(value.text, *measure);
+  if (!bound) {
+    return problem(
+        value, (value.text.empty() ? "there is no value" : "invalid value " + quoted(value.text)) +
+                   "; expected " + bound.error());
+  }
+  goal->expr = std::string(expr);
+  goal->path = std::string(path.text);
+  goal->op = *found_op;
+  goal->bound = bound->bound;
+  goal->decimals = bound->decimals;
+  return goal;
+}
+
+GoalResult evaluate(const Goal& goal, const Summary& summary) {
+  std::optional<Measure> measure;
+  if (goal.framework.empty()) {
+    measure = find(measures(summary), goal.path);
+  } else {
+    for (const FrameworkSummary& framework : summary.frameworks_detail) {
+      if (framework.name == goal.framework) measure = find(measures(framework), goal.path);
+    }
+  }
+  CHECK(measure.has_value());
+  const Int128 left = Int128{measure->value} * ten_to(goal.decimals);
+  // The bound of a duration is in nanoseconds, whatever the unit in the report.
+  const Int128 right = Int128{goal.bound} * (measure->is_span() ? 1 : ten_to(measure->decimals()));
+  return {goal.expr, *measure, measure->present && holds(goal.op, left, right)};
+}
+
+}  // namespace meseta

@@ -1,0 +1,39 @@
+#include "model/results/measure.hpp"
+
+#include "engine/base/int128.hpp"
+
+namespace meseta {
+
+Fraction fraction_of(Uint128 part, Uint128 whole) {
+  if (whole == 0) return {};
+  // Keeps the product below 2^128. The error is far below a millionth.
+  while (part >> 100U != 0 || whole >> 100U != 0) {
+    part >>= 1U;
+    whole >>= 1U;
+  }
+  if (whole == 0) return {};
+  return {static_cast<std::int64_t>((part * 1'000'000 + whole / 2) / whole)};
+}
+
+std::string to_text(const Measure& measure) {
+  if (!measure.present) return "-";
+  const std::string sign = measure.value < 0 ? "-" : "";
+  const std::uint64_t size = without_sign(measure.value);
+  switch (measure.unit) {
+    case Measure::Unit::Count:
+      return sign + with_separators(size);
+    case Measure::Unit::Fraction:
+      return sign + with_one_decimal(size, 10'000) + " %";
+    case Measure::Unit::Thousandths: {
+      std::string text = sign + with_separators(size / 1000);
+      if (size % 1000 != 0) text += decimal(static_cast<std::int64_t>(size % 1000), 3).substr(1);
+      return text;
+    }
+    case Measure::Unit::Seconds:
+    case Measure::Unit::Millis:
+      return to_text(Duration{measure.value});
+  }
+  return "?";
+}
+
+}  // namespace meseta

@@ -1,0 +1,142 @@
+// Summary is the result of a run, as plain numbers. The command line prints it as text or JSON, and
+// goals refer to it.
+//
+// docs/planning/results.md defines each figure. Means over time are from the start to the end of
+// the run. fields.hpp lists all fields with their names and units.
+#pragma once
+
+#include <cstdint>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "engine/base/digest.hpp"
+#include "engine/base/time.hpp"
+#include "model/results/counts.hpp"
+#include "model/results/job_summary.hpp"
+#include "model/results/measure.hpp"
+#include "model/results/quantiles.hpp"
+#include "model/results/waits.hpp"
+
+namespace meseta {
+
+// Part of all resources that tasks used, as a mean over time.
+struct Utilization {
+  Fraction cpus;
+  Fraction mem;
+  Fraction gpus;
+
+  friend bool operator==(const Utilization&, const Utilization&) = default;
+};
+
+// Use of single GPU cards. `allocated_max` is the largest part of all cards that was used at the
+// same time. `fragmentation` is the part of the free capacity on partly used cards, as a mean over
+// time.
+struct GpuUse {
+  std::int64_t seconds_milli = 0;  // Card seconds of ended tasks, in thousandths.
+  Fraction allocated_max;
+  Fraction allocated_end;
+  Fraction fragmentation;
+
+  friend bool operator==(const GpuUse&, const GpuUse&) = default;
+};
+
+// Time that the cluster needed to recover from the loss of a leader. Of several losses, the last
+// one.
+struct FailoverSummary {
+  bool happened = false;  // False also if it was not complete at the end of the run.
+  Duration wall;
+  Duration simulated;
+  std::uint64_t reregistered = 0;  // Number of agents.
+  std::uint64_t reconciled = 0;    // Number of tasks.
+
+  friend bool operator==(const FailoverSummary&, const FailoverSummary&) = default;
+};
+
+// When instances of services did not run on any agent, although their service had started.
+struct Outage {
+  std::uint64_t instances = 0;     // Of all services. 0: there is nothing to measure.
+  std::int64_t seconds_milli = 0;  // Sum over all instances, in thousandths of a second.
+  Duration longest;                // The longest time without a single instance.
+  Duration recovery;               // The longest time until all instances of a service ran again.
+
+  friend bool operator==(const Outage&, const Outage&) = default;
+};
+
+struct FrameworkSummary {
+  std::string name;
+  std::string role;
+  Fraction dominant_share;  // Mean over time.
+  TaskCounts tasks;
+  Spread launch_latency;  // From submission until the framework handled RUNNING.
+  Spread waiting;         // From submission to placement.
+  Outage outage;
+  std::string removed;  // Why the master removed or refused the framework. Empty: it did not.
+  JobSummary jobs;
+
+  friend bool operator==(const FrameworkSummary&, const FrameworkSummary&) = default;
+};
+
+// A service of a services file. An instance counts while it runs on an agent.
+struct ServiceSummary {
+  std::string name;
+  std::string state;  // As `meseta ps` would show it at the end, with `version` and `detail`.
+  std::uint64_t version = 0;
+  std::string detail;
+  std::uint64_t wanted = 0;  // At the end, like `running`.
+  std::uint64_t running = 0;
+  std::uint64_t fewest = 0;  // After all have run for the first time.
+  std::uint64_t most = 0;
+  Outage outage;
+
+  friend bool operator==(const ServiceSummary&, const ServiceSummary&) = default;
+};
+
+struct GoalResult {
+  std::string expr;
+  Measure value;
+  bool met = false;
+
+  friend bool operator==(const GoalResult&, const GoalResult&) = default;
+};
+
+struct Summary {
+  std::string scenario;
+  std::uint64_t seed = 0;
+  std::string backend;
+  Digest digest;
+  std::uint64_t events = 0;
+  Duration simulated;  // In a real cluster: the duration of the run.
+  Duration wall;
+  std::uint64_t peak_rss_bytes = 0;
+  std::uint64_t agents = 0;
+  std::uint64_t frameworks = 0;
+  TaskCounts tasks;
+  std::vector<MessageCount> messages;
+  OfferCounts offers;
+  CallCounts calls;
+  std::uint64_t decisions = 0;  // Offers, accepts and declines.
+  Spread launch_latency;
+  Spread waiting;
+  Outage outage;
+  Utilization utilization;
+  GpuUse gpu;
+  FailoverSummary failover;
+  std::vector<FrameworkSummary> frameworks_detail;
+  std::uint64_t waited = 0;           // Number of tasks that had to wait for an agent.
+  std::vector<WaitGroup> waited_for;  // All of them by reason, the most common first.
+  std::vector<WaitReport> waits;      // All or a random sample, those that were never placed first.
+  bool stuck = false;  // The run ended because the tasks that wait are offered too little.
+  std::vector<GoalResult> goals;
+  std::vector<std::string> violations;
+  std::vector<std::string> warnings;  // What makes the figures misleading.
+  std::vector<ServiceSummary> services;
+  JobSummary jobs;
+
+  friend bool operator==(const Summary&, const Summary&) = default;
+};
+
+// Makes named counts from a count for each kind of message, in the same order.
+std::vector<MessageCount> message_counts(std::span<const std::uint64_t> sent_by_kind);
+
+}  // namespace meseta

@@ -1,0 +1,248 @@
+#include "model/results/summary_text.hpp"
+
+#include <algorithm>
+#include <span>
+#include <utility>
+#include <vector>
+
+#include "engine/base/int128.hpp"
+#include "text/table.hpp"
+
+namespace meseta {
+
+namespace {
+
+using Rows = std::vector<std::vector<std::string>>;
+
+constexpr std::size_t kExampleMax = 20;  // So that a table fits into 80 columns.
+
+std::string plural(std::uint64_t n, const std::string& noun) {
+  return with_separators(n) + " " + noun + (n == 1 ? "" : "s");
+}
+
+std::string to_text(Fraction fraction) { return meseta::to_text(Measure::fraction(fraction)); }
+
+// `a 1  b 2`. Zeros are left out, except the first.
+std::string counts(const std::vector<std::pair<const char*, std::uint64_t>>& named) {
+  std::string text;
+  for (const auto& [name, n] : named) {
+    if (n == 0 && !text.empty()) continue;
+    if (!text.empty()) text += "  ";
+    text += std::string(name) + " " + with_separators(n);
+  }
+  return text;
+}
+
+// At most `size_max` bytes. `size_max` is above 3.
+std::string shortened(const std::string& text, std::size_t size_max) {
+  if (text.size() <= size_max) return text;
+  std::size_t size = size_max - 3;
+  // Not within a character of UTF-8.
+  while (size > 0 && (static_cast<unsigned char>(text[size]) & 0xc0U) == 0x80) --size;
+  return text.substr(0, size) + "...";
+}
+
+std::string spread_text(const Spread& spread) {
+  if (spread.count == 0) return "-";
+  return "mean " + to_text(spread.mean) + "  p50 " + to_text(spread.p50) + "  p90 " +
+         to_text(spread.p90) + "  p99 " + to_text(spread.p99) + "  max " + to_text(spread.max);
+}
+
+std::string heading(const Summary& summary) {
+  std::string text = summary.scenario + ", seed " + std::to_string(summary.seed) + ", backend " +
+                     summary.backend + "\n";
+  text += plural(summary.agents, "agent") + ", " + plural(summary.frameworks, "framework") + ", " +
+          to_text(summary.simulated) +
+          (summary.backend == "sim" ? " simulated in " + to_text(summary.wall) : " of real time") +
+          "\n";
+  text += plural(summary.events, "event");
+  if (summary.wall > Duration{}) {
+    const Uint128 rate =
+        Uint128{summary.events} * 1'000'000'000 / static_cast<std::uint64_t>(summary.wall.ns);
+    text += ", " + with_separators(static_cast<std::uint64_t>(rate)) + " per second";
+  }
+  return text + ", " + bytes_text(summary.peak_rss_bytes) + " of memory\n\n";
+}
+
+std::string never_placed(const TaskCounts& tasks) {
+  return with_separators(tasks.pending + tasks.withdrawn) + " of " +
+         with_separators(tasks.submitted) + " tasks; they count with their wait until the end";
+}
+
+std::string outage_text(const Outage& outage) {
+  return "longest " + to_text(outage.longest) + ", until all ran again " +
+         to_text(outage.recovery) + ", " +
+         meseta::to_text(Measure::thousandths(outage.seconds_milli)) + " instance seconds";
+}
+
+void add_job_rows(const JobSummary& jobs, Rows& rows) {
+  if (jobs.submitted == 0) return;
+  rows.push_back({"jobs", counts({{"submitted", jobs.submitted},
+                                  {"started", jobs.started},
+                                  {"withdrawn", jobs.withdrawn},
+                                  {"pending", jobs.pending},
+                                  {"requeued", jobs.requeued},
+                                  {"split", jobs.split}})});
+  rows.push_back({"job waiting", spread_text(jobs.waiting)});
+  const Slowdown& slowdown = jobs.slowdown;
+  if (slowdown.count == 0) return;
+  const auto tenths = [](std::int64_t milli) { return decimal((milli + 50) / 100, 1); };
+  rows.push_back({"job slowdown", "mean " + tenths(slowdown.mean) + "  p50 " +
+                                      tenths(slowdown.p50) + "  p90 " + tenths(slowdown.p90) +
+                                      "  p99 " + tenths(slowdown.p99) + "  max " +
+                                      tenths(slowdown.max)});
+}
+
+std::string totals(const Summary& summary) {
+  const TaskCounts& tasks = summary.tasks;
+  const OfferCounts& offers = summary.offers;
+  Rows rows{{"tasks", counts({{"submitted", tasks.submitted},
+                              {"finished", tasks.finished},
+                              {"failed", tasks.failed},
+                              {"killed", tasks.killed},
+                              {"lost", tasks.lost},
+                              {"error", tasks.error},
+                              {"withdrawn", tasks.withdrawn},
+                              {"pending", tasks.pending},
+                              {"running", tasks.running}})},
+            {"", counts({{"most running at the same time", tasks.running_max}})},
+            {"offers", counts({{"made", offers.made},
+                               {"accepted", offers.accepted},
+                               {"declined", offers.declined},
+                               {"rescinded", offers.rescinded}})},
+            {"launch latency", spread_text(summary.launch_latency)},
+            {"waiting time", spread_text(summary.waiting)}};
+  if (tasks.pending + tasks.withdrawn > 0) rows.push_back({"never placed", never_placed(tasks)});
+  add_job_rows(summary.jobs, rows);
+  rows.push_back({"used", "cpus " + to_text(summary.utilization.cpus) + "  mem " +
+                              to_text(summary.utilization.mem) + "  gpus " +
+                              to_text(summary.utilization.gpus)});
+  if (summary.outage.instances > 0) rows.push_back({"outages", outage_text(summary.outage)});
+  if (summary.calls != CallCounts{}) {
+    rows.push_back(
+        {"calls", counts({{"queued", summary.calls.queued}, {"dropped", summary.calls.dropped}})});
+  }
+  if (summary.gpu.allocated_max > Fraction{}) {
+    rows.push_back({"GPU cards", "at most " + to_text(summary.gpu.allocated_max) + " used, " +
+                                     to_text(summary.gpu.allocated_end) + " at the end, " +
+                                     to_text(summary.gpu.fragmentation) +
+                                     " of the free capacity fragmented"});
+    rows.push_back({"", meseta::to_text(Measure::thousandths(summary.gpu.seconds_milli)) +
+                            " card seconds used by ended tasks"});
+  }
+  if (summary.failover.happened) {
+    rows.push_back({"failover", to_text(summary.failover.simulated) + ", simulated in " +
+                                    to_text(summary.failover.wall) + ": " +
+                                    plural(summary.failover.reregistered, "agent") +
+                                    " reregistered, " +
+                                    plural(summary.failover.reconciled, "task") + " reconciled"});
+  }
+  return table(rows, 2, 2) + "\n";
+}
+
+std::string frameworks(const Summary& summary, std::size_t rows_max) {
+  if (summary.frameworks_detail.empty()) return {};
+  Rows rows{{"framework", "role", "share", "submitted", "finished", "failed", "lost", "withdrawn",
+             "pending", "running", "launch p50", "p99"}};
+  const std::size_t shown = std::min(summary.frameworks_detail.size(), rows_max);
+  for (std::size_t i = 0; i < shown; ++i) {
+    const FrameworkSummary& one = summary.frameworks_detail[i];
+    const TaskCounts& tasks = one.tasks;
+    const bool launched = one.launch_latency.count > 0;
+    rows.push_back({one.name, one.role, to_text(one.dominant_share)});
+    for (const std::uint64_t count : {tasks.submitted, tasks.finished, tasks.failed, tasks.lost,
+                                      tasks.withdrawn, tasks.pending, tasks.running}) {
+      rows.back().push_back(with_separators(count));
+    }
+    rows.back().push_back(launched ? to_text(one.launch_latency.p50) : "-");
+    rows.back().push_back(launched ? to_text(one.launch_latency.p99) : "-");
+  }
+  if (summary.tasks.withdrawn == 0) {
+    constexpr std::ptrdiff_t kWithdrawn = 7;
+    for (auto& row : rows) row.erase(row.begin() + kWithdrawn);
+  }
+  std::string text = table(rows, 2, 2);
+  const std::size_t left = summary.frameworks_detail.size() - shown;
+  if (left > 0) text += "  and " + with_separators(left) + " more\n";
+  return text + "\n";
+}
+
+std::string services_table(const Summary& summary) {
+  if (summary.services.empty()) return {};
+  Rows rows{{"service", "state", "version", "wanted", "running", "fewest", "most", "recovery"}};
+  std::string details;
+  for (const ServiceSummary& one : summary.services) {
+    rows.push_back({one.name, one.state});
+    for (const std::uint64_t count : {one.version, one.wanted, one.running, one.fewest, one.most}) {
+      rows.back().push_back(with_separators(count));
+    }
+    rows.back().push_back(to_text(one.outage.recovery));
+    if (!one.detail.empty()) details += "  " + one.name + ": " + one.detail + "\n";
+  }
+  return table(rows, 2, 2) + details + "\n";
+}
+
+std::string waits(const Summary& summary, std::size_t rows_max) {
+  if (summary.waited_for.empty() || rows_max == 0) return {};
+  Rows rows{{"waited for", "example", "tasks", "never placed", "mean wait", "longest"}};
+  const std::size_t shown = std::min(summary.waited_for.size(), rows_max);
+  for (const WaitGroup& group : std::span(summary.waited_for).first(shown)) {
+    rows.push_back({group.reason, shortened(group.example, kExampleMax),
+                    with_separators(group.tasks), with_separators(group.unplaced),
+                    to_text(group.mean), to_text(group.max)});
+  }
+  std::string text = table(rows, 2, 2);
+  const std::size_t left = summary.waited_for.size() - shown;
+  if (left > 0) text += "  and " + with_separators(left) + " more\n";
+  return text + "\n";
+}
+
+// What explains numbers that would surprise.
+std::string notes(const Summary& summary, std::size_t rows_max) {
+  std::string text;
+  if (summary.stuck) {
+    text += "  The run ended because the tasks that wait are never offered enough.\n";
+  }
+  for (const std::string& warning : summary.warnings) text += "  Warning: " + warning + "\n";
+  std::size_t removed = 0;
+  for (const FrameworkSummary& framework : summary.frameworks_detail) {
+    if (framework.removed.empty() || ++removed > rows_max) continue;
+    text += "  The master removed " + framework.name + ": " + framework.removed + "\n";
+  }
+  if (removed > rows_max) {
+    text += "  It removed " + plural(removed - rows_max, "other framework") + ".\n";
+  }
+  return text.empty() ? text : text + "\n";
+}
+
+std::string goals(const Summary& summary) {
+  if (summary.goals.empty()) return {};
+  Rows rows;
+  for (const GoalResult& goal : summary.goals) {
+    rows.push_back({goal.met ? "met" : "MISSED", goal.expr, meseta::to_text(goal.value)});
+  }
+  return "goals\n" + table(rows, 2, 2) + "\n";
+}
+
+std::string violations(const Summary& summary) {
+  if (summary.violations.empty()) return {};
+  std::string text = plural(summary.violations.size(), "violation") + "\n";
+  for (const std::string& violation : summary.violations) text += "  " + violation + "\n";
+  return text + "\n";
+}
+
+}  // namespace
+
+std::string summary_text(const Summary& summary, const TextOptions& options) {
+  std::string text = heading(summary) + totals(summary);
+  if (!options.chart.empty()) text += std::string(options.chart) + "\n";
+  text += frameworks(summary, options.frameworks_max);
+  text += services_table(summary);
+  text += waits(summary, options.waits_max);
+  text += notes(summary, options.frameworks_max);
+  text += goals(summary);
+  text += violations(summary);
+  return text + "digest " + summary.digest.hex() + "\n";
+}
+
+}  // namespace meseta

@@ -1,0 +1,20 @@
+// summary_text() is a summary as text for people. Its last line is `digest <32 hex digits>`.
+#pragma once
+
+#include <cstddef>
+#include <string>
+#include <string_view>
+
+#include "model/results/summary.hpp"
+
+namespace meseta {
+
+struct TextOptions {
+  std::size_t frameworks_max = 10;  // Rows of each table.
+  std::size_t waits_max = 20;       // Rows of the table of reasons for waiting.
+  std::string_view chart;           // Printed below the totals. Can be empty.
+};
+
+std::string summary_text(const Summary& summary, const TextOptions& options);
+
+}  // namespace meseta

@@ -1,0 +1,104 @@
+#include "model/scenario/pinned_jobs.hpp"
+
+#include <algorithm>
+#include <array>
+#include <map>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "engine/base/lookup.hpp"
+#include "engine/resources/text_cursor.hpp"
+#include "engine/resources/text_form.hpp"
+
+namespace meseta {
+
+namespace {
+
+struct AgentRoom {
+  std::array<std::int64_t, 4> left{};  // Thousandths of cpus, mem, disk and gpus.
+  std::int64_t cards = 0;
+  const AgentClass* of = nullptr;
+};
+
+Lookup<Text, AgentRoom> rooms_by_name(const std::vector<AgentClass>& cluster) {
+  Lookup<Text, AgentRoom> rooms;
+  for (const AgentClass& agents : cluster) {
+    const Quantities has = parse_resources(agents.resources).value_or(Resources()).scalars();
+    const AgentRoom room{.left = {has.get(KnownName::Cpus).milli, has.get(KnownName::Mem).milli,
+                                  has.get(KnownName::Disk).milli, has.get(KnownName::Gpus).milli},
+                         .cards = has.get(KnownName::Gpus).milli / 1000,
+                         .of = &agents};
+    for (std::uint32_t i = 0; i < agents.count; ++i)
+      rooms.insert(Text(agent_name(agents, i)), room);
+  }
+  return rooms;
+}
+
+// Takes the job from the room. Returns why that is not possible, or null.
+const char* pin_job(const TraceJob& job, AgentRoom& room) {
+  if (job.submit > Duration{}) return "they are submitted after the start";
+  if (job.cards > 0 && !job.models.empty() &&
+      !std::binary_search(job.models.begin(), job.models.end(), room.of->gpu_model)) {
+    return "it has another GPU model";
+  }
+  const std::array<std::int64_t, 4> needs{job.cpus_milli, job.mem_mib * 1000, job.disk_mib * 1000,
+                                          std::int64_t{job.cards} * job.card_milli};
+  bool fits = job.cards <= room.cards;
+  for (std::size_t i = 0; i < needs.size(); ++i)
+    fits = fits && needs[i] * job.tasks <= room.left[i];
+  if (!fits) return "it has no room";
+  for (std::size_t i = 0; i < needs.size(); ++i) room.left[i] -= needs[i] * job.tasks;
+  return nullptr;
+}
+
+// By trace and job.
+std::vector<std::vector<bool>> jobs_in_use(const Scenario& scenario) {
+  std::vector<std::vector<bool>> used;
+  for (const TraceSpec& trace : scenario.traces) used.emplace_back(trace.jobs.size());
+  for (const FrameworkSpec& framework : scenario.frameworks) {
+    if (!framework.trace) continue;
+    for (const std::uint32_t job : framework.trace->jobs) used[framework.trace->trace][job] = true;
+  }
+  return used;
+}
+
+bool names_agents(const TraceSpec& trace) {
+  return std::any_of(trace.jobs.begin(), trace.jobs.end(),
+                     [](const TraceJob& job) { return !job.agent.empty(); });
+}
+
+}  // namespace
+
+PinnedJobs pinned_jobs(const Scenario& scenario) {
+  if (std::none_of(scenario.traces.begin(), scenario.traces.end(), names_agents)) return {};
+  Lookup<Text, AgentRoom> rooms = rooms_by_name(scenario.cluster);
+  const std::vector<std::vector<bool>> used = jobs_in_use(scenario);
+  PinnedJobs made;
+  for (std::size_t of = 0; of < scenario.traces.size(); ++of) {
+    const TraceSpec& trace = scenario.traces[of];
+    std::map<std::string, std::pair<std::uint64_t, std::string>> refused;  // Tasks, and an example.
+    for (std::size_t i = 0; i < trace.jobs.size(); ++i) {
+      const TraceJob& job = trace.jobs[i];
+      if (job.agent.empty() || !used[of][i]) continue;
+      AgentRoom* const room = rooms.find(Text(job.agent));
+      const char* const why =
+          room == nullptr ? "the cluster has no such agent" : pin_job(job, *room);
+      made.any = made.any || why == nullptr;
+      if (why == nullptr) continue;
+      made.refused.emplace(job.name, job.agent);
+      auto& [tasks, example] = refused[why];
+      if (tasks == 0) example = meseta::quoted(job.name) + " on " + meseta::quoted(job.agent);
+      tasks += job.tasks;
+    }
+    for (const auto& [why, cases] : refused) {
+      made.warnings.push_back("trace " + meseta::quoted(trace.name) +
+                              ": in a run, tasks wait instead of starting on their agent, as " +
+                              why + ": " + std::to_string(cases.first) + ", such as " +
+                              cases.second);
+    }
+  }
+  return made;
+}
+
+}  // namespace meseta

@@ -1,0 +1,75 @@
+#include "model/scenario/scenario.hpp"
+
+#include <algorithm>
+#include <charconv>
+
+#include "engine/base/check.hpp"
+#include "engine/event/decoder.hpp"
+
+namespace meseta {
+
+namespace {
+
+std::string numbered(const std::string& name, std::uint32_t index) {
+  std::string digits = std::to_string(index);
+  if (digits.size() < 4) digits.insert(0, 4 - digits.size(), '0');
+  return name + "-" + digits;
+}
+
+}  // namespace
+
+std::string agent_name(const AgentClass& agents, std::uint32_t index) {
+  CHECK(index < agents.count);
+  const std::vector<std::string>& names = agents.agent_names;
+  return index < names.size() ? names[index] : numbered(agents.name, index);
+}
+
+std::optional<std::uint32_t> find_agent(const AgentClass& agents, const std::string& name) {
+  const std::vector<std::string>& names = agents.agent_names;
+  auto index =
+      static_cast<std::uint32_t>(std::find(names.begin(), names.end(), name) - names.begin());
+  if (index < names.size() && index < agents.count) return index;
+  const std::size_t dash = name.rfind('-');
+  if (dash == std::string::npos) return std::nullopt;
+  const char* const end = name.data() + name.size();
+  const auto [stopped, error] = std::from_chars(name.data() + dash + 1, end, index);
+  if (stopped != end || error != std::errc{} || index >= agents.count) return std::nullopt;
+  return agent_name(agents, index) == name ? std::optional(index) : std::nullopt;
+}
+
+bool in_domain(const std::string& domain, const std::string& prefix) {
+  if (!domain.starts_with(prefix)) return false;
+  return domain.size() == prefix.size() || domain[prefix.size()] == '/';
+}
+
+std::string framework_name(const FrameworkSpec& framework, std::uint32_t index) {
+  CHECK(index < framework.count);
+  return framework.count == 1 ? framework.name : numbered(framework.name, index);
+}
+
+bool is_called(const FrameworkSpec& framework, std::uint32_t index, const std::string& name) {
+  return name == framework.name || name == framework_name(framework, index);
+}
+
+std::uint32_t framework_count(const Scenario& scenario) {
+  std::uint32_t count = 0;
+  for (const FrameworkSpec& framework : scenario.frameworks) count += framework.count;
+  return count;
+}
+
+std::string encode_scenario(const Scenario& scenario) {
+  std::string bytes;
+  Encoder(bytes).encode(scenario);
+  return bytes;
+}
+
+std::optional<Scenario> decode_scenario(std::string_view bytes, std::uint32_t encoding) {
+  Decoder decoder(encoding);
+  decoder.feed(bytes);
+  std::optional<Scenario> scenario(std::in_place);
+  decoder.decode(*scenario);
+  if (!decoder.done()) scenario.reset();
+  return scenario;
+}
+
+}  // namespace meseta

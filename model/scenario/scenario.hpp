@@ -1,0 +1,103 @@
+// Scenario is everything a run depends on, as plain data. Equal scenarios with equal seeds give
+// equal histories. The first record of a history has the whole scenario, with its traces.
+//
+// A scenario is valid: reader.hpp has checked all bounds, names and references. The fields are
+// described in docs/planning/scenarios.md. This header needs neither protobuf nor YAML.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "engine/base/time.hpp"
+#include "model/scenario/cluster.hpp"
+#include "model/scenario/fault.hpp"
+#include "model/scenario/framework.hpp"
+#include "model/scenario/network.hpp"
+#include "model/scenario/policy.hpp"
+#include "model/traces/trace.hpp"
+
+namespace meseta {
+
+struct TraceSpec {
+  // What a run makes of the recorded jobs.
+  enum class Use : std::uint8_t {
+    Recorded,
+    Shuffled,  // The same jobs, which trade their times of submission.
+    Model,     // New jobs, drawn from a model of the recorded ones.
+  };
+
+  std::string name;
+  std::vector<TraceJob> jobs;  // Ordered by time of submission, then as in the file.
+  Use use = Use::Recorded;
+  std::optional<std::int64_t> scale_milli;  // Factor of the number of jobs. Without: 1.
+  std::optional<Duration> length;           // Of the arrivals of a model. Without: as recorded.
+
+  friend bool operator==(const TraceSpec&, const TraceSpec&) = default;
+  template <class Self, class V>
+  static void visit_fields(Self& self, V&& v) {
+    v("name", self.name);
+    v("jobs", self.jobs);
+    visit_since(10, v, "use", self.use);
+    visit_since(10, v, "scale_milli", self.scale_milli);
+    visit_since(10, v, "length", self.length);
+  }
+};
+
+// A condition that the run must meet, parsed by model/results/goals.hpp. The place is that in the
+// scenario file, or 0:0 for a goal from the command line.
+struct GoalSpec {
+  std::string expr;
+  std::uint32_t line = 0;
+  std::uint32_t column = 0;
+
+  friend bool operator==(const GoalSpec&, const GoalSpec&) = default;
+  template <class Self, class V>
+  static void visit_fields(Self& self, V&& v) {
+    v("expr", self.expr);
+    v("line", self.line);
+    v("column", self.column);
+  }
+};
+
+struct Scenario {
+  std::string name;
+  std::uint64_t seed = 1;
+  std::optional<Duration> duration;  // Without: until all tasks have ended.
+  std::vector<AgentClass> cluster;   // Classes of the file, then those of traces.
+  NetworkSpec network;
+  CostSpec costs;
+  PolicySpec policy;
+  std::vector<FrameworkSpec> frameworks;
+  std::vector<TraceSpec> traces;
+  std::vector<FaultSpec> faults;
+  std::vector<GoalSpec> goals;
+
+  friend bool operator==(const Scenario&, const Scenario&) = default;
+  template <class Self, class V>
+  static void visit_fields(Self& self, V&& v) {
+    v("name", self.name);
+    v("seed", self.seed);
+    v("duration", self.duration);
+    v("cluster", self.cluster);
+    v("network", self.network);
+    v("costs", self.costs);
+    v("policy", self.policy);
+    v("frameworks", self.frameworks);
+    v("traces", self.traces);
+    v("faults", self.faults);
+    v("goals", self.goals);
+  }
+};
+
+std::uint32_t framework_count(const Scenario& scenario);
+
+// The scenario as a history stores it.
+[[nodiscard]] std::string encode_scenario(const Scenario& scenario);
+// Empty if the bytes are no scenario of this encoding.
+[[nodiscard]] std::optional<Scenario> decode_scenario(std::string_view bytes,
+                                                      std::uint32_t encoding);
+
+}  // namespace meseta

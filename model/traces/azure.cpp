@@ -1,0 +1,91 @@
+#include "model/traces/azure.hpp"
+
+#include <algorithm>
+#include <array>
+#include <string>
+#include <utility>
+
+#include "model/traces/table.hpp"
+
+namespace meseta {
+
+namespace {
+
+struct VmTable {
+  enum Column : std::size_t {
+    Id = 0,
+    Subscription = 1,
+    Created = 3,
+    Deleted = 4,
+    Category = 8,
+    Cores = 9,
+    Gigabytes = 10
+  };
+  static constexpr std::array<std::string_view, 11> kColumns = {
+      "id",          "subscription", "deployment", "created", "deleted", "max_cpu",
+      "average_cpu", "p95_cpu",      "category",   "cores",   "memory"};
+  // The published ids are hashes of this length, so their beginnings differ.
+  static constexpr std::size_t kHashBytes = 64;
+  static constexpr std::size_t kNameBytes = 12;
+};
+
+// The size in a column, times `unit` and rounded up. `>limit` is `above`.
+struct VmSize {
+  VmTable::Column column;
+  std::string_view bucket;
+  std::int64_t above;
+  std::int64_t unit;
+};
+
+Result<std::int64_t> vm_size(const Csv& csv, const VmSize& size) {
+  if (csv.field(size.column) == size.bucket) return size.above * size.unit;
+  const auto number = csv.decimal(size.column, 0, 100'000);
+  if (!number || *number == TraceNumber{}) {
+    return csv.refuse_field(size.column, "is " + quoted(csv.field(size.column)) +
+                                             "; expected a number above 0 and up to 100000, or " +
+                                             std::string(size.bucket));
+  }
+  return number->whole * size.unit + (number->billionths * size.unit + 999'999'999) / 1'000'000'000;
+}
+
+Result<TraceJob> vm_job(const Csv& csv) {
+  const auto id = csv.name(VmTable::Id);
+  if (!id) return tl::unexpected(id.error());
+  const auto created = csv.integer(VmTable::Created, 0, kTraceSecondsMax);
+  if (!created) return tl::unexpected(created.error());
+  const auto deleted = csv.integer(VmTable::Deleted, *created, kTraceSecondsMax);
+  if (!deleted) return tl::unexpected(deleted.error());
+  const auto cpus = vm_size(csv, {VmTable::Cores, ">24", 30, 1000});
+  if (!cpus) return tl::unexpected(cpus.error());
+  const auto mem = vm_size(csv, {VmTable::Gigabytes, ">64", 70, 1024});
+  if (!mem) return tl::unexpected(mem.error());
+  const std::size_t kept = id->size() == VmTable::kHashBytes ? VmTable::kNameBytes : id->size();
+  return TraceJob{.name = job_name_of(std::string_view(*id).substr(0, kept)),
+                  .submit = seconds(*created),
+                  .cpus_milli = *cpus,
+                  .mem_mib = *mem,
+                  .duration = seconds(*deleted - *created)};
+}
+
+}  // namespace
+
+Result<Recording> read_azure(std::string_view bytes, std::string_view file) {
+  auto csv = Csv::open_by_position(bytes, file, VmTable::kColumns);
+  if (!csv) return tl::unexpected(csv.error());
+  Recording made = Recording::with_labels({"category", "subscription"});
+  // A list that grows needs twice the memory. The second bound is for files of empty rows.
+  const auto rows = static_cast<std::size_t>(std::count(bytes.begin(), bytes.end(), '\n'));
+  made.jobs.reserve(std::min(rows + 1, bytes.size() / VmTable::kHashBytes));
+  for (;;) {
+    const auto more = csv->next();
+    if (!more) return tl::unexpected(more.error());
+    if (!*more) break;
+    auto job = vm_job(*csv);
+    if (!job) return tl::unexpected(job.error());
+    made.add(*std::move(job), {csv->field(VmTable::Category), csv->field(VmTable::Subscription)});
+  }
+  made.order_by_submission();
+  return made;
+}
+
+}  // namespace meseta

@@ -1,0 +1,43 @@
+// CsvFields reads the fields of a row and keeps the first error. After an error the values are 0 or
+// empty, so a reader asks only once, at the end of the row.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <utility>
+
+#include "model/traces/table.hpp"
+
+namespace meseta {
+
+class CsvFields {
+ public:
+  explicit CsvFields(const Csv& csv) : csv_(csv) {}
+
+  std::int64_t integer(std::size_t column, std::int64_t min, std::int64_t max) {
+    return kept(csv_.integer(column, min, max));
+  }
+  TraceNumber decimal(std::size_t column, std::int64_t min, std::int64_t max) {
+    return kept(csv_.decimal(column, min, max));
+  }
+  std::string name(std::size_t column) { return kept(csv_.name(column)); }
+  void refuse(std::size_t column, const std::string& message) {
+    if (!error_) error_ = csv_.refuse_field(column, message).value();
+  }
+  [[nodiscard]] const std::optional<Refusal>& error() const { return error_; }
+
+ private:
+  template <class T>
+  T kept(Result<T> result) {
+    if (result) return *std::move(result);
+    if (!error_) error_ = std::move(result.error());
+    return T{};
+  }
+
+  const Csv& csv_;
+  std::optional<Refusal> error_;
+};
+
+}  // namespace meseta

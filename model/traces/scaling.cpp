@@ -1,0 +1,96 @@
+#include "model/traces/scaling.hpp"
+
+#include <algorithm>
+#include <functional>
+#include <string>
+#include <tuple>
+
+#include "model/traces/shuffle.hpp"
+
+namespace meseta {
+
+namespace {
+
+constexpr Site kOnceMore("trace.scale.once_more");
+constexpr Site kCopyTime("trace.scale.time");
+constexpr Site kJobPlace("trace.shuffle.job");
+constexpr Site kCopyPlace("trace.shuffle.copy");
+
+struct ScaledJob {
+  Duration submit;
+  std::uint32_t place;  // Index of the recorded job at whose time, or after which, it comes.
+  std::uint32_t copy;   // 0 is the recorded job.
+  std::uint32_t job;
+
+  friend bool operator<(const ScaledJob& a, const ScaledJob& b) {
+    return std::tie(a.submit, a.place, a.copy, a.job) < std::tie(b.submit, b.place, b.copy, b.job);
+  }
+};
+
+TraceJob made_job(TraceJob job, const ScaledJob& as) {
+  submit_at(job, as.submit);
+  if (as.copy == 0) return job;
+  job.name += '+' + std::to_string(as.copy);
+  job.agent.clear();
+  return job;
+}
+
+}  // namespace
+
+std::uint64_t scaled_count(std::uint64_t jobs, std::int64_t scale_milli) {
+  if (jobs == 0) return 0;
+  return std::max<std::uint64_t>((jobs * static_cast<std::uint64_t>(scale_milli) + 500) / 1000, 1);
+}
+
+std::uint64_t tasks_max(std::span<const TraceJob> jobs, std::uint64_t count) {
+  if (jobs.empty()) return 0;
+  const std::uint64_t once_more = count % jobs.size();
+  std::vector<std::uint32_t> sizes;
+  sizes.reserve(jobs.size());
+  for (const TraceJob& job : jobs) sizes.push_back(job.tasks);
+  if (once_more > 0) std::sort(sizes.begin(), sizes.end(), std::greater<>{});
+  std::uint64_t tasks = 0;
+  for (std::size_t i = 0; i < sizes.size(); ++i) {
+    tasks += sizes[i] * (count / jobs.size() + (i < once_more ? 1 : 0));
+  }
+  return tasks;
+}
+
+std::vector<TraceJob> scaled_jobs(std::span<const TraceJob> jobs,
+                                  std::span<const std::uint32_t> which, const Scaling& scaling,
+                                  const Choices& choices) {
+  const auto recorded = static_cast<std::uint32_t>(jobs.size());
+  const std::uint64_t count = scaled_count(recorded, scaling.scale_milli);
+  const Shuffle once_more(recorded, choices, kOnceMore, scaling.entity);
+  const Shuffle places(recorded, choices, kJobPlace, scaling.entity);
+  std::vector<ScaledJob> scaled;
+  for (const std::uint32_t job : which) {
+    const std::uint64_t times =
+        count / recorded + (once_more.place_of(job) < count % recorded ? 1 : 0);
+    if (times == 0) continue;
+    std::uint32_t place = job;
+    if (scaling.shuffled && jobs[job].agent.empty()) {
+      do {
+        place = places.place_of(place);
+      } while (!jobs[place].agent.empty());
+    }
+    scaled.push_back({jobs[place].submit, place, 0, job});
+    for (std::uint32_t copy = 1; copy < times; ++copy) {
+      const std::uint64_t name = (std::uint64_t{job} << 32U) | copy;
+      if (scaling.shuffled) {
+        place =
+            static_cast<std::uint32_t>(choices.below(recorded, kCopyPlace, scaling.entity, name));
+      }
+      const Duration next = jobs[std::min(place + 1, recorded - 1)].submit;
+      scaled.push_back({choices.between(jobs[place].submit, next, kCopyTime, scaling.entity, name),
+                        place, copy, job});
+    }
+  }
+  std::sort(scaled.begin(), scaled.end());
+  std::vector<TraceJob> made;
+  made.reserve(scaled.size());
+  for (const ScaledJob& one : scaled) made.push_back(made_job(jobs[one.job], one));
+  return made;
+}
+
+}  // namespace meseta

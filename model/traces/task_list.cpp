@@ -1,0 +1,135 @@
+#include "model/traces/task_list.hpp"
+
+#include <algorithm>
+#include <array>
+#include <numeric>
+#include <optional>
+#include <utility>
+
+#include "model/traces/csv_fields.hpp"
+#include "model/traces/recording.hpp"
+
+namespace meseta {
+
+namespace {
+
+class TaskRow {
+ public:
+  enum Column : std::size_t {
+    TaskName,
+    Cpus,
+    Mem,
+    Disk,
+    Cards,
+    CardMilli,
+    Models,
+    Framework,
+    Agent,
+    Tasks,
+    Submitted,
+    Runs,
+    Estimate
+  };
+  static constexpr std::size_t kRequired = Disk;
+  static constexpr std::array<std::string_view, 13> kColumns = {
+      "name",      "cpus",  "mem",   "disk",   "cards",    "card_milli", "models",
+      "framework", "agent", "tasks", "submit", "duration", "estimate"};
+
+  explicit TaskRow(const Csv& csv) : csv_(csv), fields_(csv) {}
+
+  TraceJob job() {
+    TraceJob job{.name = job_name_of(fields_.name(TaskName))};
+    job.cpus_milli = billionths(Cpus, 100'000).value_or(0) / 1'000'000;
+    job.mem_mib = mebibytes(Mem);
+    job.disk_mib = mebibytes(Disk);
+    job.cards = count(Cards, 0, 1024, 0);
+    if (job.cards > 0) job.card_milli = count(CardMilli, 1, 1000, 1000);
+    if (job.cards > 0) job.models = models();
+    job.tasks = count(Tasks, 1, 1'000'000, 1);
+    job.agent = text(Agent);
+    job.submit = time(Submitted).value_or(Duration{});
+    job.duration = time(Runs);
+    job.estimate = time(Estimate);
+    return job;
+  }
+
+  std::string text(Column column) { return csv_.field(column).empty() ? "" : fields_.name(column); }
+  [[nodiscard]] const std::optional<Refusal>& error() const { return fields_.error(); }
+
+ private:
+  std::optional<std::int64_t> billionths(Column column, std::int64_t max) {
+    if (csv_.blank(column)) return std::nullopt;
+    const TraceNumber number = fields_.decimal(column, 0, max);
+    return number.whole * 1'000'000'000 + number.billionths;
+  }
+
+  // Rounded up.
+  std::int64_t mebibytes(Column column) {
+    return (billionths(column, 1'000'000'000).value_or(0) + 999'999'999) / 1'000'000'000;
+  }
+
+  std::optional<Duration> time(Column column) {
+    const auto ns = billionths(column, kTraceSecondsMax);
+    return ns ? std::optional(Duration{*ns}) : std::nullopt;
+  }
+
+  std::uint32_t count(Column column, std::int64_t min, std::int64_t max, std::uint32_t standard) {
+    if (csv_.blank(column)) return standard;
+    return static_cast<std::uint32_t>(fields_.integer(column, min, max));
+  }
+
+  std::vector<std::string> models() {
+    std::vector<std::string> models;
+    const std::string all = text(Models);
+    for (std::size_t at = 0; at < all.size();) {
+      const std::size_t bar = std::min(all.find('|', at), all.size());
+      if (bar > at) models.push_back(all.substr(at, bar - at));
+      at = bar + 1;
+    }
+    std::sort(models.begin(), models.end());
+    models.erase(std::unique(models.begin(), models.end()), models.end());
+    return models;
+  }
+
+  const Csv& csv_;
+  CsvFields fields_;
+};
+
+TaskList ordered_by_submission(TaskList list) {
+  const auto earlier = [](const TraceJob& a, const TraceJob& b) { return a.submit < b.submit; };
+  if (std::is_sorted(list.jobs.begin(), list.jobs.end(), earlier)) return list;
+  std::vector<std::size_t> order(list.jobs.size());
+  std::iota(order.begin(), order.end(), 0);
+  std::stable_sort(order.begin(), order.end(), [&](std::size_t a, std::size_t b) {
+    return earlier(list.jobs[a], list.jobs[b]);
+  });
+  TaskList ordered;
+  for (const std::size_t row : order) {
+    ordered.jobs.push_back(std::move(list.jobs[row]));
+    ordered.frameworks.push_back(std::move(list.frameworks[row]));
+  }
+  return ordered;
+}
+
+}  // namespace
+
+Result<TaskList> read_task_list(std::string_view bytes, std::string_view file) {
+  auto csv = Csv::open(bytes, file, TaskRow::kColumns, TaskRow::kRequired);
+  if (!csv) return tl::unexpected(csv.error());
+  TaskList list;
+  for (;;) {
+    const auto more = csv->next();
+    if (!more) return tl::unexpected(more.error());
+    if (!*more) break;
+    TaskRow row(*csv);
+    list.jobs.push_back(row.job());
+    list.frameworks.push_back(row.text(TaskRow::Framework));
+    if (row.error()) return tl::unexpected(*row.error());
+  }
+  if (list.jobs.empty()) {
+    return csv->refuse_row("no row follows the names of the columns; expected at least one");
+  }
+  return ordered_by_submission(std::move(list));
+}
+
+}  // namespace meseta

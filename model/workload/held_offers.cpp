@@ -1,0 +1,101 @@
+#include "model/workload/held_offers.hpp"
+
+#include <algorithm>
+
+namespace meseta {
+
+namespace {
+
+// By default the master does not offer less memory without CPUs.
+constexpr std::int64_t kOfferedMemMin = 32'000;
+
+}  // namespace
+
+void HeldOffers::add(const Offer& offer) {
+  const auto [agent, agent_class] = classes_.agent(offer.agent, *offer.info);
+  if (agent >= books_.size()) {
+    books_.resize(std::size_t{agent} + 1);
+    rooms_.resize(books_.size());
+  }
+  Book& book = books_[agent];
+  if (!book.id.valid()) {
+    const Room total = Room::of(offer.info->resources);
+    book = {.id = offer.agent, .agent_class = agent_class, .total = {total.cpus, total.mem}};
+    book.expected = book.total;
+    rooms_[agent].model = classes_.model(agent_class);
+  }
+  book.offers.push_back({offer.id, Room::of(offer.resources)});
+  agent_of_[offer.id] = agent;
+  rooms_[agent].free.add(book.offers.back().room);
+  rooms_[agent].spare = {};
+  review(agent);
+}
+
+void HeldOffers::rescind(OfferId offer) {
+  const auto found = agent_of_.find(offer);
+  if (found == agent_of_.end()) return;
+  const std::uint32_t agent = found->second;
+  agent_of_.erase(found);
+  std::vector<Held>& offers = books_[agent].offers;
+  const auto held =
+      std::find_if(offers.begin(), offers.end(), [&](const Held& one) { return one.id == offer; });
+  rooms_[agent].free.subtract(held->room);
+  offers.erase(held);
+  review(agent);
+}
+
+std::vector<OfferId> HeldOffers::take(std::uint32_t agent) {
+  std::vector<OfferId> ids;
+  ids.reserve(books_[agent].offers.size());
+  for (const Held& held : books_[agent].offers) {
+    ids.push_back(held.id);
+    agent_of_.erase(held.id);
+  }
+  books_[agent].offers.clear();
+  JobQueue::Agent& room = rooms_[agent];
+  if (room.free.cpus == 0) room.spare.add(room.free);
+  room.free = {};
+  review(agent);
+  return ids;
+}
+
+std::vector<OfferId> HeldOffers::take_all() {
+  std::vector<OfferId> all;
+  while (!agent_of_.empty()) {
+    const std::vector<OfferId> ids = take(agent_of_.begin()->second);
+    all.insert(all.end(), ids.begin(), ids.end());
+  }
+  return all;
+}
+
+void HeldOffers::use(std::uint32_t agent, const Need& need, std::int64_t tasks) {
+  Book& book = books_[agent];
+  book.tasks += tasks;
+  book.used.cpus += need.cpus * tasks;
+  book.used.mem += need.mem * tasks;
+  review(agent);
+}
+
+void HeldOffers::write_off() {
+  for (std::uint32_t agent = 0; agent < books_.size(); ++agent) {
+    books_[agent].expected = {};
+    review(agent);
+    books_[agent].owes = false;
+  }
+  owing_ = 0;
+}
+
+void HeldOffers::review(std::uint32_t agent) {
+  Book& book = books_[agent];
+  const Room& free = rooms_[agent].free;
+  const Amounts has{free.cpus + book.used.cpus, free.mem + book.used.mem};
+  book.expected = {std::clamp(has.cpus, book.expected.cpus, book.total.cpus),
+                   std::clamp(has.mem, book.expected.mem, book.total.mem)};
+  // With more than the total, the end of a task is on its way.
+  const bool owes = has.cpus != book.expected.cpus || has.mem > book.total.mem ||
+                    has.mem + kOfferedMemMin <= book.expected.mem;
+  if (owes != book.owes) owes ? ++owing_ : --owing_;
+  book.owes = owes;
+}
+
+}  // namespace meseta

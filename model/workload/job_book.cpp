@@ -1,0 +1,34 @@
+#include "model/workload/job_book.hpp"
+
+#include <algorithm>
+
+namespace meseta {
+
+namespace {
+
+void end_wait_of_task(JobBook::Job& job, Time now) {
+  job.split = job.split || job.launched < now;
+  if (--job.waiting == 0) job.waited = job.waited + std::max(now - job.since, Duration{});
+}
+
+}  // namespace
+
+void JobBook::task_waits(std::uint32_t job, Time now) {
+  Job& its = jobs_[job];
+  if (its.waiting++ > 0) return;
+  its.requeued = its.requeued || its.launched != kTimeMax;
+  its.launched = kTimeMax;
+  its.since = now;
+}
+
+void JobBook::task_launched(std::uint32_t job, Time now) {
+  jobs_[job].launched = std::min(jobs_[job].launched, now);
+  end_wait_of_task(jobs_[job], now);
+}
+
+void JobBook::task_withdrawn(std::uint32_t job, Time now) {
+  jobs_[job].withdrawn = true;
+  end_wait_of_task(jobs_[job], now);
+}
+
+}  // namespace meseta

@@ -1,0 +1,112 @@
+// JobQueue decides which parallel jobs start, and on which agents. It knows no offers and no clock.
+//
+// Jobs start in their order while they fit. With backfilling (EASY; Lifka, JSSPP 1995) the first
+// job that does not fit gets a reservation: the earliest time at which it fits if the running jobs
+// end as estimated. A later job starts now if the first one still fits at that time.
+//
+//     agents | running |////// the first job //////|
+//            | short |..|//////////////////////////|
+//            | long, but the first job leaves room for it ...
+//           now         reservation
+//
+// 1. A job gets room for all its tasks, or for none.
+// 2. If no job runs longer than estimated, no job delays the first one. A job that is overdue is
+//    expected to end at any moment.
+// 3. A job is out of reach if it would not fit after all running jobs have ended. It gets no
+//    reservation, and the job after it counts as the first.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <span>
+#include <utility>
+#include <vector>
+
+#include "engine/base/time.hpp"
+#include "model/workload/room.hpp"
+
+namespace meseta {
+
+class JobQueue {
+ public:
+  struct Options {
+    bool backfill = true;
+    bool fullest_first = false;  // If false, agents are filled in the order of their numbers.
+    Duration slack;              // Estimated ends that differ by at most this are simultaneous.
+  };
+  struct Agent {
+    Room free;
+    Room spare;  // Not in use, but it can be had only when a task on the agent ends.
+    Text model;  // Of its GPU cards.
+  };
+  struct Job {
+    std::uint32_t id = 0;
+    std::uint32_t need = 0;  // Index.
+    std::uint32_t tasks = 1;
+    std::optional<Duration> estimate;  // Without: it never ends.
+    std::int64_t rank = 0;             // Jobs are ordered by rank, then by id.
+  };
+  // The tasks of a job on one agent.
+  struct Share {
+    std::uint32_t agent = 0;
+    std::uint32_t tasks = 0;
+    Room room;
+    std::vector<Cards> cards;  // Of each task. Empty without cards.
+  };
+  struct Start {
+    std::uint32_t job = 0;
+    std::vector<Share> shares;
+  };
+
+  JobQueue(Options options, std::vector<Need> needs);
+
+  void add(const Job& job);
+  void remove(const Job& job);  // It must wait.
+  // A job that has started is being stopped; it has ended.
+  void stopping(std::uint32_t job, Time now);
+  void ended(std::uint32_t job);
+
+  // Starts jobs, and takes their room from `agents`. Without `passing` no job starts before an
+  // earlier one. Agents keep their indices from call to call.
+  [[nodiscard]] std::vector<Start> start(std::span<Agent> agents, Time now, bool passing);
+
+  [[nodiscard]] const std::vector<Job>& waiting() const { return waiting_; }
+  [[nodiscard]] const Need& need(std::uint32_t index) const { return needs_[index]; }
+
+ private:
+  struct Reservation {
+    Job job;
+    Time at;
+    std::uint64_t copies = 0;  // Tasks of the job that fit at that time.
+  };
+  // What is known of a need until the next job starts.
+  struct Known {
+    std::uint64_t version = 0;
+    std::uint64_t copies = 0;             // Tasks that fit now.
+    std::uint64_t delaying = UINT64_MAX;  // So many tasks of a long job delay the reservation.
+    std::uint64_t reach = UINT64_MAX;     // Tasks that fit when all running jobs have ended.
+  };
+
+  [[nodiscard]] Known& known(std::uint32_t need);
+  [[nodiscard]] std::uint64_t copies(const Need& need, std::uint32_t agent, const Room& in) const;
+  [[nodiscard]] std::optional<Reservation> reserve(const Job& job, Time now);
+  [[nodiscard]] std::vector<Share> place(const Job& job) const;
+  [[nodiscard]] bool leaves_room(const std::vector<Share>& shares, Reservation& reservation);
+  void run(const Job& job, const std::vector<Share>& shares, Time end);
+
+  Options options_;
+  std::vector<Need> needs_;
+  std::vector<Known> known_;  // By need.
+  std::uint64_t version_ = 0;
+  std::vector<Job> waiting_;
+  std::map<std::pair<Time, std::uint32_t>, std::vector<Share>> running_;  // By estimated end.
+  std::map<std::uint32_t, Time> ends_;                                    // By job.
+
+  // Valid during start().
+  std::span<Agent> agents_;
+  std::vector<std::uint32_t> open_;  // The agents with something free, in the order of filling.
+  std::vector<Room> future_;         // By agent: what is free at the time of the reservation.
+};
+
+}  // namespace meseta

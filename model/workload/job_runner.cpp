@@ -1,0 +1,243 @@
+#include "model/workload/job_runner.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "engine/demand/validation.hpp"
+
+namespace meseta {
+
+namespace {
+
+// Jobs that start at the same time on paper do so some milliseconds apart, and many jobs have the
+// same estimate.
+constexpr Duration kEstimateSlack = milliseconds(100);
+
+std::vector<Need> needs_of_demands(const std::vector<Demand>& demands) {
+  std::vector<Need> needs;
+  needs.reserve(demands.size());
+  for (const Demand& demand : demands) needs.push_back(Need::of(demand));
+  return needs;
+}
+
+Ref<Resources> with_these_cards(const Resources& resources, const Cards& cards) {
+  Resource gpus = Resource::of(KnownName::Gpus, cards.total());
+  gpus.cards = cards;
+  Resources all = resources;
+  all.add(gpus);
+  return make_ref(std::move(all));
+}
+
+}  // namespace
+
+JobRunner::JobRunner(Options options, Terms terms, std::unique_ptr<TraceReplay> load,
+                     std::unique_ptr<JobPolicy> policy, AgentClasses& classes, Census& census)
+    : LoadFollower(options, std::move(load), classes, census),
+      terms_(std::move(terms)),
+      replay_(static_cast<const TraceReplay&>(this->load())),
+      policy_(std::move(policy)),
+      queue_({.backfill = terms_.backfill,
+              .fullest_first = options.placer.placement == Placement::BestFit,
+              .slack = kEstimateSlack},
+             needs_of_demands(replay_.demands())),
+      held_(classes) {
+  for (const AgentClasses::Class& agents : classes.classes()) {
+    class_rooms_.push_back(Room::of(agents.info.resources));
+  }
+  if (terms_.limits.empty() || replay_.demands().empty()) return;
+  terms_.turns = std::max(terms_.turns, 1U);
+  requests_ = std::make_unique<Requests>(terms_.role, kOfferCopiesMax, replay_.demands());
+}
+
+std::string JobRunner::violated() const { return policy_ ? policy_->violated() : ""; }
+
+// The tasks of a job are submitted one after the other.
+void JobRunner::on_submitted(std::uint32_t task, std::uint32_t demand) {
+  const std::uint32_t id = replay_.job_of(task);
+  if (id == jobs_.size()) {
+    const TraceJob& recorded = replay_.job(id);
+    jobs_.push_back(
+        {.entry = {.id = id,
+                   .need = demand,
+                   .tasks = recorded.tasks,
+                   .estimate = recorded.duration && recorded.estimate ? recorded.estimate
+                                                                      : recorded.duration},
+         .first = task});
+    agent_of_.resize(std::size_t{task} + recorded.tasks);
+  }
+  Job& job = jobs_[id];
+  if (task + 1 == job.first + job.entry.tasks) enqueue(job);
+}
+
+void JobRunner::enqueue(Job& job) {
+  if (const std::optional<Obstacle> never = hopeless(job.entry)) {
+    Why made = why(job.entry.need, {});
+    made.main = never;
+    for (ClassObstacle& agents : made.obstacles) {
+      if (agents.why == Obstacle::NotOffered && never == Obstacle::TooLarge) agents.why = *never;
+    }
+    return explain_job(job, std::move(made));
+  }
+  if (policy_) job.entry.rank = policy_->rank(replay_.job(job.entry.id));
+  job.since = now();
+  job.stage = Stage::Queued;
+  first_try_ = first_try_ || queue_.waiting().empty();
+  queue_.add(job.entry);
+  unexplained_.push_back(job.entry.id);
+  for (std::uint32_t i = 0; requests_ && i < job.entry.tasks; ++i) {
+    requests_->submitted(job.entry.need);
+  }
+  changed_ = true;
+  tried_ = false;
+}
+
+void JobRunner::on_withdrawn(std::uint32_t task) {
+  Job& job = jobs_[replay_.job_of(task)];
+  if (job.stage != Stage::Queued) return;
+  queue_.remove(job.entry);
+  leave_queue(job, Stage::Out);
+  changed_ = true;
+  tried_ = false;
+}
+
+void JobRunner::leave_queue(Job& job, Stage stage) {
+  job.stage = stage;
+  for (std::uint32_t i = 0; requests_ && i < job.entry.tasks; ++i) {
+    requests_->withdrawn(job.entry.need);
+  }
+}
+
+void JobRunner::set_stage(Job& job, Stage stage) {
+  if (job.stage == Stage::Ending) --ending_;
+  if (stage == Stage::Ending) ++ending_;
+  job.stage = stage;
+}
+
+void JobRunner::on_ended(std::uint32_t task, AgentId, TaskState state, Calls& calls) {
+  Job& job = jobs_[replay_.job_of(task)];
+  const std::uint32_t end = job.first + job.entry.tasks;
+  held_.use(agent_of_[task], queue_.need(job.entry.need), -1);
+  --job.live;
+  const bool fails = script(task).outcome == TaskScript::Outcome::Fail;
+  if (job.stage == Stage::Stopping) {
+    // The first cause decides what becomes of the job.
+  } else if (state == TaskState::Finished || (fails && state == TaskState::Failed)) {
+    set_stage(job, Stage::Ending);
+  } else {
+    set_stage(job, Stage::Stopping);
+    job.requeue = is_lost(state) || state == TaskState::Killed;
+    queue_.stopping(job.entry.id, now());
+    for (std::uint32_t other = job.first; other < end; ++other) kill(other, calls);
+  }
+  if (job.live > 0) return;
+  set_stage(job, Stage::Out);
+  queue_.ended(job.entry.id);
+  used_ -= amounts(job.entry);
+  --running_;
+  changed_ = true;
+  tried_ = false;
+  if (!std::exchange(job.requeue, false)) return;
+  for (std::uint32_t other = job.first; other < end; ++other) hand_back(other, TaskState::Lost);
+}
+
+Quantities JobRunner::amounts(const JobQueue::Job& job) const {
+  const Need& need = queue_.need(job.need);
+  Quantities all;
+  all.add(KnownName::Cpus, {need.cpus * job.tasks});
+  all.add(KnownName::Mem, {need.mem * job.tasks});
+  all.add(KnownName::Disk, {need.disk * job.tasks});
+  all.add(KnownName::Gpus, {std::int64_t{need.cards} * need.card_milli * job.tasks});
+  return all;
+}
+
+bool JobRunner::exceeds_limits(const JobQueue::Job& job, const Quantities& used) const {
+  if (!requests_) return false;
+  const Quantities wanted = amounts(job) + used;
+  return terms_.limits.cap(wanted) != wanted;
+}
+
+std::optional<Obstacle> JobRunner::hopeless(const JobQueue::Job& job) const {
+  const Need& need = queue_.need(job.need);
+  std::uint64_t of_any_model = 0;
+  std::uint64_t usable = 0;
+  for (std::uint32_t of = 0; of < class_rooms_.size(); ++of) {
+    const std::uint64_t copies =
+        std::uint64_t{class_rooms_[of].copies(need, job.tasks)} * classes().classes()[of].count;
+    of_any_model += copies;
+    if (need.accepts(classes().model(of))) usable += copies;
+  }
+  if (of_any_model < job.tasks) return Obstacle::TooLarge;
+  if (usable < job.tasks) return Obstacle::WrongModel;
+  if (exceeds_limits(job, {})) return Obstacle::QuotaLimit;
+  return std::nullopt;
+}
+
+void JobRunner::explain_new_waits() {
+  const std::span<const JobQueue::Agent> agents = held_.agents();
+  std::vector<Seen> seen;
+  for (const std::uint32_t id : std::exchange(unexplained_, {})) {
+    const Job& job = jobs_[id];
+    if (job.stage != Stage::Queued) continue;
+    const Need& need = queue_.need(job.entry.need);
+    std::uint64_t copies = 0;
+    seen.clear();
+    for (std::uint32_t agent = 0; agent < agents.size(); ++agent) {
+      if (!held_.has(agent) || !need.accepts(agents[agent].model)) continue;
+      copies += agents[agent].free.copies(need, job.entry.tasks);
+      seen.push_back({held_.agent_class(agent), agents[agent].free.lack(need)});
+    }
+    Why made = why(job.entry.need, seen);
+    if (copies >= job.entry.tasks) made.main = Obstacle::HeldBack;
+    if (exceeds_limits(job.entry, used_)) made.main = Obstacle::QuotaLimit;
+    explain_job(job, std::move(made));
+  }
+}
+
+void JobRunner::explain_job(const Job& job, Why why) {
+  const auto shared = std::make_shared<const Why>(std::move(why));
+  for (std::uint32_t i = 0; i < job.entry.tasks; ++i) explain(job.first + i, shared);
+}
+
+bool JobRunner::start_jobs(bool complete, Calls& calls) {
+  changed_ = false;
+  if (queue_.waiting().empty()) return false;
+  const std::uint32_t first = queue_.waiting().front().id;
+  if (complete && now() >= end_of_patience()) passed_ = first;
+  const bool passing = complete && (terms_.backfill || passed_ == first);
+  const std::vector<JobQueue::Start> starts = queue_.start(held_.agents(), now(), passing);
+  std::map<std::uint32_t, std::vector<Ref<TaskInfo>>> by_agent;
+  for (const JobQueue::Start& start : starts) launch_job(start, by_agent);
+  if (complete) {
+    explain_new_waits();
+    undecided_ = false;
+    tried_ = true;
+  }
+  for (auto& [agent, tasks] : by_agent) {
+    calls.accept(launch_on(held_.take(agent), std::move(tasks), Duration{}));
+  }
+  return !starts.empty();
+}
+
+void JobRunner::launch_job(const JobQueue::Start& start,
+                           std::map<std::uint32_t, std::vector<Ref<TaskInfo>>>& by_agent) {
+  Job& job = jobs_[start.job];
+  leave_queue(job, Stage::Running);
+  job.live = job.entry.tasks;
+  used_ += amounts(job.entry);
+  ++running_;
+  const Ref<Resources>& plain = placer().resources(job.entry.need);
+  std::uint32_t task = job.first;
+  for (const JobQueue::Share& share : start.shares) {
+    std::vector<Ref<TaskInfo>>& tasks = by_agent[share.agent];
+    for (std::uint32_t i = 0; i < share.tasks; ++i, ++task) {
+      agent_of_[task] = share.agent;
+      tasks.push_back(
+          launch(task, held_.id(share.agent),
+                 share.cards.empty() ? plain : with_these_cards(*plain, share.cards[i])));
+    }
+    held_.use(share.agent, queue_.need(job.entry.need), share.tasks);
+  }
+  if (policy_) policy_->started(replay_.job(start.job), now() - job.since);
+}
+
+}  // namespace meseta

@@ -1,0 +1,122 @@
+// JobRunner is the scheduler policy for parallel jobs: all tasks of a job start together, or none.
+// JobQueue decides, and this collects the offers for it.
+//
+// A framework that has the cluster to itself holds all offers. Others hold offers only in their
+// turn, which no other such framework has at the same time. So they cannot block each other, and
+// frameworks of other kinds get what is free between the turns:
+//
+//     A     |== holds ==|                       |== holds ==|
+//     B                 |== holds ==|                       |== holds ==|
+//
+// A job passes another only when all that is free has been offered, or at the end of a turn.
+//
+// If a task is lost or killed, the other tasks of its job are killed, and the job returns to its
+// place in the queue. If a task fails against its script, the job is stopped for good.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <optional>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "engine/allocator/limits.hpp"
+#include "model/workload/held_offers.hpp"
+#include "model/workload/job_policy.hpp"
+#include "model/workload/job_queue.hpp"
+#include "model/workload/load_follower.hpp"
+#include "model/workload/requests.hpp"
+#include "model/workload/trace_replay.hpp"
+
+namespace meseta {
+
+class JobRunner final : public LoadFollower {
+ public:
+  // Without backfilling, a job that is out of reach is passed when no job has run for so long.
+  static constexpr Duration kPatience = minutes(10);
+
+  struct Terms {
+    bool backfill = true;
+    Duration gathering = seconds(3);  // In this time all that is free is offered.
+    std::uint32_t turn = 0;           // Below `turns`.
+    std::uint32_t turns = 0;          // Number of frameworks that take turns. 0: it is alone.
+    // With a limit it takes turns and asks for what its tasks need. Ordinary offers could use up
+    // the limit of memory on agents where they have no CPUs.
+    Limits limits;
+    Text role;
+  };
+
+  // `policy` can be null. `classes` and `census` must outlive the runner.
+  JobRunner(Options options, Terms terms, std::unique_ptr<TraceReplay> load,
+            std::unique_ptr<JobPolicy> policy, AgentClasses& classes, Census& census);
+
+  void offered(std::span<const Offer> offers, Time now, Calls& calls) override;
+  void rescinded(std::span<const OfferId> offers, Time now, Calls& calls) override;
+  [[nodiscard]] std::string violated() const override;
+
+ private:
+  enum class Stage : std::uint8_t { Out, Queued, Running, Ending, Stopping };
+  struct Job {
+    JobQueue::Job entry;
+    std::uint32_t first = 0;  // Its tasks have the numbers from this one on.
+    std::uint32_t live = 0;
+    Time since;
+    Stage stage = Stage::Out;
+    bool requeue = false;
+  };
+
+  // job_runner.cpp
+  void on_submitted(std::uint32_t task, std::uint32_t demand) override;
+  void on_withdrawn(std::uint32_t task) override;
+  void on_ended(std::uint32_t task, AgentId agent, TaskState state, Calls& calls) override;
+  void enqueue(Job& job);
+  void leave_queue(Job& job, Stage stage);
+  void set_stage(Job& job, Stage stage);
+  [[nodiscard]] std::optional<Obstacle> hopeless(const JobQueue::Job& job) const;
+  [[nodiscard]] bool exceeds_limits(const JobQueue::Job& job, const Quantities& used) const;
+  [[nodiscard]] Quantities amounts(const JobQueue::Job& job) const;
+  void explain_new_waits();
+  void explain_job(const Job& job, Why why);
+  bool start_jobs(bool complete, Calls& calls);
+  void launch_job(const JobQueue::Start& start,
+                  std::map<std::uint32_t, std::vector<Ref<TaskInfo>>>& by_agent);
+
+  // job_runner_offers.cpp
+  void on_session() override;
+  Outlook act(Calls& calls) override;
+  Time hold_all(Calls& calls);
+  Time take_turns(Calls& calls);
+  [[nodiscard]] Time next_turn(Time from) const;
+  [[nodiscard]] Time end_of_patience() const;
+  void give_back(Calls& calls);
+  void request(Calls& calls);
+
+  Terms terms_;
+  const TraceReplay& replay_;
+  std::unique_ptr<JobPolicy> policy_;
+  JobQueue queue_;
+  HeldOffers held_;
+  std::unique_ptr<Requests> requests_;  // Null without limits.
+  std::vector<Job> jobs_;
+  std::vector<std::uint32_t> agent_of_;     // By task, once it is launched.
+  std::vector<std::uint32_t> unexplained_;  // Jobs that have not missed an opportunity yet.
+  std::vector<Room> class_rooms_;
+  Quantities used_;             // By the jobs that have started and not ended.
+  std::uint32_t running_ = 0;   // Number of these jobs.
+  std::uint32_t ending_ = 0;    // Number of those of which some tasks have ended by themselves.
+  Time idle_since_ = kTimeMax;  // Jobs wait, and none runs.
+  std::optional<std::uint32_t> passed_;  // The first job, if patience with it has ended.
+
+  bool changed_ = false;    // The queue or the offers, since the last decision.
+  bool undecided_ = false;  // The same, since the last decision with a complete picture.
+  bool tried_ = false;      // There was such a decision since the queue has changed.
+  bool first_try_ = false;  // A job has entered the empty queue.
+  Time incomplete_since_ = kTimeMax;
+  Time turn_begins_ = kTimeMax;
+  Time turn_ends_ = kTimeMax;  // kTimeMax between turns.
+  Time rests_until_{INT64_MIN};
+};
+
+}  // namespace meseta

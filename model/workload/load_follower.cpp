@@ -1,0 +1,254 @@
+#include "model/workload/load_follower.hpp"
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+#include "engine/base/check.hpp"
+#include "model/workload/pinning.hpp"
+
+namespace meseta {
+
+LoadFollower::LoadFollower(Options options, std::unique_ptr<Load> load, AgentClasses& classes,
+                           Census& census)
+    : options_(options),
+      load_(std::move(load)),
+      classes_(classes),
+      census_(census),
+      placer_(options.placer, load_->demands(), classes) {
+  census_.busy(options_.framework, !load_->exhausted());
+}
+
+// A new driver has no session and no alarm, and has not suppressed offers.
+void LoadFollower::started(Time now, Calls& calls) {
+  if (!start_) load_->begin(start_.emplace(now));
+  suppressed_ = false;
+  armed_ = kTimeMax;
+  disconnected(now, calls);
+}
+
+void LoadFollower::subscribed(FrameworkId framework, Time now, Calls& calls) {
+  census_.subscribed(options_.framework, framework);
+  if (options_.polls_every) next_poll_ = now + *options_.polls_every;
+  advance(now);
+  on_session();
+  settle(calls);
+}
+
+void LoadFollower::disconnected(Time now, Calls& calls) {
+  next_poll_ = kTimeMax;
+  advance(now);
+  on_session();
+  settle(calls);
+}
+
+void LoadFollower::woken(Time now, Calls& calls) {
+  armed_ = kTimeMax;
+  if (now >= next_poll_) {
+    calls.reconcile();
+    next_poll_ = next_poll_ + *options_.polls_every;
+  }
+  advance(now);
+  settle(calls);
+}
+
+// The master kills the launched tasks and sends no updates for them.
+void LoadFollower::refused(const Text& message, Time now, Calls& calls) {
+  now_ = now;
+  refused_ = true;
+  census_.removed(options_.framework, message);
+  while (!live_.empty()) end(live_.back(), TaskState::Lost);
+  settle(calls);
+}
+
+void LoadFollower::advance(Time now) {
+  now_ = now;
+  if (!refused_) load_->advance(now, *this);
+}
+
+void LoadFollower::settle(Calls& calls) {
+  // Tasks of other frameworks that begin the run on their recorded agents come first.
+  // At the very start their runners may not exist yet: a replay creates each with its first event.
+  const AgentClasses::Pins& pins = classes_.pins();
+  const Duration patience =
+      pins.runners > 0 ? Pinning::kPatienceWithOthers : Pinning::kLookInterval;
+  const bool yields = pins.any && now_ < start() + patience;
+  Outlook outlook;
+  if (yields && !refused_) {
+    want_offers(false, false, calls);
+    outlook = {.waits = true, .tried = false, .next = now_ + Pinning::kLookInterval};
+  } else if (!refused_) {
+    outlook = act(calls);
+  }
+  waits_ = outlook.waits;
+  const Time next = refused_ ? kTimeMax : std::min({load_->next(), next_poll_, outlook.next});
+  if (next != armed_) {
+    armed_ = next;
+    next == kTimeMax ? calls.sleep() : calls.wake(next);
+  }
+  const bool goes_on = !refused_ && (!load_->exhausted() || !live_.empty());
+  census_.busy(options_.framework, goes_on || waits_);
+  census_.stuck(options_.framework,
+                waits_ && outlook.tried && !goes_on && load_->next() == kTimeMax);
+}
+
+void LoadFollower::want_offers(bool wanted, bool revive, Calls& calls) {
+  if (wanted && (suppressed_ || revive)) calls.revive();
+  if (!wanted && !suppressed_) calls.suppress();
+  suppressed_ = !wanted;
+}
+
+Text LoadFollower::name(std::uint32_t task) const {
+  return load_->name(task, tasks_[task].attempt);
+}
+
+TaskScript LoadFollower::script(std::uint32_t task) const {
+  return load_->script(task, tasks_[task].attempt);
+}
+
+void LoadFollower::submit(std::uint32_t task, std::uint32_t demand) {
+  if (task >= tasks_.size()) tasks_.resize(std::size_t{task} + 1);
+  Task& fresh = tasks_[task];
+  CHECK(fresh.phase == Phase::None || fresh.phase == Phase::Over);
+  fresh = {.since = now_,
+           .attempt = fresh.phase == Phase::Over ? fresh.attempt + 1 : 0,
+           .demand = demand,
+           .phase = Phase::Waiting};
+  census_.submitted(options_.framework);
+  if (census_.follows_tasks()) {
+    census_.wished(options_.framework, name(task), Census::Wish::Submitted);
+  }
+  on_submitted(task, demand);
+}
+
+void LoadFollower::withdraw(std::uint32_t task) {
+  if (task >= tasks_.size() || tasks_[task].phase != Phase::Waiting) return;
+  const Census::Wait wait = wait_of(task, now_, false);
+  census_.waited(wait);
+  tasks_[task].phase = Phase::Over;
+  tasks_[task].why = nullptr;
+  census_.withdrawn(options_.framework, wait.waited);
+  if (census_.follows_tasks()) {
+    census_.wished(options_.framework, wait.task, Census::Wish::Withdrawn);
+  }
+  on_withdrawn(task);
+}
+
+Ref<TaskInfo> LoadFollower::launch(std::uint32_t task, AgentId agent, Ref<Resources> resources) {
+  Task& launched = tasks_[task];
+  CHECK(launched.phase == Phase::Waiting);
+  if (launched.why) census_.waited(wait_of(task, now_, true));
+  launched.why = nullptr;
+  launched.phase = Phase::Launched;
+  launched.agent = agent;
+  launched.slot = static_cast<std::uint32_t>(live_.size());
+  live_.push_back(task);
+  census_.launched(options_.framework, std::max(now_ - launched.since, Duration{}));
+  load_->launched(task);
+  return make_ref(TaskInfo{.name = name(task),
+                           .agent = agent,
+                           .resources = std::move(resources),
+                           .payload = encode(script(task))});
+}
+
+void LoadFollower::kill(std::uint32_t task, Calls& calls) {
+  Task& its = tasks_[task];
+  if (its.phase != Phase::Launched && its.phase != Phase::Running) return;
+  its.killed = true;
+  calls.kill(name(task), its.agent);
+}
+
+void LoadFollower::update(const StatusUpdate& status, Time now, Calls& calls) {
+  const auto parsed = load_->parse(status.task);
+  if (!parsed || parsed->task >= tasks_.size()) return;
+  Task& task = tasks_[parsed->task];
+  const bool live = parsed->attempt == task.attempt &&
+                    (task.phase == Phase::Launched || task.phase == Phase::Running);
+  if (is_terminal(status.state) || is_lost(status.state)) {
+    if (!live) return;
+    const AgentId agent = task.agent;
+    advance(now);
+    end(parsed->task, status.state);
+    on_ended(parsed->task, agent, status.state, calls);
+    return settle(calls);
+  }
+  // A new driver does not know the kills of the one before.
+  if (!live || task.killed) calls.kill(status.task, status.agent);
+  if (!live || status.state != TaskState::Running || task.phase == Phase::Running) return;
+  task.phase = Phase::Running;
+  census_.started(options_.framework, std::max(now - task.since, Duration{}));
+}
+
+void LoadFollower::end(std::uint32_t task, TaskState state) {
+  Task& ended = tasks_[task];
+  tasks_[live_.back()].slot = ended.slot;
+  live_[ended.slot] = live_.back();
+  live_.pop_back();
+  if (ended.phase == Phase::Launched && is_lost(state)) {
+    census_.never_started(options_.framework, std::max(now_ - ended.since, Duration{}));
+  }
+  ended.phase = Phase::Over;
+  census_.ended(options_.framework, state);
+}
+
+LoadFollower::Why LoadFollower::why(std::uint32_t demand, std::span<const Seen> seen) const {
+  const std::vector<AgentClasses::Class>& all = classes_.classes();
+  std::vector<std::array<std::uint32_t, kObstacles>> counts(all.size());
+  for (const Seen& agent : seen) ++counts[agent.agent_class][static_cast<std::size_t>(agent.why)];
+  Why made;
+  for (std::uint32_t of = 0; of < all.size(); ++of) {
+    std::uint32_t unseen = all[of].count;
+    const std::optional<Obstacle> never = placer_.verdict(demand, of);
+    if (never) counts[of] = {};
+    for (const std::uint32_t agents : counts[of]) unseen -= std::min(unseen, agents);
+    counts[of][static_cast<std::size_t>(never.value_or(Obstacle::NotOffered))] += unseen;
+    for (std::uint32_t i = 0; i < kObstacles; ++i) {
+      if (counts[of][i] > 0)
+        made.obstacles.push_back({of, static_cast<Obstacle>(i), counts[of][i]});
+    }
+  }
+  return made;
+}
+
+void LoadFollower::explain(std::uint32_t task, std::shared_ptr<const Why> why) {
+  tasks_[task].why = std::move(why);
+}
+
+Census::Wait LoadFollower::wait_of(std::uint32_t task, Time until, bool launched) const {
+  const Task& waited = tasks_[task];
+  Why its = waited.why ? *waited.why : why(waited.demand, {});
+  return {.framework = options_.framework,
+          .task = name(task),
+          .waited = std::max(until - waited.since, Duration{}),
+          .launched = launched,
+          .obstacles = std::move(its.obstacles),
+          .demand = waited.demand,
+          .main = its.main};
+}
+
+std::vector<Census::Wait> LoadFollower::waiting(Time end) const {
+  std::vector<Census::Wait> all;
+  for (std::uint32_t task = 0; task < tasks_.size(); ++task) {
+    if (tasks_[task].phase == Phase::Waiting) all.push_back(wait_of(task, end, false));
+  }
+  return all;
+}
+
+std::vector<Time> LoadFollower::starting() const {
+  std::vector<Time> since;
+  for (const std::uint32_t task : live_) {
+    if (tasks_[task].phase == Phase::Launched) since.push_back(tasks_[task].since);
+  }
+  return since;
+}
+
+std::vector<Reconcile::Claim> LoadFollower::claims() const {
+  std::vector<Reconcile::Claim> live;
+  live.reserve(live_.size());
+  for (const std::uint32_t task : live_) live.push_back({name(task), tasks_[task].agent});
+  return live;
+}
+
+std::string LoadFollower::unsettled() const { return waits_ ? "its tasks wait for room" : ""; }
+
+}  // namespace meseta

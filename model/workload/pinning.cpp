@@ -1,0 +1,110 @@
+#include "model/workload/pinning.hpp"
+
+#include <algorithm>
+#include <string>
+#include <utility>
+
+#include "engine/demand/validation.hpp"
+
+namespace meseta {
+
+Pinning::Pinning(Text role, std::uint32_t tasks_per_offer_max, const std::vector<Demand>& demands,
+                 AgentClasses::Pins& shared)
+    : role_(std::move(role)), tasks_per_offer_max_(tasks_per_offer_max), shared_(shared) {
+  ++shared_.runners;
+  shapes_.reserve(demands.size());
+  for (const Demand& needs : demands) {
+    DemandShape shape{.resources = needs.resources, .cards = needs.cards};
+    shape.resources.add(
+        Resource::of(KnownName::Gpus, {std::int64_t{needs.cards} * needs.card_milli}));
+    shapes_.push_back(std::move(shape));
+  }
+}
+
+// Parts of cards do not add up to a shape.
+bool Pinning::shares_cards(const Task& task) const {
+  const DemandShape& shape = shapes_[task.demand];
+  return shape.resources.gpus() != Quantity::whole(shape.cards);
+}
+
+void Pinning::begin(std::vector<Task> tasks, Time now) {
+  std::erase_if(tasks, [&](const Task& task) { return shapes_[task.demand].resources.empty(); });
+  std::stable_sort(tasks.begin(), tasks.end(),
+                   [](const Task& a, const Task& b) { return a.agent < b.agent; });
+  for (const Task& task : tasks) {
+    const bool joins = !unasked_.empty() && unasked_.back().back().agent == task.agent &&
+                       unasked_.back().size() < tasks_per_offer_max_ && !shares_cards(task) &&
+                       !shares_cards(unasked_.back().back());
+    if (!joins) unasked_.emplace_back();
+    unasked_.back().push_back(task);
+  }
+  quiet_since_ = now;
+  next_look_ = now + kLookInterval;
+}
+
+bool Pinning::look(Time now, bool subscribed) {
+  // All runners have been counted by the first look.
+  const bool due = now >= next_look_;
+  if (due) {
+    next_look_ = now + kLookInterval;
+    const bool moved = std::exchange(offers_seen_, shared_.offers) != shared_.offers;
+    if (moved || !subscribed) quiet_since_ = now;
+    if (!asked_.empty() && now - quiet_since_ >= kPatience) {
+      give_up();
+      quiet_since_ = now;
+    }
+  }
+  if (due || asked_.empty()) ask_for_more();
+  if (!asked_.empty()) return true;
+  if (std::exchange(counted_, false)) --shared_.runners;
+  return !due || (shared_.runners > 0 && now - quiet_since_ < kPatienceWithOthers);
+}
+
+void Pinning::ask_for_more() {
+  while (!unasked_.empty() && asked_.size() < kShapesMax) {
+    Group group{.tasks = std::move(unasked_.front())};
+    unasked_.pop_front();
+    // Requests names its shapes by numbers alone.
+    DemandShape shape{.name = Text("pinned-" + std::to_string(named_++))};
+    for (const Task& task : group.tasks) shape.resources.add(shapes_[task.demand].resources);
+    const Task& first = group.tasks.front();
+    if (shares_cards(first)) shape.cards = shapes_[first.demand].cards;
+    shape.constraints.push_back({{{{AttributeSelector::Kind::Hostname, Text()},
+                                   {AttributePredicate::Kind::TextEquals, Text(first.agent)}}}});
+    const Text name = shape.name;
+    group.shape = make_ref(std::move(shape));
+    asked_.emplace(name, std::move(group));
+    outdated_ = true;
+  }
+}
+
+// A quota or `max_offer` may allow the tasks of a group one by one.
+void Pinning::give_up() {
+  for (const auto& [name, group] : asked_) {
+    if (group.tasks.size() == 1) continue;
+    for (const Task& task : group.tasks) unasked_.push_back({task});
+  }
+  asked_.clear();
+  outdated_ = true;
+}
+
+std::optional<RoleDemand> Pinning::take() {
+  if (!std::exchange(outdated_, false)) return std::nullopt;
+  RoleDemand call{.role = role_};
+  for (const auto& [name, group] : asked_) call.shapes.push_back({group.shape, 1});
+  // A call without shapes would ask for all offers.
+  if (call.shapes.empty()) {
+    const Resources least(Resource::of(KnownName::Cpus, Quantity{1}));
+    call.shapes.push_back({make_ref(DemandShape{.name = Text("pinned"), .resources = least}), 0});
+  }
+  return call;
+}
+
+std::vector<Pinning::Task> Pinning::answer(const Text& shape) {
+  auto found = asked_.extract(shape);
+  if (!found) return {};
+  ++shared_.offers;
+  return std::move(found.mapped().tasks);
+}
+
+}  // namespace meseta

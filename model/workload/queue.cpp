@@ -1,0 +1,111 @@
+// The part of Runner with the waiting tasks.
+#include <algorithm>
+#include <utility>
+
+#include "engine/base/check.hpp"
+#include "model/workload/runner.hpp"
+
+namespace meseta {
+
+void Runner::submit(std::uint32_t task, std::uint32_t demand) {
+  if (task >= tasks_.size()) tasks_.resize(std::size_t{task} + 1);
+  Task& fresh = tasks_[task];
+  CHECK(fresh.phase == Phase::None || fresh.phase == Phase::Over);
+  Queue& queue = queues_[demand];
+  if (fresh.phase == Phase::Over) ++fresh.attempt;
+  fresh.since = now_;
+  fresh.agent = 0;
+  fresh.demand = demand & (kDemandsMax - 1);
+  fresh.phase = Phase::Waiting;
+  fresh.previous = queue.last;
+  fresh.next = kNone;
+  const bool first = queue.first == kNone;
+  (first ? queue.first : tasks_[queue.last].next) = task;
+  queue.last = task;
+  census_.submitted(options_.framework);
+  if (census_.follows_tasks()) {
+    census_.wished(options_.framework, load_->name(task, fresh.attempt), Census::Wish::Submitted);
+  }
+  if (queue.hopeless) return;
+  ++waiting_;
+  if (requests_) requests_->submitted(demand);
+  if (!first) return;
+  revive_ = true;
+  show_first(demand);
+  reasons_.begin(demand);
+}
+
+void Runner::withdraw(std::uint32_t task) {
+  if (task >= tasks_.size() || tasks_[task].phase != Phase::Waiting) return;
+  tell_wait(task, false);
+  const std::uint32_t demand = tasks_[task].demand;
+  if (requests_ && !queues_[demand].hopeless) requests_->withdrawn(demand);
+  unlink(task);
+  tasks_[task].phase = Phase::Over;
+  census_.withdrawn(options_.framework, now_ - tasks_[task].since);
+  if (census_.follows_tasks()) {
+    census_.wished(options_.framework, load_->name(task, tasks_[task].attempt),
+                   Census::Wish::Withdrawn);
+  }
+}
+
+void Runner::unlink(std::uint32_t task) {
+  const Task& gone = tasks_[task];
+  Queue& queue = queues_[gone.demand];
+  (gone.previous == kNone ? queue.first : tasks_[gone.previous].next) = gone.next;
+  (gone.next == kNone ? queue.last : tasks_[gone.next].previous) = gone.previous;
+  if (queue.hopeless) return;
+  --waiting_;
+  if (gone.previous == kNone) show_first(gone.demand);
+  if (queue.first == kNone) reasons_.end(gone.demand);
+}
+
+void Runner::show_first(std::uint32_t demand) {
+  const std::uint32_t first = queues_[demand].first;
+  if (first == kNone) return turns_.set(demand, std::nullopt);
+  const DemandTurns::Turn turn{tasks_[first].since, first};
+  requests_ ? requests_->set_first(demand, turn) : turns_.set(demand, turn);
+}
+
+// Without tasks that are too large for every agent. After a refusal none is launched any more.
+std::string Runner::unsettled() const {
+  return waiting_ == 0 || refused_ ? "" : std::to_string(waiting_) + " of its tasks wait for room";
+}
+
+void Runner::tell_wait(std::uint32_t task, bool launched) {
+  if (!options_.explain_waits || waits_told_ >= options_.waits_told_max) return;
+  ++waits_told_;
+  const Task& waited = tasks_[task];
+  census_.waited({.framework = options_.framework,
+                  .task = load_->name(task, waited.attempt),
+                  .waited = now_ - waited.since,
+                  .launched = launched,
+                  .obstacles = reasons_.told(waited.demand),
+                  .demand = waited.demand});
+}
+
+std::vector<Runner::Waiting> Runner::waiting() const {
+  std::vector<Waiting> all;
+  std::vector<std::optional<ClassObstacles>> of(queues_.size());
+  for (std::uint32_t task = 0; task < tasks_.size(); ++task) {
+    const Task& waits = tasks_[task];
+    if (waits.phase != Phase::Waiting) continue;
+    if (!of[waits.demand]) of[waits.demand] = reasons_.obstacles(waits.demand);
+    all.push_back({.task = load_->name(task, waits.attempt),
+                   .demand = waits.demand,
+                   .since = waits.since,
+                   .hopeless = queues_[waits.demand].hopeless,
+                   .obstacles = *of[waits.demand]});
+  }
+  return all;
+}
+
+std::vector<Time> Runner::starting() const {
+  std::vector<Time> since;
+  for (std::uint32_t task = first_live_; task != kNone; task = tasks_[task].next) {
+    if (tasks_[task].phase == Phase::Launched) since.push_back(tasks_[task].since);
+  }
+  return since;
+}
+
+}  // namespace meseta

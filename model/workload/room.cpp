@@ -1,0 +1,79 @@
+#include "model/workload/room.hpp"
+
+#include <algorithm>
+#include <optional>
+
+#include "engine/base/check.hpp"
+
+namespace meseta {
+
+Need Need::of(const Demand& demand) {
+  return {.cpus = demand.resources.cpus().milli,
+          .mem = demand.resources.mem().milli,
+          .disk = demand.resources.disk().milli,
+          .cards = demand.cards,
+          .card_milli = demand.card_milli,
+          .models = demand.models};
+}
+
+bool Need::accepts(const Text& model) const {
+  return cards == 0 || models.empty() || std::binary_search(models.begin(), models.end(), model);
+}
+
+Room Room::of(const Resources& resources) {
+  const Resources plain = resources.simple() ? resources : resources.unreserved().non_revocable();
+  return {plain.cpus().milli, plain.mem().milli, plain.disk().milli, plain.cards()};
+}
+
+void Room::add(const Room& other) {
+  cpus += other.cpus;
+  mem += other.mem;
+  disk += other.disk;
+  cards.add(other.cards);
+}
+
+void Room::subtract(const Room& other) {
+  cpus -= other.cpus;
+  mem -= other.mem;
+  disk -= other.disk;
+  cards.subtract(other.cards);
+}
+
+std::uint32_t Room::copies(const Need& need, std::uint32_t most) const {
+  if (cpus < need.cpus || mem < need.mem || disk < need.disk) return 0;
+  std::int64_t count = most;
+  if (need.cpus > 0) count = std::min(count, cpus / need.cpus);
+  if (need.mem > 0) count = std::min(count, mem / need.mem);
+  if (need.disk > 0) count = std::min(count, disk / need.disk);
+  if (need.cards == 0) return static_cast<std::uint32_t>(count);
+  std::uint32_t found = 0;
+  for (Cards left = cards; found < count; ++found) {
+    const std::optional<Cards> taken = left.tightest(need.cards, need.card_milli);
+    if (!taken) break;
+    left.subtract(*taken);
+  }
+  return found;
+}
+
+Room Room::take(const Need& need, std::uint32_t tasks, std::vector<Cards>& each) {
+  Room taken{.cpus = need.cpus * tasks, .mem = need.mem * tasks, .disk = need.disk * tasks};
+  subtract(taken);
+  for (std::uint32_t task = 0; need.cards > 0 && task < tasks; ++task) {
+    const std::optional<Cards> its = cards.tightest(need.cards, need.card_milli);
+    CHECK(its.has_value());
+    cards.subtract(*its);
+    taken.cards.add(*its);
+    each.push_back(*its);
+  }
+  return taken;
+}
+
+Obstacle Room::lack(const Need& need) const {
+  const std::int64_t tasks = std::int64_t{copies(need, UINT32_MAX)} + 1;
+  if (need.cpus > 0 && cpus / need.cpus < tasks) return Obstacle::NoCpus;
+  if (need.mem > 0 && mem / need.mem < tasks) return Obstacle::NoMem;
+  if (need.disk > 0 && disk / need.disk < tasks) return Obstacle::NoOther;
+  return Obstacle::NoGpuCard;
+}
+
+}  // namespace meseta

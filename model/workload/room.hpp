@@ -1,0 +1,49 @@
+// Room is the part of an agent that tasks of a trace can use, and Need is what one task takes of
+// it. Unlike Resources they are cheap to copy, and say at once how many equal tasks fit.
+#pragma once
+
+#include <cstdint>
+#include <vector>
+
+#include "engine/base/text.hpp"
+#include "engine/resources/resources.hpp"
+#include "model/workload/demand.hpp"
+#include "model/workload/obstacle.hpp"
+
+namespace meseta {
+
+// All amounts are in thousandths.
+struct Need {
+  std::int64_t cpus = 0;
+  std::int64_t mem = 0;
+  std::int64_t disk = 0;
+  std::uint32_t cards = 0;
+  std::uint32_t card_milli = 0;
+  std::vector<Text> models;  // Sorted. Empty: any.
+
+  [[nodiscard]] static Need of(const Demand& demand);
+  [[nodiscard]] bool accepts(const Text& model) const;
+};
+
+struct Room {
+  std::int64_t cpus = 0;
+  std::int64_t mem = 0;
+  std::int64_t disk = 0;
+  Cards cards;
+
+  // Without reserved and revocable resources.
+  [[nodiscard]] static Room of(const Resources& resources);
+
+  void add(const Room& other);
+  void subtract(const Room& other);
+
+  // The number of tasks that fit, but at most `most`.
+  [[nodiscard]] std::uint32_t copies(const Need& need, std::uint32_t most) const;
+  // Takes the room of so many tasks, which must fit, and returns it. `each` gets the cards of each
+  // task, if it needs any.
+  Room take(const Need& need, std::uint32_t tasks, std::vector<Cards>& each);
+  // What is missing for one more task than fits.
+  [[nodiscard]] Obstacle lack(const Need& need) const;
+};
+
+}  // namespace meseta

@@ -1,0 +1,300 @@
+#include "model/workload/runner.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "engine/base/check.hpp"
+#include "engine/demand/copy.hpp"
+
+namespace meseta {
+
+Runner::Runner(Options options, std::unique_ptr<Load> load, AgentClasses& classes, Census& census)
+    : options_(options),
+      load_(std::move(load)),
+      classes_(classes),
+      census_(census),
+      placer_(options.placer, load_->demands(), classes),
+      queues_(load_->demands().size()),
+      turns_(load_->demands()),
+      reasons_(placer_, classes, load_->demands().size()) {
+  CHECK(queues_.size() <= kDemandsMax);
+  const auto known = static_cast<std::uint32_t>(classes_.classes().size());
+  for (std::uint32_t demand = 0; demand < queues_.size(); ++demand) {
+    bool hopeless = known > 0;
+    for (std::uint32_t of = 0; of < known && hopeless; ++of) {
+      hopeless = placer_.verdict(demand, of).has_value();
+    }
+    queues_[demand].hopeless = hopeless;
+  }
+  if (!options.on_demand.empty() && !queues_.empty()) {
+    requests_ = std::make_unique<Requests>(options.on_demand, options.placer.tasks_per_offer_max,
+                                           load_->demands());
+  }
+  if (classes.pins().any) {
+    pinning_ = std::make_unique<Pinning>(options.role, options.placer.tasks_per_offer_max,
+                                         load_->demands(), classes.pins());
+  }
+  census_.busy(options_.framework, !load_->exhausted());
+}
+
+void Runner::started(Time now, Calls& calls) {
+  if (!begun_) {
+    begun_ = true;
+    suppressed_ = options_.suppress_when_idle && !requests_ && !pinning_;
+    load_->begin(now);
+  }
+  // A new driver has not suppressed offers, and has neither a demand nor an alarm.
+  if (requests_) requests_->outdate();
+  if (pinning_) pinning_->outdate();
+  if (suppressed_) calls.suppress();
+  armed_ = kTimeMax;
+  step(now, calls);
+}
+
+void Runner::subscribed(FrameworkId framework, Time now, Calls& calls) {
+  census_.subscribed(options_.framework, framework);
+  if (!options_.polls_every) return;
+  next_poll_ = now + *options_.polls_every;
+  settle(calls);
+}
+
+void Runner::disconnected(Time, Calls& calls) {
+  if (requests_) requests_->outdate();
+  if (!options_.polls_every && !requests_) return;
+  next_poll_ = kTimeMax;
+  settle(calls);
+}
+
+void Runner::woken(Time now, Calls& calls) {
+  armed_ = kTimeMax;
+  poll(now, calls);
+  step(now, calls);
+}
+
+void Runner::poll(Time now, Calls& calls) {
+  if (now < next_poll_) return;
+  calls.reconcile();
+  next_poll_ = next_poll_ + *options_.polls_every;
+}
+
+// The master kills the launched tasks and sends no updates for them.
+void Runner::refused(const Text& message, Time now, Calls& calls) {
+  refused_ = true;
+  census_.removed(options_.framework, message);
+  while (first_live_ != kNone) {
+    const std::uint32_t task = first_live_;
+    drop_live(task);
+    tell_end(task, TaskState::Lost, now);
+  }
+  settle(calls);
+}
+
+void Runner::step(Time now, Calls& calls) {
+  now_ = now;
+  load_->advance(now, *this);
+  settle(calls);
+}
+
+void Runner::settle(Calls& calls) {
+  if (refused_) {
+    if (armed_ != kTimeMax) calls.sleep();
+    armed_ = kTimeMax;
+    return census_.busy(options_.framework, false);
+  }
+  if (pinning_) return settle_pinning(calls);
+  const bool exhausted = load_->exhausted();
+  if (requests_) {
+    if (auto demand = requests_->take()) calls.request(*std::move(demand));
+  } else if (waiting_ == 0) {
+    if (!suppressed_ && (options_.suppress_when_idle || exhausted)) {
+      calls.suppress();
+      suppressed_ = true;
+    }
+  } else if (suppressed_ || (revive_ && options_.suppress_when_idle)) {
+    calls.revive();
+    suppressed_ = false;
+  }
+  revive_ = false;
+
+  const Time next = std::min(load_->next(), next_poll_);
+  if (next != armed_) {
+    armed_ = next;
+    next == kTimeMax ? calls.sleep() : calls.wake(next);
+  }
+  census_.busy(options_.framework, !exhausted || waiting_ > 0 || live_ > 0);
+  const bool can_change = !exhausted || live_ > 0 || load_->next() != kTimeMax;
+  census_.stuck(options_.framework, waiting_ > 0 && !can_change);
+}
+
+void Runner::offered(std::span<const Offer> offers, Time now, Calls& calls) {
+  now_ = now;
+  load_->advance(now, *this);
+  if (pinning_) {
+    place_pinned(offers, calls);
+  } else {
+    requests_ ? place_copies(offers, calls) : place(offers, calls);
+  }
+  settle(calls);
+}
+
+void Runner::place(std::span<const Offer> offers, Calls& calls) {
+  std::vector<Accept> accepts;
+  accept_of_.assign(offers.size(), kNone);
+  if (waiting_ > 0) {
+    placer_.begin(offers);
+    turns_.begin();
+    while (const auto demand = turns_.next(placer_)) {
+      auto place = placer_.place(*demand);
+      if (!place) continue;
+      const Offer& offer = offers[place->offer];
+      std::uint32_t& accept = accept_of_[place->offer];
+      if (accept == kNone) {
+        accept = static_cast<std::uint32_t>(accepts.size());
+        accepts.push_back(launch_on({offer.id}, {}));
+      }
+      launch(queues_[*demand].first, offer, *std::move(place), accepts[accept]);
+      turns_.again(*demand);
+    }
+    reasons_.looked(now_);
+  }
+  Decline decline{.refuse = options_.refuse};
+  decline.offers.reserve(offers.size() - accepts.size());
+  for (std::uint32_t i = 0; i < offers.size(); ++i) {
+    if (accept_of_[i] == kNone) {
+      decline.offers.push_back(offers[i].id);
+      continue;
+    }
+    Accept& accept = accepts[accept_of_[i]];
+    // A full offer has more room for waiting tasks, so it gets no filter.
+    accept.refuse = waiting_ > 0 && placer_.full(i) ? Duration{} : options_.refuse;
+    calls.accept(std::move(accept));
+  }
+  if (!decline.offers.empty()) calls.decline(std::move(decline));
+}
+
+// What is left was asked for by tasks that no longer wait. Others may soon, so it gets no filter.
+void Runner::place_copies(std::span<const Offer> offers, Calls& calls) {
+  Decline decline{.refuse = Duration{}};
+  for (const Offer& offer : offers) {
+    const std::optional<std::uint32_t> demand = requests_->demand_of(offer);
+    Accept accept = launch_on({offer.id}, {}, Duration{});
+    Resources left = offer.resources;
+    while (demand && queues_[*demand].first != kNone) {
+      const Ref<DemandShape>& shape = requests_->shape_of(*demand);
+      std::optional<Resources> copy = copy_of(*shape, left, 0);
+      if (!copy) break;
+      left -= *copy;
+      // A task that needs nothing gets nothing, although its shape has something.
+      const Demand& needs = demands()[*demand];
+      const bool as_asked =
+          needs.cards == 0 && (needs.resources.empty() || *copy == needs.resources);
+      Placer::Place place{0, as_asked ? placer_.resources(*demand) : make_ref(*std::move(copy))};
+      launch(queues_[*demand].first, offer, std::move(place), accept);
+      requests_->launched(*demand);
+    }
+    if (!left.empty()) requests_->outdate();
+    left == offer.resources ? decline.offers.push_back(offer.id) : calls.accept(std::move(accept));
+  }
+  if (!decline.offers.empty()) calls.decline(std::move(decline));
+  reasons_.looked(now_);
+}
+
+void Runner::launch(std::uint32_t task, const Offer& offer, Placer::Place place, Accept& into) {
+  Task& launched = tasks_[task];
+  if (reasons_.failed_since(launched.demand, launched.since)) tell_wait(task, true);
+  unlink(task);
+  launched.phase = Phase::Launched;
+  launched.agent = offer.agent.word();
+  add_live(task);
+  census_.launched(options_.framework, now_ - launched.since);
+  std::get<Operation::Launch>(into.operations.front().content)
+      .tasks.push_back(
+          make_ref(TaskInfo{.name = load_->name(task, launched.attempt),
+                            .agent = offer.agent,
+                            .resources = std::move(place.resources),
+                            .kill_grace = options_.kill_grace,
+                            .payload = encode(load_->script(task, launched.attempt))}));
+  load_->launched(task);
+}
+
+void Runner::update(const StatusUpdate& status, Time now, Calls& calls) {
+  now_ = now;
+  const auto name = load_->parse(status.task);
+  if (!name || name->task >= tasks_.size()) return;
+  Task& task = tasks_[name->task];
+  const bool live = task.phase == Phase::Launched || task.phase == Phase::Running;
+  const bool over = is_terminal(status.state) || is_lost(status.state);
+  if (name->attempt != task.attempt || !live) {
+    if (!over) calls.kill(status.task, status.agent);
+    return;
+  }
+  if (over) {
+    // The copy of a task that the master did not launch has returned to the demand.
+    if (requests_ && task.phase == Phase::Launched) requests_->outdate();
+    end(name->task, status.state);
+    return settle(calls);
+  }
+  if (status.state != TaskState::Running || task.phase == Phase::Running) return;
+  task.phase = Phase::Running;
+  census_.started(options_.framework, now - task.since);
+}
+
+void Runner::prefetch(const Text& task, int step) const {
+  if (step == 1) {
+    for (std::size_t at = 0; at < sizeof(Runner); at += 64) {
+      __builtin_prefetch(reinterpret_cast<const char*>(this) + at);
+    }
+    return;
+  }
+  const auto name = load_->parse(task);
+  if (name && name->task < tasks_.size()) __builtin_prefetch(&tasks_[name->task]);
+}
+
+void Runner::add_live(std::uint32_t task) {
+  tasks_[task].previous = kNone;
+  tasks_[task].next = first_live_;
+  if (first_live_ != kNone) tasks_[first_live_].previous = task;
+  first_live_ = task;
+  ++live_;
+}
+
+void Runner::drop_live(std::uint32_t task) {
+  const Task& gone = tasks_[task];
+  (gone.previous == kNone ? first_live_ : tasks_[gone.previous].next) = gone.next;
+  if (gone.next != kNone) tasks_[gone.next].previous = gone.previous;
+  --live_;
+}
+
+void Runner::tell_end(std::uint32_t task, TaskState state, Time now) {
+  Task& ended = tasks_[task];
+  if (ended.phase == Phase::Launched && is_lost(state)) {
+    census_.never_started(options_.framework, now - ended.since);
+  }
+  ended.phase = Phase::Over;
+  census_.ended(options_.framework, state);
+}
+
+void Runner::end(std::uint32_t task, TaskState state) {
+  drop_live(task);
+  tell_end(task, state, now_);
+  load_->ended(task, state, now_, *this);
+}
+
+// In the order of their numbers. The cost does not depend on tasks that have ended.
+std::vector<Reconcile::Claim> Runner::claims() const {
+  std::vector<std::uint32_t> numbers;
+  numbers.reserve(live_);
+  for (std::uint32_t task = first_live_; task != kNone; task = tasks_[task].next) {
+    numbers.push_back(task);
+  }
+  std::sort(numbers.begin(), numbers.end());
+  std::vector<Reconcile::Claim> live;
+  live.reserve(live_);
+  for (const std::uint32_t task : numbers) {
+    live.push_back(
+        {load_->name(task, tasks_[task].attempt), AgentId::from_word(tasks_[task].agent)});
+  }
+  return live;
+}
+
+}  // namespace meseta

@@ -1,0 +1,6 @@
+meseta_library(modules_loader OWN_FLAGS COLD * !guarded_access !guarded_hooks !guarded_policy DEPS module)
+target_link_libraries(modules_loader PUBLIC ${CMAKE_DL_LIBS})
+# These checks compare the addresses of type information, of which each module has its own copy.
+if(MESETA_SANITIZE MATCHES "undefined" AND CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
+  target_compile_options(modules_loader PRIVATE -fno-sanitize=function,vptr)
+endif()

@@ -1,0 +1,102 @@
+#include "modules/loader/descriptor_check.hpp"
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+#include <cstring>
+#include <optional>
+#include <string>
+#include <utility>
+
+#include "engine/base/check.hpp"
+#include "engine/resources/text_cursor.hpp"
+#include "modules/loader/module_call.hpp"
+
+namespace meseta {
+
+namespace {
+
+using ProgramVersion = std::array<std::uint32_t, 3>;
+
+struct KnownKind {
+  std::string_view name;
+  std::string_view since;  // The first version with its present interface.
+};
+constexpr std::array<KnownKind, 9> kKnownKinds{{
+    {module_kind_of<AllocationPolicy>, "0.1.0"},
+    {module_kind_of<AuthorizationPolicy>, "0.1.0"},
+    {module_kind_of<HttpAuthenticator>, "0.1.0"},
+    {module_kind_of<IsolatorModule>, "0.1.0"},
+    {module_kind_of<ContainerizerModule>, "0.1.0"},
+    {module_kind_of<Hook>, "0.1.0"},
+    {module_kind_of<ResourceEstimator>, "0.1.0"},
+    {module_kind_of<QosController>, "0.1.0"},
+    {module_kind_of<AnonymousModule>, "0.1.0"},
+}};
+
+std::optional<ProgramVersion> parse_version(std::string_view text) {
+  ProgramVersion version{};
+  const char* at = text.data();
+  const char* const end = at + text.size();
+  for (std::size_t i = 0; i < version.size(); ++i) {
+    if (i > 0 && (at == end || *at++ != '.')) return std::nullopt;
+    const auto read = std::from_chars(at, end, version[i]);
+    if (read.ec != std::errc()) return std::nullopt;
+    at = read.ptr;
+  }
+  return at == end ? std::optional(version) : std::nullopt;
+}
+
+Result<void> check_version(const ModuleHead& head, const KnownKind& kind, std::string_view ours) {
+  const std::optional<ProgramVersion> built = parse_version(head.program_version);
+  if (!built) {
+    return refuse("its program version is " + meseta::quoted(head.program_version) +
+                  "; expected one such as " + std::string(ours));
+  }
+  const std::optional<ProgramVersion> running = parse_version(ours);
+  CHECK(running.has_value());
+  const std::string was = "it was built with Meseta " + std::string(head.program_version);
+  const std::string rebuild = "; build it with Meseta " + std::string(ours);
+  if (built < parse_version(kind.since)) {
+    return refuse(was + ", but its kind needs " + std::string(kind.since) + " or later" + rebuild);
+  }
+  if (built > running) return refuse(was + ", which is newer than this program" + rebuild);
+  if (head.compatible == nullptr) {
+    if (built == running) return {};
+    return refuse(was + " and has no compatible()" + rebuild);
+  }
+  return call_module("compatible()", [&]() -> Result<void> {
+    if (head.compatible()) return {};
+    return refuse("its compatible() says that it cannot run here");
+  });
+}
+
+}  // namespace
+
+Result<void> check_descriptor(const ModuleHead& head, std::string_view program_version) {
+  // The symbol may be anything, at any address.
+  if (std::memcmp(static_cast<const void*>(&head), &ModuleHead::kMagic, sizeof(head.magic)) != 0) {
+    return refuse("the symbol is not a module of Meseta; expected one made by MESETA_MODULE");
+  }
+  if (head.api_version == nullptr) return refuse("its descriptor has no api_version");
+  if (std::string_view(head.api_version) != kModuleApiVersion) {
+    return refuse("it has the API version " + meseta::quoted(head.api_version) +
+                  ", and this program has " + kModuleApiVersion + "; build it with Meseta " +
+                  std::string(program_version));
+  }
+  for (const auto& [field, value] : {std::pair{"program_version", head.program_version},
+                                     {"kind", head.kind},
+                                     {"author", head.author},
+                                     {"description", head.description}}) {
+    if (value == nullptr) return refuse(std::string("its descriptor has no ") + field);
+  }
+  std::string kinds;
+  for (const KnownKind& kind : kKnownKinds) {
+    if (kind.name == head.kind) return check_version(head, kind, program_version);
+    (kinds += kinds.empty() ? "" : ", ") += kind.name;
+  }
+  return refuse("it has the unknown kind " + meseta::quoted(head.kind) + "; expected one of " +
+                kinds);
+}
+
+}  // namespace meseta

@@ -1,0 +1,96 @@
+// The guards of isolators and containerizers. The task's status shows most of their failures.
+#include <utility>
+
+#include "engine/resources/text_cursor.hpp"
+#include "modules/loader/guards.hpp"
+
+namespace meseta {
+
+namespace {
+
+Result<void> check_setup(const ContainerSetup& setup) {
+  const Duration interval = setup.inspect_interval;
+  if (interval != Duration{} && (interval < milliseconds(1) || interval > days(1))) {
+    return refuse("inspect_interval: expected 0, or 1 ms to 1 day");
+  }
+  for (const ContainerMount& mount : setup.mounts) {
+    if (mount.target.starts_with('/') && (mount.source.empty() || mount.source.starts_with('/'))) {
+      continue;
+    }
+    return refuse("mount at " + meseta::quoted(mount.target) + ": expected absolute paths");
+  }
+  for (const ContainerSetup::CgroupSetting& setting : setup.cgroups) {
+    if (!setting.file.empty() && setting.file.find('/') == std::string::npos) continue;
+    return refuse("cgroup file " + meseta::quoted(setting.file) + ": expected a name without '/'");
+  }
+  return check_variables(setup.environment);
+}
+
+Result<void> check_launch(const ContainerizerModule::Launch& launch) {
+  if (launch.command.empty() || !launch.command.front().starts_with('/')) {
+    // The task could put a program of that name into its sandbox.
+    return refuse("prepare(): expected a command that begins with an absolute path");
+  }
+  return check_setup(launch.setup);
+}
+
+template <class Interface>
+class GuardedContainers : public Interface {
+ public:
+  explicit GuardedContainers(ModuleInstance<Interface> one) : module_(std::move(one)) {}
+
+  Result<void> create(const ContainerPlace& container) const final {
+    return module_.call("create()", [&](auto& its) { return its.create(container); });
+  }
+  Result<std::optional<std::string>> inspect(const ContainerPlace& container) const final {
+    return module_.call_reported("inspect()", [&](auto& its) { return its.inspect(container); });
+  }
+  Result<void> clean_up(const ContainerPlace& container) const final {
+    return module_.call("clean_up()", [&](auto& its) { return its.clean_up(container); });
+  }
+
+ protected:
+  template <class Check>
+  [[nodiscard]] auto prepared(const NewContainer& container, Check check) const {
+    auto made = module_.call("prepare()", [&](auto& its) { return its.prepare(container); });
+    if (!made) return made;
+    if (const Result<void> valid = check(*made); !valid) made = tl::unexpected(valid.error());
+    return made;
+  }
+
+ private:
+  ModuleInstance<Interface> module_;
+};
+
+class GuardedIsolator final : public GuardedContainers<IsolatorModule> {
+ public:
+  using GuardedContainers::GuardedContainers;
+
+  [[nodiscard]] Result<ContainerSetup> prepare(const NewContainer& container) const override {
+    return prepared(container, check_setup);
+  }
+};
+
+class GuardedContainerizer final : public GuardedContainers<ContainerizerModule> {
+ public:
+  using GuardedContainers::GuardedContainers;
+
+  [[nodiscard]] Result<std::optional<Launch>> prepare(
+      const NewContainer& container) const override {
+    return prepared(container, [](const std::optional<Launch>& launch) {
+      return launch ? check_launch(*launch) : Result<void>();
+    });
+  }
+};
+
+}  // namespace
+
+std::shared_ptr<IsolatorModule> guarded(ModuleInstance<IsolatorModule> one) {
+  return std::make_shared<GuardedIsolator>(std::move(one));
+}
+
+std::shared_ptr<ContainerizerModule> guarded(ModuleInstance<ContainerizerModule> one) {
+  return std::make_shared<GuardedContainerizer>(std::move(one));
+}
+
+}  // namespace meseta

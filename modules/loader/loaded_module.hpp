@@ -1,0 +1,38 @@
+// LoadedModule is a module whose descriptor was accepted, with its parameters.
+#pragma once
+
+#include <memory>
+#include <string>
+#include <string_view>
+
+#include "engine/base/check.hpp"
+#include "modules/loader/module_call.hpp"
+#include "modules/loader/shared_library.hpp"
+#include "modules/module.hpp"
+
+namespace meseta {
+
+struct LoadedModule {
+  std::string name;
+  std::shared_ptr<SharedLibrary> shared_library;  // Must outlive all that the module creates.
+  const ModuleHead* head = nullptr;
+  ModuleParameters parameters;
+
+  template <class Interface>
+  [[nodiscard]] bool is() const {
+    return std::string_view(head->kind) == module_kind_of<Interface>;
+  }
+
+  // The result is never null.
+  template <class Interface>
+  [[nodiscard]] Result<std::unique_ptr<Interface>> create() const {
+    CHECK(is<Interface>());
+    const auto function = reinterpret_cast<const Module<Interface>*>(head)->create;
+    if (function == nullptr) return refuse("its descriptor has no create()");
+    auto made = call_module("create()", [&] { return function(parameters); });
+    if (made && *made == nullptr) return refuse("create() returned null");
+    return made;
+  }
+};
+
+}  // namespace meseta

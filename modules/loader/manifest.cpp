@@ -1,0 +1,106 @@
+#include "modules/loader/manifest.hpp"
+
+#include <algorithm>
+#include <initializer_list>
+#include <optional>
+#include <span>
+
+#include "engine/resources/json_value.hpp"
+#include "engine/resources/text_cursor.hpp"
+
+namespace meseta {
+
+namespace {
+
+constexpr std::size_t kModuleNameMax = 255;
+
+// Keeps the first error, and continues with empty values.
+class ManifestReader {
+ public:
+  Result<std::vector<LibraryRequest>> read(const JsonValue& root) {
+    std::vector<LibraryRequest> libraries;
+    expect_object(root, "the list of modules", {"libraries"});
+    for (const JsonValue& item : list(root, "libraries")) libraries.push_back(library(item));
+    if (error_) return tl::unexpected(*error_);
+    return libraries;
+  }
+
+ private:
+  LibraryRequest library(const JsonValue& from) {
+    expect_object(from, "a library", {"file", "name", "modules"});
+    LibraryRequest made{.file = text(from, "file"), .name = text(from, "name")};
+    if (made.file.empty() && made.name.empty()) fail(from, "a library needs a 'file' or a 'name'");
+    for (const JsonValue& item : list(from, "modules")) made.modules.push_back(request(item));
+    return made;
+  }
+
+  ModuleRequest request(const JsonValue& from) {
+    expect_object(from, "a module", {"name", "parameters"});
+    ModuleRequest made{.name = text(from, "name")};
+    if (!is_module_name(made.name)) {
+      fail(from, "a module has the name " + meseta::quoted(made.name) +
+                     "; expected that of its symbol, of letters, digits and '_'");
+    }
+    for (const JsonValue& item : list(from, "parameters")) {
+      expect_object(item, "a parameter", {"key", "value"});
+      if (item.find("key") == nullptr || item.find("value") == nullptr) {
+        fail(item, "a parameter needs a 'key' and a 'value'");
+      }
+      made.parameters.push_back({text(item, "key"), text(item, "value")});
+    }
+    return made;
+  }
+
+  void expect_object(const JsonValue& value, const std::string& what,
+                     std::initializer_list<std::string_view> fields) {
+    if (value.kind != JsonValue::Kind::Object) return fail(value, what + " must be an object");
+    std::string known;
+    for (const std::string_view field : fields) (known += known.empty() ? "" : ", ") += field;
+    for (std::size_t i = 0; i < value.keys.size(); ++i) {
+      if (std::find(fields.begin(), fields.end(), value.keys[i]) != fields.end()) continue;
+      fail(value.items[i],
+           "unknown field " + meseta::quoted(value.keys[i]) + "; expected " + known);
+    }
+  }
+
+  std::span<const JsonValue> list(const JsonValue& object, const std::string& field) {
+    const JsonValue* const value = object.find(field);
+    if (value == nullptr) return {};
+    if (value->kind == JsonValue::Kind::Array) return value->items;
+    fail(*value, "'" + field + "' must be an array");
+    return {};
+  }
+
+  std::string text(const JsonValue& object, const std::string& field) {
+    const JsonValue* const value = object.find(field);
+    if (value == nullptr) return {};
+    if (value->kind != JsonValue::Kind::String || value->text.find('\0') != std::string::npos) {
+      fail(*value, "'" + field + "' must be a string without null bytes");
+    }
+    return value->text;
+  }
+
+  void fail(const JsonValue& at, const std::string& message) {
+    if (!error_) error_ = Refusal{"column " + std::to_string(at.column) + ": " + message};
+  }
+
+  std::optional<Refusal> error_;
+};
+
+}  // namespace
+
+Result<std::vector<LibraryRequest>> parse_manifest(std::string_view json) {
+  const auto root = parse_json(json);
+  if (!root) return tl::unexpected(root.error());
+  return ManifestReader().read(*root);
+}
+
+bool is_module_name(std::string_view name) {
+  const auto is_digit = [](char c) { return '0' <= c && c <= '9'; };
+  if (name.empty() || name.size() > kModuleNameMax || is_digit(name.front())) return false;
+  return std::all_of(name.begin(), name.end(), [&](char c) {
+    return ('a' <= c && c <= 'z') || ('A' <= c && c <= 'Z') || c == '_' || is_digit(c);
+  });
+}
+
+}  // namespace meseta

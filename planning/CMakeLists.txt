@@ -1,0 +1,20 @@
+# Hot is what runs for each event, task or agent.
+meseta_library(planning DEPS backends_sim model_reader
+  COLD sweep/* trials/* !trials/trial run/crash_report run/module_arguments run/run_plan run/unsupported
+       report/*_page report/document report/summary_figures
+       questions/estimate questions/goal_runs questions/question questions/setting questions/size_* questions/value_range)
+
+# Reports need no Linux backend, so they look for dygraphs themselves.
+include(MesetaBundle)
+meseta_find(dygraphs_missing libjs-dygraphs DATA DYGRAPHS_DIR javascript/dygraphs/dygraph.min.js)
+set(dygraphs "")
+if(MESETA_WEB AND NOT dygraphs_missing)
+  set(dygraphs "${DYGRAPHS_DIR}/javascript/dygraphs/dygraph.min.js")
+endif()
+meseta_bundle_report("${PROJECT_SOURCE_DIR}/web" "${CMAKE_CURRENT_BINARY_DIR}/report_files" ${dygraphs})
+meseta_embed(planning report_files "${CMAKE_CURRENT_BINARY_DIR}/report_files" "icon.svg=${PROJECT_SOURCE_DIR}/web/assets/icon.svg")
+
+if(MESETA_WITH_LINUX)
+  add_subdirectory(import)
+  add_subdirectory(calibrate)
+endif()

@@ -1,0 +1,45 @@
+// MeasuredMaster is `meseta master` as a child process on the loopback address, with a temporary
+// folder. The process ends with this object and with this process.
+#pragma once
+
+#include <cstdint>
+#include <memory>
+#include <string>
+#include <utility>
+
+#include "backends/linux/os/descriptor.hpp"
+#include "backends/linux/os/temporary_folder.hpp"
+#include "engine/base/result.hpp"
+#include "engine/base/time.hpp"
+
+namespace meseta::cli {
+
+class MeasuredMaster {
+ public:
+  // Returns when the master listens.
+  [[nodiscard]] static Result<std::unique_ptr<MeasuredMaster>> start();
+  ~MeasuredMaster();
+  MeasuredMaster(const MeasuredMaster&) = delete;
+  MeasuredMaster& operator=(const MeasuredMaster&) = delete;
+
+  [[nodiscard]] std::uint16_t port() const { return port_; }
+
+  // Processor time of the thread that decides, in user space and in the kernel. It is exact while
+  // the thread sleeps.
+  [[nodiscard]] Duration spent() const;
+  [[nodiscard]] bool sleeps() const;
+
+ private:
+  explicit MeasuredMaster(std::unique_ptr<TemporaryFolder> folder) : folder_(std::move(folder)) {}
+
+  [[nodiscard]] Result<void> spawn();
+  [[nodiscard]] Result<void> read_port();
+  [[nodiscard]] std::string thread_file(const char* name) const;
+
+  std::unique_ptr<TemporaryFolder> folder_;
+  Descriptor output_;
+  int pid_ = 0;
+  std::uint16_t port_ = 0;
+};
+
+}  // namespace meseta::cli

@@ -1,0 +1,54 @@
+// MockAgent is an agent that speaks the protocol of agents to a real master, and runs nothing.
+//
+// It sends only what it is told to send, so that each type of message can be measured alone.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <string_view>
+#include <vector>
+
+#include "engine/event/bodies.hpp"
+#include "planning/calibrate/master_wires.hpp"
+
+namespace meseta::cli {
+
+// What all mock agents have received.
+struct AgentArrivals {
+  std::size_t registrations = 0;
+  std::size_t tasks = 0;
+  std::size_t kills = 0;
+  std::size_t acknowledgements = 0;
+};
+
+class MockAgent {
+ public:
+  MockAgent(MasterWires& wires, Bodies& bodies, AgentArrivals& arrivals, std::uint32_t index);
+  MockAgent(const MockAgent&) = delete;
+  MockAgent& operator=(const MockAgent&) = delete;
+
+  // Registers, or reregisters with its tasks.
+  void connect();
+  void disconnect();
+
+  [[nodiscard]] std::size_t tasks() const { return tasks_.size(); }
+  // Sends an update of its last task. After a terminal one it forgets the task.
+  void report(TaskState state);
+
+ private:
+  [[nodiscard]] std::size_t read_upgrade(std::string_view bytes);
+  [[nodiscard]] std::size_t read_frame(std::string_view bytes);
+  void send(const Body& message);
+
+  MasterWires& wires_;
+  Bodies& bodies_;
+  AgentArrivals& arrivals_;
+  Ref<AgentInfo> info_;
+  MasterWires::Id wire_ = 0;
+  bool upgraded_ = false;
+  AgentRegistered identity_;
+  std::vector<RunTask> tasks_;
+  Uuid latest_update_;
+};
+
+}  // namespace meseta::cli

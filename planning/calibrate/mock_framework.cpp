@@ -1,0 +1,106 @@
+#include "planning/calibrate/mock_framework.hpp"
+
+#include <charconv>
+#include <variant>
+
+namespace meseta::cli {
+
+namespace {
+
+constexpr std::string_view kHttpLineEnd = "\r\n";
+constexpr std::string_view kHttpHeadEnd = "\r\n\r\n";
+
+std::string scheduler_request(std::string_view headers, const std::string& body) {
+  return "POST /api/v1/scheduler HTTP/1.1\r\nHost: 127.0.0.1\r\n"
+         "Content-Type: application/x-protobuf\r\nAccept: application/x-protobuf\r\n" +
+         std::string(headers) + "Content-Length: " + std::to_string(body.size()) + "\r\n\r\n" +
+         body;
+}
+
+}  // namespace
+
+MockFramework::MockFramework(MasterWires& wires, Bodies& bodies, bool suppressed)
+    : wires_(wires),
+      bodies_(bodies),
+      events_(wires.open([this](std::string_view bytes) {
+        return stream_header_.empty() ? read_stream_head(bytes) : read_chunk(bytes);
+      })),
+      calls_(wires.open([this](std::string_view bytes) { return read_response(bytes); })) {
+  // With checkpoints its tasks remain when their agent disconnects.
+  Subscribe call{.info = make_ref(FrameworkInfo{.name = Text("calibration"),
+                                                .user = Text("calibration"),
+                                                .roles = {Text(kRole)},
+                                                .checkpoint = true})};
+  if (suppressed) call.suppressed_roles = call.info->roles;
+  wires_.write(events_, scheduler_request("", codec_.write(bodies_.make(std::move(call)))));
+}
+
+MockFramework::~MockFramework() {
+  wires_.close(events_);
+  wires_.close(calls_);
+}
+
+void MockFramework::post(const Body& message) {
+  if (message.is<Teardown>()) wires_.expect_end(events_);
+  wires_.write(calls_, scheduler_request(stream_header_, codec_.write(message)));
+  ++unanswered_;
+}
+
+std::size_t MockFramework::read_response(std::string_view bytes) {
+  const std::size_t end = bytes.find(kHttpHeadEnd);
+  if (end == std::string_view::npos) return 0;
+  if (!bytes.starts_with("HTTP/1.1 202")) {
+    wires_.fail("the master has refused a call: " + std::string(bytes.substr(0, 500)));
+  }
+  --unanswered_;
+  return end + kHttpHeadEnd.size();
+}
+
+std::size_t MockFramework::read_stream_head(std::string_view bytes) {
+  const std::size_t end = bytes.find(kHttpHeadEnd);
+  if (end == std::string_view::npos) return 0;
+  const std::size_t header = bytes.find("Mesos-Stream-Id:");
+  if (header > end) {
+    wires_.fail("the master has refused a framework: " + std::string(bytes.substr(0, 500)));
+    return 0;
+  }
+  stream_header_ =
+      bytes.substr(header, bytes.find(kHttpLineEnd, header) + kHttpLineEnd.size() - header);
+  return end + kHttpHeadEnd.size();
+}
+
+// A chunk follows a line with its size, and so does each record in the joined chunks.
+std::size_t MockFramework::read_chunk(std::string_view bytes) {
+  const std::size_t line = bytes.find(kHttpLineEnd);
+  if (line == std::string_view::npos) return 0;
+  std::size_t size = 0;
+  std::from_chars(bytes.data(), bytes.data() + line, size, 16);
+  const std::size_t whole = line + size + 2 * kHttpLineEnd.size();
+  if (bytes.size() < whole) return 0;
+  records_ += bytes.substr(line + kHttpLineEnd.size(), size);
+  std::string_view left = records_;
+  for (std::size_t end = 0; (end = left.find('\n')) != std::string_view::npos;) {
+    std::from_chars(left.data(), left.data() + end, size);
+    if (left.size() <= end + size) break;
+    read_event(left.substr(end + 1, size));
+    left.remove_prefix(end + 1 + size);
+  }
+  records_.erase(0, records_.size() - left.size());
+  return whole;
+}
+
+void MockFramework::read_event(std::string_view record) {
+  const auto event = codec_.read(record);
+  if (!event) return wires_.fail("invalid event of the master: " + event.error().message);
+  if (const auto* const made = std::get_if<Offers>(&*event)) {
+    offers_.insert(offers_.end(), made->offers.begin(), made->offers.end());
+  } else if (const auto* const update = std::get_if<UpdateForward>(&*event)) {
+    const StatusUpdate& status = updates_.emplace_back(update->status);
+    if (!is_terminal(status.state) || status.state == TaskState::Killed) return;
+    wires_.fail("a task is " + std::string(to_string(status.state)) + ": " + status.message.str());
+  } else if (const auto* const error = std::get_if<FrameworkError>(&*event)) {
+    wires_.fail("the master has ended a subscription: " + error->message.str());
+  }
+}
+
+}  // namespace meseta::cli

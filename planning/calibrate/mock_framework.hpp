@@ -1,0 +1,60 @@
+// MockFramework is a client of the scheduler API that makes the calls it is told to make.
+//
+// It speaks protobuf, and sends calls without waiting for their responses. It keeps the offers and
+// updates that it gets until its owner takes them.
+#pragma once
+
+#include <cstddef>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "api/framework_codec.hpp"
+#include "engine/event/bodies.hpp"
+#include "planning/calibrate/master_wires.hpp"
+
+namespace meseta::cli {
+
+class MockFramework {
+ public:
+  static constexpr const char* kRole = "calibration";
+
+  // Subscribes.
+  MockFramework(MasterWires& wires, Bodies& bodies, bool suppressed);
+  ~MockFramework();
+  MockFramework(const MockFramework&) = delete;
+  MockFramework& operator=(const MockFramework&) = delete;
+
+  [[nodiscard]] bool subscribed() const { return !codec_.framework().empty(); }
+  // The master has responded to all calls.
+  [[nodiscard]] bool answered() const { return unanswered_ == 0; }
+
+  template <EventType T>
+  void call(T message) {
+    post(bodies_.make(std::move(message)));
+  }
+
+  [[nodiscard]] std::vector<Offer>& offers() { return offers_; }
+  [[nodiscard]] std::vector<StatusUpdate>& updates() { return updates_; }
+
+ private:
+  void post(const Body& message);
+  [[nodiscard]] std::size_t read_response(std::string_view bytes);
+  [[nodiscard]] std::size_t read_stream_head(std::string_view bytes);
+  [[nodiscard]] std::size_t read_chunk(std::string_view bytes);
+  void read_event(std::string_view record);
+
+  MasterWires& wires_;
+  Bodies& bodies_;
+  MasterWires::Id events_;
+  MasterWires::Id calls_;
+  api::FrameworkCodec codec_{""};
+  std::string stream_header_;  // The line with the id of the stream.
+  std::string records_;        // Received, but not complete.
+  std::size_t unanswered_ = 0;
+  std::vector<Offer> offers_;
+  std::vector<StatusUpdate> updates_;
+};
+
+}  // namespace meseta::cli

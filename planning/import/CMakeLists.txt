@@ -1,0 +1,1 @@
+meseta_library(planning_import DEPS model_reader model_results)

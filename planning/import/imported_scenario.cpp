@@ -1,0 +1,102 @@
+#include "planning/import/imported_scenario.hpp"
+
+#include <filesystem>
+#include <utility>
+
+#include "engine/allocator/quota_check.hpp"
+#include "engine/base/try.hpp"
+#include "model/reader/reader.hpp"
+#include "model/results/measure.hpp"
+#include "model/scenario/forms.hpp"
+#include "planning/import/snapshot_names.hpp"
+#include "planning/import/snapshot_texts.hpp"
+#include "text/readable.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+// The only file that an imported scenario refers to.
+class UnwrittenTaskList final : public FileReader {
+ public:
+  explicit UnwrittenTaskList(const std::string& text) : text_(text) {}
+  Result<std::string> read(const std::string& /*path*/) override { return text_; }
+
+ private:
+  const std::string& text_;
+};
+
+std::string snapshot_summary(const ClusterSnapshot& snapshot) {
+  std::uint64_t running = 0;
+  std::uint64_t waiting = 0;
+  for (const auto& [key, framework] : snapshot.frameworks) {
+    for (const SeenTask& task : framework.tasks)
+      (task.agent.empty() ? waiting : running) += task.count;
+  }
+  return counted(snapshot.agents.size(), "agent") + ", " +
+         counted(snapshot.frameworks.size(), "framework") + ", " +
+         counted(running, "running task") + ", " + with_separators(waiting) + " waiting";
+}
+
+// Limits alone cannot contradict each other.
+void drop_contradicting_guarantees(ClusterSnapshot& snapshot) {
+  std::vector<QuotaConfig> configs;
+  for (const auto& [role, quota] : snapshot.quotas) {
+    QuotaConfig& config = configs.emplace_back(QuotaConfig{.role = Text(role)});
+    for (const auto& [name, milli] : quota.guarantees) {
+      config.guarantees.push_back({ResourceName(name), Quantity{milli}});
+    }
+    for (const auto& [name, milli] : quota.limits) {
+      config.limits.push_back({ResourceName(name), Quantity{milli}});
+    }
+  }
+  if (meseta::check(Quotas(), configs, {})) return;
+  snapshot.lose("left out all guarantees, as the quotas contradict each other");
+  for (auto& [role, quota] : snapshot.quotas) quota.guarantees.clear();
+  std::erase_if(snapshot.quotas, [](const auto& one) { return one.second.limits.empty(); });
+}
+
+void drop_all_attributes(ClusterSnapshot& snapshot) {
+  snapshot.lose("left out all attributes, as the scenario would be too large");
+  for (SeenAgent& agent : snapshot.agents) agent.attributes.clear();
+  for (auto& [key, framework] : snapshot.frameworks) framework.attributes.clear();
+}
+
+ScenarioText commented_scenario(const ClusterSnapshot& snapshot, const ImportOptions& options) {
+  const std::string stem = std::filesystem::path(options.scenario_path).stem().string();
+  ScenarioHead head{.name = is_name(stem) ? stem : "cluster",
+                    .task_file = std::filesystem::path(options.task_path).filename().string(),
+                    .comments = {"A cluster of " + system_name(snapshot.system) + ": " +
+                                     snapshot_summary(snapshot) + ".",
+                                 "Written by `meseta scenario from`."}};
+  // Examples are left out, as their bytes are those of the source.
+  for (const std::string& line : loss_lines(snapshot, false)) head.comments.push_back("- " + line);
+  return snapshot_scenario(snapshot, head);
+}
+
+}  // namespace
+
+Result<ImportedScenario> import_snapshot(ClusterSnapshot snapshot, const ImportOptions& options) {
+  TRY(simplify_snapshot(snapshot, options.simplify));
+  rename_snapshot(snapshot, options.anonymous);
+  drop_contradicting_guarantees(snapshot);
+  ScenarioText text = commented_scenario(snapshot, options);
+  if (!text.within_limits) {
+    drop_all_attributes(snapshot);
+    text = commented_scenario(snapshot, options);
+  }
+  ImportedScenario made{.yaml = std::move(text.yaml),
+                        .task_list = snapshot_task_list(snapshot),
+                        .summary = snapshot_summary(snapshot),
+                        .warnings = loss_lines(snapshot, !options.anonymous)};
+  UnwrittenTaskList files(made.task_list);
+  std::vector<std::string> warnings;
+  const auto scenario = parse_scenario(made.yaml, options.scenario_path, {}, files, &warnings);
+  if (!scenario) {
+    return refuse("the cluster does not fit into a scenario: " + scenario.error().message);
+  }
+  made.warnings.insert(made.warnings.end(), warnings.begin(), warnings.end());
+  return made;
+}
+
+}  // namespace meseta::cli

@@ -1,0 +1,158 @@
+// The part of SlurmCluster that reads `sinfo --json`, `scontrol show nodes --json` and
+// `squeue --json`. Their fields differ between versions, so each value is looked for in all forms.
+#include <algorithm>
+#include <utility>
+
+#include "engine/resources/text_cursor.hpp"
+#include "planning/import/json_fields.hpp"
+#include "planning/import/slurm_cluster.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+// A number, or since Slurm 23.02 an object that can also say that there is none.
+std::optional<std::int64_t> slurm_number(Json object, std::string_view key) {
+  const auto value = json_at(object, key);
+  if (!value || (value->is_object() && (!is_set(*value, "set") || is_set(*value, "infinite")))) {
+    return std::nullopt;
+  }
+  const auto number = integer_in(object_in(*value, "number"), "");
+  // The two largest numbers of 32 bits stand for "none" and "infinite".
+  return number && *number >= 0 && *number < UINT32_MAX - 1 ? number : std::nullopt;
+}
+
+// A list, or a text with commas.
+std::vector<std::string> slurm_words(Json object, std::string_view key) {
+  return has_list(object, key) ? texts_in(object, key) : slurm_items(text_in(object, key));
+}
+
+SlurmNodes slurm_node(Json node) {
+  std::vector<std::string> state = slurm_words(node, "state");
+  for (std::string& flag : texts_in(node, "state_flags")) state.push_back(std::move(flag));
+  const std::int64_t mem = slurm_number(node, "real_memory").value_or(0);
+  const std::int64_t kept = slurm_number(node, "specialized_memory").value_or(0);
+  const std::int64_t effective = slurm_number(node, "effective_cpus").value_or(0);
+  return {.names = {text_in(node, "name")},
+          .state = separated(state, "+"),
+          .cpus = effective > 0 ? effective : slurm_number(node, "cpus").value_or(0),
+          .mem_milli = (mem - std::min(mem, kept)) * 1000,
+          .gres = text_in(node, "gres"),
+          .partitions = slurm_words(node, "partitions"),
+          .features = slurm_words(node, "features")};
+}
+
+// A row of `sinfo --json` since Slurm 23.02.
+SlurmNodes slurm_row(Json row, ClusterSnapshot& snapshot) {
+  SlurmNodes made{.names = texts_in(row, "/nodes/nodes"),
+                  .state = separated(slurm_words(row, "/node/state"), "+"),
+                  .gres = text_in(row, "/gres/total"),
+                  .partitions = slurm_words(row, "/partition/name"),
+                  .features = slurm_words(row, "/features/total")};
+  if (made.names.empty()) return made;
+  const auto least = [&](const std::string& of, std::int64_t otherwise) {
+    const auto most = slurm_number(row, of + "/maximum");
+    const std::int64_t found =
+        slurm_number(row, of + "/minimum").value_or(most.value_or(otherwise));
+    if (most && *most != found) {
+      snapshot.fail("the nodes in the row of " + meseta::quoted(made.names.front()) +
+                    " differ; expected the output of `scontrol show nodes --json`");
+    }
+    return found;
+  };
+  const auto count = static_cast<std::int64_t>(made.names.size());
+  made.cpus = least("/cpus", slurm_number(row, "/cpus/total").value_or(0) / count);
+  made.mem_milli = least("/memory", 0) * 1000;
+  return made;
+}
+
+SlurmJob::Part slurm_part(Json node) {
+  SlurmJob::Part part;
+  for (const auto& [number, socket] : members_in(node, "sockets")) {
+    for (const auto& [core, status] : members_in(socket, "cores")) {
+      if (text_in(status, "").starts_with("allocated")) ++part.cores;
+    }
+  }
+  part.cores =
+      slurm_number(node, "/cpus/count").value_or(slurm_number(node, "cpus").value_or(part.cores));
+  for (const char* const key : {"/memory/allocated", "memory_allocated", "memory"}) {
+    if (part.mem == 0) part.mem = slurm_number(node, key).value_or(0);
+  }
+  return part;
+}
+
+std::vector<SlurmJob::Part> slurm_parts(Json job) {
+  std::vector<SlurmJob::Part> parts;
+  for (const char* const key :
+       {"/job_resources/nodes/allocation", "/job_resources/allocated_nodes"}) {
+    for (const Json node : list_in(job, key)) parts.push_back(slurm_part(node));
+    for (const auto& [number, node] : members_in(job, key)) parts.push_back(slurm_part(node));
+  }
+  const std::vector<std::string> devices = texts_in(job, "gres_detail");
+  for (std::size_t i = 0; i < parts.size() && devices.size() == parts.size(); ++i) {
+    parts[i].gpus = slurm_resources(devices[i]).value_or(SlurmResources()).amounts.gpus;
+  }
+  return parts;
+}
+
+SlurmJob slurm_job(Json job, std::int64_t now, ClusterSnapshot& snapshot) {
+  const std::vector<std::string> state = slurm_words(job, "job_state");
+  SlurmJob made{.id = std::to_string(slurm_number(job, "job_id").value_or(0)),
+                .account = text_in(job, "account"),
+                .partitions = text_in(job, "partition"),
+                .state = state.empty() ? "" : state.front(),
+                .array = text_in(job, "array_task_string"),
+                .hosts = text_in(job, "nodes")};
+  const bool waits = made.state == "PENDING";
+  std::string tres = waits ? "" : text_in(job, "tres_alloc_str");
+  if (tres.empty()) tres = text_in(job, "tres_req_str");
+  const auto sum = slurm_resources(tres);
+  if (!sum || (tres.empty() && (waits || made.state == "RUNNING"))) {
+    snapshot.fail("job " + meseta::quoted(made.id) + ": tres_alloc_str or tres_req_str is " +
+                  meseta::quoted(tres) + "; expected a text such as cpu=8,mem=16G,node=2");
+  }
+  made.sum = sum.value_or(SlurmResources());
+  const auto complete = [&](const std::string& devices, std::int64_t times) {
+    made.sum.complete_gpus(slurm_resources(devices).value_or(SlurmResources()), times);
+  };
+  complete(separated(texts_in(job, "gres_detail"), ","), 1);
+  complete(text_in(job, "tres_per_job"), 1);
+  complete(text_in(job, "tres_per_node"), made.sum.nodes);
+  complete(text_in(job, "tres_per_task"), slurm_number(job, "tasks").value_or(1));
+  if (!waits) made.parts = slurm_parts(job);
+  if (const auto minutes = slurm_number(job, "time_limit")) {
+    const std::int64_t ran = waits ? 0 : now - slurm_number(job, "start_time").value_or(now);
+    made.seconds_left = *minutes * 60 - std::max<std::int64_t>(ran, 0);
+  }
+  return made;
+}
+
+// The file does not say when it was written. This is the latest moment that it knows of.
+std::int64_t slurm_present(Json document) {
+  std::int64_t now = slurm_number(document, "last_update").value_or(0);
+  for (const Json job : list_in(document, "jobs")) {
+    for (const char* const key : {"submit_time", "last_sched_evaluation"}) {
+      now = std::max(now, slurm_number(job, key).value_or(0));
+    }
+  }
+  return now;
+}
+
+}  // namespace
+
+bool SlurmCluster::read_json(Json document) {
+  const auto lists = [&](const std::string& list, const char* key) {
+    const auto first = json_at(document, "/" + list + "/0");
+    return has_list(document, list) && (!first || json_at(*first, key));
+  };
+  const bool has_jobs = lists("jobs", "job_state");
+  if (!has_jobs && !lists("nodes", "cpus") && !lists("sinfo", "nodes")) return false;
+  for (const Json node : list_in(document, "nodes")) add(slurm_node(node));
+  for (const Json row : list_in(document, "sinfo")) add(slurm_row(row, into_));
+  const std::int64_t now = slurm_present(document);
+  for (const Json job : list_in(document, "jobs")) add(slurm_job(job, now, into_));
+  if (has_jobs) into_.has_task_list = true;
+  return true;
+}
+
+}  // namespace meseta::cli

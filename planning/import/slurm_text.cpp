@@ -1,0 +1,180 @@
+// The part of SlurmCluster that reads the tables of `sinfo` and `squeue`. Their headings say what
+// the columns are, so their order does not matter.
+#include <algorithm>
+#include <utility>
+
+#include "engine/resources/text_cursor.hpp"
+#include "model/traces/table.hpp"
+#include "planning/import/slurm_cluster.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+constexpr const char* kSinfoCommand = "sinfo -N -o '%N|%P|%T|%c|%m|%G|%f'";
+constexpr const char* kSqueueCommand = "squeue -r -o '%i|%a|%P|%T|%D|%C|%m|%b|%L|%N'";
+
+class SlurmTable {
+ public:
+  using Headings = std::initializer_list<std::string_view>;
+
+  SlurmTable(std::string_view text, ClusterSnapshot& snapshot)
+      : rows_(text, ""), snapshot_(snapshot) {}
+
+  // A date or the name of the cluster can come first.
+  bool find_headings() {
+    constexpr int kTriedMax = 5;
+    for (int tried = 0; tried < kTriedMax && next_line(); ++tried) {
+      bars_ = rows_.row().find('|') != std::string_view::npos;
+      headings_ = split();
+      if (has({"JOBID"}) || (has({"NODELIST", "HOSTNAMES"}) && headings_.size() > 1)) return true;
+    }
+    return false;
+  }
+
+  bool next() {
+    do {
+      if (snapshot_.error || !next_line()) return false;
+      fields_ = split();
+    } while (fields_ == headings_);
+    // Without bars, an empty last column cannot be seen, and a reason has several words.
+    if (!bars_ && fields_.size() + 1 == headings_.size()) fields_.emplace_back();
+    if (!bars_ && headings_.back().find("REASON") != std::string_view::npos) {
+      fields_.resize(std::min(fields_.size(), headings_.size()));
+    }
+    if (fields_.size() == headings_.size()) return true;
+    fail("the row has " + std::to_string(fields_.size()) + " fields; expected " +
+         std::to_string(headings_.size()) + ", one for each heading");
+    return false;
+  }
+
+  [[nodiscard]] bool has(Headings any) const { return column(any) < headings_.size(); }
+  void require(Headings any, const char* command) {
+    if (has(any)) return;
+    fail("there is no column " + std::string(*any.begin()) + "; expected the output of `" +
+         command + "`");
+  }
+  // Empty if the column is missing.
+  [[nodiscard]] std::string text(Headings any) const {
+    return has(any) ? std::string(fields_[column(any)]) : "";
+  }
+  template <class T>
+  T value(Headings any, std::optional<T> (*read)(std::string_view), const std::string& expected) {
+    if (!has(any)) return {};
+    std::optional<T> found = read(text(any));
+    if (found) return *std::move(found);
+    fail(std::string(headings_[column(any)]) + " is " + meseta::quoted(text(any)) + "; expected " +
+         (text(any).ends_with('+') ? "one row for each node, as `sinfo -N` writes it" : expected));
+    return {};
+  }
+
+ private:
+  void fail(const std::string& message) {
+    snapshot_.fail("line " + std::to_string(rows_.number()) + ": " + message);
+  }
+
+  bool next_line() {
+    while (rows_.next().value_or(false)) {
+      if (!trimmed(rows_.row()).empty()) return true;
+    }
+    return false;
+  }
+
+  [[nodiscard]] std::vector<std::string_view> split() const {
+    std::vector<std::string_view> fields;
+    const std::string_view row = rows_.row();
+    for (std::size_t at = 0; at <= row.size();) {
+      const std::size_t end = std::min(row.find_first_of(bars_ ? "|" : " \t", at), row.size());
+      if (bars_ || end > at) fields.push_back(trimmed(row.substr(at, end - at)));
+      at = end + 1;
+    }
+    return fields;
+  }
+
+  [[nodiscard]] std::size_t column(Headings any) const {
+    for (const std::string_view wanted : any) {
+      for (std::size_t at = 0; at < headings_.size(); ++at) {
+        if (same_word(headings_[at], wanted)) return at;
+      }
+    }
+    return headings_.size();
+  }
+
+  meseta::Rows rows_;
+  ClusterSnapshot& snapshot_;
+  bool bars_ = false;  // `|` separates the columns. Otherwise blanks do.
+  std::vector<std::string_view> headings_;
+  std::vector<std::string_view> fields_;
+};
+
+SlurmNodes nodes_of_row(SlurmTable& table) {
+  std::string partition = table.text({"PARTITION"});
+  if (partition.ends_with('*')) partition.pop_back();  // Marks the default partition.
+  return {.names = table.value({"NODELIST", "HOSTNAMES"}, slurm_hosts, "hosts such as n[01-04,07]"),
+          .state = table.text({"STATE"}),
+          .cpus = table.value({"CPUS"}, slurm_count, "an integer"),
+          .mem_milli = table.value({"MEMORY"}, slurm_memory, "a size such as 64000"),
+          .gres = table.text({"GRES"}),
+          .partitions = slurm_items(partition),
+          .features = slurm_items(table.text({"AVAIL_FEATURES", "AVAIL_FE", "FEATURES"}))};
+}
+
+// Without the column TRES_ALLOC, which only `squeue -O` has.
+SlurmResources sum_of_row(SlurmTable& table, ClusterSnapshot& snapshot) {
+  SlurmResources sum;
+  sum.nodes =
+      std::clamp<std::int64_t>(table.value({"NODES"}, slurm_count, "an integer"), 1, kSlurmListMax);
+  const std::int64_t mem = table.value({"MIN_MEMORY"}, slurm_memory, "a size such as 4G");
+  sum.amounts = {.cpus = table.value({"CPUS"}, slurm_count, "an integer") * 1000,
+                 .mem = std::min(mem * sum.nodes, kSeenMilliMax)};
+  snapshot.lose(
+      "`squeue -o` does not show --mem-per-cpu and --gpus, so jobs with these are too small; "
+      "`squeue --json` does");
+  return sum;
+}
+
+SlurmJob job_of_row(SlurmTable& table, ClusterSnapshot& snapshot) {
+  SlurmJob job{.id = table.text({"JOBID"}),
+               .account = table.text({"ACCOUNT"}),
+               .partitions = table.text({"PARTITION"}),
+               .state = table.text({"STATE", "ST"}),
+               .hosts = table.text({"NODELIST", "NODELIST(REASON)"}),
+               .seconds_left = slurm_seconds(table.text({"TIME_LEFT"}))};
+  if (const std::size_t open = job.id.find("_["); open != std::string::npos) {
+    // Slurm cuts a long list, and its bracket with it.
+    job.array = job.id.ends_with(']') ? job.id.substr(open + 2, job.id.size() - open - 3)
+                                      : job.id.substr(open + 1);
+    job.id.erase(open);
+  }
+  job.sum = table.has({"TRES_ALLOC"})
+                ? table.value({"TRES_ALLOC"}, slurm_resources, "a text such as cpu=8,mem=16G")
+                : sum_of_row(table, snapshot);
+  const std::string expected = "a text such as gres/gpu:2";
+  job.sum.complete_gpus(table.value({"TRES_PER_JOB"}, slurm_resources, expected), 1);
+  job.sum.complete_gpus(table.value({"TRES_PER_NODE", "GRES"}, slurm_resources, expected),
+                        job.sum.nodes);
+  return job;
+}
+
+}  // namespace
+
+bool SlurmCluster::read_text(std::string_view text) {
+  SlurmTable table(text, into_);
+  if (!table.find_headings()) return false;
+  if (!table.has({"JOBID"})) {
+    table.require({"CPUS"}, kSinfoCommand);
+    table.require({"MEMORY"}, kSinfoCommand);
+    while (table.next()) add(nodes_of_row(table));
+    return true;
+  }
+  into_.has_task_list = true;
+  table.require({"STATE", "ST"}, kSqueueCommand);
+  table.require({"NODELIST", "NODELIST(REASON)"}, kSqueueCommand);
+  for (const std::string_view heading : {"CPUS", "NODES", "MIN_MEMORY"}) {
+    table.require({heading, "TRES_ALLOC"}, kSqueueCommand);
+  }
+  while (table.next()) add(job_of_row(table, into_));
+  return true;
+}
+
+}  // namespace meseta::cli

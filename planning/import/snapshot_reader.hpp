@@ -1,0 +1,32 @@
+// SnapshotReader makes one snapshot of several files. It tells their kinds by their content.
+#pragma once
+
+#include <string>
+
+#include "planning/import/cluster_snapshot.hpp"
+#include "planning/import/slurm_cluster.hpp"
+#include "text/page_values.hpp"
+
+namespace meseta::cli {
+
+class SnapshotReader {
+ public:
+  SnapshotReader() = default;
+  SnapshotReader(const SnapshotReader&) = delete;
+  SnapshotReader& operator=(const SnapshotReader&) = delete;
+
+  // Errors begin with `source`. The reader must not be used after one.
+  [[nodiscard]] Result<void> add(const std::string& content, const std::string& source);
+  [[nodiscard]] Result<void> add(Json document, const std::string& source);
+
+  // Call it once, after all files.
+  [[nodiscard]] ClusterSnapshot finish();
+
+ private:
+  [[nodiscard]] Result<void> added(SeenSystem system, const std::string& source);
+
+  ClusterSnapshot snapshot_;
+  SlurmCluster slurm_{snapshot_};
+};
+
+}  // namespace meseta::cli

@@ -1,0 +1,47 @@
+// Estimate is a figure that was measured with each of several seeds.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "planning/report/figure_page.hpp"
+#include "planning/trials/confidence.hpp"
+#include "text/json_writer.hpp"
+
+namespace meseta::cli::planning {
+
+struct Estimate {
+  double mean = 0;
+  std::optional<Interval> interval;  // Of the mean, not below 0. None for a single value.
+  double min = 0;
+  double max = 0;
+
+  // There must be a value, and none is negative.
+  [[nodiscard]] static Estimate of(std::span<const double> values);
+  template <class Sample, class Get>
+  [[nodiscard]] static Estimate of(const std::vector<Sample>& samples, Get get) {
+    std::vector<double> values;
+    values.reserve(samples.size());
+    for (const Sample& sample : samples) values.push_back(static_cast<double>(get(sample)));
+    return of(values);
+  }
+
+  [[nodiscard]] bool varies() const { return min < max; }
+  // `1,200`, or `1,200.4 ± 12.5` if it varies.
+  [[nodiscard]] std::string text() const;
+  // For a sentence: `1 task`, `about 1,200 tasks`.
+  [[nodiscard]] std::string words(const std::string& noun) const;
+  [[nodiscard]] bool is_one() const { return !varies() && mean == 1; }
+  [[nodiscard]] PageChart::Point point() const;
+  void write(JsonWriter& json) const;
+};
+
+// `58.3 %`
+[[nodiscard]] std::string percent_text(double share);
+// With at most six decimals.
+void write_decimal(JsonWriter& json, double value);
+
+}  // namespace meseta::cli::planning

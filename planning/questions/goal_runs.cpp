@@ -1,0 +1,108 @@
+#include "planning/questions/goal_runs.hpp"
+
+#include <algorithm>
+#include <cmath>
+
+#include "planning/trials/trial.hpp"
+
+namespace meseta::cli::planning {
+
+namespace {
+
+double steps_per_unit(const Measure& measure) {
+  return measure.is_span() ? 1e9 : std::pow(10.0, measure.decimals());
+}
+
+}  // namespace
+
+GoalRun GoalRun::of(const RunPlan& plan, std::uint64_t seed) {
+  const Summary summary = run_trial(plan, seed).summary;
+  GoalRun run{.seed = seed};
+  for (const GoalResult& goal : summary.goals) run.goals.push_back({goal.met, goal.value});
+  if (!summary.violations.empty()) run.violation = summary.violations.front();
+  return run;
+}
+
+bool GoalRun::good() const { return violation.empty() && std::ranges::all_of(goals, &Value::met); }
+
+std::uint64_t GoalRuns::good() const {
+  return static_cast<std::uint64_t>(std::ranges::count_if(all, &GoalRun::good));
+}
+
+std::uint64_t GoalRuns::met(std::size_t goal) const {
+  return static_cast<std::uint64_t>(
+      std::ranges::count_if(all, [goal](const GoalRun& run) { return run.goals[goal].met; }));
+}
+
+std::optional<Estimate> GoalRuns::value(std::size_t goal) const {
+  std::vector<double> values;
+  for (const GoalRun& run : all) {
+    const Measure& one = run.goals[goal].measure;
+    if (one.present) values.push_back(static_cast<double>(one.value) / steps_per_unit(one));
+  }
+  if (values.empty()) return std::nullopt;
+  return Estimate::of(values);
+}
+
+std::string GoalRuns::value_text(std::size_t goal) const {
+  const auto found = value(goal);
+  if (!found) return "-";
+  const Measure& unit = all.front().goals[goal].measure;
+  if (unit.unit == Measure::Unit::Count) return found->text();
+  const auto text = [&](double number) {
+    return to_text(Measure{unit.unit, std::llround(number * steps_per_unit(unit))});
+  };
+  return text(found->mean) +
+         (found->varies() ? " ± " + text(found->interval->high - found->mean) : "");
+}
+
+std::string GoalRuns::of_all(std::uint64_t some) const {
+  return with_separators(some) + " of " + with_separators(all.size());
+}
+
+PageChart::Point GoalRuns::share() const {
+  const Interval chance = chance_of_success(good(), all.size());
+  return {static_cast<double>(good()) / static_cast<double>(all.size()), chance.low, chance.high};
+}
+
+std::string GoalRuns::share_interval() const {
+  const Interval chance = chance_of_success(good(), all.size());
+  return percent_text(chance.low) + " to " + percent_text(chance.high);
+}
+
+std::string GoalRuns::violation_note() const {
+  for (const GoalRun& run : all) {
+    if (run.violation.empty()) continue;
+    return "Seed " + std::to_string(run.seed) +
+           " violated an invariant and counts as a miss: " + run.violation;
+  }
+  return "";
+}
+
+void GoalRuns::write(JsonWriter& json, const std::vector<Goal>& goals) const {
+  json.key("runs").number(all.size());
+  json.key("good").number(good());
+  const Interval chance = chance_of_success(good(), all.size());
+  json.key("chance").open_object(JsonWriter::Shape::Flat);
+  write_decimal(json.key("low"), chance.low);
+  write_decimal(json.key("high"), chance.high);
+  json.close();
+  json.key("missed_seeds").open_array(JsonWriter::Shape::Flat);
+  for (const GoalRun& run : all) {
+    if (!run.good()) json.number(run.seed);
+  }
+  json.close();
+  json.key("goals").open_array();
+  for (std::size_t i = 0; i < goals.size(); ++i) {
+    json.open_object(JsonWriter::Shape::Flat);
+    json.key("goal").text(goals[i].expr);
+    json.key("met").number(met(i));
+    json.key("value");
+    const auto found = value(i);
+    found ? found->write(json) : json.null();
+    json.close();
+  }
+  json.close();
+}
+
+}  // namespace meseta::cli::planning

@@ -1,0 +1,27 @@
+#include "planning/questions/question.hpp"
+
+#include <utility>
+
+#include "planning/trials/trial.hpp"
+#include "text/flag_value.hpp"
+
+namespace meseta::cli::planning {
+
+Result<void> add_goals(RunPlan& plan, const std::vector<std::string>& goals) {
+  for (const std::string& text : goals) {
+    auto goal = parse_goal(text, framework_names(plan.scenario));
+    if (!goal) return refuse(quoted_value("--goal", text) + ": " + goal.error().message);
+    if (depends_on_computer(goal->path)) {
+      return refuse(quoted_value("--goal", text) +
+                    ": this figure depends on the computer; expected a simulated one");
+    }
+    if (plan.scenario.duration && goal->from >= *plan.scenario.duration) {
+      return refuse(quoted_value("--goal", text) +
+                    ": the run ends before the time after 'from'; expected an earlier one");
+    }
+    plan.goals.push_back(*std::move(goal));
+  }
+  return {};
+}
+
+}  // namespace meseta::cli::planning

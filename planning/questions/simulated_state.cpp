@@ -1,0 +1,212 @@
+#include "planning/questions/simulated_state.hpp"
+
+#include <algorithm>
+#include <map>
+#include <string_view>
+#include <unordered_map>
+#include <utility>
+#include <vector>
+
+#include "backends/sim/world.hpp"
+#include "planning/questions/agent_selection.hpp"
+#include "planning/run/crash_report.hpp"
+#include "planning/run/simulation.hpp"
+
+namespace meseta::cli::planning {
+
+namespace {
+
+// Follows the tasks that agents run, and keeps those that have ended since the peak.
+class RunningTasks final : public Checker {
+ public:
+  struct Launch {
+    std::uint64_t number = 0;
+    std::uint32_t agent = 0;
+    FrameworkId framework;
+    Text name;
+    Text role;
+    Ref<Resources> resources;
+  };
+
+  RunningTasks(const ClusterState& state, const Census& census)
+      : census_(census), masters_(state.scenario.policy.masters), live_(state.agents.size()) {
+    for (const ClusterState::Host& host : state.agents) total_ += host.total.scalars();
+  }
+
+  void launched(const Run& run, Time now) override {
+    const std::uint32_t agent = run.place.value - masters_;
+    live_[agent].insert_or_assign({run.framework, run.task.name},
+                                  Launch{++launches_, agent, run.framework, run.task.name,
+                                         run.task.role, run.task.resources});
+    used_ += run.task.resources->scalars();
+    const double load = share(KnownName::Cpus) + share(KnownName::Mem) + share(KnownName::Gpus);
+    if (load > peak_load_) mark(now, load);
+  }
+
+  void gone(const Run& run, Time /*now*/) override {
+    used_ -= run.task.resources->scalars();
+    auto node = live_[run.place.value - masters_].extract({run.framework, run.task.name});
+    if (node && node.mapped().number <= peak_launches_) ended_.push_back(std::move(node.mapped()));
+  }
+
+  // Takes the present for the peak.
+  void mark(Time now, double load = 0) {
+    peak_load_ = load;
+    peak_launches_ = launches_;
+    peak_at = now;
+    peak_waiting = census_.total().pending;
+    ended_.clear();
+  }
+
+  // In the order of their launches.
+  [[nodiscard]] std::vector<Launch> at_peak() const {
+    std::vector<Launch> tasks = ended_;
+    for (const auto& of_agent : live_) {
+      for (const auto& [key, task] : of_agent) {
+        if (task.number <= peak_launches_) tasks.push_back(task);
+      }
+    }
+    std::sort(tasks.begin(), tasks.end(),
+              [](const Launch& a, const Launch& b) { return a.number < b.number; });
+    return tasks;
+  }
+
+  Time peak_at;
+  std::uint64_t peak_waiting = 0;
+
+ private:
+  [[nodiscard]] double share(KnownName name) const {
+    return static_cast<double>(used_.get(name).milli) /
+           static_cast<double>(std::max<std::int64_t>(total_.get(name).milli, 1));
+  }
+
+  const Census& census_;
+  std::uint32_t masters_;
+  std::vector<std::map<std::pair<FrameworkId, Text>, Launch>> live_;  // By agent.
+  std::vector<Launch> ended_;
+  Quantities total_;
+  Quantities used_;
+  std::uint64_t launches_ = 0;
+  std::uint64_t peak_launches_ = 0;
+  double peak_load_ = -1;
+};
+
+// A launch does not say which models of cards its task would accept. The scenario does.
+class AcceptedModels {
+ public:
+  explicit AcceptedModels(const Scenario& scenario) {
+    for (const TraceSpec& trace : scenario.traces) {
+      for (const TraceJob& job : trace.jobs) {
+        if (job.cards > 0) jobs_.emplace(job.name, &job);
+      }
+    }
+  }
+
+  [[nodiscard]] std::vector<std::string> of(const FrameworkSpec& spec, std::string_view task,
+                                            const std::string& present) const {
+    if (spec.service) return spec.service->task.gpu_models;
+    if (spec.batch) return spec.batch->task.gpu_models;
+    // The name of a task is that of its job, with numbers of the task and of the attempt.
+    for (std::size_t end = task.size(); spec.trace && end != std::string_view::npos;
+         end = task.find_last_of(".#~+")) {
+      task = task.substr(0, end);
+      if (const auto job = jobs_.find(task); job != jobs_.end()) return job->second->models;
+    }
+    return {present};
+  }
+
+ private:
+  std::unordered_map<std::string_view, const TraceJob*> jobs_;
+};
+
+void add_launches(const std::vector<RunningTasks::Launch>& launches, const World& world,
+                  ClusterState& state) {
+  std::map<FrameworkId, std::pair<std::uint32_t, const FrameworkSpec*>> frameworks;
+  std::uint32_t index = 0;
+  for (const FrameworkSpec& spec : state.scenario.frameworks) {
+    for (std::uint32_t i = 0; i < spec.count; ++i, ++index) {
+      for (const FrameworkId id : world.framework_ids(index)) frameworks[id] = {index, &spec};
+    }
+  }
+  const AcceptedModels models(state.scenario);
+  std::map<std::pair<const FrameworkSpec*, Text>, std::uint32_t> tenants;
+  for (const RunningTasks::Launch& launch : launches) {
+    ClusterState::Host& host = state.agents[launch.agent];
+    const auto owner = frameworks.find(launch.framework);
+    if (!host.up || owner == frameworks.end()) continue;
+    const FrameworkSpec* const spec = owner->second.second;
+    const auto [tenant, added] = tenants.try_emplace({spec, launch.role});
+    if (added) {
+      tenant->second = state.tenant_of(spec, launch.role.empty() ? spec->role : launch.role.str());
+    }
+    const Resources& held = *launch.resources;
+    ClusterState::Shape shape{.needs = {.cards = held.cards().count()}, .tenant = tenant->second};
+    held.to_unreserved().for_each([&](Resource entry) {
+      entry.cards = {};
+      if (!entry.name.is(KnownName::Ports) || !spec->runs_services()) {
+        shape.needs.resources.add(entry);
+      }
+    });
+    if (shape.needs.cards > 0) {
+      shape.models =
+          models.of(*spec, launch.name.view(), state.scenario.cluster[host.of_class].gpu_model);
+      if (held.gpus().milli % shape.needs.cards != 0) shape.needs.cards = 0;
+    }
+    host.free.subtract_saturating(held);
+    state.tasks.push_back({.name = launch.name.str(),
+                           .framework = owner->second.first,
+                           .shape = state.shape_of(std::move(shape)),
+                           .agent = launch.agent,
+                           .held = held});
+  }
+}
+
+void mark_faulty_agents(const World& world, ClusterState& state) {
+  using enum FaultSpec::Kind;
+  const auto is_one_of = [](const FaultSpec& fault, std::initializer_list<FaultSpec::Kind> kinds) {
+    return std::find(kinds.begin(), kinds.end(), fault.kind) != kinds.end();
+  };
+  for (std::uint32_t i = 0; i < state.agents.size(); ++i) {
+    state.agents[i].up = world.agent(i) != nullptr;
+  }
+  for (const FaultSpec& fault : state.scenario.faults) {
+    if (state.at < fault.at || (fault.heal && fault.at + *fault.heal <= state.at)) continue;
+    const bool down =
+        is_one_of(fault, {Pause, CutOff, Deaf, Mute, Split, CutFromPeers, TakeDown, OtherCluster});
+    if (!down && !is_one_of(fault, {StrikeFromWhitelist, Deactivate, Drain})) continue;
+    for (const std::uint32_t agent : agents_hit_by(state.scenario, fault)) {
+      (down ? state.agents[agent].up : state.agents[agent].offered) = false;
+    }
+  }
+}
+
+}  // namespace
+
+Result<ClusterState> simulated_state(const RunPlan& plan, std::uint64_t seed,
+                                     std::optional<Duration> at) {
+  Scenario scenario = plan.scenario;
+  scenario.seed = seed;
+  if (!at) scenario.faults.clear();
+  ClusterState state(plan.scenario);
+  Census census(framework_count(scenario));
+  RunningTasks running(state, census);
+  World world(scenario, census,
+              {.seed = seed, .start = kSimulationStart, .assembled = true, .checker = &running});
+  const std::string again =
+      plan.again + (at ? "" : " --set 'faults=[]'") + " --seed " + std::to_string(seed);
+  const CrashReport crash(again, world.dispatcher());
+  world.assemble();
+  running.mark(world.start(), -1);
+  world.run_until(at ? world.start() + *at : kTimeMax);
+  if (const std::vector<std::string> violations = world.violations(); !violations.empty()) {
+    return refuse("an invariant was violated: " + violations.front() + "; repeat it with " + again);
+  }
+  if (at) running.mark(world.start() + *at);
+  state.at = running.peak_at - world.start();
+  state.waiting = running.peak_waiting;
+  if (at) mark_faulty_agents(world, state);
+  add_launches(running.at_peak(), world, state);
+  return state;
+}
+
+}  // namespace meseta::cli::planning

@@ -1,0 +1,173 @@
+#include "planning/report/comparison_page.hpp"
+
+#include <algorithm>
+#include <array>
+#include <functional>
+#include <optional>
+
+#include "planning/report/course_json.hpp"
+#include "planning/report/document.hpp"
+#include "planning/report/figure_page.hpp"
+#include "planning/report/page_json.hpp"
+#include "planning/report/summary_figures.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+using Runs = std::span<const ComparedRun>;
+
+constexpr std::size_t kChartedFrameworksMax = 24;
+
+std::string policy_label(const ComparedRun& run) {
+  return run.name.substr(run.name.rfind('/') + 1);
+}
+
+std::optional<double> spread_seconds(const Spread& spread, Duration Spread::*which) {
+  if (spread.count == 0) return std::nullopt;
+  return static_cast<double>((spread.*which).ns) / 1e9;
+}
+
+// A bar for each run in each step. `value` takes a summary and the index of a step.
+template <class Value>
+PageChart policy_bars(Runs runs, PageChart chart, Value value) {
+  chart.kind = PageChart::Kind::Bars;
+  for (const ComparedRun& run : runs) {
+    chart.series.push_back({.name = policy_label(run)});
+    for (std::size_t step = 0; step < chart.steps.size(); ++step) {
+      chart.series.back().points.push_back({.value = value(run.summary, step)});
+    }
+  }
+  return chart;
+}
+
+bool any_uses_gpus(Runs runs) {
+  return std::any_of(runs.begin(), runs.end(), [](const ComparedRun& run) {
+    return run.summary.gpu.allocated_max > Fraction{};
+  });
+}
+
+// Of all tasks, and of each framework if there are a few.
+PageChart policy_waits(Runs runs, const std::string& title, Duration Spread::*which) {
+  PageChart chart{.title = title, .unit = PageChart::Unit::Seconds, .steps = {"All tasks"}};
+  const std::vector<FrameworkSummary>& frameworks = runs.front().summary.frameworks_detail;
+  if (frameworks.size() > 1 && frameworks.size() <= kChartedFrameworksMax) {
+    for (const FrameworkSummary& framework : frameworks) chart.steps.push_back(framework.name);
+  }
+  return policy_bars(runs, chart, [&](const Summary& run, std::size_t step) {
+    return spread_seconds(step == 0 ? run.waiting : run.frameworks_detail[step - 1].waiting, which);
+  });
+}
+
+std::vector<PageChart> policy_charts(Runs runs) {
+  std::vector<PageChart> charts{policy_waits(runs, "Mean waiting time", &Spread::mean),
+                                policy_waits(runs, "p99 of waiting times", &Spread::p99)};
+  PageChart use{
+      .title = "Resources used", .unit = PageChart::Unit::Fraction, .steps = {"CPUs", "memory"}};
+  if (any_uses_gpus(runs)) use.steps.insert(use.steps.end(), {"GPUs", "free GPUs fragmented"});
+  charts.push_back(policy_bars(runs, use, [](const Summary& run, std::size_t step) {
+    const std::array parts{run.utilization.cpus, run.utilization.mem, run.utilization.gpus,
+                           run.gpu.fragmentation};
+    return static_cast<double>(parts.at(step).millionths) / 1e6;
+  }));
+  return charts;
+}
+
+FigurePage::Table policies_table(Runs runs) {
+  FigurePage::Table table{.title = "Policies",
+                          .rows = {{"Policy", "Duration", "Finished", "Wait, mean", "Wait, p99",
+                                    "CPUs used", "Memory used", "GPUs used", "Fragmented"}}};
+  for (const ComparedRun& run : runs) {
+    const Summary& of = run.summary;
+    table.rows.push_back(
+        {policy_label(run), to_text(of.simulated), with_separators(of.tasks.finished),
+         spread_cell(of.waiting, &Spread::mean), spread_cell(of.waiting, &Spread::p99)});
+    for (const Fraction part :
+         {of.utilization.cpus, of.utilization.mem, of.utilization.gpus, of.gpu.fragmentation}) {
+      table.rows.back().push_back(to_text(Measure::fraction(part)));
+    }
+  }
+  if (!any_uses_gpus(runs)) {
+    for (std::vector<std::string>& row : table.rows) row.resize(row.size() - 2);
+  }
+  return table;
+}
+
+FigurePage::Table policy_goals_table(Runs runs) {
+  FigurePage::Table table{.title = "Goals", .rows = {{"Goal"}}};
+  for (const GoalResult& goal : runs.front().summary.goals) table.rows.push_back({goal.expr});
+  for (const ComparedRun& run : runs) {
+    table.rows.front().push_back(policy_label(run));
+    for (std::size_t i = 0; i < run.summary.goals.size(); ++i) {
+      const GoalResult& goal = run.summary.goals[i];
+      table.rows[i + 1].push_back((goal.met ? "met: " : "MISSED: ") + to_text(goal.value));
+    }
+  }
+  return table;
+}
+
+// Names all policies that share the lowest value.
+template <class Value>
+FigurePage::Headline lowest_headline(Runs runs, const std::string& label, Value value) {
+  Duration lowest = value(runs.front().summary);
+  for (const ComparedRun& run : runs) lowest = std::min(lowest, value(run.summary));
+  std::string names;
+  for (const ComparedRun& run : runs) {
+    if (value(run.summary) == lowest) names += (names.empty() ? "" : ", ") + policy_label(run);
+  }
+  return {label, to_text(lowest), names};
+}
+
+std::vector<FigurePage::Headline> policy_headlines(Runs runs) {
+  using Of = const Summary&;
+  std::vector<FigurePage::Headline> headlines{
+      {"Policies", with_separators(runs.size()),
+       "one run each, with seed " + std::to_string(runs.front().summary.seed)}};
+  const auto waits = [](const ComparedRun& run) { return run.summary.waiting.count > 0; };
+  if (std::all_of(runs.begin(), runs.end(), waits)) {
+    headlines.push_back(
+        lowest_headline(runs, "Lowest mean wait", [](Of run) { return run.waiting.mean; }));
+    headlines.push_back(
+        lowest_headline(runs, "Lowest p99 of waits", [](Of run) { return run.waiting.p99; }));
+  }
+  return headlines;
+}
+
+}  // namespace
+
+void ComparisonPage::add(const std::string& folder, const Recording& recording) {
+  folders_.push_back(folder);
+  courses_.push_back(cluster_course_json(recording));
+  if (recording.end() <= longest_) return;
+  longest_ = recording.end();
+  faults_ = faults_json(recording.layout(), longest_);
+}
+
+std::string ComparisonPage::html(Runs runs, const std::string& command) const {
+  FigurePage figures{.title = runs.front().summary.scenario,
+                     .command = command,
+                     .headlines = policy_headlines(runs),
+                     .charts = policy_charts(runs),
+                     .tables = {policies_table(runs)}};
+  if (!runs.front().summary.goals.empty()) figures.tables.push_back(policy_goals_table(runs));
+  std::vector<std::string> courses;
+  for (std::size_t i = 0; i < runs.size(); ++i) {
+    const std::string label = policy_label(runs[i]);
+    for (const std::string& violation : runs[i].summary.violations) {
+      figures.notes.push_back(label + ": Violation: " += violation);
+    }
+    for (const std::string& warning : summary_warnings(runs[i].summary)) {
+      figures.notes.push_back(label + ": " += warning);
+    }
+    courses.push_back(page_json::object({{"name", page_json::text(label)},
+                                         {"folder", page_json::text(folders_[i])},
+                                         {"cluster", courses_[i]}}));
+  }
+  return html_document(page_json::object({{"kind", page_json::text("comparison")},
+                                          {"page", figure_page_json(figures)},
+                                          {"faults", faults_},
+                                          {"runs", page_json::list(courses, std::identity{})}}),
+                       TimeCharts::Yes);
+}
+
+}  // namespace meseta::cli

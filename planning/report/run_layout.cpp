@@ -1,0 +1,64 @@
+#include "planning/report/run_layout.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "backends/sim/faults/victims.hpp"
+#include "engine/base/check.hpp"
+#include "engine/resources/text_form.hpp"
+#include "model/scenario/fault_size.hpp"
+#include "planning/report/cpu_slots.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+std::string fault_label(const FaultSpec& fault) {
+  const FaultKind& kind = fault_kind(fault.kind);
+  const std::string size = print_fault_size(kind, fault.size);
+  return std::string(kind.name) + (size.empty() ? "" : " " + size) + ": " + fault.domain +
+         fault.agents + fault.framework + (fault.master.empty() ? "" : "master " + fault.master);
+}
+
+std::vector<RunLayout::Fault> layout_faults(const Scenario& scenario) {
+  std::vector<RunLayout::Fault> faults;
+  const Topology topology(scenario.cluster);
+  for (const FaultSpec& spec : scenario.faults) {
+    Victims victims = victims_of(spec, scenario, topology);
+    if (victims.role != Boot::Role::Agent) victims.indices.clear();
+    const bool lasts = fault_kind(spec.kind).heals != FaultKind::Heals::AtOnce;
+    const Duration unhealed = lasts ? Duration{INT64_MAX} : spec.at;
+    faults.push_back({.label = fault_label(spec),
+                      .from = spec.at,
+                      .to = spec.heal ? spec.at + *spec.heal : unhealed,
+                      .agents = std::move(victims.indices)});
+  }
+  std::stable_sort(faults.begin(), faults.end(),
+                   [](const auto& a, const auto& b) { return a.from < b.from; });
+  return faults;
+}
+
+}  // namespace
+
+RunLayout layout_of(const Scenario& scenario) {
+  RunLayout layout{.faults = layout_faults(scenario), .duration = scenario.duration};
+  std::int64_t cpus = 0;
+  for (const AgentClass& agents : scenario.cluster) {
+    const auto resources = parse_resources(agents.resources);
+    CHECK(resources.has_value());
+    const Usage::Amounts has = Usage::amounts_of(*resources);
+    for (std::uint32_t i = 0; i < agents.count; ++i) {
+      layout.agents.push_back({agent_name(agents, i), has, cpus});
+      cpus += std::max<std::int64_t>(1, (has[Usage::Cpus] + kCpuMilli - 1) / kCpuMilli);
+      for (std::size_t name = 0; name < Usage::kNames; ++name) layout.total[name] += has[name];
+    }
+  }
+  for (const FrameworkSpec& framework : scenario.frameworks) {
+    for (std::uint32_t i = 0; i < framework.count; ++i) {
+      layout.frameworks.push_back({framework_name(framework, i), framework.role});
+    }
+  }
+  return layout;
+}
+
+}  // namespace meseta::cli

@@ -1,0 +1,152 @@
+#include "planning/report/summary_figures.hpp"
+
+#include <algorithm>
+#include <span>
+#include <string_view>
+#include <utility>
+
+#include "model/results/fields.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+constexpr std::size_t kFrameworkRowsMax = 10'000;
+constexpr std::size_t kRemovalsMax = 10;
+
+std::string fraction_cell(Fraction part) { return to_text(Measure::fraction(part)); }
+
+// A visitor of model/results/fields.hpp.
+struct FigureRows {
+  std::vector<std::vector<std::string>> rows{{"Figure", "Value"}};
+  std::string group;
+
+  void open(std::string_view name, std::string_view /*unit*/) { group = std::string(name) + "."; }
+  void close() { group.clear(); }
+  void text(std::string_view name, const std::string& value) {
+    rows.push_back({group + std::string(name), value});
+  }
+  void number(std::string_view name, std::uint64_t value) { text(name, std::to_string(value)); }
+  void measure(std::string_view name, const Measure& value, std::string_view /*unit*/) {
+    const bool unsent = group == "messages." && value.value == 0;
+    if (name != "wall" && name != "peak_rss" && !unsent) text(name, to_text(value));
+  }
+};
+
+FigurePage::Table frameworks_table(const Summary& summary) {
+  const std::size_t all = summary.frameworks_detail.size();
+  FigurePage::Table table{
+      .title = "Frameworks",
+      .rows = {{"Framework", "Role", "Dominant share", "Submitted", "Finished", "Failed", "Lost",
+                "Pending", "Running", "Wait, mean", "Wait, p99", "Launch, p99"}}};
+  if (all > kFrameworkRowsMax) {
+    table.title +=
+        ": the first " + with_separators(kFrameworkRowsMax) + " of " + with_separators(all);
+  }
+  for (const FrameworkSummary& one :
+       std::span(summary.frameworks_detail).first(std::min(all, kFrameworkRowsMax))) {
+    const TaskCounts& tasks = one.tasks;
+    table.rows.push_back(
+        {one.name, one.role, fraction_cell(one.dominant_share), with_separators(tasks.submitted),
+         with_separators(tasks.finished), with_separators(tasks.failed),
+         with_separators(tasks.lost), with_separators(tasks.pending),
+         with_separators(tasks.running), spread_cell(one.waiting, &Spread::mean),
+         spread_cell(one.waiting, &Spread::p99), spread_cell(one.launch_latency, &Spread::p99)});
+  }
+  return table;
+}
+
+FigurePage::Table service_figures_table(const Summary& summary) {
+  FigurePage::Table table{
+      .title = "Services",
+      .rows = {{"Service", "State", "Version", "Wanted", "Running", "Fewest", "Most", "Recovery"}}};
+  for (const ServiceSummary& one : summary.services) {
+    table.rows.push_back({one.name, one.state + (one.detail.empty() ? "" : ": " + one.detail),
+                          with_separators(one.version), with_separators(one.wanted),
+                          with_separators(one.running), with_separators(one.fewest),
+                          with_separators(one.most), to_text(one.outage.recovery)});
+  }
+  return table;
+}
+
+std::string tasks_note(const TaskCounts& tasks) {
+  std::string note;
+  for (const auto& [count, state] : {std::pair{tasks.finished, " finished"},
+                                     {tasks.running, " running"},
+                                     {tasks.pending, " pending"},
+                                     {tasks.lost, " lost"},
+                                     {tasks.failed, " failed"},
+                                     {tasks.killed, " killed"},
+                                     {tasks.error, " refused"},
+                                     {tasks.withdrawn, " withdrawn"}}) {
+    if (count > 0) note += (note.empty() ? "" : ", ") + with_separators(count) + state;
+  }
+  return note;
+}
+
+FigurePage::Headline spread_headline(const std::string& name, const Spread& spread) {
+  return {name + ", p99", to_text(spread.p99),
+          "median " + to_text(spread.p50) + ", mean " + to_text(spread.mean)};
+}
+
+}  // namespace
+
+std::string spread_cell(const Spread& spread, Duration Spread::*which) {
+  return spread.count == 0 ? "-" : to_text(spread.*which);
+}
+
+std::vector<FigurePage::Headline> summary_headlines(const Summary& summary) {
+  std::vector<FigurePage::Headline> headlines{
+      {"Duration", to_text(summary.simulated),
+       std::string(summary.backend == "sim" ? "simulated" : "real time") + ", " +
+           with_separators(summary.agents) + (summary.agents == 1 ? " agent" : " agents")},
+      {"Tasks", with_separators(summary.tasks.submitted), tasks_note(summary.tasks)},
+      {"CPUs used", fraction_cell(summary.utilization.cpus),
+       "memory " + fraction_cell(summary.utilization.mem)}};
+  if (summary.gpu.allocated_max > Fraction{}) {
+    headlines.push_back({"GPUs used", fraction_cell(summary.utilization.gpus),
+                         fraction_cell(summary.gpu.fragmentation) + " of the rest is fragmented"});
+  }
+  if (summary.jobs.waiting.count > 0) {
+    headlines.push_back(spread_headline("Wait of jobs", summary.jobs.waiting));
+  } else if (summary.waiting.count > 0) {
+    headlines.push_back(spread_headline("Waiting time", summary.waiting));
+  }
+  if (summary.launch_latency.count > 0) {
+    headlines.push_back(spread_headline("Launch latency", summary.launch_latency));
+  }
+  if (summary.outage.instances > 0) {
+    headlines.push_back({"Longest outage", to_text(summary.outage.longest),
+                         "all ran again after " + to_text(summary.outage.recovery)});
+  }
+  return headlines;
+}
+
+std::vector<FigurePage::Table> summary_tables(const Summary& summary) {
+  std::vector<FigurePage::Table> tables{frameworks_table(summary)};
+  if (!summary.services.empty()) tables.push_back(service_figures_table(summary));
+  FigureRows figures;
+  visit_summary(summary, figures);
+  tables.push_back({.title = "All figures", .rows = std::move(figures.rows)});
+  return tables;
+}
+
+std::vector<std::string> summary_warnings(const Summary& summary) {
+  std::vector<std::string> warnings;
+  if (summary.stuck) {
+    warnings.emplace_back("The run ended because the tasks that wait are never offered enough.");
+  }
+  for (const std::string& warning : summary.warnings) warnings.push_back("Warning: " + warning);
+  std::size_t removed = 0;
+  for (const FrameworkSummary& framework : summary.frameworks_detail) {
+    if (framework.removed.empty() || ++removed > kRemovalsMax) continue;
+    warnings.push_back("The master removed " + framework.name + ": " + framework.removed);
+  }
+  if (removed > kRemovalsMax) {
+    warnings.push_back("Other frameworks that it removed: " +
+                       with_separators(removed - kRemovalsMax));
+  }
+  return warnings;
+}
+
+}  // namespace meseta::cli

@@ -1,0 +1,27 @@
+// Backend is a way to run a scenario: simulated, or with real tasks.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "engine/base/result.hpp"
+#include "planning/run/progress.hpp"
+#include "planning/run/run_histories.hpp"
+#include "planning/run/run_outcome.hpp"
+#include "planning/run/run_plan.hpp"
+#include "planning/run/unsupported.hpp"
+
+namespace meseta::cli {
+
+struct RunOptions;
+
+struct Backend {
+  std::string name;
+  // Runs the scenario and writes the histories.
+  Result<RunOutcome> (*run)(const RunPlan& plan, const RunOptions& options, RunHistories& histories,
+                            Progress& progress);
+  // Removes what the backend does not support from a scenario. Null: it supports everything.
+  std::vector<Unsupported> (*strip)(Scenario& scenario) = nullptr;
+};
+
+}  // namespace meseta::cli

@@ -1,0 +1,73 @@
+#include "planning/run/cost_warning.hpp"
+
+#include <algorithm>
+#include <string_view>
+
+#include "engine/base/int128.hpp"
+#include "model/reader/cost_profile.hpp"
+#include "model/results/measure.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+// Less than this is a burst, as at the start of each run.
+constexpr Duration kSaturationMin = seconds(1);
+
+// Work of a master, and the type of message that made the most of it.
+struct MasterWork {
+  Int128 all = 0;
+  Int128 most = 0;
+  std::string worst;
+
+  void add(std::string_view type, Int128 time) {
+    all += time;
+    if (time > most) worst = type;
+    most = std::max(most, time);
+  }
+  [[nodiscard]] std::string part_of(Duration span) const {
+    return to_text(Measure::fraction(
+        fraction_of(static_cast<Uint128>(all), static_cast<std::uint64_t>(span.ns))));
+  }
+};
+
+bool has_cost(const Scenario& scenario, std::string_view type) {
+  const auto& costs = scenario.costs.handle;
+  return std::any_of(costs.begin(), costs.end(),
+                     [type](const CostSpec::PerType& one) { return one.type == type; });
+}
+
+std::string saturation_warning(const MasterLoad& load) {
+  if (load.wait_max < kSaturationMin) return {};
+  MasterWork work;
+  for (Kind kind = 0; kind < kKinds; ++kind) work.add(kind_name(kind), load.busy[kind].ns);
+  return "the master was saturated: messages waited up to " + to_text(load.wait_max) +
+         " for it, and most of its work was for " + work.worst +
+         "; set costs.profile=none for a master without this limit";
+}
+
+std::string estimate_warning(const Scenario& scenario, const Summary& summary) {
+  MasterWork work;
+  for (const CostSpec::OfMaster& cost : default_cost_profile()) {
+    // The counts include the registrations before the run.
+    if (has_cost(scenario, cost.type) || cost.type == RegisterAgent::kName) continue;
+    for (const MessageCount& message : summary.messages) {
+      if (message.type != cost.type) continue;
+      work.add(cost.type,
+               Int128{(cost.base + cost.per_item).ns} * static_cast<std::int64_t>(message.count));
+    }
+  }
+  if (work.all < kSaturationMin.ns || work.all * 2 < summary.simulated.ns) return {};
+  return "a real master would need about " + work.part_of(summary.simulated) +
+         " of the time for these messages, mostly for " + work.worst +
+         ", but the scenario gives them no costs; set costs.profile=default to see the effect";
+}
+
+}  // namespace
+
+std::string cost_warning(const Scenario& scenario, const Summary& summary, const MasterLoad& load) {
+  return scenario.costs.master.empty() ? estimate_warning(scenario, summary)
+                                       : saturation_warning(load);
+}
+
+}  // namespace meseta::cli

@@ -1,0 +1,60 @@
+#include "planning/run/job_figures.hpp"
+
+#include <algorithm>
+
+#include "engine/base/int128.hpp"
+#include "model/results/quantiles.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+// In a slowdown, shorter jobs count as so long, as is usual in the literature.
+constexpr Duration kSlowdownBound = seconds(10);
+
+class JobFigures {
+ public:
+  void add(const JobBook::Job& job, Time end) {
+    const bool waits = job.waiting > 0;
+    ++made_.submitted;
+    ++(waits ? made_.pending : job.withdrawn ? made_.withdrawn : made_.started);
+    if (job.requeued) ++made_.requeued;
+    if (job.split || (waits && job.launched != kTimeMax)) ++made_.split;
+    const Duration waited =
+        job.waited + (waits ? std::max(end - job.since, Duration{}) : Duration{});
+    waiting_.add(waited);
+    if (job.withdrawn || !job.runs) return;
+    const Int128 milli =
+        Int128{(waited + *job.runs).ns} * 1000 / std::max(*job.runs, kSlowdownBound).ns;
+    slowdown_.add(Duration{std::max<std::int64_t>(static_cast<std::int64_t>(milli), 1000)});
+  }
+
+  JobSummary summary() {
+    made_.waiting = waiting_.spread();
+    const Spread of = slowdown_.spread();
+    made_.slowdown = {of.count, of.p50.ns, of.p90.ns, of.p99.ns, of.max.ns, of.mean.ns};
+    return made_;
+  }
+
+ private:
+  JobSummary made_;
+  Quantiles waiting_;
+  Quantiles slowdown_;  // A nanosecond stands for a thousandth.
+};
+
+}  // namespace
+
+void fill_job_figures(const Census& census, Time end, Summary& summary) {
+  JobFigures all;
+  for (const auto& [framework, book] : census.jobs()) {
+    JobFigures its;
+    for (const JobBook::Job& job : book.jobs()) {
+      its.add(job, end);
+      all.add(job, end);
+    }
+    summary.frameworks_detail[framework].jobs = its.summary();
+  }
+  summary.jobs = all.summary();
+}
+
+}  // namespace meseta::cli

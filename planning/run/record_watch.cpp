@@ -1,0 +1,63 @@
+#include "planning/run/record_watch.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace meseta::cli {
+
+RecordWatch::RecordWatch(RunRecorder& recorder, const World& world, const Census& census,
+                         const CardBook* cards)
+    : recorder_(recorder),
+      world_(world),
+      census_(census),
+      cards_(cards),
+      masters_(world.cast().count(Boot::Role::Master)),
+      agents_up_(world.agents_up()),
+      counted_(world.start()) {
+  recorder_.begin({.census = &census, .cast = &world.cast(), .start = world.start()});
+  recorder_.set(Recording::AgentsUp, world.start(), agents_up_);
+  for (const FaultSpec& fault : world.scenario().faults) {
+    fault_times_.push_back(world.start() + fault.at);
+    if (fault.heal) fault_times_.push_back(world.start() + fault.at + *fault.heal);
+  }
+  std::sort(fault_times_.begin(), fault_times_.end());
+}
+
+void RecordWatch::see(const Handled& what, std::span<const Want> wants) {
+  const Time now = world_.now();
+  recorder_.handled(what, wants, now);
+  count_agents(now);
+  if (cards_ != nullptr) {
+    recorder_.set(Recording::Cards, now, static_cast<double>(cards_->held_milli()));
+    recorder_.set(Recording::Fragmented, now, static_cast<double>(cards_->fragmented_milli()));
+  }
+  // The world goes on for a moment after the last task. That must not stretch the time axis.
+  const bool over = !world_.scenario().duration && census_.over() && now > world_.start();
+  over_since_ = over ? std::min(over_since_, now) : kTimeMax;
+  recorder_.end_at(over_since_);
+}
+
+// An agent can vanish without an event. Then it did so with the last fault.
+void RecordWatch::count_agents(Time now) {
+  const Time before = std::exchange(counted_, now);
+  if (world_.agents_up() == agents_up_) return;
+  agents_up_ = world_.agents_up();
+  const auto next = std::upper_bound(fault_times_.begin(), fault_times_.end(), now);
+  const bool by_fault = next != fault_times_.begin() && *(next - 1) >= before;
+  recorder_.set(Recording::AgentsUp, by_fault ? *(next - 1) : now, agents_up_);
+}
+
+void RecordWatch::launched(const Run& run, Time now) {
+  recorder_.place(agent_of(run), run.framework, run.task, now);
+  if (run.starts) recorder_.start(agent_of(run), run.framework, run.task.name, run.started);
+}
+
+void RecordWatch::ended(const Run& run, TaskState state, Time /*now*/) {
+  recorder_.conclude(agent_of(run), run.framework, run.task.name, state);
+}
+
+void RecordWatch::gone(const Run& run, Time now) {
+  recorder_.release(agent_of(run), run.framework, run.task.name, now);
+}
+
+}  // namespace meseta::cli

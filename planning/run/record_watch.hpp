@@ -1,0 +1,43 @@
+// RecordWatch tells a RunRecorder what happens in a simulated cluster.
+#pragma once
+
+#include <cstdint>
+#include <span>
+#include <vector>
+
+#include "backends/sim/checkers/checker.hpp"
+#include "backends/sim/world.hpp"
+#include "model/results/card_book.hpp"
+#include "planning/report/run_recorder.hpp"
+
+namespace meseta::cli {
+
+class RecordWatch final : public Checker {
+ public:
+  // At the start of the run. All must outlive this. `cards` is null if the cluster has none.
+  RecordWatch(RunRecorder& recorder, const World& world, const Census& census,
+              const CardBook* cards);
+
+  // After each event.
+  void see(const Handled& what, std::span<const Want> wants);
+
+  void launched(const Run& run, Time now) override;
+  void ended(const Run& run, TaskState state, Time now) override;
+  void gone(const Run& run, Time now) override;
+
+ private:
+  [[nodiscard]] std::uint32_t agent_of(const Run& run) const { return run.place.value - masters_; }
+  void count_agents(Time now);
+
+  RunRecorder& recorder_;
+  const World& world_;
+  const Census& census_;
+  const CardBook* cards_;
+  std::uint32_t masters_;
+  std::uint32_t agents_up_;
+  Time counted_;
+  Time over_since_ = kTimeMax;
+  std::vector<Time> fault_times_;  // When a fault begins or heals, ascending.
+};
+
+}  // namespace meseta::cli

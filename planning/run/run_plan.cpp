@@ -1,0 +1,88 @@
+#include "planning/run/run_plan.hpp"
+
+#include <filesystem>
+#include <fstream>
+#include <utility>
+
+#include "model/reader/reader.hpp"
+#include "planning/run/backend.hpp"
+#include "planning/run/module_arguments.hpp"
+#include "text/shell_word.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+// Whether the goal is in quotes. Then its text begins one column later.
+bool is_quoted(const std::string& path, const GoalSpec& goal) {
+  std::ifstream file(path);
+  std::string line;
+  for (std::uint32_t i = 0; i < goal.line; ++i) {
+    if (!std::getline(file, line)) return false;
+  }
+  if (goal.column == 0 || goal.column > line.size()) return false;
+  const char first = line[goal.column - 1];
+  return first == '"' || first == '\'';
+}
+
+std::string place_of(const std::string& path, const GoalSpec& goal, std::size_t offset) {
+  if (goal.line == 0) return "--set goals: '" + goal.expr + "'";
+  const std::size_t column = goal.column + offset + (is_quoted(path, goal) ? 1 : 0);
+  return path + ":" + std::to_string(goal.line) + ":" + std::to_string(column);
+}
+
+}  // namespace
+
+RunPlan with_policy(RunPlan plan, const std::string& allocator) {
+  plan.scenario.policy.allocator = allocator;
+  plan.compare_with.clear();
+  if (plan.out) plan.configuration = encode_scenario(plan.scenario);
+  // A page that others see should not have the whole path of a script.
+  std::error_code ignored;
+  const std::filesystem::path path(allocator);
+  const std::string name =
+      path.is_absolute() ? path.lexically_proximate(std::filesystem::current_path(ignored)).string()
+                         : allocator;
+  plan.again += " --set 'policy.compare_with=[]' --set " + shell_word("policy.allocator=" + name);
+  return plan;
+}
+
+std::vector<std::string> framework_names(const Scenario& scenario) {
+  std::vector<std::string> names;
+  for (const FrameworkSpec& framework : scenario.frameworks) {
+    for (std::uint32_t i = 0; i < framework.count; ++i)
+      names.push_back(framework_name(framework, i));
+  }
+  return names;
+}
+
+Result<std::vector<Goal>> goals_of(const std::string& path, const Scenario& scenario) {
+  const std::vector<std::string> frameworks = framework_names(scenario);
+  std::vector<Goal> goals;
+  for (const GoalSpec& spec : scenario.goals) {
+    auto goal = parse_goal(spec.expr, frameworks);
+    if (!goal) {
+      return refuse(place_of(path, spec, goal.error().offset) + ": " + goal.error().message);
+    }
+    if (scenario.duration && goal->from >= *scenario.duration) {
+      return refuse(place_of(path, spec, 0) +
+                    ": the run ends before the time after 'from'; expected an earlier one");
+    }
+    goals.push_back(std::move(*goal));
+  }
+  return goals;
+}
+
+std::string command_without_seed(const RunPlan& plan, const std::vector<std::string>& overrides) {
+  std::string command = "meseta run " + shell_word(plan.scenario_path);
+  if (plan.backend != nullptr && plan.backend->name != "sim")
+    command += " --backend " + plan.backend->name;
+  if (!plan.left_out.empty()) command += " --skip-unsupported";
+  for (const std::string& text : overrides) {
+    const std::string word = shell_word(text);
+    command += " --set " + (word == text ? "'" + text + "'" : word);
+  }
+  return command + shell_words(module_arguments());
+}
+
+}  // namespace meseta::cli

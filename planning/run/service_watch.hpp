@@ -1,0 +1,54 @@
+// ServiceWatch: records how many instances of each service of a services file run, from the
+// launches and ends of tasks that it observes.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <vector>
+
+#include "backends/sim/checkers/checker.hpp"
+#include "engine/base/int128.hpp"
+#include "model/results/summary.hpp"
+#include "model/results/wide.hpp"
+#include "model/scenario/scenario.hpp"
+#include "model/workload/census.hpp"
+#include "services/state.hpp"
+
+namespace meseta::cli {
+
+class ServiceWatch final : public Checker {
+ public:
+  // The scenario's last framework must be that of its services. The census must outlive this.
+  ServiceWatch(const Scenario& scenario, const Census& census, Time start);
+
+  void launched(const Run& run, Time now) override;
+  void gone(const Run& run, Time now) override;
+
+  [[nodiscard]] std::uint32_t framework() const { return framework_; }
+  // In the order of their names. `state` is that at `end`; null if the framework has never run.
+  [[nodiscard]] std::vector<ServiceSummary> summaries(const services::State* state, Time end) const;
+  // Of all services together, until `end`.
+  [[nodiscard]] Outage outage(Time end) const;
+  [[nodiscard]] Int128 missing(Time end) const;
+
+ private:
+  struct Step {
+    Time at;
+    std::int64_t running = 0;  // What is added to the number.
+    std::int64_t wanted = -1;  // The number from now on. Negative: as before.
+  };
+  struct Course {
+    ServiceSummary summary;
+    Int128 missing = 0;
+  };
+
+  [[nodiscard]] std::vector<Step>* steps_of(const Run& run);
+  [[nodiscard]] static Course follow(std::vector<Step> steps, Time end);
+
+  const Census& census_;
+  std::uint32_t framework_;
+  std::map<std::string, std::vector<Step>> steps_;  // By service.
+};
+
+}  // namespace meseta::cli

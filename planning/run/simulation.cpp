@@ -1,0 +1,223 @@
+#include "planning/run/simulation.hpp"
+
+#include <memory>
+#include <utility>
+
+#include "engine/base/int128.hpp"
+#include "engine/resources/text_form.hpp"
+#include "planning/run/cost_warning.hpp"
+#include "planning/run/record_watch.hpp"
+#include "planning/run/run_plan.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+// The number of cards of each agent, in the scenario's order. Empty: no agent has any.
+std::vector<std::uint32_t> cards_by_agent(const Scenario& scenario) {
+  std::vector<std::uint32_t> cards;
+  bool any = false;
+  for (const AgentClass& agents : scenario.cluster) {
+    const auto resources = parse_resources(agents.resources);
+    CHECK(resources.has_value());
+    const auto each = static_cast<std::uint32_t>(resources->gpus().milli / 1000);
+    any = any || (each > 0 && agents.count > 0);
+    cards.insert(cards.end(), agents.count, each);
+  }
+  return any ? cards : std::vector<std::uint32_t>{};
+}
+
+std::unique_ptr<CardWatch> card_watch(const Scenario& scenario) {
+  const std::vector<std::uint32_t> cards = cards_by_agent(scenario);
+  return cards.empty() ? nullptr : std::make_unique<CardWatch>(kSimulationStart, cards);
+}
+
+}  // namespace
+
+Simulation::Simulation(const Scenario& scenario, const Options& options, Progress& progress)
+    : scenario_(scenario),
+      observer_(options.observer),
+      recorder_(options.recorder),
+      parts_(options.goals, framework_names(scenario)),
+      goals_(options.goals.size()),
+      tally_(framework_count(scenario)),
+      cards_(card_watch(scenario)),
+      world_(scenario, tally_, this->options(progress, options.checker)),
+      withheld_(world_, tally_) {
+  if (cards_) cards_->use_clock_of(world_);
+  const bool withholds = !scenario.policy.quotas.empty() || !scenario.policy.max_offer.empty();
+  if (withholds) world_.add_checker(withheld_);
+}
+
+Simulation::~Simulation() = default;
+
+void Simulation::run() {
+  world_.assemble();
+  if (cards_) cards_->start_at(world_.start());
+  if (recorder_ != nullptr) {
+    tally_.tell(*recorder_);
+    record_ = std::make_unique<RecordWatch>(*recorder_, world_, tally_,
+                                            cards_ ? &cards_->book() : nullptr);
+    world_.add_checker(*record_);
+  }
+  outages_.emplace(scenario_, tally_, world_.start());
+  world_.add_checker(*outages_);
+  if (world_.cast().services_index()) {
+    world_.add_checker(services_.emplace(scenario_, tally_, world_.start()));
+  }
+  const std::vector<Duration> times = parts_.times();
+  if (!times.empty()) {
+    tally_.record(parts_, [this] { return world_.end() - world_.start(); });
+  }
+  for (const Duration time : times) {
+    // What happens at this time belongs to the part that begins.
+    world_.run_until(world_.start() + time - Duration{1});
+    if (world_.over()) break;
+    parts_.note(time, [this](auto framework) { return totals(framework); });
+  }
+  world_.run();
+}
+
+GoalParts::Totals Simulation::totals(std::optional<std::uint32_t> framework) const {
+  const Usage& usage = world_.usage();
+  const Time now = world_.end();
+  const std::int64_t past = (now - world_.start()).ns;
+  GoalParts::Totals totals;
+  if (framework) {
+    const FrameworkId id = world_.framework_id(*framework);
+    totals.tasks = task_counts(tally_.of(*framework));
+    totals.tasks.running = usage.running(id);
+    totals.used[Usage::Cpus] = usage.share_integral(id, now);
+    totals.capacity[Usage::Cpus] = Int128{Usage::kShareUnits} * past;
+  } else {
+    totals.tasks = task_counts(tally_.total());
+    totals.tasks.running = usage.running();
+    totals.used = usage.integrals(now);
+    for (std::size_t i = 0; i < Usage::kNames; ++i) {
+      totals.capacity[i] = Int128{usage.total()[i]} * past;
+    }
+  }
+  for (std::uint32_t i = 0; i < world_.cast().count(Boot::Role::Scheduler); ++i) {
+    if (framework.value_or(i) != i) continue;
+    totals.missing += outages_->missing(i, now);
+    totals.instances += outages_->instances(i);
+    if (!services_ || services_->framework() != i) continue;
+    totals.missing += services_->missing(now);
+    totals.instances += services_->outage(now).instances;
+  }
+  return totals;
+}
+
+World::Options Simulation::options(Progress& progress, Checker* checker) {
+  World::Options options{
+      .seed = scenario_.seed, .start = kSimulationStart, .assembled = true, .checker = checker};
+  // An observer costs a call for each event, so there is one only if necessary.
+  options.observer = observer_;
+  if (cards_) options.observer = observer_ == nullptr ? cards_.get() : static_cast<Observer*>(this);
+  if (recorder_ != nullptr) options.observer = this;
+  options.failover = [this](bool begins) {
+    if (begins) {
+      failing_over_.emplace();
+    } else {
+      failover_wall_ = failing_over_->elapsed();
+    }
+  };
+  options.progress = [this, &progress](Time now, std::uint64_t events) {
+    show(progress, now, events);
+  };
+  return options;
+}
+
+void Simulation::handled(const Handled& what, std::span<const Want> wants) {
+  if (cards_) cards_->handled(what, wants);
+  if (observer_ != nullptr) observer_->handled(what, wants);
+  if (!record_) return;
+  record_->see(what, wants);
+  if (recorder_->failed()) stop();
+}
+
+void Simulation::show(Progress& progress, Time now, std::uint64_t events) const {
+  if (!progress.due()) return;
+  const Census::Counts& counts = tally_.total();
+  progress.show({.simulated = now - kSimulationStart,
+                 .duration = scenario_.duration,
+                 .events = events,
+                 .tasks_ended = counts.ended(),
+                 .tasks = counts.submitted});
+}
+
+// A framework whose process is down does not hear that it was removed.
+void Simulation::add_removals(Summary& summary) const {
+  const Master* const leader = world_.leader();
+  if (leader == nullptr || !leader->leading()) return;
+  for (std::uint32_t i = 0; i < summary.frameworks_detail.size(); ++i) {
+    std::string& removed = summary.frameworks_detail[i].removed;
+    const FrameworkId id = world_.framework_id(i);
+    const bool down = world_.scheduler(i) == nullptr;
+    if (!removed.empty() || !down || !id.valid()) continue;
+    if (leader->frameworks().find(id) == kNoSlot) {
+      removed = kTimedOut;
+    }
+  }
+}
+
+void Simulation::fill_more(Summary& summary) const {
+  summary.violations = world_.violations();
+  add_removals(summary);
+  summary.stuck = world_.stuck();
+  for (std::uint32_t i = 0; i < summary.frameworks_detail.size(); ++i) {
+    const bool has_services = services_ && services_->framework() == i;
+    const Outage outage =
+        has_services ? services_->outage(world_.end()) : outages_->of(i, world_.end());
+    summary.frameworks_detail[i].outage = outage;
+    summary.outage = summary.outage + outage;
+  }
+  if (services_) summary.services = services_->summaries(world_.cast().services(), world_.end());
+  if (const services::State* const state = world_.cast().services()) {
+    for (const services::Service& job : state->services) {
+      if (!job.terms.job || job.stage != services::Service::Stage::Stopped) continue;
+      summary.warnings.push_back("the latest run of " + job.name + " has failed: " + job.failure);
+    }
+  }
+  const std::string warning = cost_warning(scenario_, summary, world_.master_load());
+  if (!warning.empty()) summary.warnings.push_back(warning);
+  if (cards_) summary.gpu = cards_->use(world_.now());
+  const Failover& failover = world_.failover();
+  if (failover.began < failover.ended && failover.ended < kTimeMax) {
+    summary.failover = {.happened = true,
+                        .wall = failover_wall_,
+                        .simulated = failover.ended - failover.began,
+                        .reregistered = failover.reregistered,
+                        .reconciled = failover.reconciled};
+  }
+}
+
+RunOutcome Simulation::outcome() {
+  EndedRun run{.backend = "sim",
+               .scenario = scenario_,
+               .cast = world_.cast(),
+               .loop = world_.loop(),
+               .usage = world_.usage(),
+               .series = world_.series(),
+               .master = world_.master_stats(),
+               .frameworks = {},
+               .begin = world_.start(),
+               .end = world_.end(),
+               .now = world_.now()};
+  for (std::uint32_t i = 0; i < world_.cast().count(Boot::Role::Scheduler); ++i) {
+    run.frameworks.push_back(world_.framework_id(i));
+  }
+  RunOutcome outcome = outcome_of(run, tally_);
+  fill_more(outcome.summary);
+  if (recorder_ != nullptr) recorder_->finish(world_.end());
+  parts_.finish(world_.end() - world_.start(),
+                [this](auto framework) { return totals(framework); });
+  outcome.goals.reserve(goals_);
+  for (std::size_t i = 0; i < goals_; ++i) outcome.goals.push_back(parts_.result(i));
+  return outcome;
+}
+
+ReplayCast::ReplayCast(const Scenario& scenario)
+    : census_(framework_count(scenario)), cast_(scenario, scenario.seed, census_) {}
+
+}  // namespace meseta::cli

@@ -1,0 +1,86 @@
+// Simulation: runs a scenario with backends/sim and collects the results.
+#pragma once
+
+#include <memory>
+#include <optional>
+#include <vector>
+
+#include "backends/sim/world.hpp"
+#include "model/results/summary.hpp"
+#include "model/scenario/scenario.hpp"
+#include "planning/run/card_watch.hpp"
+#include "planning/run/goal_parts.hpp"
+#include "planning/run/outage_watch.hpp"
+#include "planning/run/progress.hpp"
+#include "planning/run/run_outcome.hpp"
+#include "planning/run/service_watch.hpp"
+#include "planning/run/stopwatch.hpp"
+#include "planning/run/tally.hpp"
+#include "planning/run/withheld_watch.hpp"
+
+namespace meseta::cli {
+
+// The start time of correct simulated clocks. A replay needs the same one.
+inline constexpr Time kSimulationStart{};
+
+class RecordWatch;
+
+class Simulation final : private Observer {
+ public:
+  struct Options {
+    Observer* observer = nullptr;
+    Checker* checker = nullptr;  // In addition to the checkers of every run.
+    std::span<const Goal> goals = {};
+    RunRecorder* recorder = nullptr;  // It is finished by outcome().
+  };
+
+  // All arguments must outlive the simulation.
+  Simulation(const Scenario& scenario, const Options& options, Progress& progress);
+  ~Simulation() override;
+
+  void run();
+  // Stops the run at once. There are no valid results then.
+  void stop() { world_.stop(); }
+
+  [[nodiscard]] const Dispatcher& dispatcher() const { return world_.dispatcher(); }
+
+  // After the run.
+  [[nodiscard]] RunOutcome outcome();
+
+ private:
+  void handled(const Handled& what, std::span<const Want> wants) override;
+  [[nodiscard]] World::Options options(Progress& progress, Checker* checker);
+  void show(Progress& progress, Time now, std::uint64_t events) const;
+  void fill_more(Summary& summary) const;
+  void add_removals(Summary& summary) const;
+  [[nodiscard]] GoalParts::Totals totals(std::optional<std::uint32_t> framework) const;
+
+  const Scenario& scenario_;
+  Observer* observer_;
+  RunRecorder* recorder_;
+  GoalParts parts_;  // Of the goals.
+  std::size_t goals_;
+  Tally tally_;
+  std::unique_ptr<CardWatch> cards_;  // Null: the cluster has no GPU cards.
+  std::optional<Stopwatch> failing_over_;
+  Duration failover_wall_;  // The real time that the last failover took.
+  World world_;
+  WithheldWatch withheld_;
+  std::optional<OutageWatch> outages_;  // From the start of the run.
+  std::optional<ServiceWatch> services_;
+  std::unique_ptr<RecordWatch> record_;
+};
+
+// Creates the components for a replay.
+class ReplayCast {
+ public:
+  explicit ReplayCast(const Scenario& scenario);  // The scenario must outlive it.
+
+  [[nodiscard]] ComponentFactory& factory() { return cast_; }
+
+ private:
+  Census census_;
+  SimCast cast_;
+};
+
+}  // namespace meseta::cli

@@ -1,0 +1,176 @@
+#include "planning/run/tally.hpp"
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+#include "engine/base/int128.hpp"
+#include "planning/report/run_recorder.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+WaitReport report_of(const Census::Wait& wait, const std::string& reason, const Summary& summary,
+                     std::span<const std::string> class_names) {
+  WaitReport report{.framework = summary.frameworks_detail[wait.framework].name,
+                    .task = wait.task.str(),
+                    .waited = wait.waited,
+                    .pending = !wait.launched,
+                    .reason = reason};
+  for (const ClassObstacle& obstacle : wait.obstacles) {
+    const std::string& name = class_names[obstacle.agent_class];
+    if (report.classes.empty() || report.classes.back().agent_class != name) {
+      report.classes.push_back({.agent_class = name});
+    }
+    report.classes.back().counts.push_back({std::string(to_string(obstacle.why)), obstacle.agents});
+  }
+  return report;
+}
+
+}  // namespace
+
+TaskCounts task_counts(const Census::Counts& counts) {
+  return {.submitted = counts.submitted,
+          .running = counts.running,
+          .running_max = counts.running_max,
+          .finished = counts.finished,
+          .failed = counts.failed,
+          .killed = counts.killed,
+          .lost = counts.lost,
+          .error = counts.error,
+          .pending = counts.pending,
+          .withdrawn = counts.withdrawn,
+          .active = counts.running};
+}
+
+std::string main_reason(const ClassObstacles& obstacles) {
+  std::array<std::uint64_t, kObstacles> agents{};
+  std::uint64_t all = 0;
+  for (const ClassObstacle& obstacle : obstacles) {
+    agents[static_cast<std::size_t>(obstacle.why)] += obstacle.agents;
+    all += obstacle.agents;
+  }
+  const auto of = [&](Obstacle why) { return agents[static_cast<std::size_t>(why)]; };
+  if (all == 0) return "no-agents";
+  if (of(Obstacle::TooLarge) + of(Obstacle::WrongModel) == all) {
+    return std::string(
+        to_string(of(Obstacle::TooLarge) > 0 ? Obstacle::TooLarge : Obstacle::WrongModel));
+  }
+  // Agents that can never run the task do not explain why it waited for the others.
+  agents[static_cast<std::size_t>(Obstacle::TooLarge)] = 0;
+  agents[static_cast<std::size_t>(Obstacle::WrongModel)] = 0;
+  const auto most = std::max_element(agents.begin(), agents.end());
+  return std::string(to_string(static_cast<Obstacle>(most - agents.begin())));
+}
+
+void Tally::withhold(std::uint32_t framework, std::uint32_t demand, std::optional<Obstacle> why) {
+  if (why) {
+    withheld_[{framework, demand}] = *why;
+  } else {
+    withheld_.erase({framework, demand});
+  }
+}
+
+// A task that no agent can ever run does not wait for the allocator.
+std::string Tally::reason(const Wait& wait) const {
+  if (wait.main) return std::string(to_string(*wait.main));
+  std::string seen = main_reason(wait.obstacles);
+  const auto withheld = withheld_.find({wait.framework, wait.demand});
+  const bool hopeless =
+      seen == to_string(Obstacle::TooLarge) || seen == to_string(Obstacle::WrongModel);
+  if (hopeless || withheld == withheld_.end()) return seen;
+  return std::string(to_string(withheld->second));
+}
+
+void Tally::on_launch(std::uint32_t framework, Duration waited) {
+  times_.waiting.add(waited);
+  times_of_[framework].waiting.add(waited);
+  if (recorder_ != nullptr) recorder_->waited(Recording::UntilLaunch, framework, waited);
+  if (parts_ != nullptr) parts_->waited(framework, clock_() - waited, clock_());
+}
+
+void Tally::on_withdraw(std::uint32_t framework, Duration waited) {
+  on_launch(framework, waited);
+  on_start(framework, waited);
+}
+
+void Tally::on_start(std::uint32_t framework, Duration latency) {
+  times_.launch.add(latency);
+  times_of_[framework].launch.add(latency);
+  if (recorder_ != nullptr) recorder_->waited(Recording::UntilRunning, framework, latency);
+  if (parts_ != nullptr) parts_->launched(framework, clock_() - latency, clock_());
+}
+
+void Tally::on_never_start(std::uint32_t framework, Duration latency) {
+  on_start(framework, latency);
+}
+
+void Tally::on_wish(std::uint32_t framework, const Text& task, Wish wish) {
+  if (recorder_ != nullptr) recorder_->wished(framework, task, wish);
+}
+
+void Tally::on_wait(const Wait& wait) {
+  if (recorder_ != nullptr && !wait.launched) recorder_->left_unplaced(wait);
+  std::string why = reason(wait);
+  Group& group = groups_[why];
+  if (group.tasks++ == 0 || wait.waited > group.max) {
+    group.max = wait.waited;
+    group.example = wait.task;
+  }
+  if (!wait.launched) ++group.unplaced;
+  group.sum += wait.waited.ns;
+  waits_.takes_next() ? waits_.add({wait, std::move(why)}) : waits_.skip();
+}
+
+std::size_t Tally::other_classes(std::size_t known) const {
+  std::size_t all = known;
+  for (const auto& [position, told] : waits_.kept()) {
+    for (const ClassObstacle& one : told.wait.obstacles)
+      all = std::max(all, one.agent_class + std::size_t{1});
+  }
+  return all - known;
+}
+
+void Tally::fill(Summary& summary, std::span<const std::string> class_names) {
+  summary.tasks = task_counts(total());
+  summary.launch_latency = times_.launch.spread();
+  summary.waiting = times_.waiting.spread();
+  for (std::size_t i = 0; i < times_of_.size(); ++i) {
+    FrameworkSummary& framework = summary.frameworks_detail[i];
+    framework.tasks = task_counts(of(static_cast<std::uint32_t>(i)));
+    framework.launch_latency = times_of_[i].launch.spread();
+    framework.waiting = times_of_[i].waiting.spread();
+  }
+  for (const Removal& removal : removals()) {
+    const bool late = removal.reason.view() == kRefusedLate;
+    summary.frameworks_detail[removal.framework].removed = late ? kTimedOut : removal.reason.str();
+  }
+  fill_waits(summary, class_names);
+}
+
+void Tally::fill_waits(Summary& summary, std::span<const std::string> class_names) const {
+  summary.waited = waits_.seen();
+  summary.waited_for.clear();
+  summary.waited_for.reserve(groups_.size());
+  for (const auto& [reason, group] : groups_) {
+    summary.waited_for.push_back(
+        {.reason = reason,
+         .tasks = group.tasks,
+         .unplaced = group.unplaced,
+         .mean = Duration{static_cast<std::int64_t>(group.sum / static_cast<Int128>(group.tasks))},
+         .max = group.max,
+         .example = group.example.str()});
+  }
+  std::stable_sort(summary.waited_for.begin(), summary.waited_for.end(),
+                   [](const WaitGroup& a, const WaitGroup& b) { return a.tasks > b.tasks; });
+  summary.waits.clear();
+  for (const bool placed : {false, true}) {
+    for (const auto& [position, told] : waits_.kept()) {
+      if (told.wait.launched != placed) continue;
+      summary.waits.push_back(report_of(told.wait, told.reason, summary, class_names));
+    }
+  }
+}
+
+}  // namespace meseta::cli

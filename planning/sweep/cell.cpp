@@ -1,0 +1,92 @@
+#include "planning/sweep/cell.hpp"
+
+#include <fstream>
+#include <sstream>
+#include <utility>
+
+#include "engine/event/decoder.hpp"
+#include "engine/event/encoder.hpp"
+#include "planning/run/module_arguments.hpp"
+#include "planning/trials/in_parallel.hpp"
+#include "planning/trials/trial.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+void fold_text(Digest& digest, const std::string& text) {
+  digest.fold_bytes(text.data(), text.size());
+}
+
+// Custom policies are a part of the program, so its version is not enough.
+const Digest& digest_of_program() {
+  static const Digest kDigest = [] {
+    Digest digest;
+    fold_text(digest, bytes_of_file("/proc/self/exe"));
+    for (const std::string& argument : module_arguments()) fold_text(digest, argument);
+    return digest;
+  }();
+  return kDigest;
+}
+
+// The scenario's own seed and the folder of the files do not count.
+std::string key_of_cell(Scenario scenario) {
+  Digest digest = digest_of_program();
+  scenario.seed = 0;
+  std::string& allocator = scenario.policy.allocator;
+  if (allocator.ends_with(".lua")) allocator = bytes_of_file(allocator);
+  fold_text(digest, encode_scenario(scenario));
+  return digest.hex();
+}
+
+Result<std::string> encoded_cell(const std::string& path,
+                                 const std::vector<std::string>& overrides) {
+  Cell cell;
+  auto plan = plan_trial(path, overrides, &cell.warnings);
+  if (!plan) return tl::unexpected(plan.error());
+  cell.name = plan->scenario.name;
+  cell.again = plan->again;
+  cell.columns = columns_of(*plan);
+  cell.key = key_of_cell(std::move(plan->scenario));
+  std::string bytes;
+  Encoder(bytes).encode(cell);
+  return bytes;
+}
+
+}  // namespace
+
+Result<std::vector<Cell>> read_cells(const std::string& path,
+                                     std::span<const std::vector<std::string>> overrides,
+                                     unsigned jobs) {
+  (void)digest_of_program();  // Once, for all processes.
+  const auto read = in_parallel(overrides.size(), jobs, [&](std::size_t cell) {
+    return encoded_cell(path, overrides[cell]);
+  });
+  if (!read) return tl::unexpected(read.error());
+  std::vector<Cell> cells;
+  for (const std::string& bytes : *read) {
+    Decoder decoder;
+    decoder.feed(bytes);
+    decoder.decode(cells.emplace_back());
+    CHECK(decoder.done());
+  }
+  return cells;
+}
+
+Result<std::string> run_cell(const Cell& cell, const std::string& path,
+                             const std::vector<std::string>& overrides, std::uint64_t seed) {
+  auto plan = plan_trial(path, overrides);
+  if (!plan || key_of_cell(plan->scenario) != cell.key) {
+    return refuse("the scenario or one of its files has changed during the sweep");
+  }
+  const std::vector<Goal> goals = plan->goals;
+  return row_bytes(row_of(run_trial(*std::move(plan), seed).summary, goals, cell.columns));
+}
+
+std::string bytes_of_file(const std::string& path) {
+  std::ostringstream bytes;
+  bytes << std::ifstream(path, std::ios::binary).rdbuf();
+  return std::move(bytes).str();
+}
+
+}  // namespace meseta::cli

@@ -1,0 +1,44 @@
+// Cell is a scenario with one combination of values, read and found valid.
+#pragma once
+
+#include <cstdint>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "planning/sweep/row.hpp"
+
+namespace meseta::cli {
+
+struct Cell {
+  // Equal keys and seeds give equal rows: it is a hash of the program, the scenario with its
+  // traces, and the script of its policy.
+  std::string key;
+  std::string name;   // Of the scenario.
+  std::string again;  // `meseta run`, without the seed.
+  std::vector<Column> columns;
+  std::vector<std::string> warnings;
+
+  template <class Self, class V>
+  static void visit_fields(Self& self, V&& v) {
+    v("key", self.key);
+    v("name", self.name);
+    v("again", self.again);
+    v("columns", self.columns);
+    v("warnings", self.warnings);
+  }
+};
+
+// Reads the scenario once for each list of overrides. The error is that of the first invalid cell.
+[[nodiscard]] Result<std::vector<Cell>> read_cells(
+    const std::string& path, std::span<const std::vector<std::string>> overrides, unsigned jobs);
+
+// Reads the scenario again, simulates it, and returns row_bytes(). Changed files are an error.
+[[nodiscard]] Result<std::string> run_cell(const Cell& cell, const std::string& path,
+                                           const std::vector<std::string>& overrides,
+                                           std::uint64_t seed);
+
+// All bytes of a file. Empty if it cannot be read.
+std::string bytes_of_file(const std::string& path);
+
+}  // namespace meseta::cli

@@ -1,0 +1,87 @@
+#include "planning/sweep/claims.hpp"
+
+#include <fcntl.h>
+#include <sys/file.h>
+#include <unistd.h>
+
+#include <array>
+#include <cerrno>
+#include <cstring>
+#include <fstream>
+#include <utility>
+
+namespace meseta::cli {
+
+Claims::Claims(std::string folder, Duration silence_max)
+    : folder_(std::move(folder)), silence_max_(silence_max) {
+  std::ifstream("/proc/sys/kernel/random/boot_id") >> computer_;
+}
+
+Claims::~Claims() {
+  while (!owned_.empty()) release(std::string(owned_.begin()->first));
+}
+
+std::string Claims::path(const std::string& name, unsigned number) const {
+  return folder_ + "/" + name + ".claim" + std::to_string(number);
+}
+
+Result<bool> Claims::take(const std::string& name) {
+  if (owned_.contains(name)) return false;
+  for (unsigned number = 0;; ++number) {
+    const std::string file = path(name, number);
+    const int descriptor = ::open(file.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0666);
+    if (descriptor >= 0) {
+      // Before it is signed, so that no signed claim of a living owner is without its lock.
+      (void)::flock(descriptor, LOCK_EX);
+      sign(owned_[name] = {descriptor, number});
+      return true;
+    }
+    if (errno != EEXIST) return refuse("cannot write " + file + ": " + std::strerror(errno));
+    if (!owner_is_dead(file)) return false;
+  }
+}
+
+bool Claims::owner_is_dead(const std::string& file) {
+  const int descriptor = ::open(file.c_str(), O_RDONLY | O_CLOEXEC);
+  if (descriptor < 0 && errno == ENOENT) return false;  // It has just finished.
+  std::array<char, 128> buffer{};
+  const ssize_t size = descriptor < 0 ? 0 : ::read(descriptor, buffer.data(), buffer.size());
+  const std::string text(buffer.data(), size < 0 ? 0 : static_cast<std::size_t>(size));
+  // Locks of other computers are not seen on every file system.
+  const bool ended = !computer_.empty() && text.starts_with(computer_) &&
+                     ::flock(descriptor, LOCK_SH | LOCK_NB) == 0;
+  if (descriptor >= 0) ::close(descriptor);
+  const Duration now = clock_.elapsed();
+  Seen& seen = seen_.try_emplace(file, Seen{text, now}).first->second;
+  if (seen.text != text) seen = {text, now};
+  return ended || now - seen.since >= silence_max_;
+}
+
+// If that fails, others take the piece over, which costs only time.
+void Claims::sign(const Owned& claim) const {
+  const std::string text =
+      computer_ + " " + std::to_string(::getpid()) + " " + std::to_string(beats_) + "\n";
+  [[maybe_unused]] const ssize_t written = ::pwrite(claim.descriptor, text.data(), text.size(), 0);
+}
+
+void Claims::beat() {
+  if (clock_.elapsed() < next_beat_) return;
+  next_beat_ = clock_.elapsed() + kBeat;
+  ++beats_;
+  for (const auto& [name, claim] : owned_) {
+    sign(claim);
+    // A network file system sends what was written when a descriptor is closed.
+    ::close(::dup(claim.descriptor));
+  }
+}
+
+void Claims::release(const std::string& name) {
+  const auto claim = owned_.find(name);
+  if (claim == owned_.end()) return;
+  for (unsigned number = claim->second.number + 1; number-- > 0;)
+    ::unlink(path(name, number).c_str());
+  ::close(claim->second.descriptor);
+  owned_.erase(claim);
+}
+
+}  // namespace meseta::cli

@@ -1,0 +1,57 @@
+// Row is what a sweep keeps of one run: its figures, named as in goals.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "model/results/measure.hpp"
+#include "planning/run/run_plan.hpp"
+
+namespace meseta::cli {
+
+// Frameworks with figures of their own: the first so many of those without a `count`.
+inline constexpr std::size_t kRowFrameworksMax = 20;
+// 1 if a run met all goals, else 0.
+inline constexpr std::string_view kGoalsMet = "goals_met";
+
+struct Column {
+  std::string name;  // `waiting.p99`, or `waiting.p99 for web`
+  Measure::Unit unit = Measure::Unit::Count;
+
+  template <class Self, class V>
+  static void visit_fields(Self& self, V&& v) {
+    v("name", self.name);
+    v("unit", self.unit);
+  }
+};
+
+struct Row {
+  std::string digest;
+  std::vector<std::optional<std::int64_t>> values;  // By column. None: nothing to measure.
+  std::vector<std::string> violations;
+  std::vector<std::string> warnings;
+  std::string error;  // Why the run has no values. Such a row is not stored.
+
+  template <class Self, class V>
+  static void visit_fields(Self& self, V&& v) {
+    v("digest", self.digest);
+    v("values", self.values);
+    v("violations", self.violations);
+    v("warnings", self.warnings);
+  }
+};
+
+// The figures of the summary that do not depend on the computer, and those of the goals.
+std::vector<Column> columns_of(const RunPlan& plan);
+Row row_of(const Summary& summary, std::span<const Goal> goals, std::span<const Column> columns);
+
+// With a checksum. Only the same program reads it again.
+std::string row_bytes(const Row& row);
+// None: the bytes are damaged.
+std::optional<Row> read_row(std::string_view bytes);
+
+}  // namespace meseta::cli

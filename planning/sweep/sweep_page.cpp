@@ -1,0 +1,97 @@
+#include "planning/sweep/sweep_page.hpp"
+
+#include <algorithm>
+
+#include "planning/sweep/sweep_text.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+constexpr std::size_t kLinesOfChartMax = 24;
+constexpr std::size_t kSeedsInChartMax = 1000;
+constexpr std::size_t kPointsOfPageMax = 200'000;
+
+// No figure is negative, although the interval of few seeds can reach below 0.
+PageChart::Point point_of_figure(const std::optional<CellFigure>& figure) {
+  if (!figure) return {};
+  if (!figure->interval) return {.value = figure->mean};
+  return {figure->mean, std::max(figure->interval->low, 0.0), figure->interval->high};
+}
+
+void draw_seeds(const SweepFindings& findings, std::size_t column, PageChart& chart) {
+  chart.steps_title = "number of seeds";
+  chart.series = {{.name = "mean of the seeds so far"}, {.name = "single run"}};
+  const std::size_t seeds = std::min<std::size_t>(findings.plan().seeds.count(), kSeedsInChartMax);
+  // The intervals of two or three seeds are so wide that they would hide the rest.
+  constexpr std::size_t kFirstInterval = 4;
+  for (std::size_t count = 1; count <= seeds; ++count) {
+    chart.steps.push_back(std::to_string(count));
+    chart.positions.push_back(static_cast<double>(count));
+    std::optional<CellFigure> figure = findings.figure(0, column, count);
+    if (figure && count < std::min(kFirstInterval, seeds)) figure->interval.reset();
+    chart.series[0].points.push_back(point_of_figure(figure));
+    chart.series[1].points.push_back({.value = findings.value(count - 1, column)});
+  }
+}
+
+void draw_cells(const SweepFindings& findings, std::size_t column, PageChart& chart) {
+  const Grid& grid = findings.plan().grid;
+  const std::size_t along = grid.main_axis();
+  chart.steps_title = grid.axes()[along].path;
+  chart.steps = grid.axes()[along].labels;
+  chart.positions = positions_on(grid.axes()[along]);
+  chart.kind = chart.positions.empty() ? PageChart::Kind::Bars : PageChart::Kind::Lines;
+  for (const CellGroup& line : grid.lines()) {
+    if (chart.series.size() == kLinesOfChartMax) break;
+    chart.series.push_back({.name = line.labels.empty() ? "mean" : listed_labels(line.labels)});
+    for (const std::size_t cell : line.cells) {
+      chart.series.back().points.push_back(point_of_figure(findings.figure(cell, column)));
+    }
+  }
+}
+
+PageChart chart_of_figure(const SweepFindings& findings, std::size_t column) {
+  const auto& [name, unit] = findings.plan().columns[column];
+  PageChart chart{.title = name};
+  if (unit == Measure::Unit::Fraction || column == kGoalsMetColumn)
+    chart.unit = PageChart::Unit::Fraction;
+  if (Measure{.unit = unit}.is_span()) chart.unit = PageChart::Unit::Seconds;
+  findings.plan().cells.size() == 1 ? draw_seeds(findings, column, chart)
+                                    : draw_cells(findings, column, chart);
+  return chart;
+}
+
+}  // namespace
+
+FigurePage sweep_page(const SweepFindings& findings) {
+  const SweepPlan& plan = findings.plan();
+  FigurePage page{
+      .title = sweep_title(plan), .command = plan.command, .notes = sweep_notes(findings)};
+  std::size_t met = 0;
+  for (const Row& row : findings.rows()) met += row.values[kGoalsMetColumn] == 1 ? 1 : 0;
+  page.headlines = {{"Runs", with_separators(plan.runs()), ""},
+                    {"Runs that met all goals", with_separators(met), ""}};
+  page.tables.push_back({"Cells", sweep_table(findings)});
+
+  const std::vector<std::size_t> shown = findings.shown();
+  for (const std::size_t column : shown) page.charts.push_back(chart_of_figure(findings, column));
+  const std::size_t points =
+      plan.cells.size() == 1 ? 2 * std::min(plan.runs(), kSeedsInChartMax) : plan.cells.size();
+  for (std::size_t column = 0; column < plan.columns.size(); ++column) {
+    if (!findings.varies(column) || std::find(shown.begin(), shown.end(), column) != shown.end())
+      continue;
+    if ((page.more_charts.size() + 1) * points > kPointsOfPageMax) {
+      page.notes.emplace_back("More figures are in cells.csv. --show adds their charts.");
+      break;
+    }
+    page.more_charts.push_back(chart_of_figure(findings, column));
+  }
+  if (plan.cells.size() > 1 && plan.grid.lines().size() > kLinesOfChartMax) {
+    page.notes.push_back("The charts show the first " + std::to_string(kLinesOfChartMax) +
+                         " combinations. The table has all.");
+  }
+  return page;
+}
+
+}  // namespace meseta::cli

@@ -1,0 +1,145 @@
+#include "planning/sweep/sweeper.hpp"
+
+#include <cstdio>
+#include <deque>
+#include <numeric>
+#include <utility>
+
+#include "planning/run/stopwatch.hpp"
+#include "planning/trials/in_parallel.hpp"
+#include "text/terminal.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+// How long a process waits before it looks again at the runs of others.
+constexpr Duration kLookAgain = milliseconds(200);
+
+class Sweeper {
+ public:
+  Sweeper(const SweepPlan& plan, RowFolder* folder)
+      : plan_(plan), folder_(folder), open_(plan.runs()), shows_(plan.speaks && terminal().err) {
+    std::iota(open_.begin(), open_.end(), 0);
+    swept_.rows.resize(plan.runs());
+  }
+  Sweeper(const Sweeper&) = delete;
+  Sweeper& operator=(const Sweeper&) = delete;
+  ~Sweeper() {
+    if (shows_) std::fputs("\r\033[K", stderr);
+  }
+
+  Result<SweptRows> sweep() {
+    std::erase_if(open_, [this](std::size_t run) { return is_kept(run); });
+    found_at_start_ = done_;
+    for (;;) {
+      if (auto started = start_runs(); !started) return tl::unexpected(started.error());
+      if (done_ == plan_.runs()) return with_repaired_rows();
+      if (auto ended = pieces_.wait(kLookAgain)) {
+        if (auto kept = finish(*ended); !kept) return tl::unexpected(kept.error());
+      }
+      if (folder_ != nullptr) folder_->claims().beat();
+      show();
+    }
+  }
+
+ private:
+  // Looks at each open run at most once. Those of other processes go to the end.
+  Result<void> start_runs() {
+    for (std::size_t left = open_.size(); left > 0 && pieces_.running() < plan_.jobs; --left) {
+      const std::size_t run = open_.front();
+      open_.pop_front();
+      if (is_kept(run)) continue;
+      const Result<bool> own =
+          folder_ == nullptr ? true : folder_->claims().take(folder_->name_of(run));
+      if (!own) return tl::unexpected(own.error());
+      if (!*own) {
+        open_.push_back(run);
+      } else if (is_kept(run)) {  // Its owner has finished between the look and the claim.
+        release(run);
+      } else if (auto started =
+                     pieces_.start(run, [this](std::size_t one) { return simulate(one); });
+                 !started) {
+        return started;
+      }
+    }
+    return {};
+  }
+
+  // A run that has crashed here can have succeeded in another process.
+  SweptRows with_repaired_rows() {
+    for (std::size_t run = 0; run < plan_.runs(); ++run) {
+      if (!swept_.rows[run].error.empty()) (void)is_kept(run);
+    }
+    return std::move(swept_);
+  }
+
+  bool is_kept(std::size_t run) {
+    if (folder_ == nullptr) return false;
+    folder_->claims().beat();
+    std::optional<Row> row = folder_->row(run);
+    if (!row) return false;
+    note(run, *std::move(row));
+    return true;
+  }
+
+  [[nodiscard]] Result<std::string> simulate(std::size_t run) const {
+    const std::size_t cell = plan_.cell_of(run);
+    return run_cell(plan_.cells[cell], plan_.scenario_path, plan_.overrides[cell],
+                    plan_.seed_of(run));
+  }
+
+  Result<void> finish(const Pieces::Done& ended) {
+    std::optional<Row> row = ended.result ? read_row(*ended.result) : std::nullopt;
+    if (row && folder_ != nullptr) {
+      if (auto kept = folder_->keep(ended.piece, *ended.result); !kept) return kept;
+    }
+    if (!row)
+      row = Row{.error =
+                    ended.result ? "a run ended without a result" : ended.result.error().message};
+    release(ended.piece);
+    note(ended.piece, *std::move(row));
+    ++swept_.simulated;
+    return {};
+  }
+
+  void release(std::size_t run) {
+    if (folder_ != nullptr) folder_->claims().release(folder_->name_of(run));
+  }
+
+  void note(std::size_t run, Row row) {
+    swept_.rows[run] = std::move(row);
+    ++done_;
+  }
+
+  void show() {
+    const Duration elapsed = watch_.elapsed();
+    if (!shows_ || elapsed < next_show_) return;
+    next_show_ = elapsed + milliseconds(500);
+    std::string text = with_separators(done_) + " of " + with_separators(plan_.runs()) + " runs";
+    if (const auto lately = static_cast<std::int64_t>(done_ - found_at_start_); lately > 0) {
+      const auto left = static_cast<std::int64_t>(plan_.runs() - done_);
+      text += ", " + to_text(seconds(elapsed.ns / 1'000'000 * left / lately / 1000 + 1)) + " left";
+    }
+    std::fprintf(stderr, "\r%s\033[K", text.c_str());
+  }
+
+  const SweepPlan& plan_;
+  RowFolder* folder_;
+  Pieces pieces_;
+  std::deque<std::size_t> open_;  // Runs that are not done, and not run by this process.
+  SweptRows swept_;
+  std::size_t done_ = 0;
+  std::size_t found_at_start_ = 0;
+  bool shows_;
+  Stopwatch watch_;
+  Duration next_show_ = milliseconds(500);
+};
+
+}  // namespace
+
+Result<SweptRows> sweep_rows(const SweepPlan& plan, RowFolder* folder) {
+  return Sweeper(plan, folder).sweep();
+}
+
+}  // namespace meseta::cli

@@ -1,1 +1,0 @@
-meseta_library(report DEPS engine_event)

@@ -1,0 +1,275 @@
+#include "cli/linux/options/option_flags.hpp"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <vector>
+
+#include "engine/resources/text_form.hpp"
+#include "tests/cli/program.hpp"
+
+namespace meseta::cli {
+namespace {
+
+OptionFlags all() {
+  OptionFlags all = daemon_options();
+  for (const OptionFlags& more : {master_options(), agent_options()}) {
+    all.insert(all.end(), more.begin(), more.end());
+  }
+  return all;
+}
+
+Result<Daemon::Options> options(const std::string& name, const std::string& value) {
+  const OptionFlags table = all();
+  const CommandLine line = with_options({.command = "master"}, table, {});
+  const std::vector<std::string> arguments{"--" + name + "=" + value};
+  const auto flags = parse_flags(line, arguments);
+  if (!flags) return tl::unexpected(flags.error());
+  Daemon::Options options;
+  if (auto read = read_options(*flags, table, options); !read) return tl::unexpected(read.error());
+  return options;
+}
+
+struct Bounds {
+  const char* name;
+  std::vector<const char*> good;  // Valid values, among them the bounds.
+  std::vector<const char*> bad;   // Invalid values, among them those just beyond the bounds.
+};
+
+const std::string kLongestSocketPath = "/" + std::string(106, 'a');
+const std::string kTooLongSocketPath = kLongestSocketPath + "a";
+
+const std::vector<Bounds> kBounds{
+    {"port", {"0", "65535"}, {"65536", "-1", "", "x"}},
+    {"ip", {"0.0.0.0", "127.0.0.2"}, {"localhost", "1.2.3", "::1"}},
+    {"hostname", {"rack-1.example"}, {"", "a b", "a/b"}},
+    {"domain-socket-location",
+     {"/a b", kLongestSocketPath.c_str()},
+     {"", "a", kTooLongSocketPath.c_str()}},
+    {"max-connections", {"1", "1000000"}, {"0", "1000001", "-1", ""}},
+    {"work-dir", {"a b"}, {""}},
+    {"domain",
+     {"eu/a", R"({"fault_domain": {"region": {"name": "eu"}, "zone": {"name": "a"}}})"},
+     {"", "/", "eu/", R"({"fault_domain": {"region": {"name": "eu"}}})"}},
+    {"logging-level", {"debug", "INFO", "warning", "error", "off"}, {"", "loud"}},
+    {"cluster", {"one"}, {""}},
+    {"cluster-id",
+     {"00000001", "ffffffff"},
+     {"", "00000000", "c0ffee0", "c0ffee011", "-0ffee01", "x0ffee01"}},
+    {"upgrade-registry", {"true", "false"}, {"yes", ""}},
+    {"acls", {"{}"}, {"[]", "{", "none.json", R"({"run_task": []})"}},
+    {"rate-limits", {R"({"limits": []})"}, {"{", R"({"limits": [{"qps": 1}]})"}},
+    {"allocation-interval",
+     {"1ms", "1hrs", "60mins", "0.5secs"},
+     {"999us", "3601secs", "1", "-1s"}},
+    {"allocation-policy", {"drf", "random"}, {"", "fifo"}},
+    {"weights",
+     {"a=2", "a=0.001,a/b=1048.576"},
+     {"a", "a=", "a=0", "a=1048.577", "a=1,a=2", "=1", "a=1,,b=1", "/=1"}},
+    {"min-allocatable-resources", {"cpus:0.01|mem:32"}, {"cpus", "cpus:1|"}},
+    {"max-offer", {"cpus:8;mem:100"}, {"cpus:0", "8"}},
+    {"offer-timeout", {"1ms", "365days"}, {"999us", "366days", "0secs"}},
+    {"fair-sharing-excluded-resource-names", {"gpus", "gpus,disk"}, {"a:b", "gpus,,disk"}},
+    {"filter-gpu-resources", {"true", "false"}, {"yes", ""}},
+    {"webui-dir", {"web"}, {"none", "docs"}},
+    {"whitelist", {"*"}, {"none"}},
+    {"leader-timeout", {"1secs", "1days"}, {"999ms", "25hrs"}},
+    {"heartbeat-interval", {"100ms", "15secs"}, {"99ms", "16secs"}},
+    {"event-stream-timeout", {"1secs", "1hrs"}, {"999ms", "61mins"}},
+    {"master-silence-timeout", {"1secs", "30secs"}, {"999ms", "31secs"}},
+    {"agent-ping-timeout", {"1ms", "1days"}, {"999us", "25hrs"}},
+    {"max-agent-ping-timeouts", {"1", "1000000"}, {"0", "1000001"}},
+    {"agent-reregister-timeout", {"1ms", "365days"}, {"0ms", "366days"}},
+    {"recovery-agent-removal-limit", {"0%", "12.5%", "100%"}, {"101%", "5", "-1%"}},
+    {"agent-removal-rate-limit",
+     {"1/10mins", "1/1hrs", "1000000000/1secs"},
+     {"1/2hrs", "0/1secs", "1", "/1s", "2000000000/1secs"}},
+    {"max-completed-frameworks", {"0", "1000000"}, {"1000001"}},
+    {"max-completed-tasks-per-framework", {"0", "1000000"}, {"1000001"}},
+    {"registry-max-agent-count", {"1", "1000000"}, {"0", "1000001"}},
+    {"offer-constraints-re2-max-mem",
+     {"1B", "4096", "32MB", "1GB"},
+     {"0B", "1025MB", "1XB", "1.5B"}},
+    {"offer-constraints-re2-max-program-size", {"1", "1000000"}, {"0", "1000001"}},
+    {"default-role", {"*", "eng", "eng/web"}, {"", "/", "a b", "-a"}},
+    {"resources",
+     {"cpus:2;mem:1024", R"("cpus:2;mem:1024")"},
+     {"cpus", "[{}]", R"({"cpus": 2})", R"("cpus:2";"mem:1")"}},
+    {"attributes",
+     {"rack:a;level:[1-2]", "'rack:a;zone:b'"},
+     {"rack", R"({"rack": "a"})", R"("rack:a";"zone:b")"}},
+    {"registration-backoff-factor", {"1ms", "1mins"}, {"999us", "61secs"}},
+    {"authenticate-http-executors", {"true", "false"}, {"yes", ""}},
+    {"executor-registration-timeout", {"1ms", "1days"}, {"999us", "25hrs"}},
+    {"executor-reregistration-timeout", {"1ms", "1days"}, {"999us", "25hrs"}},
+    {"executor-shutdown-grace-period", {"0secs", "1days"}, {"-1secs", "25hrs"}},
+    {"recovery-timeout", {"1secs", "365days"}, {"999ms", "366days"}},
+    {"strict", {"true", "false"}, {"yes", ""}},
+    {"eth0-name", {"eth1"}, {""}},
+    {"ephemeral-ports-per-container", {"16", "32768"}, {"15", "32769"}},
+    {"egress-rate-limit-per-container", {"0", "100GB"}, {"-1", "101GB"}},
+    {"egress-rate-per-cpu", {"0", "100GB"}, {"-1", "101GB"}},
+    {"minimum-egress-rate-limit", {"0", "100GB"}, {"-1", "101GB"}},
+    {"maximum-egress-rate-limit", {"0", "100GB"}, {"-1", "101GB"}},
+    {"ingress-rate-limit-per-container", {"0", "100GB"}, {"-1", "101GB"}},
+    {"ingress-rate-per-cpu", {"0", "100GB"}, {"-1", "101GB"}},
+    {"minimum-ingress-rate-limit", {"0", "100GB"}, {"-1", "101GB"}},
+    {"maximum-ingress-rate-limit", {"0", "100GB"}, {"-1", "101GB"}},
+    {"containerizers", {"mesos,process"}, {""}},
+    {"isolation", {"namespaces/pid,cgroups/mem"}, {""}},
+    {"cgroups-root", {"mine"}, {""}},
+    {"cgroups-enable-cfs", {"true", "false"}, {"yes", ""}},
+    {"cgroups-limit-swap", {"true", "false"}, {"yes", ""}},
+    {"cgroups-pids-max", {"1", "4194304"}, {"0", "4194305"}},
+    {"default-container-info", {R"({"type": "MESOS"})"}, {"{}", "[]", "none.json"}},
+    {"enforce-container-disk-quota", {"true", "false"}, {"yes", ""}},
+    {"container-disk-watch-interval", {"1ms", "1days"}, {"999us", "25hrs"}},
+    {"network-cni-config-dir", {"a b"}, {""}},
+    {"network-cni-plugins-dir", {"a:b"}, {""}},
+    {"network-cni-plugin-timeout", {"1ms", "10mins"}, {"999us", "601secs"}},
+    {"container-ports-watch-interval", {"1ms", "1days"}, {"999us", "25hrs"}},
+    {"enforce-container-ports", {"true", "false"}, {"yes", ""}},
+    {"check-agent-port-range-only", {"true", "false"}, {"yes", ""}},
+    {"container-ports-isolated-range", {"[0-65535]", "[1-2, 80]"}, {"[1-65536]", "[]", ""}},
+    {"images-dir", {"a b"}, {""}},
+    {"docker-registry", {"registry.example:5000"}, {""}},
+    {"docker-store-dir", {"a b"}, {""}},
+    {"docker-socket",
+     {kLongestSocketPath.c_str(), "unix:///run/docker.sock"},
+     {"", "docker.sock", kTooLongSocketPath.c_str()}},
+    {"docker-config", {R"({"auths": {}})"}, {"", "{", "none.json"}},
+    {"docker-timeout", {"1secs", "1days"}, {"999ms", "25hrs"}},
+    {"docker-kill-orphans", {"true", "false"}, {"yes", ""}},
+    {"sandbox-directory", {"/sandbox"}, {"", "/", "sandbox", "/a:b"}},
+    {"seccomp-config-dir", {"a b"}, {""}},
+    {"hooks", {}, {"not_loaded"}},
+    {"http-authenticators", {"basic"}, {"not_loaded"}},
+    {"resource-estimator", {}, {"not_loaded"}},
+    {"qos-controller", {}, {"not_loaded"}},
+    {"oversubscribed-resources-interval", {"0ns", "1days"}, {"-1ns", "25hrs"}},
+    {"qos-correction-interval-min", {"0ns", "1days"}, {"-1ns", "25hrs"}},
+    {"max-stdout-size", {"4KB", "1GB", "16TB"}, {"4095", "17TB", "0"}},
+    {"max-stderr-size", {"4KB", "16TB"}, {"4095", "17TB"}},
+    {"fetcher-cache-size", {"0B", "2GB", "16TB"}, {"17TB", "-1"}},
+    {"fetcher-cache-dir", {"a b"}, {""}},
+    {"gc-delay", {"0secs", "365days"}, {"-1secs", "366days"}},
+    {"gc-disk-headroom", {"0", "0.125", "1"}, {"1.001", "-0.1", "10%", ""}},
+    {"disk-watch-interval", {"1ms", "1days"}, {"999us", "25hrs"}},
+    {"seccomp-profile-name", {"default.json"}, {""}},
+};
+
+TEST(OptionFlags, EachIsBounded) {
+  for (const Bounds& bounds : kBounds) {
+    for (const char* const value : bounds.good) {
+      const auto read = options(bounds.name, value);
+      EXPECT_TRUE(read) << bounds.name << " " << value << ": " << read.error().message;
+    }
+    for (const char* const value : bounds.bad) {
+      const auto read = options(bounds.name, value);
+      ASSERT_FALSE(read) << bounds.name << " " << value;
+      EXPECT_THAT(read.error().message, ::testing::HasSubstr("--" + std::string(bounds.name)));
+    }
+  }
+}
+
+TEST(OptionFlags, NoneIsWithoutABound) {
+  std::vector<std::string> names;
+  for (const Bounds& bounds : kBounds) names.emplace_back(bounds.name);
+  for (const OptionFlag& option : all()) EXPECT_THAT(names, ::testing::Contains(option.flag.name));
+}
+
+// A default that help shows is a valid value, and means the same.
+TEST(OptionFlags, WhatTheyShowTheyRead) {
+  for (const OptionFlag& option : all()) {
+    const std::string shown = option.show({.work = "w", .cluster = "c"});
+    if (shown.empty()) continue;
+    const auto read = options(option.flag.name, shown);
+    ASSERT_TRUE(read) << option.flag.name << " " << shown << ": " << read.error().message;
+    EXPECT_EQ(option.show(*read), shown);
+  }
+}
+
+TEST(OptionFlags, TheySetWhatTheySay) {
+  EXPECT_EQ(options("agent-ping-timeout", "5mins")->policy.agent_ping_interval, minutes(5));
+  EXPECT_EQ(options("agent-removal-rate-limit", "2/10mins")->policy.agent_removal_interval,
+            minutes(5));
+  EXPECT_EQ(
+      options("recovery-agent-removal-limit", "12.5%")->policy.recovery_agent_removals_per_million,
+      125'000U);
+  EXPECT_EQ(options("offer-constraints-re2-max-mem", "32KB")->regexes.memory_bytes_max, 32'768);
+  EXPECT_EQ(options("domain", "eu/a")->policy.allocator.region, Text("eu"));
+  const auto weights = options("weights", "a=1.5,b=2")->policy.allocator.weights;
+  EXPECT_THAT(weights,
+              ::testing::ElementsAre(RoleWeight{Text("a"), 1500}, RoleWeight{Text("b"), 2000}));
+}
+
+TEST(OptionFlags, AFileStandsForWhatIsInIt) {
+  const Scratch scratch;
+  const std::string file = "file://" + scratch.write("value", "20secs\n");
+  EXPECT_EQ(options("offer-timeout", file)->policy.offer_timeout, seconds(20));
+  EXPECT_THAT(options("offer-timeout", "file:///none").error().message,
+              ::testing::StartsWith("--offer-timeout: cannot read"));
+  const std::string hosts = scratch.write("hosts", "a\r\n\nb\n");
+  EXPECT_THAT(*options("whitelist", hosts)->policy.allocator.whitelist,
+              ::testing::ElementsAre(Text("a"), Text("b")));
+}
+
+// What editors and container tools add to a text does not belong to it.
+TEST(OptionFlags, AFileCanBeginWithAMarkAndHaveQuotes) {
+  const Scratch scratch;
+  const auto in_file = [&](const std::string& flag, const std::string& text) {
+    return options(flag, "file://" + scratch.write("value", text));
+  };
+  const auto resources = in_file("resources",
+                                 "\xEF\xBB\xBF"
+                                 "cpus:4;mem:1024\r\n")
+                             ->resources;
+  EXPECT_EQ(to_string(resources), "cpus:4;mem:1024");
+  EXPECT_EQ(options("resources",
+                    "\xEF\xBB\xBF"
+                    "cpus:4;mem:1024")
+                ->resources,
+            resources);
+  const auto attributes = in_file("attributes", "\"rack:a1;zone:b\"\n")->attributes;
+  EXPECT_EQ(to_string(attributes), "rack:a1;zone:b");
+  EXPECT_EQ(in_file("attributes", "rack:a1\nzone:b\n")->attributes, attributes);
+  const std::string hosts = scratch.write("hosts",
+                                          "\xEF\xBB\xBF"
+                                          "a \r\n \n\tb");
+  EXPECT_THAT(*options("whitelist", hosts)->policy.allocator.whitelist,
+              ::testing::ElementsAre(Text("a"), Text("b")));
+}
+
+const Flag& flag_of(const CommandLine& line, const std::string& name) { return *line.find(name); }
+
+TEST(OptionFlags, HelpHasDefaultsAndRanges) {
+  const CommandLine line = with_options({.command = "master"}, all(), {});
+  const Flag& timeout = flag_of(line, "agent-ping-timeout");
+  EXPECT_EQ(timeout.range, "1ms to 1d");
+  EXPECT_EQ(timeout.standard, "15s");
+  EXPECT_EQ(flag_of(line, "gc-delay").standard, "7d");
+  EXPECT_EQ(flag_of(line, "offer-constraints-re2-max-mem").standard, "4KB");
+  EXPECT_EQ(flag_of(line, "min-allocatable-resources").standard, "cpus:0.01|mem:32");
+  EXPECT_EQ(flag_of(line, "recovery-agent-removal-limit").standard, "100%");
+}
+
+// A reader must know what happens without the flag.
+TEST(OptionFlags, EachHasADescriptionADefaultAndAHeading) {
+  const CommandLine line = with_options({.command = "master"}, all(), {.work = "w"});
+  for (const Flag& flag : line.flags) {
+    EXPECT_THAT(flag.help, ::testing::EndsWith(".")) << flag.name;
+    EXPECT_NE(flag.standard, "") << flag.name;
+    EXPECT_NE(flag.group, "") << flag.name;
+  }
+}
+
+TEST(OptionFlags, NoSecretIsAmongThoseThatAreShown) {
+  const auto read = options("port", "1");
+  EXPECT_EQ(read->flags.at("port"), "1");
+  for (const auto& [name, value] : read->flags) {
+    EXPECT_THAT(name, ::testing::Not(::testing::HasSubstr("credential")));
+  }
+}
+
+}  // namespace
+}  // namespace meseta::cli

@@ -1,0 +1,153 @@
+// What a services file can say, and how it is refused.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "engine/event/decoder.hpp"
+#include "model/reader/reader.hpp"
+#include "tests/model/reader/memory_files.hpp"
+
+namespace meseta::services_files_test {
+namespace {
+
+using ::testing::HasSubstr;
+
+Result<Scenario> read(const std::string& yaml, const std::vector<std::string>& overrides = {}) {
+  testing::MemoryFiles files;
+  return parse_scenario(yaml, "s.yaml", overrides, files);
+}
+
+std::string error_of(const std::string& yaml) {
+  const auto made = read(yaml);
+  return made ? "" : made.error().message;
+}
+
+std::string web(const std::string& keys) {
+  return "services: [{name: web, image: x, " + keys + "}]";
+}
+std::string job(const std::string& keys) { return "jobs: [{name: j, image: x, " + keys + "}]"; }
+
+services::ServiceSpec spec_in(const std::string& yaml) {
+  const auto made = read(yaml);
+  EXPECT_TRUE(made) << made.error().message;
+  return made ? made->frameworks.back().changes.front().stack.services.front()
+              : services::ServiceSpec();
+}
+
+TEST(ServicesFiles, NeedNothingElseToBeSimulated) {
+  const Scenario made = *read(web(""), {"cluster.rack-2.count=7", "duration=1h"});
+  ASSERT_EQ(made.cluster.size(), 3);
+  EXPECT_EQ(made.cluster[1].count, 7);
+  ASSERT_EQ(made.faults.size(), 1);
+  EXPECT_EQ(made.faults[0].agents, "rack-3");
+  EXPECT_EQ(made.faults[0].at, minutes(30));
+  EXPECT_EQ(made.frameworks.back().changes.back().at, minutes(15));
+}
+
+TEST(ServicesFiles, OfASingleClassOneAgentIsLost) {
+  const Scenario made = *read(web(""), {"cluster=[{name: a, count: 2, resources: 'cpus:1'}]"});
+  EXPECT_EQ(made.faults.at(0).agents, "a-0000");
+  EXPECT_EQ(made.cluster[0].resources, "cpus:1;ports:[31000-32000]");
+}
+
+TEST(ServicesFiles, AreWholeInAHistory) {
+  const Scenario made = *read(web("ports: [80], environment: {A: b}, constraints: ['!x']"));
+  std::string bytes;
+  Encoder(bytes).encode(made);
+  Decoder decoder;
+  decoder.feed(bytes);
+  Scenario again;
+  decoder.decode(again);
+  EXPECT_TRUE(decoder.done());
+  EXPECT_TRUE(again == made);
+}
+
+TEST(ServicesFiles, AnotherWayToWriteThemIsNoNewVersion) {
+  EXPECT_TRUE(
+      spec_in(web("environment: {A: 1, B: ''}, resources: 'mem:1;cpus:0.50', ports: [80]")) ==
+      spec_in("\xEF\xBB\xBFservices:\r\n- name: web\r\n\r\n  image: x\r\n  update:\r\n"
+              "  environment: {B: \"\", A: '1'}\r\n  resources: 'cpus:0.5; mem:1'\r\n"
+              "  ports: [{port: 80, protocol: tcp}]"));
+}
+
+TEST(ServicesFiles, HealthChecksNameTheirPort) {
+  const std::string ports = "ports: [{port: 53, protocol: udp}, 80, {port: 90, name: admin}], ";
+  EXPECT_EQ(spec_in(web(ports + "health: {tcp: true}")).task.health.port, 1);
+  EXPECT_EQ(spec_in(web(ports + "health: {http: /, port: admin}")).task.health.port, 2);
+  EXPECT_EQ(spec_in(web(ports + "health: {http: /, port: 90}")).task.health.port, 2);
+}
+
+TEST(ServicesFiles, RefusalsNameThePlaceAndTheCause) {
+  EXPECT_EQ(error_of("services:\n  - name: web\n    instances: 2\n"),
+            "s.yaml:2:5: 'web' has nothing to run; expected image, command, or both");
+  for (const auto& [yaml, cause] : std::vector<std::pair<std::string, std::string>>{
+           {web("instance: 2"), "did you mean 'instances'?"},
+           {"services: [{name: Web, image: x}]", "expected lower-case letters"},
+           {web("") + "\njobs: [{name: web, image: x}]", "two services or jobs have the name"},
+           {web("replicas: 2"), "expected it as instances"},
+           {web("resources: 'cpu:1'"), "expected 'cpus'"},
+           {web("simulate: unhealthy"), "has no health check to fail"},
+           {web("depends_on: [j]") + "\n" + job("schedule: '@daily'"), "'j' has a schedule"},
+           {job("") + "\nchanges: [{at: 1m, kind: scale, service: j, instances: 2}]",
+            "cannot be scaled"},
+           {web("schedule: '@daily'"), "a service has no schedule"},
+           {job("ports: [80]"), "a job has no ports"},
+           {job("schedule: '0 25 * * *'"), "invalid hour"},
+           {web("resources: 'ports:[80]'"), "the keys ports and role are for the rest"},
+           {web("resources: 'gpus:0.5'"), "with whole gpus"},
+           {web("environment: [A=1]"), "expected a map such as {NAME: value}"},
+           {web("environment: {A-B: 1}"), "has an invalid name"},
+           {web("environment: {A: 1}, secrets: {A: a.txt}"), "is set twice"},
+           {web("files: [a.sh]"), "files is given without command"},
+           {web("command: x, files: [a/x, b/x]"), "two files have the name 'x'"},
+           {web("volumes: [/data]"), "expected HOST:CONTAINER"},
+           {web("ports: [{host: 80}, {host: 80}]"), "two ports have the same host"},
+           {web("health: {http: /}"), "no such TCP port"},
+           {web("ports: [80], health: {http: health}"), "expected a path such as /health"},
+           {web("health: {interval: 1s}"), "exactly one of http, tcp and command"},
+           {web("constraints: ['a =~ (']"), "the constraint is 'a =~ ('"},
+           {web("depends_on: [db]"), "the file has no service or job 'db'"},
+           {web("depends_on: [web]"), "contain a cycle"},
+           {web("backoff: 5s, backoff_max: 1s"), "backoff_max is below backoff"},
+           {web("") + "\nchanges: [{at: 1m, kind: scale, service: web}]", "expected instances if"},
+           {"services: [{name: a, command: x, containerizer: docker}]", "without image"},
+           {"services: [{name: a, image: x, instances: 10000}, {name: b, image: x}]", "too large"},
+       }) {
+    EXPECT_THAT(error_of(yaml), HasSubstr(cause)) << yaml;
+  }
+}
+
+TEST(ServicesFiles, BoundsAreInclusive) {
+  struct Bound {
+    std::string before, valid, invalid, after;
+  };
+  const std::string check = "health: {command: x, ";
+  for (const auto& [before, valid, invalid, after] : std::vector<Bound>{
+           {"instances: ", "10000", "10001", ""},
+           {"command: ", std::string(32'768, 'x'), std::string(32'769, 'x'), ""},
+           {"ports: [", "65535", "65536", "]"},
+           {"ports: [{host: ", "1", "0", "}]"},
+           {"backoff: ", "100ms", "99ms", ""},
+           {"backoff_max: ", "1d", "25h", ""},
+           {"stop_grace: ", "1h", "61m", ""},
+           {"spread: {by: a, max: ", "1", "0", "}"},
+           {"update: {at_once: ", "1", "0", "}"},
+           {"update: {unavailable: ", "10000", "10001", "}"},
+           {"update: {healthy_for: ", "1d", "25h", "}"},
+           {"update: {drain: ", "1h", "61m", "}"},
+           {"update: {timeout: ", "1s", "999ms", "}"},
+           {"update: {failures: ", "1", "0", "}"},
+           {check + "interval: ", "100ms", "99ms", "}"},
+           {check + "timeout: ", "1h", "61m", "}"},
+           {check + "grace: ", "1d", "25h", "}"},
+           {check + "failures: ", "1000", "1001", "}"},
+       }) {
+    EXPECT_EQ(error_of(web(before + valid + after)), "") << before;
+    EXPECT_THAT(error_of(web(before + invalid + after)), HasSubstr("; expected ")) << before;
+  }
+  EXPECT_EQ(error_of(job("retries: 1000, timeout: 1s")), "");
+  EXPECT_NE(error_of(job("retries: 1001")), "");
+  EXPECT_NE(error_of(job("timeout: 999ms")), "");
+}
+
+}  // namespace
+}  // namespace meseta::services_files_test

@@ -1,0 +1,8 @@
+find_package(PkgConfig REQUIRED)
+pkg_check_modules(RE2 REQUIRED IMPORTED_TARGET GLOBAL re2)
+find_package(simdjson REQUIRED)
+find_package(yaml-cpp REQUIRED)
+find_package(ZLIB REQUIRED)
+meseta_library(text DEPS engine_event PkgConfig::RE2 simdjson::simdjson yaml-cpp ZLIB::ZLIB
+               INTERNAL page_values utc_time
+               COLD flag_value known_names raw_terminal readable screen shell_word terminal utc_time)

@@ -1,0 +1,317 @@
+#include "text/yaml.hpp"
+
+#include <yaml-cpp/eventhandler.h>
+#include <yaml-cpp/exceptions.h>
+#include <yaml-cpp/mark.h>
+#include <yaml-cpp/parser.h>
+
+#include <algorithm>
+#include <optional>
+#include <set>
+#include <sstream>
+#include <utility>
+
+#include "engine/resources/text_cursor.hpp"
+#include "text/text_encoding.hpp"
+
+namespace meseta {
+
+namespace {
+
+// Thrown by the tree builder to stop the parser. Caught in this file.
+struct Stop {
+  TextPlace place;
+  std::string message;
+};
+
+// Builds the tree from the events of the parser, with a stack of open maps and lists.
+class TreeBuilder final : public YAML::EventHandler {
+ public:
+  explicit TreeBuilder(std::int32_t override_index) : override_index_(override_index) {}
+
+  [[nodiscard]] YamlNode take() { return std::move(root_); }
+  // The map or list that was begun last and has not ended, or null.
+  [[nodiscard]] const YamlNode* unclosed() const {
+    return stack_.empty() ? nullptr : &stack_.back().node;
+  }
+
+  void OnDocumentStart(const YAML::Mark& mark) override {
+    if (documents_++ > 0)
+      throw Stop{place(mark), "a second YAML document begins here; expected one document"};
+  }
+  void OnDocumentEnd() override {}
+
+  void OnNull(const YAML::Mark& mark, YAML::anchor_t anchor) override {
+    add(make(YamlNode::Kind::Null, mark, "", anchor));
+  }
+  void OnAlias(const YAML::Mark& mark, YAML::anchor_t) override {
+    throw Stop{place(mark),
+               "YAML aliases are not supported; expected the value itself (a text that begins with "
+               "'*' needs quotes)"};
+  }
+  void OnScalar(const YAML::Mark& mark, const std::string& tag, YAML::anchor_t anchor,
+                const std::string& value) override {
+    // The parser marks plain scalars by the tag `?` and quoted ones by `!`.
+    YamlNode node = make(YamlNode::Kind::Scalar, mark, tag == "!" ? "" : tag, anchor);
+    node.text = value;
+    node.quoted = tag == "!";
+    add(std::move(node));
+  }
+  void OnSequenceStart(const YAML::Mark& mark, const std::string& tag, YAML::anchor_t anchor,
+                       YAML::EmitterStyle::value) override {
+    open(make(YamlNode::Kind::List, mark, tag, anchor));
+  }
+  void OnSequenceEnd() override { close(); }
+  void OnMapStart(const YAML::Mark& mark, const std::string& tag, YAML::anchor_t anchor,
+                  YAML::EmitterStyle::value) override {
+    open(make(YamlNode::Kind::Map, mark, tag, anchor));
+  }
+  void OnMapEnd() override { close(); }
+
+ private:
+  struct Open {
+    YamlNode node;
+    bool key_is_next = true;  // In a map: the last entry is complete.
+    std::set<std::string> keys;
+  };
+
+  TextPlace place(const YAML::Mark& mark) const {
+    return {.line = static_cast<std::uint32_t>(mark.line + 1),
+            .column = static_cast<std::uint32_t>(mark.column + 1),
+            .override_index = override_index_};
+  }
+
+  YamlNode make(YamlNode::Kind kind, const YAML::Mark& mark, const std::string& tag,
+                YAML::anchor_t anchor) const {
+    if (anchor != 0)
+      throw Stop{place(mark),
+                 "YAML anchors are not supported; expected only the value (a text that begins with "
+                 "'&' needs quotes)"};
+    if (!tag.empty() && tag != "?") {
+      throw Stop{place(mark), "YAML tags such as " + meseta::quoted(tag) +
+                                  " are not supported; expected only the value"};
+    }
+    YamlNode node;
+    node.kind = kind;
+    node.place = place(mark);
+    return node;
+  }
+
+  void open(YamlNode node) {
+    if (stack_.size() >= kYamlDepthMax) {
+      throw Stop{node.place, "maps and lists are nested too deeply; expected at most " +
+                                 std::to_string(kYamlDepthMax) + " levels"};
+    }
+    check_no_key(node);
+    stack_.push_back({.node = std::move(node)});
+  }
+
+  void close() {
+    YamlNode node = std::move(stack_.back().node);
+    stack_.pop_back();
+    add(std::move(node));
+  }
+
+  void add(YamlNode node) {
+    if (stack_.empty()) {
+      root_ = std::move(node);
+      return;
+    }
+    Open& parent = stack_.back();
+    if (parent.node.kind == YamlNode::Kind::List) {
+      parent.node.items.push_back(std::move(node));
+    } else if (parent.key_is_next) {
+      add_key(parent, std::move(node));
+    } else {
+      // A missing value has the place of its key.
+      if (node.kind == YamlNode::Kind::Null) node.place = parent.node.entries.back().place;
+      parent.node.entries.back().value = std::move(node);
+      parent.key_is_next = true;
+    }
+  }
+
+  void add_key(Open& parent, YamlNode node) {
+    check_no_key(node);
+    if (!parent.keys.insert(node.text).second) {
+      const auto first =
+          std::find_if(parent.node.entries.begin(), parent.node.entries.end(),
+                       [&](const YamlEntry& entry) { return entry.key == node.text; });
+      throw Stop{node.place, "key " + meseta::quoted(node.text) +
+                                 " is given twice, first in line " +
+                                 std::to_string(first->place.line) + "; expected each key once"};
+    }
+    parent.node.entries.push_back({.key = std::move(node.text), .place = node.place});
+    parent.key_is_next = false;
+  }
+
+  // Keys must be scalars.
+  void check_no_key(const YamlNode& node) const {
+    if (stack_.empty() || stack_.back().node.kind != YamlNode::Kind::Map) return;
+    if (!stack_.back().key_is_next || node.kind == YamlNode::Kind::Scalar) return;
+    throw Stop{node.place,
+               describe(node) + " is used as a key; expected a text (is a bracket missing?)"};
+  }
+
+  std::int32_t override_index_;
+  int documents_ = 0;
+  YamlNode root_;
+  std::vector<Open> stack_;
+};
+
+TextPlace place_of(const YAML::Exception& error) {
+  if (error.mark.line < 0) return {};
+  return {.line = static_cast<std::uint32_t>(error.mark.line + 1),
+          .column = static_cast<std::uint32_t>(error.mark.column + 1)};
+}
+
+// The place of the character at `offset`.
+TextPlace place_at(std::string_view text, std::size_t offset) {
+  const std::string_view before = text.substr(0, offset);
+  const std::size_t line_begin = before.rfind('\n') + 1;  // 0 in the first line.
+  const auto lines = std::count(before.begin(), before.end(), '\n');
+  return {.line = static_cast<std::uint32_t>(lines + 1),
+          .column = static_cast<std::uint32_t>(offset - line_begin + 1)};
+}
+
+// A mistake that cannot be seen in an editor. The parser reports it in several ways, at its line or
+// the next.
+std::optional<Stop> invisible_mistake(std::string_view text, std::uint32_t error_line) {
+  constexpr std::string_view kNoBreakSpace = "\xC2\xA0";
+  std::uint32_t line = 1;
+  for (std::size_t begin = 0; begin < text.size() && line <= error_line; ++line) {
+    const std::size_t end = std::min(text.find('\n', begin), text.size());
+    const std::string_view row = text.substr(begin, end - begin);
+    const std::size_t first = row.find_first_not_of(" \t\r");
+    const bool blank = first == std::string_view::npos || row[first] == '#';
+    if (line + 1 >= error_line && !blank) {
+      if (const std::size_t tab = row.find('\t'); tab < first) {
+        return Stop{place_at(text, begin + tab), "a tab is used for indentation; expected spaces"};
+      }
+      if (const std::size_t space = row.find(kNoBreakSpace); space != std::string_view::npos) {
+        return Stop{place_at(text, begin + space),
+                    "unexpected no-break space; expected an ordinary space"};
+      }
+    }
+    begin = end + 1;
+  }
+  return std::nullopt;
+}
+
+// Describes common mistakes better than the messages of the parser, which name rules of its
+// grammar.
+Stop explain(const YAML::Exception& error, const YamlNode* unclosed, std::string_view text) {
+  namespace messages = YAML::ErrorMsg;
+  const TextPlace place = place_of(error);
+  const auto is = [&](const char* message) { return error.msg == message; };
+  if (unclosed != nullptr && (is(messages::END_OF_SEQ_FLOW) || is(messages::END_OF_MAP_FLOW))) {
+    const char* const bracket = is(messages::END_OF_SEQ_FLOW) ? "']'" : "'}'";
+    return {unclosed->place, describe(*unclosed) + " is not closed; expected " + bracket};
+  }
+  if (const auto mistake = invisible_mistake(text, place.line)) return *mistake;
+  if (is(messages::END_OF_MAP) || is(messages::END_OF_SEQ)) {
+    return {place, "wrong indentation; expected as many spaces as in the lines that belong to it"};
+  }
+  if (is(messages::MAP_VALUE)) {
+    return {place, "unexpected ':'; expected quotes around the text, or another indentation"};
+  }
+  if (is(messages::EOF_IN_SCALAR))
+    return {place, "the text ends within quotes; expected a closing quote"};
+  if (is(messages::UNKNOWN_TOKEN) && text.starts_with("```")) {
+    return {place, "unexpected Markdown; expected a file without the lines that begin with ```"};
+  }
+  if (is(messages::UNKNOWN_TOKEN)) {
+    return {place, "unexpected character; expected quotes around the text"};
+  }
+  return {place, "invalid YAML: " + error.msg + "; expected a map such as 'key: value'"};
+}
+
+Result<YamlNode> build_nodes(std::string_view text, std::int32_t override_index,
+                             const Sources& sources) {
+  const auto refuse_there = [&](TextPlace place, const std::string& message) {
+    place.override_index = override_index;
+    return refuse(sources.describe(place) + ": " + message);
+  };
+  if (text.size() > kYamlBytesMax) {
+    return refuse_there({}, "the text has " + std::to_string(text.size()) +
+                                " bytes; expected at most " + std::to_string(kYamlBytesMax));
+  }
+  if (const auto zero = text.find('\0'); zero != std::string_view::npos) {
+    return refuse_there(place_at(text, zero),
+                        "the text contains a zero byte; expected readable text");
+  }
+  if (const auto byte = find_non_utf8(text); byte != std::string_view::npos) {
+    return refuse_there(place_at(text, byte),
+                        "the text is not encoded in UTF-8; expected a file that is saved as UTF-8");
+  }
+  TreeBuilder builder(override_index);
+  try {
+    std::istringstream stream{std::string(text)};
+    YAML::Parser parser(stream);
+    while (parser.HandleNextDocument(builder)) {
+    }
+    return builder.take();
+  } catch (const Stop& stop) {
+    return refuse_there(stop.place, stop.message);
+  } catch (const YAML::Exception& error) {
+    const Stop stop = explain(error, builder.unclosed(), text);
+    return refuse_there(stop.place, stop.message);
+  }
+}
+
+}  // namespace
+
+std::string Sources::describe(TextPlace place) const {
+  if (place.overridden()) {
+    return "--set " + overrides[static_cast<std::size_t>(place.override_index)];
+  }
+  return file + ":" + std::to_string(place.line) + ":" + std::to_string(place.column);
+}
+
+const YamlNode* YamlNode::find(std::string_view key) const {
+  for (const YamlEntry& entry : entries) {
+    if (entry.key == key) return &entry.value;
+  }
+  return nullptr;
+}
+
+YamlNode* YamlNode::find(std::string_view key) {
+  return const_cast<YamlNode*>(std::as_const(*this).find(key));
+}
+
+std::string describe(const YamlNode& node) {
+  switch (node.kind) {
+    case YamlNode::Kind::Null:
+      return "empty";
+    case YamlNode::Kind::Scalar:
+      return meseta::quoted(node.text);
+    case YamlNode::Kind::List:
+      return "a list";
+    case YamlNode::Kind::Map:
+      return "a map";
+  }
+  return {};
+}
+
+std::optional<bool> yaml_bool(std::string_view text) {
+  if (text == "true" || text == "True" || text == "TRUE") return true;
+  if (text == "false" || text == "False" || text == "FALSE") return false;
+  return std::nullopt;
+}
+
+Result<YamlNode> parse_yaml(std::string_view text, const Sources& sources) {
+  return build_nodes(text, -1, sources);
+}
+
+Result<YamlNode> parse_override(std::string_view value, std::int32_t index,
+                                const Sources& sources) {
+  if (!value.empty() && std::string_view("[{\"'").find(value[0]) != std::string_view::npos) {
+    return build_nodes(value, index, sources);
+  }
+  YamlNode node;
+  node.kind = value.empty() ? YamlNode::Kind::Null : YamlNode::Kind::Scalar;
+  node.place.override_index = index;
+  node.text = value;
+  return node;
+}
+
+}  // namespace meseta

@@ -1,1 +1,0 @@
-meseta_library(workload DEPS engine_allocator engine_scheduler)
