@@ -10,12 +10,14 @@ import signal
 import subprocess
 import sys
 import unittest
+from pathlib import Path
 
 sys.path.insert(0, os.path.dirname(__file__))
 
 from cluster import MESETA, Cluster
 from rights import needs_containers
 
+CURL = "docs/frameworks/curl.md"
 MARK = "-- next --"
 
 
@@ -63,13 +65,13 @@ class Docs(unittest.TestCase):
         self.check("docs/frameworks/scheduler_api.md")
 
     def test_an_executor_with_curl(self):
-        self.check("docs/frameworks/executor_api.md")
+        self.check("docs/frameworks/executor_api.md", commands=15, after=CURL)
 
     def test_the_other_pages_for_framework_authors(self):
-        for page, commands in {"offers": 17, "on_demand": 13, "operations": 27, "task_groups": 14, "health_checks": 14,
-                               "reconciliation": 10, "errors": 6}.items():
+        for page, commands in {"offers": 16, "on_demand": 13, "operations": 26, "task_groups": 14, "health_checks": 14,
+                               "reconciliation": 10, "errors": 11}.items():
             with self.subTest(page):
-                self.check(f"docs/frameworks/{page}.md", commands=commands)
+                self.check(f"docs/frameworks/{page}.md", commands=commands, after=CURL)
 
     def test_commands_in_containers(self):
         self.check("docs/operators/agent_api.md", commands=10)
@@ -81,10 +83,12 @@ class Docs(unittest.TestCase):
     def test_containers(self):
         self.check("docs/containers/isolation.md", "--isolation=cgroups/mem", commands=12)
 
-    def check(self, page, *flags, commands=16):
+    def check(self, page, *flags, commands=16, after=None):
+        """`after`: a page whose commands run first."""
+        first = Path(after).read_text(encoding="utf-8") if after else ""
         cluster = Cluster(*flags)
         self.addCleanup(cluster.close)
-        check_page(self, page, cluster.folder.name, commands, lambda text: text.replace(":5050", f":{cluster.port}"))
+        check_page(self, page, cluster.folder.name, commands, lambda text: (first + text).replace(":5050", f":{cluster.port}"))
 
 
 if __name__ == "__main__":
