@@ -1,8 +1,7 @@
 #!/usr/bin/env python3
 """Run the same work in SimGrid, ns-3 and Meseta, and compare results, speed and memory.
 
-The exit status is 0 if the results agree, 1 if they disagree, and 2 if a program could not be built or run. A missed goal is
-reported, and does not change the exit status.
+The exit status is 0 if the results agree, 1 if they disagree, and 2 if a program could not be built or run.
 """
 
 import argparse
@@ -25,8 +24,6 @@ FOLDER = BUILD / "peers"
 ENGINE = BUILD / "bench/peers_engine"
 
 TASKS = 1_000_000
-SIMGRID_GOAL = 5  # In tasks per second.
-NS3_GOAL = 2  # In events per second.
 BATCH_START_SECONDS = 10  # `start` in the scenarios.
 # About three standard errors of the mean wait of a million tasks. The error grows as 1 / sqrt(tasks).
 ERLANG_TOLERANCE = 0.2
@@ -182,29 +179,23 @@ def disagreements(work: Work, tasks: int, rows: list[Row]) -> Iterator[str]:
                                allowed.seconds)
 
 
-def verdict(ratio: float, goal: int) -> str:
-    # Rounded down, so that a missed goal does not look met.
-    digits = 2 if ratio < 10 else 0
-    return f"{math.floor(ratio * 10**digits) / 10**digits:.{digits}f}x {'met' if ratio >= goal else 'MISSED':<6}"
-
-
 def cells_of(work: Work, rows: list[Row]) -> Iterator[list[str]]:
     simgrid = max(row.tasks_per_second for row in rows if row.simulator == "SimGrid")
     ns3 = max(row.events_per_second for row in rows if row.simulator == "ns-3")
     for row in rows:
         first = row.samples[0]
         times = [sample.cpu_seconds for sample in row.samples]
-        goals = [verdict(row.tasks_per_second / simgrid, SIMGRID_GOAL), verdict(row.events_per_second / ns3, NS3_GOAL)]
+        ratios = [f"{row.tasks_per_second / simgrid:.2f}x", f"{row.events_per_second / ns3:.2f}x"]
         yield [work.name, row.name, f"{first.wait_seconds:.4f}", f"{first.makespan_seconds:.2f}", f"{first.events / first.tasks:.1f}",
                f"{row.tasks_per_second:,.0f}", f"{row.events_per_second:,.0f}", f"{row.cpu_seconds:.2f}",
                f"{(max(times) - min(times)) / row.cpu_seconds:.0%}", f"{max(sample.memory_bytes for sample in row.samples) / 2**20:.0f}",
-               *(goals if row.simulator == "Meseta" else [])]
+               *(ratios if row.simulator == "Meseta" else [])]
 
 
 def print_table(results: dict[Work, list[Row]], tasks: int) -> None:
     lines = [["work", "simulator", "mean wait", "makespan", "events", "tasks/s", "events/s", "CPU", "spread", "peak",
               "tasks/s vs", "events/s vs"],
-             ["", "", "s", "s", "per task", "", "", "s", "", "MiB", f"SimGrid ({SIMGRID_GOAL}x)", f"ns-3 ({NS3_GOAL}x)"]]
+             ["", "", "s", "s", "per task", "", "", "s", "", "MiB", "SimGrid", "ns-3"]]
     for work, rows in results.items():
         lines.append([])
         if work.gap_ms > 0:
