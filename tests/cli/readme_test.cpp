@@ -1,4 +1,5 @@
 // What README.md shows and claims is true. Times on the clock are not compared.
+// tests/clients/tutorial_test.py runs the commands that begin with `$`.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -144,7 +145,7 @@ struct Command {
 };
 
 std::vector<Command> commands() {
-  const std::string program = "    build/meseta ";
+  const std::string program = "    meseta ";
   std::vector<Command> found;
   for (const std::string& line : split(text_of("README.md"))) {
     if (!line.starts_with(program)) continue;
@@ -249,7 +250,8 @@ TEST(Readme, EachExitStatusHasItsMeaning) {
                        " | an invariant is violated |",
                    "| " + status("check --seeds 1 --require-coverage", "") +
                        " | `check --require-coverage`: something was not covered |"};
-  EXPECT_EQ(split(between(text_of("README.md"), "| exit status | |\n|---|---|\n", "\n\n")), rows);
+  const std::string page = text_of("docs/planning/scenarios.md");
+  EXPECT_EQ(split(between(page, "| exit status | |\n|---|---|\n", "\n\n")), rows);
 }
 
 TEST(Readme, ItsSizesAreThoseOfTheScenarioAndThePage) {

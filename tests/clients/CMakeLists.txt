@@ -8,7 +8,7 @@ set(busy agent_access agent_api bounded_memory calibrate docker master_events me
 set(half_busy cni docker_faults docker_pull exec podman traffic up_proxy)
 # The long ones start first: seconds on an idle computer.
 set(costs docker_faults 100 up_proxy 80 web_page 40 docker 40 cni 30 up 30 up_failover 30 traffic 30 mesos_go 20 operating 20
-          survival 20 master_events 20 exec 20 port_mapping 15 podman 15 bounded_memory 15 sweep 15)
+          survival 20 master_events 20 exec 20 port_mapping 15 podman 15 bounded_memory 15 sweep 15 tutorial 15)
 
 # The program behind a launcher such as that of pyenv, which takes longer than Python to start.
 execute_process(COMMAND python3 -c "import sys; print(sys.executable)" OUTPUT_VARIABLE python OUTPUT_STRIP_TRAILING_WHITESPACE)

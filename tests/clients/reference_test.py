@@ -127,7 +127,7 @@ class Pages(unittest.TestCase):
         known = {flag for command in commands for flag in flags(meseta("help", command).stdout)}
         self.assertIn("work-dir", known)
         for page in [*glob.glob("docs/operators/*.md"), *glob.glob("docs/services/*.md"), "docs/containers/isolation.md",
-                     "docs/containers/cni.md", "docs/planning/real_scenarios.md"]:
+                     "docs/containers/cni.md", "docs/planning/real_scenarios.md", "docs/start/tutorial.md", "docs/reference/limits.md"]:
             with open(page, encoding="utf-8") as file:
                 # In the text, and in commands of the program: other programs have their own.
                 code = re.findall(r"`(--[^`]+)`|^ {4}.*(?:meseta|>) (.*)$", file.read(), re.MULTILINE)
