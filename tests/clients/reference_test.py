@@ -120,6 +120,12 @@ class Pages(unittest.TestCase):
         for page in glob.glob("docs/**/*.md", recursive=True):
             self.assertTrue(page == "docs/README.md" or f"({page[5:]})" in index, page)
 
+    def test_the_page_on_why_has_each_reason(self) -> None:
+        sources = "".join(Path("backends/linux/endpoints/operators", name).read_text(encoding="utf-8")
+                          for name in ("obstacle_words.cpp", "why_page.cpp"))
+        listed = {name for row in rows("docs/operators/why.md", "Reasons") for name in names(row[0])} - {"reason"}
+        self.assertEqual(listed, set(re.findall(r'\{\s*"([a-z_]+)",', sources)))
+
     def test_flags_exist(self) -> None:
         commands = re.findall(r"^  ([\w-]+) ", meseta("help").stdout, re.MULTILINE)
         commands += [name for command in commands
