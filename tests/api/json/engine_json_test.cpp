@@ -1,4 +1,5 @@
-// The engine has its own JSON reader (see ARCHITECTURE.md). These tests compare it with simdjson.
+// The engine has its own JSON reader (docs/contributors/design.md). These tests compare it with
+// simdjson.
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>
 #include <simdjson.h>
