@@ -126,6 +126,21 @@ class Pages(unittest.TestCase):
         listed = {name for row in rows("docs/operators/why.md", "Reasons") for name in names(row[0])} - {"reason"}
         self.assertEqual(listed, set(re.findall(r'\{\s*"([a-z_]+)",', sources)))
 
+    def test_each_cpp_interface_is_in_its_header(self) -> None:
+        listed = [row for section in ("Modules", "Frameworks in the simulator", "Values")
+                  for row in rows("docs/reference/cpp.md", section)]
+        self.assertGreaterEqual(len(listed), 20)
+        for header, interface in listed:
+            code = re.sub(r"//.*", "", Path(names(header)[0]).read_text(encoding="utf-8"))
+            for name in filter(str.isidentifier, names(interface)):
+                self.assertRegex(code, rf"\b{name}\b", header)
+
+    def test_each_folder_with_sources_is_in_the_architecture(self) -> None:
+        named = set(names(Path("ARCHITECTURE.md").read_text(encoding="utf-8").replace("```", "")))
+        for parent in ("engine", "model", "backends/linux", "planning", "cli"):
+            folders = {path.relative_to(parent).parts[0] for path in Path(parent).glob("*/*.[ch]pp")}
+            self.assertEqual(folders - named, set(), parent)
+
     def test_flags_exist(self) -> None:
         commands = re.findall(r"^  ([\w-]+) ", meseta("help").stdout, re.MULTILINE)
         commands += [name for command in commands
