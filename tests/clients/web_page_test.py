@@ -1,11 +1,15 @@
 #!/usr/bin/env python3
-"""The web page in a browser, with a master and an agent in different processes. SCREENSHOTS=1 fills build/screenshots/."""
+"""The web page in a browser, with a master and an agent in different processes.
+
+SCREENSHOTS=1 fills build/screenshots/. MESETA_REWRITE=1 takes the pictures in docs/pictures/ again.
+"""
 
 import json
 import os
 import signal
 import subprocess
 import time
+from pathlib import Path
 
 import browser
 from browser import DESKTOP, PHONE, BrowserCase
@@ -16,6 +20,8 @@ from master_client import MasterClient, credentials, offer_to, schedule, subscri
 
 ENTER, ESCAPE, TAB = "\ue007", "\ue00c", "\ue004"
 MARKUP = "<img src=x onerror=alert(1)>"
+# The services in the pictures of the documentation: name, instances and resources.
+SHOP = (("web", 4, "cpus:2;mem:2048"), ("api", 3, "cpus:2;mem:4096"), ("cache", 2, "cpus:1;mem:8192"))
 
 
 class Page(BrowserCase):
@@ -31,6 +37,43 @@ class Page(BrowserCase):
                                    stderr=subprocess.DEVNULL, env={**os.environ, "MESETA_STATE_DIR": f"{master.folder.name}/services"})
         self.addCleanup(process.wait)
         self.addCleanup(process.kill)
+
+    def picture(self, name: str, height: int) -> None:
+        """It must show nothing of this computer."""
+        file = Path(f"docs/pictures/web-{name}.png")
+        self.assertNotRegex(self.text("body"), r"127\.0\.0\.1|meseta-\w{8}")
+        if os.environ.get("MESETA_REWRITE"):
+            self.script("document.documentElement.style.overflow = 'hidden'")  # No scroll bar.
+            self.emulate((1200, height), "light")
+            time.sleep(1.5)  # The charts take the new width.
+            self.driver.save_screenshot(str(file))
+        self.assertLess(file.stat().st_size, 100_000)
+
+    def test_the_cluster_in_the_pictures_of_the_documentation(self) -> None:
+        master = started(self, Daemon("master", "--allocation-interval", "50ms"))
+        for number, rack in enumerate("aabb", 1):
+            started(self, Daemon("agent", "--master", f"127.0.0.1:{master.port}", "--hostname", f"node-{number}", "--attributes",
+                                 f"rack:{rack}", "--resources", "cpus:8;mem:16384;disk:102400", "--recovery-timeout", "1s"))
+        self.open(master)
+        self.until(lambda: self.figure("Agents"), "4")
+        pause = 6 if os.environ.get("MESETA_REWRITE") else 0  # Gives the charts their steps.
+        file = Path(master.folder.name, "shop.json")
+        for count in range(1 if pause else len(SHOP), len(SHOP) + 1):
+            time.sleep(pause)
+            file.write_text(json.dumps({"services": [
+                {"name": name, "instances": instances, "command": "exec sleep 600", "resources": resources, "spread": "hostname",
+                 "health": {"command": "true", "interval": "2s"}} for name, instances, resources in SHOP[:count]]}), encoding="utf-8")
+            self.background(master, "up", str(file))
+            self.until(lambda: self.figure("Running tasks"), str(sum(instances for _, instances, _ in SHOP[:count])))
+        time.sleep(pause)
+        self.until(lambda: self.figure("CPUs"), "16")
+        self.picture("overview", 681)
+        self.go("services")
+        self.until(lambda: sorted(self.rows("All services", "Service", "Healthy")), sorted([name, str(count)] for name, count, _ in SHOP))
+        self.picture("services", 345)
+        self.go("agents")
+        self.until(lambda: sorted(self.rows("All agents", "Agent")), [[f"node-{number}"] for number in range(1, 5)])
+        self.picture("agents", 415)
 
     def test_a_new_user_starts_a_task_follows_its_log_and_drains_its_agent(self) -> None:
         master = self.pair()
