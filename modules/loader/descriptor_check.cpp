@@ -34,6 +34,10 @@ constexpr std::array<KnownKind, 9> kKnownKinds{{
     {module_kind_of<AnonymousModule>, "0.1.0"},
 }};
 
+// All that a module sees has the same layout in these versions and in those between them.
+constexpr ProgramVersion kSameLayoutFrom{0, 1, 0};
+constexpr ProgramVersion kSameLayoutTo{0, 2, 0};
+
 std::optional<ProgramVersion> parse_version(std::string_view text) {
   ProgramVersion version{};
   const char* at = text.data();
@@ -62,7 +66,7 @@ Result<void> check_version(const ModuleHead& head, const KnownKind& kind, std::s
   }
   if (built > running) return refuse(was + ", which is newer than this program" + rebuild);
   if (head.compatible == nullptr) {
-    if (built == running) return {};
+    if (built == running || (built >= kSameLayoutFrom && running <= kSameLayoutTo)) return {};
     return refuse(was + " and has no compatible()" + rebuild);
   }
   return call_module("compatible()", [&]() -> Result<void> {

@@ -61,6 +61,15 @@ TEST(DescriptorCheck, AnEarlierVersionNeedsCompatible) {
   EXPECT_EQ(built_with("0.1.0", yes), "");
 }
 
+TEST(DescriptorCheck, VersionsWithTheSameLayoutNeedNoCompatible) {
+  ModuleHead head{.program_version = "0.1.0", .kind = "hook", .author = "", .description = ""};
+  EXPECT_TRUE(check_descriptor(head, "0.2.0"));
+  EXPECT_TRUE(check_descriptor(head, MESETA_VERSION)) << "extend kSameLayoutTo, if that is true";
+  EXPECT_FALSE(check_descriptor(head, "1.0.0"));
+  head.program_version = "0.2.0";
+  EXPECT_FALSE(check_descriptor(head, "0.1.0"));
+}
+
 TEST(DescriptorCheck, CompatibleCannotAllowALaterVersionOrOneBeforeItsKind) {
   EXPECT_EQ(built_with("1.10.0", yes),
             "it was built with Meseta 1.10.0, which is newer than this program; build it with "
