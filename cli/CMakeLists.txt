@@ -1,9 +1,21 @@
 find_package(Boost 1.81 CONFIG REQUIRED COMPONENTS program_options)
 
 # The commands that need only the simulator.
-meseta_library(cli EXCEPT memory DEPS planning Boost::program_options
+meseta_library(cli EXCEPT memory INTERNAL command_reference shipped_scenarios DEPS planning Boost::program_options
   COLD * !replay/* !plan/compact_question !plan/drain_question !plan/fit_question !plan/state_source)
 meseta_embed(cli module_templates "${PROJECT_SOURCE_DIR}/modules/templates")
+
+# The program finds the scenarios by this link in the build, and by this relative path in an installation.
+file(CREATE_LINK "${PROJECT_SOURCE_DIR}/scenarios" "${PROJECT_BINARY_DIR}/shipped_scenarios" SYMBOLIC)
+include(GNUInstallDirs)
+file(RELATIVE_PATH scenarios "${CMAKE_INSTALL_FULL_BINDIR}" "${CMAKE_INSTALL_FULL_DATADIR}/meseta/scenarios")
+
+set(build_info "${CMAKE_CURRENT_BINARY_DIR}/build_info.cpp")
+add_custom_target(build_info BYPRODUCTS "${build_info}" COMMENT "Looking up the commit" VERBATIM
+  COMMAND "${CMAKE_COMMAND}" "-Dsource=${PROJECT_SOURCE_DIR}" "-Dscenarios=${scenarios}" "-Doutput=${build_info}"
+          -P "${PROJECT_SOURCE_DIR}/cmake/MesetaBuildInfo.cmake")
+target_sources(cli PRIVATE "${build_info}")
+add_dependencies(generated build_info)
 
 if(MESETA_WITH_LINUX)
   add_subdirectory(linux)

@@ -8,6 +8,7 @@
 #include "cli/flags/exit_status.hpp"
 #include "cli/flags/flag_sources.hpp"
 #include "cli/flags/module_flags.hpp"
+#include "cli/flags/shipped_scenarios.hpp"
 #include "cli/meseta.hpp"
 #include "cli/module/module_commands.hpp"
 #include "cli/plan/plan_commands.hpp"
@@ -91,6 +92,11 @@ int run_meseta(int argc, char** argv) {
     }
     if (const auto loaded = load_modules(*flags); !loaded) {
       return bad_input(flags->placed(loaded.error().message));
+    }
+    if (command.line->argument == kScenarioArgument) {
+      const auto path = find_scenario(flags->argument());
+      if (!path) return bad_input(path.error().message);
+      flags->set_argument(*path);
     }
     return command.run(*flags);
   }

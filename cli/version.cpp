@@ -8,10 +8,15 @@
 
 namespace meseta::cli {
 
+// cmake/MesetaBuildInfo.cmake defines it.
+const char* source_commit();
+
 namespace {
 
+// Programs read the first line, so the commit has a line of its own.
 int version(const Flags&) {
-  return print_out("meseta " MESETA_VERSION ", history format " + std::to_string(kEncoding) + "\n",
+  return print_out("meseta " MESETA_VERSION ", history format " + std::to_string(kEncoding) +
+                       "\ncommit " + source_commit() + "\n",
                    Met);
 }
 
@@ -20,7 +25,10 @@ int version(const Flags&) {
 Command version_command() {
   static const CommandLine kLine{
       .command = "version",
-      .summary = "Print the version of the program and of its history format."};
+      .summary = "Print the version, the history format and the commit of the program.",
+      .about =
+          "The commit is `unknown` if the source was neither a clone nor made by `git archive`. "
+          "`modified` follows it if files were changed."};
   return {Purpose::Help, &kLine, version};
 }
 

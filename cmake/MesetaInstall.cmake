@@ -1,4 +1,4 @@
-# Installs the libraries and headers as the CMake package `meseta`, and the program with its man pages and units.
+# Installs the libraries and headers as the CMake package `meseta`, and the program with its manual, scenarios and units.
 #
 #   find_package(meseta)                   the engine: link meseta::engine_limiter
 #   find_package(meseta COMPONENTS cli)    the simulator and the program too: link meseta::cli, and
@@ -37,8 +37,9 @@ include(MesetaOlderNames)
 
 configure_package_config_file(cmake/Config.cmake.in "${PROJECT_BINARY_DIR}/meseta-config.cmake"
   INSTALL_DESTINATION "${package_dir}" PATH_VARS CMAKE_INSTALL_BINDIR)
+# Each version keeps the headers and targets of the earlier ones (MesetaOlderNames.cmake).
 write_basic_package_version_file("${PROJECT_BINARY_DIR}/meseta-config-version.cmake"
-  COMPATIBILITY SameMinorVersion)
+  COMPATIBILITY SameMajorVersion)
 install(FILES "${PROJECT_BINARY_DIR}/meseta-config.cmake"
               "${PROJECT_BINARY_DIR}/meseta-config-version.cmake"
   DESTINATION "${package_dir}" COMPONENT engine)
@@ -51,6 +52,9 @@ function(meseta_install_modules)
   endif()
   if(MESETA_WITH_LUA)
     install(DIRECTORY modules/policies DESTINATION "${CMAKE_INSTALL_DATADIR}/meseta" ${ARGN})
+    # Scenarios name the policies by their path in the source.
+    file(CREATE_LINK ../policies "${PROJECT_BINARY_DIR}/policies" SYMBOLIC)
+    install(FILES "${PROJECT_BINARY_DIR}/policies" DESTINATION "${CMAKE_INSTALL_DATADIR}/meseta/modules" ${ARGN})
   endif()
 endfunction()
 
@@ -60,7 +64,8 @@ function(meseta_install_programs)
   endif()
   get_property(helpers GLOBAL PROPERTY meseta_helpers)
   install(TARGETS meseta ${helpers} ${ARGN})
-  set(scripts Manual)
+  install(DIRECTORY scenarios DESTINATION "${CMAKE_INSTALL_DATADIR}/meseta" ${ARGN})
+  set(scripts Manual Docs)
   if(TARGET cli_linux)
     list(APPEND scripts System)
     install(FILES packaging/systemd/users.conf DESTINATION lib/sysusers.d RENAME meseta.conf ${ARGN})
@@ -74,6 +79,7 @@ function(meseta_install_programs)
       get_filename_component(prefix "${CMAKE_INSTALL_PREFIX}/" ABSOLUTE)
       get_filename_component(meseta_program "@CMAKE_INSTALL_BINDIR@/meseta" ABSOLUTE BASE_DIR "${prefix}")
       get_filename_component(data "@CMAKE_INSTALL_DATADIR@" ABSOLUTE BASE_DIR "${prefix}")
+      get_filename_component(doc "@CMAKE_INSTALL_DOCDIR@" ABSOLUTE BASE_DIR "${prefix}")
       get_filename_component(man "@CMAKE_INSTALL_MANDIR@" ABSOLUTE BASE_DIR "${prefix}")
       string(MD5 scratch "$ENV{DESTDIR}${prefix}")
       set(scratch "@PROJECT_BINARY_DIR@/installing-${scratch}")

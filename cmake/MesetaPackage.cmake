@@ -40,7 +40,7 @@ set(same_meseta "meseta (= ${PROJECT_VERSION})")
 meseta_package(PROGRAMS meseta package_programs)
 install(FILES "${debian}/lintian-overrides" RENAME meseta DESTINATION "${CMAKE_INSTALL_DATAROOTDIR}/lintian/overrides"
         COMPONENT debian_PROGRAMS)
-set(CPACK_DEBIAN_PROGRAMS_DESCRIPTION "The master, the agent, the simulator and the command line, with systemd units.")
+set(CPACK_DEBIAN_PROGRAMS_DESCRIPTION "The master, the agent, the simulator and the command line,\nwith systemd units, example scenarios and the manual.")
 set(CPACK_DEBIAN_PROGRAMS_PACKAGE_SHLIBDEPS ON)
 set(CPACK_DEBIAN_PROGRAMS_PACKAGE_DEPENDS "systemd | systemd-standalone-sysusers | systemd-sysusers")
 set(CPACK_DEBIAN_PROGRAMS_PACKAGE_RECOMMENDS "meseta-modules, ca-certificates, logrotate")

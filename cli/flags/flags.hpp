@@ -25,6 +25,8 @@ inline constexpr std::string_view kBytes = "BYTES";
 inline constexpr std::string_view kDuration = "DURATION";
 inline constexpr std::string_view kEntries = "ENTRIES";
 inline constexpr std::string_view kJson = "JSON";
+// A positional argument of this kind can be the name of a shipped scenario.
+inline constexpr std::string_view kScenarioArgument = "SCENARIO";
 
 struct Flag {
   std::string name;   // With `-`, without the leading dashes.
@@ -63,6 +65,7 @@ class Flags {
   // The first positional argument, empty if it was not given, and those after it.
   [[nodiscard]] const std::string& argument() const { return argument_; }
   [[nodiscard]] const std::vector<std::string>& command() const { return command_; }
+  void set_argument(const std::string& argument) { argument_ = argument; }
 
   // Sets a flag to a value found at `place`, unless the flag is set already. The value of a flag
   // that takes none is `true` or `false`.

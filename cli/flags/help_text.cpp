@@ -115,6 +115,11 @@ std::vector<HelpEntry> value_kinds(const CommandLine& line) {
                                     [&](const Flag& flag) { return flag.value == kind.name; });
     if (occurs) used.push_back(kind);
   }
+  if (line.argument == kScenarioArgument) {
+    used.push_back({line.argument,
+                    "A YAML file. If there is no such file: the name of a scenario that comes with "
+                    "Meseta, such as quickstart. An unknown name lists them."});
+  }
   return used;
 }
 

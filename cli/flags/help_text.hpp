@@ -40,7 +40,7 @@ struct HelpGroup {
 // The flags below their headings, in the order in which the headings first occur.
 [[nodiscard]] std::vector<HelpGroup> flag_groups(const CommandLine& line);
 
-// Explains the kinds of values, such as DURATION, that the flags of the line take.
+// Explains the kinds of values, such as DURATION, that the line takes.
 [[nodiscard]] std::vector<HelpEntry> value_kinds(const CommandLine& line);
 
 // A paragraph on where else flags can be set. Empty: only on the command line.

@@ -16,7 +16,7 @@ void add_candidate(Candidates& to, const std::string& word) {
 
 Candidates value_candidates(const std::string& name) {
   if (name == "DIR") return {.kind = Candidates::Kind::Folders};
-  if (name == "FILE" || name == "PATH" || name == kJson || name == "SCENARIO" ||
+  if (name == "FILE" || name == "PATH" || name == kJson || name == kScenarioArgument ||
       name == "HISTORY") {
     return {.kind = Candidates::Kind::Files};
   }

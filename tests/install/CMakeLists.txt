@@ -73,6 +73,7 @@ endif()
 
 if(TARGET meseta)
   meseta_install_script(manual manual_test.py "${PROJECT_BINARY_DIR}" BUSY 15)
+  meseta_install_script(version version_test.py "${PROJECT_BINARY_DIR}" ${PROJECT_VERSION})
 endif()
 
 meseta_install_script(package_names package_names_test.py)

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
-"""Reads the installed man pages with man, and types into bash and zsh with the installed completion.
+"""Tries what an installation has for a new user: the manual, the scenarios, the man pages, and the completion of bash and zsh.
 
-    tests/install/manual_test.py BUILD
+    tests/install/manual_test.py BUILD [TEST...]
 """
 
 import functools
@@ -51,6 +51,44 @@ def help_of(command: str) -> str:
 def subcommands() -> list[str]:
     first = re.findall(r"(?m)^  ([\w-]+) ", help_of(""))
     return first + [name for command in first for name in re.findall(rf"(?m)^  ({command} [a-z]+) ", help_of(command))]
+
+
+class Pages(unittest.TestCase):
+    folder = PREFIX / "share/doc/meseta"
+
+    def test_all_are_there_and_differ_only_in_links(self) -> None:
+        for page in (Path("README.md"), *Path("docs").rglob("*.md")):
+            source, installed = (re.sub(r"\]\([^) ]*\)|[][]", "", file.read_text(encoding="utf-8")) for file in (page, self.folder / page))
+            self.assertEqual(installed, source, page)
+
+    def test_links_lead_somewhere_and_those_to_pages_and_scenarios_are_kept(self) -> None:
+        for page in self.folder.rglob("*.md"):
+            source = page.relative_to(self.folder)
+            before, after = (set(re.findall(r"\]\(([\w./-]+)[#)]", file.read_text(encoding="utf-8"))) for file in (source, page))
+            self.assertEqual([link for link in after if not (page.parent / link).exists()], [], source)
+            self.assertEqual([link for link in before - after
+                              if os.path.normpath(source.parent / link).startswith(("docs", "scenarios", "README"))], [], source)
+
+
+class Scenarios(unittest.TestCase):
+    folder = PREFIX.resolve() / "share/meseta/scenarios"
+
+    def test_each_is_found_by_its_name_with_the_files_that_it_names(self) -> None:
+        """`meseta trace` reads a scenario without running it."""
+        files = [*Path("scenarios").glob("*.yaml"), *Path("scenarios").glob("examples/*.yaml")]
+        self.assertGreater(len(files), 20)
+        for file in files:
+            name = str(file.relative_to("scenarios").with_suffix(""))
+            ran = subprocess.run([PREFIX / "bin/meseta", "trace", name], cwd=PREFIX, capture_output=True, text=True, check=False)
+            if ran.returncode != 0:  # The scenarios of docs/examples need the policies of those programs.
+                self.assertRegex(ran.stderr, re.escape(f"{self.folder}/{name}.yaml") + ".*(has no traces|this program has no policy)")
+
+    def test_they_find_the_installed_policies(self) -> None:
+        if not (PREFIX / "lib/meseta/modules/libmeseta_lua.so").exists():
+            self.skipTest("needs the Lua module (optional)")
+        ran = subprocess.run([PREFIX / "bin/meseta", "run", "policy-shootout", "--set", "duration=1s"], cwd=PREFIX, capture_output=True,
+                             text=True, check=False)
+        self.assertIn("gpu_packing", ran.stdout, ran.stderr)
 
 
 class ManPages(unittest.TestCase):
@@ -119,4 +157,4 @@ class Completion(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    unittest.main(argv=sys.argv[:1])
+    unittest.main(argv=sys.argv[:1] + sys.argv[2:])

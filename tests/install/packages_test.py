@@ -18,10 +18,11 @@ from commands import make_packages, require_program, run
 BUILD = Path(sys.argv[1]).resolve()
 # Where each package has files below /usr, except those about the package itself.
 FOLDERS = {"meseta": r"bin|lib/(systemd/system|sysusers.d|meseta/mesos)|"
-                     r"share/(man/man1|bash-completion/completions|zsh/vendor-completions)",
+                     r"share/(man/man1|bash-completion/completions|zsh/vendor-completions|doc/meseta/.+|meseta/scenarios(/\w+)?)",
            "meseta-modules": r"lib/meseta/modules|share/meseta/policies",
            "meseta-dev": r"include/meseta/.*|lib/meseta|lib/cmake/meseta"}
 SETTINGS = {"etc/meseta/master.yaml", "etc/meseta/agent.yaml", "etc/meseta/up.yaml", "etc/logrotate.d/meseta"}
+FIRST_PAGES = {f"usr/share/doc/meseta/{name}.md" for name in ("README", "ARCHITECTURE", "CONTRIBUTING", "STYLE")}
 # What the CMake package looks for, and the Debian package that has it.
 DEPENDENCIES = {"simdjson": "libsimdjson-dev",
                 "Boost": "libboost{boost}-dev", "program_options": "libboost-program-options{boost}-dev", "tl-expected": "libexpected-dev",
@@ -75,7 +76,7 @@ class Packages(unittest.TestCase):
         self.assertEqual(set(self.packages), set(FOLDERS))
         for name, folders in FOLDERS.items():
             others = {file for file in files(self.scratch / name) if not re.fullmatch(f"usr/({folders})/[^/]+", file)}
-            self.assertEqual(others, about(name) | (SETTINGS if name == "meseta" else set()))
+            self.assertEqual(others, about(name) | (SETTINGS | FIRST_PAGES if name == "meseta" else set()))
 
     def test_dpkg_keeps_edits_of_each_file_in_etc(self) -> None:
         self.assertEqual(set(run("dpkg-deb", "--info", self.packages["meseta"], "conffiles").split()), {f"/{file}" for file in SETTINGS})
@@ -121,7 +122,7 @@ class Packages(unittest.TestCase):
 
     def test_the_program_finds_the_lua_module(self) -> None:
         script = self.unpacked / "usr/share/meseta/policies/drf.lua"
-        ran = run(self.unpacked / "usr/bin/meseta", "run", "scenarios/quickstart.yaml", "--set", f"policy.allocator={script}")
+        ran = run(self.unpacked / "usr/bin/meseta", "run", "quickstart", "--set", f"policy.allocator={script}")
         self.assertNotIn("Warning", ran)
 
     def test_a_new_module_builds_and_passes_its_test(self) -> None:

@@ -44,7 +44,8 @@ def make_previous(present: Path, archive: str | None, scratch: Path, previous: P
     for name in ("master", "agent"):
         remove_lines(scratch / f"etc/meseta/{name}.yaml", "log_dir:")
     (scratch / "DEBIAN/md5sums").unlink()
+    version = run(scratch / "usr/bin/meseta", "version").split()[1].rstrip(",")
     control = scratch / "DEBIAN/control"
-    control.write_text(re.sub(r"(?m)^Version: .*", r"\g<0>~previous", control.read_text(encoding="utf-8")), encoding="utf-8")
+    control.write_text(re.sub(r"(?m)^Version: .*", f"Version: {version}~previous", control.read_text(encoding="utf-8")), encoding="utf-8")
     run("dpkg-deb", "-Znone", "--build", scratch, previous)
     return programs

@@ -1,7 +1,7 @@
 cmake_minimum_required(VERSION 3.25)
 project(shortest LANGUAGES CXX)
 
-find_package(meseta 0.1 REQUIRED COMPONENTS cli)
+find_package(meseta 0.2 REQUIRED COMPONENTS cli)
 
 add_executable(shortest main.cpp)
 target_link_libraries(shortest PRIVATE meseta::cli)

@@ -1,7 +1,7 @@
 cmake_minimum_required(VERSION 3.25)
 project(workers LANGUAGES CXX)
 
-find_package(meseta 0.1 REQUIRED COMPONENTS cli)
+find_package(meseta 0.2 REQUIRED COMPONENTS cli)
 
 add_executable(workers main.cpp)
 target_link_libraries(workers PRIVATE meseta::cli)
