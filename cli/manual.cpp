@@ -1,6 +1,7 @@
-// `meseta manual`: writes the man pages.
+// `meseta manual`: writes the man pages, or the reference of commands.
 #include "cli/commands.hpp"
 #include "cli/flags/exit_status.hpp"
+#include "cli/manual/command_reference.hpp"
 #include "cli/manual/man_pages.hpp"
 #include "text/output_file.hpp"
 
@@ -11,6 +12,10 @@ namespace {
 int write_manual(const Flags& flags) {
   const std::string& folder = flags.argument();
   if (const auto made = make_folder(folder); !made) return bad_input(made.error().message);
+  if (flags.has("markdown")) {
+    const auto written = write_file(folder + "/commands.md", command_reference(commands()));
+    return written ? Met : bad_input(written.error().message);
+  }
   for (const ManPage& page : man_pages(commands(), MESETA_VERSION)) {
     const auto written = write_file(folder + "/" + page.file, page.text);
     if (!written) return bad_input(written.error().message);
@@ -21,10 +26,12 @@ int write_manual(const Flags& flags) {
 }  // namespace
 
 Command manual_command() {
-  static const CommandLine kLine{.command = "manual",
-                                 .argument = "DIR",
-                                 .summary = "Write the man pages into a folder.",
-                                 .about = "An installation has them: man meseta"};
+  static const CommandLine kLine{
+      .command = "manual",
+      .argument = "DIR",
+      .summary = "Write the man pages into a folder.",
+      .about = "An installation has them: man meseta",
+      .flags = {{.name = "markdown", .help = "Write the same as one page, commands.md, instead."}}};
   return {Purpose::Help, &kLine, write_manual};
 }
 
