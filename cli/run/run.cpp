@@ -28,7 +28,7 @@ Command run_command() {
            {.name = "backend",
             .value = "sim|linux",
             .help = "How to run the scenario: sim simulates it, linux runs real tasks on this "
-                    "computer.",
+                    "machine.",
             .standard = "sim"},
            {.name = "skip-unsupported",
             .help = "Leave out what the backend does not support, such as faults with linux, and "

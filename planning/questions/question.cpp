@@ -13,7 +13,7 @@ Result<void> add_goals(RunPlan& plan, const std::vector<std::string>& goals) {
     if (!goal) return refuse(quoted_value("--goal", text) + ": " + goal.error().message);
     if (depends_on_computer(goal->path)) {
       return refuse(quoted_value("--goal", text) +
-                    ": this figure depends on the computer; expected a simulated one");
+                    ": this figure depends on the machine; expected a simulated one");
     }
     if (plan.scenario.duration && goal->from >= *plan.scenario.duration) {
       return refuse(quoted_value("--goal", text) +

@@ -155,7 +155,7 @@ void check_size(const Scenario& scenario, std::vector<Unsupported>& found) {
   for (const AgentClass& one : scenario.cluster) agents += one.count;
   if (agents > kRealAgentsMax) {
     found.push_back({"cluster", "there are " + std::to_string(agents) + " agents",
-                     "at most " + std::to_string(kRealAgentsMax) + " on one computer"});
+                     "at most " + std::to_string(kRealAgentsMax) + " on one machine"});
   }
   std::uint64_t tasks = 0;
   for (const FrameworkSpec& framework : scenario.frameworks) {
@@ -163,7 +163,7 @@ void check_size(const Scenario& scenario, std::vector<Unsupported>& found) {
   }
   if (tasks > kRealTasksMax) {
     found.push_back({"frameworks", "up to " + std::to_string(tasks) + " tasks may run at once",
-                     "at most " + std::to_string(kRealTasksMax) + " on one computer"});
+                     "at most " + std::to_string(kRealTasksMax) + " on one machine"});
   }
 }
 

@@ -91,7 +91,7 @@ class Execute(unittest.TestCase):
 
     def test_a_task_that_is_larger_than_the_computer_is_refused(self):
         ran = execute("--cpus", "100000", "--command", "true")
-        self.assertIn("the task needs cpus:100000;mem:32, and this computer has cpus:", ran.stderr)
+        self.assertIn("the task needs cpus:100000;mem:32, and this machine has cpus:", ran.stderr)
         self.assertEqual(ran.returncode, 2)
 
     def test_what_is_missing_for_a_task_is_told(self):

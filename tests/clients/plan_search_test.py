@@ -82,7 +82,7 @@ class Size(PlanCase):
     def test_goals_about_the_computer_do_not_count(self):
         ran = self.meseta("plan", "size", self.web(), "--set", "goals=[wall < 1us, tasks.pending == 0]", "--seeds", 1)
         self.assertIn("left out the goal 'wall < 1us'", ran.stderr)
-        self.refused(("size", self.web(), "--goal", "peak_rss < 1"), "depends on the computer")
+        self.refused(("size", self.web(), "--goal", "peak_rss < 1"), "depends on the machine")
 
 
 class Compact(PlanCase):

@@ -122,7 +122,7 @@ Result<std::string> parse_registry(std::string_view address) {
     return refuse("'" + std::string(address) + "': expected a host such as registry.example:5000");
   }
   if (plain && !is_loopback_registry(host)) {
-    return refuse("'" + std::string(address) + "': expected https; http is for this computer only");
+    return refuse("'" + std::string(address) + "': expected https; http is for this machine only");
   }
   return known_registry(host);
 }

@@ -13,16 +13,16 @@ namespace {
 void write_computer_metrics(MetricWriter& out) {
   struct sysinfo about {};
   sysinfo(&about);
-  out.add({"system/cpus_total", "system_cpus", "Processors of the computer."}, {},
+  out.add({"system/cpus_total", "system_cpus", "Processors of the machine."}, {},
           std::thread::hardware_concurrency());
   const std::array spans{"1min", "5min", "15min"};
   for (std::size_t i = 0; i < spans.size(); ++i) {
-    out.add({"system/load_{span}", "system_load", "Load average of the computer."}, {spans[i]},
+    out.add({"system/load_{span}", "system_load", "Load average of the machine."}, {spans[i]},
             Quantity{static_cast<std::int64_t>(about.loads[i] * 1'000 / (1U << SI_LOAD_SHIFT))});
   }
-  out.add({"system/mem_total_bytes", "system_memory_bytes", "Memory of the computer."}, {},
+  out.add({"system/mem_total_bytes", "system_memory_bytes", "Memory of the machine."}, {},
           about.totalram * about.mem_unit);
-  out.add({"system/mem_free_bytes", "system_memory_free_bytes", "Free memory of the computer."}, {},
+  out.add({"system/mem_free_bytes", "system_memory_free_bytes", "Free memory of the machine."}, {},
           about.freeram * about.mem_unit);
 }
 

@@ -116,7 +116,7 @@ void AgentFiles::handle(const HttpRequest& request, const Subject& reader,
   }
   if (address.starts_with("127.") && !request.local) {
     return exchange->answer(refused(403, "The agent listens on " + address +
-                                             ", only for clients on its computer; see its --ip"));
+                                             ", only for clients on its machine; see its --ip"));
   }
   relay(address, asked, exchange);
 }

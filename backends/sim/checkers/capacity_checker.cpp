@@ -41,7 +41,7 @@ void CapacityChecker::launched(const Run& run, Time now) {
   Computer* const computer = find(run.place);
   if (computer == nullptr) {
     return violated(now, run.agent,
-                    "capacity: " + name_of_run(run) + " runs on a computer without an agent");
+                    "capacity: " + name_of_run(run) + " runs on a machine without an agent");
   }
   const Resources& wanted = *run.task.resources;
   if (computer->free.contains(wanted)) return computer->free.subtract(wanted.non_shared());

@@ -51,7 +51,7 @@ void RecognitionChecker::launched(const Run& run, Time now) {
   if (running_.insert({{run.framework, run.task.name}, run.place}).second) return;
   violated(now, run.agent,
            "recognition: task " + run.task.name.str() + " of framework " +
-               to_string(run.framework) + " was started twice on a computer");
+               to_string(run.framework) + " was started twice on a machine");
 }
 
 EventFilter RecognitionChecker::watched() const {

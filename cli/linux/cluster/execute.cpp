@@ -33,7 +33,7 @@ const CommandLine kExecuteLine{
     .command = "execute",
     .summary = "Run one task and print its output.",
     .about =
-        "Without --master the task runs in a cluster of its own on this computer, which ends with "
+        "Without --master the task runs in a cluster of its own on this machine, which ends with "
         "the task. Ctrl-C kills the task. The exit status is the one of the task, or 128 and the "
         "number of the signal that ended it.",
     .flags = {

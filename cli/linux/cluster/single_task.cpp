@@ -144,7 +144,7 @@ Result<void> SingleTask::answer_offers(std::vector<api::ClientOffer> offers) {
     }
     offered_ = to_string(offer->resources);
     if (options_.one_agent) {
-      return refuse("the task needs " + to_string(task_.resources) + ", and this computer has " +
+      return refuse("the task needs " + to_string(task_.resources) + ", and this machine has " +
                     offered_);
     }
   }

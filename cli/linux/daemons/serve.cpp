@@ -92,7 +92,7 @@ const CommandLine& local_line() {
   static const CommandLine kLine = with_container_access(with_master_security(with_options(
       with_authorizer_flag(
           {.command = "local",
-           .summary = "Run a master and agents in one process on this computer.",
+           .summary = "Run a master and agents in one process on this machine.",
            .about =
                "Frameworks subscribe at http://IP:PORT/api/v1/scheduler. Ctrl-C stops the cluster. "
                "If it is started again with the same --work-dir, it continues where it stopped.",
@@ -122,7 +122,7 @@ const CommandLine& agent_line() {
   static const CommandLine kLine = with_container_access(with_agent_security(with_options(
       with_authorizer_flag(
           {.command = "agent",
-           .summary = "Run an agent, which runs tasks on this computer.",
+           .summary = "Run an agent, which runs tasks on this machine.",
            .about = "Ctrl-C stops the agent. Checkpointed tasks keep running, and an agent that is "
                     "started again with the same --work-dir recovers them.",
            .flags = {kConfig, kMaster, kRecover, log_dir_flag()},

@@ -58,7 +58,7 @@ Result<void> add_mesos_defaults(MesosDaemon daemon, const CommandLine& line, Fla
     if (!flags.has(name)) missing.append(missing.empty() ? "--" : ", --").append(name);
   }
   if (missing.empty() || flags.has("insecure") || flags.get("insecure")) return {};
-  complain("warning: other computers can connect without authentication, as with Mesos; add " +
+  complain("warning: other machines can connect without authentication, as with Mesos; add " +
            missing + ", or --insecure to accept that");
   return flags.add(*line.find("insecure"), "true", "");
 }

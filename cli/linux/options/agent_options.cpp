@@ -99,7 +99,7 @@ OptionFlags general_options_of_agent() {
 OptionFlags executor_options() {
   return {
       bool_flag("authenticate-http-executors",
-                "Require the token of the executor also from programs on this computer.",
+                "Require the token of the executor also from programs on this machine.",
                 executor_tokens),
       duration_flag("executor-registration-timeout",
                     "Time for executors to register after their launch. Then they are killed.",

@@ -67,7 +67,7 @@ OptionFlags network_options() {
           parsed_flag({.name = "hostname",
                        .value = "NAME",
                        .help = "Name under which clients and other daemons reach this daemon.",
-                       .standard = "the address of a master, the hostname of an agent's computer"},
+                       .standard = "the address of a master, the hostname of an agent's machine"},
                       read_hostname, [](const Daemon::Options& o) { return o.hostname; }),
           parsed_flag({.name = "domain-socket-location",
                        .value = "FILE",

@@ -30,7 +30,7 @@ List tls_flags() {
              {.name = "ssl-ca-file",
               .value = "FILE",
               .help = "Certificates of the certificate authorities (CA) to trust, in PEM.",
-              .standard = "those that this computer trusts"},
+              .standard = "those that this machine trusts"},
              {.name = "ssl-verify-server-cert",
               .value = std::string(kBool),
               .help = "Verify the server's certificate.",
@@ -124,7 +124,7 @@ Result<void> check_exposure(const Flags& flags, const Daemon::Options& options) 
   if (options.agents > 0) need(security.readers, "--authenticate-http-readonly");
   if (missing.empty()) return {};
   return refuse("--ip: '" + options.ip +
-                "': other computers could connect without authentication; add " + missing +
+                "': other machines could connect without authentication; add " + missing +
                 ", or allow that with --insecure");
 }
 

@@ -66,7 +66,7 @@ TEST(Unsupported, AClusterThatIsTooLargeIsRefused) {
   const auto many = found({"frameworks.builds.batch.tasks=100000", "cluster.small.count=999"});
   ASSERT_THAT(parts(many), ElementsAre("frameworks"));
   EXPECT_EQ(many[0].why, "up to 4014 tasks may run at once");
-  EXPECT_EQ(many[0].expected, "at most 4000 on one computer");
+  EXPECT_EQ(many[0].expected, "at most 4000 on one machine");
 }
 
 }  // namespace

@@ -78,7 +78,7 @@ TEST_F(RecognitionCheckerTest, ATaskRunsOnceOnAComputer) {
   EXPECT_THAT(leader_->found(), ElementsAre());
   checker_.launched(run, {});
   EXPECT_THAT(leader_->found(), ElementsAre(HasSubstr("task a of framework 0000000000000001-0000 "
-                                                      "was started twice on a computer")));
+                                                      "was started twice on a machine")));
 }
 
 }  // namespace
