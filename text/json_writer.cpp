@@ -3,37 +3,10 @@
 #include <algorithm>
 
 #include "engine/base/check.hpp"
+#include "engine/base/utf8.hpp"
 #include "text/numbers.hpp"
 
 namespace meseta {
-
-namespace {
-
-// Number of bytes of the first character. 0 if it is not valid UTF-8.
-std::size_t utf8_size(std::string_view text) {
-  const auto byte = [&](std::size_t i) -> unsigned {
-    return i < text.size() ? static_cast<unsigned char>(text[i]) : 0;
-  };
-  const auto follows = [&](std::size_t i) { return (byte(i) & 0xc0U) == 0x80; };
-  const unsigned first = byte(0);
-  if (first < 0x80) return 1;
-  if (first >= 0xc2 && first <= 0xdf) return follows(1) ? 2 : 0;
-  if (first >= 0xe0 && first <= 0xef) {
-    if (!follows(1) || !follows(2)) return 0;
-    if (first == 0xe0 && byte(1) < 0xa0) return 0;
-    if (first == 0xed && byte(1) >= 0xa0) return 0;
-    return 3;
-  }
-  if (first >= 0xf0 && first <= 0xf4) {
-    if (!follows(1) || !follows(2) || !follows(3)) return 0;
-    if (first == 0xf0 && byte(1) < 0x90) return 0;
-    if (first == 0xf4 && byte(1) >= 0x90) return 0;
-    return 4;
-  }
-  return 0;
-}
-
-}  // namespace
 
 void JsonWriter::next() {
   if (after_key_) {
@@ -110,7 +83,7 @@ void JsonWriter::raw(std::string_view json) {
     std::size_t valid = 0;
     while (valid < json.size()) {
       const bool ascii = static_cast<unsigned char>(json[valid]) < 0x80;
-      const std::size_t size = ascii ? 1 : utf8_size(json.substr(valid));
+      const std::size_t size = ascii ? 1 : first_character_size(json.substr(valid));
       if (size == 0) break;
       valid += size;
     }
@@ -130,7 +103,7 @@ void JsonWriter::quote(std::string_view value) {
   text_ += value.substr(0, count);
   value.remove_prefix(count);
   while (!value.empty()) {
-    const std::size_t size = utf8_size(value);
+    const std::size_t size = first_character_size(value);
     const char c = value.front();
     const auto byte = static_cast<unsigned char>(c);
     if (size == 0) {

@@ -3,18 +3,9 @@
 #include <algorithm>
 
 #include "engine/base/check.hpp"
+#include "engine/base/utf8.hpp"
 
 namespace meseta {
-
-namespace {
-
-std::size_t characters(const std::string& text) {
-  return static_cast<std::size_t>(std::count_if(text.begin(), text.end(), [](char c) {
-    return (static_cast<unsigned char>(c) & 0xc0U) != 0x80;
-  }));
-}
-
-}  // namespace
 
 std::string table(const std::vector<std::vector<std::string>>& rows, std::size_t left,
                   std::size_t indent) {
@@ -23,13 +14,13 @@ std::string table(const std::vector<std::vector<std::string>>& rows, std::size_t
   for (const auto& row : rows) {
     CHECK(row.size() == widths.size());
     for (std::size_t i = 0; i < row.size(); ++i)
-      widths[i] = std::max(widths[i], characters(row[i]));
+      widths[i] = std::max(widths[i], count_characters(row[i]));
   }
   std::string text;
   for (const auto& row : rows) {
     std::string line(indent, ' ');
     for (std::size_t i = 0; i < row.size(); ++i) {
-      const std::string pad(widths[i] - characters(row[i]), ' ');
+      const std::string pad(widths[i] - count_characters(row[i]), ' ');
       if (i > 0) line += "  ";
       line += i < left ? row[i] + pad : pad + row[i];
     }

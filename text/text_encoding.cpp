@@ -1,16 +1,16 @@
 #include "text/text_encoding.hpp"
 
 #include <algorithm>
-#include <boost/locale/utf.hpp>
 #include <cstdint>
 #include <iterator>
 #include <vector>
+
+#include "engine/base/utf8.hpp"
 
 namespace meseta {
 
 namespace {
 
-using Utf8 = boost::locale::utf::utf_traits<char>;
 using Utf16 = boost::locale::utf::utf_traits<char16_t>;
 
 constexpr boost::locale::utf::code_point kReplacement = 0xFFFD;  // For half a character.

@@ -12,6 +12,7 @@
 #include "api/json/json.hpp"
 #include "api/json/json_type.hpp"
 #include "engine/base/check.hpp"
+#include "engine/base/utf8.hpp"
 #include "engine/resources/json_value.hpp"
 
 namespace meseta::api {
@@ -91,9 +92,7 @@ std::string excerpt(const element& value) {
   constexpr std::size_t kSizeMax = 64;
   std::string text = simdjson::minify(value);
   if (text.size() <= kSizeMax) return text;
-  std::size_t size = kSizeMax;
-  while (size > 0 && (static_cast<unsigned char>(text[size]) & 0xc0U) == 0x80U) --size;  // UTF-8.
-  return text.substr(0, size) + "...";
+  return std::string(whole_characters(text, kSizeMax)) + "...";
 }
 
 // simdjson does not say where the error is. The engine's reader does, but it has limits on size and

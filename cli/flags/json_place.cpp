@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <optional>
 
+#include "engine/base/utf8.hpp"
 #include "engine/resources/json_value.hpp"
 #include "engine/resources/text_cursor.hpp"
 
@@ -41,10 +42,7 @@ void set_place(std::string_view json, std::size_t byte, JsonError& error) {
   const std::string_view before = json.substr(0, std::min(byte - 1, json.size()));
   const std::size_t line_begin = before.rfind('\n') + 1;  // 0 in the first line.
   error.line = static_cast<std::size_t>(std::count(before.begin(), before.end(), '\n')) + 1;
-  error.column = static_cast<std::size_t>(std::count_if(
-                     before.begin() + static_cast<std::ptrdiff_t>(line_begin), before.end(),
-                     [](char c) { return (static_cast<unsigned char>(c) & 0xC0U) != 0x80U; })) +
-                 1;
+  error.column = count_characters(before.substr(line_begin)) + 1;
 }
 
 }  // namespace

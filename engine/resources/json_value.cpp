@@ -1,19 +1,18 @@
 #include "engine/resources/json_value.hpp"
 
 #include <algorithm>
-#include <boost/locale/utf.hpp>
 #include <charconv>
 #include <iterator>
 #include <set>
 #include <utility>
 
+#include "engine/base/utf8.hpp"
 #include "engine/resources/text_cursor.hpp"
 
 namespace meseta {
 
 namespace {
 
-using Utf8 = boost::locale::utf::utf_traits<char>;
 using Utf16 = boost::locale::utf::utf_traits<char16_t>;
 
 // Whether `text` has the form of a JSON number: -? (0 | [1-9][0-9]*) (. [0-9]+)? ([eE] [+-]?

@@ -2,18 +2,18 @@
 
 #include <algorithm>
 
+#include "engine/base/utf8.hpp"
+
 namespace meseta {
 
 std::string quoted(std::string_view text) {
   constexpr std::size_t kShown = 40;
-  std::size_t size = std::min(text.size(), kShown);
-  // Not in the middle of a character of UTF-8.
-  while (size > 0 && size < text.size() && (text[size] & 0xC0) == 0x80) --size;
+  const std::string_view part = whole_characters(text, kShown);
   std::string shown = "'";
-  for (const char c : text.substr(0, size)) {
+  for (const char c : part) {
     shown += c != ' ' && is_blank_or_control(c) ? '?' : c;
   }
-  if (text.size() > size) shown += "...";
+  if (text.size() > part.size()) shown += "...";
   return shown + "'";
 }
 

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "engine/base/int128.hpp"
+#include "engine/base/utf8.hpp"
 #include "text/table.hpp"
 
 namespace meseta {
@@ -36,10 +37,7 @@ std::string counts(const std::vector<std::pair<const char*, std::uint64_t>>& nam
 // At most `size_max` bytes. `size_max` is above 3.
 std::string shortened(const std::string& text, std::size_t size_max) {
   if (text.size() <= size_max) return text;
-  std::size_t size = size_max - 3;
-  // Not within a character of UTF-8.
-  while (size > 0 && (static_cast<unsigned char>(text[size]) & 0xc0U) == 0x80) --size;
-  return text.substr(0, size) + "...";
+  return std::string(whole_characters(text, size_max - 3)) + "...";
 }
 
 std::string spread_text(const Spread& spread) {

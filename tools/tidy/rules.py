@@ -103,7 +103,7 @@ ENGINE_HEADERS_BY_FILE = {
     "engine/base/check.cpp": {"cstdio", "cstdlib"},
     "engine/base/lookup.hpp": {"boost/unordered/unordered_flat_map.hpp"},  # Offers no iteration.
     "engine/base/result.hpp": {"tl/expected.hpp"},
-    "engine/resources/json_value.cpp": {"boost/locale/utf.hpp"},  # Escapes: headers only.
+    "engine/base/utf8.hpp": {"boost/locale/utf.hpp"},  # Headers only.
 }
 
 # Banned wherever the same seed must give the same history: header: what to use instead.

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "backends/linux/os/percent.hpp"
+#include "engine/base/utf8.hpp"
 
 namespace meseta {
 
@@ -46,10 +47,7 @@ static_assert(kCountedOperations.size() == std::variant_size_v<Operation::Conten
 
 // It keeps whole characters, as mesos_exporter crashes at a name that is not UTF-8.
 std::string_view metric_name_of(std::string_view name) {
-  std::size_t size = std::min(name.size(), FrameworkMetrics::kNameMax);
-  const auto continues = [](char byte) { return (static_cast<unsigned char>(byte) >> 6U) == 2; };
-  while (0 < size && size < name.size() && continues(name[size])) --size;
-  return name.substr(0, size);
+  return whole_characters(name, FrameworkMetrics::kNameMax);
 }
 
 }  // namespace
