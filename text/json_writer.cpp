@@ -1,9 +1,7 @@
 #include "text/json_writer.hpp"
 
-#include <algorithm>
-
 #include "engine/base/check.hpp"
-#include "engine/base/utf8.hpp"
+#include "engine/resources/json_string.hpp"
 #include "text/numbers.hpp"
 
 namespace meseta {
@@ -79,50 +77,11 @@ void JsonWriter::null() {
 
 void JsonWriter::raw(std::string_view json) {
   next();
-  while (!json.empty()) {
-    std::size_t valid = 0;
-    while (valid < json.size()) {
-      const bool ascii = static_cast<unsigned char>(json[valid]) < 0x80;
-      const std::size_t size = ascii ? 1 : first_character_size(json.substr(valid));
-      if (size == 0) break;
-      valid += size;
-    }
-    text_ += json.substr(0, valid);
-    if (valid < json.size()) text_ += "\\ufffd";  // It can only be inside a text.
-    json.remove_prefix(std::min(valid + 1, json.size()));
-  }
+  append_json_as_utf8(text_, json);
 }
 
 void JsonWriter::quote(std::string_view value) {
-  constexpr char kDigits[] = "0123456789abcdef";
-  text_ += '"';
-  // Most texts need no escape at all.
-  const auto plain = [](char c) { return ' ' <= c && c <= '~' && c != '"' && c != '\\'; };
-  std::size_t count = 0;
-  while (count < value.size() && plain(value[count])) ++count;
-  text_ += value.substr(0, count);
-  value.remove_prefix(count);
-  while (!value.empty()) {
-    const std::size_t size = first_character_size(value);
-    const char c = value.front();
-    const auto byte = static_cast<unsigned char>(c);
-    if (size == 0) {
-      text_ += "\\ufffd";
-    } else if (c == '"' || c == '\\') {
-      text_ += '\\';
-      text_ += c;
-    } else if (c == '\n') {
-      text_ += "\\n";
-    } else if (byte < 0x20 || byte == 0x7f) {
-      text_ += "\\u00";
-      text_ += kDigits[byte >> 4U];
-      text_ += kDigits[byte & 15U];
-    } else {
-      text_ += value.substr(0, size);
-    }
-    value.remove_prefix(size == 0 ? 1 : size);
-  }
-  text_ += '"';
+  append_json_string<JsonEscapes::Readable>(text_, value);
 }
 
 }  // namespace meseta

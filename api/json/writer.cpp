@@ -3,14 +3,13 @@
 
 #include <algorithm>
 #include <array>
-#include <boost/locale/utf.hpp>
 #include <charconv>
 #include <cmath>
-#include <utility>
 
 #include "api/json/base64.hpp"
 #include "api/json/json.hpp"
 #include "api/json/json_type.hpp"
+#include "engine/resources/json_string.hpp"
 #include "engine/resources/json_value.hpp"
 
 namespace meseta::api {
@@ -153,27 +152,16 @@ std::string json_of(const Message& message, bool standard) {
   return text;
 }
 
-// Invalid bytes can only be inside a text.
-std::string as_utf8(std::string json) {
-  namespace utf = boost::locale::utf;
-  if (std::all_of(json.begin(), json.end(), [](unsigned char c) { return c < 0x80; })) return json;
-  std::string valid;
-  for (auto next = json.begin(); next != json.end();) {
-    const auto first = next;
-    if (utf::is_valid_codepoint(utf::utf_traits<char>::decode(next, json.end()))) {
-      valid.append(first, next);
-    } else {
-      valid += "\\ufffd";
-      next = first + 1;
-    }
-  }
-  return valid;
-}
-
 }  // namespace
 
 std::string to_json(const Message& message) { return json_of(message, false); }
 
-std::string to_standard_json(const Message& message) { return as_utf8(json_of(message, true)); }
+std::string to_standard_json(const Message& message) {
+  std::string json = json_of(message, true);
+  if (std::all_of(json.begin(), json.end(), [](unsigned char c) { return c < 0x80; })) return json;
+  std::string valid;
+  append_json_as_utf8(valid, json);
+  return valid;
+}
 
 }  // namespace meseta::api

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "engine/base/utf8.hpp"
+#include "engine/resources/json_string.hpp"
 #include "engine/resources/text_cursor.hpp"
 
 namespace meseta {
@@ -243,25 +244,7 @@ std::string json_quoted(std::string_view text) {
 }
 
 void append_json_quoted(std::string& json, std::string_view text) {
-  constexpr std::string_view kHex = "0123456789abcdef";
-  json += '"';
-  std::size_t copied = 0;
-  for (std::size_t i = 0; i < text.size(); ++i) {
-    const auto byte = static_cast<unsigned char>(text[i]);
-    if (byte >= 0x20 && byte != '"' && byte != '\\') continue;
-    json += text.substr(copied, i - copied);
-    copied = i + 1;
-    if (byte < 0x20) {
-      json += "\\u00";
-      json += kHex[byte >> 4U];
-      json += kHex[byte & 0xfU];
-    } else {
-      json += '\\';
-      json += text[i];
-    }
-  }
-  json += text.substr(copied);
-  json += '"';
+  append_json_string<JsonEscapes::Lossless>(json, text);
 }
 
 }  // namespace meseta

@@ -4,23 +4,19 @@
 #include <charconv>
 #include <cmath>
 
+#include "engine/resources/json_value.hpp"
+
 namespace meseta::cli::page_json {
 
 std::string text(std::string_view value) {
-  constexpr std::string_view kHex = "0123456789abcdef";
-  std::string json = "\"";
-  for (const char letter : value) {
-    const auto code = static_cast<unsigned char>(letter);
-    if (code < 0x20 || letter == '<') {
-      json += "\\u00";
-      json += kHex[code / 16];
-      json += kHex[code % 16];
-      continue;
+  std::string json;
+  for (const char c : json_quoted(value)) {
+    if (c == '<') {
+      json += "\\u003c";
+    } else {
+      json += c;
     }
-    if (letter == '"' || letter == '\\') json += '\\';
-    json += letter;
   }
-  json += '"';
   return json;
 }
 
