@@ -12,7 +12,7 @@
 #include "api/codec/descriptions.hpp"
 #include "api/codec/framework.hpp"
 #include "api/json/json.hpp"
-#include "engine/resources/json_value.hpp"
+#include "engine/resources/compact_json.hpp"
 
 namespace meseta::api {
 
@@ -58,19 +58,10 @@ Message read_fields(const Text& payload, std::initializer_list<std::uint32_t> nu
   return message;
 }
 
-template <class Messages>
-std::string list_json(const Messages& messages) {
-  std::string text = "[";
-  for (const auto& message : messages) {
-    if (text.size() > 1) text += ',';
-    text += to_standard_json(message);
-  }
-  return text += ']';
-}
-
 template <class Message>
 void add_labels(const Message& from, JsonFields& to) {
-  if (from.has_labels()) to.push_back({"labels", list_json(from.labels().labels())});
+  if (from.has_labels())
+    to.push_back({"labels", json_array(from.labels().labels(), to_standard_json)});
 }
 
 // `{"cpus": 2, "mem": "Infinity"}`
@@ -81,12 +72,7 @@ std::string limits_json(const wire::TaskInfo& task) {
     const std::size_t begin = scalar.find(':') + 1;
     limits[name] = scalar.substr(begin, scalar.size() - begin - 1);
   }
-  std::string text = "{";
-  for (const auto& [name, value] : limits) {
-    if (text.size() > 1) text += ',';
-    text.append(json_quoted(name)).append(":").append(value);
-  }
-  return text += '}';
+  return json_object(limits);
 }
 
 // Those of a framework that did not come through this API.
@@ -99,20 +85,17 @@ std::string capabilities_json(const FrameworkInfo& info) {
        {known.gpu_resources, "GPU_RESOURCES"},
        {known.reservation_refinement, "RESERVATION_REFINEMENT"},
        {known.region_aware, "REGION_AWARE"}}};
-  std::string text = "[";
+  std::vector<std::string_view> names;
   for (const auto& [has, name] : all) {
-    if (has) text.append(text.size() > 1 ? ",\"" : "\"").append(name).append("\"");
+    if (has) names.emplace_back(name);
   }
-  return text += ']';
+  return json_array(names, json_quoted);
 }
 
 std::string capabilities_json(const wire::FrameworkInfo& info) {
-  std::string text = "[";
-  for (const auto& capability : info.capabilities()) {
-    const std::string& name = wire::FrameworkInfo::Capability::Type_Name(capability.type());
-    text.append(text.size() > 1 ? ",\"" : "\"").append(name).append("\"");
-  }
-  return text += ']';
+  return json_array(info.capabilities(), [](const auto& capability) {
+    return json_quoted(wire::FrameworkInfo::Capability::Type_Name(capability.type()));
+  });
 }
 
 }  // namespace
@@ -163,16 +146,13 @@ JsonFields executor_fields(const ExecutorInfo& executor) {
   const auto info = read_fields<Executor>(
       executor.payload,
       {Executor::kNameFieldNumber, Executor::kLabelsFieldNumber, Executor::kCommandFieldNumber});
-  std::string arguments;
-  for (const std::string& one : info.command().arguments()) {
-    arguments.append(arguments.empty() ? "" : ",").append(json_quoted(one));
-  }
+  const wire::CommandInfo& command = info.command();
   JsonFields fields{
       {"name", json_quoted(info.name())},
       {"type", json_quoted(executor.custom ? "CUSTOM" : "DEFAULT")},
-      {"command", "{\"shell\":" + std::string(info.command().shell() ? "true" : "false") +
-                      ",\"value\":" + json_quoted(info.command().value()) + ",\"argv\":[" +
-                      arguments + "]}"}};
+      {"command", json_object({{"shell", command.shell() ? "true" : "false"},
+                               {"value", json_quoted(command.value())},
+                               {"argv", json_array(command.arguments(), json_quoted)}})}};
   add_labels(info, fields);
   return fields;
 }
@@ -180,7 +160,7 @@ JsonFields executor_fields(const ExecutorInfo& executor) {
 std::string resources_json(const Resources& resources) {
   Repeated<wire::Resource> list;
   describe(resources, {}, list);
-  return list_json(list);
+  return json_array(list, to_standard_json);
 }
 
 std::string constraints_json(const OfferConstraints& constraints) {

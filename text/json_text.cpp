@@ -1,6 +1,6 @@
 #include "text/json_text.hpp"
 
-#include "engine/resources/json_value.hpp"
+#include "engine/resources/compact_json.hpp"
 
 namespace meseta {
 
@@ -18,22 +18,14 @@ std::string scalar_text(const YamlNode& node) {
 }  // namespace
 
 std::string json_text(const YamlNode& node) {
-  std::string text;
-  switch (node.kind) {
-    case YamlNode::Kind::Null:
-      return "null";
-    case YamlNode::Kind::Scalar:
-      return scalar_text(node);
-    case YamlNode::Kind::List:
-      for (const YamlNode& item : node.items) text += (text.empty() ? "" : ",") + json_text(item);
-      return "[" + text + "]";
-    case YamlNode::Kind::Map:
-      for (const YamlEntry& entry : node.entries) {
-        text += (text.empty() ? "" : ",") + json_quoted(entry.key) + ":" + json_text(entry.value);
-      }
-      return "{" + text + "}";
-  }
-  return text;
+  if (node.kind == YamlNode::Kind::Null) return "null";
+  if (node.kind == YamlNode::Kind::Scalar) return scalar_text(node);
+  if (node.kind == YamlNode::Kind::List) return json_array(node.items, json_text);
+  std::vector<std::pair<std::string_view, std::string>> members;
+  members.reserve(node.entries.size());
+  for (const YamlEntry& entry : node.entries)
+    members.emplace_back(entry.key, json_text(entry.value));
+  return json_object(members);
 }
 
 }  // namespace meseta

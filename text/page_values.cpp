@@ -95,10 +95,6 @@ std::string separated(const std::vector<std::string>& texts, std::string_view se
   return all;
 }
 
-std::string json_list(const std::vector<std::string>& items) {
-  return "[" + separated(items, ",") + "]";
-}
-
 std::string shown_table(Rows rows, std::size_t left) {
   for (std::vector<std::string>& row : rows) {
     for (std::string& cell : row) cell = without_controls(cell);

@@ -41,8 +41,6 @@ using Json = simdjson::dom::element;
 
 [[nodiscard]] std::string separated(const std::vector<std::string>& texts,
                                     std::string_view separator);
-// `[a,b]`, of items that are JSON already.
-[[nodiscard]] std::string json_list(const std::vector<std::string>& items);
 
 // A table without characters that a terminal would take as commands. Its first `left` columns are
 // aligned left.

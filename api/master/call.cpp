@@ -12,7 +12,7 @@
 #include "api/codec/numbers.hpp"
 #include "api/codec/tasks.hpp"
 #include "api/json/json.hpp"
-#include "engine/resources/json_value.hpp"
+#include "engine/resources/compact_json.hpp"
 #include "mesos/v1/master/master.pb.h"
 
 namespace meseta::api {
@@ -250,7 +250,7 @@ Result<void> read_list(const std::string& field, const std::string& json,
   const auto list = parse_json(json);
   if (!list) return refuse(field + ": " + list.error().message);
   if (list->kind != JsonValue::Kind::Array) return refuse(field + ": expected a JSON array");
-  return from_partial_json("{" + json_quoted(field) + ":" + json + "}", to);
+  return from_partial_json(json_object({{field, json}}), to);
 }
 
 template <class Arguments>

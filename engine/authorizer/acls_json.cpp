@@ -10,7 +10,7 @@
 #include <utility>
 
 #include "engine/authorizer/old_acl_fields.hpp"
-#include "engine/resources/json_value.hpp"
+#include "engine/resources/compact_json.hpp"
 #include "engine/resources/text_cursor.hpp"
 
 namespace meseta {
@@ -144,28 +144,23 @@ Entity::Type AclsReader::read_type(const JsonValue& json, const std::string& fie
 std::string entity_json(const Entity& entity) {
   if (entity.type == Entity::Type::Any) return R"({"type":"ANY"})";
   if (entity.type == Entity::Type::None) return R"({"type":"NONE"})";
-  std::string values;
-  for (const Text& value : entity.values) {
-    values += (values.empty() ? "" : ",") + json_quoted(value.view());
-  }
-  return R"({"values":[)" + values + "]}";
+  const auto value_json = [](const Text& value) { return json_quoted(value.view()); };
+  return json_object({{"values", json_array(entity.values, value_json)}});
 }
 
 }  // namespace
 
 std::string acls_json(const Acls& acls) {
-  std::map<Action, std::string> lists;
+  std::map<Action, std::vector<std::string>> lists;
   for (const Acl& acl : acls.list) {
-    std::string& list = lists[acl.action];
-    if (!list.empty()) list += ',';
-    list += R"({"principals":)" + entity_json(acl.principals) + "," +
-            json_quoted(object_field(acl.action)) + ":" + entity_json(acl.objects) + "}";
+    lists[acl.action].push_back(
+        json_object({{"principals", entity_json(acl.principals)},
+                     {object_field(acl.action), entity_json(acl.objects)}}));
   }
-  std::string json = acls.permissive ? R"({"permissive":true)" : R"({"permissive":false)";
-  for (const auto& [action, list] : lists) {
-    json += "," + json_quoted(name_of(action)) + ":[" + list + "]";
-  }
-  return json + "}";
+  std::vector<std::pair<std::string, std::string>> members{
+      {"permissive", acls.permissive ? "true" : "false"}};
+  for (const auto& [action, list] : lists) members.emplace_back(name_of(action), json_array(list));
+  return json_object(members);
 }
 
 Result<Acls> parse_acls_json(std::string_view text) {

@@ -2,13 +2,13 @@
 
 #include <vector>
 
-#include "engine/resources/json_value.hpp"
+#include "engine/resources/compact_json.hpp"
 
 namespace meseta {
 
 namespace {
 
-// A JSON object that is being written.
+// A JSON object with optional members.
 class JsonObject {
  public:
   void add(std::string_view key, const std::string& json) {
@@ -20,35 +20,19 @@ class JsonObject {
     if (!text.empty()) add(key, json_quoted(text.view()));
   }
   [[nodiscard]] std::string str() const { return text_ + "}"; }
-  [[nodiscard]] bool empty() const { return text_.size() == 1; }
 
  private:
   std::string text_ = "{";
 };
 
-std::string object(std::string_view key, const std::string& json) {
-  JsonObject result;
-  result.add(key, json);
-  return result.str();
-}
-
-template <class Items, class Print>
-std::string array(const Items& items, Print&& print) {
-  std::string text = "[";
-  for (const auto& item : items) {
-    if (text.size() > 1) text += ",";
-    text += print(item);
-  }
-  return text + "]";
-}
-
 std::string json_of(const std::vector<Label>& labels) {
-  return object("labels", array(labels, [](const Label& label) {
-                  JsonObject json;
-                  json.add("key", json_quoted(label.key.view()));
-                  if (label.value) json.add("value", json_quoted(label.value->view()));
-                  return json.str();
-                }));
+  const auto label_json = [](const Label& label) {
+    JsonObject json;
+    json.add("key", json_quoted(label.key.view()));
+    if (label.value) json.add("value", json_quoted(label.value->view()));
+    return json.str();
+  };
+  return json_object({{"labels", json_array(labels, label_json)}});
 }
 
 // The fields of a reservation other than type and role.
@@ -77,7 +61,8 @@ void add_reservations(JsonObject& json, const Resource& resource, ReservationFor
       json.add("reservation", origin.str());
     }
   }
-  json.add("reservations", array(stack, [](const Reservation& item) { return json_of(item); }));
+  json.add("reservations",
+           json_array(stack, [](const Reservation& item) { return json_of(item); }));
 }
 
 std::string json_of_source(const Disk& disk) {
@@ -86,7 +71,7 @@ std::string json_of_source(const Disk& disk) {
   json.add("type", json_quoted(kTypes[static_cast<std::size_t>(disk.source)]));
   if (!disk.root.empty()) {
     json.add(disk.source == DiskSource::Path ? "path" : "mount",
-             object("root", json_quoted(disk.root.view())));
+             json_object({{"root", json_quoted(disk.root.view())}}));
   }
   json.add_text("id", disk.source_id);
   json.add_text("profile", disk.profile);
@@ -112,35 +97,35 @@ std::string json_of(const Disk& disk) {
 }
 
 std::string json_of(const Cards& cards) {
-  std::string text = "[";
+  std::vector<std::string> used;
   for (std::uint32_t card = 0; card < cards.end(); ++card) {
     if (cards.get(card) == 0) continue;
-    if (text.size() > 1) text += ",";
-    text +=
-        "{\"card\":" + std::to_string(card) + ",\"milli\":" + std::to_string(cards.get(card)) + "}";
+    used.push_back(
+        json_object({{"card", std::to_string(card)}, {"milli", std::to_string(cards.get(card))}}));
   }
-  return text + "]";
+  return json_array(used);
 }
+
+std::string range_json(const Range& range) {
+  return json_object({{"begin", std::to_string(range.begin)}, {"end", std::to_string(range.end)}});
+}
+
+std::string item_json(const Text& item) { return json_quoted(item.view()); }
 
 void add_value(JsonObject& json, const Resource& resource) {
   switch (resource.kind) {
     case ValueKind::Scalar:
       json.add("type", "\"SCALAR\"");
-      json.add("scalar", object("value", to_string(resource.scalar)));
+      json.add("scalar", json_object({{"value", to_string(resource.scalar)}}));
       if (!resource.cards.empty()) json.add("cards", json_of(resource.cards));
       break;
     case ValueKind::Ranges:
       json.add("type", "\"RANGES\"");
-      json.add("ranges", object("range", array(resource.ranges.list(), [](const Range& range) {
-                                  return "{\"begin\":" + std::to_string(range.begin) +
-                                         ",\"end\":" + std::to_string(range.end) + "}";
-                                })));
+      json.add("ranges", json_object({{"range", json_array(resource.ranges.list(), range_json)}}));
       break;
     case ValueKind::Set:
       json.add("type", "\"SET\"");
-      json.add("set", object("item", array(resource.set.items(), [](const Text& item) {
-                               return json_quoted(item.view());
-                             })));
+      json.add("set", json_object({{"item", json_array(resource.set.items(), item_json)}}));
       break;
   }
 }
@@ -154,7 +139,7 @@ std::string json_of(const Resource& resource, ReservationForm form) {
   if (resource.revocable) json.add("revocable", "{}");
   if (resource.shared) json.add("shared", "{}");
   if (!resource.provider.empty()) {
-    json.add("provider_id", object("value", json_quoted(resource.provider.view())));
+    json.add("provider_id", json_object({{"value", json_quoted(resource.provider.view())}}));
   }
   return json.str();
 }

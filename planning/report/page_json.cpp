@@ -4,8 +4,6 @@
 #include <charconv>
 #include <cmath>
 
-#include "engine/resources/json_value.hpp"
-
 namespace meseta::cli::page_json {
 
 std::string text(std::string_view value) {
@@ -27,15 +25,7 @@ std::string number(std::optional<double> value) {
 }
 
 std::string object(std::initializer_list<std::pair<std::string_view, std::string_view>> members) {
-  std::string json = "{";
-  for (const auto& [name, value] : members) {
-    if (json.size() > 1) json += ',';
-    json += text(name);
-    json += ':';
-    json += value;
-  }
-  json += '}';
-  return json;
+  return json_object(members);
 }
 
 }  // namespace meseta::cli::page_json

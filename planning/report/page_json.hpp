@@ -8,6 +8,8 @@
 #include <string_view>
 #include <utility>
 
+#include "engine/resources/compact_json.hpp"
+
 namespace meseta::cli::page_json {
 
 std::string text(std::string_view value);
@@ -17,13 +19,7 @@ std::string object(std::initializer_list<std::pair<std::string_view, std::string
 
 template <class Items, class ToJson>
 std::string list(const Items& items, ToJson to_json) {
-  std::string json = "[";
-  for (const auto& item : items) {
-    if (json.size() > 1) json += ',';
-    json += to_json(item);
-  }
-  json += ']';
-  return json;
+  return json_array(items, to_json);
 }
 
 }  // namespace meseta::cli::page_json

@@ -28,7 +28,7 @@
 #include "backends/linux/os/owner.hpp"
 #include "backends/linux/os/percent.hpp"
 #include "backends/linux/os/read_file.hpp"
-#include "engine/resources/json_value.hpp"
+#include "engine/resources/compact_json.hpp"
 #include "text/json_writer.hpp"
 
 namespace meseta {
@@ -272,8 +272,8 @@ HttpResponse SandboxFiles::read(const HttpRequest& request, const Approver& read
   if (!length) return length.error();
   const auto read = part(path, {.offset = *wanted, .length = *length}, reader);
   if (!read) return read.error();
-  return json_response("{\"data\":" + json_quoted(read->data) +
-                       ",\"offset\":" + std::to_string(read->offset) + "}");
+  return json_response(
+      json_object({{"data", json_quoted(read->data)}, {"offset", std::to_string(read->offset)}}));
 }
 
 tl::expected<SandboxFiles::Part, HttpResponse> SandboxFiles::part(const std::string& path,

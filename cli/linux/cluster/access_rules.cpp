@@ -8,7 +8,7 @@
 #include "engine/authorizer/acls_json.hpp"
 #include "engine/base/try.hpp"
 #include "engine/limiter/rate_limits.hpp"
-#include "engine/resources/json_value.hpp"
+#include "engine/resources/compact_json.hpp"
 
 namespace meseta::cli {
 
@@ -93,10 +93,9 @@ Result<std::string> list_whitelist(MasterQuery& master, const Flags& flags) {
 }
 
 Result<std::string> set_whitelist(MasterQuery& master, const Flags& flags) {
-  auto names = listed_names(flags.argument());
+  const auto names = listed_names(flags.argument());
   TRY(names);
-  for (std::string& name : *names) name = json_quoted(name);
-  TRY(master.put("/whitelist", flags.argument() == "*" ? "null" : json_list(*names)));
+  TRY(master.put("/whitelist", flags.argument() == "*" ? "null" : json_array(*names, json_quoted)));
   return "Set the whitelist\n";
 }
 

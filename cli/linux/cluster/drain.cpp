@@ -8,6 +8,7 @@
 #include "cli/linux/cluster/master_command.hpp"
 #include "engine/base/number_text.hpp"
 #include "engine/base/try.hpp"
+#include "engine/resources/compact_json.hpp"
 #include "planning/run/stopwatch.hpp"
 
 namespace meseta::cli {
@@ -48,12 +49,14 @@ Result<std::string> drain(MasterQuery& master, const Flags& flags) {
   const auto agent = find_agent(master, flags.argument());
   TRY(agent);
   const bool gone = flags.has("mark-gone");
-  std::string fields = agent->id_field() + (gone ? R"(,"mark_gone":true)" : "");
+  std::vector<std::pair<std::string, std::string>> fields{{"agent_id", agent->id_json()}};
+  if (gone) fields.emplace_back("mark_gone", "true");
   if (flags.has("max-grace-period")) {
-    fields += R"(,"max_grace_period":{"seconds":)" + std::to_string(grace->ns / seconds(1).ns) +
-              R"(,"nanos":)" + std::to_string(grace->ns % seconds(1).ns) + "}";
+    fields.emplace_back("max_grace_period",
+                        json_object({{"seconds", std::to_string(grace->ns / seconds(1).ns)},
+                                     {"nanos", std::to_string(grace->ns % seconds(1).ns)}}));
   }
-  TRY(master.change("DRAIN_AGENT", fields, Repeat::Never));
+  TRY(master.change("DRAIN_AGENT", json_object(fields), Repeat::Never));
   if (flags.has("detach")) return report_line("Draining the agent " + agent->hostname);
   TRY(await_drained(master, *agent, *timeout, gone));
   return report_line("Drained the agent " + agent->hostname + (gone ? " and marked it gone" : ""));
@@ -62,14 +65,16 @@ Result<std::string> drain(MasterQuery& master, const Flags& flags) {
 Result<std::string> deactivate(MasterQuery& master, const Flags& flags) {
   const auto agent = find_agent(master, flags.argument());
   TRY(agent);
-  TRY(master.change("DEACTIVATE_AGENT", agent->id_field(), Repeat::Never));
+  TRY(master.change("DEACTIVATE_AGENT", json_object({{"agent_id", agent->id_json()}}),
+                    Repeat::Never));
   return report_line("Deactivated the agent " + agent->hostname);
 }
 
 Result<std::string> reactivate(MasterQuery& master, const Flags& flags) {
   const auto agent = find_agent(master, flags.argument());
   TRY(agent);
-  TRY(master.change("REACTIVATE_AGENT", agent->id_field(), Repeat::Never));
+  TRY(master.change("REACTIVATE_AGENT", json_object({{"agent_id", agent->id_json()}}),
+                    Repeat::Never));
   return report_line("Reactivated the agent " + agent->hostname);
 }
 

@@ -1,7 +1,7 @@
 #include "cli/linux/cluster/known_agent.hpp"
 
 #include "engine/base/try.hpp"
-#include "engine/resources/json_value.hpp"
+#include "engine/resources/compact_json.hpp"
 
 namespace meseta::cli {
 
@@ -12,9 +12,7 @@ bool is_connected(Json agent) { return is_set(agent, "connected") || is_set(agen
 
 }  // namespace
 
-std::string KnownAgent::id_field() const {
-  return R"("agent_id":{"value":)" + json_quoted(id) + "}";
-}
+std::string KnownAgent::id_json() const { return json_object({{"value", json_quoted(id)}}); }
 
 std::vector<KnownAgent> agents_named(Json page, std::string_view name) {
   std::vector<KnownAgent> connected;

@@ -14,8 +14,8 @@ struct KnownAgent {
   std::string hostname;
   Json entry;  // In the page /slaves. Valid until the next request.
 
-  // `"agent_id":{...}`, for a call.
-  [[nodiscard]] std::string id_field() const;
+  // The value of `agent_id` in a call.
+  [[nodiscard]] std::string id_json() const;
 };
 
 // The agents of the page /slaves with this id or hostname. A computer can have had several agents,

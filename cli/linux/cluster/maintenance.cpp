@@ -11,7 +11,7 @@
 #include "cli/linux/cluster/master_command.hpp"
 #include "engine/base/number_text.hpp"
 #include "engine/base/try.hpp"
-#include "engine/resources/json_value.hpp"
+#include "engine/resources/compact_json.hpp"
 #include "text/screen.hpp"
 #include "text/utc_time.hpp"
 
@@ -50,9 +50,9 @@ Result<std::string> list_maintenance(MasterQuery& master, const Flags& flags) {
   const auto plan = master.read("GET_MAINTENANCE_SCHEDULE");
   TRY(plan);
   if (flags.has("json")) {
-    return shown_json(R"({"status":)" + status_json + R"(,"schedule":)" +
-                      simdjson::minify(object_in(*plan, "/get_maintenance_schedule/schedule")) +
-                      "}");
+    const Json schedule = object_in(*plan, "/get_maintenance_schedule/schedule");
+    return shown_json(
+        json_object({{"status", status_json}, {"schedule", simdjson::minify(schedule)}}));
   }
   Rows rows;
   for (const Json window : list_in(*plan, kWindows)) {
@@ -74,7 +74,7 @@ bool is_ip(const std::string& name) {
 }
 
 std::string window_json(const std::vector<std::string>& machines, const std::string& time) {
-  return R"({"machine_ids":)" + json_list(machines) + R"(,"unavailability":)" + time + "}";
+  return json_object({{"machine_ids", json_array(machines)}, {"unavailability", time}});
 }
 
 // The schedule, cut in two by the machines that the user has named.
@@ -126,7 +126,8 @@ Result<SplitSchedule> scheduled_machines(MasterQuery& master, const Flags& flags
 
 Result<void> replace_schedule(MasterQuery& master, const std::vector<std::string>& windows) {
   return master.change("UPDATE_MAINTENANCE_SCHEDULE",
-                       R"("schedule":{"windows":)" + json_list(windows) + "}", Repeat::Harmless);
+                       json_object({{"schedule", json_object({{"windows", json_array(windows)}})}}),
+                       Repeat::Harmless);
 }
 
 Result<std::string> unavailability_json(const Flags& flags) {
@@ -139,13 +140,13 @@ Result<std::string> unavailability_json(const Flags& flags) {
     return invalid_value("--start", text,
                          "a time such as 2030-01-31T22:00:00Z, or a duration from 0s to 3650d");
   }
-  std::string json = R"({"start":{"nanoseconds":)" + std::to_string(*start) + "}";
-  if (flags.has("duration")) {
-    const auto duration = duration_in(flags, "duration", "", {"1s", "3650d"});
-    TRY(duration);
-    json += R"(,"duration":{"nanoseconds":)" + std::to_string(duration->ns) + "}";
-  }
-  return json + "}";
+  const auto ns_json = [](std::int64_t ns) {
+    return json_object({{"nanoseconds", std::to_string(ns)}});
+  };
+  if (!flags.has("duration")) return json_object({{"start", ns_json(*start)}});
+  const auto duration = duration_in(flags, "duration", "", {"1s", "3650d"});
+  TRY(duration);
+  return json_object({{"start", ns_json(*start)}, {"duration", ns_json(duration->ns)}});
 }
 
 Result<std::string> schedule_machines(MasterQuery& master, const Flags& flags) {
@@ -159,7 +160,7 @@ Result<std::string> schedule_machines(MasterQuery& master, const Flags& flags) {
     if (unknown && !by_ip) {
       complain("warning: no agent has the hostname '" + without_controls(name) + "'");
     }
-    split->named.push_back((by_ip ? R"({"ip":)" : R"({"hostname":)") + json_quoted(name) + "}");
+    split->named.push_back(json_object({{by_ip ? "ip" : "hostname", json_quoted(name)}}));
   }
   split->other_windows.push_back(window_json(split->named, *time));
   TRY(replace_schedule(master, split->other_windows));
@@ -176,7 +177,7 @@ Result<std::string> cancel_machines(MasterQuery& master, const Flags& flags) {
 Result<void> change_machines(MasterQuery& master, const Flags& flags, const std::string& call) {
   const auto split = scheduled_machines(master, flags);
   TRY(split);
-  return master.change(call, R"("machines":)" + json_list(split->named), Repeat::Never);
+  return master.change(call, json_object({{"machines", json_array(split->named)}}), Repeat::Never);
 }
 
 Result<std::string> take_down(MasterQuery& master, const Flags& flags) {

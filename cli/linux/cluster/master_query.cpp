@@ -11,6 +11,7 @@
 #include "cli/linux/options/security_flags.hpp"
 #include "engine/base/check.hpp"
 #include "engine/base/try.hpp"
+#include "engine/resources/compact_json.hpp"
 #include "planning/run/stopwatch.hpp"
 #include "text/screen.hpp"
 
@@ -32,13 +33,13 @@ std::string refusal_in(const HttpResponse& answer) {
   return answer.status == 401 ? text + "; check --credential" : text;
 }
 
-HttpRequest operator_call(const std::string& type, const std::string& fields = "") {
-  const std::string content =
-      fields.empty() ? "" : ",\"" + content_key(type) + "\":{" + fields + "}";
+HttpRequest operator_call(const std::string& type, const std::string& content = "") {
+  std::vector<std::pair<std::string, std::string>> call{{"type", json_quoted(type)}};
+  if (!content.empty()) call.emplace_back(content_key(type), content);
   return {.method = "POST",
           .path = "/api/v1",
           .headers = {{"Content-Type", "application/json"}, {"Accept", "application/json"}},
-          .body = R"({"type":")" + type + "\"" + content + "}"};
+          .body = json_object(call)};
 }
 
 }  // namespace
@@ -193,9 +194,9 @@ Result<std::unique_ptr<RecordStream>> MasterQuery::subscribe() {
   return stream;
 }
 
-Result<void> MasterQuery::change(const std::string& type, const std::string& fields,
+Result<void> MasterQuery::change(const std::string& type, const std::string& content,
                                  Repeat repeat) {
-  return send(operator_call(type, fields), repeat);
+  return send(operator_call(type, content), repeat);
 }
 
 Result<void> MasterQuery::post(const std::string& path, const std::string& query) {

@@ -61,8 +61,8 @@ class MasterQuery {
   // A client for all masters, which begins with the one that answered last.
   [[nodiscard]] HttpClient client() const;
 
-  // These ask for changes. `fields` are the members of the call's content, in JSON.
-  [[nodiscard]] Result<void> change(const std::string& type, const std::string& fields,
+  // These ask for changes. `content` is the call's JSON object with its arguments.
+  [[nodiscard]] Result<void> change(const std::string& type, const std::string& content,
                                     Repeat repeat);
   [[nodiscard]] Result<void> post(const std::string& path, const std::string& query);  // Once.
   [[nodiscard]] Result<void> put(const std::string& path, const std::string& json);

@@ -8,12 +8,14 @@
 #include "cli/linux/cluster/cluster.hpp"
 #include "cli/linux/cluster/master_command.hpp"
 #include "engine/base/try.hpp"
-#include "engine/resources/json_value.hpp"
+#include "engine/resources/compact_json.hpp"
 #include "engine/resources/quantities.hpp"
 
 namespace meseta::cli {
 
 namespace {
+
+using QuotaMembers = std::vector<std::pair<std::string, std::string>>;
 
 constexpr std::string_view kQuotaConfigs = "/get_quota/status/configs";
 
@@ -43,7 +45,7 @@ Result<std::string> list_quotas(MasterQuery& master, const Flags& flags) {
 // The value of a flag as a map of the API. Resources would drop an amount of 0, which is a limit.
 Result<std::string> quota_json(const std::string& flag, const std::string& text) {
   if (text == "none" || text == "-") return "{}";
-  std::vector<std::string> members;
+  QuotaMembers members;
   std::set<std::string> names;
   std::istringstream entries(text);
   for (std::string entry; std::getline(entries >> std::ws, entry, ';');) {
@@ -54,10 +56,10 @@ Result<std::string> quota_json(const std::string& flag, const std::string& text)
       return invalid_value(flag, entry, "a name and a number, as in 'cpus:2;mem:1024'");
     }
     if (!names.insert(name).second) return invalid_value(flag, text, name + " only once");
-    members.push_back(json_quoted(name) + R"(:{"value":)" + to_string(*amount) + "}");
+    members.emplace_back(name, json_object({{"value", to_string(*amount)}}));
   }
   if (members.empty()) return invalid_value(flag, text, "resources, or none");
-  return "{" + separated(members, ",") + "}";
+  return json_object(members);
 }
 
 // Empty: the role has none.
@@ -70,10 +72,11 @@ Result<std::optional<Json>> present_quota(MasterQuery& master, const std::string
   return std::optional<Json>();
 }
 
-Result<void> update_quota(MasterQuery& master, const Flags& flags, const std::string& amounts) {
+Result<void> update_quota(MasterQuery& master, const Flags& flags, QuotaMembers config) {
+  config.emplace(config.begin(), "role", json_quoted(flags.argument()));
   return master.change("UPDATE_QUOTA",
-                       R"("quota_configs":[{"role":)" + json_quoted(flags.argument()) + amounts +
-                           R"(}],"force":)" + (flags.has("force") ? "true" : "false"),
+                       json_object({{"quota_configs", json_array({json_object(config)})},
+                                    {"force", flags.has("force") ? "true" : "false"}}),
                        Repeat::Harmless);
 }
 
@@ -83,12 +86,12 @@ Result<std::string> set_quota(MasterQuery& master, const Flags& flags) {
   }
   const auto present = present_quota(master, flags.argument());
   TRY(present);
-  std::string amounts;
+  QuotaMembers amounts;
   for (const std::string name : {"guarantee", "limit"}) {
     const std::string kept = *present ? quota_text(**present, name + "s") : "none";
     const auto json = quota_json("--" + name, flags.get(name).value_or(kept));
     TRY(json);
-    amounts += ",\"" + name + "s\":" + *json;
+    amounts.emplace_back(name + "s", *json);
   }
   TRY(update_quota(master, flags, amounts));
   return report_line("Set the quota of the role " + flags.argument());
@@ -100,7 +103,7 @@ Result<std::string> remove_quota(MasterQuery& master, const Flags& flags) {
   if (!*present) {
     return refuse("the role '" + flags.argument() + "' has no quota; see `meseta quota`");
   }
-  TRY(update_quota(master, flags, ""));
+  TRY(update_quota(master, flags, {}));
   return report_line("Removed the quota of the role " + flags.argument());
 }
 

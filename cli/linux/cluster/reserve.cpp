@@ -3,6 +3,7 @@
 #include "cli/linux/cluster/known_agent.hpp"
 #include "cli/linux/cluster/master_command.hpp"
 #include "engine/base/try.hpp"
+#include "engine/resources/compact_json.hpp"
 #include "engine/resources/json_form.hpp"
 #include "engine/resources/text_form.hpp"
 
@@ -67,8 +68,8 @@ Result<ReservationRequest> reservation_request(MasterQuery& master, const Flags&
   return ReservationRequest{*role, *amounts, *agent};
 }
 
-std::string reservation_fields(const KnownAgent& agent, const Resources& resources) {
-  return agent.id_field() + R"(,"resources":)" + to_json(resources);
+std::string reservation_json(const KnownAgent& agent, const Resources& resources) {
+  return json_object({{"agent_id", agent.id_json()}, {"resources", to_json(resources)}});
 }
 
 Result<std::string> reserve(MasterQuery& master, const Flags& flags) {
@@ -77,7 +78,7 @@ Result<std::string> reserve(MasterQuery& master, const Flags& flags) {
   TRY(request);
   const Resources reserved = request->amounts.push_reservation(
       {ReservationType::Dynamic, Text(request->role), Text(master.principal())});
-  TRY(master.change("RESERVE_RESOURCES", reservation_fields(request->agent, reserved),
+  TRY(master.change("RESERVE_RESOURCES", reservation_json(request->agent, reserved),
                     Repeat::Never));
   return report_line("Reserved " + to_string(request->amounts) + " on " + request->agent.hostname +
                      " for the role " + request->role);
@@ -112,8 +113,7 @@ Result<std::string> unreserve(MasterQuery& master, const Flags& flags) {
                   " can be unreserved" + place + "; see `meseta reservations`");
   }
   if (!request->amounts.empty()) freed = reservations_with(request->amounts, freed);
-  TRY(master.change("UNRESERVE_RESOURCES", reservation_fields(request->agent, freed),
-                    Repeat::Never));
+  TRY(master.change("UNRESERVE_RESOURCES", reservation_json(request->agent, freed), Repeat::Never));
   return report_line("Unreserved " + to_string(freed.to_unreserved()) + place);
 }
 

@@ -3,7 +3,7 @@
 #include "cli/linux/cluster/known_task.hpp"
 #include "cli/linux/cluster/master_command.hpp"
 #include "engine/base/try.hpp"
-#include "engine/resources/json_value.hpp"
+#include "engine/resources/compact_json.hpp"
 
 namespace meseta::cli {
 
@@ -12,8 +12,8 @@ namespace {
 Result<std::string> tear_down(MasterQuery& master, const Flags& flags) {
   const auto id = find_framework(master, flags.argument());
   TRY(id);
-  TRY(master.change("TEARDOWN", R"("framework_id":{"value":)" + json_quoted(*id) + "}",
-                    Repeat::Never));
+  const std::string id_json = json_object({{"value", json_quoted(*id)}});
+  TRY(master.change("TEARDOWN", json_object({{"framework_id", id_json}}), Repeat::Never));
   return report_line("Removed the framework " + *id);
 }
 

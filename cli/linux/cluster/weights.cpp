@@ -3,7 +3,7 @@
 #include "cli/linux/cluster/master_command.hpp"
 #include "cli/linux/options/option_flags.hpp"
 #include "engine/base/try.hpp"
-#include "engine/resources/json_value.hpp"
+#include "engine/resources/compact_json.hpp"
 #include "text/readable.hpp"
 
 namespace meseta::cli {
@@ -25,12 +25,11 @@ Result<std::string> set_weights(MasterQuery& master, const Flags& flags) {
   const auto weights = parse_weights("weights", flags.argument());
   TRY(weights);
   if (weights->empty()) return invalid_value("weights", "", "ROLE=N, such as eng=2");
-  std::vector<std::string> infos;
-  for (const RoleWeight& weight : *weights) {
-    infos.push_back(R"({"role":)" + json_quoted(weight.role.view()) + R"(,"weight":)" +
-                    to_string(Quantity{weight.weight_milli}) + "}");
-  }
-  TRY(master.change("UPDATE_WEIGHTS", R"("weight_infos":)" + json_list(infos), Repeat::Harmless));
+  const std::string infos = json_array(*weights, [](const RoleWeight& weight) {
+    return json_object({{"role", json_quoted(weight.role.view())},
+                        {"weight", to_string(Quantity{weight.weight_milli})}});
+  });
+  TRY(master.change("UPDATE_WEIGHTS", json_object({{"weight_infos", infos}}), Repeat::Harmless));
   return report_line("Set the weights " + flags.argument());
 }
 

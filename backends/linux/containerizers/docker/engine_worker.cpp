@@ -10,6 +10,7 @@
 
 #include "backends/linux/container/task_folder.hpp"
 #include "backends/linux/os/percent.hpp"
+#include "engine/resources/compact_json.hpp"
 
 namespace meseta {
 
@@ -25,10 +26,12 @@ bool has_folder(const std::string& label) {
   return TaskFolder::records(label.substr(space + 1), label.substr(0, space));
 }
 
-// The query for containers of agents. `more`: further fields of the filter, after a comma.
-std::string agents_filter(const std::string& more = "") {
-  return "filters=" +
-         percent_encoded(R"({"label":[)" + json_quoted(kAgentLabel) + "]" + more + "}");
+// The query for containers of agents. `more` has further fields of the filter, each with one value.
+using DockerFilter = std::vector<std::pair<std::string, std::string>>;
+std::string agents_filter(DockerFilter more) {
+  more.emplace(more.begin(), "label", kAgentLabel);
+  const auto listed = [](const std::string& value) { return json_array({json_quoted(value)}); };
+  return "filters=" + percent_encoded(json_object(more, listed));
 }
 
 }  // namespace
@@ -108,7 +111,7 @@ void EngineWorker::take_jobs() {
 void EngineWorker::follow_events(DockerEngine& engine) {
   if (!events_) {
     auto call = engine.begin(
-        "GET", "/events?" + agents_filter(R"(,"type":["container"],"event":["create"])"));
+        "GET", "/events?" + agents_filter({{"type", "container"}, {"event", "create"}}));
     if (!call) return;
     events_ = *std::move(call);
     lines_ = {};
@@ -128,14 +131,14 @@ void EngineWorker::follow_events(DockerEngine& engine) {
 void EngineWorker::sweep(DockerEngine& engine) {
   constexpr std::size_t kPage = 50;
   const std::string list = "/containers/json?all=1&limit=" + std::to_string(kPage) + "&";
-  for (std::string older;;) {
+  for (DockerFilter older;;) {
     const auto answer = engine.ask("GET", list + agents_filter(older));
     if (!answer || !answer->good()) return;
     const auto page = parse_json(answer->body).value_or(JsonValue());
     for (const JsonValue& each : page.items)
       note_if_orphan(value_at(each, "Id"), each.find("Labels"));
     if (page.items.size() != kPage) break;
-    older = R"(,"before":[)" + json_quoted(value_at(page.items.back(), "Id")) + "]";
+    older = {{"before", value_at(page.items.back(), "Id")}};
   }
   jobs_.sweep = false;
 }

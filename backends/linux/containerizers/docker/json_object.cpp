@@ -2,27 +2,9 @@
 
 #include <utility>
 
-#include "engine/resources/json_value.hpp"
+#include "engine/resources/compact_json.hpp"
 
 namespace meseta {
-
-namespace {
-
-// Separates the parts by commas.
-class Parts {
- public:
-  explicit Parts(std::string& text) : text_(text) {}
-  std::string& next() {
-    if (!std::exchange(first_, false)) text_ += ',';
-    return text_;
-  }
-
- private:
-  std::string& text_;
-  bool first_ = true;
-};
-
-}  // namespace
 
 void JsonObject::set(const std::string& name, std::string json) {
   fields_[name] = {.json = std::move(json), .list = {}, .entries = {}};
@@ -58,20 +40,10 @@ void JsonObject::put(const std::string& name, const std::string& key, std::strin
 }
 
 std::string JsonObject::text() const {
-  std::string text = "{";
-  Parts fields(text);
-  for (const auto& [name, field] : fields_) {
-    fields.next().append(json_quoted(name)).append(":").append(field.json);
-    if (!field.json.empty()) continue;
-    text += field.entries.empty() ? '[' : '{';
-    Parts parts(text);
-    for (const std::string& value : field.list) parts.next() += value;
-    for (const auto& [key, value] : field.entries) {
-      parts.next().append(json_quoted(key)).append(":").append(value);
-    }
-    text += field.entries.empty() ? ']' : '}';
-  }
-  return text + "}";
+  return json_object(fields_, [](const Field& field) {
+    if (!field.json.empty()) return field.json;
+    return field.entries.empty() ? json_array(field.list) : json_object(field.entries);
+  });
 }
 
 }  // namespace meseta

@@ -8,7 +8,7 @@
 
 #include "backends/linux/container/cgroup_bounds.hpp"
 #include "backends/linux/containerizers/docker/parameters.hpp"
-#include "engine/resources/json_value.hpp"
+#include "engine/resources/compact_json.hpp"
 
 namespace meseta {
 
@@ -67,18 +67,17 @@ Result<void> set_network(const ContainerConfig& container, DockerBody& body) {
   }
   body.host.set_text("NetworkMode", network);
   if (!container.wants.hostname.empty()) body.top.set_text("Hostname", container.wants.hostname);
-  std::map<std::string, std::string> bindings;  // By the port in the container.
+  std::map<std::string, std::vector<std::string>> bindings;  // By the port in the container.
   for (const api::Container::Docker::Port& port : docker.ports) {
     if (!Ranges(container.ports).contains(port.host)) {
       return refuse("port_mappings: the task does not own port " + std::to_string(port.host));
     }
     const std::string inside = std::to_string(port.container) + "/" + port.protocol;
     body.top.put("ExposedPorts", inside, "{}");
-    std::string& ports = bindings[inside];
-    ports += (ports.empty() ? "" : ",") + (R"({"HostPort":")" + std::to_string(port.host) + "\"}");
+    bindings[inside].push_back(json_object({{"HostPort", json_quoted(std::to_string(port.host))}}));
   }
   for (const auto& [inside, ports] : bindings) {
-    body.host.put("PortBindings", inside, "[" + ports + "]");
+    body.host.put("PortBindings", inside, json_array(ports));
   }
   return {};
 }

@@ -3,7 +3,7 @@
 #include <cstdint>
 
 #include "engine/limiter/qps.hpp"
-#include "engine/resources/json_value.hpp"
+#include "engine/resources/compact_json.hpp"
 #include "text/json_writer.hpp"
 
 namespace meseta {
@@ -45,10 +45,7 @@ Result<Whitelist> parse_whitelist_json(std::string_view text) {
 
 std::string whitelist_json(const Whitelist& whitelist) {
   if (!whitelist) return "null";
-  std::string names;
-  for (const Text& name : *whitelist)
-    names += (names.empty() ? "" : ",") + json_quoted(name.view());
-  return "[" + names + "]";
+  return json_array(*whitelist, [](const Text& name) { return json_quoted(name.view()); });
 }
 
 std::string rate_limits_json(const RateLimits& limits) {

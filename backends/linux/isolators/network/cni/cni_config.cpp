@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "engine/base/try.hpp"
+#include "engine/resources/compact_json.hpp"
 #include "text/file.hpp"
 
 namespace meseta {
@@ -19,21 +20,6 @@ constexpr std::array<std::string_view, 7> kCniVersions{"0.1.0", "0.2.0", "0.3.0"
                                                        "0.4.0", "1.0.0", "1.1.0"};
 
 std::string serialized(const JsonValue& value);
-
-std::string serialized(const CniConfig::Fields& fields) {
-  std::string text;
-  for (const auto& [name, json] : fields) {
-    text.append(text.empty() ? "" : ",").append(json_quoted(name)).append(":").append(json);
-  }
-  return "{" + text + "}";
-}
-
-template <class Item, class Write>
-std::string serialized(const std::vector<Item>& items, const Write& write) {
-  std::string text;
-  for (const Item& item : items) text.append(text.empty() ? "" : ",").append(write(item));
-  return "[" + text + "]";
-}
 
 CniConfig::Fields object_fields(const JsonValue& object) {
   CniConfig::Fields fields;
@@ -46,16 +32,16 @@ CniConfig::Fields object_fields(const JsonValue& object) {
 std::string serialized(const JsonValue& value) {
   if (value.kind == JsonValue::Kind::Null) return "null";
   if (value.kind == JsonValue::Kind::String) return json_quoted(value.text);
-  if (value.kind == JsonValue::Kind::Object) return serialized(object_fields(value));
+  if (value.kind == JsonValue::Kind::Object) return json_object(object_fields(value));
   if (value.kind != JsonValue::Kind::Array) return value.text;
-  return serialized(value.items, [](const JsonValue& item) { return serialized(item); });
+  return json_array(value.items, serialized);
 }
 
 // `object` is JSON, or empty. It keeps its other fields.
 void set_field(std::string& object, const char* name, const std::string& json) {
   CniConfig::Fields fields = object_fields(parse_json(object).value_or(JsonValue()));
   fields[name] = json;
-  object = serialized(fields);
+  object = json_object(fields);
 }
 
 bool is_true_in(const JsonValue* object, std::string_view name) {
@@ -75,9 +61,9 @@ Result<std::string> name_field(const JsonValue& object, const std::string& field
 }
 
 std::string port_mapping_json(const api::Container::Docker::Port& port) {
-  return serialized(CniConfig::Fields{{"hostPort", std::to_string(port.host)},
-                                      {"containerPort", std::to_string(port.container)},
-                                      {"protocol", json_quoted(port.protocol)}});
+  return json_object(CniConfig::Fields{{"hostPort", std::to_string(port.host)},
+                                       {"containerPort", std::to_string(port.container)},
+                                       {"protocol", json_quoted(port.protocol)}});
 }
 
 // The column of a JSON error counts from the beginning of the text, but editors show lines.
@@ -132,11 +118,11 @@ Result<CniConfig> CniConfig::parse(std::string_view json) {
 }
 
 std::string CniConfig::text() const {
-  const auto write = [](const Plugin& plugin) { return serialized(plugin.fields); };
-  return serialized(Fields{{"name", json_quoted(name)},
-                           {"cniVersion", json_quoted(version)},
-                           {"disableCheck", check_enabled ? "false" : "true"},
-                           {"plugins", serialized(plugins, write)}});
+  const auto write = [](const Plugin& plugin) { return json_object(plugin.fields); };
+  return json_object(Fields{{"name", json_quoted(name)},
+                            {"cniVersion", json_quoted(version)},
+                            {"disableCheck", check_enabled ? "false" : "true"},
+                            {"plugins", json_array(plugins, write)}});
 }
 
 Result<void> CniConfig::add_request(const api::Container::Network& request) {
@@ -144,10 +130,10 @@ Result<void> CniConfig::add_request(const api::Container::Network& request) {
   for (Plugin& plugin : plugins) {
     // Plugins that were written for Mesos look for labels here.
     set_field(plugin.fields["args"], "org.apache.mesos",
-              R"({"network_info":)" + request.info + "}");
+              json_object({{"network_info", request.info}}));
     if (!plugin.maps_ports || request.ports.empty()) continue;
     set_field(plugin.fields["runtimeConfig"], "portMappings",
-              serialized(request.ports, port_mapping_json));
+              json_array(request.ports, port_mapping_json));
     mapped = true;
   }
   if (mapped) return {};
@@ -160,7 +146,7 @@ std::string CniConfig::input_of(const Plugin& plugin, const std::string& result)
   fields["name"] = json_quoted(name);
   fields["cniVersion"] = json_quoted(version);
   if (!result.empty()) fields["prevResult"] = result;
-  return serialized(fields);
+  return json_object(fields);
 }
 
 CniConfigs CniConfigs::read(const std::string& folder) {

@@ -1,0 +1,47 @@
+// Compact JSON is JSON without blanks, put together from values that are JSON already.
+//
+//     json_object({{"force", "true"}, {"roles", json_array(names, json_quoted)}})
+//
+// Each level copies its values. JsonWriter writes large documents without that.
+#pragma once
+
+#include <initializer_list>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "engine/resources/json_value.hpp"
+
+namespace meseta {
+
+struct AlreadyJson {
+  std::string_view operator()(std::string_view json) const { return json; }
+};
+
+template <class Items = std::initializer_list<std::string_view>, class ToJson = AlreadyJson>
+[[nodiscard]] std::string json_array(const Items& items, ToJson to_json = {}) {
+  std::string json = "[";
+  for (const auto& item : items) {
+    if (json.size() > 1) json += ',';
+    json += to_json(item);
+  }
+  json += ']';
+  return json;
+}
+
+// `members` are pairs of a name and a value.
+template <class Members = std::initializer_list<std::pair<std::string_view, std::string_view>>,
+          class ToJson = AlreadyJson>
+[[nodiscard]] std::string json_object(const Members& members, ToJson to_json = {}) {
+  std::string json = "{";
+  for (const auto& [name, value] : members) {
+    if (json.size() > 1) json += ',';
+    append_json_quoted(json, name);
+    json += ':';
+    json += to_json(value);
+  }
+  json += '}';
+  return json;
+}
+
+}  // namespace meseta
