@@ -24,6 +24,19 @@ std::optional<T> field_in(Json object, std::string_view key) {
 
 }  // namespace
 
+std::optional<Json> json_at(Json object, std::string_view key) {
+  const auto value = field_in<Json>(object, key);
+  return value && value->is_null() ? std::nullopt : value;
+}
+
+bool has_list(Json object, std::string_view key) {
+  return field_in<simdjson::dom::array>(object, key).has_value();
+}
+
+std::string value_text(Json value) {
+  return value.is_string() ? text_in(value, "") : simdjson::minify(value);
+}
+
 std::string text_in(Json object, std::string_view key) {
   return std::string(field_in<std::string_view>(object, key).value_or(""));
 }

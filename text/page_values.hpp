@@ -15,6 +15,12 @@ namespace meseta::cli {
 
 using Json = simdjson::dom::element;
 
+// Nullopt if the field is missing or null.
+[[nodiscard]] std::optional<Json> json_at(Json object, std::string_view key);
+[[nodiscard]] bool has_list(Json object, std::string_view key);
+// A text without its quotes, or any other value as JSON.
+[[nodiscard]] std::string value_text(Json value);
+
 // The value of a field. Empty, 0, false, or no items if it is missing or of another type.
 [[nodiscard]] std::string text_in(Json object, std::string_view key);
 [[nodiscard]] double number_in(Json object, std::string_view key);

@@ -11,7 +11,7 @@
 #include <utility>
 
 #include "engine/resources/text_cursor.hpp"
-#include "planning/import/json_fields.hpp"
+#include "text/page_values.hpp"
 
 namespace meseta::cli {
 

@@ -2,7 +2,7 @@
 #include <map>
 #include <string>
 
-#include "planning/import/json_fields.hpp"
+#include "planning/import/json_milli.hpp"
 #include "planning/import/master_state.hpp"
 
 namespace meseta::cli {

@@ -8,7 +8,7 @@
 
 #include "engine/resources/text_cursor.hpp"
 #include "model/workload/agent_classes.hpp"
-#include "planning/import/json_fields.hpp"
+#include "planning/import/json_milli.hpp"
 
 namespace meseta::cli {
 

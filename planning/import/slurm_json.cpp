@@ -4,8 +4,8 @@
 #include <utility>
 
 #include "engine/resources/text_cursor.hpp"
-#include "planning/import/json_fields.hpp"
 #include "planning/import/slurm_cluster.hpp"
+#include "text/page_values.hpp"
 
 namespace meseta::cli {
 

@@ -57,10 +57,9 @@ Result<std::string> set_acls(MasterQuery& master, const Flags& flags) {
 
 std::vector<std::string> rate_limit_row(const std::string& name, Json limit,
                                         const std::string& prefix) {
-  Json qps;
-  if (limit[prefix + "qps"].get(qps) != simdjson::SUCCESS) return {name, "unlimited", "-"};
+  if (!json_at(limit, prefix + "qps")) return {name, "unlimited", "-"};
   std::ostringstream rate;
-  rate << std::setprecision(12) << number_in(qps, "");
+  rate << std::setprecision(12) << number_in(limit, prefix + "qps");
   return {name, rate.str(),
           std::to_string(integer_in(limit, prefix + "capacity").value_or(kCapacityDefault))};
 }

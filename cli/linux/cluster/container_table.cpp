@@ -21,11 +21,8 @@ constexpr std::size_t kShortIdBytes = 8;
 
 UsageSample sample_of(Json container) {
   UsageSample sample;
-  simdjson::dom::object statistics;
-  if (container["statistics"].get(statistics) != simdjson::SUCCESS) return sample;
-  for (const auto field : statistics) {
-    double number = 0;
-    if (field.value.get(number) == simdjson::SUCCESS) sample.emplace(field.key, number);
+  for (const auto& [name, value] : members_in(container, "statistics")) {
+    if (value.is_number()) sample.emplace(name, number_in(value, ""));
   }
   return sample;
 }

@@ -49,11 +49,11 @@ std::string event_line(Json event) {
     }
   }
   for (const auto& [name, place] : kEventFields) {
-    Json value;
-    if (content.at_pointer(place).get(value) != simdjson::SUCCESS) continue;
+    const auto value = json_at(content, place);
+    if (!value) continue;
     const std::string text = text_in(content, place);
     const bool word = !text.empty() && text.find_first_of(" \"=") == std::string::npos;
-    line += std::string(" ") + name + "=" + (word ? text : simdjson::minify(value));
+    line += std::string(" ") + name + "=" + (word ? text : simdjson::minify(*value));
   }
   return report_line(line);
 }

@@ -10,9 +10,10 @@ namespace {
 std::vector<std::string> container_of_task(Json task) {
   std::vector<std::string> path;
   for (const Json status : list_in(task, "statuses")) {
-    auto id = status["container_status"]["container_id"];
-    for (Json one; id.get(one) == simdjson::SUCCESS; id = one["parent"])
-      path.insert(path.begin(), text_in(one, "value"));
+    for (auto id = json_at(status, "/container_status/container_id"); id;
+         id = json_at(*id, "parent")) {
+      path.insert(path.begin(), text_in(*id, "value"));
+    }
     if (!path.empty()) break;
   }
   return path;

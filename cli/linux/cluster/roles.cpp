@@ -21,9 +21,8 @@ std::string amounts_in(Json object) {
 }
 
 std::string quota_in(Json role, const char* field) {
-  Json quota;
-  if (role["quota"].get(quota) != simdjson::SUCCESS) return "-";
-  return amounts_in(object_in(quota, field));
+  const auto quota = json_at(role, "quota");
+  return quota ? amounts_in(object_in(*quota, field)) : "-";
 }
 
 Rows rows_of_roles(Json page) {
