@@ -1,25 +1,18 @@
 #include "text/numbers.hpp"
 
-#include <array>
-
 #include "engine/base/int128.hpp"
 
 namespace meseta {
 
 namespace {
 
-struct Scale {
-  std::uint64_t size;
-  const char* name;
-};
-
 // The two largest units, without zeros.
 std::string long_span(std::uint64_t ns) {
-  constexpr std::array kScales{Scale{86'400, "d"}, Scale{3600, "h"}, Scale{60, "m"}, Scale{1, "s"}};
+  constexpr std::array<NamedUnit, 4> kUnits{{{86'400, "d"}, {3600, "h"}, {60, "m"}, {1, "s"}}};
   std::uint64_t left = (ns + 500'000'000) / 1'000'000'000;
   std::string text;
   int parts = 0;
-  for (const auto& [size, name] : kScales) {
+  for (const auto& [size, name] : kUnits) {
     if (parts > 0) ++parts;
     if (parts > 2) break;
     const std::uint64_t n = left / size;
@@ -60,26 +53,30 @@ std::string with_separators(std::uint64_t n) {
   return text;
 }
 
+std::string exact_text(std::uint64_t amount, std::span<const NamedUnit> units) {
+  while (units.size() > 1 && (amount == 0 || amount % units[0].size != 0)) units = units.subspan(1);
+  return std::to_string(amount / units[0].size) + units[0].name;
+}
+
+std::string rounded_text(std::uint64_t amount, std::span<const NamedUnit> units) {
+  while (units.size() > 1 && amount < units[0].size) units = units.subspan(1);
+  const auto [size, name] = units[0];
+  return (size == 1 ? std::to_string(amount) : with_one_decimal(amount, size)) + name;
+}
+
 std::string bytes_text(std::uint64_t bytes) {
-  constexpr std::array kScales{Scale{1ULL << 30U, " GiB"}, Scale{1ULL << 20U, " MiB"},
-                               Scale{1ULL << 10U, " KiB"}};
-  for (const auto& [size, name] : kScales) {
-    if (bytes >= size) return with_one_decimal(bytes, size) + name;
-  }
-  return std::to_string(bytes) + " B";
+  constexpr std::array<NamedUnit, 4> kUnits{
+      {{1U << 30U, " GiB"}, {1U << 20U, " MiB"}, {1U << 10U, " KiB"}, {1, " B"}}};
+  return rounded_text(bytes, kUnits);
 }
 
 std::string to_text(Duration span) {
-  constexpr std::array kScales{Scale{1'000'000'000, " s"}, Scale{1'000'000, " ms"},
-                               Scale{1000, " us"}};
-  const std::string sign = span.ns < 0 ? "-" : "";
+  constexpr std::array<NamedUnit, 4> kUnits{
+      {{1'000'000'000, " s"}, {1'000'000, " ms"}, {1000, " us"}, {1, " ns"}}};
   const std::uint64_t ns = without_sign(span.ns);
   if (ns == 0) return "0 s";
-  if (ns >= 60'000'000'000) return sign + long_span(ns);
-  for (const auto& [size, name] : kScales) {
-    if (ns >= size) return sign + with_one_decimal(ns, size) + name;
-  }
-  return sign + std::to_string(ns) + " ns";
+  return (span.ns < 0 ? "-" : "") +
+         (ns < 60'000'000'000 ? rounded_text(ns, kUnits) : long_span(ns));
 }
 
 }  // namespace meseta

@@ -1,10 +1,10 @@
 #include "text/readable.hpp"
 
+#include <algorithm>
 #include <array>
 #include <charconv>
 #include <cmath>
 #include <cstdint>
-#include <utility>
 
 #include "text/numbers.hpp"
 
@@ -29,24 +29,20 @@ std::string counted(std::uint64_t count, const std::string& noun) {
 std::string readable_number(double number) { return rounded(number, 1'000); }
 
 std::string readable_size(double megabytes) {
-  if (megabytes < 1'024) return rounded(megabytes, 1) + "MB";
-  if (megabytes < 1'024 * 1'024) return rounded(megabytes / 1'024, 10) + "GB";
-  return rounded(megabytes / (1'024 * 1'024), 10) + "TB";
+  return megabytes < 1'024 ? rounded(megabytes, 1) + "MB" : readable_bytes(megabytes * 0x1p20);
 }
 
 std::string readable_bytes(double bytes) {
-  if (bytes < 1'024) return rounded(bytes, 1) + "B";
-  const double kilobytes = bytes / 1'024;
-  if (kilobytes < 1'024) return rounded(kilobytes, 10) + "KB";
-  const double megabytes = kilobytes / 1'024;
-  return megabytes < 1'024 ? rounded(megabytes, 10) + "MB" : readable_size(megabytes);
+  const double whole = std::clamp(std::round(bytes), 0.0, 0x1.fp63);  // It fits into 64 bits.
+  std::string text = rounded_text(static_cast<std::uint64_t>(whole), kByteUnits);
+  std::erase(text, ',');  // Scripts read tables, too.
+  return text;
 }
 
 std::string readable_age(double seconds) {
   if (seconds < 0) return "-";
   const auto whole = static_cast<std::uint64_t>(seconds);
-  constexpr std::array<std::pair<std::uint64_t, const char*>, 3> kUnits{
-      {{86'400, "d"}, {3'600, "h"}, {60, "m"}}};
+  constexpr std::array<NamedUnit, 3> kUnits{{{86'400, "d"}, {3'600, "h"}, {60, "m"}}};
   for (const auto& [unit, name] : kUnits) {
     if (whole >= unit) return std::to_string(whole / unit) + name;
   }

@@ -1,14 +1,16 @@
 #include "backends/linux/launcher/task_variables.hpp"
 
+#include "text/numbers.hpp"
+
 namespace meseta {
 
 namespace {
 
 // In Mesos' form, such as `5secs` or `1500ms`.
 std::string duration_text(Duration span) {
-  if (span % seconds(1) == Duration{}) return std::to_string(span / seconds(1)) + "secs";
-  if (span % milliseconds(1) == Duration{}) return std::to_string(span / milliseconds(1)) + "ms";
-  return std::to_string(span.ns) + "ns";
+  constexpr std::array<NamedUnit, 3> kUnits{
+      {{seconds(1).ns, "secs"}, {1'000'000, "ms"}, {1, "ns"}}};
+  return span.ns == 0 ? "0secs" : exact_text(without_sign(span.ns), kUnits);
 }
 
 }  // namespace

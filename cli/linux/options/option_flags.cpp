@@ -7,6 +7,7 @@
 #include "cli/flags/flag_text.hpp"
 #include "cli/flags/json_flag.hpp"
 #include "model/scenario/forms.hpp"
+#include "text/numbers.hpp"
 
 namespace meseta::cli {
 
@@ -17,54 +18,40 @@ std::string name_in_mesos(std::string name) {
   return name;
 }
 
-struct TimeUnit {
-  const char* of_mesos;
-  const char* brief;  // In help and errors.
-  Duration span;
-};
-constexpr std::array<TimeUnit, 8> kTimeUnits{{{"weeks", "w", days(7)},
-                                              {"days", "d", days(1)},
-                                              {"hrs", "h", hours(1)},
-                                              {"mins", "m", minutes(1)},
-                                              {"secs", "s", seconds(1)},
-                                              {"ms", "ms", milliseconds(1)},
-                                              {"us", "us", microseconds(1)},
-                                              {"ns", "ns", nanoseconds(1)}}};
-
-// `7d`, `15s`
+// For help and errors: `7d`, `15s`.
 std::string brief(Duration span) {
-  for (const TimeUnit& unit : kTimeUnits) {
-    if (span.ns == 0 || span % unit.span != Duration{} || unit.span > days(1)) continue;
-    return std::to_string(span / unit.span) + unit.brief;
-  }
-  return "0s";
+  const bool in_days = span.ns != 0 && span % days(1) == Duration{};
+  return in_days ? std::to_string(span / days(1)) + "d" : print_duration(span.ns);
 }
 
-constexpr std::array<const char*, 5> kByteUnits{"B", "KB", "MB", "GB", "TB"};  // Each 1024 times.
-
-std::string show_bytes(std::uint64_t bytes) {
-  std::size_t unit = 0;
-  for (; bytes > 0 && bytes % 1024 == 0 && unit + 1 < kByteUnits.size(); ++unit) bytes /= 1024;
-  return std::to_string(bytes) + kByteUnits[unit];
+// As Mesos writes it: `10mins`.
+std::string mesos_text(Duration span) {
+  constexpr std::array<NamedUnit, 8> kUnits{{{days(7).ns, "weeks"},
+                                             {days(1).ns, "days"},
+                                             {hours(1).ns, "hrs"},
+                                             {minutes(1).ns, "mins"},
+                                             {seconds(1).ns, "secs"},
+                                             {1'000'000, "ms"},
+                                             {1'000, "us"},
+                                             {1, "ns"}}};
+  return span.ns == 0 ? "0secs" : exact_text(without_sign(span.ns), kUnits);
 }
 
 std::optional<std::uint64_t> parse_bytes(const std::string& text, std::uint64_t max) {
   const std::size_t end = std::min(text.find_first_not_of("0123456789"), text.size());
   const auto number = parse_number("", text.substr(0, end));
-  if (!number || *number > max) return std::nullopt;
-  std::uint64_t bytes = *number;
   const std::string name = end == text.size() ? "B" : text.substr(end);
-  for (const char* const unit : kByteUnits) {
-    if (name == unit) return bytes;
-    bytes *= 1024;
-    if (bytes > max) break;
+  for (const auto& [size, unit] : kByteUnits) {
+    if (number && name == unit && *number <= max / size) return *number * size;
   }
   return std::nullopt;
 }
 
 std::string range_text(Span span) { return brief(span.min) + " to " + brief(span.max); }
 
-std::string show_optional(const std::optional<Duration>& span) { return span ? show(*span) : ""; }
+std::string show_optional(const std::optional<Duration>& span) {
+  return span ? mesos_text(*span) : "";
+}
 
 // T: Duration, or one that may be absent.
 template <class T>
@@ -85,15 +72,6 @@ OptionFlag any_duration_flag(Flag flag, Field<T> field, Span span) {
 }
 
 }  // namespace
-
-std::string show(Duration span) {
-  for (const TimeUnit& unit : kTimeUnits) {
-    if (span.ns != 0 && span % unit.span == Duration{}) {
-      return std::to_string(span / unit.span) + unit.of_mesos;
-    }
-  }
-  return "0secs";
-}
 
 OptionFlag parsed_flag(Flag flag,
                        std::function<Result<void>(const std::string&, Daemon::Options&)> parse,
@@ -134,7 +112,8 @@ OptionFlag count_flag(std::string name, std::string help, Field<std::uint32_t> f
 }
 
 OptionFlag bytes_flag(std::string name, std::string help, Field<std::int64_t> field, Range range) {
-  const std::string bounds = show_bytes(range.min) + " to " + show_bytes(range.max);
+  const std::string bounds =
+      exact_text(range.min, kByteUnits) + " to " + exact_text(range.max, kByteUnits);
   const auto read = [flag = "--" + name, field, range, bounds](
                         const std::string& text, Daemon::Options& to) -> Result<void> {
     const auto value = parse_bytes(text, range.max);
@@ -149,7 +128,7 @@ OptionFlag bytes_flag(std::string name, std::string help, Field<std::int64_t> fi
                       .help = std::move(help),
                       .range = bounds},
                      read, [field](Daemon::Options options) {
-                       return show_bytes(static_cast<std::uint64_t>(field(options)));
+                       return exact_text(without_sign(field(options)), kByteUnits);
                      });
 }
 

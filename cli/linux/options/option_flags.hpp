@@ -55,8 +55,6 @@ OptionFlag parsed_flag(Flag flag,
                        std::function<Result<void>(const std::string&, Daemon::Options&)> parse,
                        std::function<std::string(Daemon::Options)> show);
 
-// `10mins`, in the largest unit that is exact, as Mesos writes it.
-[[nodiscard]] std::string show(Duration span);
 // For options that cannot be shown.
 [[nodiscard]] inline std::string show_nothing(const Daemon::Options& /*options*/) { return {}; }
 
