@@ -4,13 +4,15 @@
 
 namespace meseta {
 
-std::string percent_encoded(std::string_view name) {
+std::string percent_encoded(std::string_view name, std::string_view also_plain) {
   constexpr std::string_view kPlain =
-      "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_.,:=@";
+      "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_.";
   constexpr char kDigits[] = "0123456789ABCDEF";
   std::string result;
   for (const char c : name) {
-    if (kPlain.find(c) != std::string_view::npos && !(c == '.' && result.empty())) {
+    const bool plain =
+        kPlain.find(c) != std::string_view::npos || also_plain.find(c) != std::string_view::npos;
+    if (plain && !(c == '.' && result.empty())) {
       result += c;
     } else {
       const auto byte = static_cast<unsigned char>(c);

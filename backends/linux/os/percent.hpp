@@ -7,8 +7,9 @@
 namespace meseta {
 
 // Encodes bytes that have a meaning in a path or a query, and a leading dot, as %XX. So the result
-// is the name of one file, and never `.` or `..`.
-[[nodiscard]] std::string percent_encoded(std::string_view name);
+// is the name of one file, and never `.` or `..`. Letters, digits, `-_.` and `also_plain` stay.
+[[nodiscard]] std::string percent_encoded(std::string_view name,
+                                          std::string_view also_plain = ",:=@");
 
 // Decodes a value of a query, where `+` is a space.
 [[nodiscard]] std::string percent_decoded(std::string_view value);

@@ -5,7 +5,6 @@
 #include <array>
 #include <cstdlib>
 
-#include "backends/linux/os/percent.hpp"
 #include "backends/linux/pull/limits.hpp"
 
 namespace meseta {
@@ -102,17 +101,6 @@ Result<HttpAnswer> HttpClient::send(const HttpRequest& request, std::string& bod
     body += part;
     return {};
   });
-}
-
-std::string url_escaped(const std::string& text) {
-  std::string escaped = percent_encoded(text);
-  // That function leaves characters alone that mean nothing in a path.
-  for (std::size_t i = 0; (i = escaped.find_first_of(":,=@", i)) != std::string::npos; ++i) {
-    constexpr std::string_view kPlain = ":,=@";
-    constexpr std::array kCodes{"%3A", "%2C", "%3D", "%40"};
-    escaped.replace(i, 1, kCodes.at(kPlain.find(escaped[i])));
-  }
-  return escaped;
 }
 
 }  // namespace meseta

@@ -44,7 +44,4 @@ class HttpClient {
   bool local_;
 };
 
-// As part of a URL or a form.
-[[nodiscard]] std::string url_escaped(const std::string& text);
-
 }  // namespace meseta

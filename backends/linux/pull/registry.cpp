@@ -8,6 +8,7 @@
 #include <cstring>
 #include <utility>
 
+#include "backends/linux/os/percent.hpp"
 #include "backends/linux/pull/disk_space.hpp"
 #include "backends/linux/pull/documents.hpp"
 #include "backends/linux/pull/limits.hpp"
@@ -24,6 +25,8 @@ std::string part_of(const std::string& challenge, const std::string& name) {
   const std::size_t begin = found + name.size() + 2;
   return challenge.substr(begin, challenge.find('"', begin) - begin);
 }
+
+std::string form_value(const std::string& text) { return percent_encoded(text, ""); }
 
 bool asks_for(const std::string& challenge, const char* scheme) {
   return strncasecmp(challenge.c_str(), scheme, std::strlen(scheme)) == 0;
@@ -87,15 +90,15 @@ Result<void> Registry::authenticate(const std::string& challenge) {
   if (!plain && !realm.starts_with("https://")) return refuse("tokens come from '" + realm + "'");
   const std::string scope = part_of(challenge, "scope");
   const std::string query =
-      "service=" + url_escaped(part_of(challenge, "service")) +
-      "&scope=" + url_escaped(scope.empty() ? "repository:" + image_.repository + ":pull" : scope);
+      "service=" + form_value(part_of(challenge, "service")) +
+      "&scope=" + form_value(scope.empty() ? "repository:" + image_.repository + ":pull" : scope);
   HttpRequest request{.url = realm, .headers = {}, .form = {}};
   if (login_.token.empty()) {
     request.url += (realm.find('?') == std::string::npos ? "?" : "&") + query;
     if (!basic.empty()) request.headers.push_back(basic);
   } else {
     request.form = query + "&grant_type=refresh_token&client_id=meseta&refresh_token=" +
-                   url_escaped(login_.token);
+                   form_value(login_.token);
   }
   std::string body;
   const auto answer = http_.send(request, body);
