@@ -2,7 +2,6 @@
 
 #include <curl/curl.h>
 #include <fcntl.h>
-#include <openssl/evp.h>
 #include <openssl/sha.h>
 #include <strings.h>
 #include <sys/stat.h>
@@ -16,6 +15,8 @@
 #include <memory>
 #include <string_view>
 #include <vector>
+
+#include "backends/linux/fetch/sha256.hpp"
 
 namespace meseta {
 
@@ -136,19 +137,13 @@ Result<void> copy_all(int original, NewFile& file) {
 
 Result<void> check_sha256(int file, const std::string& expected) {
   if (expected.empty()) return {};
-  const std::unique_ptr<EVP_MD_CTX, decltype(&EVP_MD_CTX_free)> hash(EVP_MD_CTX_new(),
-                                                                     EVP_MD_CTX_free);
-  EVP_DigestInit_ex(hash.get(), EVP_sha256(), nullptr);
+  Sha256 hash;
   auto hashed = read_all(file, [&](std::string_view data) -> Result<void> {
-    EVP_DigestUpdate(hash.get(), data.data(), data.size());
+    hash.add(data);
     return {};
   });
   if (!hashed) return hashed;
-  std::array<unsigned char, SHA256_DIGEST_LENGTH> bytes{};
-  EVP_DigestFinal_ex(hash.get(), bytes.data(), nullptr);
-  std::string found;
-  constexpr char kDigits[] = "0123456789abcdef";
-  for (const unsigned char byte : bytes) found += {kDigits[byte >> 4U], kDigits[byte & 15U]};
+  const std::string found = hash.hex();
   if (strcasecmp(found.c_str(), expected.c_str()) == 0) return {};
   return refuse("its SHA-256 is " + found + "; expected " + expected);
 }

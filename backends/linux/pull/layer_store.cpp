@@ -16,10 +16,10 @@
 
 #include "backends/linux/container/layer_lock.hpp"
 #include "backends/linux/container/unused_layers.hpp"
+#include "backends/linux/fetch/sha256.hpp"
 #include "backends/linux/os/folder_tree.hpp"
 #include "backends/linux/os/percent.hpp"
 #include "backends/linux/os/read_file.hpp"
-#include "backends/linux/pull/sha256.hpp"
 
 namespace meseta {
 

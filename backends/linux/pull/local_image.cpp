@@ -6,10 +6,10 @@
 #include <vector>
 
 #include "backends/linux/container/image_reference.hpp"
+#include "backends/linux/fetch/sha256.hpp"
 #include "backends/linux/pull/documents.hpp"
 #include "backends/linux/pull/image_files.hpp"
 #include "backends/linux/pull/limits.hpp"
-#include "backends/linux/pull/sha256.hpp"
 
 namespace meseta {
 

@@ -8,11 +8,11 @@
 #include <cstring>
 #include <utility>
 
+#include "backends/linux/fetch/sha256.hpp"
 #include "backends/linux/os/percent.hpp"
 #include "backends/linux/pull/disk_space.hpp"
 #include "backends/linux/pull/documents.hpp"
 #include "backends/linux/pull/limits.hpp"
-#include "backends/linux/pull/sha256.hpp"
 
 namespace meseta {
 

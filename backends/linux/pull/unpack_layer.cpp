@@ -5,9 +5,9 @@
 #include <cstdint>
 #include <utility>
 
+#include "backends/linux/fetch/sha256.hpp"
 #include "backends/linux/pull/layer_writer.hpp"
 #include "backends/linux/pull/limits.hpp"
-#include "backends/linux/pull/sha256.hpp"
 
 namespace meseta {
 

@@ -1,4 +1,4 @@
-#include "backends/linux/pull/sha256.hpp"
+#include "backends/linux/fetch/sha256.hpp"
 
 #include <openssl/sha.h>
 
@@ -14,10 +14,10 @@ void Sha256::add(std::string_view bytes) {
   EVP_DigestUpdate(hash_.get(), bytes.data(), bytes.size());
 }
 
-std::string Sha256::digest() {
+std::string Sha256::hex() {
   std::array<unsigned char, SHA256_DIGEST_LENGTH> bytes{};
   EVP_DigestFinal_ex(hash_.get(), bytes.data(), nullptr);
-  std::string text = "sha256:";
+  std::string text;
   constexpr char kDigits[] = "0123456789abcdef";
   for (const unsigned char byte : bytes) text += {kDigits[byte >> 4U], kDigits[byte & 15U]};
   return text;

@@ -14,8 +14,9 @@ class Sha256 {
   Sha256();
 
   void add(std::string_view bytes);
-  // As images write it: `sha256:` and 64 digits. Nothing can be added afterwards.
-  [[nodiscard]] std::string digest();
+  // Only one of these can be called, once, and nothing can be added afterwards.
+  [[nodiscard]] std::string hex();                                  // 64 digits in lower case.
+  [[nodiscard]] std::string digest() { return "sha256:" + hex(); }  // As images write it.
 
  private:
   std::unique_ptr<EVP_MD_CTX, decltype(&EVP_MD_CTX_free)> hash_;
