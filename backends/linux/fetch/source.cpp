@@ -7,15 +7,14 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include <array>
 #include <cerrno>
-#include <cstdlib>
 #include <cstring>
 #include <functional>
 #include <memory>
 #include <string_view>
 #include <vector>
 
+#include "backends/linux/fetch/curl_client.hpp"
 #include "backends/linux/fetch/sha256.hpp"
 
 namespace meseta {
@@ -40,49 +39,20 @@ Result<void> copy_file(const std::string& path, NewFile& file) {
   return copy_all(original.get(), file);
 }
 
-struct Incoming {
-  NewFile& file;
-  Result<void> written;
-};
-
-std::size_t take_data(char* data, std::size_t /*always 1*/, std::size_t size, void* context) {
-  auto& incoming = *static_cast<Incoming*>(context);
-  incoming.written = incoming.file.write({data, size});
-  return incoming.written ? size : 0;  // A smaller number ends the transfer.
-}
-
 Result<void> download(const std::string& url, const FetchLimits& limits, NewFile& file) {
-  const std::unique_ptr<CURL, decltype(&curl_easy_cleanup)> curl(curl_easy_init(),
-                                                                 curl_easy_cleanup);
-  Incoming incoming{file, {}};
-  std::array<char, CURL_ERROR_SIZE> why{};
-  const auto set = [&](CURLoption what, auto value) { curl_easy_setopt(curl.get(), what, value); };
-  set(CURLOPT_URL, url.c_str());
-  set(CURLOPT_REDIR_PROTOCOLS_STR, "http,https");
-  set(CURLOPT_FOLLOWLOCATION, 1L);
-  set(CURLOPT_MAXREDIRS, limits.redirects_max);
-  set(CURLOPT_CONNECTTIMEOUT, limits.connect_seconds_max);
-  set(CURLOPT_LOW_SPEED_LIMIT, 1L);
-  set(CURLOPT_LOW_SPEED_TIME, limits.stall_seconds_max);
-  set(CURLOPT_MAXFILESIZE_LARGE, limits.bytes_max);
-  set(CURLOPT_FAILONERROR, 1L);
-  set(CURLOPT_USERAGENT, "meseta-fetch");  // Some servers refuse clients without a name.
-  set(CURLOPT_ERRORBUFFER, why.data());
-  set(CURLOPT_WRITEFUNCTION, &take_data);
-  set(CURLOPT_WRITEDATA, &incoming);
-  // libcurl itself does not read this variable, which OpenSSL and other programs honour.
-  if (const char* const trusted = std::getenv("SSL_CERT_FILE")) set(CURLOPT_CAINFO, trusted);
-
-  const CURLcode code = curl_easy_perform(curl.get());
-  if (!incoming.written) return incoming.written;
-  if (code == CURLE_FILESIZE_EXCEEDED) return refuse_larger_than(limits.bytes_max);
-  long status = 0;
-  curl_easy_getinfo(curl.get(), CURLINFO_RESPONSE_CODE, &status);
-  if (code == CURLE_HTTP_RETURNED_ERROR || (code == CURLE_OK && status != 200)) {
-    return refuse("server answered " + std::to_string(status) + "; expected 200");
-  }
-  if (code != CURLE_OK) return refuse(why[0] != '\0' ? why.data() : curl_easy_strerror(code));
-  return {};
+  CurlClient client({.user_agent = "meseta-fetch",
+                     .too_long = refuse_larger_than(limits.bytes_max).value().message,
+                     .follows_https_to_http = true,
+                     .stops_early = true,
+                     .redirects_max = limits.redirects_max,
+                     .connect_seconds_max = limits.connect_seconds_max,
+                     .stall_seconds_max = limits.stall_seconds_max});
+  const auto answer = client.send({.url = url, .bytes_max = limits.bytes_max},
+                                  [&](std::string_view data) { return file.write(data); });
+  if (!answer) return tl::unexpected(answer.error());
+  if (answer->status == 200) return {};
+  if (!answer->tls_error.empty()) return refuse(answer->tls_error);
+  return refuse("server answered " + std::to_string(answer->status) + "; expected 200");
 }
 
 Result<void> read_all(int file, const std::function<Result<void>(std::string_view)>& take) {

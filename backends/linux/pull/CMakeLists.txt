@@ -6,7 +6,7 @@ add_executable(meseta_pull ${sources} "${linux}/container/image_reference.cpp"
                "${linux}/container/layer_lock.cpp" "${linux}/container/registry_login.cpp"
                "${PROJECT_SOURCE_DIR}/api/json/base64.cpp"
                "${linux}/container/unused_layers.cpp" "${linux}/container/plan.cpp" "${linux}/os/folder_tree.cpp" "${linux}/os/percent.cpp"
-               "${linux}/fetch/sha256.cpp"
+               "${linux}/fetch/curl_client.cpp" "${linux}/fetch/sha256.cpp"
                "${linux}/os/read_file.cpp" "${resources}/json_value.cpp"
                "${resources}/text_cursor.cpp")
 meseta_compile_options(meseta_pull)

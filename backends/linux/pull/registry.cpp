@@ -32,6 +32,13 @@ bool asks_for(const std::string& challenge, const char* scheme) {
   return strncasecmp(challenge.c_str(), scheme, std::strlen(scheme)) == 0;
 }
 
+CurlClient::Take append_to(std::string& text) {
+  return [&text](std::string_view part) -> Result<void> {
+    text += part;
+    return {};
+  };
+}
+
 std::string refusal_of(long status) {
   switch (status) {
     case 401:
@@ -53,19 +60,21 @@ Registry::Registry(ImageReference image, RegistryLogin login, long layer_seconds
       login_(std::move(login)),
       layer_seconds_max_(layer_seconds_max),
       local_(is_loopback_registry(image_.registry)),
-      http_(local_),
+      http_({.user_agent = "meseta-pull", .uses_proxy = !local_}),
       base_("https://" + image_.registry) {}
 
 // A token is valid for a few minutes only, so each request may need another.
-Result<void> Registry::get(const std::string& path, const Limits& limits, const Take& take) {
+Result<void> Registry::get(const std::string& path, const Limits& limits,
+                           const CurlClient::Take& take) {
   for (bool authenticated = false;;) {
     const std::string url = base_ + "/v2/" + image_.repository + path;
-    HttpRequest request{.url = url,
-                        .headers = {std::string("Accept: ") + kManifestTypes},
-                        .seconds_max = limits.seconds};
+    CurlClient::Request request{.url = url,
+                                .headers = {std::string("Accept: ") + kManifestTypes},
+                                .bytes_max = limits.bytes,
+                                .seconds_max = limits.seconds};
     if (!path.starts_with("/manifests/")) request.headers.clear();
     if (!authorization_.empty()) request.headers.push_back(authorization_);
-    const auto answer = http_.send(request, limits.bytes, take);
+    const auto answer = http_.send(request, take);
     if (!answer) return tl::unexpected(answer.error());
     if (answer->status == 200) return {};
     if (answer->status == 0) {
@@ -92,7 +101,8 @@ Result<void> Registry::authenticate(const std::string& challenge) {
   const std::string query =
       "service=" + form_value(part_of(challenge, "service")) +
       "&scope=" + form_value(scope.empty() ? "repository:" + image_.repository + ":pull" : scope);
-  HttpRequest request{.url = realm, .headers = {}, .form = {}};
+  CurlClient::Request request{
+      .url = realm, .bytes_max = kDocumentMax, .seconds_max = kDocumentSecondsMax};
   if (login_.token.empty()) {
     request.url += (realm.find('?') == std::string::npos ? "?" : "&") + query;
     if (!basic.empty()) request.headers.push_back(basic);
@@ -101,7 +111,7 @@ Result<void> Registry::authenticate(const std::string& challenge) {
                    form_value(login_.token);
   }
   std::string body;
-  const auto answer = http_.send(request, body);
+  const auto answer = http_.send(request, append_to(body));
   if (!answer) return refuse("token: " + answer.error().message);
   if (answer->status != 200) return refuse("token: " + refusal_of(answer->status));
   const auto json = parse_json(body);
@@ -116,11 +126,7 @@ Result<void> Registry::authenticate(const std::string& challenge) {
 
 Result<std::string> Registry::text(const std::string& path, const std::string& digest) {
   std::string text;
-  const auto got =
-      get(path, {kDocumentMax, kDocumentSecondsMax}, [&](std::string_view part) -> Result<void> {
-        text += part;
-        return {};
-      });
+  const auto got = get(path, {kDocumentMax, kDocumentSecondsMax}, append_to(text));
   if (!got) return tl::unexpected(got.error());
   if (!digest.empty() && digest_of(text) != digest) {
     return refuse("digest mismatch: expected " + digest + ", got " + digest_of(text));

@@ -4,14 +4,13 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 #include <memory>
 #include <string>
 
 #include "backends/linux/container/image_reference.hpp"
 #include "backends/linux/container/registry_login.hpp"
+#include "backends/linux/fetch/curl_client.hpp"
 #include "backends/linux/pull/found_image.hpp"
-#include "backends/linux/pull/http_client.hpp"
 #include "backends/linux/pull/layer_store.hpp"
 #include "engine/base/result.hpp"
 
@@ -31,14 +30,13 @@ class Registry {
   [[nodiscard]] Result<NextBytes> layer(const std::string& digest, Descriptor file);
 
  private:
-  using Take = std::function<Result<void>(std::string_view)>;
-
   struct Limits {
     std::int64_t bytes;
     long seconds;
   };
 
-  [[nodiscard]] Result<void> get(const std::string& path, const Limits& limits, const Take& take);
+  [[nodiscard]] Result<void> get(const std::string& path, const Limits& limits,
+                                 const CurlClient::Take& take);
   [[nodiscard]] Result<std::string> text(const std::string& path, const std::string& digest);
   // Gets the right to pull, as the registry's challenge says.
   [[nodiscard]] Result<void> authenticate(const std::string& challenge);
@@ -47,7 +45,7 @@ class Registry {
   RegistryLogin login_;
   long layer_seconds_max_;
   bool local_;
-  HttpClient http_;
+  CurlClient http_;
   std::string base_;           // `https://HOST`.
   std::string authorization_;  // A header; empty: none is needed yet.
 };

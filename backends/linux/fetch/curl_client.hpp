@@ -1,0 +1,57 @@
+// CurlClient is a blocking client for servers outside the cluster, such as registries.
+//
+// It sends one request after the other, follows redirects, and speaks only HTTP and HTTPS. It
+// verifies certificates by the system's authorities, or by those in SSL_CERT_FILE.
+#pragma once
+
+#include <curl/curl.h>
+
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "engine/base/result.hpp"
+
+namespace meseta {
+
+class CurlClient {
+ public:
+  struct Options {
+    std::string user_agent;                           // Some servers refuse clients without a name.
+    std::string too_long = "the answer is too long";  // The error beyond Request::bytes_max.
+    bool uses_proxy = true;                           // The environment names the proxy.
+    bool follows_https_to_http = false;
+    bool stops_early = false;  // It reads no body after an error status or too large a length.
+    long redirects_max = 10;
+    long connect_seconds_max = 30;
+    long stall_seconds_max = 60;  // Without receiving a byte.
+  };
+  struct Request {
+    std::string url;
+    std::vector<std::string> headers;  // `Name: value`. Other hosts get no Authorization.
+    std::string form;                  // Sent by POST; empty: GET.
+    std::int64_t bytes_max = 0;
+    long seconds_max = 0;  // From the first byte sent to the last received; 0: no limit.
+  };
+  struct Answer {
+    long status = 0;        // 0: the TLS handshake failed, as with a server that has no TLS.
+    std::string tls_error;  // Why it failed.
+    std::string challenge;  // How to authenticate: the value of WWW-Authenticate.
+  };
+  using Take = std::function<Result<void>(std::string_view)>;
+
+  explicit CurlClient(Options options) : options_(std::move(options)) {}
+
+  // `take` gets the body in parts, if the status is 200.
+  [[nodiscard]] Result<Answer> send(const Request& request, const Take& take);
+
+ private:
+  Options options_;
+  std::unique_ptr<CURL, decltype(&curl_easy_cleanup)> curl_{curl_easy_init(), curl_easy_cleanup};
+};
+
+}  // namespace meseta
