@@ -2,16 +2,15 @@
 
 #include <netinet/tcp.h>
 
+#include <algorithm>
 #include <array>
 #include <boost/asio/post.hpp>
 #include <boost/asio/read.hpp>
-#include <boost/asio/read_until.hpp>
-#include <boost/asio/streambuf.hpp>
 #include <boost/asio/write.hpp>
 #include <utility>
 
 #include "backends/linux/net/address.hpp"
-#include "backends/linux/net/socket.hpp"
+#include "backends/linux/net/client_connection.hpp"
 
 namespace meseta {
 
@@ -22,7 +21,7 @@ using boost::system::error_code;
 namespace {
 
 constexpr std::size_t kSizeBytes = 4;
-constexpr std::size_t kHeadMax = 4'096;  // Bytes.
+constexpr AnswerLimits kUpgradeLimits{.head_bytes_max = 4'096};
 
 // The kernel probes a silent peer, and closes the connection if data is not acknowledged.
 void set_keepalive(int socket) {
@@ -116,74 +115,19 @@ class FrameSocket final : public FrameStream, public std::enable_shared_from_thi
   bool closing_ = false;
 };
 
-// One attempt: connect, send the request, read the head of the answer.
-class Dialing : public std::enable_shared_from_this<Dialing> {
- public:
-  Dialing(Reactor& reactor, const Caller& caller, Dialed dialed)
-      : socket_(std::make_shared<Socket>(Socket::Native(reactor.io()), caller.tls)),
-        dialed_(std::move(dialed)) {}
-
-  void start(const std::string& address, const std::string& authorization,
-             const std::string& path) {
-    text_ = "GET " + path + " HTTP/1.1\r\nHost: " + host_header(address) +
-            "\r\nConnection: Upgrade\r\nUpgrade: meseta\r\n";
-    if (!authorization.empty()) text_ += "Authorization: " + authorization + "\r\n";
-    text_ += "\r\n";
-    socket_->connect(address, [self = shared_from_this()](const Result<void>& ready) {
-      if (!ready) return self->fail(ready.error().message);
-      self->ask();
-    });
-  }
-
- private:
-  void ask() {
-    asio::async_write(*socket_, asio::buffer(text_),
-                      [self = shared_from_this()](error_code error, std::size_t) {
-                        if (error) return self->fail(self->socket_->reason_of(error));
-                        self->read_head();
-                      });
-  }
-
-  // If the server accepts, it sends nothing after the head before it has received a frame.
-  void read_head() {
-    text_.clear();
-    asio::async_read_until(*socket_, asio::dynamic_buffer(text_, kHeadMax), "\r\n\r\n",
-                           [self = shared_from_this()](error_code error, std::size_t) {
-                             if (error) return self->fail(self->socket_->reason_of(error));
-                             if (!self->text_.starts_with("HTTP/1.1 101")) {
-                               return self->fail(self->reason(), self->redirect());
-                             }
-                             self->socket_->expires_never();
-                             self->dialed_(make_frame_stream(self->socket_), {});
-                           });
-  }
-
-  // The text of an error is short, so it has arrived together with the head.
-  [[nodiscard]] std::string reason() const {
-    const std::size_t body = text_.find("\r\n\r\n") + 4;
-    const std::string said = text_.substr(body, text_.find('\n', body) - body);
-    return said.empty() ? text_.substr(0, text_.find('\r')) : said;
-  }
-
-  // Where a standby master redirects to, as it writes that.
-  [[nodiscard]] std::string redirect() const {
-    constexpr std::string_view kLocation = "\r\nLocation: //";
-    const std::size_t found = text_.find(kLocation);
-    if (!text_.starts_with("HTTP/1.1 307") || found == std::string::npos) return {};
-    const std::size_t begin = found + kLocation.size();
-    const std::string address = text_.substr(begin, text_.find_first_of("/\r", begin) - begin);
-    return is_address(address) ? address : "";
-  }
-
-  void fail(const std::string& why, const std::string& redirect = {}) {
-    socket_->close();
-    dialed_(refuse(why), redirect);
-  }
-
-  std::shared_ptr<Socket> socket_;
-  std::string text_;
-  Dialed dialed_;
-};
+// The error is the first line of the body, which is short and so comes in one part.
+void report_refusal(const std::shared_ptr<ClientConnection>& connection, const Dialed& dialed) {
+  connection->read_body(1, [=](const Result<void>&) {
+    connection->socket()->close();
+    const std::string& body = connection->body();
+    const std::string said =
+        body.substr(0, std::min(body.find('\n'), std::size_t{kUpgradeLimits.head_bytes_max}));
+    const std::string target = connection->redirection().value_or("");
+    const std::string leader = target.substr(0, target.find('/'));
+    dialed(refuse(said.empty() ? connection->status_line() : said),
+           is_address(leader) ? leader : "");
+  });
+}
 
 }  // namespace
 
@@ -193,8 +137,23 @@ std::shared_ptr<FrameStream> make_frame_stream(std::shared_ptr<Socket> socket) {
 
 void dial(Reactor& reactor, const std::string& address, const Caller& caller,
           const std::string& path, Dialed dialed) {
-  std::make_shared<Dialing>(reactor, caller, std::move(dialed))
-      ->start(address, caller.authorization, path);
+  const auto connection = std::make_shared<ClientConnection>(reactor.io(), caller, kUpgradeLimits);
+  const auto answered = [connection, dialed = std::move(dialed)](const Result<void>& head) {
+    if (!head) {
+      connection->socket()->close();
+      return dialed(tl::unexpected(head.error()), {});
+    }
+    if (connection->head().status != 101) return report_refusal(connection, dialed);
+    // The server sends nothing after the head before it has received a frame.
+    connection->socket()->expires_never();
+    dialed(make_frame_stream(connection->socket()), {});
+  };
+  connection->socket()->connect(address, [=](const Result<void>& ready) {
+    if (!ready) return answered(ready);
+    const HttpHeaders upgrade{{"Connection", "Upgrade"}, {"Upgrade", "meseta"}};
+    connection->ask(host_header(address), {.method = "GET", .path = path, .headers = upgrade},
+                    answered);
+  });
 }
 
 }  // namespace meseta

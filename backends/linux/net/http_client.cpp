@@ -1,145 +1,47 @@
 #include "backends/linux/net/http_client.hpp"
 
 #include <algorithm>
-#include <array>
-#include <boost/asio/io_context.hpp>
-#include <boost/asio/write.hpp>
-#include <boost/beast/core.hpp>
-#include <boost/beast/http.hpp>
+#include <chrono>
 #include <optional>
 
 #include "backends/linux/net/address.hpp"
+#include "backends/linux/net/client_connection.hpp"
 #include "backends/linux/net/record_io.hpp"
-#include "backends/linux/net/socket.hpp"
 
 namespace meseta {
-
-namespace asio = boost::asio;
-namespace beast = boost::beast;
-namespace http = boost::beast::http;
-
-using boost::system::error_code;
 
 namespace {
 
 constexpr std::size_t kRecordMax = 64U << 20U;  // Bytes.
 constexpr std::size_t kRedirectionsMax = 5;
 
-// A connection with an event loop of its own.
-class Wire {
- public:
-  Wire(const Caller& caller, Duration timeout)
-      : socket_(std::make_shared<Socket>(Socket::Native(io_), caller.tls)),
-        authorization_(caller.authorization),
-        timeout_(timeout) {}
-
-  Result<void> ask(const std::string& address, const HttpRequest& from,
-                   const HttpClient::NextPart& next) {
-    std::optional<Result<void>> ready;
-    socket_->connect(address, [&ready](const Result<void>& result) { ready = result; });
-    const auto deadline = Socket::Clock::now() + std::chrono::nanoseconds(timeout_.ns);
-    while (!ready && io_.run_one_until(deadline) > 0) continue;
-    if (!ready) return refuse("timed out");
-    if (!*ready) return *ready;
-    http::request<http::string_body> request;
-    request.method_string(from.method);
-    request.target(from.query.empty() ? from.path : from.path + "?" + from.query);
-    request.set(http::field::host, host_header(address));
-    if (!authorization_.empty()) request.set(http::field::authorization, authorization_);
-    for (const auto& [name, value] : from.headers) request.set(name, value);
-    if (next) return send_parts(request, next);
-    request.body() = from.body;
-    request.prepare_payload();
-    const error_code error = done([&](auto&& end) { http::async_write(*socket_, request, end); });
-    if (error) return refuse(reason_of(error));
-    return {};
-  }
-
-  void set_timeout(Duration timeout) { timeout_ = timeout; }
-  [[nodiscard]] std::string reason_of(error_code error) const {
-    if (error == http::error::partial_message) return "the server has closed the connection";
-    return socket_->reason_of(error == http::error::end_of_stream ? asio::error::eof : error);
-  }
-
-  template <class Parser>
-  error_code read_head(Parser& parser) {
-    return done([&](auto&& end) { http::async_read_header(*socket_, buffer_, parser, end); });
-  }
-  // A part of the body, as much as there is room for.
-  template <class Parser>
-  error_code read_some(Parser& parser) {
-    return done([&](auto&& end) { http::async_read_some(*socket_, buffer_, parser, end); });
-  }
-
- private:
-  Result<void> send_parts(http::request<http::string_body>& request,
-                          const HttpClient::NextPart& next) {
-    request.chunked(true);
-    error_code ignored;  // A socket file has no delay.
-    socket_->native().set_option(asio::ip::tcp::no_delay(true), ignored);
-    http::request_serializer<http::string_body> head(request);
-    error_code error = done([&](auto&& end) { http::async_write_header(*socket_, head, end); });
-    for (bool last = false; !last && !error;) {
-      const std::string part = next();
-      last = part.empty();
-      const std::string chunk =
-          last ? beast::buffers_to_string(http::make_chunk_last())
-               : beast::buffers_to_string(http::make_chunk(asio::buffer(part)));
-      error = done([&](auto&& end) { asio::async_write(*socket_, asio::buffer(chunk), end); });
-    }
-    if (error) return refuse(reason_of(error));
-    return {};
-  }
-
-  template <class Start>
-  error_code done(Start&& start) {
-    socket_->expires_after(timeout_);
-    std::optional<error_code> result;
-    start([&result](error_code error, std::size_t) { result = error; });
-    run_until(result);
-    return *result;
-  }
-  // The timer of the deadline may still be pending then.
-  template <class Value>
-  void run_until(const std::optional<Value>& known) {
-    io_.restart();
-    while (!known) io_.run_one();
-  }
-
-  asio::io_context io_;
-  std::shared_ptr<Socket> socket_;
-  std::string authorization_;
-  Duration timeout_;  // Of each step.
-  beast::flat_buffer buffer_;
-};
-
-template <class Message>
-HttpHeaders headers_of(const Message& message) {
-  HttpHeaders headers;
-  for (const auto& field : message) headers.emplace_back(field.name_string(), field.value());
-  return headers;
-}
-
-// An answer that is still being received.
+// An answer that is still being received, with an event loop of its own.
 class Records final : public RecordStream {
  public:
-  Records(const Caller& caller, Duration timeout) : wire_(caller, timeout) {}
+  Records(const Caller& caller, Duration timeout)
+      : connection_(std::make_shared<ClientConnection>(io_, caller)), timeout_(timeout) {}
 
-  void set_timeout(Duration timeout) { wire_.set_timeout(timeout); }
+  void set_timeout(Duration timeout) { timeout_ = timeout; }
 
   Result<void> ask(const std::string& address, const HttpRequest& request,
                    const HttpClient::NextPart& next = {}) {
-    if (auto asked = wire_.ask(address, request, next); !asked) return asked;
-    parser_.body_limit(boost::none);
-    if (const error_code error = wire_.read_head(parser_)) return refuse(wire_.reason_of(error));
-    head_ = {.status = parser_.get().result_int(), .headers = headers_of(parser_.get())};
-    return {};
+    const auto send = [&](const Done& done) {
+      connection_->send(host_header(address), request, next != nullptr, done);
+    };
+    auto asked = connect(address).and_then([&] { return wait_for(send); });
+    if (asked && next) asked = send_parts(next);
+    if (asked) asked = wait_for([&](const Done& done) { connection_->read_head(done); });
+    if (asked) head_ = connection_->head();
+    return asked;
   }
   [[nodiscard]] const HttpResponse& head() const override { return head_; }
+  [[nodiscard]] std::optional<std::string> redirection() const {
+    return connection_->redirection();
+  }
 
   Result<std::string> next() override {
     for (;;) {
-      auto record = take_record(unread_, kRecordMax);
+      auto record = take_record(connection_->body(), kRecordMax);
       if (!record) return refuse("invalid record in the answer");
       if (*record) return **std::move(record);
       if (auto more = read_some(); !more) return tl::unexpected(more.error());
@@ -148,38 +50,55 @@ class Records final : public RecordStream {
 
   // All that comes, of an answer that ends.
   std::string rest() {
-    while (unread_.size() < kRecordMax && read_some()) continue;
-    return std::move(unread_);
+    while (connection_->body().size() < kRecordMax && read_some()) continue;
+    return std::move(connection_->body());
   }
   void read_body() { head_.body = rest(); }
-  [[nodiscard]] bool whole() const override { return parser_.is_done(); }
+  [[nodiscard]] bool whole() const override { return connection_->whole(); }
 
  private:
+  using Done = ClientConnection::Done;
+
+  // The deadline of the socket does not cover the lookup of a name.
+  Result<void> connect(const std::string& address) {
+    std::optional<Result<void>> ready;
+    connection_->socket()->connect(address, [&](const Result<void>& result) { ready = result; });
+    const auto deadline = Socket::Clock::now() + std::chrono::nanoseconds(timeout_.ns);
+    while (!ready && io_.run_one_until(deadline) > 0) continue;
+    return ready.value_or(refuse("timed out"));
+  }
+
+  Result<void> send_parts(const HttpClient::NextPart& next) {
+    boost::system::error_code ignored;  // A socket file has no delay.
+    connection_->socket()->native().set_option(boost::asio::ip::tcp::no_delay(true), ignored);
+    for (;;) {
+      const std::string part = next();
+      auto sent = wait_for([&](const Done& done) { connection_->send_chunk(part, done); });
+      if (!sent || part.empty()) return sent;
+    }
+  }
+
   Result<void> read_some() {
-    if (parser_.is_done()) return refuse("the stream has ended");
-    std::array<char, 65'536> part{};
-    parser_.get().body().data = part.data();
-    parser_.get().body().size = part.size();
-    const error_code error = wire_.read_some(parser_);
-    unread_.append(part.data(), part.size() - parser_.get().body().size);
-    if (error && error != http::error::need_buffer) return refuse(wire_.reason_of(error));
-    return {};
+    if (whole()) return refuse("the stream has ended");
+    const std::size_t more = connection_->body().size() + 1;
+    return wait_for([&](const Done& done) { connection_->read_body(more, done); });
   }
 
-  Wire wire_;
-  http::response_parser<http::buffer_body> parser_;
+  // The timer of the deadline may still be pending afterwards.
+  Result<void> wait_for(const std::function<void(const Done&)>& step) {
+    connection_->socket()->expires_after(timeout_);
+    std::optional<Result<void>> result;
+    step([&result](const Result<void>& outcome) { result = outcome; });
+    io_.restart();
+    while (!result) io_.run_one();
+    return *result;
+  }
+
+  boost::asio::io_context io_;
+  std::shared_ptr<ClientConnection> connection_;
+  Duration timeout_;  // For each step.
   HttpResponse head_;
-  std::string unread_;
 };
-
-// The target of a redirect as masters write it, `//HOST:PORT/PATH`, without the slashes.
-std::optional<std::string> redirection(const HttpResponse& head) {
-  if (head.status != 307) return std::nullopt;
-  for (const auto& [name, value] : head.headers) {
-    if (beast::iequals(name, "Location") && value.starts_with("//")) return value.substr(2);
-  }
-  return std::nullopt;
-}
 
 // The answer of the server at `address`, or of the one that it redirects to.
 Result<std::unique_ptr<Records>> follow(std::string address, HttpRequest request,
@@ -189,7 +108,7 @@ Result<std::unique_ptr<Records>> follow(std::string address, HttpRequest request
     if (auto asked = answer->ask(address, request); !asked) {
       return refuse(address + ": " + asked.error().message);
     }
-    const auto next = redirection(answer->head());
+    const auto next = answer->redirection();
     if (!next) return answer;
     const std::size_t slash = std::min(next->find('/'), next->size());
     address = next->substr(0, slash);
