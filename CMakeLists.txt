@@ -21,6 +21,7 @@ include(MesetaParts)
 # Each is an option, such as MESETA_LINUX. docs/start/installing.md lists them.
 meseta_part(LINUX "Linux backend" FOR linux PACKAGES
   "libarchive-dev PKG_CONFIG libarchive libarchive"
+  "libcap-dev PKG_CONFIG libcap libcap>=2.43"
   "libcrypt-dev PKG_CONFIG libcrypt libcrypt"
   "libcurl4-openssl-dev PKG_CONFIG libcurl libcurl>=7.85"
   "libjwt-dev PKG_CONFIG libjwt libjwt<3"

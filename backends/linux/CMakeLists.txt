@@ -3,12 +3,12 @@ find_package(ZLIB REQUIRED)
 
 add_subdirectory(netlink)
 meseta_library(backends_linux DEPS netlink api model_components model_reader model_results PkgConfig::sqlite3
-                                   PkgConfig::libcrypt PkgConfig::libjwt PkgConfig::libseccomp OpenSSL::SSL ZLIB::ZLIB spdlog::spdlog
+                                   PkgConfig::libcap PkgConfig::libcrypt PkgConfig::libjwt PkgConfig::libseccomp OpenSSL::SSL ZLIB::ZLIB spdlog::spdlog
                COLD election/* scenario/* web/* daemon/oversubscription daemon/whitelist_watch log/log_toggle
                     endpoints/agent/* !endpoints/agent/*_feed endpoints/operators/*setting* endpoints/operators/obstacle_words
                     endpoints/operators/why_page services/listing_*
                     # What each start and end of a task runs is hot.
-                    container/capability_names container/container_namespace container/image_reference
+                    container/container_namespace container/image_reference
                     container/leftover_processes container/network_folder container/registry_login container/unused_layers
                     containerizers/checks containerizers/docker/* containerizers/fetch_command containerizers/known_isolators
                     containerizers/module_containerizer containerizers/port_watch

@@ -1,7 +1,7 @@
 #include "backends/linux/isolators/seccomp.hpp"
 
-#include <linux/capability.h>
 #include <seccomp.h>
+#include <sys/capability.h>
 #include <sys/mman.h>
 #include <unistd.h>
 
@@ -12,7 +12,6 @@
 #include <memory>
 #include <vector>
 
-#include "backends/linux/container/capability_names.hpp"
 #include "backends/linux/container/cgroups.hpp"
 #include "backends/linux/os/read_file.hpp"
 #include "engine/resources/json_value.hpp"
@@ -24,10 +23,10 @@ namespace {
 using Filter = std::unique_ptr<void, decltype(&seccomp_release)>;
 
 // Those that Docker gives its containers. Its profiles expect no others unless a container says so.
-constexpr const char* kUsualCapabilities[]{
-    "CAP_AUDIT_WRITE", "CAP_CHOWN",   "CAP_DAC_OVERRIDE",     "CAP_FOWNER",    "CAP_FSETID",
-    "CAP_KILL",        "CAP_MKNOD",   "CAP_NET_BIND_SERVICE", "CAP_NET_RAW",   "CAP_SETFCAP",
-    "CAP_SETGID",      "CAP_SETPCAP", "CAP_SETUID",           "CAP_SYS_CHROOT"};
+constexpr cap_value_t kUsualCapabilities[]{
+    CAP_AUDIT_WRITE, CAP_CHOWN,   CAP_DAC_OVERRIDE,     CAP_FOWNER,    CAP_FSETID,
+    CAP_KILL,        CAP_MKNOD,   CAP_NET_BIND_SERVICE, CAP_NET_RAW,   CAP_SETFCAP,
+    CAP_SETGID,      CAP_SETPCAP, CAP_SETUID,           CAP_SYS_CHROOT};
 
 constexpr std::uint32_t kProgramMax = 1U << 18U;  // Bytes; the kernel takes no more.
 
@@ -87,6 +86,13 @@ bool has_item(const JsonValue& list, std::string_view text) {
                      [&](const JsonValue& item) { return item.text == text; });
 }
 
+// libcap also reads numbers and lower case, and ignores what follows a name. Profiles do not.
+bool has_capability(std::uint64_t set, const std::string& name) {
+  cap_value_t capability = 0;
+  return name.find_first_not_of("ABCDEFGHIJKLMNOPQRSTUVWXYZ_") == std::string::npos &&
+         cap_from_name(name.c_str(), &capability) == 0 && (set >> capability & 1U) != 0;
+}
+
 // `{"caps": [...], "arches": [...]}`: the task has all of `caps`, the computer is one of `arches`.
 bool is_for(const JsonValue& whom, std::uint64_t capabilities) {
   if (const JsonValue* const arches = whom.find("arches")) {
@@ -94,8 +100,7 @@ bool is_for(const JsonValue& whom, std::uint64_t capabilities) {
   }
   const JsonValue* const names = whom.find("caps");
   return names == nullptr || std::all_of(names->items.begin(), names->items.end(), [&](auto& name) {
-           const auto capability = capability_named(name.text);
-           return capability && (capabilities >> *capability & 1U) != 0;
+           return has_capability(capabilities, name.text);
          });
 }
 
@@ -109,8 +114,7 @@ bool counts(const JsonValue& rule, std::uint64_t capabilities) {
 
 std::uint64_t usual_capabilities() {
   std::uint64_t all = 0;
-  for (const char* const name : kUsualCapabilities)
-    all |= std::uint64_t{1} << *capability_named(name);
+  for (const cap_value_t capability : kUsualCapabilities) all |= std::uint64_t{1} << capability;
   return all;
 }
 

@@ -29,6 +29,22 @@ TEST(Seccomp, SomeRulesAreForThoseWithACapability) {
   EXPECT_EQ(*unsaid, *none);
 }
 
+TEST(Seccomp, OnlyTheExactNameStandsForACapability) {
+  const auto counts = [](const std::string& name, std::optional<std::uint64_t> capabilities) {
+    const std::string profile = R"({"defaultAction": "SCMP_ACT_ERRNO", "syscalls": [
+      {"names": ["mount"], "action": "SCMP_ACT_ALLOW", "includes": {"caps": [")" +
+                                name + R"("]}}]})";
+    return compile_seccomp_profile(profile, capabilities).value() !=
+           compile_seccomp_profile(profile, 0).value();
+  };
+  EXPECT_TRUE(counts("CAP_CHECKPOINT_RESTORE", std::uint64_t{1} << 40U));
+  EXPECT_TRUE(counts("CAP_SYS_CHROOT", std::nullopt));
+  for (const char* const name :
+       {"cap_chown", "CHOWN", "0", "CAP_CHOWN,", "CAP_CHOWNS", "ALL", ""}) {
+    EXPECT_FALSE(counts(name, kAll)) << name;
+  }
+}
+
 TEST(Seccomp, WhatIsNoProfileIsRefused) {
   for (const char* const text : {"", "{}", R"({"defaultAction": "allow"})",
                                  R"({"defaultAction": "SCMP_ACT_ALLOW", "syscalls": [{}]})"}) {
