@@ -20,6 +20,7 @@ include(MesetaParts)
 
 # Each is an option, such as MESETA_LINUX. docs/start/installing.md lists them.
 meseta_part(LINUX "Linux backend" FOR linux PACKAGES
+  "libacl1-dev PKG_CONFIG libacl libacl"
   "libarchive-dev PKG_CONFIG libarchive libarchive"
   "libcap-dev PKG_CONFIG libcap libcap>=2.43"
   "libcrypt-dev PKG_CONFIG libcrypt libcrypt"

@@ -3,7 +3,7 @@ find_package(ZLIB REQUIRED)
 
 add_subdirectory(netlink)
 meseta_library(backends_linux DEPS netlink api model_components model_reader model_results PkgConfig::sqlite3
-                                   PkgConfig::libcap PkgConfig::libcrypt PkgConfig::libjwt PkgConfig::libseccomp OpenSSL::SSL ZLIB::ZLIB spdlog::spdlog
+                                   PkgConfig::libacl PkgConfig::libcap PkgConfig::libcrypt PkgConfig::libjwt PkgConfig::libseccomp OpenSSL::SSL ZLIB::ZLIB spdlog::spdlog
                COLD election/* scenario/* web/* daemon/oversubscription daemon/whitelist_watch log/log_toggle
                     endpoints/agent/* !endpoints/agent/*_feed endpoints/operators/*setting* endpoints/operators/obstacle_words
                     endpoints/operators/why_page services/listing_*

@@ -196,7 +196,7 @@ class Packages(Case):
         self.assertIn(f"Linux backend: missing {' '.join(packages)}\n", tested.stdout)
         packed = subprocess.run(["cpack"], cwd=self.build, check=False, text=True, capture_output=True)
         self.assertNotEqual(packed.returncode, 0)
-        self.assertRegex(packed.stderr, r"Cannot make the Debian packages.*\s+Linux backend: missing libarchive-dev ")
+        self.assertRegex(packed.stderr, r"Cannot make the Debian packages.*\s+Linux backend: missing libacl1-dev ")
         self.expect(self.configure(*DEVELOPER))
 
 
