@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "api/codec/message.hpp"
+#include "api/record_io.hpp"
 #include "engine/base/check.hpp"
 
 namespace meseta::api {
@@ -64,7 +65,7 @@ void LongMessage::close() {
 std::deque<std::string> LongMessage::finish(bool as_record) {
   while (!levels_.empty()) close();
   // Some clients expect a record in one chunk, which is possible for a short one.
-  std::deque<std::string> joined{as_record ? std::to_string(size_) + "\n" : ""};
+  std::deque<std::string> joined{as_record ? size_line(size_) : ""};
   for (std::string& piece : pieces_) {
     if (joined.back().size() + piece.size() <= kPieceSize) {
       joined.back() += piece;

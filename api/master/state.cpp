@@ -8,6 +8,7 @@
 #include "api/codec/message.hpp"
 #include "api/codec/numbers.hpp"
 #include "api/codec/tasks.hpp"
+#include "api/record_io.hpp"
 #include "api/version.hpp"
 #include "mesos/v1/master/master.pb.h"
 
@@ -94,8 +95,7 @@ void write_entry(const Operation::Content& content, wire::Offer::Operation& to) 
 
 std::string event_record(OperatorEvent::Type type, OperatorEvent& event, Encoding encoding) {
   event.set_type(type);
-  const std::string text = serialize_for_readers(event, encoding);
-  return std::to_string(text.size()) + "\n" + text;
+  return with_size_line(serialize_for_readers(event, encoding));
 }
 
 LongMessage begin_subscribed(Encoding encoding, Duration heartbeat_interval) {

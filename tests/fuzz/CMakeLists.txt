@@ -33,8 +33,9 @@ function(meseta_fuzzer name)
 endfunction()
 
 meseta_instrument(net backends/linux net/http_connection net/request_reader net/http_message net/media_types net/credentials
-                  net/request_parser net/held_answers net/record_io os/percent os/gzip)
+                  net/request_parser net/held_answers os/percent os/gzip)
 meseta_instrument(calls api json/reader json/base64 codec/* scheduler_calls command container check)
+meseta_instrument(records api record_io)
 meseta_instrument(executor api executor_calls)
 meseta_instrument(master api master/call)
 meseta_instrument(agent api agent_call daemon_call)
@@ -47,7 +48,7 @@ meseta_instrument(scenarios model reader/*reader reader/build_* reader/resource_
 meseta_instrument(traces model traces/*)
 
 meseta_fuzzer(http net)
-meseta_fuzzer(recordio net)
+meseta_fuzzer(recordio records)
 meseta_fuzzer(json calls executor master agent resources)
 meseta_fuzzer(protobuf calls executor master agent resources)
 meseta_fuzzer(yaml yaml scenarios resources)

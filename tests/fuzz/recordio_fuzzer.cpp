@@ -2,7 +2,7 @@
 #include <string>
 #include <vector>
 
-#include "backends/linux/net/record_io.hpp"
+#include "api/record_io.hpp"
 #include "engine/base/check.hpp"
 #include "tests/fuzz/fuzzer.hpp"
 
@@ -18,8 +18,8 @@ std::vector<std::string> records_of(std::string_view stream, std::size_t step) {
   std::string unread;
   for (std::size_t at = 0; at < stream.size(); at += step) {
     unread += stream.substr(at, step);
-    auto record = take_record(unread, kRecordMax);
-    for (; record && *record; record = take_record(unread, kRecordMax)) {
+    auto record = api::take_record(unread, kRecordMax);
+    for (; record && *record; record = api::take_record(unread, kRecordMax)) {
       CHECK((*record)->size() <= kRecordMax);
       records.push_back(**record);
     }

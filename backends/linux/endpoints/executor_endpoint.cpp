@@ -7,8 +7,8 @@
 #include <variant>
 
 #include "api/codec/ids.hpp"
+#include "api/record_io.hpp"
 #include "backends/linux/net/media_types.hpp"
-#include "backends/linux/net/record_io.hpp"
 
 namespace meseta {
 
@@ -39,7 +39,7 @@ class ExecutorEndpoint::Subscription final : public RemoteSession {
 
  private:
   void write(const std::string& event) {
-    if (!event.empty()) stream_->write(with_size_line(event));
+    if (!event.empty()) stream_->write(api::with_size_line(event));
   }
 
   std::shared_ptr<HttpStream> stream_;

@@ -4,9 +4,9 @@
 #include <utility>
 #include <variant>
 
+#include "api/record_io.hpp"
 #include "backends/linux/hooks/task_hooks.hpp"
 #include "backends/linux/net/media_types.hpp"
-#include "backends/linux/net/record_io.hpp"
 #include "backends/linux/os/owner.hpp"
 #include "backends/linux/os/secret.hpp"
 #include "engine/master/demands.hpp"
@@ -107,7 +107,7 @@ class SchedulerEndpoint::Subscription final : public RemoteSession {
     write_events(endpoint_.body(UpdateForward{std::move(running)}));
   }
 
-  void write(const std::string& record) { stream_->write(with_size_line(record)); }
+  void write(const std::string& record) { stream_->write(api::with_size_line(record)); }
 
   void updated() {
     const Update update = *std::exchange(update_, std::nullopt);

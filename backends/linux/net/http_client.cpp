@@ -4,9 +4,9 @@
 #include <chrono>
 #include <optional>
 
+#include "api/record_io.hpp"
 #include "backends/linux/net/address.hpp"
 #include "backends/linux/net/client_connection.hpp"
-#include "backends/linux/net/record_io.hpp"
 
 namespace meseta {
 
@@ -41,7 +41,7 @@ class Records final : public RecordStream {
 
   Result<std::string> next() override {
     for (;;) {
-      auto record = take_record(connection_->body(), kRecordMax);
+      auto record = api::take_record(connection_->body(), kRecordMax);
       if (!record) return refuse("invalid record in the answer");
       if (*record) return **std::move(record);
       if (auto more = read_some(); !more) return tl::unexpected(more.error());

@@ -7,8 +7,8 @@
 #include <utility>
 
 #include "api/agent_client.hpp"
+#include "api/record_io.hpp"
 #include "backends/linux/net/media_types.hpp"
-#include "backends/linux/net/record_io.hpp"
 #include "backends/linux/os/secret.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/linux/cluster/cluster.hpp"
@@ -63,8 +63,8 @@ struct ExecSession {
   }
 
   [[nodiscard]] HttpRequest input_call() const {
-    HttpRequest request = call(with_size_line(api::first_input_record(container)));
-    request.headers = {{"Content-Type", kRecordIoType},
+    HttpRequest request = call(api::with_size_line(api::first_input_record(container)));
+    request.headers = {{"Content-Type", api::kRecordIoType},
                        {"Message-Content-Type", std::string(media_type(api::Encoding::Protobuf))}};
     return request;
   }
@@ -83,7 +83,7 @@ struct ExecSession {
     static_cast<void>(agent.upload(request, [&] {
       if (!first.empty()) return std::exchange(first, {});
       const auto io = input.next();
-      return io ? with_size_line(api::input_record(*io)) : "";
+      return io ? api::with_size_line(api::input_record(*io)) : "";
     }));
   }
 };

@@ -1,7 +1,7 @@
 #include "backends/linux/endpoints/agent/agent_api.hpp"
 
+#include "api/record_io.hpp"
 #include "backends/linux/endpoints/agent/agent_reader.hpp"
-#include "backends/linux/net/record_io.hpp"
 
 namespace meseta {
 
@@ -12,7 +12,7 @@ constexpr std::size_t kAgentCallMax = 1U << 20U;  // Bytes. The kernel takes lit
 bool sends_records(const HttpRequest& head) {
   const std::string_view type = head.header("Content-Type");
   return head.method == "POST" &&
-         same_name(type.substr(0, type.find_first_of("; ")), kRecordIoType);
+         same_name(type.substr(0, type.find_first_of("; ")), api::kRecordIoType);
 }
 
 }  // namespace

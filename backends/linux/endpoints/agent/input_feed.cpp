@@ -1,6 +1,6 @@
 #include "backends/linux/endpoints/agent/input_feed.hpp"
 
-#include "backends/linux/net/record_io.hpp"
+#include "api/record_io.hpp"
 
 namespace meseta {
 
@@ -15,7 +15,7 @@ constexpr std::size_t kInputRecordMax = 1U << 20U;
 
 void InputFeed::go_on() {
   while (exchange_ && !writing_) {
-    const auto record = take_record(unread_, container_ ? kInputRecordMax : kFirstRecordMax);
+    const auto record = api::take_record(unread_, container_ ? kInputRecordMax : kFirstRecordMax);
     if (!record) return answer(refused(400, record.error().message));
     if (!*record) return receive();
     container_ ? pass_on(**record) : attach(**record);

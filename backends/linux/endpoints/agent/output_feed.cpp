@@ -2,15 +2,15 @@
 
 #include <utility>
 
+#include "api/record_io.hpp"
 #include "backends/linux/net/media_types.hpp"
-#include "backends/linux/net/record_io.hpp"
 
 namespace meseta {
 
 // Older clients accept the type of the records, and get the same stream.
 tl::expected<StreamFormat, HttpResponse> stream_format(const HttpRequest& request) {
   const std::string_view accept = request.header("Accept");
-  const bool framed = accept.find(kRecordIoType) != std::string_view::npos;
+  const bool framed = accept.find(api::kRecordIoType) != std::string_view::npos;
   const auto encoding = accepted(framed ? request.header("Message-Accept") : accept);
   if (!encoding) {
     return tl::unexpected(
@@ -20,7 +20,8 @@ tl::expected<StreamFormat, HttpResponse> stream_format(const HttpRequest& reques
   }
   const std::string type(media_type(*encoding));
   if (!framed) return StreamFormat{*encoding, {{"Content-Type", type}}};
-  return StreamFormat{*encoding, {{"Content-Type", kRecordIoType}, {"Message-Content-Type", type}}};
+  return StreamFormat{*encoding,
+                      {{"Content-Type", api::kRecordIoType}, {"Message-Content-Type", type}}};
 }
 
 OutputFeed::OutputFeed(Reactor& reactor, const std::shared_ptr<NamedContainer>& container)
@@ -74,7 +75,7 @@ void OutputFeed::pass_on(std::size_t source, std::optional<std::string> data) {
 
 void OutputFeed::send(const api::ProcessIo& io) {
   for (const Client& client : clients_)
-    client.stream->write(with_size_line(api::output_record(io, client.encoding)));
+    client.stream->write(api::with_size_line(api::output_record(io, client.encoding)));
 }
 
 void OutputFeed::await_heartbeat() {

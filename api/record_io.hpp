@@ -4,20 +4,20 @@
 #include <cstddef>
 #include <optional>
 #include <string>
-#include <string_view>
 
 #include "engine/base/result.hpp"
 
-namespace meseta {
+namespace meseta::api {
 
 inline constexpr const char* kRecordIoType = "application/recordio";
 
+[[nodiscard]] inline std::string size_line(std::size_t size) { return std::to_string(size) + "\n"; }
 [[nodiscard]] inline std::string with_size_line(const std::string& record) {
-  return std::to_string(record.size()) + "\n" + record;
+  return size_line(record.size()) + record;
 }
 
 // Removes the first record from `text`. None: it is not complete yet.
 [[nodiscard]] Result<std::optional<std::string>> take_record(std::string& text,
                                                              std::size_t bytes_max);
 
-}  // namespace meseta
+}  // namespace meseta::api

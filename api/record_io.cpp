@@ -1,9 +1,9 @@
-#include "backends/linux/net/record_io.hpp"
+#include "api/record_io.hpp"
 
 #include <algorithm>
 #include <charconv>
 
-namespace meseta {
+namespace meseta::api {
 
 Result<std::optional<std::string>> take_record(std::string& text, std::size_t bytes_max) {
   constexpr std::size_t kDigitsMax = 20;
@@ -21,4 +21,4 @@ Result<std::optional<std::string>> take_record(std::string& text, std::size_t by
   return record;
 }
 
-}  // namespace meseta
+}  // namespace meseta::api
