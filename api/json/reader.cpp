@@ -8,12 +8,12 @@
 #include <optional>
 #include <type_traits>
 
-#include "api/json/base64.hpp"
 #include "api/json/json.hpp"
 #include "api/json/json_type.hpp"
 #include "engine/base/check.hpp"
 #include "engine/base/utf8.hpp"
 #include "engine/resources/json_value.hpp"
+#include "text/base64.hpp"
 
 namespace meseta::api {
 

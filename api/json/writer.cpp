@@ -6,11 +6,11 @@
 #include <charconv>
 #include <cmath>
 
-#include "api/json/base64.hpp"
 #include "api/json/json.hpp"
 #include "api/json/json_type.hpp"
 #include "engine/resources/json_string.hpp"
 #include "engine/resources/json_value.hpp"
+#include "text/base64.hpp"
 
 namespace meseta::api {
 

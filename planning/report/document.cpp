@@ -2,14 +2,14 @@
 
 #include <boost/algorithm/hex.hpp>
 
-#include "planning/report/base64.hpp"
+#include "text/base64.hpp"
 
 namespace meseta::cli {
 namespace {
 
 std::string policy_source_of(const std::string& file) {
   const std::string hex(report_files().at(file + ".sha256"));
-  return " 'sha256-" + page_base64(boost::algorithm::unhex(hex)) + "'";
+  return " 'sha256-" + to_base64(boost::algorithm::unhex(hex)) + "'";
 }
 
 }  // namespace
@@ -25,7 +25,7 @@ std::string html_document(std::string_view data, TimeCharts time_charts) {
   html += "; style-src" + policy_source_of("report.css");
   html += "; img-src data:; base-uri 'none'; form-action 'none'\">\n<title>Meseta</title>\n";
   html += R"(<link rel="icon" href="data:image/svg+xml;base64,)";
-  html += page_base64(files.at("icon.svg")) + "\">\n<style>";
+  html += to_base64(files.at("icon.svg")) + "\">\n<style>";
   html += files.at("report.css");
   html += "</style>\n</head>\n<body>\n<noscript>This page needs JavaScript.</noscript>\n";
   html += R"(<script type="application/json" id="data">)";

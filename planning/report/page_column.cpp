@@ -3,8 +3,8 @@
 #include <cmath>
 #include <cstdint>
 
-#include "planning/report/base64.hpp"
 #include "planning/report/page_json.hpp"
+#include "text/base64.hpp"
 
 namespace meseta::cli {
 
@@ -32,7 +32,7 @@ std::string page_column(std::span<const double> values, double scale) {
   }
   return page_json::object({{"length", std::to_string(values.size())},
                             {"scale", page_json::number(scale)},
-                            {"bytes", '"' + page_base64(bytes) + '"'}});
+                            {"bytes", '"' + to_base64(bytes) + '"'}});
 }
 
 }  // namespace meseta::cli

@@ -34,7 +34,8 @@ endfunction()
 
 meseta_instrument(net backends/linux net/http_connection net/request_reader net/http_message net/media_types net/credentials
                   net/request_parser net/held_answers os/percent os/gzip)
-meseta_instrument(calls api json/reader json/base64 codec/* scheduler_calls command container check)
+meseta_instrument(calls api json/reader codec/* scheduler_calls command container check)
+meseta_instrument(base64 text base64)
 meseta_instrument(records api record_io)
 meseta_instrument(executor api executor_calls)
 meseta_instrument(master api master/call)
@@ -49,7 +50,7 @@ meseta_instrument(traces model traces/*)
 
 meseta_fuzzer(http net)
 meseta_fuzzer(recordio records)
-meseta_fuzzer(json calls executor master agent resources)
+meseta_fuzzer(json base64 calls executor master agent resources)
 meseta_fuzzer(protobuf calls executor master agent resources)
 meseta_fuzzer(yaml yaml scenarios resources)
 meseta_fuzzer(policies calls master quotas acls limits resources)

@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "api/json/base64.hpp"
 #include "backends/linux/container/image_reference.hpp"
 #include "engine/resources/json_value.hpp"
+#include "text/base64.hpp"
 
 namespace meseta {
 
@@ -45,7 +45,7 @@ Result<RegistryLogin> find_login(std::string_view config, const std::string& reg
   if (entry == nullptr) return login;
   const std::string user = text(entry->find("username"));
   login.basic = user.empty() ? text(entry->find("auth"))
-                             : api::to_base64(user + ":" + text(entry->find("password")));
+                             : to_base64(user + ":" + text(entry->find("password")));
   login.token = text(entry->find("identitytoken"));
   if (is_one_word(login.basic) && is_one_word(login.token)) return login;
   return refuse("Docker's configuration: invalid login for " + registry);

@@ -2,9 +2,9 @@
 
 #include <tuple>
 
-#include "api/json/base64.hpp"
 #include "backends/linux/net/secret_hash.hpp"
 #include "engine/resources/json_value.hpp"
+#include "text/base64.hpp"
 
 namespace meseta {
 
@@ -78,11 +78,11 @@ Result<std::string> authorization_of(std::string_view json) {
   }
   if (principal->find(':') != std::string::npos)
     return refuse("principal: '" + *principal + "': expected no ':'");
-  return std::string(kBasic) + api::to_base64(*principal + ":" + *secret);
+  return std::string(kBasic) + to_base64(*principal + ":" + *secret);
 }
 
 std::optional<Credential> basic_credential(std::string_view encoded) {
-  const auto decoded = api::from_base64(encoded);
+  const auto decoded = from_base64(encoded);
   if (!decoded) return std::nullopt;
   const std::size_t colon = decoded->find(':');
   if (colon == std::string::npos) return std::nullopt;

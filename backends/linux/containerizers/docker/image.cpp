@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "api/json/base64.hpp"
 #include "backends/linux/containerizers/docker/json_object.hpp"
 #include "backends/linux/os/percent.hpp"
+#include "text/base64.hpp"
 
 namespace meseta::docker {
 
@@ -22,7 +22,7 @@ std::string login_header(const RegistryLogin& login, const std::string& registry
   if (login.empty()) return {};
   JsonObject header;
   if (login.token.empty()) {
-    const std::string both = api::from_base64(login.basic).value_or("");
+    const std::string both = from_base64(login.basic).value_or("");
     const std::size_t colon = std::min(both.find(':'), both.size());
     header.set_text("username", both.substr(0, colon));
     header.set_text("password", both.substr(std::min(colon + 1, both.size())));
@@ -30,7 +30,7 @@ std::string login_header(const RegistryLogin& login, const std::string& registry
     header.set_text("identitytoken", login.token);
   }
   header.set_text("serveraddress", login_server(registry));
-  std::string text = api::to_base64(header.text());
+  std::string text = to_base64(header.text());
   std::replace(text.begin(), text.end(), '+', '-');  // The engine expects the form for URLs.
   std::replace(text.begin(), text.end(), '/', '_');
   return "X-Registry-Auth: " + text + "\r\n";

@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "api/json/base64.hpp"
 #include "tests/backends/linux/waiting.hpp"
+#include "text/base64.hpp"
 
 namespace meseta {
 namespace {
@@ -20,7 +20,7 @@ constexpr const char* kAliceAndBob = R"({"credentials": [
 HttpRequest request(const std::string& authorization) {
   return {.headers = {{"authorization", authorization}}};
 }
-std::string basic(const std::string& credential) { return "Basic " + api::to_base64(credential); }
+std::string basic(const std::string& credential) { return "Basic " + to_base64(credential); }
 
 class AuthenticatorTest : public testing::Test {
  protected:
@@ -46,10 +46,10 @@ class AuthenticatorTest : public testing::Test {
 
 TEST_F(AuthenticatorTest, IdentifiesTheClientByItsHeader) {
   EXPECT_EQ(identify(basic("alice:wonderland")), "alice");
-  EXPECT_EQ(identify("bAsIc  " + api::to_base64("bob:open sesame")), "bob");
-  for (const std::string& header : std::vector<std::string>{
-           "", "Basic", "Basic ?", basic("alice"), basic("alice:no"), basic("carol:wonderland"),
-           "Bearer " + api::to_base64("alice:no")}) {
+  EXPECT_EQ(identify("bAsIc  " + to_base64("bob:open sesame")), "bob");
+  for (const std::string& header :
+       std::vector<std::string>{"", "Basic", "Basic ?", basic("alice"), basic("alice:no"),
+                                basic("carol:wonderland"), "Bearer " + to_base64("alice:no")}) {
     EXPECT_EQ(identify(header), "nobody") << header;
   }
 }

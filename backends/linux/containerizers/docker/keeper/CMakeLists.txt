@@ -10,7 +10,7 @@ add_executable(meseta_docker ${sources} ../container_processes.cpp ../engine.cpp
                "${linux}/init/error_pipe.cpp" "${linux}/init/grace.cpp" "${linux}/init/output.cpp"
                "${linux}/init/privileges.cpp" "${linux}/init/program.cpp" "${linux}/os/long_output.cpp"
                "${linux}/os/percent.cpp" "${engine}/resources/json_value.cpp"
-               "${engine}/resources/text_cursor.cpp" "${PROJECT_SOURCE_DIR}/api/json/base64.cpp")
+               "${engine}/resources/text_cursor.cpp" "${PROJECT_SOURCE_DIR}/text/base64.cpp")
 # Sanitizers cannot be linked statically.
 meseta_compile_options(meseta_docker)
 meseta_join(meseta_docker)

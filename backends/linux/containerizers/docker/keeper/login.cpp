@@ -12,11 +12,11 @@
 #include <cstring>
 #include <vector>
 
-#include "api/json/base64.hpp"
 #include "backends/linux/containerizers/docker/image.hpp"
 #include "backends/linux/init/error_pipe.hpp"
 #include "backends/linux/os/descriptor.hpp"
 #include "backends/linux/os/pointers.hpp"
+#include "text/base64.hpp"
 
 namespace meseta::docker {
 
@@ -77,7 +77,7 @@ Result<RegistryLogin> ask_helper(const std::string& program, const std::string& 
   const std::string secret = value_at(*login, "Secret");
   if (secret.empty()) return {};
   if (user == "<token>") return RegistryLogin{.token = secret};
-  return RegistryLogin{.basic = api::to_base64(user + ":" + secret)};
+  return RegistryLogin{.basic = to_base64(user + ":" + secret)};
 }
 
 }  // namespace

@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "api/json/base64.hpp"
+#include "text/base64.hpp"
 
 namespace meseta::docker {
 namespace {
@@ -25,7 +25,7 @@ std::string login(const std::string& json, const std::string& registry) {
       login_header(find_login(json, registry).value_or(RegistryLogin()), registry);
   const std::string name = "X-Registry-Auth: ";
   if (!header.starts_with(name) || !header.ends_with("\r\n")) return header;
-  return api::from_base64(header.substr(name.size(), header.size() - name.size() - 2)).value_or("");
+  return from_base64(header.substr(name.size(), header.size() - name.size() - 2)).value_or("");
 }
 
 TEST(DockerImage, LoginsAreFoundByTheHost) {

@@ -1,11 +1,11 @@
-#include "api/json/base64.hpp"
+#include "text/base64.hpp"
 
 #include <gtest/gtest.h>
 
 #include <string>
 #include <utility>
 
-namespace meseta::api {
+namespace meseta {
 namespace {
 
 TEST(Base64, TheExamplesOfTheStandardGoBothWays) {
@@ -45,4 +45,4 @@ TEST(Base64, OtherTextIsRefused) {
 }
 
 }  // namespace
-}  // namespace meseta::api
+}  // namespace meseta

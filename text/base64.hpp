@@ -5,10 +5,10 @@
 #include <string>
 #include <string_view>
 
-namespace meseta::api {
+namespace meseta {
 
 [[nodiscard]] std::string to_base64(std::string_view bytes);
 // White space is skipped. The padding is complete or absent. None: the text is not base64.
 [[nodiscard]] std::optional<std::string> from_base64(std::string_view text);
 
-}  // namespace meseta::api
+}  // namespace meseta

@@ -1,10 +1,10 @@
-#include "api/json/base64.hpp"
+#include "text/base64.hpp"
 
 #include <array>
 #include <cstddef>
 #include <cstdint>
 
-namespace meseta::api {
+namespace meseta {
 namespace {
 
 constexpr std::string_view kBase64Letters =
@@ -80,4 +80,4 @@ std::optional<std::string> from_base64(std::string_view text) {
   return bytes;
 }
 
-}  // namespace meseta::api
+}  // namespace meseta
