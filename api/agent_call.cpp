@@ -6,6 +6,7 @@
 #include "api/codec/message.hpp"
 #include "api/codec/process_io.hpp"
 #include "api/codec/tasks.hpp"
+#include "engine/base/try.hpp"
 #include "mesos/v1/master/master.pb.h"
 
 namespace meseta::api {
@@ -71,7 +72,7 @@ Result<AgentCall> launch_call(AgentCallType type, const Part& part) {
   }
   if (nested && task.command().value().empty()) return refuse("command.value: missing");
   auto info = task_info(task, {});
-  if (!info) return tl::unexpected(info.error());
+  TRY(info);
   call->launch = *std::move(info);
   if (!call->launch->resources->persistent_volumes().empty()) {
     return refuse("resources: only tasks can use persistent volumes");
@@ -157,7 +158,7 @@ std::string path_text(const ContainerPath& path) {
 
 Result<AgentCall> read_agent_call(std::string_view body, Encoding encoding) {
   ToAgent from;
-  if (auto parsed = parse(body, encoding, from); !parsed) return tl::unexpected(parsed.error());
+  TRY(parse(body, encoding, from));
   switch (from.type()) {
     case ToAgent::UNKNOWN:
       return refuse("type: missing or unknown; expected a call of an agent, such as GET_STATE");
@@ -210,7 +211,7 @@ bool is_only_for_agents(std::string_view body, Encoding encoding) {
 
 Result<ProcessIo> read_input_record(std::string_view record, Encoding encoding) {
   ToAgent from;
-  if (auto parsed = parse(record, encoding, from); !parsed) return tl::unexpected(parsed.error());
+  TRY(parse(record, encoding, from));
   if (from.type() != ToAgent::ATTACH_CONTAINER_INPUT ||
       from.attach_container_input().type() != ToAgent::AttachContainerInput::PROCESS_IO) {
     return refuse("type: expected ATTACH_CONTAINER_INPUT with PROCESS_IO after the first record");

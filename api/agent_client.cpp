@@ -2,6 +2,7 @@
 
 #include "api/codec/message.hpp"
 #include "api/codec/process_io.hpp"
+#include "engine/base/try.hpp"
 
 namespace meseta::api {
 
@@ -63,8 +64,7 @@ std::string wait_call(const ContainerPath& container) {
 
 Result<int> read_exit_status(std::string_view response) {
   mesos::v1::agent::Response from;
-  if (auto parsed = parse(response, Encoding::Protobuf, from); !parsed)
-    return tl::unexpected(parsed.error());
+  TRY(parse(response, Encoding::Protobuf, from));
   if (from.wait_container().has_exit_status()) return from.wait_container().exit_status();
   return refuse("exit status unknown: " + from.wait_container().message());
 }

@@ -3,6 +3,7 @@
 #include "api/codec/message.hpp"
 #include "api/codec/resources.hpp"
 #include "api/json/json.hpp"
+#include "engine/base/try.hpp"
 #include "engine/event/task_state.hpp"
 #include "mesos/v1/scheduler/scheduler.pb.h"
 
@@ -116,7 +117,7 @@ Result<DescribedTask> described(const mesos::v1::TaskInfo& task) {
   auto all = task.resources();
   all.MergeFrom(task.executor().resources());
   auto resources = api::resources(all);
-  if (!resources) return tl::unexpected(resources.error());
+  TRY(resources);
   const std::string& id = task.task_id().value();
   return DescribedTask{
       .id = id,
@@ -161,7 +162,7 @@ Result<DescribedTask> describe(const ClientTask& task) {
 
 Result<DescribedTask> read_task(std::string_view json, const ClientTask& defaults) {
   mesos::v1::TaskInfo task;
-  if (auto done = from_partial_json(json, task); !done) return tl::unexpected(done.error());
+  TRY(from_partial_json(json, task));
   if (task.has_command() && task.has_executor()) {
     return refuse("the task has both a command and an executor: expected one of them");
   }
@@ -169,13 +170,13 @@ Result<DescribedTask> read_task(std::string_view json, const ClientTask& default
     return refuse("the task has neither a command nor an executor: expected one of them");
   }
   fill_in(task, defaults);
-  if (auto done = check_required(task); !done) return tl::unexpected(done.error());
+  TRY(check_required(task));
   return described(task);
 }
 
 Result<ClientEvent> read_client_event(std::string_view text, Encoding encoding) {
   Event from;
-  if (auto done = parse(text, encoding, from); !done) return tl::unexpected(done.error());
+  TRY(parse(text, encoding, from));
   ClientEvent event{.type = Event::Type_Name(from.type()),
                     .framework = from.subscribed().framework_id().value(),
                     .error = from.error().message()};

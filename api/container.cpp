@@ -5,6 +5,7 @@
 #include <limits>
 
 #include "api/json/json.hpp"
+#include "engine/base/try.hpp"
 #include "mesos/v1/mesos.pb.h"
 
 namespace meseta::api {
@@ -162,7 +163,7 @@ Container container_in(const mesos::v1::ContainerInfo& from) {
 
 Result<Container> parse_container(std::string_view json) {
   mesos::v1::ContainerInfo info;
-  if (auto done = from_partial_json(json, info); !done) return tl::unexpected(done.error());
+  TRY(from_partial_json(json, info));
   if (!info.has_type()) return refuse("type: expected MESOS or DOCKER");
   return container_in(info);
 }

@@ -4,6 +4,7 @@
 #include "api/codec/ids.hpp"
 #include "api/codec/message.hpp"
 #include "api/executor.hpp"
+#include "engine/base/try.hpp"
 #include "mesos/v1/executor/executor.pb.h"
 
 namespace meseta::api {
@@ -117,7 +118,7 @@ Result<decltype(ExecutorCall::content)> content_of(const WireExecutorCall& call)
 
 Result<ExecutorCall> read_executor_call(std::string_view body, Encoding encoding) {
   WireExecutorCall call;
-  if (auto done = parse(body, encoding, call); !done) return tl::unexpected(done.error());
+  TRY(parse(body, encoding, call));
   auto content = content_of(call);
   if (!content) return tl::unexpected(std::move(content.error()));
   return ExecutorCall{framework_id(call.framework_id().value()), Text(call.executor_id().value()),

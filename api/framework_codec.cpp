@@ -6,6 +6,7 @@
 #include "api/codec/message.hpp"
 #include "api/codec/numbers.hpp"
 #include "api/codec/resources.hpp"
+#include "engine/base/try.hpp"
 #include "engine/event/calls.hpp"
 #include "mesos/v1/scheduler/scheduler.pb.h"
 
@@ -265,9 +266,7 @@ std::string FrameworkCodec::write(const Body& message) {
 
 Result<FrameworkCodec::Message> FrameworkCodec::read(std::string_view record) {
   WireEvent event;
-  if (auto done = parse(record, Encoding::Protobuf, event); !done) {
-    return tl::unexpected(done.error());
-  }
+  TRY(parse(record, Encoding::Protobuf, event));
   return Reader(*this).read(event);
 }
 

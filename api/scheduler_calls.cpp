@@ -9,6 +9,7 @@
 #include "api/codec/numbers.hpp"
 #include "api/codec/tasks.hpp"
 #include "api/scheduler.hpp"
+#include "engine/base/try.hpp"
 
 namespace meseta::api {
 
@@ -188,10 +189,10 @@ Result<SchedulerCall> read_scheduler_call(std::string_view body, Encoding encodi
                                           const DefaultsOf& defaults_of) {
   ArenaMessage<Call> message;
   Call& call = *message;
-  if (auto done = parse(body, encoding, call); !done) return tl::unexpected(done.error());
+  TRY(parse(body, encoding, call));
   SchedulerCall read;
   auto translated = call_content(call, defaults_of, read);
-  if (!translated) return tl::unexpected(translated.error());
+  TRY(translated);
   read.content = *std::move(translated);
   read.has_framework = call.has_framework_id();
   read.is_update = call.type() == Call::UPDATE_FRAMEWORK;

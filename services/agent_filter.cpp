@@ -4,6 +4,7 @@
 #include <array>
 #include <utility>
 
+#include "engine/base/try.hpp"
 #include "engine/constraints/agent_facts.hpp"
 
 namespace meseta::services {
@@ -64,9 +65,7 @@ Result<Constraint> parse_constraint(std::string_view text, TextMatchers& matcher
     made.text = made.text.substr(1, made.text.size() - 2);
   }
   if (made.kind == Constraint::Kind::Matches) {
-    if (auto compiled = matchers.compile(made.text); !compiled) {
-      return tl::unexpected(compiled.error());
-    }
+    TRY(matchers.compile(made.text));
   }
   return made;
 }

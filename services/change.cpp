@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "engine/base/closest.hpp"
+#include "engine/base/try.hpp"
 #include "services/state.hpp"
 
 namespace meseta::services {
@@ -76,7 +77,7 @@ Result<std::string> bring_up(State& state, const Stack& stack) {
   std::set<std::string> named;
   for (const ServiceSpec& spec : stack.services) {
     const auto done = update(state, spec);
-    if (!done) return tl::unexpected(done.error());
+    TRY(done);
     lines += spec.name + ": " + *done + "\n";
     named.insert(spec.name);
   }
@@ -152,7 +153,7 @@ Result<std::string> change_each(const Change& change, State& state) {
   std::string lines;
   for (const Change::Subject& subject : subjects) {
     const auto done = change_one(change.kind, subject, state);
-    if (!done) return tl::unexpected(done.error());
+    TRY(done);
     lines += subject.name + ": " + *done + "\n";
   }
   return lines;
@@ -187,7 +188,7 @@ Result<std::string> make_change(const Change& change, State& state) {
   auto lines =
       change.kind == Change::Kind::Up ? bring_up(next, change.stack) : change_each(change, next);
   if (!lines) return lines;
-  if (auto valid = check_whole(next); !valid) return tl::unexpected(valid.error());
+  TRY(check_whole(next));
   state = std::move(next);
   return lines;
 }

@@ -10,6 +10,8 @@
 #include <system_error>
 #include <utility>
 
+#include "engine/base/try.hpp"
+
 namespace meseta::cli {
 
 namespace fs = std::filesystem;
@@ -121,7 +123,7 @@ Result<void> OutputFile::commit() {
 
 Result<void> write_file(const std::string& path, std::string_view bytes) {
   auto file = OutputFile::create(path);
-  if (!file) return tl::unexpected(file.error());
+  TRY(file);
   (*file)->write(bytes);
   return (*file)->commit();
 }

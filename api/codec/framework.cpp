@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "api/codec/numbers.hpp"
+#include "engine/base/try.hpp"
 
 namespace meseta::api {
 
@@ -175,7 +176,7 @@ Result<FrameworkInfo> framework_info(const wire::FrameworkInfo& info,
     return refuse("roles: needs the capability MULTI_ROLE; without it, set role instead");
   }
   auto smallest = smallest_offers(info);
-  if (!smallest) return tl::unexpected(smallest.error());
+  TRY(smallest);
   return FrameworkInfo{
       .name = Text(info.name()),
       .user = Text(info.user()),

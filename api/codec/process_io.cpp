@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "engine/base/try.hpp"
+
 namespace meseta::api {
 
 namespace {
@@ -71,7 +73,7 @@ Result<ProcessIo> process_io(const WireIo& from) {
   if (from.control().type() != WireIo::Control::TTY_INFO || !terminal.has_window_size()) {
     return refuse("process_io.control: expected HEARTBEAT, or TTY_INFO with a window_size");
   }
-  if (auto valid = check_window(terminal); !valid) return tl::unexpected(valid.error());
+  TRY(check_window(terminal));
   return ProcessIo{.type = ProcessIo::Type::Window, .window = window_of(terminal)};
 }
 

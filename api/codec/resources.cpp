@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "api/codec/numbers.hpp"
+#include "engine/base/try.hpp"
 
 namespace meseta::api {
 
@@ -108,10 +109,8 @@ Result<void> read_value(const wire::Resource& from, Resource& to) {
 
 Result<Resource> resource(const wire::Resource& from) {
   Resource to;
-  if (auto done = take(parse_resource_name(from.name()), to.name); !done) {
-    return tl::unexpected(done.error());
-  }
-  if (auto done = read_value(from, to); !done) return tl::unexpected(done.error());
+  TRY(take(parse_resource_name(from.name()), to.name));
+  TRY(read_value(from, to));
   to.revocable = from.has_revocable();
   to.shared = from.has_shared();
   to.reservations = reservations(from);

@@ -4,6 +4,7 @@
 #include <string>
 
 #include "api/codec/numbers.hpp"
+#include "engine/base/try.hpp"
 
 namespace meseta::api {
 
@@ -72,12 +73,12 @@ Result<Ref<Supervision>> supervision(const wire::TaskInfo& task) {
                         std::min(Duration{task.max_completion_time().nanoseconds()}, kDurationMax)};
   if (task.has_check()) {
     const auto check = terms_of("check", task.check());
-    if (!check) return tl::unexpected(check.error());
+    TRY(check);
     terms.status = *check;
   }
   if (task.has_health_check()) {
     const auto check = terms_of("health_check", task.health_check());
-    if (!check) return tl::unexpected(check.error());
+    TRY(check);
     terms.health = *check;
     terms.health_grace = span_of(task.health_check().grace_period_seconds());
     terms.failures_max = task.health_check().consecutive_failures();

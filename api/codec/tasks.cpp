@@ -7,6 +7,7 @@
 #include "api/codec/numbers.hpp"
 #include "api/codec/process_io.hpp"
 #include "api/codec/supervision.hpp"
+#include "engine/base/try.hpp"
 
 namespace meseta::api {
 
@@ -91,15 +92,15 @@ Operation::LaunchGroup launch_group(const wire::Offer::Operation::LaunchGroup& f
 template <class ResourceOperation>
 Result<Operation::Content> resource_operation(const Repeated<wire::Resource>& from) {
   auto read = resources(from);
-  if (!read) return tl::unexpected(read.error());
+  TRY(read);
   return ResourceOperation{*std::move(read)};
 }
 
 Result<Operation::Content> reserve(const wire::Offer::Operation::Reserve& from) {
   auto source = resources(from.source());
-  if (!source) return tl::unexpected(source.error());
+  TRY(source);
   auto reserved = resources(from.resources());
-  if (!reserved) return tl::unexpected(reserved.error());
+  TRY(reserved);
   return Operation::Reserve{*std::move(source), *std::move(reserved)};
 }
 
@@ -111,17 +112,17 @@ Result<Resources> single(const wire::Resource& resource) {
 
 Result<Operation::Content> grow(const wire::Offer::Operation::GrowVolume& from) {
   auto volume = single(from.volume());
-  if (!volume) return tl::unexpected(volume.error());
+  TRY(volume);
   auto addition = single(from.addition());
-  if (!addition) return tl::unexpected(addition.error());
+  TRY(addition);
   return Operation::GrowVolume{*std::move(volume), *std::move(addition)};
 }
 
 Result<Operation::Content> shrink(const wire::Offer::Operation::ShrinkVolume& from) {
   auto volume = single(from.volume());
-  if (!volume) return tl::unexpected(volume.error());
+  TRY(volume);
   auto subtract = quantity(from.subtract().value());
-  if (!subtract) return tl::unexpected(subtract.error());
+  TRY(subtract);
   return Operation::ShrinkVolume{*std::move(volume), *subtract};
 }
 
@@ -163,7 +164,7 @@ Text user_of(const wire::TaskInfo& task, const Text& user) {
 
 Result<Ref<TaskInfo>> task_info(const wire::TaskInfo& task, const TaskDefaults& defaults) {
   auto taken = resources(task.resources());
-  if (!taken) return tl::unexpected(taken.error());
+  TRY(taken);
   if (const wire::ContainerInfo& container = task.container(); container.has_tty_info()) {
     if (container.type() != wire::ContainerInfo::MESOS || !task.has_command())
       return tl::unexpected(no_terminal());
@@ -171,10 +172,10 @@ Result<Ref<TaskInfo>> task_info(const wire::TaskInfo& task, const TaskDefaults& 
       return refuse("container." + valid.error().message);
   }
   if (task.has_command()) {
-    if (auto valid = check_command(task.command()); !valid) return tl::unexpected(valid.error());
+    TRY(check_command(task.command()));
   }
   auto watched = supervision(task);
-  if (!watched) return tl::unexpected(watched.error());
+  TRY(watched);
   TaskInfo info{.name = Text(task.task_id().value()),
                 .agent = agent_id(task.agent_id().value()),
                 .resources = make_ref(*std::move(taken)),
@@ -189,7 +190,7 @@ Result<Ref<TaskInfo>> task_info(const wire::TaskInfo& task, const TaskDefaults& 
   }
   if (task.has_executor()) {
     auto executor = executor_info(task.executor());
-    if (!executor) return tl::unexpected(executor.error());
+    TRY(executor);
     info.executor = *std::move(executor);
   }
   return make_ref(std::move(info));

@@ -12,6 +12,7 @@
 #include "api/codec/numbers.hpp"
 #include "api/codec/tasks.hpp"
 #include "api/json/json.hpp"
+#include "engine/base/try.hpp"
 #include "engine/resources/compact_json.hpp"
 #include "mesos/v1/master/master.pb.h"
 
@@ -60,9 +61,9 @@ Result<MasterChange> quota_change(const OperatorCall::UpdateQuota& from) {
   UpdateQuotas call{.forced = from.force()};
   for (const wire::quota::QuotaConfig& config : from.quota_configs()) {
     auto guarantees = quota_amounts(config.role(), config.guarantees());
-    if (!guarantees) return tl::unexpected(guarantees.error());
+    TRY(guarantees);
     auto limits = quota_amounts(config.role(), config.limits());
-    if (!limits) return tl::unexpected(limits.error());
+    TRY(limits);
     call.configs.push_back({Text(config.role()), *std::move(guarantees), *std::move(limits)});
   }
   return MasterChange{.message = std::move(call)};
@@ -80,7 +81,7 @@ Result<MasterChange> quota_change(const wire::quota::QuotaRequest& from) {
     scalars.emplace_back(one.name(), one.scalar());
   }
   const auto amounts = quota_amounts(from.role(), scalars);
-  if (!amounts) return tl::unexpected(amounts.error());
+  TRY(amounts);
   const QuotaConfig config{Text(from.role()), *amounts, *amounts};
   return MasterChange{.message = UpdateQuotas{.configs = {config}, .forced = from.force()},
                       .has_quota = false};
@@ -129,7 +130,7 @@ Result<MasterChange> operation_change(const OperatorCall& call) {
   OfferOperation operation;
   const wire::AgentID& agent = as_operation(call, operation);
   auto content = read_operation(operation);
-  if (!content) return tl::unexpected(content.error());
+  TRY(content);
   return agent_change(agent, OperateOnAgent{.operation = {.content = *std::move(content)}});
 }
 
@@ -148,7 +149,7 @@ Result<std::vector<Machine>> machines_of(const Repeated<wire::MachineID>& from) 
 template <class Message>
 Result<MasterChange> machines_change(const Repeated<wire::MachineID>& from) {
   auto machines = machines_of(from);
-  if (!machines) return tl::unexpected(machines.error());
+  TRY(machines);
   return MasterChange{.message = Message{.machines = *std::move(machines)}};
 }
 
@@ -156,7 +157,7 @@ Result<MasterChange> schedule_change(const wire::maintenance::Schedule& from) {
   UpdateMaintenance call;
   for (const wire::maintenance::Window& window : from.windows()) {
     auto machines = machines_of(window.machine_ids());
-    if (!machines) return tl::unexpected(machines.error());
+    TRY(machines);
     const wire::Unavailability& away = window.unavailability();
     call.windows.push_back(
         {*std::move(machines),
@@ -186,7 +187,7 @@ Result<void> check_arguments(const OperatorCall& call) {
 }
 
 Result<MasterChange> change_in(const OperatorCall& call) {
-  if (auto there = check_arguments(call); !there) return tl::unexpected(there.error());
+  TRY(check_arguments(call));
   switch (call.type()) {
     case OperatorCall::UPDATE_WEIGHTS:
       return weights_change(call.update_weights());
@@ -302,7 +303,7 @@ Result<void> read_arguments(const EndpointCall& from, OperatorCall& to) {
 
 Result<MasterCall> read_master_call(std::string_view body, Encoding encoding) {
   OperatorCall call;
-  if (auto done = parse(body, encoding, call); !done) return tl::unexpected(done.error());
+  TRY(parse(body, encoding, call));
   switch (call.type()) {
     case OperatorCall::UNKNOWN:
       return unknown_call(call, body);
@@ -342,8 +343,8 @@ Result<MasterChange> read_endpoint_call(const EndpointCall& from) {
   CHECK(OperatorCall::Type_Parse(std::string(from.type), &type));
   OperatorCall call;
   call.set_type(type);
-  if (auto read = read_arguments(from, call); !read) return tl::unexpected(read.error());
-  if (auto whole = check_required(call); !whole) return tl::unexpected(whole.error());
+  TRY(read_arguments(from, call));
+  TRY(check_required(call));
   return change_in(call);
 }
 

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "cli/replay/history_diff.hpp"
+#include "engine/base/try.hpp"
 
 namespace meseta::cli {
 
@@ -82,7 +83,7 @@ Result<void> Campaign::begin(std::size_t seat, Task task) {
   Seat& taken = seats_[seat];
   if (!taken.worker || taken.worker->crashed()) {
     auto worker = Worker::start();
-    if (!worker) return tl::unexpected(worker.error());
+    TRY(worker);
     taken.worker = std::move(*worker);
   }
   taken.task = std::move(task);

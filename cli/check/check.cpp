@@ -7,6 +7,7 @@
 #include "cli/check/verdict.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/flags/module_flags.hpp"
+#include "engine/base/try.hpp"
 #include "planning/run/progress.hpp"
 #include "text/output_file.hpp"
 #include "text/terminal.hpp"
@@ -17,7 +18,7 @@ namespace {
 
 Result<void> record(const CheckPlan& plan) {
   auto worker = Worker::start();
-  if (!worker) return tl::unexpected(worker.error());
+  TRY(worker);
   TrialRequest request = plan.campaign.request;
   request.recorded = true;
   (*worker)->ask(request, {{.seed = plan.campaign.first_seed, .known = {}}});

@@ -6,6 +6,7 @@
 #include "cli/flags/exit_status.hpp"
 #include "cli/flags/jobs_flag.hpp"
 #include "engine/base/closest.hpp"
+#include "engine/base/try.hpp"
 #include "model/reader/reader.hpp"
 #include "model/scenario/fault_kinds.hpp"
 #include "model/scenario/forms.hpp"
@@ -32,7 +33,7 @@ Result<void> read_seeds(const Flags& flags, Campaign::Options& campaign) {
   const auto text = flags.get("seeds");
   if (!text) return {};
   const auto seeds = parse_seeds(*text);
-  if (!seeds) return tl::unexpected(seeds.error());
+  TRY(seeds);
   campaign.first_seed = seeds->first;
   campaign.last_seed = seeds->last;
   return {};
@@ -82,36 +83,30 @@ Result<CheckPlan> plan_check(const Flags& flags) {
   Campaign::Options& campaign = plan.campaign;
   campaign.last_seed = kSeeds;
   campaign.fail_fast = flags.has("fail-fast");
-  if (auto read = read_seeds(flags, campaign); !read) return tl::unexpected(read.error());
+  TRY(read_seeds(flags, campaign));
   if (plan.history && campaign.first_seed != campaign.last_seed) {
     return refuse("--history: needs a single seed; add --seeds N");
   }
   const auto jobs = jobs_of(flags);
-  if (!jobs) return tl::unexpected(jobs.error());
+  TRY(jobs);
   campaign.jobs = *jobs;
   auto kinds = read_kinds(plan.faults);
-  if (!kinds) return tl::unexpected(kinds.error());
+  TRY(kinds);
   campaign.request.kinds = std::move(*kinds);
 
   std::vector<std::string> warnings;
   auto scenario = read_scenario(plan.scenario_path, plan.overrides, &warnings);
-  if (!scenario) return tl::unexpected(scenario.error());
+  TRY(scenario);
   for (const std::string& warning : warnings) complain("warning: " + warning);
   if (!scenario->duration) {
     return refuse(plan.scenario_path +
                   ":1:1: missing duration; `check` needs one, as faults are healed at its end");
   }
-  if (auto policy = process_modules().check_policy(scenario->policy.allocator); !policy) {
-    return tl::unexpected(policy.error());
-  }
+  TRY(process_modules().check_policy(scenario->policy.allocator));
   campaign.request.scenario = std::move(*scenario);
-  if (auto checked = check_folder("--out", plan.out); !checked) {
-    return tl::unexpected(checked.error());
-  }
+  TRY(check_folder("--out", plan.out));
   if (!plan.history) return plan;
-  if (auto checked = check_file("--history", *plan.history); !checked) {
-    return tl::unexpected(checked.error());
-  }
+  TRY(check_file("--history", *plan.history));
   return plan;
 }
 

@@ -12,6 +12,7 @@
 #include "cli/flags/flag_text.hpp"
 #include "cli/flags/mesos_names.hpp"
 #include "cli/flags/yaml_setting.hpp"
+#include "engine/base/try.hpp"
 #include "text/file.hpp"
 #include "text/yaml.hpp"
 
@@ -118,7 +119,7 @@ Result<void> add_file(const CommandLine& line, const std::string& path, Flags& f
   if (!text) return refuse("--config: " + text.error().message);
   const Sources sources{.file = path, .overrides = {}};
   const auto root = parse_yaml(*text, sources);
-  if (!root) return tl::unexpected(root.error());
+  TRY(root);
   const auto refuse_at = [&](TextPlace place, const std::string& why) {
     return refuse(sources.describe(place) + ": " + why);
   };

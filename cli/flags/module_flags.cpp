@@ -4,6 +4,7 @@
 
 #include "cli/flags/flag_text.hpp"
 #include "cli/flags/json_flag.hpp"
+#include "engine/base/try.hpp"
 #include "modules/loader/modules.hpp"
 
 namespace meseta::cli {
@@ -27,11 +28,11 @@ Result<void> load_libraries(const Flags& flags) {
   if (list && folder) return refuse("--modules: cannot be combined with --modules-dir; give one");
   const std::string flag = list ? "modules" : "modules-dir";
   const auto values = list ? std::vector{*list} : manifests_in(*folder);
-  if (!values) return tl::unexpected(values.error());
+  TRY(values);
   std::vector<LibraryRequest> libraries;
   for (const std::string& value : *values) {
     const auto json = json_of_flag(flag, value);
-    if (!json) return tl::unexpected(json.error());
+    TRY(json);
     std::vector<LibraryRequest> more;
     if (auto read = store(*json, parse_manifest(json->text), more); !read) return read;
     libraries.insert(libraries.end(), more.begin(), more.end());

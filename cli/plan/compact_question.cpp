@@ -6,6 +6,7 @@
 #include "cli/plan/question_flags.hpp"
 #include "cli/plan/state_source.hpp"
 #include "engine/base/number_text.hpp"
+#include "engine/base/try.hpp"
 #include "planning/questions/agent_selection.hpp"
 #include "planning/questions/compaction.hpp"
 #include "planning/questions/estimate.hpp"
@@ -187,12 +188,12 @@ void write_compact(JsonWriter& json, const CompactFigures& figures) {
 
 Result<CompactionRules> read_compaction_rules(const Flags& flags, std::uint32_t present) {
   const auto pending = share_in(flags, "pending", "0.2%");
-  if (!pending) return tl::unexpected(pending.error());
+  TRY(pending);
   const auto wait = duration_in(flags, "wait", "1m", {"1s", "365d"});
-  if (!wait) return tl::unexpected(wait.error());
+  TRY(wait);
   const auto copies =
       parse_number("--copies-max", flags.get("copies-max").value_or("8"), 1, kClusterCopiesMax);
-  if (!copies) return tl::unexpected(copies.error());
+  TRY(copies);
   return CompactionRules{*pending, *wait,
                          static_cast<std::uint32_t>(std::min(*copies, kCopiedAgentsMax / present))};
 }

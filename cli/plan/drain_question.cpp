@@ -5,6 +5,7 @@
 #include "cli/plan/plan_commands.hpp"
 #include "cli/plan/question_flags.hpp"
 #include "cli/plan/state_source.hpp"
+#include "engine/base/try.hpp"
 #include "engine/resources/text_form.hpp"
 #include "planning/questions/agent_selection.hpp"
 #include "planning/questions/goal_runs.hpp"
@@ -150,7 +151,7 @@ Result<void> run_drain_goals(const Question& question, const std::vector<bool>& 
        {std::pair{&question.plan, &figures.with}, {&smaller, &figures.without}}) {
     auto runs = for_each_seed<GoalRun>(
         question, [&](std::uint64_t seed) { return GoalRun::of(*side.first, seed); });
-    if (!runs) return tl::unexpected(runs.error());
+    TRY(runs);
     side.second->all = *std::move(runs);
   }
   return {};

@@ -7,6 +7,7 @@
 #include "cli/flags/jobs_flag.hpp"
 #include "cli/flags/module_flags.hpp"
 #include "engine/base/number_text.hpp"
+#include "engine/base/try.hpp"
 #include "planning/trials/trial.hpp"
 #include "text/output_file.hpp"
 #include "text/shell_word.hpp"
@@ -64,19 +65,17 @@ Flag goal_flag() {
 Result<Question> read_question(const CommandLine& line, const Flags& flags) {
   const auto seeds =
       parse_seeds(flags.get("seeds").value_or(line.find("seeds")->standard), kQuestionSeedsMax);
-  if (!seeds) return tl::unexpected(seeds.error());
+  TRY(seeds);
   const auto jobs = jobs_of(flags);
-  if (!jobs) return tl::unexpected(jobs.error());
+  TRY(jobs);
   if (const auto out = flags.get("out")) {
-    if (auto checked = check_folder("--out", *out); !checked)
-      return tl::unexpected(checked.error());
+    TRY(check_folder("--out", *out));
   }
   std::vector<std::string> warnings;
   auto plan = plan_trial(flags.argument(), flags.all("set"), &warnings);
-  if (!plan) return tl::unexpected(plan.error());
+  TRY(plan);
   for (const std::string& warning : warnings) complain("warning: " + warning);
-  if (auto added = add_goals(*plan, flags.all("goal")); !added)
-    return tl::unexpected(added.error());
+  TRY(add_goals(*plan, flags.all("goal")));
   return Question{.command = command_of_question(line, flags),
                   .overrides = flags.all("set"),
                   .plan = *std::move(plan),

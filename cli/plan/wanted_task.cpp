@@ -4,6 +4,7 @@
 #include <set>
 
 #include "cli/plan/question_flags.hpp"
+#include "engine/base/try.hpp"
 #include "engine/resources/text_form.hpp"
 #include "model/components/unwrap.hpp"
 #include "text/known_names.hpp"
@@ -52,10 +53,10 @@ Result<void> read_task_cards(const Flags& flags, DemandShape& needs) {
   const bool part = flags.has("card-milli");
   const auto cards = parse_number("--cards", flags.get("cards").value_or(part ? "1" : "0"),
                                   part ? 1 : 0, Cards::kCountMax);
-  if (!cards) return tl::unexpected(cards.error());
+  TRY(cards);
   const auto milli =
       parse_number("--card-milli", flags.get("card-milli").value_or("1000"), 1, Cards::kMilliMax);
-  if (!milli) return tl::unexpected(milli.error());
+  TRY(milli);
   needs.cards = static_cast<std::uint32_t>(*cards);
   needs.resources.add(Resource::of(KnownName::Gpus, {static_cast<std::int64_t>(*cards * *milli)}));
   return {};
@@ -139,12 +140,12 @@ Result<WantedTask> read_wanted_task(const Flags& flags, const Scenario& scenario
   const auto text = flags.get("task");
   if (!text) return refuse("missing --task; expected resources such as --task 'cpus:4;mem:16384'");
   auto resources = read_task_resources(*text, scenario);
-  if (!resources) return tl::unexpected(resources.error());
+  TRY(resources);
   WantedTask task{.needs = {.resources = *std::move(resources)}};
   Result<void> read = read_task_cards(flags, task.needs);
   if (read) read = read_task_models(flags, scenario, task);
   if (read) read = read_task_owner(flags, scenario, task);
-  if (!read) return tl::unexpected(read.error());
+  TRY(read);
   if (task.needs.resources.empty()) return invalid_value("--task", *text, "an amount above 0");
   return task;
 }

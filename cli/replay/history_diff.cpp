@@ -2,6 +2,7 @@
 
 #include <optional>
 
+#include "engine/base/try.hpp"
 #include "engine/event/history.hpp"
 #include "engine/event/print.hpp"
 #include "engine/loop/dispatcher.hpp"
@@ -53,9 +54,9 @@ Result<HistoryDiff> history_diff(const DiffSide& left, const DiffSide& right, st
   Side a(left);
   Side b(right);
   const auto head_a = a.head();
-  if (!head_a) return tl::unexpected(head_a.error());
+  TRY(head_a);
   const auto head_b = b.head();
-  if (!head_b) return tl::unexpected(head_b.error());
+  TRY(head_b);
   std::string heads;
   if (head_a->seed != head_b->seed) {
     heads += "the seeds differ: " + std::to_string(head_a->seed) + " and " +

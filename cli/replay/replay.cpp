@@ -10,6 +10,7 @@
 #include "cli/replay/history_diff.hpp"
 #include "cli/replay/mapped_file.hpp"
 #include "cli/replay/replay.hpp"
+#include "engine/base/try.hpp"
 #include "engine/event/history.hpp"
 #include "model/results/measure.hpp"
 #include "model/workload/custom_policies.hpp"
@@ -41,9 +42,7 @@ Result<Scenario> scenario_of(const HistoryHead& head) {
   if (!decoded)
     return refuse("cannot read the scenario in it; replay it with the version that wrote it");
   Scenario scenario = std::move(*decoded);
-  if (auto policy = process_modules().check_policy(scenario.policy.allocator); !policy) {
-    return tl::unexpected(policy.error());
-  }
+  TRY(process_modules().check_policy(scenario.policy.allocator));
   const std::vector<std::string> known = custom_policies();
   for (const FrameworkSpec& framework : scenario.frameworks) {
     if (framework.policy.empty() || framework.runs_services()) continue;

@@ -6,6 +6,7 @@
 
 #include "cli/flags/exit_status.hpp"
 #include "cli/run/known_backends.hpp"
+#include "engine/base/try.hpp"
 #include "engine/event/history.hpp"
 #include "model/reader/part_place.hpp"
 #include "model/reader/reader.hpp"
@@ -92,7 +93,7 @@ Result<void> read_report_points(const Flags& flags, RunPlan& plan) {
   const auto text = flags.get("report-points");
   if (!text) return {};
   const auto points = parse_number("--report-points", *text, kReportPointsMin, kReportPointsMax);
-  if (!points) return tl::unexpected(points.error());
+  TRY(points);
   if (!plan.out && !plan.trace) {
     return refuse("--report-points: nothing is written that has points; add --out or --trace");
   }
@@ -134,31 +135,30 @@ Result<RunPlan> plan_run(const Flags& flags) {
                .trace = flags.get("trace"),
                .json = flags.has("json"),
                .chart = flags.has("chart")};
-  if (auto read = read_report_points(flags, plan); !read) return tl::unexpected(read.error());
+  TRY(read_report_points(flags, plan));
   const auto backend = backend_of(flags);
-  if (!backend) return tl::unexpected(backend.error());
+  TRY(backend);
   plan.backend = *backend;
   std::optional<std::uint64_t> seed;
   if (const auto text = flags.get("seed")) {
     const auto number = parse_number("--seed", *text);
-    if (!number) return tl::unexpected(number.error());
+    TRY(number);
     seed = *number;
   }
   const std::vector<std::string> overrides = flags.all("set");
   auto file = read_scenario_file(plan.scenario_path, overrides);
-  if (!file) return tl::unexpected(file.error());
+  TRY(file);
   for (const std::string& warning : file->warnings) complain("warning: " + warning);
   plan.scenario = std::move(file->scenario);
   plan.compare_with = std::move(file->compare_with);
-  if (auto checked = check_policies(plan); !checked) return tl::unexpected(checked.error());
+  TRY(check_policies(plan));
   if (seed) plan.scenario.seed = *seed;
-  if (auto fits = fit_to_backend(flags, plan); !fits) return tl::unexpected(fits.error());
+  TRY(fit_to_backend(flags, plan));
   auto goals = goals_of(plan.scenario_path, plan.scenario);
-  if (!goals) return tl::unexpected(goals.error());
+  TRY(goals);
   plan.goals = std::move(*goals);
   if (plan.out || plan.history) plan.configuration = encode_scenario(plan.scenario);
-  if (auto checked = check_outputs(plan, file->inputs); !checked)
-    return tl::unexpected(checked.error());
+  TRY(check_outputs(plan, file->inputs));
   plan.again =
       command_without_seed(plan, overrides) + " --seed " + std::to_string(plan.scenario.seed);
   return plan;

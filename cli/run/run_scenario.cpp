@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "cli/flags/exit_status.hpp"
+#include "engine/base/try.hpp"
 #include "model/results/comparison.hpp"
 #include "model/results/csv.hpp"
 #include "model/results/summary_json.hpp"
@@ -46,14 +47,14 @@ Result<std::unique_ptr<RunRecorder>> recorder_for(const RunPlan& plan) {
 Result<Report> run_by_backend(const RunPlan& plan, RunOptions options) {
   const Terminal& screen = options.screen;
   auto histories = RunHistories::create(plan, options.out_history_events_max);
-  if (!histories) return tl::unexpected(histories.error());
+  TRY(histories);
   auto recorder = recorder_for(plan);
-  if (!recorder) return tl::unexpected(recorder.error());
+  TRY(recorder);
   options.recorder = recorder->get();
   Progress progress(screen.err, screen.width);
   const auto module_failure = process_modules().note_failure();
   auto outcome = plan.backend->run(plan, options, **histories, progress);
-  if (!outcome) return tl::unexpected(outcome.error());
+  TRY(outcome);
 
   outcome->summary.peak_rss_bytes = peak_rss_bytes();
   add_goal_results(plan.goals, *outcome);
@@ -101,13 +102,13 @@ Result<void> write_folder(const RunPlan& plan, const std::string& folder, const 
 
 Result<Report> run_and_write(const RunPlan& plan, const RunOptions& options) {
   if (plan.out) {
-    if (auto made = make_folder(*plan.out); !made) return tl::unexpected(made.error());
+    TRY(make_folder(*plan.out));
   }
   auto report = run_by_backend(plan, options);
   if (!report || !report->recorder) return report;
   Result<void> written = report->recorder->commit();
   if (written && plan.out) written = write_folder(plan, *plan.out, *report);
-  if (!written) return tl::unexpected(written.error());
+  TRY(written);
   return report;
 }
 
@@ -174,9 +175,7 @@ Result<RunOutcome> simulate(const RunPlan& plan, const RunOptions& options, RunH
   const CrashReport crash(plan.again, simulation.dispatcher());
   histories.on_failure([&simulation] { simulation.stop(); });
   simulation.run();
-  if (auto finished = finish_histories(histories, options, simulation.dispatcher()); !finished) {
-    return tl::unexpected(finished.error());
-  }
+  TRY(finish_histories(histories, options, simulation.dispatcher()));
   RunOutcome outcome = simulation.outcome();
   outcome.summary.wall = watch.elapsed();
   return outcome;

@@ -10,6 +10,7 @@
 #include "cli/flags/jobs_flag.hpp"
 #include "cli/flags/module_flags.hpp"
 #include "cli/sweep/sweep_flags.hpp"
+#include "engine/base/try.hpp"
 #include "planning/sweep/sweep_files.hpp"
 #include "planning/sweep/sweep_page.hpp"
 #include "planning/sweep/sweep_text.hpp"
@@ -44,7 +45,7 @@ Result<void> write_results(const SweepFindings& findings, RowFolder& folder) {
   for (;;) {
     if (!findings.plan().speaks && bytes_of_file(written_path) == identity) return {};
     const Result<bool> own = folder.claims().take(claim);
-    if (!own) return tl::unexpected(own.error());
+    TRY(own);
     if (*own) break;
     std::this_thread::sleep_for(std::chrono::milliseconds(100));
   }

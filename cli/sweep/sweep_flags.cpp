@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "cli/flags/jobs_flag.hpp"
+#include "engine/base/try.hpp"
 #include "engine/resources/text_cursor.hpp"
 #include "planning/run/module_arguments.hpp"
 #include "text/output_file.hpp"
@@ -58,17 +59,16 @@ Result<SweepPlan> plan_sweep(const Flags& flags) {
                  .json = flags.has("json"),
                  .speaks = rank_of_process() == 0};
   const auto seeds = parse_seeds(flags.get("seeds").value_or("1..10"), kSweepRunsMax);
-  if (!seeds) return tl::unexpected(seeds.error());
+  TRY(seeds);
   plan.seeds = *seeds;
   const auto jobs = jobs_of_rank(flags);
-  if (!jobs) return tl::unexpected(jobs.error());
+  TRY(jobs);
   plan.jobs = *jobs;
   const auto patience = duration_in(flags, "take-over-after", "1m", {"2s", "24h"});
-  if (!patience) return tl::unexpected(patience.error());
+  TRY(patience);
   plan.take_over_after = *patience;
   if (plan.out) {
-    if (auto checked = check_folder("--out", *plan.out); !checked)
-      return tl::unexpected(checked.error());
+    TRY(check_folder("--out", *plan.out));
   } else if (!plan.speaks) {
     return refuse("several ranks need a folder that all of them see; add --out DIR");
   }

@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "engine/authorizer/old_acl_fields.hpp"
+#include "engine/base/try.hpp"
 #include "engine/resources/compact_json.hpp"
 #include "engine/resources/text_cursor.hpp"
 
@@ -165,7 +166,7 @@ std::string acls_json(const Acls& acls) {
 
 Result<Acls> parse_acls_json(std::string_view text) {
   const auto json = parse_json(text);
-  if (!json) return tl::unexpected(json.error());
+  TRY(json);
   AclsReader reader;
   Acls acls = reader.read(*json);
   if (reader.problem()) return tl::unexpected(*reader.problem());

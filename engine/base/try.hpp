@@ -1,6 +1,6 @@
 // TRY(result) is an early return: if the Result is a refusal, the function returns that.
 //
-// It is for long sequences of requests to the kernel, of which each can fail.
+// It is not installed, as a program can have a TRY of its own. So installed headers do not use it.
 #pragma once
 
 #include "engine/base/result.hpp"

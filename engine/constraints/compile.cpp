@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "engine/base/lookup.hpp"
+#include "engine/base/try.hpp"
 #include "engine/constraints/constraint_filter.hpp"
 #include "engine/constraints/validation.hpp"
 
@@ -19,7 +20,7 @@ class ConstraintCompiler {
 
   Result<ConstraintFilter> compile(const OfferConstraints& constraints) {
     for (const RoleConstraints& role : constraints.roles) {
-      if (auto added = add_role(role); !added) return tl::unexpected(added.error());
+      TRY(add_role(role));
     }
     return std::move(filter_);
   }
@@ -76,7 +77,7 @@ class ConstraintCompiler {
       return refuse("too many different regexes; at most " + std::to_string(limits_.regexes_max));
     }
     auto matcher = matchers_.compile(regex.view());
-    if (!matcher) return tl::unexpected(matcher.error());
+    TRY(matcher);
     filter_.regexes_.push_back(*std::move(matcher));
     regexes_.insert(regex, next);
     return next;
@@ -93,9 +94,7 @@ class ConstraintCompiler {
 Result<ConstraintFilter> ConstraintFilter::compile(const OfferConstraints& constraints,
                                                    TextMatchers& matchers,
                                                    const ConstraintLimits& limits) {
-  if (auto valid = validate_constraints(constraints, limits); !valid) {
-    return tl::unexpected(valid.error());
-  }
+  TRY(validate_constraints(constraints, limits));
   return ConstraintCompiler(matchers, limits).compile(constraints);
 }
 

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "engine/base/lookup.hpp"
+#include "engine/base/try.hpp"
 #include "engine/limiter/rate_limiter.hpp"
 #include "engine/resources/text_cursor.hpp"
 
@@ -56,12 +57,12 @@ Result<void> validate(const RateLimits& limits) {
                     " already has a limit, limits[" + std::to_string(*place) + "]");
     }
     const auto capacity = validate_limit(field, limit.interval, limit.capacity);
-    if (!capacity) return tl::unexpected(capacity.error());
+    TRY(capacity);
     sum += *capacity;
   }
   const auto capacity = validate_limit("aggregate_default_", limits.aggregate_default_interval,
                                        limits.aggregate_default_capacity);
-  if (!capacity) return tl::unexpected(capacity.error());
+  TRY(capacity);
   sum += *capacity;
   if (sum > kCapacitySumMax) {
     return refuse("limits: the sum of all capacities is " + std::to_string(sum) +

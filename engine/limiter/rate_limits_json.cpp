@@ -2,6 +2,7 @@
 #include <initializer_list>
 #include <string>
 
+#include "engine/base/try.hpp"
 #include "engine/limiter/qps.hpp"
 #include "engine/limiter/rate_limits.hpp"
 #include "engine/resources/json_value.hpp"
@@ -129,11 +130,11 @@ RateLimits RateLimitsReader::read(const JsonValue& json) {
 
 Result<RateLimits> parse_rate_limits_json(std::string_view text) {
   const Result<JsonValue> json = parse_json(text);
-  if (!json) return tl::unexpected(json.error());
+  TRY(json);
   RateLimitsReader reader;
   RateLimits limits = reader.read(*json);
   if (reader.problem()) return tl::unexpected(*reader.problem());
-  if (auto valid = validate(limits); !valid) return tl::unexpected(valid.error());
+  TRY(validate(limits));
   return limits;
 }
 

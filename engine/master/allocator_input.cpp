@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "engine/base/try.hpp"
 #include "engine/constraints/validation.hpp"
 
 namespace meseta::master {
@@ -25,11 +26,9 @@ TextMatchers& matchers_of(const MasterOptions& options) {
 Result<std::shared_ptr<ConstraintFilter>> compile_constraints(const FrameworkInfo& info,
                                                               const MasterOptions& options) {
   if (info.constraints.empty()) return nullptr;
-  if (auto valid = validate_constrained_roles(info.constraints, info.roles); !valid) {
-    return tl::unexpected(valid.error());
-  }
+  TRY(validate_constrained_roles(info.constraints, info.roles));
   auto filter = ConstraintFilter::compile(info.constraints, matchers_of(options));
-  if (!filter) return tl::unexpected(filter.error());
+  TRY(filter);
   return std::make_shared<ConstraintFilter>(*std::move(filter));
 }
 

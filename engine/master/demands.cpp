@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "engine/base/try.hpp"
 #include "engine/demand/validation.hpp"
 #include "engine/master/allocator_input.hpp"
 
@@ -28,7 +29,7 @@ Result<void> validate_request(const RoleDemand& demand, const FrameworkInfo& inf
   if (auto valid = validate_without_regexes(demand, info); !valid) return valid;
   for (std::size_t i = 0; i < demand.shapes.size(); ++i) {
     const auto compiled = compile_shape(demand, i, matchers_of(options));
-    if (!compiled) return tl::unexpected(compiled.error());
+    TRY(compiled);
   }
   return {};
 }

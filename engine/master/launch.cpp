@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "engine/base/try.hpp"
 #include "engine/event/messages.hpp"
 #include "engine/event/operation_messages.hpp"
 #include "engine/master/authorization.hpp"
@@ -136,7 +137,7 @@ Result<Ref<TaskInfo>> checked(const State& m, Bundle& bundle, const Ref<TaskInfo
   }
   if (wanted->command) return refuse("Task has both a command and an executor; expected one");
   const auto left = subtract_executor(m, bundle, *wanted->executor);
-  if (!left) return tl::unexpected(left.error());
+  TRY(left);
   return check_fit(m, bundle, *left, wanted);
 }
 

@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "engine/base/try.hpp"
 #include "engine/event/print.hpp"
 #include "engine/master/allocator_input.hpp"
 #include "engine/master/reported_operations.hpp"
@@ -130,9 +131,7 @@ Result<void> validate_subscription(const Subscribe& call, const MasterOptions& o
     }
   }
   if (auto valid = validate_span("Failover timeout", info.failover_timeout); !valid) return valid;
-  if (auto filter = compile_constraints(info, options); !filter) {
-    return tl::unexpected(filter.error());
-  }
+  TRY(compile_constraints(info, options));
   return validate_smallest_offers(info.smallest_offers, info.roles);
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/base/try.hpp"
 #include "engine/resources/entry_lines.hpp"
 #include "engine/resources/value_text.hpp"
 
@@ -19,14 +20,14 @@ Result<Attribute> read_attribute_value(TextCursor& cursor, Attribute attribute) 
   const std::size_t column = cursor.column();
   if (cursor.peek() == '[') {
     auto ranges = read_ranges(cursor);
-    if (!ranges) return tl::unexpected(ranges.error());
+    TRY(ranges);
     attribute.kind = AttributeKind::Ranges;
     attribute.ranges = *std::move(ranges);
     return attribute;
   }
   if (cursor.peek() == '{') {
     auto set = read_string_set(cursor);
-    if (!set) return tl::unexpected(set.error());
+    TRY(set);
     attribute.kind = AttributeKind::Set;
     attribute.set = *std::move(set);
     return attribute;
@@ -95,7 +96,7 @@ Result<Attributes> parse_attributes(std::string_view text) {
                                 std::to_string(Attributes::kCountMax));
     }
     auto attribute = read_attribute(cursor);
-    if (!attribute) return tl::unexpected(attribute.error());
+    TRY(attribute);
     attributes.list.push_back(*std::move(attribute));
   } while (cursor.take(';'));
   return attributes;

@@ -4,6 +4,7 @@
 #include <utility>
 #include <vector>
 
+#include "engine/base/try.hpp"
 #include "engine/resources/json_form.hpp"
 #include "engine/resources/json_value.hpp"
 #include "engine/resources/value_text.hpp"
@@ -347,11 +348,9 @@ void ResourceReader::read_source(const JsonValue& json, Disk& disk) {
 }  // namespace
 
 Result<Resources> parse_resources_json(std::string_view text, std::string_view default_role) {
-  if (const auto valid = validate_role(default_role); !valid) {
-    return tl::unexpected(valid.error());
-  }
+  TRY(validate_role(default_role));
   const auto json = parse_json(text);
-  if (!json) return tl::unexpected(json.error());
+  TRY(json);
   if (json->kind != Kind::Array) {
     return TextCursor::refuse_at(json->column, "expected a JSON array of resources");
   }

@@ -6,6 +6,7 @@
 #include <set>
 #include <utility>
 
+#include "engine/base/try.hpp"
 #include "engine/base/utf8.hpp"
 #include "engine/resources/json_string.hpp"
 #include "engine/resources/text_cursor.hpp"
@@ -68,7 +69,7 @@ class Reader {
         return read_object(std::move(value), depth);
       case '"': {
         auto text = read_string();
-        if (!text) return tl::unexpected(text.error());
+        TRY(text);
         value.kind = JsonValue::Kind::String;
         value.text = *std::move(text);
         return value;
@@ -104,7 +105,7 @@ class Reader {
       if (!item) return item;
       value.items.push_back(*std::move(item));
       const auto more = another(']');
-      if (!more) return tl::unexpected(more.error());
+      TRY(more);
       if (!*more) break;
     }
     if (!cursor_.take(']')) return cursor_.refuse_here("expected ',' or ']' after an item");
@@ -120,7 +121,7 @@ class Reader {
       cursor_.skip_blanks();
       const std::size_t column = cursor_.column();
       auto key = read_string();
-      if (!key) return tl::unexpected(key.error());
+      TRY(key);
       if (!keys.insert(*key).second) {
         return TextCursor::refuse_at(
             column, "field " + meseta::quoted(*key) + " is listed twice; expected it once");
@@ -131,7 +132,7 @@ class Reader {
       value.keys.push_back(*std::move(key));
       value.items.push_back(*std::move(field));
       const auto more = another('}');
-      if (!more) return tl::unexpected(more.error());
+      TRY(more);
       if (!*more) break;
     }
     if (!cursor_.take('}')) return cursor_.refuse_here("expected ',' or '}' after a field");
@@ -181,7 +182,7 @@ class Reader {
       return {};
     }
     const auto unit = read_unit();
-    if (!unit) return tl::unexpected(unit.error());
+    TRY(unit);
     std::uint32_t point = *unit;
     if (Utf16::is_first_surrogate(*unit)) {
       const bool second = cursor_.peek() == '\\';
@@ -189,7 +190,7 @@ class Reader {
       const auto low =
           second ? read_unit()
                  : cursor_.refuse_here("unpaired surrogate in a string; expected two \\u escapes");
-      if (!low) return tl::unexpected(low.error());
+      TRY(low);
       if (!Utf16::is_second_surrogate(*low))
         return cursor_.refuse_here("unpaired surrogate in a string; expected two \\u escapes");
       point = Utf16::combine_surrogate(*unit, *low);

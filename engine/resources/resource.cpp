@@ -4,6 +4,7 @@
 #include <string>
 #include <utility>
 
+#include "engine/base/try.hpp"
 #include "engine/resources/text_cursor.hpp"
 
 namespace meseta {
@@ -147,9 +148,7 @@ std::strong_ordering operator<=>(const Resource& a, const Resource& b) {
 }
 
 Result<void> validate(const Resource& resource) {
-  if (auto valid = parse_resource_name(resource.name.view()); !valid) {
-    return tl::unexpected(valid.error());
-  }
+  TRY(parse_resource_name(resource.name.view()));
   if (auto valid = validate_kind(resource); !valid) return valid;
   if (auto valid = validate_value(resource); !valid) return valid;
   if (resource.reserved()) {

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "engine/base/check.hpp"
+#include "engine/base/try.hpp"
 #include "engine/resources/text_cursor.hpp"
 
 namespace meseta {
@@ -301,7 +302,7 @@ Result<Resources> Resources::validated(const std::vector<Resource>& entries) {
   std::map<ResourceName, Quantity> sums;
   Resources resources;
   for (const Resource& entry : entries) {
-    if (const auto valid = validate(entry); !valid) return tl::unexpected(valid.error());
+    TRY(validate(entry));
     Quantity& sum = sums[entry.name];
     sum += entry.quantity();
     if (sum > kQuantityMax) {
@@ -310,7 +311,7 @@ Result<Resources> Resources::validated(const std::vector<Resource>& entries) {
     }
     resources.add(entry);
   }
-  if (const auto valid = validate(resources); !valid) return tl::unexpected(valid.error());
+  TRY(validate(resources));
   return resources;
 }
 

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "engine/base/check.hpp"
+#include "engine/base/try.hpp"
 #include "engine/resources/value_text.hpp"
 
 namespace meseta {
@@ -41,9 +42,7 @@ Result<StringSet> StringSet::validated(std::vector<Text> items) {
                   std::to_string(kCountMax));
   }
   for (const Text& item : items) {
-    if (const auto valid = validate_item(item.view()); !valid) {
-      return tl::unexpected(valid.error());
-    }
+    TRY(validate_item(item.view()));
   }
   std::sort(items.begin(), items.end());
   const auto twice = std::adjacent_find(items.begin(), items.end());

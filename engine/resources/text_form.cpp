@@ -4,6 +4,7 @@
 #include <utility>
 #include <vector>
 
+#include "engine/base/try.hpp"
 #include "engine/resources/entry_lines.hpp"
 #include "engine/resources/json_form.hpp"
 #include "engine/resources/value_text.hpp"
@@ -19,17 +20,17 @@ Result<Resource> read_value(TextCursor& cursor, const ResourceName& name) {
   const std::size_t column = cursor.column();
   if (cursor.peek() == '[') {
     auto ranges = read_ranges(cursor);
-    if (!ranges) return tl::unexpected(ranges.error());
+    TRY(ranges);
     return Resource::of(name, *std::move(ranges));
   }
   if (cursor.peek() == '{' && name.is(KnownName::Gpus)) {
     auto cards = read_cards(cursor);
-    if (!cards) return tl::unexpected(cards.error());
+    TRY(cards);
     return Resource::of(*std::move(cards));
   }
   if (cursor.peek() == '{') {
     auto set = read_string_set(cursor);
-    if (!set) return tl::unexpected(set.error());
+    TRY(set);
     return Resource::of(name, *std::move(set));
   }
   const auto quantity = parse_quantity(cursor.take_until(";"));
@@ -54,7 +55,7 @@ Result<Resource> read_entry(TextCursor& cursor, std::string_view default_role) {
   const auto name = parse_resource_name(name_text);
   if (!name) return at_column(column, name.error());
   const auto role = read_role(cursor, default_role);
-  if (!role) return tl::unexpected(role.error());
+  TRY(role);
   if (!cursor.take(':')) {
     return cursor.refuse_here("no ':' after " + quoted(name_text) + std::string(kExpectedEntry));
   }
@@ -134,9 +135,7 @@ Result<Resources> parse_resources(std::string_view text, std::string_view defaul
   }
   const std::string lines = lines_as_entries(text);
   TextCursor cursor(lines);
-  if (const auto valid = validate_role(default_role); !valid) {
-    return tl::unexpected(valid.error());
-  }
+  TRY(validate_role(default_role));
   std::vector<Resource> entries;
   std::map<ResourceName, ValueKind> kinds;
   do {
@@ -144,7 +143,7 @@ Result<Resources> parse_resources(std::string_view text, std::string_view defaul
     if (cursor.at_end() || cursor.peek() == ';') continue;
     const std::size_t column = cursor.column();
     auto entry = read_entry(cursor, default_role);
-    if (!entry) return tl::unexpected(entry.error());
+    TRY(entry);
     const auto [known, first] = kinds.emplace(entry->name, entry->kind);
     if (!first && known->second != entry->kind) {
       return TextCursor::refuse_at(

@@ -6,6 +6,7 @@
 #include "api/meseta/scenario.pb.h"
 #include "engine/base/check.hpp"
 #include "engine/base/number_text.hpp"
+#include "engine/base/try.hpp"
 #include "engine/resources/text_cursor.hpp"
 #include "text/known_names.hpp"
 #include "text/place.hpp"
@@ -56,7 +57,7 @@ Duration profile_duration(const YamlNode& cost, const std::string& key, Findings
 Result<CostProfile> parse_cost_profile(std::string_view yaml, const std::string& file_name) {
   const Sources sources{.file = file_name, .overrides = {}};
   const auto root = parse_yaml(yaml, sources);
-  if (!root) return tl::unexpected(root.error());
+  TRY(root);
   Findings findings(sources);
   expect_profile_map(*root, "the profile", {"costs", "machine", "method"}, findings);
   const YamlNode* const costs = root->find("costs");

@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "engine/base/try.hpp"
 #include "engine/resources/text_cursor.hpp"
 #include "text/known_names.hpp"
 
@@ -191,7 +192,7 @@ Result<void> apply_overrides(YamlNode& root, const Sources& sources) {
       break;
     }
     auto value = parse_override(text.substr(equals + 1), index, sources);
-    if (!value) return tl::unexpected(value.error());
+    TRY(value);
     Override(text.substr(0, equals), index, findings).set(&root, *value);
     if (findings.any()) break;
   }

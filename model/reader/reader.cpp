@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "engine/base/try.hpp"
 #include "model/reader/build_services.hpp"
 #include "model/reader/builders.hpp"
 #include "model/reader/resource_warnings.hpp"
@@ -64,7 +65,7 @@ Result<ScenarioFile> parse_file(std::string_view yaml, std::string_view file_nam
                                 const std::vector<std::string>& overrides, FileReader& files) {
   const Sources sources{.file = std::string(file_name), .overrides = overrides};
   auto root = scenario_tree(yaml, sources);
-  if (!root) return tl::unexpected(root.error());
+  TRY(root);
   if (root->kind == YamlNode::Kind::Map) add_missing_parts(*root);
 
   Findings findings(sources);
@@ -96,7 +97,7 @@ class NotedFiles final : public FileReader {
 };
 
 Result<Scenario> scenario_in(Result<ScenarioFile> file, std::vector<std::string>* warnings) {
-  if (!file) return tl::unexpected(file.error());
+  TRY(file);
   if (warnings != nullptr) *warnings = std::move(file->warnings);
   return std::move(file->scenario);
 }
@@ -113,7 +114,7 @@ Result<ScenarioFile> read_scenario_file(const std::string& path,
                                         const std::vector<std::string>& overrides) {
   NotedFiles files;
   const auto text = files.read(path);
-  if (!text) return tl::unexpected(text.error());
+  TRY(text);
   auto file = parse_file(*text, path, overrides, files);
   if (file) file->inputs = files.paths();
   return file;

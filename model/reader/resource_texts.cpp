@@ -2,6 +2,7 @@
 
 #include <string>
 
+#include "engine/base/try.hpp"
 #include "engine/resources/attributes.hpp"
 #include "engine/resources/quantities.hpp"
 #include "engine/resources/resources.hpp"
@@ -20,7 +21,7 @@ Refusal at_column(std::size_t column, const std::string& message) {
 
 Result<void> check_resources(std::string_view text) {
   const auto resources = parse_resources(text);
-  if (!resources) return tl::unexpected(resources.error());
+  TRY(resources);
   if (resources->empty()) {
     return tl::unexpected(
         at_column(1, "there are no resources; expected some such as cpus:16;mem:65536"));
@@ -44,7 +45,7 @@ Result<void> check_alternatives(std::string_view text) {
 
 Result<void> check_attributes(std::string_view text) {
   const auto attributes = parse_attributes(text);
-  if (!attributes) return tl::unexpected(attributes.error());
+  TRY(attributes);
   return {};
 }
 

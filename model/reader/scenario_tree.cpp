@@ -4,6 +4,7 @@
 #include <string>
 #include <utility>
 
+#include "engine/base/try.hpp"
 #include "model/reader/overrides.hpp"
 #include "model/scenario/forms.hpp"
 
@@ -85,9 +86,7 @@ Result<YamlNode> scenario_tree(std::string_view yaml, const Sources& sources) {
   if (!root) return root;
   const bool has_services = root->find("services") != nullptr || root->find("jobs") != nullptr;
   if (has_services) add_default_cluster(*root);
-  if (auto applied = apply_overrides(*root, sources); !applied) {
-    return tl::unexpected(applied.error());
-  }
+  TRY(apply_overrides(*root, sources));
   if (has_services) add_default_events(*root);
   return root;
 }

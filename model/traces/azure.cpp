@@ -5,6 +5,7 @@
 #include <string>
 #include <utility>
 
+#include "engine/base/try.hpp"
 #include "model/traces/table.hpp"
 
 namespace meseta {
@@ -50,15 +51,15 @@ Result<std::int64_t> vm_size(const Csv& csv, const VmSize& size) {
 
 Result<TraceJob> vm_job(const Csv& csv) {
   const auto id = csv.name(VmTable::Id);
-  if (!id) return tl::unexpected(id.error());
+  TRY(id);
   const auto created = csv.integer(VmTable::Created, 0, kTraceSecondsMax);
-  if (!created) return tl::unexpected(created.error());
+  TRY(created);
   const auto deleted = csv.integer(VmTable::Deleted, *created, kTraceSecondsMax);
-  if (!deleted) return tl::unexpected(deleted.error());
+  TRY(deleted);
   const auto cpus = vm_size(csv, {VmTable::Cores, ">24", 30, 1000});
-  if (!cpus) return tl::unexpected(cpus.error());
+  TRY(cpus);
   const auto mem = vm_size(csv, {VmTable::Gigabytes, ">64", 70, 1024});
-  if (!mem) return tl::unexpected(mem.error());
+  TRY(mem);
   const std::size_t kept = id->size() == VmTable::kHashBytes ? VmTable::kNameBytes : id->size();
   return TraceJob{.name = job_name_of(std::string_view(*id).substr(0, kept)),
                   .submit = seconds(*created),
@@ -71,17 +72,17 @@ Result<TraceJob> vm_job(const Csv& csv) {
 
 Result<Recording> read_azure(std::string_view bytes, std::string_view file) {
   auto csv = Csv::open_by_position(bytes, file, VmTable::kColumns);
-  if (!csv) return tl::unexpected(csv.error());
+  TRY(csv);
   Recording made = Recording::with_labels({"category", "subscription"});
   // A list that grows needs twice the memory. The second bound is for files of empty rows.
   const auto rows = static_cast<std::size_t>(std::count(bytes.begin(), bytes.end(), '\n'));
   made.jobs.reserve(std::min(rows + 1, bytes.size() / VmTable::kHashBytes));
   for (;;) {
     const auto more = csv->next();
-    if (!more) return tl::unexpected(more.error());
+    TRY(more);
     if (!*more) break;
     auto job = vm_job(*csv);
-    if (!job) return tl::unexpected(job.error());
+    TRY(job);
     made.add(*std::move(job), {csv->field(VmTable::Category), csv->field(VmTable::Subscription)});
   }
   made.order_by_submission();

@@ -7,6 +7,7 @@
 #include <tuple>
 #include <utility>
 
+#include "engine/base/try.hpp"
 #include "engine/resources/text_cursor.hpp"
 #include "model/traces/csv_fields.hpp"
 
@@ -165,12 +166,12 @@ Result<std::vector<T>> read_rows(std::string_view bytes, std::string_view file,
                                  const std::array<std::string_view, N>& columns,
                                  std::size_t columns_required, Read read) {
   auto csv = Csv::open(bytes, file, columns, columns_required);
-  if (!csv) return tl::unexpected(csv.error());
+  TRY(csv);
   std::vector<T> rows;
   Names names;
   for (;;) {
     const auto more = csv->next();
-    if (!more) return tl::unexpected(more.error());
+    TRY(more);
     if (!*more) break;
     CsvFields fields(*csv);
     rows.push_back(read(*csv, fields));

@@ -8,6 +8,7 @@
 #include <string>
 #include <utility>
 
+#include "engine/base/try.hpp"
 #include "engine/resources/text_cursor.hpp"
 #include "model/traces/table.hpp"
 #include "model/traces/trace_json.hpp"
@@ -152,26 +153,26 @@ Result<std::vector<TraceNode>> read_philly_machines(std::string_view bytes, std:
                                                                "single GPU mem"};
   auto csv = Csv::open(bytes, file, kColumns);
   if (!csv) csv = Csv::open_by_position(bytes, file, kColumns);
-  if (!csv) return tl::unexpected(csv.error());
+  TRY(csv);
   std::vector<TraceNode> nodes;
   std::set<std::string> names;
   for (;;) {
     const auto more = csv->next();
-    if (!more) return tl::unexpected(more.error());
+    TRY(more);
     if (!*more && nodes.empty()) {
       return csv->refuse_row("no row follows the names of the columns; expected at least one");
     }
     if (!*more) return nodes;
     const auto name = csv->name(0);
-    if (!name) return tl::unexpected(name.error());
+    TRY(name);
     if (!names.insert(*name).second) {
       return csv->refuse_field(
           0, "is " + meseta::quoted(*name) + " a second time; expected unique names");
     }
     const auto cards = csv->integer(1, 1, kPhillyCardsMax);
-    if (!cards) return tl::unexpected(cards.error());
+    TRY(cards);
     const auto model = philly_model(*csv, 2);
-    if (!model) return tl::unexpected(model.error());
+    TRY(model);
     nodes.push_back({.name = *name,
                      .cpus_milli = card.cpus_milli * *cards,
                      .mem_mib = card.mem_mib * *cards,

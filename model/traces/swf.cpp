@@ -8,6 +8,7 @@
 #include <tuple>
 #include <utility>
 
+#include "engine/base/try.hpp"
 #include "engine/resources/text_cursor.hpp"
 #include "model/traces/table.hpp"
 
@@ -172,14 +173,14 @@ class LogReader {
   Result<SwfLog> read() {
     for (;;) {
       const auto more = rows_.next();
-      if (!more) return tl::unexpected(more.error());
+      TRY(more);
       if (!*more) break;
-      if (auto taken = take_row(); !taken) return tl::unexpected(taken.error());
+      TRY(take_row());
     }
     if (log_.jobs.empty()) {
       return refuse(file_ + ":1: the log has no jobs; expected a row of 18 numbers for each");
     }
-    if (auto started = set_start(); !started) return tl::unexpected(started.error());
+    TRY(set_start());
     std::stable_sort(log_.jobs.begin(), log_.jobs.end(), [](const SwfJob& a, const SwfJob& b) {
       return std::tie(a.submit, a.submit_fraction) < std::tie(b.submit, b.submit_fraction);
     });
@@ -217,7 +218,7 @@ class LogReader {
     }
     if (count > kFields) long_.add(rows_.number(), {});
     const auto values = read_values();
-    if (!values) return tl::unexpected(values.error());
+    TRY(values);
     const bool sizeless = (*values)[Allocated].whole <= 0 && (*values)[Requested].whole <= 0;
     if (sizeless) sizeless_.add(rows_.number(), {});
     return add(make_job(*values));
@@ -253,11 +254,11 @@ class LogReader {
       if (rule.form == Form::Unused || (text.empty() && min < 0)) continue;
       if (rule.form == Form::Decimal) {
         const auto value = rows_.decimal(text, rule.name, min, rule.max);
-        if (!value) return tl::unexpected(value.error());
+        TRY(value);
         values[i] = *value;
       } else {
         const auto value = rows_.integer(text, rule.name, min, rule.max);
-        if (!value) return tl::unexpected(value.error());
+        TRY(value);
         values[i] = {*value, 0};
       }
     }
@@ -337,7 +338,7 @@ Result<SwfLog> read_swf(std::string_view bytes, std::string_view file) {
 
 Result<std::vector<SwfJob>> parse_swf(std::string_view bytes, std::string_view file) {
   auto log = read_swf(bytes, file);
-  if (!log) return tl::unexpected(log.error());
+  TRY(log);
   return std::move(log->jobs);
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <iterator>
 
+#include "engine/base/try.hpp"
 #include "engine/resources/text_cursor.hpp"
 
 namespace meseta {
@@ -113,12 +114,12 @@ Result<Csv> Csv::open(std::string_view bytes, std::string_view file,
   Csv csv(Rows(bytes, file), columns);
   const auto wanted = columns.first(std::min(required, columns.size()));
   const auto more = csv.next_fields();
-  if (!more) return tl::unexpected(more.error());
+  TRY(more);
   if (!*more) {
     return refuse(std::string(file) +
                   ":1: the file is empty; expected a first row with the columns " + joined(wanted));
   }
-  if (auto found = csv.find_columns(wanted.size()); !found) return tl::unexpected(found.error());
+  TRY(csv.find_columns(wanted.size()));
   csv.width_ = csv.fields_.size();
   return csv;
 }
@@ -134,7 +135,7 @@ Result<Csv> Csv::open_by_position(std::string_view bytes, std::string_view file,
   for (bool first = true;; first = false) {
     Csv ahead = csv;
     const auto more = ahead.next();
-    if (!more) return tl::unexpected(more.error());
+    TRY(more);
     if (!*more) {
       return refuse(std::string(file) + ":1: the file has no data; expected rows with " +
                     joined(columns));
@@ -190,7 +191,7 @@ Result<bool> Csv::next_fields() {
     }
     if (trimmed(row).empty()) continue;
     if (separator_ == '\0') separator_ = separator_of(row);
-    if (auto fields = split(); !fields) return tl::unexpected(fields.error());
+    TRY(split());
     const auto empty = [](std::string_view field) { return field.empty(); };
     if (!std::all_of(fields_.begin(), fields_.end(), empty)) return true;
   }
@@ -217,7 +218,7 @@ Result<void> Csv::split() {
   std::string_view rest = rows_.row();
   for (;;) {
     const auto field = take_field(rest);
-    if (!field) return tl::unexpected(field.error());
+    TRY(field);
     fields_.push_back(*field);
     if (rest.empty()) return {};
     rest.remove_prefix(1);

@@ -6,6 +6,7 @@
 #include <optional>
 #include <utility>
 
+#include "engine/base/try.hpp"
 #include "model/traces/csv_fields.hpp"
 #include "model/traces/recording.hpp"
 
@@ -115,11 +116,11 @@ TaskList ordered_by_submission(TaskList list) {
 
 Result<TaskList> read_task_list(std::string_view bytes, std::string_view file) {
   auto csv = Csv::open(bytes, file, TaskRow::kColumns, TaskRow::kRequired);
-  if (!csv) return tl::unexpected(csv.error());
+  TRY(csv);
   TaskList list;
   for (;;) {
     const auto more = csv->next();
-    if (!more) return tl::unexpected(more.error());
+    TRY(more);
     if (!*more) break;
     TaskRow row(*csv);
     list.jobs.push_back(row.job());

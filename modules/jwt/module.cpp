@@ -8,6 +8,7 @@
 #include <ctime>
 #include <utility>
 
+#include "engine/base/try.hpp"
 #include "engine/resources/text_cursor.hpp"
 #include "modules/jwt/token_check.hpp"
 
@@ -34,7 +35,7 @@ class TokenAuthenticator final : public HttpAuthenticator {
     const std::string& token = basic ? request.password : request.bearer;
     if (!looks_like_token(token)) return std::nullopt;
     auto principal = check_.principal_of(token, std::time(nullptr));
-    if (!principal) return tl::unexpected(principal.error());
+    TRY(principal);
     if (basic && *principal != request.user) return refuse("the token is for another principal");
     return *std::move(principal);
   }
@@ -105,13 +106,13 @@ Result<std::unique_ptr<HttpAuthenticator>> create(const ModuleParameters& parame
   TokenCheck check;
   std::string key_file;
   for (const ModuleParameter& parameter : parameters) {
-    if (auto done = set(parameter, check, key_file); !done) return tl::unexpected(done.error());
+    TRY(set(parameter, check, key_file));
   }
   if (key_file.empty()) return refuse("the parameter key_file is missing");
   auto key = read_key(key_file);
-  if (!key) return tl::unexpected(key.error());
+  TRY(key);
   check.key = *std::move(key);
-  if (auto valid = check_key(check); !valid) return tl::unexpected(valid.error());
+  TRY(check_key(check));
   return std::make_unique<TokenAuthenticator>(std::move(check));
 }
 

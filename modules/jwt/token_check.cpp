@@ -5,6 +5,7 @@
 #include <memory>
 #include <optional>
 
+#include "engine/base/try.hpp"
 #include "engine/resources/json_value.hpp"
 #include "engine/resources/text_cursor.hpp"
 
@@ -59,7 +60,7 @@ bool is_for(const JsonValue* claim, const std::string& audience) {
 Result<std::string> TokenCheck::principal_of(const std::string& token, std::int64_t now) const {
   if (token.size() > kTokenBytesMax) return refuse("the token is longer than 16384 bytes");
   const auto claims = claims_of(token, *this);
-  if (!claims) return tl::unexpected(claims.error());
+  TRY(claims);
   const auto end = seconds_of(claims->find("exp"));
   if (!end) return refuse("the token has no time of expiry; expected the claim exp");
   if (now - leeway_seconds >= *end) return refuse("the token has expired");

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/base/try.hpp"
+
 namespace meseta {
 
 namespace {
@@ -61,7 +63,7 @@ Result<std::unique_ptr<AllocationPolicy>> make_guarded_policy(const LoadedModule
   const auto decisions = call_module("decisions()", [&]() -> Result<AllocationPolicy::Decisions> {
     return (*policy)->decisions();
   });
-  if (!decisions) return tl::unexpected(decisions.error());
+  TRY(decisions);
   return std::make_unique<GuardedPolicy>(from, *std::move(policy), *decisions, std::move(failed));
 }
 

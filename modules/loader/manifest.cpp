@@ -5,6 +5,7 @@
 #include <optional>
 #include <span>
 
+#include "engine/base/try.hpp"
 #include "engine/resources/json_value.hpp"
 #include "engine/resources/text_cursor.hpp"
 
@@ -91,7 +92,7 @@ class ManifestReader {
 
 Result<std::vector<LibraryRequest>> parse_manifest(std::string_view json) {
   const auto root = parse_json(json);
-  if (!root) return tl::unexpected(root.error());
+  TRY(root);
   return ManifestReader().read(*root);
 }
 

@@ -7,6 +7,7 @@
 #include <set>
 #include <utility>
 
+#include "engine/base/try.hpp"
 #include "engine/resources/text_cursor.hpp"
 #include "modules/loader/guards.hpp"
 
@@ -91,7 +92,7 @@ Result<void> Modules::load(std::span<const LibraryRequest> libraries) {
   std::map<std::string, LoadedModule> modules = modules_;
   for (const LibraryRequest& wanted : libraries) {
     const auto library = SharedLibrary::open(wanted);
-    if (!library) return tl::unexpected(library.error());
+    TRY(library);
     for (const auto& [name, parameters] : wanted.modules) {
       if (is_built_in_policy(name)) return refuse_module(name, "a built-in policy has this name");
       if (std::count(kBuiltInParts.begin(), kBuiltInParts.end(), name) > 0) {
@@ -167,7 +168,7 @@ Result<void> Modules::check(const std::string& name) {
 Result<void> Modules::check_policy(const std::string& name) {
   if (is_built_in_policy(name)) return {};
   const auto found = find_policy(name);
-  if (!found) return tl::unexpected(found.error());
+  TRY(found);
   const CrashGuard guard("module '" + name + "' crashed in create()");
   const auto policy = make_guarded_policy(*found, policy_failed_);
   if (policy) return {};
@@ -204,7 +205,7 @@ Result<std::vector<ModuleInstance<AnonymousModule>>> Modules::start_anonymous() 
   for (const auto& [name, loaded] : modules_) {
     if (!loaded.is<AnonymousModule>()) continue;
     auto made = create<AnonymousModule>(name);
-    if (!made) return tl::unexpected(made.error());
+    TRY(made);
     started.push_back(*std::move(made));
   }
   return started;

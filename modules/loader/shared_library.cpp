@@ -4,6 +4,7 @@
 
 #include <filesystem>
 
+#include "engine/base/try.hpp"
 #include "modules/loader/crash_guard.hpp"
 #include "modules/loader/descriptor_check.hpp"
 
@@ -51,9 +52,7 @@ Result<const ModuleHead*> SharedLibrary::descriptor(const std::string& name) con
     return refuse(path_ + " has no symbol of this name; expected the name in its MESETA_MODULE");
   }
   const CrashGuard guard("module '" + name + "' crashed while its descriptor was checked");
-  if (auto usable = check_descriptor(*head, MESETA_VERSION); !usable) {
-    return tl::unexpected(usable.error());
-  }
+  TRY(check_descriptor(*head, MESETA_VERSION));
   return head;
 }
 

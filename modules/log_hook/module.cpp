@@ -11,6 +11,7 @@
 #include <ctime>
 #include <utility>
 
+#include "engine/base/try.hpp"
 #include "engine/resources/json_value.hpp"
 #include "engine/resources/text_cursor.hpp"
 #include "engine/resources/text_form.hpp"
@@ -95,7 +96,7 @@ Result<std::unique_ptr<Hook>> create(const ModuleParameters& parameters) {
       return refuse("unknown parameter " + meseta::quoted(name) + "; expected file");
     path = value;
   }
-  if (auto writable = append(path, ""); !writable) return tl::unexpected(writable.error());
+  TRY(append(path, ""));
   return std::make_unique<LogHook>(path);
 }
 

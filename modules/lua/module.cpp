@@ -7,6 +7,7 @@
 #include <filesystem>
 #include <fstream>
 
+#include "engine/base/try.hpp"
 #include "modules/lua/script_policy.hpp"
 
 namespace meseta::lua {
@@ -57,11 +58,11 @@ Result<std::unique_ptr<AllocationPolicy>> create(const ModuleParameters& paramet
       read = refuse("unknown parameter '" + parameter.key +
                     "'; expected script, instructions_max or memory_bytes_max");
     }
-    if (!read) return tl::unexpected(read.error());
+    TRY(read);
   }
   if (path.empty()) return refuse("missing parameter 'script'; expected the path of a Lua script");
   const auto text = read_script(path);
-  if (!text) return tl::unexpected(text.error());
+  TRY(text);
   return make_script_policy(path, *text, limits);
 }
 

@@ -3,6 +3,7 @@
 #include <cstdlib>
 #include <utility>
 
+#include "engine/base/try.hpp"
 #include "modules/lua/globals.hpp"
 
 namespace meseta::lua {
@@ -96,7 +97,7 @@ Result<std::unique_ptr<Script>> Script::load(const std::string& path, std::strin
     lua_setupvalue(state, -2, 1);
     lua_call(state, 0, 0);
   });
-  if (!ran) return tl::unexpected(ran.error());
+  TRY(ran);
   return script;
 }
 
@@ -115,7 +116,7 @@ Result<Script::Function> Script::function(const char* name) {
     found.line = about.linedefined;
     found.reference = luaL_ref(state, LUA_REGISTRYINDEX);
   });
-  if (!looked) return tl::unexpected(looked.error());
+  TRY(looked);
   return found;
 }
 

@@ -3,6 +3,7 @@
 #include <optional>
 #include <utility>
 
+#include "engine/base/try.hpp"
 #include "modules/lua/arguments.hpp"
 #include "modules/lua/ratios.hpp"
 
@@ -60,7 +61,7 @@ class ScriptPolicy final : public AllocationPolicy {
       if (!lua_isboolean(state, -1)) wrong_result(state, function, -1, "true or false");
       admitted = lua_toboolean(state, -1) != 0;
     });
-    if (!called) return tl::unexpected(called.error());
+    TRY(called);
     return admitted;
   }
 
@@ -86,7 +87,7 @@ class ScriptPolicy final : public AllocationPolicy {
         rank.keys[i] = key.value_or(Ratio{});
       }
     });
-    if (!called) return tl::unexpected(called.error());
+    TRY(called);
     return rank;
   }
 
@@ -109,13 +110,13 @@ Result<std::unique_ptr<AllocationPolicy>> make_script_policy(const std::string& 
                                                              std::string_view text,
                                                              const ScriptLimits& limits) {
   auto script = Script::load(path, text, limits);
-  if (!script) return tl::unexpected(script.error());
+  TRY(script);
   Functions functions;
   for (const auto& [name, function] : {std::pair{"rank_client", &functions.rank_client},
                                        {"rank_agent", &functions.rank_agent},
                                        {"admits", &functions.admits}}) {
     const auto found = (*script)->function(name);
-    if (!found) return tl::unexpected(found.error());
+    TRY(found);
     *function = *found;
   }
   if (!functions.rank_client && !functions.rank_agent && !functions.admits) {

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "api/client.hpp"
+#include "engine/base/try.hpp"
 #include "engine/resources/text_form.hpp"
 #include "model/components/unwrap.hpp"
 #include "planning/calibrate/measured_master.hpp"
@@ -305,15 +306,15 @@ Result<CostSamples> measure_costs(const CalibrationOptions& options) {
   std::deque<Calibration> clusters;
   for (const std::uint32_t size : options.sizes) {
     auto master = MeasuredMaster::start();
-    if (!master) return tl::unexpected(master.error());
+    TRY(master);
     const auto assembled =
         clusters.emplace_back(*std::move(master), options, samples).assemble(size);
-    if (!assembled) return tl::unexpected(assembled.error());
+    TRY(assembled);
   }
   for (std::uint32_t round = 0; round <= options.rounds; ++round) {
     for (Calibration& cluster : clusters) {
       // The first round fills tables and caches.
-      if (const auto ran = cluster.run_round(round > 0); !ran) return tl::unexpected(ran.error());
+      TRY(cluster.run_round(round > 0));
     }
     if (round > 0) options.round_ended(round);
   }

@@ -16,15 +16,16 @@
 
 #include "backends/linux/os/processes.hpp"
 #include "backends/linux/os/read_file.hpp"
+#include "engine/base/try.hpp"
 
 namespace meseta::cli {
 
 Result<std::unique_ptr<MeasuredMaster>> MeasuredMaster::start() {
   auto folder = TemporaryFolder::make();
-  if (!folder) return tl::unexpected(folder.error());
+  TRY(folder);
   std::unique_ptr<MeasuredMaster> master(new MeasuredMaster(*std::move(folder)));
-  if (auto spawned = master->spawn(); !spawned) return tl::unexpected(spawned.error());
-  if (auto read = master->read_port(); !read) return tl::unexpected(read.error());
+  TRY(master->spawn());
+  TRY(master->read_port());
   if (master->spent() == Duration{}) {
     return refuse(
         "/proc/PID/task/PID/schedstat has no processor time; expected a kernel with "

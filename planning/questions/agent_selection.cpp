@@ -8,6 +8,7 @@
 #include <unordered_set>
 #include <utility>
 
+#include "engine/base/try.hpp"
 #include "text/flag_value.hpp"
 #include "text/known_names.hpp"
 
@@ -117,9 +118,7 @@ Result<std::vector<bool>> agents_matching(const Scenario& scenario,
                   known_names(pattern, known, "an agent"));
   }
   for (const std::string& pattern : domains) {
-    if (auto done = select_domain(scenario, pattern, selected); !done) {
-      return tl::unexpected(done.error());
-    }
+    TRY(select_domain(scenario, pattern, selected));
   }
   return selected;
 }

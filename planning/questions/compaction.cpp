@@ -5,6 +5,7 @@
 #include <span>
 
 #include "engine/base/choices.hpp"
+#include "engine/base/try.hpp"
 #include "engine/demand/copy.hpp"
 #include "model/components/unwrap.hpp"
 #include "planning/questions/agent_selection.hpp"
@@ -86,7 +87,7 @@ Result<Compaction> compact_simulated(const RunPlan& plan, std::uint64_t seed,
   PendingOptions options{.wait = rules.wait,
                          .again = plan.again + " --seed " + std::to_string(seed)};
   const auto whole = count_pending(scenario, options);
-  if (!whole) return tl::unexpected(whole.error());
+  TRY(whole);
   Compaction found{.tasks = whole->submitted - whole->hopeless,
                    .hopeless = whole->hopeless,
                    .pending = whole->pending - whole->hopeless};
@@ -107,7 +108,7 @@ Result<Compaction> compact_simulated(const RunPlan& plan, std::uint64_t seed,
   std::uint32_t enough = present;
   for (;; enough = std::min(2 * enough, rules.copies_max * present)) {
     const Result<bool> held = holds(enough);
-    if (!held) return tl::unexpected(held.error());
+    TRY(held);
     if (*held) break;
     if (enough == rules.copies_max * present) return found;
     too_few = enough;
@@ -120,7 +121,7 @@ Result<Compaction> compact_simulated(const RunPlan& plan, std::uint64_t seed,
       first_true((enough - too_few - 1) / step, std::nullopt, [&](std::int64_t index) {
         return agents_at(index) == enough ? Result<bool>(true) : holds(agents_at(index));
       });
-  if (!first) return tl::unexpected(first.error());
+  TRY(first);
   found.agents = agents_at(*first);
   for (const AgentClass& agents : with_first_agents(scenario, found.agents).cluster) {
     found.by_class.push_back(agents.count);

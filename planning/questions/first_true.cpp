@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "engine/base/try.hpp"
+
 namespace meseta::cli::planning {
 
 Result<std::int64_t> first_true(std::int64_t last, std::optional<std::int64_t> guess,
@@ -11,7 +13,7 @@ Result<std::int64_t> first_true(std::int64_t last, std::optional<std::int64_t> g
   std::int64_t next = std::clamp<std::int64_t>(guess.value_or(last), 0, last);
   for (std::int64_t step = 1; passed - failed > 1; step = std::min(step * 2, last + 1)) {
     const Result<bool> holds = test(next);
-    if (!holds) return tl::unexpected(holds.error());
+    TRY(holds);
     (*holds ? passed : failed) = next;
     if (passed > last) {
       next = std::min(failed + step, last);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <numeric>
 
+#include "engine/base/try.hpp"
 #include "planning/questions/agent_selection.hpp"
 #include "planning/trials/trial.hpp"
 #include "text/flag_value.hpp"
@@ -21,7 +22,7 @@ Result<Setting> Setting::read(const Question& question, const Options& options) 
   setting.largest_ = options.largest;
   Result<void> read = setting.read_name(options);
   if (read) read = setting.read_range(options);
-  if (!read) return tl::unexpected(read.error());
+  TRY(read);
   return setting;
 }
 
@@ -77,7 +78,7 @@ Result<void> Setting::read_range(const Options& options) {
           {"--step", options.step}}) {
       if (!text) continue;
       const auto number = parse_number(flag, *text, others > 0 ? 0 : 1, most);
-      if (!number) return tl::unexpected(number.error());
+      TRY(number);
       if (flag == "--min") max = std::max(max, 10 * *number);
     }
     if (!options.max) texts.max = std::to_string(std::min(max, most));
@@ -114,7 +115,7 @@ Result<RunPlan> Setting::plan(std::int64_t index) const {
   overrides.push_back(assignment(index));
   auto plan = plan_trial(question_->plan.scenario_path, overrides);
   if (!plan) return plan;
-  if (auto added = add_goals(*plan, goals_); !added) return tl::unexpected(added.error());
+  TRY(add_goals(*plan, goals_));
   return plan;
 }
 

@@ -4,6 +4,7 @@
 #include <span>
 #include <utility>
 
+#include "engine/base/try.hpp"
 #include "engine/event/calls.hpp"
 #include "engine/event/scheduler_events.hpp"
 #include "model/components/scenario_components.hpp"
@@ -60,7 +61,7 @@ Result<std::unique_ptr<RunRecorder>> RunRecorder::create(const Scenario& scenari
        {std::pair{options.jobs, &recorder->jobs_file_}, {options.trace, &recorder->trace_file_}}) {
     if (!path) continue;
     auto created = OutputFile::create(*path);
-    if (!created) return tl::unexpected(created.error());
+    TRY(created);
     *file = *std::move(created);
   }
   if (options.jobs) recorder->jobs_file_->write(kJobsCsvHead);

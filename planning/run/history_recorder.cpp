@@ -2,13 +2,15 @@
 
 #include <utility>
 
+#include "engine/base/try.hpp"
+
 namespace meseta::cli {
 
 Result<std::unique_ptr<HistoryRecorder>> HistoryRecorder::create(const std::string& path,
                                                                  const HistoryHead& head,
                                                                  std::uint64_t events_max) {
   auto file = OutputFile::create(path);
-  if (!file) return tl::unexpected(file.error());
+  TRY(file);
   return std::unique_ptr<HistoryRecorder>(new HistoryRecorder(std::move(*file), head, events_max));
 }
 
@@ -27,7 +29,7 @@ Result<bool> HistoryRecorder::finish(const Dispatcher& dispatcher) {
   recorder_->end(dispatcher);
   recorder_.reset();
   const auto committed = file_->commit();
-  if (!committed) return tl::unexpected(committed.error());
+  TRY(committed);
   return true;
 }
 

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "backends/sim/world_options.hpp"
+#include "engine/base/try.hpp"
 #include "planning/run/backend.hpp"
 
 namespace meseta::cli {
@@ -21,7 +22,7 @@ Result<std::unique_ptr<RunHistories>> RunHistories::create(const RunPlan& plan,
   if (plan.out && fits) wanted.emplace_back(*plan.out + "/history.bin", out_events_max);
   for (const auto& [path, events_max] : wanted) {
     auto recorder = HistoryRecorder::create(path, head, events_max);
-    if (!recorder) return tl::unexpected(recorder.error());
+    TRY(recorder);
     histories->recorders_.push_back({path, std::move(*recorder)});
   }
   return histories;
@@ -43,7 +44,7 @@ Result<void> RunHistories::finish(const Dispatcher& dispatcher) {
   }
   for (const Kept& kept : recorders_) {
     const auto written = kept.recorder->finish(dispatcher);
-    if (!written) return tl::unexpected(written.error());
+    TRY(written);
     if (!*written) std::remove(kept.path.c_str());
   }
   return {};

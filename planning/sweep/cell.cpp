@@ -4,6 +4,7 @@
 #include <sstream>
 #include <utility>
 
+#include "engine/base/try.hpp"
 #include "engine/event/decoder.hpp"
 #include "engine/event/encoder.hpp"
 #include "planning/run/module_arguments.hpp"
@@ -43,7 +44,7 @@ Result<std::string> encoded_cell(const std::string& path,
                                  const std::vector<std::string>& overrides) {
   Cell cell;
   auto plan = plan_trial(path, overrides, &cell.warnings);
-  if (!plan) return tl::unexpected(plan.error());
+  TRY(plan);
   cell.name = plan->scenario.name;
   cell.again = plan->again;
   cell.columns = columns_of(*plan);
@@ -62,7 +63,7 @@ Result<std::vector<Cell>> read_cells(const std::string& path,
   const auto read = in_parallel(overrides.size(), jobs, [&](std::size_t cell) {
     return encoded_cell(path, overrides[cell]);
   });
-  if (!read) return tl::unexpected(read.error());
+  TRY(read);
   std::vector<Cell> cells;
   for (const std::string& bytes : *read) {
     Decoder decoder;

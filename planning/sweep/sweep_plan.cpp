@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "engine/base/closest.hpp"
+#include "engine/base/try.hpp"
 #include "model/reader/reader.hpp"
 #include "model/results/measure.hpp"
 #include "text/flag_value.hpp"
@@ -29,7 +30,7 @@ Result<void> add_compared_policies(const std::string& path, const SweepValues& g
     return {};
   }
   const auto file = read_scenario_file(path, overrides_of_cell(given, grid, 0));
-  if (!file) return tl::unexpected(file.error());
+  TRY(file);
   if (file->compare_with.empty()) return {};
   axis.values = file->compare_with;
   axis.values.insert(axis.values.begin(), file->scenario.policy.allocator);
@@ -66,7 +67,7 @@ Result<void> read_grid(const SweepValues& given, SweepPlan& plan) {
     plan.overrides.push_back(overrides_of_cell(given, plan.grid, cell));
   }
   auto cells = read_cells(plan.scenario_path, plan.overrides, plan.jobs);
-  if (!cells) return tl::unexpected(cells.error());
+  TRY(cells);
   plan.cells = *std::move(cells);
   return {};
 }
@@ -97,7 +98,7 @@ Result<SweepPlan> plan_sweep(SweepPlan plan, const SweepValues& given) {
   if (auto read = read_grid(given, plan); !read) {
     return refuse(as_error_of_vary(read.error().message, plan.grid));
   }
-  if (auto chosen = choose_columns(plan); !chosen) return tl::unexpected(chosen.error());
+  TRY(choose_columns(plan));
   return plan;
 }
 

@@ -5,6 +5,7 @@
 #include <numeric>
 #include <utility>
 
+#include "engine/base/try.hpp"
 #include "planning/run/stopwatch.hpp"
 #include "planning/trials/in_parallel.hpp"
 #include "text/terminal.hpp"
@@ -33,10 +34,10 @@ class Sweeper {
     std::erase_if(open_, [this](std::size_t run) { return is_kept(run); });
     found_at_start_ = done_;
     for (;;) {
-      if (auto started = start_runs(); !started) return tl::unexpected(started.error());
+      TRY(start_runs());
       if (done_ == plan_.runs()) return with_repaired_rows();
       if (auto ended = pieces_.wait(kLookAgain)) {
-        if (auto kept = finish(*ended); !kept) return tl::unexpected(kept.error());
+        TRY(finish(*ended));
       }
       if (folder_ != nullptr) folder_->claims().beat();
       show();
@@ -52,7 +53,7 @@ class Sweeper {
       if (is_kept(run)) continue;
       const Result<bool> own =
           folder_ == nullptr ? true : folder_->claims().take(folder_->name_of(run));
-      if (!own) return tl::unexpected(own.error());
+      TRY(own);
       if (!*own) {
         open_.push_back(run);
       } else if (is_kept(run)) {  // Its owner has finished between the look and the claim.

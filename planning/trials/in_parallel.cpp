@@ -15,6 +15,7 @@
 #include <string_view>
 #include <utility>
 
+#include "engine/base/try.hpp"
 #include "planning/run/stopwatch.hpp"
 
 namespace meseta::cli {
@@ -120,8 +121,7 @@ Result<std::vector<std::string>> in_parallel(std::size_t count, unsigned jobs,
   Pieces pieces;
   for (std::size_t next = 0; (next < count && !failed) || pieces.running() > 0;) {
     if (next < count && !failed && pieces.running() < jobs) {
-      if (auto started = pieces.start(next++, work); !started)
-        return tl::unexpected(started.error());
+      TRY(pieces.start(next++, work));
     } else if (auto done = pieces.wait(minutes(1)); done && done->result) {
       results[done->piece] = *std::move(done->result);
     } else if (done && (!failed || done->piece < failed->piece)) {

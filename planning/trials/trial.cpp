@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "engine/base/try.hpp"
 #include "model/reader/reader.hpp"
 #include "modules/loader/modules.hpp"
 #include "planning/run/crash_report.hpp"
@@ -16,16 +17,14 @@ bool depends_on_computer(const std::string& path) {
 Result<RunPlan> plan_trial(const std::string& path, const std::vector<std::string>& overrides,
                            std::vector<std::string>* warnings) {
   auto file = read_scenario_file(path, overrides);
-  if (!file) return tl::unexpected(file.error());
+  TRY(file);
   if (warnings != nullptr) *warnings = std::move(file->warnings);
   RunPlan plan{.scenario_path = path,
                .scenario = std::move(file->scenario),
                .compare_with = std::move(file->compare_with)};
-  if (auto checked = process_modules().check_policy(plan.scenario.policy.allocator); !checked) {
-    return tl::unexpected(checked.error());
-  }
+  TRY(process_modules().check_policy(plan.scenario.policy.allocator));
   auto goals = goals_of(path, plan.scenario);
-  if (!goals) return tl::unexpected(goals.error());
+  TRY(goals);
   plan.scenario.goals.clear();
   for (Goal& goal : *goals) {
     if (!depends_on_computer(goal.path)) {

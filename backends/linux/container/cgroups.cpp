@@ -15,6 +15,7 @@
 #include <vector>
 
 #include "backends/linux/os/read_file.hpp"
+#include "engine/base/try.hpp"
 
 namespace meseta {
 
@@ -73,8 +74,7 @@ Result<Cgroups::Controller> Cgroups::enable(const std::string& controller) const
   });
   if (!known) return refuse("the kernel has no cgroup controller " + controller);
   for (const std::string& above : {second_, folder}) {
-    if (auto done = enable_in_children(above, controller); !done)
-      return tl::unexpected(done.error());
+    TRY(enable_in_children(above, controller));
   }
   return Controller{folder, 2};
 }

@@ -13,6 +13,7 @@
 #include "backends/linux/os/access_list.hpp"
 #include "backends/linux/os/file_name.hpp"
 #include "backends/linux/os/secret.hpp"
+#include "engine/base/try.hpp"
 
 namespace meseta {
 
@@ -78,7 +79,7 @@ SandboxPlace sandbox_place(const std::string& work, const RunTask& run) {
 Result<std::string> make_sandbox(const SandboxPlace& place, const std::optional<Owner>& owner,
                                  const std::string& container) {
   std::string path = (runs_at(place) / or_new(container)).string();
-  if (auto made = make_at(path, owner); !made) return tl::unexpected(made.error());
+  TRY(make_at(path, owner));
   return path;
 }
 
@@ -110,7 +111,7 @@ Result<std::string> make_member_sandbox(const std::string& executor, const std::
                                  error);
   }
   if (error) return refuse("cannot make the sandbox " + sandbox.string() + ": " + error.message());
-  if (auto given = give_to_owner(sandbox, owner); !given) return tl::unexpected(given.error());
+  TRY(give_to_owner(sandbox, owner));
   allow_traversal(executor, owner ? owner->uid : geteuid());
   return sandbox.string();
 }

@@ -133,14 +133,14 @@ Result<InitStart::Process> InitStart::run(const Isolation& isolation) {
     std::erase_if(launch.variables, [](const auto& each) { return each.starts_with("PATH="); });
   }
   launch.variables.insert(launch.variables.end(), plan.variables.begin(), plan.variables.end());
-  if (auto written = write_plan(); !written) return tl::unexpected(written.error());
+  TRY(write_plan());
   const Result<int> locked = InitFolder(launch.folder.path()).lock();
-  if (!locked) return tl::unexpected(locked.error());
+  TRY(locked);
   Descriptor lock = moved_up(Descriptor(*locked));
   auto output = make_output(launch.container, "stdout");
-  if (!output) return tl::unexpected(output.error());
+  TRY(output);
   auto errors = make_output(launch.container, "stderr");
-  if (!errors) return tl::unexpected(errors.error());
+  TRY(errors);
   std::array<int, 2> pipe{};
   if (pipe2(pipe.data(), O_CLOEXEC) != 0) return refuse(std::string("pipe: ") + strerror(errno));
   Descriptor report(pipe[0]);
@@ -155,7 +155,7 @@ Result<InitStart::Process> InitStart::run(const Isolation& isolation) {
   const Result<int> pid = spawn.run(
       arguments(),
       environment_of(launch, plan.folder.empty() ? launch.container.sandbox : plan.folder));
-  if (!pid) return tl::unexpected(pid.error());
+  TRY(pid);
   fault_point("start: init spawned");
   return Process{*pid, report.release()};
 }

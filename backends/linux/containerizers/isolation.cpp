@@ -52,7 +52,7 @@ Result<std::shared_ptr<const Isolation>> Isolation::make(std::string_view names,
     names.remove_prefix(std::min(end + 1, names.size()));
     if (isolation->has(name)) return refuse(std::string(name) + " is given twice");
     auto made = make_isolator(name, tools);
-    if (!made) return tl::unexpected(made.error());
+    TRY(made);
     isolation->isolators_.push_back({std::string(name), *std::move(made)});
   }
   // Some need what others have planned, such as the task's capabilities.
@@ -114,8 +114,8 @@ Result<void> Isolation::check_group(const ContainerConfig& container) const {
 }
 
 Result<ContainerPlan> Isolation::prepare(const ContainerConfig& container) const {
-  if (auto good = check(container.wants); !good) return tl::unexpected(good.error());
-  if (auto good = check_group(container); !good) return tl::unexpected(good.error());
+  TRY(check(container.wants));
+  TRY(check_group(container));
   ContainerPlan plan;
   for (const Named& each : isolators_) {
     if (auto prepared = each.isolator->prepare(container, plan); !prepared) {

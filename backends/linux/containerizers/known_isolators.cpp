@@ -26,6 +26,7 @@
 #include "backends/linux/isolators/process_limits.hpp"
 #include "backends/linux/isolators/seccomp.hpp"
 #include "backends/linux/isolators/shared_file_system.hpp"
+#include "engine/base/try.hpp"
 
 namespace meseta {
 
@@ -42,40 +43,38 @@ Made simply(const Tools& /*tools*/) {
 
 Made make_cpu(const Tools& tools) {
   auto controller = tools.cgroups.enable("cpu");
-  if (!controller) return tl::unexpected(controller.error());
+  TRY(controller);
   auto accounts = controller->version == 1 ? tools.cgroups.enable("cpuacct") : controller;
-  if (!accounts) return tl::unexpected(accounts.error());
+  TRY(accounts);
   return std::make_unique<CpuCgroup>(*controller, *accounts, tools.options.cfs_quota);
 }
 
 Made make_memory(const Tools& tools) {
   auto controller = tools.cgroups.enable("memory");
-  if (!controller) return tl::unexpected(controller.error());
+  TRY(controller);
   const bool swap_limited = tools.options.swap_limited;
   if (swap_limited) {
-    if (auto can = MemoryCgroup::check_swap_limit(*controller); !can) {
-      return tl::unexpected(can.error());
-    }
+    TRY(MemoryCgroup::check_swap_limit(*controller));
   }
   return std::make_unique<MemoryCgroup>(*controller, swap_limited);
 }
 
 Made make_pids(const Tools& tools) {
   auto controller = tools.cgroups.enable("pids");
-  if (!controller) return tl::unexpected(controller.error());
+  TRY(controller);
   return std::make_unique<PidsCgroup>(*controller, tools.options.pids_max);
 }
 
 Made make_blkio(const Tools& tools) {
   auto controller = tools.cgroups.enable("blkio");
   if (!controller) controller = tools.cgroups.enable("io");  // As version 2 calls it.
-  if (!controller) return tl::unexpected(controller.error());
+  TRY(controller);
   return std::make_unique<BlkioCgroup>(*controller);
 }
 
 Made make_devices(const Tools& tools) {
   auto controller = tools.cgroups.enable("devices");
-  if (!controller) return tl::unexpected(controller.error());
+  TRY(controller);
   return std::make_unique<DevicesCgroup>(*controller);
 }
 

@@ -10,6 +10,7 @@
 #include "backends/linux/net/address.hpp"
 #include "backends/linux/os/machine.hpp"
 #include "backends/linux/os/secret.hpp"
+#include "engine/base/try.hpp"
 
 namespace meseta {
 
@@ -119,12 +120,10 @@ Result<std::unique_ptr<Daemon>> Daemon::start(Options options) {
   set_watched_ports(options);
   auto containerizers = Containerizers::make(options.containerizers, options.isolation,
                                              options.containers, options.docker);
-  if (!containerizers) return tl::unexpected(containerizers.error());
-  if (auto found = Containerizers::check_programs(options.containerizers, options.init); !found) {
-    return tl::unexpected(found.error());
-  }
+  TRY(containerizers);
+  TRY(Containerizers::check_programs(options.containerizers, options.init));
   std::unique_ptr<Daemon> daemon(new Daemon(std::move(options), *containerizers));
-  if (auto begun = daemon->begin(); !begun) return tl::unexpected(begun.error());
+  TRY(daemon->begin());
   return daemon;
 }
 
@@ -150,19 +149,19 @@ Result<void> Daemon::lock_folder() {
     auto election =
         FolderElection::enter(reactor_, log_, options_.work,
                               {.standby = options_.standby, .timeout = options_.leader_timeout});
-    if (!election) return tl::unexpected(election.error());
+    TRY(election);
     election_ = *std::move(election);
     return {};
   }
   auto lock = lock_work(options_.work);
-  if (!lock) return tl::unexpected(lock.error());
+  TRY(lock);
   lock_ = *std::move(lock);
   return {};
 }
 
 Result<void> Daemon::listen() {
   const auto port = http_.listen(options_.ip, options_.port, options_.security.caller.tls);
-  if (!port) return tl::unexpected(port.error());
+  TRY(port);
   if (!options_.socket_file.empty()) {
     if (auto listens = http_.listen_at(options_.socket_file); !listens) return listens;
   }
@@ -199,7 +198,7 @@ Result<void> Daemon::add_master() {
     return {};
   }
   auto addresses = parse_addresses(options_.master);
-  if (!addresses) return tl::unexpected(addresses.error());
+  TRY(addresses);
   remote_master_ =
       std::make_unique<RemoteMaster>(reactor_, router_, log_, *std::move(addresses),
                                      options_.security.caller, options_.master_silence_timeout);
@@ -218,7 +217,7 @@ Result<void> Daemon::add_agents() {
   }
   for (std::uint32_t i = 0; i < options_.agents; ++i) {
     const auto folder = agents_.add(pages_.info());
-    if (!folder) return tl::unexpected(folder.error());
+    TRY(folder);
     pages_.add_agent(*folder, agents_.nodes().back());
     agent_api_.add(agents_.nodes().back(), *agents_.agents().back(), *folder);
   }
@@ -229,7 +228,7 @@ Result<void> Daemon::add_agents() {
 Result<void> Daemon::add_frameworks() {
   if (options_.frameworks.empty()) return {};
   auto opened = RecordLog::open(options_.work + "/frameworks.db");
-  if (!opened) return tl::unexpected(opened.error());
+  TRY(opened);
   const std::shared_ptr<RecordLog> log = *std::move(opened);
   for (Component* const framework : options_.frameworks) {
     const auto index = static_cast<std::uint32_t>(framework_nodes_.size());

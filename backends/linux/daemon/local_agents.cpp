@@ -29,7 +29,7 @@ Result<std::vector<Record>> compacted(RecordLog& log) {
   for (Record& record : *records) shared.push_back(make_ref(std::move(record)));
   std::vector<Record> shorter = compact_checkpoint(shared);
   if (shorter.size() == shared.size()) return shorter;
-  if (auto done = log.replace(shorter); !done) return tl::unexpected(done.error());
+  TRY(log.replace(shorter));
   return shorter;
 }
 
@@ -40,7 +40,7 @@ Result<void> add_cluster(const DaemonOptions& options, std::vector<Record>& reco
     auto* const identity = std::get_if<AgentIdentity>(&record);
     if (identity == nullptr || !identity->agent.valid() || identity->cluster.valid()) continue;
     const auto cluster = found_cluster(options.work, options.cluster_id);
-    if (!cluster) return tl::unexpected(cluster.error());
+    TRY(cluster);
     identity->cluster = *cluster;
     return log.append(std::vector{RecordLog::encoded(record)});
   }
@@ -137,7 +137,7 @@ Result<std::string> LocalAgents::add(const DaemonInfo& info) {
   if (error) return refuse(folder + ": " + error.message());
   const std::string checkpoint = folder + "/checkpoint.db";
   auto log = RecordLog::open(checkpoint, {.strict = options_.strict});
-  if (!log) return tl::unexpected(log.error());
+  TRY(log);
   if ((*log)->replaced()) {
     services_.log.write(LogLevel::Error, "records_damaged", {{"file", checkpoint}});
     // Nothing is known of its tasks any more, so they end when the launcher joins.
@@ -151,9 +151,9 @@ Result<std::string> LocalAgents::add(const DaemonInfo& info) {
     }
   }
   const auto tokens = ExecutorTokens::in(folder);
-  if (!tokens) return tl::unexpected(tokens.error());
+  TRY(tokens);
   auto described = agent_info(index, info);
-  if (!described) return tl::unexpected(described.error());
+  TRY(described);
 
   AgentOptions chosen = options_.agent;
   chosen.info = *std::move(described);
@@ -167,9 +167,7 @@ Result<std::string> LocalAgents::add(const DaemonInfo& info) {
   const HostLauncher::Access access{.endpoint = endpoint,
                                     .pid = "slave(" + std::to_string(index + 1) + ")@" + endpoint,
                                     .tokens = *tokens};
-  if (auto joined = launcher_->join(node, folder, access); !joined) {
-    return tl::unexpected(joined.error());
-  }
+  TRY(launcher_->join(node, folder, access));
   if (index == 0 && !options_.launcher) check_service(services_);
   transport_.set_ip(info.ip);
   executors_.add(node, *tokens);
@@ -237,7 +235,7 @@ Result<Ref<AgentInfo>> LocalAgents::agent_info(std::size_t index, const DaemonIn
     TRY(options_.hook->agent_attributes(starting, attributes));
   }
   auto resources = own.with_whole_cards();
-  if (!resources) return tl::unexpected(resources.error());
+  TRY(resources);
   return make_ref(AgentInfo{.hostname = Text(info.agent_hostname),
                             .resources = *std::move(resources),
                             .attributes = std::move(attributes),

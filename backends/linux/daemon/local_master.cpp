@@ -8,6 +8,7 @@
 #include "backends/linux/net/redirect.hpp"
 #include "backends/linux/store/cluster_identity.hpp"
 #include "backends/linux/store/registry_file.hpp"
+#include "engine/base/try.hpp"
 
 namespace meseta {
 
@@ -82,19 +83,19 @@ Result<void> LocalMaster::run(std::function<void(Epoch)> elected) {
 Result<Election::Tenure> LocalMaster::lead(std::uint32_t replaced) {
   const Time begun = services_.reactor.clock().now();
   const auto file = registry_file(options_.work, replaced);
-  if (!file) return tl::unexpected(file.error());
-  if (auto saved = settings_.recover(); !saved) return tl::unexpected(saved.error());
+  TRY(file);
+  TRY(settings_.recover());
   const std::string& path = *file;
   const bool convert = !options_.standby || options_.upgrade_registry;
   auto registry = RecordLog::open(path, {.alone = options_.standby, .convert = convert});
-  if (!registry) return tl::unexpected(registry.error());
+  TRY(registry);
   auto records = (*registry)->read();
   if (!records) return refuse(path + ": " + records.error().message);
   const Time now = services_.reactor.clock().now();
   registry_read_ = now - begun;
   const auto identity =
       begin_epoch(options_.work, **registry, records->empty(), options_.cluster_id, now);
-  if (!identity) return tl::unexpected(identity.error());
+  TRY(identity);
   // A master of an earlier release can still take over, and would not know ids with a cluster.
   const bool plain_ids = (*registry)->encoding() < kClusterIdsEncoding;
   if (plain_ids) {

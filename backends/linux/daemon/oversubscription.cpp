@@ -4,6 +4,8 @@
 #include <utility>
 #include <vector>
 
+#include "engine/base/try.hpp"
+
 namespace meseta {
 
 namespace {
@@ -41,13 +43,13 @@ Resources as_revocable(const Quantities& amounts) {
 Result<void> Oversubscription::start() {
   if (options_.estimator) {
     auto made = options_.estimator();
-    if (!made) return tl::unexpected(made.error());
+    TRY(made);
     estimator_ = *std::move(made);
     services_.reactor.after({}, [this] { estimate(); });
   }
   if (options_.controller) {
     auto made = options_.controller();
-    if (!made) return tl::unexpected(made.error());
+    TRY(made);
     controller_ = *std::move(made);
     services_.reactor.after({}, [this] { correct(); });
   }

@@ -6,6 +6,7 @@
 
 #include "backends/linux/net/address.hpp"
 #include "backends/linux/os/durable_file.hpp"
+#include "engine/base/try.hpp"
 
 namespace meseta {
 
@@ -42,7 +43,7 @@ Result<FolderElection::Sight> FolderElection::look(const std::string& folder, st
               .lease = read_lease(path),
               .leader = read_leader(folder)};
   auto lock = try_lock(path, patient);
-  if (!lock) return tl::unexpected(lock.error());
+  TRY(lock);
   sight.lock = *std::move(lock);
   if (number > 0) sight.earlier = read_lease(leader_lock_path(folder, number - 1));
   sight.to = lease_clock();
@@ -52,7 +53,7 @@ Result<FolderElection::Sight> FolderElection::look(const std::string& folder, st
 Result<std::unique_ptr<FolderElection>> FolderElection::enter(Reactor& reactor, EventLog& log,
                                                               std::string folder, Options options) {
   auto sight = look(folder, latest_leader_lock(folder), !options.standby);
-  if (!sight) return tl::unexpected(sight.error());
+  TRY(sight);
   if (!sight->lock && !options.standby) {
     return refuse(
         leader_lock_path(folder, sight->number) +
@@ -186,7 +187,7 @@ Result<void> FolderElection::lead() {
   }
   set_leader("");
   const Result<Tenure> led = callbacks_.elected(number_);
-  if (!led) return tl::unexpected(led.error());
+  TRY(led);
   if (auto begun = begin_lease(*led); !begun) {
     callbacks_.deposed();
     return begun;

@@ -31,6 +31,7 @@
 #include "backends/linux/fetch/new_file.hpp"
 #include "backends/linux/fetch/source.hpp"
 #include "backends/linux/fetch/unpack.hpp"
+#include "engine/base/try.hpp"
 
 namespace meseta {
 
@@ -51,7 +52,7 @@ Result<void> copy_cached(const Source& source, const std::string& uri,
 // Returns the size of the file.
 Result<std::int64_t> fetch(const FetchedUri& uri, const FetchArguments& arguments) {
   const Result<Source> source = source_of(uri.value);
-  if (!source) return tl::unexpected(source.error());
+  TRY(source);
   const std::string& name = uri.output.empty() ? source->name : uri.output;
   const FetchLimits& limits = arguments.limits;
   NewFile file(limits.bytes_max);

@@ -16,6 +16,7 @@
 
 #include "backends/linux/fetch/curl_client.hpp"
 #include "backends/linux/fetch/sha256.hpp"
+#include "engine/base/try.hpp"
 
 namespace meseta {
 
@@ -49,7 +50,7 @@ Result<void> download(const std::string& url, const FetchLimits& limits, NewFile
                      .stall_seconds_max = limits.stall_seconds_max});
   const auto answer = client.send({.url = url, .bytes_max = limits.bytes_max},
                                   [&](std::string_view data) { return file.write(data); });
-  if (!answer) return tl::unexpected(answer.error());
+  TRY(answer);
   if (answer->status == 200) return {};
   if (!answer->tls_error.empty()) return refuse(answer->tls_error);
   return refuse("server answered " + std::to_string(answer->status) + "; expected 200");

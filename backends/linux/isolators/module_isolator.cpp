@@ -7,6 +7,7 @@
 
 #include "backends/linux/container/sandbox.hpp"
 #include "backends/linux/container/variables.hpp"
+#include "engine/base/try.hpp"
 
 namespace meseta {
 
@@ -39,7 +40,7 @@ NewContainer new_container(const ContainerConfig& container) {
 Result<void> ModuleIsolator::prepare(const ContainerConfig& container, ContainerPlan& plan) const {
   if (isolator_ == nullptr) return {};
   const auto setup = isolator_->prepare(new_container(container));
-  if (!setup) return tl::unexpected(setup.error());
+  TRY(setup);
   return add(*setup, container, plan);
 }
 
@@ -66,7 +67,7 @@ Result<void> ModuleIsolator::add(const ContainerSetup& setup, const ContainerCon
   }
   for (const ContainerSetup::CgroupSetting& setting : setup.cgroups) {
     const auto controller = cgroups_.enable(setting.controller);
-    if (!controller) return tl::unexpected(controller.error());
+    TRY(controller);
     cgroup_in(*controller, container.id, plan).settings.emplace_back(setting.file, setting.value);
   }
   if (!setup.hostname.empty()) {

@@ -12,6 +12,7 @@
 #include "backends/linux/container/image_reference.hpp"
 #include "backends/linux/container/mounts.hpp"
 #include "backends/linux/os/read_file.hpp"
+#include "engine/base/try.hpp"
 
 namespace meseta {
 
@@ -70,7 +71,7 @@ Result<void> OwnFileSystem::prepare(const ContainerConfig& container, ContainerP
   const api::Container& wants = container.wants;
   if (wants.image.empty()) return shared_.prepare(container, plan);
   auto layers = layers_of(wants.image);
-  if (!layers) return tl::unexpected(layers.error());
+  TRY(layers);
   if (*layers) {
     plan.layers = **std::move(layers);
   } else if (auto planned = plan_pull(wants, plan); !planned) {
@@ -124,9 +125,7 @@ Result<std::optional<std::vector<std::string>>> OwnFileSystem::layers_of(
 // InitStart adds the folders of the program and of the store.
 Result<void> OwnFileSystem::plan_pull(const api::Container& wants, ContainerPlan& plan) const {
   if (wants.appc) return refuse("no such image in --images-dir: " + wants.image);
-  if (auto name = parse_image_reference(wants.image, images_.registry); !name) {
-    return tl::unexpected(name.error());
-  }
+  TRY(parse_image_reference(wants.image, images_.registry));
   plan.pull = {"meseta-pull", "--registry", images_.registry};
   if (!images_.folder.empty()) {
     plan.pull.insert(plan.pull.end(), {"--images-dir", images_.folder});
@@ -139,7 +138,7 @@ Result<void> OwnFileSystem::plan_pull(const api::Container& wants, ContainerPlan
   }
   const std::string& own = wants.docker.config;
   auto logins = own.empty() ? logins_of(images_.logins) : Result<std::string>(own);
-  if (!logins) return tl::unexpected(logins.error());
+  TRY(logins);
   if (!logins->empty()) plan.pull_variables.push_back("DOCKER_AUTH_CONFIG=" + *logins);
   return {};
 }

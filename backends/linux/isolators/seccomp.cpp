@@ -14,6 +14,7 @@
 
 #include "backends/linux/container/cgroups.hpp"
 #include "backends/linux/os/read_file.hpp"
+#include "engine/base/try.hpp"
 #include "engine/resources/json_value.hpp"
 
 namespace meseta {
@@ -190,7 +191,7 @@ Result<std::string> program_of(const Filter& filter) {
 Result<std::string> compile_seccomp_profile(std::string_view json,
                                             std::optional<std::uint64_t> capabilities) {
   const auto profile = parse_json(json);
-  if (!profile) return tl::unexpected(profile.error());
+  TRY(profile);
   const auto otherwise = action_of(*profile, "defaultAction", "defaultErrnoRet");
   if (!otherwise) return refuse("expected a defaultAction such as SCMP_ACT_ERRNO");
   const Filter filter(seccomp_init(*otherwise), seccomp_release);
@@ -199,9 +200,7 @@ Result<std::string> compile_seccomp_profile(std::string_view json,
   if (const JsonValue* const rules = profile->find("syscalls")) {
     for (const JsonValue& rule : rules->items) {
       if (!counts(rule, capabilities.value_or(usual_capabilities()))) continue;
-      if (auto added = add_rule(filter, rule, *otherwise); !added) {
-        return tl::unexpected(added.error());
-      }
+      TRY(add_rule(filter, rule, *otherwise));
     }
   }
   return program_of(filter);

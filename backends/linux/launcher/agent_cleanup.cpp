@@ -6,6 +6,7 @@
 #include "backends/linux/containerizers/container_network.hpp"
 #include "backends/linux/containerizers/containerizers.hpp"
 #include "backends/linux/os/file_lock.hpp"
+#include "engine/base/try.hpp"
 
 namespace meseta {
 
@@ -15,14 +16,14 @@ Result<std::size_t> clean_up_agents(const std::string& work, const IsolationOpti
   std::error_code error;
   if (!fs::is_directory(work, error)) return refuse(work + ": no such folder");
   const auto lock = lock_work(work);
-  if (!lock) return tl::unexpected(lock.error());
+  TRY(lock);
   Reactor reactor;  // It never runs: nothing here is asynchronous.
   std::string names = "mesos";
   for (const auto& [name, its] : modules.containerizers) names.append(",").append(name);
   std::string isolation;
   for (const auto& [name, its] : modules.isolators) isolation.append(name).append(",");
   const auto make = Containerizers::make(names, isolation, modules);
-  if (!make) return tl::unexpected(make.error());
+  TRY(make);
   const auto containerizers = (*make)(reactor, "");
   std::size_t ended = 0;
   for (const auto& agent : fs::directory_iterator(work + "/agents", error)) {

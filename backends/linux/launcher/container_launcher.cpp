@@ -17,6 +17,7 @@
 #include "backends/linux/os/file_lock.hpp"
 #include "backends/linux/os/secret.hpp"
 #include "engine/agent/custom_executor.hpp"
+#include "engine/base/try.hpp"
 
 namespace meseta {
 
@@ -37,7 +38,7 @@ SandboxOptions with_cache(SandboxOptions options, const std::string& work) {
 
 Result<void> ContainerLauncher::join(NodeId agent, std::string work, std::optional<Access> access) {
   const Result<int> lock = await_lock(lock_of(work));
-  if (!lock) return tl::unexpected(lock.error());
+  TRY(lock);
   TaskFolder::drop_copies(work);
   for (const TaskFolder& folder : TaskFolder::leftovers(work)) {
     containerizers_->of(folder).destroy_now(folder);

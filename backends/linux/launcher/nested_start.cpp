@@ -58,7 +58,7 @@ Result<void> make_nested_pipe(Descriptor& reader, Descriptor& writer) {
 
 Result<NestedStart::Process> NestedStart::run() const {
   const auto owner = owner_of(user);
-  if (!owner) return tl::unexpected(owner.error());
+  TRY(owner);
   Process ours;
   Process its;
   if (session) {
@@ -88,7 +88,7 @@ Result<NestedStart::Process> NestedStart::run() const {
       command.program.empty() ? command.argv.front() : command.program};
   arguments.insert(arguments.end(), command.argv.begin(), command.argv.end());
   const Result<int> pid = spawn.run(std::move(arguments), command.environment);
-  if (!pid) return tl::unexpected(pid.error());
+  TRY(pid);
   ours.pid = *pid;
   return ours;
 }

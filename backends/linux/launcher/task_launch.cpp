@@ -4,18 +4,19 @@
 
 #include "backends/linux/container/framework_file.hpp"
 #include "backends/linux/os/fault_point.hpp"
+#include "engine/base/try.hpp"
 
 namespace meseta {
 
 Result<TaskLaunch::Ready> TaskLaunch::prepare(ContainerSteps& steps) const {
   return steps.take("prepare", [&]() -> Result<Ready> {
     auto owner = owner_of(user);
-    if (!owner) return tl::unexpected(owner.error());
+    TRY(owner);
     const std::string& id = launch.container.id;
     const std::string& parent = launch.container.parent;
     const auto sandbox = parent.empty() ? make_sandbox(place, *owner, id)
                                         : make_member_sandbox(parent, task, *owner, id);
-    if (!sandbox) return tl::unexpected(sandbox.error());
+    TRY(sandbox);
     keep_framework(place, framework);
     steps.container = container_name(*sandbox);
     fault_point("launch: sandbox made");
@@ -34,14 +35,14 @@ Result<TaskLaunch::Ready> TaskLaunch::prepare_in(const std::string& sandbox,
                               tokens->issue({place.framework, place.executor, ready.container.id}));
   }
   auto accepted = containerizers->prepare(ready.container);
-  if (!accepted) return tl::unexpected(accepted.error());
+  TRY(accepted);
   const TaskFolder& folder = ready.folder;
   // An earlier task had the same name, and its container was not destroyed.
   if (folder.exists()) containerizers->of(folder).destroy_now(folder);
   const auto made = folder.make({.sandbox = sandbox,
                                  .containerizer = std::string(accepted->containerizer->name()),
                                  .outlives = ready.survival.has_value()});
-  if (!made) return tl::unexpected(made.error());
+  TRY(made);
   fault_point("launch: folder made");
   return Ready{std::move(ready), accepted->containerizer, std::move(accepted->plan)};
 }

@@ -3,6 +3,7 @@
 #include <tuple>
 
 #include "backends/linux/net/secret_hash.hpp"
+#include "engine/base/try.hpp"
 #include "engine/resources/json_value.hpp"
 #include "text/base64.hpp"
 
@@ -23,7 +24,7 @@ const std::string* text_in(const JsonValue& object, std::string_view key) {
 
 Result<Credentials> Credentials::parse(std::string_view json) {
   const auto read = parse_json(json);
-  if (!read) return tl::unexpected(read.error());
+  TRY(read);
   const JsonValue* const list = read->find("credentials");
   if (list == nullptr || list->kind != JsonValue::Kind::Array) {
     return refuse(
@@ -70,7 +71,7 @@ bool Credentials::matches(const Credential& given) const {
 
 Result<std::string> authorization_of(std::string_view json) {
   const auto read = parse_json(json);
-  if (!read) return tl::unexpected(read.error());
+  TRY(read);
   const std::string* const principal = text_in(*read, "principal");
   const std::string* const secret = text_in(*read, "secret");
   if (principal == nullptr || secret == nullptr) {

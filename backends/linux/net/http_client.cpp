@@ -7,6 +7,7 @@
 #include "api/record_io.hpp"
 #include "backends/linux/net/address.hpp"
 #include "backends/linux/net/client_connection.hpp"
+#include "engine/base/try.hpp"
 
 namespace meseta {
 
@@ -44,7 +45,7 @@ class Records final : public RecordStream {
       auto record = api::take_record(connection_->body(), kRecordMax);
       if (!record) return refuse("invalid record in the answer");
       if (*record) return **std::move(record);
-      if (auto more = read_some(); !more) return tl::unexpected(more.error());
+      TRY(read_some());
     }
   }
 
@@ -137,7 +138,7 @@ Result<std::unique_ptr<Records>> ask_one(const std::vector<std::string>& address
 
 Result<HttpClient> HttpClient::of(const std::string& addresses, Caller caller, Timeouts timeouts) {
   auto parsed = parse_addresses(addresses);
-  if (!parsed) return tl::unexpected(parsed.error());
+  TRY(parsed);
   HttpClient client;
   client.addresses_ = *std::move(parsed);
   client.caller_ = std::move(caller);
@@ -147,7 +148,7 @@ Result<HttpClient> HttpClient::of(const std::string& addresses, Caller caller, T
 
 Result<HttpResponse> HttpClient::ask(const HttpRequest& request) const {
   const auto answer = ask_one(addresses_, request, caller_, timeouts_.answer);
-  if (!answer) return tl::unexpected(answer.error());
+  TRY(answer);
   HttpResponse response = (*answer)->head();
   response.body = (*answer)->rest();
   if (!(*answer)->whole())
@@ -167,7 +168,7 @@ Result<HttpResponse> HttpClient::upload(const HttpRequest& request, const NextPa
 
 Result<std::unique_ptr<RecordStream>> HttpClient::open(const HttpRequest& request) const {
   auto records = ask_one(addresses_, request, caller_, timeouts_.answer);
-  if (!records) return tl::unexpected(records.error());
+  TRY(records);
   if ((*records)->head().status != 200) (*records)->read_body();
   (*records)->set_timeout(timeouts_.record);
   return *std::move(records);

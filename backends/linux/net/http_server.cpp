@@ -11,6 +11,7 @@
 #include "backends/linux/net/request_reader.hpp"
 #include "backends/linux/net/socket.hpp"
 #include "backends/linux/net/socket_file.hpp"
+#include "engine/base/try.hpp"
 
 namespace meseta {
 
@@ -115,7 +116,7 @@ Result<std::uint16_t> HttpServer::listen(const std::string& ip, std::uint16_t po
 
 Result<void> HttpServer::listen_at(const std::string& path) {
   const auto socket = meseta::listen_at(path);
-  if (!socket) return tl::unexpected(socket.error());
+  TRY(socket);
   listener_->file = path;
   error_code error;
   listener_->at_file.assign({}, *socket, error);

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "engine/base/try.hpp"
+
 namespace meseta {
 
 namespace {
@@ -78,7 +80,7 @@ std::optional<api::Encoding> accepted(std::string_view accept) {
 tl::expected<CallEncodings, HttpResponse> call_encodings(const HttpRequest& request) {
   if (request.method != "POST") return tl::unexpected(wrong_method(request, "POST"));
   const auto call = encoding_of(request);
-  if (!call) return tl::unexpected(call.error());
+  TRY(call);
   const auto answer = accepted(request.header("Accept"));
   if (answer) return CallEncodings{*call, *answer};
   return tl::unexpected(

@@ -6,6 +6,8 @@
 #include <cerrno>
 #include <cstring>
 
+#include "engine/base/try.hpp"
+
 namespace meseta {
 
 namespace ssl = boost::asio::ssl;
@@ -32,7 +34,7 @@ Tls::~Tls() = default;
 
 Result<std::shared_ptr<const Tls>> Tls::load(const Options& options) {
   std::shared_ptr<Tls> tls(new Tls(options));
-  if (auto read = tls->read(); !read) return tl::unexpected(read.error());
+  TRY(tls->read());
   return tls;
 }
 

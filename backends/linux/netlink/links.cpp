@@ -10,6 +10,7 @@
 #include <cstring>
 
 #include "backends/linux/netlink/libnl.hpp"
+#include "engine/base/try.hpp"
 
 namespace meseta::netlink {
 
@@ -61,7 +62,7 @@ Result<std::optional<Link>> find_link(Socket& socket, const std::string& name) {
 
 Result<Link> get_link(Socket& socket, const std::string& name) {
   auto found = find_link(socket, name);
-  if (!found) return tl::unexpected(found.error());
+  TRY(found);
   if (!*found) return refuse("find link " + name + ": " + strerror(ENODEV));
   return **std::move(found);
 }

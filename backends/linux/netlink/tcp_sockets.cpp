@@ -6,12 +6,13 @@
 
 #include "backends/linux/netlink/libnl.hpp"
 #include "backends/linux/netlink/socket.hpp"
+#include "engine/base/try.hpp"
 
 namespace meseta::netlink {
 
 Result<std::vector<TcpSocket>> tcp_sockets(TcpSocket::State state) {
   auto socket = Socket::open(Socket::Family::Diagnostics);
-  if (!socket) return tl::unexpected(socket.error());
+  TRY(socket);
   std::vector<TcpSocket> all;
   const auto add = [&](nl_msg* message) {
     idiagnl_msg* parsed = nullptr;

@@ -28,6 +28,7 @@
 #include "backends/linux/os/owner.hpp"
 #include "backends/linux/os/percent.hpp"
 #include "backends/linux/os/read_file.hpp"
+#include "engine/base/try.hpp"
 #include "engine/resources/compact_json.hpp"
 #include "text/json_writer.hpp"
 
@@ -280,7 +281,7 @@ tl::expected<SandboxFiles::Part, HttpResponse> SandboxFiles::part(const std::str
                                                                   Range range,
                                                                   const Approver& reader) const {
   const auto found = find_file(works_, path, S_IFREG, reader);
-  if (!found) return tl::unexpected(found.error());
+  TRY(found);
   const int file = found->file.get();
   const OutputStart start = output_start(file);
   std::int64_t offset = range.offset;
@@ -317,7 +318,7 @@ HttpResponse SandboxFiles::browse(const HttpRequest& request, const Approver& re
 tl::expected<std::vector<api::FileEntry>, HttpResponse> SandboxFiles::entries(
     std::string path, const Approver& reader) const {
   auto found = find_file(works_, path, S_IFDIR, reader);
-  if (!found) return tl::unexpected(found.error());
+  TRY(found);
   while (path.ends_with('/')) path.pop_back();
   path += '/';
   const std::unique_ptr<DIR, int (*)(DIR*)> folder(fdopendir(found->file.release()), closedir);

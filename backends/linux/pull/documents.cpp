@@ -8,6 +8,7 @@
 
 #include "backends/linux/container/image_reference.hpp"
 #include "backends/linux/pull/limits.hpp"
+#include "engine/base/try.hpp"
 
 namespace meseta {
 
@@ -92,10 +93,10 @@ Result<ImageManifest> find_manifest(std::string text, const ReadDocument& read) 
     const JsonValue* const manifests = value_at(*json, {"manifests"});
     if (manifests == nullptr) return parse_manifest(*json);
     const auto digest = choose(*manifests);
-    if (!digest) return tl::unexpected(digest.error());
+    TRY(digest);
     if (!is_image_digest(*digest)) return refuse("a manifest has no SHA-256");
     auto next = read(*digest);
-    if (!next) return tl::unexpected(next.error());
+    TRY(next);
     text = *std::move(next);
   }
   return refuse("the index leads to other indexes");

@@ -13,6 +13,8 @@
 #include <string_view>
 #include <utility>
 
+#include "engine/base/try.hpp"
+
 namespace meseta {
 
 namespace {
@@ -110,7 +112,7 @@ bool is_archive(int file) {
 
 Result<std::string> ImageFiles::read(const std::string& name, std::size_t bytes_max) const {
   const auto content = open(name);
-  if (!content) return tl::unexpected(content.error());
+  TRY(content);
   auto text = read_all(*content, bytes_max);
   return text ? std::move(text) : refuse_file(name, text.error().message);
 }

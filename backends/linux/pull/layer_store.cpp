@@ -20,6 +20,7 @@
 #include "backends/linux/os/folder_tree.hpp"
 #include "backends/linux/os/percent.hpp"
 #include "backends/linux/os/read_file.hpp"
+#include "engine/base/try.hpp"
 
 namespace meseta {
 
@@ -64,9 +65,9 @@ Result<LayerStore> LayerStore::open(const std::string& folder, std::int64_t head
   std::error_code error;
   std::filesystem::create_directories(folder, error);
   umask(before);
-  if (auto closed = close_to_others(folder); !closed) return tl::unexpected(closed.error());
+  TRY(close_to_others(folder));
   for (const char* const name : {"/layers", "/names", "/uses"}) {
-    if (auto made = make_own(folder + name); !made) return tl::unexpected(made.error());
+    TRY(make_own(folder + name));
   }
   return LayerStore(folder, headroom_milli);
 }
@@ -87,7 +88,7 @@ Result<std::string> LayerStore::get(const std::string& digest,
   make_room();
   const std::string name = digest.substr(kDigestKindBytes);
   const auto lock = lock_layers(folder_, unpack_lock(name), LayerLock::Exclusive);
-  if (!lock) return tl::unexpected(lock.error());
+  TRY(lock);
   if (auto path = find(digest)) return *std::move(path);  // Another process has unpacked it.
   return make(folder_ + "/layers/" + name, unpack);
 }
@@ -111,7 +112,7 @@ Result<std::string> LayerStore::make(const std::string& path,
 Result<void> LayerStore::use(const std::string& container,
                              const std::vector<std::string>& digests) const {
   const auto lock = lock_layers(folder_, kUsesLock, LayerLock::Shared);
-  if (!lock) return tl::unexpected(lock.error());
+  TRY(lock);
   const std::string path = folder_ + "/uses/" + container;
   std::ofstream file(path);
   for (const std::string& digest : digests) file << digest.substr(kDigestKindBytes) << "\n";

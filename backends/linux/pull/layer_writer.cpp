@@ -16,6 +16,7 @@
 #include "backends/linux/os/folder_tree.hpp"
 #include "backends/linux/pull/limits.hpp"
 #include "backends/linux/pull/next_bytes.hpp"
+#include "engine/base/try.hpp"
 
 namespace meseta {
 
@@ -151,7 +152,7 @@ Result<LayerWriter::Place> LayerWriter::place_of(std::string_view path) {
     if (!name.empty()) parent.append(parent.empty() ? "" : "/").append(name);
     name = part;
   }
-  if (auto opened = open_parent(parent); !opened) return tl::unexpected(opened.error());
+  TRY(open_parent(parent));
   return Place{parent_.get(), name};
 }
 
@@ -211,7 +212,7 @@ Result<void> LayerWriter::make_link(const Place& place, const std::string& targe
   const Descriptor owner(folder);
   const std::string parent = parent_path_;
   const auto original = place_of(target);
-  if (!original) return tl::unexpected(original.error());
+  TRY(original);
   if (parent_path_ == parent && original->name == place.name) return {};  // It is itself.
   if (Found(original->folder, original->name).is_folder()) return refuse("link to a folder");
   remove({folder, place.name});

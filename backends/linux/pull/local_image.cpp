@@ -10,6 +10,7 @@
 #include "backends/linux/pull/documents.hpp"
 #include "backends/linux/pull/image_files.hpp"
 #include "backends/linux/pull/limits.hpp"
+#include "engine/base/try.hpp"
 
 namespace meseta {
 
@@ -80,11 +81,11 @@ Result<std::optional<FoundImage>> find_in_layout(const Files& files, const Wante
   if (!is_image_digest(digest)) return refuse("index.json: a manifest has no SHA-256");
   const auto read = [&files](const std::string& which) { return read_blob(files, which); };
   auto text = read(digest);
-  if (!text) return tl::unexpected(text.error());
+  TRY(text);
   const auto manifest = find_manifest(*std::move(text), read);
-  if (!manifest) return tl::unexpected(manifest.error());
+  TRY(manifest);
   auto config = read(manifest->config);
-  if (!config) return tl::unexpected(config.error());
+  TRY(config);
   std::vector<std::string> paths;
   for (const std::string& layer : manifest->layers) paths.push_back(path_of(layer));
   return FoundImage{*std::move(config), layers_at(files, paths)};
@@ -101,7 +102,7 @@ Result<std::optional<FoundImage>> find_saved(const Files& files, const std::stri
   if (!chosen) return std::nullopt;
   const JsonValue& image = images->items[*chosen];
   auto config = files->read(text_at(image, {"Config"}), kDocumentMax);
-  if (!config) return tl::unexpected(config.error());
+  TRY(config);
   return FoundImage{*std::move(config), layers_at(files, texts_at(image, {"Layers"}))};
 }
 
@@ -119,7 +120,7 @@ Result<std::optional<FoundImage>> find_local_image(const std::string& folder,
                                                    const std::string& name,
                                                    const std::string& registry) {
   auto image = parse_image_reference(name, registry);
-  if (!image) return tl::unexpected(image.error());
+  TRY(image);
   // The tag comes after the last slash; a port comes before it.
   const std::size_t slash = name.rfind('/');
   const std::size_t tag = name.find_first_of(":@", slash == std::string::npos ? 0 : slash);

@@ -39,6 +39,7 @@
 #include "backends/linux/pull/local_image.hpp"
 #include "backends/linux/pull/registry.hpp"
 #include "backends/linux/pull/unpack_layer.hpp"
+#include "engine/base/try.hpp"
 
 namespace meseta {
 
@@ -89,12 +90,12 @@ Result<std::string> get_layer(const std::string& digest, const FoundLayer& layer
   Descriptor turn;
   if (!layer.source.empty()) {
     auto lock = store.lock_source(layer.source);
-    if (!lock) return tl::unexpected(lock.error());
+    TRY(lock);
     turn = *std::move(lock);
     if (auto folder = store.find(digest)) return *std::move(folder);
   }
   const auto packed = layer.open();
-  if (!packed) return tl::unexpected(packed.error());
+  TRY(packed);
   return store.get(digest, [&](int empty) { return unpack_layer(*packed, digest, empty); });
 }
 
@@ -122,7 +123,7 @@ Result<FoundImage> find_stored(const LayerStore& store, const std::string& name)
   auto text = store.find_image(name);
   if (!text) return refuse("not in the store");
   const auto config = parse_image_config(*text);
-  if (!config) return tl::unexpected(config.error());
+  TRY(config);
   for (const std::string& layer : config->layers) {
     if (!store.find(layer)) return refuse("not in the store");
   }
@@ -134,16 +135,14 @@ Result<FoundImage> find_stored(const LayerStore& store, const std::string& name)
 Result<ContainerPlan> plan_of(const std::string& container, const FoundImage& image,
                               const LayerStore& store) {
   auto config = parse_image_config(image.config);
-  if (!config) return tl::unexpected(config.error());
+  TRY(config);
   if (!container.empty()) {
-    if (auto noted = store.use(container, config->layers); !noted) {
-      return tl::unexpected(noted.error());
-    }
+    TRY(store.use(container, config->layers));
   }
   auto layers = get_layers(*config, image, store);
-  if (!layers) return tl::unexpected(layers.error());
+  TRY(layers);
   auto owner = find_image_user(config->program.owner, *layers);
-  if (!owner) return tl::unexpected(owner.error());
+  TRY(owner);
   ContainerPlan plan;
   plan.layers = *std::move(layers);
   plan.image = std::move(config->program);
@@ -153,13 +152,13 @@ Result<ContainerPlan> plan_of(const std::string& container, const FoundImage& im
 
 Result<ContainerPlan> pull(const Arguments& arguments) {
   const auto store = LayerStore::open(arguments.store, arguments.headroom_milli);
-  if (!store) return tl::unexpected(store.error());
+  TRY(store);
   umask(0);  // The files of layers have their own modes.
   const auto name = parse_image_reference(arguments.image, arguments.registry);
-  if (!name) return tl::unexpected(name.error());
+  TRY(name);
   if (!arguments.images.empty()) {
     const auto found = find_local_image(arguments.images, arguments.image, arguments.registry);
-    if (!found) return tl::unexpected(found.error());
+    TRY(found);
     if (*found) return plan_of(arguments.container, **found, *store);
   }
   if (!arguments.force) {
@@ -172,7 +171,7 @@ Result<ContainerPlan> pull(const Arguments& arguments) {
   }
   const char* const logins = std::getenv("DOCKER_AUTH_CONFIG");
   auto login = find_login(logins == nullptr ? "" : logins, name->registry);
-  if (!login) return tl::unexpected(login.error());
+  TRY(login);
   const auto image = find_in_registry(
       std::make_shared<Registry>(*name, *std::move(login), arguments.layer_seconds_max), *store);
   if (!image) return refuse(name->registry + ": " + image.error().message);

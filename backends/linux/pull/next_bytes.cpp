@@ -5,6 +5,8 @@
 #include <utility>
 #include <vector>
 
+#include "engine/base/try.hpp"
+
 namespace meseta {
 
 namespace {
@@ -40,7 +42,7 @@ Result<std::string> read_all(const NextBytes& next, std::size_t bytes_max) {
   std::string all;
   for (;;) {
     const auto part = next();
-    if (!part) return tl::unexpected(part.error());
+    TRY(part);
     if (part->empty()) return all;
     if (all.size() + part->size() > bytes_max) {
       return refuse("larger than " + std::to_string(bytes_max) + " bytes");

@@ -13,6 +13,7 @@
 #include "backends/linux/pull/disk_space.hpp"
 #include "backends/linux/pull/documents.hpp"
 #include "backends/linux/pull/limits.hpp"
+#include "engine/base/try.hpp"
 
 namespace meseta {
 
@@ -75,7 +76,7 @@ Result<void> Registry::get(const std::string& path, const Limits& limits,
     if (!path.starts_with("/manifests/")) request.headers.clear();
     if (!authorization_.empty()) request.headers.push_back(authorization_);
     const auto answer = http_.send(request, take);
-    if (!answer) return tl::unexpected(answer.error());
+    TRY(answer);
     if (answer->status == 200) return {};
     if (answer->status == 0) {
       if (!local_ || base_.starts_with("http://"))
@@ -127,7 +128,7 @@ Result<void> Registry::authenticate(const std::string& challenge) {
 Result<std::string> Registry::text(const std::string& path, const std::string& digest) {
   std::string text;
   const auto got = get(path, {kDocumentMax, kDocumentSecondsMax}, append_to(text));
-  if (!got) return tl::unexpected(got.error());
+  TRY(got);
   if (!digest.empty() && digest_of(text) != digest) {
     return refuse("digest mismatch: expected " + digest + ", got " + digest_of(text));
   }
@@ -161,7 +162,7 @@ Result<NextBytes> Registry::layer(const std::string& digest, Descriptor file) {
     }
     return Result<void>();
   });
-  if (!got) return tl::unexpected(got.error());
+  TRY(got);
   if (const std::string actual = hash.digest(); actual != digest) {
     return refuse("digest mismatch: expected " + digest + ", got " + actual);
   }
@@ -172,17 +173,17 @@ Result<NextBytes> Registry::layer(const std::string& digest, Descriptor file) {
 Result<FoundImage> find_in_registry(const std::shared_ptr<Registry>& registry,
                                     const LayerStore& store) {
   auto text = registry->manifest("");
-  if (!text) return tl::unexpected(text.error());
+  TRY(text);
   const auto manifest = find_manifest(
       *std::move(text), [&](const std::string& digest) { return registry->manifest(digest); });
-  if (!manifest) return tl::unexpected(manifest.error());
+  TRY(manifest);
   auto config = registry->config(manifest->config);
-  if (!config) return tl::unexpected(config.error());
+  TRY(config);
   FoundImage image{.config = *std::move(config), .layers = {}};
   for (const std::string& digest : manifest->layers) {
     const auto fetch = [registry, store, digest]() -> Result<NextBytes> {
       auto file = store.new_file();
-      if (!file) return tl::unexpected(file.error());
+      TRY(file);
       return registry->layer(digest, *std::move(file));
     };
     image.layers.push_back({fetch, registry->source_of(digest)});

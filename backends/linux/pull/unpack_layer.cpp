@@ -8,6 +8,7 @@
 #include "backends/linux/fetch/sha256.hpp"
 #include "backends/linux/pull/layer_writer.hpp"
 #include "backends/linux/pull/limits.hpp"
+#include "engine/base/try.hpp"
 
 namespace meseta {
 
@@ -80,7 +81,7 @@ Result<void> unpack_layer(NextBytes packed, const std::string& digest, int folde
   if (auto written = write_files(next, folder); !written) return written;
   for (;;) {  // The archive ends before its last bytes.
     const auto rest = next();
-    if (!rest) return tl::unexpected(rest.error());
+    TRY(rest);
     if (rest->empty()) break;
   }
   const std::string found = plain.digest();

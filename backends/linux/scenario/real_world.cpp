@@ -4,6 +4,7 @@
 
 #include "backends/linux/launcher/container_launcher.hpp"
 #include "backends/linux/scenario/script_launcher.hpp"
+#include "engine/base/try.hpp"
 
 namespace meseta {
 
@@ -44,7 +45,7 @@ Result<std::unique_ptr<RealWorld>> RealWorld::start(const Scenario& scenario, Ce
     daemon_options.frameworks.push_back(framework.component.get());
   }
   auto daemon = Daemon::start(std::move(daemon_options));
-  if (!daemon) return tl::unexpected(daemon.error());
+  TRY(daemon);
   world->daemon_ = *std::move(daemon);
   Reactor& reactor = world->daemon_->reactor();
   // Replaces the daemon's pages, which have no readers here.

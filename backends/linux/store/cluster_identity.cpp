@@ -9,6 +9,7 @@
 
 #include "backends/linux/os/durable_file.hpp"
 #include "engine/base/check.hpp"
+#include "engine/base/try.hpp"
 
 namespace meseta {
 
@@ -45,7 +46,7 @@ Result<ClusterId> found_cluster(const std::string& folder, ClusterId wanted) {
   if (wanted.valid()) return wanted;
   if (identity.id.valid()) return identity.id;
   identity.id = random_cluster();
-  if (auto done = write_identity(folder, identity); !done) return tl::unexpected(done.error());
+  TRY(write_identity(folder, identity));
   return identity.id;
 }
 

@@ -8,6 +8,7 @@
 #include <system_error>
 #include <utility>
 
+#include "engine/base/try.hpp"
 #include "engine/event/decoder.hpp"
 
 namespace meseta {
@@ -184,7 +185,7 @@ Result<void> RecordLog::prepare() {
 // Converts what an earlier version wrote.
 Result<void> RecordLog::convert(std::uint32_t encoding) {
   const auto records = read(encoding);
-  if (!records) return tl::unexpected(records.error());
+  TRY(records);
   return change([&]() -> Result<void> {
     if (auto done = overwrite(*records); !done) return done;
     return execute(marks(encoding_));
@@ -265,20 +266,17 @@ Result<void> RecordLog::overwrite(std::span<const Record> records) {
 
 Result<Epoch> RecordLog::raise_epoch(Epoch at_least) {
   const std::lock_guard lock(mutex_);
-  if (auto done = execute("UPDATE counter SET value = max(value + 1, " +
-                          std::to_string(at_least.value) + ") WHERE name = 'epoch'");
-      !done) {
-    return tl::unexpected(done.error());
-  }
+  TRY(execute("UPDATE counter SET value = max(value + 1, " + std::to_string(at_least.value) +
+              ") WHERE name = 'epoch'"));
   const auto epoch = number("SELECT value FROM counter WHERE name = 'epoch'");
-  if (!epoch) return tl::unexpected(epoch.error());
+  TRY(epoch);
   return Epoch{static_cast<std::uint32_t>(*epoch)};
 }
 
 Result<ClusterId> RecordLog::cluster() const {
   const std::lock_guard lock(mutex_);
   const auto id = number("SELECT coalesce(max(value), 0) FROM counter WHERE name = 'cluster'");
-  if (!id) return tl::unexpected(id.error());
+  TRY(id);
   return ClusterId{static_cast<std::uint32_t>(*id)};
 }
 

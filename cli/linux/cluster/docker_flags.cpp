@@ -5,6 +5,8 @@
 #include <string>
 #include <vector>
 
+#include "engine/base/try.hpp"
+
 namespace meseta::cli {
 
 namespace {
@@ -62,12 +64,12 @@ Result<std::optional<api::Container>> docker_of(const Flags& flags) {
   api::Container container{.type = api::Container::Type::Docker, .image = *image};
   for (const std::string& text : flags.all("port")) {
     const auto port = port_of(text);
-    if (!port) return tl::unexpected(port.error());
+    TRY(port);
     container.docker.ports.push_back(*port);
   }
   for (const std::string& text : flags.all("volume")) {
     auto volume = volume_of(text);
-    if (!volume) return tl::unexpected(volume.error());
+    TRY(volume);
     container.volumes.push_back(*std::move(volume));
   }
   container.docker.network =

@@ -14,6 +14,7 @@
 #include "cli/linux/cluster/cluster.hpp"
 #include "cli/linux/cluster/exec_input.hpp"
 #include "cli/linux/cluster/known_task.hpp"
+#include "engine/base/try.hpp"
 #include "text/raw_terminal.hpp"
 #include "text/screen.hpp"
 
@@ -90,9 +91,9 @@ struct ExecSession {
 
 Result<ExecSession> exec_session(const Flags& flags) {
   auto master = MasterQuery::of(flags);
-  if (!master) return tl::unexpected(master.error());
+  TRY(master);
   auto task = find_task(*master, flags.argument(), flags.get("framework").value_or(""));
-  if (!task) return tl::unexpected(task.error());
+  TRY(task);
   if (task->ended || task->container.empty()) {
     return refuse("the task '" + flags.argument() +
                   (task->ended ? "' has ended" : "' is not running yet"));
@@ -121,7 +122,7 @@ Result<int> run_session(const Flags& flags) {
                                    .terminal = flags.has("tty")};
   ExecInput input(options);
   const auto session = exec_session(flags);
-  if (!session) return tl::unexpected(session.error());
+  TRY(session);
   api::SessionCommand command{.words = flags.command(), .user = flags.get("user").value_or("")};
   if (options.terminal) {
     command.terminal = own_window();
@@ -132,8 +133,7 @@ Result<int> run_session(const Flags& flags) {
   if (!output) return agent_refusal(output.error().message);
   // The answer to the real input is read only at its end, too late for a refusal.
   if (options.interactive) {
-    if (auto allowed = session->ask(session->input_call()); !allowed)
-      return tl::unexpected(allowed.error());
+    TRY(session->ask(session->input_call()));
   }
   std::optional<RawTerminal> raw;
   if (options.interactive && options.terminal) raw.emplace();

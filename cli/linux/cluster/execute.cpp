@@ -19,6 +19,7 @@
 #include "cli/linux/options/option_flags.hpp"
 #include "cli/linux/options/security_flags.hpp"
 #include "engine/base/number_text.hpp"
+#include "engine/base/try.hpp"
 #include "engine/resources/json_value.hpp"
 #include "engine/resources/quantity.hpp"
 
@@ -96,7 +97,7 @@ sigset_t termination_signals() {
 
 Result<int> run_task(Result<MasterQuery> masters, const api::DescribedTask& task,
                      SingleTask::Options options) {
-  if (!masters) return tl::unexpected(masters.error());
+  TRY(masters);
   options.framework.gpus = task.resources.gpus() > Quantity{};
   options.framework.revocable = !task.resources.revocable().empty();
   SingleTask framework(*std::move(masters), task, std::move(options));
@@ -118,19 +119,17 @@ Result<int> run_task(Result<MasterQuery> masters, const api::DescribedTask& task
 Result<int> run_in_own_cluster(const Flags& flags, const api::DescribedTask& task,
                                SingleTask::Options own) {
   Daemon::Options options{.init = path_of_init(), .port = 0};
-  if (auto read = read_options(flags, container_options(), options); !read) {
-    return tl::unexpected(read.error());
-  }
-  if (auto added = add_container_modules(options); !added) return tl::unexpected(added.error());
+  TRY(read_options(flags, container_options(), options));
+  TRY(add_container_modules(options));
   if (task.docker && !flags.has("containerizers")) options.containerizers = "docker";
   const auto work = TemporaryFolder::make();
-  if (!work) return tl::unexpected(work.error());
+  TRY(work);
   options.work = (*work)->path();
   options.resources =
       machine_resources(options.work, 1) +
       task.resources.filter([](const Resource& one) { return one.kind == ValueKind::Ranges; });
   auto cluster = Daemon::start(std::move(options));
-  if (!cluster) return tl::unexpected(cluster.error());
+  TRY(cluster);
   std::thread loop([&] { (*cluster)->run(); });
   own.one_agent = true;
   own.framework.failover_timeout = 0;
@@ -158,7 +157,7 @@ Result<api::DescribedTask> described_task(const Flags& flags, const api::ClientT
     }
   }
   const auto json = json_of_flag("task", *flags.get("task"));
-  if (!json) return tl::unexpected(json.error());
+  TRY(json);
   // parse_json() finds the column of an error, and read_task() does not.
   if (const auto valid = parse_json(json->text); !valid) {
     return refuse(json->describe(valid.error().message));
@@ -171,9 +170,9 @@ Result<api::DescribedTask> described_task(const Flags& flags, const api::ClientT
 
 Result<api::DescribedTask> task_of(const Flags& flags) {
   const auto cpus = amount_of(flags, "cpus", 0.1);
-  if (!cpus) return tl::unexpected(cpus.error());
+  TRY(cpus);
   const auto mem = amount_of(flags, "mem", 32);
-  if (!mem) return tl::unexpected(mem.error());
+  TRY(mem);
   api::ClientTask task{.name = flags.get("name").value_or("task"),
                        .command = flags.get("command").value_or(""),
                        .cpus = *cpus,
@@ -188,7 +187,7 @@ Result<api::DescribedTask> task_of(const Flags& flags) {
   }
   if (flags.has("task")) return described_task(flags, task);
   auto docker = docker_of(flags);
-  if (!docker) return tl::unexpected(docker.error());
+  TRY(docker);
   task.docker = *std::move(docker);
   if (flags.has("command") || task.docker) return api::describe(task);
   return refuse("missing --command or --task; expected for example --command 'echo hello'");
@@ -228,9 +227,9 @@ Result<SingleTask::Options> task_options_of(const Flags& flags) {
 // is told which cluster it is.
 Result<int> run_in_cluster(const Flags& flags, const std::string& master,
                            const api::DescribedTask& task, SingleTask::Options options) {
-  if (const auto good = check_no_options(flags); !good) return tl::unexpected(good.error());
+  TRY(check_no_options(flags));
   auto masters = MasterQuery::of(flags);
-  if (!masters) return tl::unexpected(masters.error());
+  TRY(masters);
   if (const std::string source = flags.source("master"); !source.empty()) {
     complain("using the cluster at " + master + ", which is set by " + source);
   }

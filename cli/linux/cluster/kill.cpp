@@ -3,6 +3,7 @@
 #include "cli/flags/exit_status.hpp"
 #include "cli/linux/cluster/cluster.hpp"
 #include "cli/linux/cluster/known_task.hpp"
+#include "engine/base/try.hpp"
 
 namespace meseta::cli {
 
@@ -19,10 +20,10 @@ const CommandLine kKillLine{
 
 Result<void> kill_task(const Flags& flags) {
   auto master = MasterQuery::of(flags);
-  if (!master) return tl::unexpected(master.error());
+  TRY(master);
   const std::string& name = flags.argument();
   const auto task = find_task(*master, name, flags.get("framework").value_or(""));
-  if (!task) return tl::unexpected(task.error());
+  TRY(task);
   return master->post("/tasks/kill", "framework_id=" + percent_encoded(task->framework) +
                                          "&task_id=" + percent_encoded(name));
 }

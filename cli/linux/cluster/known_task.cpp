@@ -2,6 +2,7 @@
 
 #include "api/client.hpp"
 #include "backends/linux/os/percent.hpp"
+#include "engine/base/try.hpp"
 
 namespace meseta::cli {
 
@@ -25,11 +26,11 @@ Result<KnownTask> find_task(MasterQuery& master, const std::string& name,
                             const std::string& framework) {
   const auto page = master.get("/tasks", "limit=1&task_id=" + percent_encoded(name) +
                                              "&framework_id=" + percent_encoded(framework));
-  if (!page) return tl::unexpected(page.error());
+  TRY(page);
   const std::vector<Json> tasks = list_in(*page, "tasks");
   if (tasks.empty() && !framework.empty()) {
     const auto id = find_framework(master, framework);
-    if (!id) return tl::unexpected(id.error());
+    TRY(id);
     if (*id != framework) return find_task(master, name, *id);
   }
   if (tasks.empty()) return refuse("unknown task '" + name + "'; see `meseta tasks --all`");
@@ -48,7 +49,7 @@ Result<KnownTask> find_task(MasterQuery& master, const std::string& name,
 Result<std::string> find_framework(MasterQuery& master, const std::string& name) {
   if (name.empty()) return refuse("empty name of a framework; see `meseta frameworks`");
   const auto page = master.get("/state-summary");
-  if (!page) return tl::unexpected(page.error());
+  TRY(page);
   std::vector<std::string> ids;
   for (const Json framework : list_in(*page, "frameworks")) {
     if (text_in(framework, "id") == name) return name;

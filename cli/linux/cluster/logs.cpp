@@ -8,6 +8,7 @@
 #include "cli/linux/cluster/master_query.hpp"
 #include "cli/linux/cluster/service_logs.hpp"
 #include "cli/linux/cluster/task_output.hpp"
+#include "engine/base/try.hpp"
 #include "services/stack.hpp"
 
 namespace meseta::cli {
@@ -33,19 +34,19 @@ constexpr std::chrono::minutes kFailover{1};
 
 Result<void> print_logs(const Flags& flags) {
   auto master = MasterQuery::of(flags);
-  if (!master) return tl::unexpected(master.error());
+  TRY(master);
   const std::string& name = flags.argument();
   auto task = find_task(*master, name, flags.get("framework").value_or(""));
   const auto file = flags.has("stderr") ? TaskOutput::File::Stderr : TaskOutput::File::Stdout;
   if (!task && task.error().message.starts_with("unknown task")) {
     const std::string framework = flags.get("framework").value_or(services::kFrameworkName);
     const auto found = print_service_logs(*master, {framework, name, file, flags.has("follow")});
-    if (!found) return tl::unexpected(found.error());
+    TRY(found);
     if (*found) return {};
   }
-  if (!task) return tl::unexpected(task.error());
+  TRY(task);
   const auto agent = master->agent(task->agent);
-  if (!agent) return tl::unexpected(agent.error());
+  TRY(agent);
   TaskOutput output(*agent, task->framework, task->executor, task->member);
   for (auto known = LogClock::now();;) {
     const bool last = task->ended || !flags.has("follow");

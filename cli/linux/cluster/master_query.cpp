@@ -219,7 +219,7 @@ std::string MasterQuery::principal() const {
 
 Result<HttpClient> MasterQuery::agent(const std::string& id) {
   const auto page = get("/slaves", "slave_id=" + percent_encoded(id));
-  if (!page) return tl::unexpected(page.error());
+  TRY(page);
   const std::vector<Json> agents = list_in(*page, "slaves");
   if (agents.empty())
     return refuse("the agent " + id + " of this task is not connected to the master");

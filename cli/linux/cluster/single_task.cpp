@@ -8,6 +8,7 @@
 
 #include "cli/flags/exit_status.hpp"
 #include "cli/linux/cluster/task_output.hpp"
+#include "engine/base/try.hpp"
 #include "engine/resources/text_form.hpp"
 #include "text/screen.hpp"
 
@@ -51,16 +52,14 @@ Result<int> SingleTask::run() {
     const auto record = (*stream)->next();
     if (!record) {
       stream = reconnect(record.error().message);
-      if (!stream) return tl::unexpected(stream.error());
+      TRY(stream);
       continue;
     }
     const auto event = api::read_client_event(*record);
-    if (!event) return tl::unexpected(event.error());
+    TRY(event);
     if (!event->error.empty()) return refuse(event->error);
     if (!event->framework.empty()) subscribed(event->framework);
-    if (auto answered = answer_offers(event->offers); !answered) {
-      return tl::unexpected(answered.error());
-    }
+    TRY(answer_offers(event->offers));
     if (event->type == "UPDATE" && handle_update(event->status)) return finish(event->status);
     // A master that was just elected may not know the task yet, and does not answer then.
     if (event->type == "HEARTBEAT" && state_unknown_) ask_for_task();

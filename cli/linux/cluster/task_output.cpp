@@ -7,6 +7,7 @@
 #include "api/codec/ids.hpp"
 #include "backends/linux/os/file_name.hpp"
 #include "backends/linux/os/percent.hpp"
+#include "engine/base/try.hpp"
 #include "engine/resources/json_value.hpp"
 
 namespace meseta::cli {
@@ -39,7 +40,7 @@ Result<void> TaskOutput::print(File file, std::FILE* to) {
   std::size_t& printed = printed_[out ? 0 : 1];
   for (;;) {
     const auto part = ask((out ? "stdout" : "stderr") + ("&offset=" + std::to_string(printed)));
-    if (!part) return tl::unexpected(part.error());
+    TRY(part);
     if (part->status != 200) return refuse(part->body.substr(0, part->body.find('\n')));
     const auto answer = parse_json(part->body);
     const JsonValue* const data = answer ? answer->find("data") : nullptr;

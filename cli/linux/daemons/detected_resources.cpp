@@ -6,6 +6,7 @@
 
 #include "backends/linux/os/machine.hpp"
 #include "cli/flags/flag_text.hpp"
+#include "engine/base/try.hpp"
 #include "engine/resources/entry_lines.hpp"
 #include "engine/resources/json_value.hpp"
 #include "engine/resources/text_cursor.hpp"
@@ -38,7 +39,7 @@ Result<void> add_detected(const Flags& flags, Daemon::Options& options) {
   const auto given = flags.get("resources");
   if (options.agents == 0 || !given) return {};
   const auto text = flag_text("resources", *given);
-  if (!text) return tl::unexpected(text.error());
+  TRY(text);
   const std::vector<std::string> listed = named_resources(unquoted(*text));
   Resources detected;
   machine_resources(options.work, options.agents).for_each([&](const Resource& resource) {

@@ -16,6 +16,7 @@
 #include "cli/linux/daemons/module_failures.hpp"
 #include "cli/linux/options/option_flags.hpp"
 #include "cli/linux/options/security_flags.hpp"
+#include "engine/base/try.hpp"
 #include "engine/resources/text_form.hpp"
 #include "modules/loader/modules.hpp"
 #include "text/output_file.hpp"
@@ -137,13 +138,11 @@ Result<Daemon::Options> options_of(const Flags& flags, const Kind& kind, const C
   Daemon::Options options = kind.options;
   options.init = path_of_init();
   options.master = flags.get("master").value_or("");
-  if (auto read = read_options(flags, kind.table, options); !read) {
-    return tl::unexpected(read.error());
-  }
-  if (auto added = add_container_modules(options); !added) return tl::unexpected(added.error());
+  TRY(read_options(flags, kind.table, options));
+  TRY(add_container_modules(options));
   options.policy.authorization_policy = process_modules().authorizer();
-  if (auto read = read_security(flags, options); !read) return tl::unexpected(read.error());
-  if (auto opened = open_log_in(flags, line); !opened) return tl::unexpected(opened.error());
+  TRY(read_security(flags, options));
+  TRY(open_log_in(flags, line));
   show_other_flags(line, flags, options);
   return options;
 }

@@ -8,6 +8,7 @@
 #include "cli/flags/flag_sources.hpp"
 #include "cli/flags/module_flags.hpp"
 #include "cli/linux/mesos/mesos_translation.hpp"
+#include "engine/base/try.hpp"
 #include "engine/resources/json_value.hpp"
 
 namespace meseta::cli {
@@ -78,10 +79,9 @@ std::string config_text(const CommandLine& line, const Flags& flags) {
 Result<Flags> flags_of_mesos(MesosDaemon daemon, const Command& command, const Command& other,
                              MesosSettings settings) {
   const CommandLine& line = *command.line;
-  if (auto taken = take_mesos_variables(daemon, settings); !taken)
-    return tl::unexpected(taken.error());
+  TRY(take_mesos_variables(daemon, settings));
   const auto translation = translate_mesos(daemon, line, settings);
-  if (!translation) return tl::unexpected(translation.error());
+  TRY(translation);
   for (const std::string& warning : translation->warnings) complain("warning: " + warning);
   Flags flags;
   Result<void> added;
@@ -90,7 +90,7 @@ Result<Flags> flags_of_mesos(MesosDaemon daemon, const Command& command, const C
   }
   if (added) added = add_sources(line, flags);
   if (added) added = add_mesos_defaults(daemon, line, flags);
-  if (!added) return tl::unexpected(added.error());
+  TRY(added);
   for (const std::string& warning : unknown_variables(line, {other.line})) {
     complain("warning: " + warning);
   }

@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "cli/flags/flag_text.hpp"
+#include "engine/base/try.hpp"
 #include "text/shell_word.hpp"
 
 namespace meseta::cli {
@@ -48,11 +49,11 @@ Result<std::string> text_in(const fs::path& file) {
 // `attributes/rack` with `a` in it is `rack:a`.
 Result<void> read_entries(const fs::path& folder, MesosSettings& to) {
   const auto files = files_in(folder);
-  if (!files) return tl::unexpected(files.error());
+  TRY(files);
   std::string entries;
   for (const fs::path file : *files) {
     const auto text = text_in(file);
-    if (!text) return tl::unexpected(text.error());
+    TRY(text);
     if (text->empty()) continue;
     entries.append(entries.empty() ? "" : ";").append(file.filename()).append(":").append(*text);
   }
@@ -62,7 +63,7 @@ Result<void> read_entries(const fs::path& folder, MesosSettings& to) {
 
 Result<void> read_flag_folder(const fs::path& folder, MesosSettings& to) {
   const auto files = files_in(folder);
-  if (!files) return tl::unexpected(files.error());
+  TRY(files);
   for (const fs::path file : *files) {
     const std::string name = file.filename();
     if (name.starts_with('?')) {
@@ -70,7 +71,7 @@ Result<void> read_flag_folder(const fs::path& folder, MesosSettings& to) {
       continue;
     }
     const auto text = text_in(file);
-    if (!text) return tl::unexpected(text.error());
+    TRY(text);
     to.push_back({name, *text, file});
   }
   if (auto read = read_entries(folder / "attributes", to); !read) return read;

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "cli/flags/flag_text.hpp"
+#include "engine/base/try.hpp"
 
 namespace meseta::cli {
 
@@ -67,7 +68,7 @@ Result<MesosSetting> converted(const MesosFlag& flag, MesosSetting setting) {
   } else if (flag.name == "docker_registry" && setting.value.starts_with('/')) {
     setting.name = "images-dir";
   }
-  if (!value) return tl::unexpected(value.error());
+  TRY(value);
   setting.value = *std::move(value);
   return setting;
 }
@@ -115,7 +116,7 @@ class Translator {
     if (flag->fate == MesosFlag::Fate::Refused) return refuse(std::string(flag->words));
     if (flag->fate == MesosFlag::Fate::Ignored) return warn(setting, flag->words);
     const auto own = converted(*flag, setting);
-    if (!own) return tl::unexpected(own.error());
+    TRY(own);
     return own->value.empty() ? Result<void>() : set(*own);
   }
 

@@ -5,6 +5,7 @@
 #include "backends/linux/net/socket_file.hpp"
 #include "cli/flags/json_flag.hpp"
 #include "cli/linux/options/option_flags.hpp"
+#include "engine/base/try.hpp"
 
 namespace meseta::cli {
 
@@ -30,7 +31,7 @@ Duration& disk_interval(Options& o) { return o.containers.disk_interval; }
 
 Result<void> read_default_container(const std::string& value, Options& to) {
   const auto json = json_of_flag("default-container-info", value);
-  if (!json) return tl::unexpected(json.error());
+  TRY(json);
   warn_of(*json, api::unknown_container_fields(json->text));
   return store(*json, api::parse_container(json->text), to.containers.otherwise);
 }
@@ -51,7 +52,7 @@ Result<void> read_docker_socket(const std::string& value, Options& to) {
 // A file is read again for each container, as logins expire.
 Result<void> read_docker_config(const std::string& value, Options& to) {
   const auto json = json_of_flag("docker-config", value);
-  if (!json) return tl::unexpected(json.error());
+  TRY(json);
   if (auto valid = check_json(*json); !valid) return valid;
   to.docker.config =
       json->file.empty() ? json->text : std::filesystem::absolute(json->file).string();

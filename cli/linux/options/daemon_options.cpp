@@ -4,6 +4,7 @@
 #include "engine/authorizer/acls_json.hpp"
 #include "engine/authorizer/old_acl_fields.hpp"
 #include "engine/authorizer/validation.hpp"
+#include "engine/base/try.hpp"
 #include "engine/resources/json_value.hpp"
 #include "model/scenario/forms.hpp"
 
@@ -44,7 +45,7 @@ Result<void> read_logging_level(const std::string& text, Daemon::Options& to) {
 
 Result<void> read_acls(const std::string& value, Daemon::Options& to) {
   const auto json = json_of_flag("acls", value);
-  if (!json) return tl::unexpected(json.error());
+  TRY(json);
   warn_of(*json, old_acl_fields(json->text));
   if (auto read = store(*json, parse_acls_json(json->text), to.policy.acls); !read) {
     return read;

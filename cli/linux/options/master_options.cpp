@@ -7,6 +7,7 @@
 
 #include "cli/flags/json_flag.hpp"
 #include "cli/linux/options/option_flags.hpp"
+#include "engine/base/try.hpp"
 #include "engine/limiter/rate_limiter.hpp"
 #include "engine/limiter/rate_limits.hpp"
 #include "engine/resources/quantity.hpp"
@@ -22,7 +23,7 @@ constexpr std::uint32_t kRememberedMax = 1'000'000;
 
 Result<void> read_rate_limits(const std::string& value, Options& to) {
   const auto json = json_of_flag("rate-limits", value);
-  if (!json) return tl::unexpected(json.error());
+  TRY(json);
   return store(*json, parse_rate_limits_json(json->text), to.policy.rate_limits);
 }
 

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "cli/linux/options/option_flags.hpp"
+#include "engine/base/try.hpp"
 #include "modules/loader/guards.hpp"
 #include "modules/loader/modules.hpp"
 
@@ -37,7 +38,7 @@ Result<std::shared_ptr<Interface>> chain_of(const std::string& flag,
       return refuse(std::string("--").append(flag).append(": ").append(name) + " is given twice");
     }
     auto made = created<Interface>(flag, name);
-    if (!made) return tl::unexpected(made.error());
+    TRY(made);
     chain.push_back(*std::move(made));
   }
   return chain.empty() ? nullptr : guarded(std::move(chain));
@@ -80,7 +81,7 @@ Result<void> add_loaded(const std::string& flag, const std::string& list,
   for (const std::string& name : names_in(list)) {
     if (!process_modules().all().contains(name)) continue;
     auto made = created<Interface>(flag, name);
-    if (!made) return tl::unexpected(made.error());
+    TRY(made);
     to[name] = guarded(*std::move(made));
   }
   return {};

@@ -5,6 +5,7 @@
 
 #include "backends/linux/net/socket_file.hpp"
 #include "cli/linux/options/option_flags.hpp"
+#include "engine/base/try.hpp"
 
 namespace meseta::cli {
 
@@ -14,7 +15,7 @@ constexpr std::size_t kHostnameMax = 253;  // Bytes; RFC 1035.
 
 Result<void> read_port(const std::string& text, Daemon::Options& to) {
   const auto port = parse_number("--port", text, 0, UINT16_MAX);
-  if (!port) return tl::unexpected(port.error());
+  TRY(port);
   to.port = static_cast<std::uint16_t>(*port);
   return {};
 }

@@ -5,6 +5,7 @@
 
 #include "cli/linux/options/option_flags.hpp"
 #include "engine/allocator/exclusion.hpp"
+#include "engine/base/try.hpp"
 #include "engine/resources/role.hpp"
 #include "model/scenario/forms.hpp"
 #include "modules/loader/modules.hpp"
@@ -44,14 +45,14 @@ Result<RoleWeight> parse_weight(const std::string& name, std::string_view text) 
 
 Result<void> read_weights(const std::string& text, Options& to) {
   auto weights = parse_weights("--weights", text);
-  if (!weights) return tl::unexpected(weights.error());
+  TRY(weights);
   to.policy.allocator.weights = *std::move(weights);
   return {};
 }
 
 Result<std::vector<Text>> hostnames_in(const std::string& path) {
   const auto text = DiskFiles().read(path);
-  if (!text) return tl::unexpected(text.error());
+  TRY(text);
   std::vector<Text> hostnames;
   for (std::string_view line : split(*text, '\n')) {
     const std::size_t begin = std::min(line.find_first_not_of(" \t\r"), line.size());
@@ -180,7 +181,7 @@ Result<std::vector<RoleWeight>> parse_weights(const std::string& name, const std
   std::vector<RoleWeight> weights;
   for (const std::string_view part : split(text, ',')) {
     auto weight = parse_weight(name, part);
-    if (!weight) return tl::unexpected(weight.error());
+    TRY(weight);
     const bool again = std::any_of(weights.begin(), weights.end(), [&](const RoleWeight& known) {
       return known.role == weight->role;
     });

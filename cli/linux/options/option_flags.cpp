@@ -6,6 +6,7 @@
 
 #include "cli/flags/flag_text.hpp"
 #include "cli/flags/json_flag.hpp"
+#include "engine/base/try.hpp"
 #include "model/scenario/forms.hpp"
 #include "text/numbers.hpp"
 
@@ -99,7 +100,7 @@ OptionFlag count_flag(std::string name, std::string help, Field<std::uint32_t> f
   const auto read = [flag = "--" + name, field, range](const std::string& text,
                                                        Daemon::Options& to) -> Result<void> {
     const auto value = parse_number(flag, text, range.min, range.max);
-    if (!value) return tl::unexpected(value.error());
+    TRY(value);
     field(to) = static_cast<std::uint32_t>(*value);
     return {};
   };

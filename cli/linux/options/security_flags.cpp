@@ -189,10 +189,7 @@ CommandLine with_master_security(CommandLine line) {
 
 Result<Caller> caller_of(const Flags& flags) {
   Caller caller;
-  if (auto read = read_json_flag(flags, "credential", authorization_of, caller.authorization);
-      !read) {
-    return tl::unexpected(read.error());
-  }
+  TRY(read_json_flag(flags, "credential", authorization_of, caller.authorization));
   warn_of_readers(flags, "credential");
   if (!flags.has("ssl-enabled")) {
     // --ssl-enabled=false is for one command, so the other flags may stay in the file. But whoever
@@ -242,7 +239,7 @@ Result<void> read_security(const Flags& flags, Daemon::Options& options) {
   }
   TRY(read_admins(flags, security));
   auto caller = caller_of(flags);
-  if (!caller) return tl::unexpected(caller.error());
+  TRY(caller);
   if (caller->tls && caller->tls->options().certificate.empty()) {
     return refuse("--ssl-enabled needs --ssl-cert-file and --ssl-key-file");
   }

@@ -9,6 +9,7 @@
 
 #include "backends/linux/os/machine.hpp"
 #include "cli/flags/exit_status.hpp"
+#include "engine/base/try.hpp"
 #include "planning/calibrate/calibration.hpp"
 #include "planning/calibrate/cost_fit.hpp"
 #include "planning/calibrate/profile_text.hpp"
@@ -36,7 +37,7 @@ Result<std::vector<std::uint32_t>> calibration_sizes(const std::string& text) {
     std::string word = text.substr(begin, end - begin);
     word.erase(0, word.find_first_not_of(' '));
     const auto size = parse_number("--agents", word, kCalibrationAgentsMin, kCalibrationAgentsMax);
-    if (!size) return tl::unexpected(size.error());
+    TRY(size);
     sizes.push_back(static_cast<std::uint32_t>(*size));
     begin = end + 1;
   }

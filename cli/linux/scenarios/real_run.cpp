@@ -8,6 +8,7 @@
 #include "backends/linux/scenario/real_world.hpp"
 #include "cli/flags/init_path.hpp"
 #include "cli/run/run_scenario.hpp"
+#include "engine/base/try.hpp"
 #include "planning/report/run_recorder.hpp"
 #include "planning/run/crash_report.hpp"
 #include "planning/run/stopwatch.hpp"
@@ -108,7 +109,7 @@ Result<RunOutcome> run_for_real(const RunPlan& plan, const RunOptions& options,
   const Stopwatch watch;
   std::optional<BlockedSignals> blocked(std::in_place);  // So that the folder is removed.
   const auto work = TemporaryFolder::make();
-  if (!work) return tl::unexpected(work.error());
+  TRY(work);
   Tally tally(framework_count(plan.scenario));
   if (options.recorder != nullptr) tally.tell(*options.recorder);
   RealWatch real_watch(histories, options.recorder, tally);
@@ -129,16 +130,14 @@ Result<RunOutcome> run_for_real(const RunPlan& plan, const RunOptions& options,
                                        .init = path_of_init(),
                                        .observer = watched ? &real_watch : nullptr,
                                        .progress = show});
-  if (!world) return tl::unexpected(world.error());
+  TRY(world);
   real_watch.watch(**world);
   blocked.reset();
   const Dispatcher& dispatcher = (*world)->loop().dispatcher();
   const CrashReport crash(plan.again, dispatcher);
   histories.on_failure([&world] { (*world)->stop(); });
   (*world)->run();
-  if (auto finished = finish_histories(histories, options, dispatcher); !finished) {
-    return tl::unexpected(finished.error());
-  }
+  TRY(finish_histories(histories, options, dispatcher));
   RunOutcome outcome = outcome_of_world(**world, plan.scenario, tally);
   if (options.recorder != nullptr) options.recorder->finish((*world)->end());
   outcome.summary.wall = watch.elapsed();

@@ -6,6 +6,7 @@
 #include <cstdlib>
 #include <vector>
 
+#include "engine/base/try.hpp"
 #include "tests/cli/program.hpp"
 
 namespace meseta::cli {
@@ -38,7 +39,7 @@ CommandLine line() {
 Result<Flags> parse(const std::vector<std::string>& arguments) {
   auto flags = parse_flags(line(), arguments);
   if (!flags) return flags;
-  if (auto added = add_sources(line(), *flags); !added) return tl::unexpected(added.error());
+  TRY(add_sources(line(), *flags));
   return flags;
 }
 

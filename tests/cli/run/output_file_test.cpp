@@ -8,6 +8,7 @@
 #include <csignal>
 #include <cstring>
 
+#include "engine/base/try.hpp"
 #include "planning/run/history_recorder.hpp"
 #include "tests/cli/program.hpp"
 
@@ -103,7 +104,7 @@ class Silent final : public Component {
 // Gives `events` events to a recorder with this limit.
 Result<bool> recorded(const std::string& path, std::uint64_t events, std::uint64_t events_max) {
   auto recorder = HistoryRecorder::create(path, {}, events_max);
-  if (!recorder) return tl::unexpected(recorder.error());
+  TRY(recorder);
   Silent component;
   Dispatcher dispatcher;
   const NodeId node = dispatcher.add(component);

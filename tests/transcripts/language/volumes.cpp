@@ -3,6 +3,7 @@
 #include <optional>
 #include <string>
 
+#include "engine/base/try.hpp"
 #include "engine/resources/text_form.hpp"
 #include "tests/transcripts/language/words.hpp"
 
@@ -31,13 +32,13 @@ Reservation parse_reservation(std::string_view text) {
 Result<Resource> parse_dynamic(std::string_view entry) {
   const std::string name(entry.substr(0, entry.find('(')));
   const auto plain = parse_resources(name + std::string(entry.substr(entry.find(')') + 1)));
-  if (!plain) return tl::unexpected(plain.error());
+  TRY(plain);
   return plain->push_reservation(parse_reservation(between(entry, '(', ')'))).list().front();
 }
 
 Result<Resource> parse_volume(std::string_view entry) {
   const auto size = parse_quantity(entry.substr(entry.rfind(':') + 1));
-  if (!size) return tl::unexpected(size.error());
+  TRY(size);
   const std::string_view identity = between(entry, '[', ']');
   Disk disk;
   disk.persistence_id = Text(identity.substr(0, identity.find(':')));
@@ -65,8 +66,8 @@ Result<Resources> parse_with_volumes(std::string_view text) {
       continue;
     }
     const auto volume = is_volume(entry) ? parse_volume(entry) : parse_dynamic(entry);
-    if (!volume) return tl::unexpected(volume.error());
-    if (const auto valid = validate(*volume); !valid) return tl::unexpected(valid.error());
+    TRY(volume);
+    TRY(validate(*volume));
     volumes.add(*volume);
   }
   auto resources = parse_resources(plain);

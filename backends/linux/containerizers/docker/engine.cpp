@@ -7,6 +7,8 @@
 #include <cerrno>
 #include <charconv>
 
+#include "engine/base/try.hpp"
+
 namespace meseta {
 
 namespace {
@@ -75,7 +77,7 @@ std::string DockerEngine::Answer::message() const {
 Result<DockerEngine::Answer> DockerEngine::ask(const std::string& method, const std::string& target,
                                                const std::string& body) {
   auto call = begin(method, target, body);
-  if (!call) return tl::unexpected(call.error());
+  TRY(call);
   return finish(*call);
 }
 
@@ -98,7 +100,7 @@ Result<void> DockerEngine::advance(HttpCall& call) const {
 
 Result<DockerEngine::Answer> DockerEngine::finish(HttpCall& call) const {
   while (!call.done()) {
-    if (auto went = advance(call); !went) return tl::unexpected(went.error());
+    TRY(advance(call));
   }
   return Answer{call.status(), call.take()};
 }
@@ -109,7 +111,7 @@ tl::unexpected<Refusal> DockerEngine::about(const Refusal& error) const {
 
 Result<HttpCall> DockerEngine::begin(const std::string& method, const std::string& target,
                                      const std::string& body, const std::string& headers) {
-  if (auto done = negotiate(); !done) return tl::unexpected(done.error());
+  TRY(negotiate());
   auto call = HttpCall::begin(socket_, method, version_ + target, body, headers);
   if (!call) return about(call.error());
   return call;
@@ -121,7 +123,7 @@ Result<void> DockerEngine::negotiate() {
   auto call = HttpCall::begin(socket_, "GET", "/version");
   if (!call) return about(call.error());
   const auto answer = finish(*call);
-  if (!answer) return tl::unexpected(answer.error());
+  TRY(answer);
   const int newest = minor_of(answer->value("ApiVersion"));
   if (newest == 0) return about({answer->message()});
   const int oldest = std::min(minor_of(answer->value("MinAPIVersion")), newest);

@@ -9,6 +9,7 @@
 #include "backends/linux/isolators/memory_cgroup.hpp"
 #include "backends/linux/isolators/pids_cgroup.hpp"
 #include "backends/linux/os/read_file.hpp"
+#include "engine/base/try.hpp"
 
 namespace meseta {
 
@@ -24,7 +25,7 @@ std::string process_of(const ContainerPlan::Docker& container) {
 
 Result<void> EngineIsolator::prepare(const ContainerConfig& container, ContainerPlan& plan) const {
   const auto possible = docker_request(container, {}, {}, {}, options_);
-  if (!possible) return tl::unexpected(possible.error());
+  TRY(possible);
   plan.docker = {.socket = options_.socket,
                  .name = docker_name(container.id),
                  .image = container.wants.image,

@@ -8,6 +8,7 @@
 
 #include "backends/linux/container/cgroup_bounds.hpp"
 #include "backends/linux/containerizers/docker/parameters.hpp"
+#include "engine/base/try.hpp"
 #include "engine/resources/compact_json.hpp"
 
 namespace meseta {
@@ -176,17 +177,13 @@ Result<std::string> docker_request(const ContainerConfig& container, const api::
   for (const std::string& variable : environment) body.top.add_text("Env", variable);
   set_resources(container, options, body.host);
   if (wants.docker.privileged) body.host.set("Privileged", "true");
-  if (auto set = set_network(container, body); !set) return tl::unexpected(set.error());
+  TRY(set_network(container, body));
   add_mount(container.sandbox, options.sandbox_folder, false, body.host);
-  if (auto added = add_volumes(container, options, body.host); !added) {
-    return tl::unexpected(added.error());
-  }
+  TRY(add_volumes(container, options, body.host));
   for (const bool memory : {true, false}) {  // `memory-swap` changes what `memory` has set.
     for (const auto& [name, value] : wants.docker.parameters) {
       if ((name == "memory") != memory || names_network(name)) continue;
-      if (auto applied = apply_parameter(name, value, body); !applied) {
-        return tl::unexpected(applied.error());
-      }
+      TRY(apply_parameter(name, value, body));
     }
   }
   return body.text();

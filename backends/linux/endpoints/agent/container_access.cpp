@@ -3,6 +3,7 @@
 #include "backends/linux/endpoints/daemon_calls.hpp"
 #include "backends/linux/net/login.hpp"
 #include "engine/authorizer/nested_launch.hpp"
+#include "engine/base/try.hpp"
 
 namespace meseta {
 
@@ -32,7 +33,7 @@ tl::expected<Subject, HttpResponse> ContainerAccess::authenticate(
         "principals that may run programs on it");
   }
   const auto principal = Login{"mesos-agent-readwrite", true}.authenticate(request);
-  if (!principal) return tl::unexpected(principal.error());
+  TRY(principal);
   if (clients.all || clients.admins.contains(**principal)) return subject_of(request);
   return forbidden(
       "Not authorized for calls on containers: expected a principal of the agent's "

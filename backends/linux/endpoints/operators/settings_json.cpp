@@ -2,6 +2,7 @@
 
 #include <cstdint>
 
+#include "engine/base/try.hpp"
 #include "engine/limiter/qps.hpp"
 #include "engine/resources/compact_json.hpp"
 #include "text/json_writer.hpp"
@@ -29,7 +30,7 @@ std::string qps_text(Duration interval) {
 
 Result<Whitelist> parse_whitelist_json(std::string_view text) {
   const auto json = parse_json(text);
-  if (!json) return tl::unexpected(json.error());
+  TRY(json);
   if (json->kind == JsonValue::Kind::Null) return Whitelist();
   if (json->kind != JsonValue::Kind::Array)
     return refuse("expected an array of hostnames, or null for all agents");

@@ -6,6 +6,7 @@
 #include <atomic>
 #include <mutex>
 
+#include "engine/base/try.hpp"
 #include "tests/backends/linux/waiting.hpp"
 
 namespace meseta::whitelist_watch_test {
@@ -39,7 +40,7 @@ class WhitelistWatchTest : public testing::Test {
                         {.read = [this]() -> Result<Names> {
                            const std::scoped_lock lock(mutex_);
                            ++reads_;
-                           if (!whitelist_) return tl::unexpected(whitelist_.error());
+                           TRY(whitelist_);
                            return Names{Text(*whitelist_)};
                          },
                          .known = {Text("a")},

@@ -5,6 +5,7 @@
 
 #include <vector>
 
+#include "engine/base/try.hpp"
 #include "engine/resources/text_form.hpp"
 #include "tests/cli/program.hpp"
 
@@ -24,9 +25,9 @@ Result<Daemon::Options> options(const std::string& name, const std::string& valu
   const CommandLine line = with_options({.command = "master"}, table, {});
   const std::vector<std::string> arguments{"--" + name + "=" + value};
   const auto flags = parse_flags(line, arguments);
-  if (!flags) return tl::unexpected(flags.error());
+  TRY(flags);
   Daemon::Options options;
-  if (auto read = read_options(*flags, table, options); !read) return tl::unexpected(read.error());
+  TRY(read_options(*flags, table, options));
   return options;
 }
 

@@ -20,6 +20,7 @@
 #include "backends/linux/init/duty.hpp"
 #include "backends/linux/init/error_pipe.hpp"
 #include "backends/linux/init/program.hpp"
+#include "engine/base/try.hpp"
 
 namespace meseta::docker {
 
@@ -87,7 +88,7 @@ Result<void> Launch::take(const char* step, Result<void> (Launch::*work)()) {
 }
 
 Result<Launched> Launch::run() {
-  if (auto done = take_steps(); !done) return tl::unexpected(done.error());
+  TRY(take_steps());
   return std::move(container_);
 }
 
@@ -134,11 +135,11 @@ Result<void> Launch::fetch() {
 // The engine stops a pull when its connection is closed.
 Result<void> Launch::pull() {
   const auto image = parse_image_reference(plan_.docker.image, kDockerHub);
-  if (!image) return tl::unexpected(image.error());
+  TRY(image);
   const auto login = login_for(image->registry, plan_, engine_.wait_limit());
-  if (!login) return tl::unexpected(login.error());
+  TRY(login);
   auto call = engine_.begin("POST", pull_target(*image), "", login_header(*login, image->registry));
-  if (!call) return tl::unexpected(call.error());
+  TRY(call);
   JsonLines progress;
   while (!call->done()) {
     // A pull can wait long for other pulls. So it has no time limit while the engine responds.
@@ -169,7 +170,7 @@ Result<void> Launch::create() {
   const ContainerPlan::Docker& docker = plan_.docker;
   make_mounted_folders(docker.request);
   auto call = engine_.begin("POST", "/containers/create?name=" + docker.name, docker.request);
-  if (!call) return tl::unexpected(call.error());
+  TRY(call);
   const auto made = complete(*call);
   created_ = !made || made->good();
   // The first attempt is also the question whether the engine has the image.
@@ -186,14 +187,14 @@ Result<void> Launch::create() {
 Result<void> Launch::start() {
   const std::string path = "/containers/" + container_.id;
   auto output = engine_.begin("POST", path + "/attach?stream=1&stdout=1&stderr=1");
-  if (!output) return tl::unexpected(output.error());
+  TRY(output);
   while (output->status() == 0) {  // Otherwise the first output could be lost.
     if (auto went = engine_.advance(*output); !went) return went;
   }
   if (output->status() / 100 != 2) return failure_of(engine_.finish(*output));
   container_.output = *std::move(output);
   auto call = engine_.begin("POST", path + "/start");
-  if (!call) return tl::unexpected(call.error());
+  TRY(call);
   const auto started = complete(*call);
   if (!started || !started->good()) return failure_of(started);
   return inspect();

@@ -16,6 +16,7 @@
 #include "backends/linux/init/error_pipe.hpp"
 #include "backends/linux/os/descriptor.hpp"
 #include "backends/linux/os/pointers.hpp"
+#include "engine/base/try.hpp"
 #include "text/base64.hpp"
 
 namespace meseta::docker {
@@ -67,7 +68,7 @@ Result<RegistryLogin> ask_helper(const std::string& program, const std::string& 
   if (!ended) kill(-helper, SIGKILL);
   int status = 0;
   waitpid(helper, &status, 0);
-  if (!ended) return tl::unexpected(ended.error());
+  TRY(ended);
   const std::string answer = text_in(output);
   if (status != 0 && answer.starts_with("credentials not found")) return {};
   if (status != 0) return refuse(answer.empty() ? "failed without a message" : answer);

@@ -23,6 +23,7 @@
 #include "backends/linux/containerizers/docker/keeper_protocol.hpp"
 #include "backends/linux/init/duty.hpp"
 #include "backends/linux/init/program.hpp"
+#include "engine/base/try.hpp"
 
 namespace meseta::docker {
 namespace {
@@ -41,7 +42,7 @@ void note_oom(DockerEngine engine, const ContainerPlan::Docker& container) {
 void destroy(DockerEngine engine, const ContainerPlan::Docker& container) {
   const auto remove = [&]() -> Result<void> {
     const auto answer = engine.remove(container.name);
-    if (!answer) return tl::unexpected(answer.error());
+    TRY(answer);
     // Another client has removed it, or is doing so.
     if (answer->good() || answer->status == 404 || answer->status == 409) return {};
     return refuse(answer->message());
