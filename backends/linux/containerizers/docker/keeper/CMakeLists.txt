@@ -13,7 +13,7 @@ add_executable(meseta_docker ${sources} ../container_processes.cpp ../engine.cpp
                "${engine}/resources/text_cursor.cpp" "${PROJECT_SOURCE_DIR}/text/base64.cpp")
 # Sanitizers cannot be linked statically.
 meseta_compile_options(meseta_docker)
-meseta_join(meseta_docker)
+meseta_join(meseta_docker COLD ALL)  # It waits for the Docker engine.
 target_compile_options(meseta_docker PRIVATE -fno-sanitize=all)
 target_compile_features(meseta_docker PRIVATE cxx_std_20)
 target_include_directories(meseta_docker PRIVATE "${PROJECT_SOURCE_DIR}")
