@@ -198,9 +198,10 @@ class FrameworkCodec::Writer {
     for (const Text& role : info.roles) to.add_roles(role.str());
     for (const auto& [capability, has] :
          {std::pair{Capability::MULTI_ROLE, true},
-          {Capability::RESERVATION_REFINEMENT, true},
+          {Capability::RESERVATION_REFINEMENT, info.capabilities.reservation_refinement},
           {Capability::PARTITION_AWARE, info.partition_aware},
           {Capability::GPU_RESOURCES, info.capabilities.gpu_resources},
+          {Capability::REVOCABLE_RESOURCES, info.capabilities.revocable_resources},
           {Capability::REGION_AWARE, info.capabilities.region_aware}}) {
       if (has) to.add_capabilities()->set_type(capability);
     }
@@ -218,6 +219,7 @@ class FrameworkCodec::Writer {
       mesos::v1::TaskInfo& to = *operation.mutable_launch()->add_task_infos();
       static_cast<void>(to.ParsePartialFromString(task->payload.str()));
       name_task(task->name, task->agent, to);
+      if (!task->resources) return;
       api::write(*task->resources, {.role = task->role, .refined = true}, *to.mutable_resources());
       to.mutable_kill_policy()->mutable_grace_period()->set_nanoseconds(task->kill_grace.ns);
       if (task->supervision) write_supervision(*task->supervision, to);
@@ -259,14 +261,19 @@ FrameworkId FrameworkCodec::id_of(std::string_view framework) {
   return hashed_id<FrameworkId>(framework);
 }
 
+std::string FrameworkCodec::agent(AgentId id) const {
+  const auto known = agents_.find(id);
+  return known == agents_.end() ? "" : known->second;
+}
+
 std::string FrameworkCodec::write(const Body& message) {
   WireCall call;
-  return Writer(*this, call).write(message) ? serialize(call, Encoding::Protobuf) : "";
+  return Writer(*this, call).write(message) ? serialize(call, encoding_) : "";
 }
 
 Result<FrameworkCodec::Message> FrameworkCodec::read(std::string_view record) {
   WireEvent event;
-  TRY(parse(record, Encoding::Protobuf, event));
+  TRY(parse(record, encoding_, event));
   return Reader(*this).read(event);
 }
 

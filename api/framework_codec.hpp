@@ -1,4 +1,4 @@
-// FrameworkCodec is the scheduler API between a Driver and any master that speaks it, in protobuf.
+// FrameworkCodec is the scheduler API between a Driver and any master that speaks it.
 //
 //     Driver --messages--> write() --calls-->  master  --events--> read() --messages--> Driver
 //
@@ -15,6 +15,7 @@
 #include <string_view>
 #include <variant>
 
+#include "api/encoding.hpp"
 #include "engine/base/result.hpp"
 #include "engine/event/body.hpp"
 #include "engine/event/scheduler_events.hpp"
@@ -27,14 +28,17 @@ class FrameworkCodec {
       std::variant<std::monostate, Subscribed, Offers, Rescind, UpdateForward, FrameworkError>;
 
   // `framework`: the id of an earlier subscription, or empty.
-  explicit FrameworkCodec(std::string framework) : framework_(std::move(framework)) {}
+  explicit FrameworkCodec(std::string framework, Encoding encoding = Encoding::Protobuf)
+      : framework_(std::move(framework)), encoding_(encoding) {}
 
   // The id that a Driver has for this text.
   [[nodiscard]] static FrameworkId id_of(std::string_view framework);
   [[nodiscard]] const std::string& framework() const { return framework_; }
+  // The master's id of an agent. Empty if the subscription has not named it.
+  [[nodiscard]] std::string agent(AgentId id) const;
 
-  // The payload of a task is a TaskInfo with what the engine has no fields for. Empty if the
-  // message is none of these calls.
+  // The payload of a task is a TaskInfo with what the engine has no fields for. If the task has no
+  // resources, only its ids are added to that. Empty if the message is none of these calls.
   [[nodiscard]] std::string write(const Body& message);
   // No message for events that a Driver does not need.
   [[nodiscard]] Result<Message> read(std::string_view record);
@@ -44,6 +48,7 @@ class FrameworkCodec {
   class Writer;
 
   std::string framework_;
+  Encoding encoding_;
   std::map<AgentId, std::string> agents_;
   std::map<OfferId, std::string> offers_;  // Not answered yet.
   std::map<Uuid, std::string> uuids_;      // Not acknowledged yet.

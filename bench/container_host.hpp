@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-#include "api/client.hpp"
+#include "api/client_task.hpp"
 #include "backends/linux/container/init_folder.hpp"
 #include "backends/linux/launcher/container_launcher.hpp"
 #include "bench/programs.hpp"

@@ -1,54 +1,33 @@
 #include "bench/daemon/idle_frameworks.hpp"
 
-#include <algorithm>
+#include "bench/daemon/timed_launches.hpp"
 
 namespace meseta::bench {
 
-namespace {
-
-constexpr double kHour = 3'600;
-
-}  // namespace
-
-IdleFrameworks::IdleFrameworks(std::uint16_t port, std::uint32_t number) {
+IdleFrameworks::IdleFrameworks(std::uint16_t port, std::uint32_t number) : wires_(port) {
   for (std::uint32_t i = 0; i < number; ++i) {
-    all_.push_back(std::make_unique<Subscription>(port, api::Encoding::Protobuf));
+    all_.emplace_back(wires_, bodies_, cli::MockFramework::Options{.suppressed = i % 2 == 0});
+    while (!all_.back().subscribed()) serve_or_exit(wires_, seconds(1));
   }
-  while (subscribed_ < all_.size()) wait(-1);
 }
 
 void IdleFrameworks::run_for(std::chrono::seconds span) {
-  using Clock = std::chrono::steady_clock;
-  const Clock::time_point end = Clock::now() + span;
-  for (auto now = Clock::now(); now < end; now = Clock::now()) {
-    wait(static_cast<int>(std::chrono::ceil<std::chrono::milliseconds>(end - now).count()));
-  }
-}
-
-void IdleFrameworks::wait(int milliseconds) {
-  std::vector<pollfd> sockets;
-  for (const auto& one : all_) {
-    for (const pollfd& socket : one->sockets()) sockets.push_back(socket);
-  }
-  poll(sockets.data(), sockets.size(), milliseconds);
-  for (std::size_t i = 0; i < sockets.size(); i += 2) {
-    if (sockets[i].revents != 0 || sockets[i + 1].revents != 0) hear(i / 2);
-  }
-}
-
-void IdleFrameworks::hear(std::size_t index) {
-  Subscription& its = *all_[index];
-  for (const api::ClientEvent& event : its.hear()) {
-    if (event.type == "HEARTBEAT") ++heartbeats_;
-    if (event.type == "SUBSCRIBED") {
-      ++subscribed_;
-      if (index % 2 == 0) its.call(api::suppress_call(its.framework(), its.encoding()));
+  const auto end = std::chrono::steady_clock::now() + span;
+  while (std::chrono::steady_clock::now() < end) {
+    for (cli::MockFramework& one : all_) {
+      Decline call{.refuse = hours(1)};
+      for (const Offer& offer : std::exchange(one.offers(), {})) call.offers.push_back(offer.id);
+      declined_ += call.offers.size();
+      if (!call.offers.empty()) one.call(std::move(call));
     }
-    if (event.offers.empty()) continue;
-    declined_ += event.offers.size();
-    its.call(api::decline_call(its.framework(), event.offers, kHour, its.encoding()));
+    serve_or_exit(wires_, milliseconds(100));
   }
-  its.flush();
+}
+
+std::size_t IdleFrameworks::heartbeats() const {
+  std::size_t sum = 0;
+  for (const cli::MockFramework& one : all_) sum += one.heartbeats();
+  return sum;
 }
 
 }  // namespace meseta::bench

@@ -5,10 +5,9 @@
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
-#include <memory>
-#include <vector>
+#include <deque>
 
-#include "bench/daemon/subscription.hpp"
+#include "planning/calibrate/mock_framework.hpp"
 
 namespace meseta::bench {
 
@@ -20,16 +19,13 @@ class IdleFrameworks {
   void run_for(std::chrono::seconds span);
 
   [[nodiscard]] std::size_t declined() const { return declined_; }  // Offers.
-  [[nodiscard]] std::size_t heartbeats() const { return heartbeats_; }
+  [[nodiscard]] std::size_t heartbeats() const;
 
  private:
-  void wait(int milliseconds);
-  void hear(std::size_t index);
-
-  std::vector<std::unique_ptr<Subscription>> all_;
-  std::size_t subscribed_ = 0;
+  Bodies bodies_;
+  cli::MasterWires wires_;
+  std::deque<cli::MockFramework> all_;
   std::size_t declined_ = 0;
-  std::size_t heartbeats_ = 0;
 };
 
 }  // namespace meseta::bench

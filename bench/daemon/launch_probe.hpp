@@ -13,7 +13,7 @@
 #include <string>
 #include <vector>
 
-#include "bench/daemon/subscription.hpp"
+#include "bench/daemon/timed_launches.hpp"
 
 namespace meseta::bench {
 
@@ -23,7 +23,7 @@ class LaunchProbe {
   // A real agent starts processes and syncs its checkpoint. It is known by its disk.
   enum class Agents : std::uint8_t { Simulated, Real };
 
-  explicit LaunchProbe(std::uint16_t port) : subscription_(port, api::Encoding::Protobuf) {}
+  explicit LaunchProbe(std::uint16_t port) : framework_(port, api::Encoding::Protobuf) {}
 
   // Returns when they run on the simulated agents.
   void fill(std::uint32_t agents, std::uint32_t tasks_on_each);
@@ -34,11 +34,9 @@ class LaunchProbe {
   void launch(Agents agents, const std::string& prefix, std::uint32_t count);
   void hear(std::vector<double>& latencies);
 
-  Subscription subscription_;
-  std::set<std::string> real_agents_;
-  std::map<Agents, std::deque<api::ClientOffer>> offers_;
-  std::map<std::string, Clock::time_point> waiting_;
-  std::uint32_t launched_ = 0;
+  TimedLaunches framework_;
+  std::set<AgentId> real_agents_;
+  std::map<Agents, std::deque<Offer>> offers_;
 };
 
 }  // namespace meseta::bench

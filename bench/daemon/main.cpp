@@ -45,12 +45,12 @@
 #include "backends/linux/os/machine.hpp"
 #include "bench/daemon/child.hpp"
 #include "bench/daemon/far_agents.hpp"
-#include "bench/daemon/framework.hpp"
 #include "bench/daemon/idle_frameworks.hpp"
 #include "bench/daemon/idle_launcher.hpp"
 #include "bench/daemon/launch_probe.hpp"
 #include "bench/daemon/page_readers.hpp"
 #include "bench/daemon/slow_disk.hpp"
+#include "bench/daemon/task_load.hpp"
 #include "engine/base/check.hpp"
 #include "engine/resources/text_form.hpp"
 
@@ -117,10 +117,8 @@ void measure_launches(const Options& options, api::Encoding encoding) {
           ready);
   });
   const std::clock_t before = std::clock();
-  Framework framework(
-      server.port(),
-      {.encoding = encoding, .tasks = options.tasks, .rate = options.rate, .command = "/bin/true"});
-  const Framework::Result result = framework.run();
+  const TaskLoad load{.encoding = encoding, .tasks = options.tasks, .rate = options.rate};
+  const TaskLoad::Result result = load.run(server.port());
   const double client_cpu = static_cast<double>(std::clock() - before) / CLOCKS_PER_SEC;
   const double daemon_cpu = server.end();
 
@@ -130,7 +128,7 @@ void measure_launches(const Options& options, api::Encoding encoding) {
               percentile(result.latencies, 99));
   std::printf("   cpu per task: daemon %4.0f us, client %3.0f us", 1e6 * daemon_cpu / options.tasks,
               1e6 * client_cpu / options.tasks);
-  std::printf("   %zu started, %d calls refused\n", result.latencies.size(), result.refused);
+  std::printf("   %zu started\n", result.latencies.size());
 }
 
 void measure_launches(const Options& options) {
@@ -147,8 +145,8 @@ void load_master(const Options& options) {
       [&](const Child::Ready& ready) { run_agents(options.port, number, [&] { ready(0); }); });
   std::printf("%u agents have registered\n", number);
   std::fflush(stdout);
-  Framework framework(options.port, {.tasks = options.tasks, .command = "/bin/true"});
-  std::printf("%.0f tasks/s\n", options.tasks / framework.run().seconds);
+  const TaskLoad load{.tasks = options.tasks};
+  std::printf("%.0f tasks/s\n", options.tasks / load.run(options.port).seconds);
   std::fflush(stdout);
 }
 

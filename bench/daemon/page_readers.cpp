@@ -1,12 +1,11 @@
 #include "bench/daemon/page_readers.hpp"
 
-#include <fcntl.h>
 #include <sys/socket.h>
 
 #include <string>
 
-#include "bench/daemon/connection.hpp"
 #include "engine/base/check.hpp"
+#include "planning/calibrate/master_wires.hpp"
 
 namespace meseta::bench {
 
@@ -30,9 +29,8 @@ void PageReaders::read_page() {
     return std::chrono::duration<double, std::milli>(std::chrono::steady_clock::now() - begun)
         .count();
   };
-  const Connection connection(options_.port);
-  const int socket = connection.socket();
-  fcntl(socket, F_SETFL, 0);  // It blocks.
+  const Descriptor connection = cli::connect_to_loopback(options_.port);
+  const int socket = connection.get();
   const std::string request =
       std::string("GET /state HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n") +
       (options_.gzip ? "Accept-Encoding: gzip\r\n\r\n" : "\r\n");

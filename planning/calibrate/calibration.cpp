@@ -6,7 +6,7 @@
 #include <string>
 #include <utility>
 
-#include "api/client.hpp"
+#include "api/client_task.hpp"
 #include "engine/base/try.hpp"
 #include "engine/resources/text_form.hpp"
 #include "model/components/unwrap.hpp"
@@ -139,7 +139,7 @@ class Calibration {
   // All agents are offered to the host, so the guests get nothing before they have a demand.
   void subscribe_guests() {
     while (guests_.size() < std::min(burst_, kGuestsMax))
-      guests_.emplace_back(wires_, bodies_, false);
+      guests_.emplace_back(wires_, bodies_, MockFramework::Options{});
     measure(CostStep::Subscribe, guests_.size(), [&] {
       return std::all_of(guests_.begin(), guests_.end(),
                          [](const MockFramework& one) { return one.subscribed(); });
@@ -291,9 +291,9 @@ class Calibration {
   MasterWires wires_;
   AgentArrivals arrivals_;
   std::deque<MockAgent> agents_;
-  MockFramework host_{wires_, bodies_, true};  // Gets whole agents, and launches the tasks.
-  std::deque<MockFramework> guests_;           // Come and go in each round.
-  std::vector<Reconcile::Claim> watched_;      // One task of each agent that has any.
+  MockFramework host_{wires_, bodies_, {.suppressed = true}};  // Launches tasks on whole agents.
+  std::deque<MockFramework> guests_;                           // Come and go in each round.
+  std::vector<Reconcile::Claim> watched_;  // One task of each agent that has any.
   std::uint64_t launched_ = 0;
   Duration settled_;  // What the master had spent at the last pause.
   bool counts_ = false;

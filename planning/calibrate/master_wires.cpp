@@ -14,6 +14,18 @@
 
 namespace meseta::cli {
 
+Descriptor connect_to_loopback(std::uint16_t port) {
+  Descriptor made(socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0));
+  if (made.get() < 0) return made;
+  sockaddr_in address{};
+  address.sin_family = AF_INET;
+  address.sin_port = htons(port);
+  address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
+  if (connect(made.get(), reinterpret_cast<sockaddr*>(&address), sizeof address) != 0)
+    return Descriptor();
+  return made;
+}
+
 MasterWires::MasterWires(std::uint16_t port, std::function<bool()> interrupted)
     : port_(port), interrupted_(std::move(interrupted)), epoll_(epoll_create1(EPOLL_CLOEXEC)) {}
 
@@ -28,15 +40,10 @@ MasterWires::Id MasterWires::open(Reader reader) {
   Wire& wire = wires_[id];
   wire.reader = std::move(reader);
   if (error_) return id;
-  wire.socket = Descriptor(socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0));
+  wire.socket = connect_to_loopback(port_);
   const int number = wire.socket.get();
-  sockaddr_in address{};
-  address.sin_family = AF_INET;
-  address.sin_port = htons(port_);
-  address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
   epoll_event event{.events = EPOLLIN, .data = {.u64 = id}};
-  if (number < 0 || connect(number, reinterpret_cast<sockaddr*>(&address), sizeof address) != 0 ||
-      epoll_ctl(epoll_.get(), EPOLL_CTL_ADD, number, &event) != 0) {
+  if (number < 0 || epoll_ctl(epoll_.get(), EPOLL_CTL_ADD, number, &event) != 0) {
     fail(std::string("cannot connect to the master: ") + std::strerror(errno));
   }
   const int yes = 1;
@@ -87,7 +94,7 @@ void MasterWires::receive(Wire& wire) {
 }
 
 bool MasterWires::serve(Duration wait) {
-  if (interrupted_()) fail("interrupted");
+  if (interrupted_ && interrupted_()) fail("interrupted");
   if (error_) return false;
   flush();
   std::array<epoll_event, 256> events;

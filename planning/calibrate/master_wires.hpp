@@ -1,4 +1,4 @@
-// MasterWires is the connections of mock agents and frameworks to one master on this computer.
+// MasterWires is the connections of mock agents and frameworks to one master on this machine.
 //
 // What is written leaves at the next serve(), all at once. So the master gets messages faster than
 // it can handle them, as a saturated master does.
@@ -21,6 +21,9 @@
 
 namespace meseta::cli {
 
+// A blocking socket that is connected to this port of 127.0.0.1. Invalid after an error in errno.
+[[nodiscard]] Descriptor connect_to_loopback(std::uint16_t port);
+
 class MasterWires {
  public:
   using Id = std::size_t;
@@ -28,12 +31,13 @@ class MasterWires {
   using Reader = std::function<std::size_t(std::string_view)>;
 
   // `interrupted` ends any waiting with an error.
-  MasterWires(std::uint16_t port, std::function<bool()> interrupted);
+  explicit MasterWires(std::uint16_t port, std::function<bool()> interrupted = {});
 
   [[nodiscard]] Id open(Reader reader);
   void write(Id id, std::string_view bytes);
   // From now on it is no error if the master closes the connection.
   void expect_end(Id id) { wires_[id].may_end = true; }
+  [[nodiscard]] bool ended(Id id) const { return wires_[id].socket.get() < 0; }
   void close(Id id);
 
   // Sends, and receives for at most `wait`. False if nothing came.

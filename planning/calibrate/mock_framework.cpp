@@ -3,36 +3,39 @@
 #include <charconv>
 #include <variant>
 
+#include "api/record_io.hpp"
+#include "backends/linux/net/media_types.hpp"
+#include "backends/linux/os/owner.hpp"
+
 namespace meseta::cli {
 
 namespace {
 
 constexpr std::string_view kHttpLineEnd = "\r\n";
 constexpr std::string_view kHttpHeadEnd = "\r\n\r\n";
-
-std::string scheduler_request(std::string_view headers, const std::string& body) {
-  return "POST /api/v1/scheduler HTTP/1.1\r\nHost: 127.0.0.1\r\n"
-         "Content-Type: application/x-protobuf\r\nAccept: application/x-protobuf\r\n" +
-         std::string(headers) + "Content-Length: " + std::to_string(body.size()) + "\r\n\r\n" +
-         body;
-}
+constexpr std::size_t kEventBytesMax = 64U << 20U;
 
 }  // namespace
 
-MockFramework::MockFramework(MasterWires& wires, Bodies& bodies, bool suppressed)
+MockFramework::MockFramework(MasterWires& wires, Bodies& bodies, Options options)
     : wires_(wires),
       bodies_(bodies),
       events_(wires.open([this](std::string_view bytes) {
         return stream_header_.empty() ? read_stream_head(bytes) : read_chunk(bytes);
       })),
-      calls_(wires.open([this](std::string_view bytes) { return read_response(bytes); })) {
+      calls_(open_for_calls()),
+      codec_("", options.encoding) {
+  const std::string type(media_type(options.encoding));
+  head_ = "POST /api/v1/scheduler HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Type: " + type +
+          "\r\nAccept: " + type + "\r\n";
   // With checkpoints its tasks remain when their agent disconnects.
   Subscribe call{.info = make_ref(FrameworkInfo{.name = Text("calibration"),
-                                                .user = Text("calibration"),
+                                                .user = Text(own_user()),
                                                 .roles = {Text(kRole)},
-                                                .checkpoint = true})};
-  if (suppressed) call.suppressed_roles = call.info->roles;
-  wires_.write(events_, scheduler_request("", codec_.write(bodies_.make(std::move(call)))));
+                                                .checkpoint = true,
+                                                .capabilities = {.reservation_refinement = true}})};
+  if (options.suppressed) call.suppressed_roles = call.info->roles;
+  wires_.write(events_, request(codec_.write(bodies_.make(std::move(call)))));
 }
 
 MockFramework::~MockFramework() {
@@ -40,9 +43,23 @@ MockFramework::~MockFramework() {
   wires_.close(calls_);
 }
 
+MasterWires::Id MockFramework::open_for_calls() {
+  const auto id = wires_.open([this](std::string_view bytes) { return read_response(bytes); });
+  wires_.expect_end(id);  // The master closes a connection without calls after some minutes.
+  return id;
+}
+
+std::string MockFramework::request(const std::string& body) const {
+  return head_ + stream_header_ + "Content-Length: " + std::to_string(body.size()) + "\r\n\r\n" +
+         body;
+}
+
 void MockFramework::post(const Body& message) {
   if (message.is<Teardown>()) wires_.expect_end(events_);
-  wires_.write(calls_, scheduler_request(stream_header_, codec_.write(message)));
+  const std::string body = codec_.write(message);
+  if (body.empty()) return;  // The update was repeated, and is acknowledged already.
+  if (wires_.ended(calls_)) wires_.close(std::exchange(calls_, open_for_calls()));
+  wires_.write(calls_, request(body));
   ++unanswered_;
 }
 
@@ -78,15 +95,12 @@ std::size_t MockFramework::read_chunk(std::string_view bytes) {
   const std::size_t whole = line + size + 2 * kHttpLineEnd.size();
   if (bytes.size() < whole) return 0;
   records_ += bytes.substr(line + kHttpLineEnd.size(), size);
-  std::string_view left = records_;
-  for (std::size_t end = 0; (end = left.find('\n')) != std::string_view::npos;) {
-    std::from_chars(left.data(), left.data() + end, size);
-    if (left.size() <= end + size) break;
-    read_event(left.substr(end + 1, size));
-    left.remove_prefix(end + 1 + size);
+  for (;;) {
+    const auto record = api::take_record(records_, kEventBytesMax);
+    if (!record) wires_.fail("invalid record of the master: " + record.error().message);
+    if (!record || !*record) return whole;
+    read_event(**record);
   }
-  records_.erase(0, records_.size() - left.size());
-  return whole;
 }
 
 void MockFramework::read_event(std::string_view record) {
@@ -97,9 +111,12 @@ void MockFramework::read_event(std::string_view record) {
   } else if (const auto* const update = std::get_if<UpdateForward>(&*event)) {
     const StatusUpdate& status = updates_.emplace_back(update->status);
     if (!is_terminal(status.state) || status.state == TaskState::Killed) return;
+    if (status.state == TaskState::Finished) return;
     wires_.fail("a task is " + std::string(to_string(status.state)) + ": " + status.message.str());
   } else if (const auto* const error = std::get_if<FrameworkError>(&*event)) {
     wires_.fail("the master has ended a subscription: " + error->message.str());
+  } else if (std::holds_alternative<std::monostate>(*event)) {
+    ++heartbeats_;
   }
 }
 

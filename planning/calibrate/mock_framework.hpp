@@ -1,6 +1,6 @@
 // MockFramework is a client of the scheduler API that makes the calls it is told to make.
 //
-// It speaks protobuf, and sends calls without waiting for their responses. It keeps the offers and
+// It sends calls without waiting for their responses. It keeps the offers and
 // updates that it gets until its owner takes them.
 #pragma once
 
@@ -20,8 +20,13 @@ class MockFramework {
  public:
   static constexpr const char* kRole = "calibration";
 
+  struct Options {
+    bool suppressed = false;
+    api::Encoding encoding = api::Encoding::Protobuf;
+  };
+
   // Subscribes.
-  MockFramework(MasterWires& wires, Bodies& bodies, bool suppressed);
+  MockFramework(MasterWires& wires, Bodies& bodies, Options options);
   ~MockFramework();
   MockFramework(const MockFramework&) = delete;
   MockFramework& operator=(const MockFramework&) = delete;
@@ -37,8 +42,12 @@ class MockFramework {
 
   [[nodiscard]] std::vector<Offer>& offers() { return offers_; }
   [[nodiscard]] std::vector<StatusUpdate>& updates() { return updates_; }
+  // Also counts events that FrameworkCodec does not know.
+  [[nodiscard]] std::size_t heartbeats() const { return heartbeats_; }
 
  private:
+  [[nodiscard]] MasterWires::Id open_for_calls();
+  [[nodiscard]] std::string request(const std::string& body) const;
   void post(const Body& message);
   [[nodiscard]] std::size_t read_response(std::string_view bytes);
   [[nodiscard]] std::size_t read_stream_head(std::string_view bytes);
@@ -49,10 +58,12 @@ class MockFramework {
   Bodies& bodies_;
   MasterWires::Id events_;
   MasterWires::Id calls_;
-  api::FrameworkCodec codec_{""};
+  api::FrameworkCodec codec_;
+  std::string head_;           // How each request begins.
   std::string stream_header_;  // The line with the id of the stream.
   std::string records_;        // Received, but not complete.
   std::size_t unanswered_ = 0;
+  std::size_t heartbeats_ = 0;
   std::vector<Offer> offers_;
   std::vector<StatusUpdate> updates_;
 };

@@ -40,7 +40,9 @@ class NextMaster(CommandTest):
                 self.answer(200, b'{"slaves": [{"id": "S1", "hostname": "one"}]}')
 
             def do_POST(self) -> None:
-                calls.append(json.loads(self.rfile.read(int(self.headers["Content-Length"])))["type"])
+                body = self.rfile.read(int(self.headers["Content-Length"]))
+                subscribes = self.path == "/api/v1/scheduler" and "Mesos-Stream-Id" not in self.headers
+                calls.append("SUBSCRIBE" if subscribes else json.loads(body)["type"])
                 status = left.pop(0) if len(left) > 1 else left[0]
                 if status != HANG_UP:
                     self.answer(status, b"not\x1b now")

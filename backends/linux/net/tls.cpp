@@ -33,6 +33,8 @@ Tls::Tls(const Options& options)
 Tls::~Tls() = default;
 
 Result<std::shared_ptr<const Tls>> Tls::load(const Options& options) {
+  // The threads of a subscription can still use OpenSSL while the program ends.
+  OPENSSL_init_crypto(OPENSSL_INIT_NO_ATEXIT, nullptr);
   std::shared_ptr<Tls> tls(new Tls(options));
   TRY(tls->read());
   return tls;

@@ -11,8 +11,8 @@ namespace meseta {
 struct MasterStream::Shared : std::enable_shared_from_this<Shared> {
   static constexpr std::size_t kUnhandledMax = 1'000;  // Events. Then the stream is not read.
 
-  Shared(Reactor& its_reactor, HttpClient its_master, Callbacks its_callbacks)
-      : reactor(its_reactor), master(std::move(its_master)), callbacks(std::move(its_callbacks)) {}
+  Shared(Reactor& its_reactor, Callbacks its_callbacks)
+      : reactor(its_reactor), callbacks(std::move(its_callbacks)) {}
 
   static HttpRequest request(std::string body) {
     return {.method = "POST",
@@ -48,18 +48,17 @@ struct MasterStream::Shared : std::enable_shared_from_this<Shared> {
   }
 
   void read_events(std::string subscribe) {
-    const auto stream = master.listen(request(std::move(subscribe)));
-    if (!stream) {
-      const std::string& why = stream.error().message;
-      report(why.empty() ? "the master refuses the subscription; check --credential" : why, true);
+    const auto opened = callbacks.open(request(std::move(subscribe)));
+    if (!opened) {
+      report(opened.error().message, true);
       return;
     }
-    for (const auto& [name, value] : (*stream)->head().headers) {
-      const std::lock_guard lock(mutex);
+    master = opened->master;
+    for (const auto& [name, value] : opened->events->head().headers) {
       if (same_name(name, "Mesos-Stream-Id")) stream_id = value;
     }
     for (bool wanted = true; wanted;) {
-      auto record = (*stream)->next();
+      auto record = opened->events->next();
       wanted = record ? report(*std::move(record), false) : report(record.error().message, true);
     }
   }
@@ -84,20 +83,19 @@ struct MasterStream::Shared : std::enable_shared_from_this<Shared> {
   }
 
   Reactor& reactor;
-  const HttpClient master;
   const Callbacks callbacks;
 
   std::mutex mutex;
   std::condition_variable changed;
+  HttpClient master;  // This and the id are set before the first event, and so before any call.
   std::string stream_id;
   std::deque<std::string> calls;  // The first one stays while it is sent.
   std::size_t unhandled = 0;
   bool closed = false;
 };
 
-MasterStream::MasterStream(Reactor& reactor, HttpClient master, std::string subscribe,
-                           Callbacks callbacks)
-    : shared_(std::make_shared<Shared>(reactor, std::move(master), std::move(callbacks))) {
+MasterStream::MasterStream(Reactor& reactor, std::string subscribe, Callbacks callbacks)
+    : shared_(std::make_shared<Shared>(reactor, std::move(callbacks))) {
   std::thread(&Shared::read_events, shared_, std::move(subscribe)).detach();
   std::thread(&Shared::send_calls, shared_).detach();
 }

@@ -1,8 +1,9 @@
 // A MasterStream is one subscription: the events from a master, and the calls that belong to it.
 //
 // Requests block, so one thread reads the stream and another sends the calls, in order. A call that
-// is not accepted ends the subscription: later calls must not overtake it. Callbacks run in the
-// reactor's thread, and none follows the destructor, which does not wait for the network.
+// is not accepted ends the subscription: later calls must not overtake it. Events and the end are
+// reported in the reactor's thread, and none follows the destructor, which does not wait for the
+// network.
 #pragma once
 
 #include <functional>
@@ -16,13 +17,19 @@ namespace meseta {
 
 class MasterStream {
  public:
+  struct Opened {
+    std::unique_ptr<RecordStream> events;
+    HttpClient master;  // For the calls.
+  };
   struct Callbacks {
+    // Sends SUBSCRIBE. It runs in another thread, and so must own all that it uses.
+    std::function<Result<Opened>(const HttpRequest&)> open;
     std::function<void(const std::string& record)> received;
     std::function<void(const std::string& why)> ended;  // Once. Nothing follows it.
   };
 
   // `subscribe` and all calls are protobuf.
-  MasterStream(Reactor& reactor, HttpClient master, std::string subscribe, Callbacks callbacks);
+  MasterStream(Reactor& reactor, std::string subscribe, Callbacks callbacks);
   ~MasterStream();
   MasterStream(const MasterStream&) = delete;
   MasterStream& operator=(const MasterStream&) = delete;

@@ -1,6 +1,5 @@
 #include "backends/linux/services/remote_framework.hpp"
 
-#include <algorithm>
 #include <utility>
 
 namespace meseta {
@@ -22,8 +21,8 @@ class NoLauncher final : public Launcher {
 
 }  // namespace
 
-RemoteFramework::RemoteFramework(Reactor& reactor, std::vector<HttpClient> masters)
-    : reactor_(reactor), masters_(std::move(masters)) {
+RemoteFramework::RemoteFramework(Reactor& reactor, Open open)
+    : reactor_(reactor), open_(std::move(open)) {
   static NoLauncher launcher;
   reactor.loop().attach(*this, *this, launcher);
 }
@@ -95,9 +94,11 @@ void RemoteFramework::send(NodeId, SessionId session, Body message) {
   if (!message.is<Subscribe>()) {
     if (std::string call = codec_.write(message); !call.empty()) unsent_.push_back(std::move(call));
   } else if (!subscription_) {  // The Driver repeats it while the master is slow.
+    const auto ask = [open = open_, lost = lost_](const auto& call) { return open(call, lost); };
     subscription_ = std::make_unique<MasterStream>(
-        reactor_, masters_.front(), codec_.write(message),
-        MasterStream::Callbacks{.received = [this](const std::string& record) { receive(record); },
+        reactor_, codec_.write(message),
+        MasterStream::Callbacks{.open = ask,
+                                .received = [this](const std::string& record) { receive(record); },
                                 .ended = [this](const std::string& why) { lose(why); }});
   }
 }
@@ -139,7 +140,7 @@ void RemoteFramework::lose(const std::string& why) {
   if (!subscription_) return;
   subscription_.reset();
   unsent_.clear();
-  std::rotate(masters_.begin(), masters_.begin() + 1, masters_.end());
+  ++lost_;
   // The Driver first handles what has come before. A refusal says more than the end after it.
   reactor_.after({}, [this, why, session = std::exchange(session_, {}), node = node_] {
     if (node != node_ || !driver_ || refused()) return;

@@ -1,7 +1,7 @@
 // RemoteFramework runs a SchedulerPolicy against masters that speak the scheduler API over HTTP.
 //
 // It is the Driver that the simulator uses, with a subscription in place of each session. A
-// subscription that fails is followed by one at the next master.
+// subscription that fails is followed by another.
 //
 // Calls wait until flush(). So the owner can store id() and the policy's state after a turn of the
 // reactor, before the master hears of anything that the turn has decided.
@@ -20,8 +20,11 @@ namespace meseta {
 
 class RemoteFramework final : private Component, private Transport, private Store {
  public:
-  // It is the only user of the reactor's loop. There is at least one master.
-  RemoteFramework(Reactor& reactor, std::vector<HttpClient> masters);
+  // Sends SUBSCRIBE to a master, in another thread. `lost`: how many subscriptions have failed.
+  using Open = std::function<Result<MasterStream::Opened>(const HttpRequest&, std::size_t lost)>;
+
+  // It is the only user of the reactor's loop.
+  RemoteFramework(Reactor& reactor, Open open);
 
   // Ends what runs, and subscribes. `id` is empty for a new framework. The policy must exist until
   // the next start() or stop().
@@ -37,6 +40,7 @@ class RemoteFramework final : private Component, private Transport, private Stor
   [[nodiscard]] bool torn_down() const;
 
   [[nodiscard]] const std::string& id() const { return codec_.framework(); }
+  [[nodiscard]] std::string agent_id(AgentId agent) const { return codec_.agent(agent); }
   [[nodiscard]] bool subscribed() const { return driver_ && driver_->subscribed(); }
   // Why the latest subscription has ended. Empty while one stands.
   [[nodiscard]] const std::string& problem() const { return problem_; }
@@ -59,7 +63,8 @@ class RemoteFramework final : private Component, private Transport, private Stor
   void post(T report);
 
   Reactor& reactor_;
-  std::vector<HttpClient> masters_;  // The first one is asked next.
+  Open open_;
+  std::size_t lost_ = 0;
   SchedulerPolicy* policy_ = nullptr;
   std::optional<Driver> driver_;
   NodeId node_;

@@ -32,6 +32,17 @@ bool covers(const FrameworkInfo& have, const FrameworkInfo& need) {
          (have.capabilities.gpu_resources || !need.capabilities.gpu_resources);
 }
 
+// A subscription that fails is followed by one at the next master.
+RemoteFramework::Open in_turns(const std::vector<HttpClient>& masters) {
+  return [masters](const HttpRequest& call, std::size_t lost) -> Result<MasterStream::Opened> {
+    const HttpClient& master = masters[lost % masters.size()];
+    auto events = master.listen(call);
+    if (events) return MasterStream::Opened{*std::move(events), master};
+    const std::string& why = events.error().message;
+    return refuse(why.empty() ? "the master refuses the subscription; check --credential" : why);
+  };
+}
+
 }  // namespace
 
 class ServicesScheduler::RealHost final : public services::Host {
@@ -56,7 +67,7 @@ class ServicesScheduler::RealHost final : public services::Host {
 ServicesScheduler::ServicesScheduler(StateFolder folder, Options options)
     : folder_(std::move(folder)),
       options_(std::move(options)),
-      framework_(reactor_, options_.masters) {}
+      framework_(reactor_, in_turns(options_.masters)) {}
 
 Result<void> ServicesScheduler::run() {
   auto membership = folder_.join();
@@ -190,7 +201,9 @@ FrameworkInfo ServicesScheduler::needed_info() const {
           .roles = std::move(roles),
           .failover_timeout = services::kFailoverTimeout,
           .checkpoint = true,
-          .capabilities = {.gpu_resources = state.needs_gpus(), .region_aware = true}};
+          .capabilities = {.gpu_resources = state.needs_gpus(),
+                           .reservation_refinement = true,
+                           .region_aware = true}};
 }
 
 void ServicesScheduler::follow_refusal() {

@@ -1,9 +1,8 @@
 // `meseta execute`: runs one task, here or in a cluster, and prints its output.
 #include <csignal>
-#include <stop_token>
 #include <thread>
 
-#include "api/client.hpp"
+#include "api/client_task.hpp"
 #include "api/unknown_fields.hpp"
 #include "backends/linux/daemon/daemon.hpp"
 #include "backends/linux/os/machine.hpp"
@@ -98,21 +97,13 @@ sigset_t termination_signals() {
 Result<int> run_task(Result<MasterQuery> masters, const api::DescribedTask& task,
                      SingleTask::Options options) {
   TRY(masters);
-  options.framework.gpus = task.resources.gpus() > Quantity{};
-  options.framework.revocable = !task.resources.revocable().empty();
-  SingleTask framework(*std::move(masters), task, std::move(options));
-  const std::jthread signal_handler([&framework](const std::stop_token& stop) {
+  options.framework.capabilities.gpu_resources = task.resources.gpus() > Quantity{};
+  options.framework.capabilities.revocable_resources = !task.resources.revocable().empty();
+  return SingleTask(*std::move(masters), task, std::move(options)).run([] {
     const sigset_t signals = termination_signals();
-    constexpr timespec kPause{.tv_sec = 0, .tv_nsec = 20'000'000};
-    constexpr int kPausesBeforeReport = 150;  // 3 seconds.
-    for (int pauses = 0; !stop.stop_requested(); ++pauses) {
-      if (pauses == kPausesBeforeReport) framework.report_waiting();
-      if (const int signal = sigtimedwait(&signals, nullptr, &kPause); signal > 0) {
-        framework.interrupt(signal);
-      }
-    }
+    constexpr timespec kNoWait{};
+    return sigtimedwait(&signals, nullptr, &kNoWait);
   });
-  return framework.run();
 }
 
 // Starts a cluster for this task only.
@@ -132,7 +123,7 @@ Result<int> run_in_own_cluster(const Flags& flags, const api::DescribedTask& tas
   TRY(cluster);
   std::thread loop([&] { (*cluster)->run(); });
   own.one_agent = true;
-  own.framework.failover_timeout = 0;
+  own.framework.failover_timeout = {};
   const std::string address = "127.0.0.1:" + std::to_string((*cluster)->port());
   Result<int> status =
       run_task(MasterQuery::at({address}, {}, HttpClient::Timeouts().answer), task, std::move(own));
@@ -207,10 +198,6 @@ Result<void> check_no_options(const Flags& flags) {
 }
 
 Result<SingleTask::Options> task_options_of(const Flags& flags) {
-  SingleTask::Options options{.framework = {.name = "execute",
-                                            .user = own_user(),
-                                            .role = flags.get("role").value_or(""),
-                                            .checkpoint = flags.has("checkpoint")}};
   Duration timeout = kFailoverTimeout;
   if (const auto text = flags.get("failover-timeout")) {
     const auto ns = parse_duration(*text);
@@ -219,8 +206,13 @@ Result<SingleTask::Options> task_options_of(const Flags& flags) {
     }
     timeout = Duration{*ns};
   }
-  options.framework.failover_timeout = static_cast<double>(timeout.ns) / 1e9;
-  return options;
+  const std::string role = flags.get("role").value_or("");
+  return SingleTask::Options{.framework = {.name = Text("execute"),
+                                           .user = Text(own_user()),
+                                           .roles = {Text(role.empty() ? "*" : role)},
+                                           .failover_timeout = timeout,
+                                           .checkpoint = flags.has("checkpoint"),
+                                           .partition_aware = false}};
 }
 
 // Runs the task in the cluster of --master. If the address is not from the command line, the user
@@ -253,7 +245,7 @@ int execute(const Flags& flags) {
   const auto master = flags.get("master");
   if (!master) warn_of_unused(flags);
 
-  // Blocked before other threads start, so that only the signal handler gets them.
+  // Blocked before other threads start, so that only run_task() gets them.
   const sigset_t signals = termination_signals();
   sigprocmask(SIG_BLOCK, &signals, nullptr);
   const Result<int> status = master ? run_in_cluster(flags, *master, *task, *options)

@@ -1,8 +1,8 @@
 #include "cli/linux/cluster/known_task.hpp"
 
-#include "api/client.hpp"
 #include "backends/linux/os/percent.hpp"
 #include "engine/base/try.hpp"
+#include "engine/event/task_state.hpp"
 
 namespace meseta::cli {
 
@@ -21,6 +21,14 @@ std::vector<std::string> container_of_task(Json task) {
 }
 
 }  // namespace
+
+bool names_terminal_state(const std::string& name) {
+  for (int i = 0; i < kTaskStates; ++i) {
+    const auto state = static_cast<TaskState>(i);
+    if (to_string(state) == name) return is_terminal(state);
+  }
+  return false;
+}
 
 Result<KnownTask> find_task(MasterQuery& master, const std::string& name,
                             const std::string& framework) {
@@ -43,7 +51,7 @@ Result<KnownTask> find_task(MasterQuery& master, const std::string& name,
                    .member = executor.empty() ? "" : name,
                    .agent = text_in(task, "slave_id"),
                    .container = container_of_task(task),
-                   .ended = api::ClientStatus{.state = text_in(task, "state")}.terminal()};
+                   .ended = names_terminal_state(text_in(task, "state"))};
 }
 
 Result<std::string> find_framework(MasterQuery& master, const std::string& name) {

@@ -17,6 +17,9 @@ struct KnownTask {
   bool ended = false;
 };
 
+// Whether the state with this name, such as `TASK_FAILED`, is terminal.
+[[nodiscard]] bool names_terminal_state(const std::string& name);
+
 // The newest task with this id. `framework`: the id of its framework. Empty: any framework.
 [[nodiscard]] Result<KnownTask> find_task(MasterQuery& master, const std::string& name,
                                           const std::string& framework);

@@ -120,12 +120,11 @@ HttpClient MasterQuery::client() const {
 }
 
 Result<void> MasterQuery::send(const HttpRequest& request, Repeat repeat) {
-  return try_masters([&](const HttpClient& master) { return master.ask(request); }, repeat,
-                     [] { return true; });
+  return try_masters([&](const HttpClient& master) { return master.ask(request); }, repeat, true);
 }
 
 Result<std::unique_ptr<RecordStream>> MasterQuery::listen(const HttpRequest& request,
-                                                          const Patient& patient) {
+                                                          bool patient) {
   std::unique_ptr<RecordStream> stream;
   const auto attempt = [&](const HttpClient& master) {
     return master.open(request).map([&](std::unique_ptr<RecordStream> opened) {
@@ -137,8 +136,7 @@ Result<std::unique_ptr<RecordStream>> MasterQuery::listen(const HttpRequest& req
   return stream;
 }
 
-Result<void> MasterQuery::try_masters(const Attempt& attempt, Repeat repeat,
-                                      const Patient& patient) {
+Result<void> MasterQuery::try_masters(const Attempt& attempt, Repeat repeat, bool patient) {
   for (const Stopwatch watch;; std::this_thread::sleep_for(kElectionPause)) {
     std::vector<std::string> errors;
     bool electing = false;
@@ -165,7 +163,7 @@ Result<void> MasterQuery::try_masters(const Attempt& attempt, Repeat repeat,
       return refuse("no answer from the master: " + separated(errors, "; ") +
                     "; start one with `meseta local`, or set --master");
     }
-    if (watch.elapsed() >= timeout_ || !patient()) {
+    if (watch.elapsed() >= timeout_ || !patient) {
       return refuse("no answer from a leading master: " + separated(errors, "; "));
     }
   }

@@ -54,10 +54,9 @@ class MasterQuery {
   [[nodiscard]] const std::string& body() const { return body_; }
   // The events of the operator API, in JSON.
   [[nodiscard]] Result<std::unique_ptr<RecordStream>> subscribe();
-  // The records that answer a request. It awaits an election only while `patient` returns true.
-  using Patient = std::function<bool()>;
+  // The records that answer a request. It awaits an election only if it is `patient`.
   [[nodiscard]] Result<std::unique_ptr<RecordStream>> listen(const HttpRequest& request,
-                                                             const Patient& patient);
+                                                             bool patient);
   // A client for all masters, which begins with the one that answered last.
   [[nodiscard]] HttpClient client() const;
 
@@ -77,8 +76,7 @@ class MasterQuery {
   using Attempt = std::function<Result<HttpResponse>(const HttpClient&)>;
 
   MasterQuery() = default;
-  [[nodiscard]] Result<void> try_masters(const Attempt& attempt, Repeat repeat,
-                                         const Patient& patient);
+  [[nodiscard]] Result<void> try_masters(const Attempt& attempt, Repeat repeat, bool patient);
   [[nodiscard]] Result<void> send(const HttpRequest& request, Repeat repeat);
   [[nodiscard]] Result<Json> fetch(const HttpRequest& request);
 

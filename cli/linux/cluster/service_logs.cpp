@@ -6,7 +6,6 @@
 #include <optional>
 #include <thread>
 
-#include "api/client.hpp"
 #include "backends/linux/os/percent.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/linux/cluster/known_task.hpp"
@@ -47,14 +46,14 @@ Result<std::vector<NamedTask>> tasks_named(MasterQuery& master, const std::strin
   std::vector<NamedTask> tasks;
   for (const Json task : list_in(*page, "tasks")) {
     if (text_in(task, "name") != name) continue;
-    const api::ClientStatus status{.state = text_in(task, "state")};
+    const std::string state = text_in(task, "state");
     const std::vector<Json> statuses = list_in(task, "statuses");
     const bool unhealthy = !statuses.empty() && statuses.back()["healthy"].is_bool() &&
                            !is_set(statuses.back(), "healthy");
     tasks.push_back({.id = text_in(task, "id"),
                      .agent = text_in(task, "slave_id"),
-                     .ended = status.terminal() || status.state == "TASK_UNREACHABLE",
-                     .failed = status.state == "TASK_FAILED" || unhealthy});
+                     .ended = names_terminal_state(state) || state == "TASK_UNREACHABLE",
+                     .failed = state == "TASK_FAILED" || unhealthy});
   }
   return tasks;
 }

@@ -1,8 +1,7 @@
 #include "cli/linux/cluster/single_task.hpp"
 
-#include <algorithm>
 #include <charconv>
-#include <chrono>
+#include <csignal>
 #include <cstdio>
 #include <cstring>
 
@@ -18,7 +17,9 @@ namespace {
 
 constexpr int kFailed = 1;  // The exit status for a task that has none.
 constexpr int kSignaled = 128;
-constexpr std::chrono::milliseconds kReconnectPause{500};
+constexpr Duration kSignalPoll = milliseconds(20);
+constexpr Duration kSilentWait = seconds(3);  // Then it says what it waits for.
+constexpr Duration kExitStatusWait = seconds(15);
 
 constexpr std::string_view kExited = "Command exited with status ";
 constexpr std::string_view kTerminated = "Command terminated with signal ";
@@ -40,144 +41,123 @@ int exit_status(std::string_view message) {
   return kFailed;
 }
 
+// The first subscription awaits an election. For later ones the failover timeout is the limit.
+RemoteFramework::Open at_leader(const std::shared_ptr<MasterQuery>& masters) {
+  return [masters](const HttpRequest& call, std::size_t lost) -> Result<MasterStream::Opened> {
+    auto events = masters->listen(call, lost == 0);
+    TRY(events);
+    return MasterStream::Opened{*std::move(events), masters->client()};
+  };
+}
+
 }  // namespace
 
 SingleTask::SingleTask(MasterQuery masters, api::DescribedTask task, Options options)
-    : masters_(std::move(masters)), task_(std::move(task)), options_(std::move(options)) {}
+    : masters_(std::make_shared<MasterQuery>(std::move(masters))),
+      task_(std::move(task)),
+      options_(std::move(options)),
+      framework_(reactor_, at_leader(masters_)) {}
 
-Result<int> SingleTask::run() {
-  Result<Stream> stream = subscribe([this] { return interrupted_ == 0; });
-  if (!stream) return refuse("cannot subscribe to the master: " + stream.error().message);
-  for (;;) {
-    const auto record = (*stream)->next();
-    if (!record) {
-      stream = reconnect(record.error().message);
-      TRY(stream);
-      continue;
-    }
-    const auto event = api::read_client_event(*record);
-    TRY(event);
-    if (!event->error.empty()) return refuse(event->error);
-    if (!event->framework.empty()) subscribed(event->framework);
-    TRY(answer_offers(event->offers));
-    if (event->type == "UPDATE" && handle_update(event->status)) return finish(event->status);
-    // A master that was just elected may not know the task yet, and does not answer then.
-    if (event->type == "HEARTBEAT" && state_unknown_) ask_for_task();
-  }
-}
-
-Result<SingleTask::Stream> SingleTask::subscribe(const MasterQuery::Patient& patient) {
-  auto stream = masters_.listen(
-      {.method = "POST",
-       .path = "/api/v1/scheduler",
-       .headers = {{"Content-Type", "application/json"}, {"Accept", "application/json"}},
-       .body = api::subscribe_call(options_.framework)},
-      patient);
-  if (!stream) return stream;
-  const std::lock_guard lock(mutex_);  // interrupt() makes calls, too.
-  client_ = masters_.client();
-  for (const auto& [name, value] : (*stream)->head().headers) {
-    if (name == "Mesos-Stream-Id") stream_id_ = value;
-  }
-  return stream;
-}
-
-Result<SingleTask::Stream> SingleTask::reconnect(const std::string& why) {
-  const std::string lost = "lost the connection to the master: " + why;
-  const auto end = std::chrono::steady_clock::now() +
-                   std::chrono::duration<double>(options_.framework.failover_timeout);
-  if (options_.framework.failover_timeout > 0) {
-    std::fprintf(stderr, "meseta: %s; reconnecting\n", lost.c_str());
-  }
-  while (interrupted_ == 0 && std::chrono::steady_clock::now() < end) {
-    std::this_thread::sleep_for(kReconnectPause);
-    if (auto stream = subscribe([] { return false; })) {
-      state_unknown_ = true;
-      return stream;
+Result<int> SingleTask::run(const std::function<int()>& take_signal) {
+  reactor_.after_turns([this] { framework_.flush(); });
+  reactor_.after(kSilentWait, [this] { report_waiting(); });
+  framework_.start(*this, make_ref(options_.framework), "");
+  while (!end_ && (launched_ || interrupted_ == 0)) {
+    TRY(check_progress());
+    reactor_.run_for(kSignalPoll);
+    if (const int signal = take_signal(); signal > 0) {
+      interrupted_ = signal;
+      framework_.wake();
     }
   }
-  return refuse(lost);
+  return finish();
 }
 
-void SingleTask::interrupt(int signal) {
-  const std::lock_guard lock(mutex_);
-  interrupted_ = signal;
-  if (!framework_.empty()) call(api::kill_call(framework_, task_.id));
-}
-
-void SingleTask::report_waiting() {
-  const std::lock_guard lock(mutex_);
-  if (launched_ || interrupted_ != 0) return;
-  const std::string offered = offered_.empty() ? "" : "; the latest had " + offered_;
-  std::fprintf(stderr, "meseta: waiting for an offer with at least %s%s\n",
-               to_string(task_.resources).c_str(), offered.c_str());
-}
-
-void SingleTask::subscribed(const std::string& framework) {
-  {
-    const std::lock_guard lock(mutex_);
-    framework_ = framework;
-    options_.framework.id = framework;
-    if (interrupted_ != 0) call(api::kill_call(framework_, task_.id));
+Result<void> SingleTask::check_progress() const {
+  if (framework_.refused()) return refuse(framework_.problem());
+  if (options_.one_agent && !launched_ && !offered_.empty()) {
+    return refuse("the task needs " + to_string(task_.resources) + ", and this machine has " +
+                  offered_);
   }
-  if (state_unknown_) ask_for_task();
-}
-
-void SingleTask::call(std::string body) const {
-  static_cast<void>(client_.ask(
-      {.method = "POST",
-       .path = "/api/v1/scheduler",
-       .headers = {{"Content-Type", "application/json"}, {"Mesos-Stream-Id", stream_id_}},
-       .body = std::move(body)}));
-}
-
-Result<void> SingleTask::answer_offers(std::vector<api::ClientOffer> offers) {
-  const std::lock_guard lock(mutex_);
-  const bool wanted = !launched_ && interrupted_ == 0;
-  for (auto offer = offers.begin(); offer != offers.end() && wanted; ++offer) {
-    if (task_.share_of(*offer)) {
-      launched_ = true;
-      call(api::launch_call(framework_, *offer, task_));
-      offers.erase(offer);
-      break;
-    }
-    offered_ = to_string(offer->resources);
-    if (options_.one_agent) {
-      return refuse("the task needs " + to_string(task_.resources) + ", and this machine has " +
-                    offered_);
-    }
-  }
-  if (!offers.empty()) call(api::decline_call(framework_, offers));
+  if (framework_.subscribed() || framework_.problem().empty()) return {};
+  if (loss_.empty()) return refuse("cannot subscribe to the master: " + framework_.problem());
+  const bool overdue = reactor_.clock().now() - lost_at_ >= options_.framework.failover_timeout;
+  if (overdue || interrupted_ != 0) return refuse(loss_);
   return {};
 }
 
-// True: the task has ended.
-bool SingleTask::handle_update(const api::ClientStatus& status) {
+void SingleTask::report_waiting() const {
+  if (launched_ || interrupted_ != 0) return;
+  const std::string latest = offered_.empty() ? "" : "; the latest had " + offered_;
+  complain("waiting for an offer with at least " + to_string(task_.resources) + latest);
+}
+
+void SingleTask::offered(std::span<const Offer> offers, Time, Calls& calls) {
+  Decline unused;
+  for (const Offer& offer : offers) {
+    if (launched_ || interrupted_ != 0 || !launch(offer, calls)) unused.offers.push_back(offer.id);
+  }
+  if (!unused.offers.empty()) calls.decline(std::move(unused));
+}
+
+bool SingleTask::launch(const Offer& offer, Calls& calls) {
+  const auto info = task_.info_for(offer.resources);
+  if (!info || (!task_.agent.empty() && task_.agent != framework_.agent_id(offer.agent))) {
+    offered_ = to_string(offer.resources);
+    return false;
+  }
+  const TaskInfo task{.name = Text(task_.id), .agent = offer.agent, .payload = Text(*info)};
+  calls.accept(launch_on({offer.id}, {make_ref(task)}, Duration{}));
+  launched_ = true;
+  return true;
+}
+
+void SingleTask::update(const StatusUpdate& status, Time now, Calls& calls) {
+  if (end_) return;
   // An answer to a reconciliation lacks the exit status. Wait for the agent's update, which has it.
-  state_unknown_ = status.message == kLatestState &&
-                   (status.state == "TASK_FAILED" || status.state == "TASK_KILLED");
-  if (state_unknown_) return false;
-  if (!status.uuid.empty()) call(api::acknowledge_call(framework_, status));
-  if (status.state == "TASK_RUNNING" && !follower_.joinable()) {
-    follower_ = std::thread(&SingleTask::follow, this, masters_.copy(), status.agent);
+  if (status.message.view() == kLatestState &&
+      (status.state == TaskState::Failed || status.state == TaskState::Killed)) {
+    return calls.wake(now + kExitStatusWait);
   }
-  return status.terminal();
+  if (status.state == TaskState::Running && !follower_.joinable()) {
+    follower_ = std::thread(&SingleTask::follow, this, masters_->copy(), framework_.id(),
+                            framework_.agent_id(status.agent));
+  }
+  if (!is_terminal(status.state)) return;
+  end_ = status;
+  reactor_.stop();
 }
 
-void SingleTask::ask_for_task() {
-  if (launched_) call(api::reconcile_call(framework_, task_.id));
+std::vector<Reconcile::Claim> SingleTask::claims() const {
+  if (!launched_) return {};
+  return {{.task = Text(task_.id)}};
 }
 
-Result<int> SingleTask::finish(const api::ClientStatus& status) {
+void SingleTask::disconnected(Time now, Calls&) {
+  lost_at_ = now;
+  loss_ = "lost the connection to the master: " + without_controls(framework_.problem());
+  const bool reconnects = !ended_ && options_.framework.failover_timeout > Duration{};
+  if (reconnects) complain(loss_ + "; reconnecting");
+}
+
+// A signal has come, or the update with the exit status has not.
+void SingleTask::woken(Time, Calls& calls) {
+  if (!launched_ || end_) return;
+  if (interrupted_ != 0) calls.kill(Text(task_.id), {});
+  calls.reconcile(claims());
+}
+
+int SingleTask::finish() {
   finish_output();
-  call(api::teardown_call(framework_));
-  if (status.state == "TASK_FINISHED") return 0;
-  if (launched_) {
-    complain(without_controls(status.state + ": " + status.message));
-  } else {
-    std::fputs("meseta: interrupted before the task was launched\n", stderr);
+  framework_.tear_down();
+  while (framework_.tearing_down() && !framework_.torn_down()) reactor_.run_for(milliseconds(1));
+  if (!end_) {
+    complain("interrupted before the task was launched");
+    return kSignaled + interrupted_;
   }
-  return interrupted_ != 0 ? kSignaled + interrupted_ : exit_status(status.message);
+  if (end_->state == TaskState::Finished) return 0;
+  complain(without_controls(std::string(to_string(end_->state)) + ": " + end_->message.str()));
+  return interrupted_ != 0 ? kSignaled + interrupted_ : exit_status(end_->message.view());
 }
 
 void SingleTask::finish_output() {
@@ -186,14 +166,11 @@ void SingleTask::finish_output() {
 }
 
 // Prints the output, which comes from the agent of the task.
-void SingleTask::follow(MasterQuery masters, const std::string& agent) {
+void SingleTask::follow(MasterQuery masters, const std::string& framework,
+                        const std::string& agent) {
   const auto client = masters.agent(agent);
-  if (client) {
-    TaskOutput(*client, framework_, task_.executor).follow(ended_);
-  } else {
-    std::fprintf(stderr, "meseta: cannot read the output of the task: %s\n",
-                 client.error().message.c_str());
-  }
+  if (!client) return complain("cannot read the output of the task: " + client.error().message);
+  TaskOutput(*client, framework, task_.executor).follow(ended_);
 }
 
 }  // namespace meseta::cli

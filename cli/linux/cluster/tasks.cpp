@@ -1,6 +1,6 @@
-#include "api/client.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/linux/cluster/cluster.hpp"
+#include "cli/linux/cluster/known_task.hpp"
 #include "cli/linux/cluster/master_query.hpp"
 #include "text/readable.hpp"
 
@@ -19,7 +19,7 @@ int tasks(const Flags& flags) {
     Rows rows{{"TASK", "STATE", "FRAMEWORK", "AGENT", "CPUS", "MEM", "SINCE"}};
     for (const Json task : list_in(page, "tasks")) {
       const std::string state = text_in(task, "state");
-      if (!flags.has("all") && api::ClientStatus{.state = state}.terminal()) continue;
+      if (!flags.has("all") && names_terminal_state(state)) continue;
       const Json resources = object_in(task, "resources");
       rows.push_back({text_in(task, "id"), state, text_in(task, "framework_id"),
                       text_in(task, "slave_id"), readable_number(number_in(resources, "cpus")),

@@ -6,7 +6,7 @@
 #include <string>
 #include <utility>
 
-#include "api/client.hpp"
+#include "api/client_task.hpp"
 #include "engine/event/messages.hpp"
 #include "engine/resources/json_value.hpp"
 #include "engine/resources/text_form.hpp"

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "api/client.hpp"
+#include "api/client_task.hpp"
 #include "api/command.hpp"
 #include "backends/linux/launcher/container_launcher.hpp"
 #include "backends/linux/store/sqlite_store.hpp"
