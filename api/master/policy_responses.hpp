@@ -18,7 +18,10 @@ using ResponseForm = std::optional<Encoding>;
 struct RoleDescription {
   std::int64_t weight_milli = kWeightMilliDefault;
   std::vector<std::string> frameworks;
-  Quantities allocated;
+  Quantities allocated;  // All three are without its child roles.
+  Quantities offered;
+  Quantities reserved;
+  bool listed = false;  // It has a weight, a quota or a framework that the client may see.
 };
 
 struct DrainingMachine {

@@ -24,6 +24,7 @@ struct AgentDescription {
   AgentId id;
   Ref<AgentInfo> info;
   std::string pid;
+  bool connected = false;
   bool active = false;
   bool deactivated = false;
   bool drained = false;
@@ -40,6 +41,8 @@ struct FrameworkDescription {
   std::string id;
   Ref<FrameworkInfo> info;
   bool connected = false;
+  bool served = false;
+  bool recovered = false;  // It has not subscribed to this master.
   RegistrationTimes times;
   std::vector<std::pair<Text, Quantities>> allocated;  // By role.
   Quantities offered;

@@ -6,18 +6,13 @@ namespace meseta {
 
 namespace {
 
-void write_info(const Page& page, const FrameworkRecord& framework,
-                const Chronicle::Registration* const registration) {
-  JsonWriter& json = page.json;
-  write_framework_summary(page, framework);
+void write_info(const api::FrameworkDescription& framework, JsonWriter& json) {
+  write_framework_summary(framework, json);
   json.key("user").text(framework.info->user.view());
   write_framework_settings(*framework.info, json);
   json.key("offer_constraints").raw(api::constraints_json(framework.info->constraints));
-  if (registration == nullptr) return write_time("registered_time", {}, json);
-  write_time("registered_time", registration->first, json);
-  if (registration->latest > registration->first) {
-    write_time("reregistered_time", registration->latest, json);
-  }
+  write_registration(framework.times, json);
+  write_time("unregistered_time", framework.times.end, json);
 }
 
 void write_completed_tasks(const Page& page, FrameworkId framework) {
@@ -82,10 +77,8 @@ void write_executors(const Page& page, FrameworkId framework) {
 }
 
 void write_framework(const Page& page, const FrameworkRecord& framework) {
-  JsonWriter& json = page.json;
-  json.open_object();
-  write_info(page, framework, page.chronicle.framework(framework.id));
-  write_time("unregistered_time", {}, json);
+  page.json.open_object();
+  write_info(page.state.framework(framework, framework.session.valid()), page.json);
   // A task that ends meanwhile is shown in the list of completed tasks.
   write_live_tasks(page, framework.id);
   write_completed_tasks(page, framework.id);
@@ -96,25 +89,23 @@ void write_framework(const Page& page, const FrameworkRecord& framework) {
 
 }  // namespace
 
-void write_framework_summary(const Page& page, const FrameworkRecord& framework) {
-  JsonWriter& json = page.json;
-  const Slot slot = page.master.frameworks().find(framework.id);
-  // A completed framework is a copy, and the allocator does not know it.
-  const bool present = slot != kNoSlot && &page.master.frameworks()[slot] == &framework;
-  const Quantities used = present ? page.master.allocator()->used(framework.id) : Quantities();
-  const Quantities offered =
-      present ? page.master.allocator()->offered(framework.id) : Quantities();
-  json.key("id").text(known_as(framework.id, framework.info));
+void write_registration(const api::RegistrationTimes& times, JsonWriter& json) {
+  write_time("registered_time", times.first, json);
+  if (times.latest > times.first) write_time("reregistered_time", times.latest, json);
+}
+
+void write_framework_summary(const api::FrameworkDescription& framework, JsonWriter& json) {
+  Quantities used;
+  for (const auto& [role, allocated] : framework.allocated) used += allocated;
+  json.key("id").text(framework.id);
   json.key("name").text(framework.info->name.view());
   write_fields(api::framework_fields(*framework.info), json);
-  json.key("active").boolean(framework.served());
-  json.key("connected").boolean(framework.session.valid());
-  json.key("recovered")
-      .boolean(framework.state == FrameworkState::Disconnected &&
-               page.chronicle.framework(framework.id) == nullptr);
-  write_resources(used + offered, json.key("resources"));
+  json.key("active").boolean(framework.served);
+  json.key("connected").boolean(framework.connected);
+  json.key("recovered").boolean(framework.recovered);
+  write_resources(used + framework.offered, json.key("resources"));
   write_resources(used, json.key("used_resources"));
-  write_resources(offered, json.key("offered_resources"));
+  write_resources(framework.offered, json.key("offered_resources"));
 }
 
 void write_frameworks(const Page& page) {
@@ -129,11 +120,10 @@ void write_frameworks(const Page& page) {
 void write_completed_frameworks(const Page& page) {
   begin_list(page, "completed_frameworks");
   walk_completed_frameworks(page, [&page](const Chronicle::CompletedFramework& ended) {
-    const std::string id = known_as(ended.framework.id, ended.framework.info);
-    if (!page.wants("framework_id", id)) return;
+    const api::FrameworkDescription shown = MasterReader::framework(ended);
+    if (!page.wants("framework_id", shown.id)) return;
     page.json.open_object();
-    write_info(page, ended.framework, &ended.registration);
-    write_time("unregistered_time", ended.at, page.json);
+    write_info(shown, page.json);
     for (const char* const list : {"tasks", "unreachable_tasks", "offers", "executors"}) {
       page.json.key(list).raw("[]");
     }

@@ -12,11 +12,9 @@
 
 #include "api/page_fields.hpp"
 #include "backends/linux/net/http_message.hpp"
-#include "backends/linux/pages/chronicle.hpp"
-#include "backends/linux/pages/daemon_info.hpp"
+#include "backends/linux/pages/master_reader.hpp"
 #include "backends/linux/pages/steps.hpp"
 #include "engine/master/master.hpp"
-#include "engine/master/view.hpp"
 #include "text/json_writer.hpp"
 
 namespace meseta {
@@ -25,7 +23,8 @@ namespace meseta {
 struct Page {
   const Master& master;
   const Chronicle& chronicle;
-  const View& view;  // What the reader may see at this step.
+  const MasterReader& state;  // As the reader may see it at this step.
+  const View& view;           // The view of `state`.
   const Subject& reader;
   const HttpRequest& request;
   const DaemonInfo& info;
@@ -48,7 +47,8 @@ void write_summary(const Page& page);
 
 // These write members of an open object at once.
 void write_slave_fields(const Page& page, const AgentRecord& agent, bool full);
-void write_framework_summary(const Page& page, const FrameworkRecord& framework);
+void write_framework_summary(const api::FrameworkDescription& framework, JsonWriter& json);
+void write_registration(const api::RegistrationTimes& times, JsonWriter& json);
 // Whether the agent has registered with this master, and is not unreachable.
 [[nodiscard]] bool is_listed(const AgentRecord& agent);
 
@@ -87,13 +87,6 @@ void write_domain(std::string_view domain, JsonWriter& json);  // Nothing if it 
 
 // The page /readyz.
 [[nodiscard]] HttpResponse readiness(bool ready, const std::string& why_not);
-
-// The resources of an agent that are in use, as the master accounts for them.
-struct AgentUsage {
-  Resources used;
-  Resources offered;
-};
-[[nodiscard]] AgentUsage usage_of(const Master& master, const AgentRecord& agent);
 
 // Numbers of tasks by state: `TASK_RUNNING: 3`.
 class StateCounts {

@@ -37,7 +37,7 @@ class PageWriter {
   std::string text_;
   JsonWriter json_{text_};
   Steps steps_;
-  std::optional<View> view_;
+  std::optional<MasterReader> state_;
   Page page_;
   bool begun_ = false;
 };

@@ -59,7 +59,7 @@ void write_owner(const Page& page, const FrameworkRecord& framework,
                  const FrameworkSummary& summary) {
   JsonWriter& json = page.json;
   json.open_object();
-  write_framework_summary(page, framework);
+  write_framework_summary(page.state.framework(framework, framework.session.valid()), json);
   summary.tasks.write(json);
   write_ids(page, "slave_ids", summary.agents);
   json.close();

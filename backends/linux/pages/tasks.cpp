@@ -79,16 +79,14 @@ void write_task_fields(const std::string& framework, const TaskInfo& info, TaskS
 
 void write_task(const Page& page, const ShownTask& task) {
   JsonWriter& json = page.json;
-  const TaskInfo& info = task.info;
-  const FrameworkId framework = task.framework.id;
+  const api::TaskDescription shown = MasterReader::task(task.framework, task.info, task.state);
   const Past past = past_of(page, task);
   const std::vector<TaskState> states = past.states.list();
   json.open_object(JsonWriter::Shape::Flat);
-  write_task_fields(known_as(framework, task.framework.info), info, states.back(), json);
+  write_task_fields(shown.framework, task.info, states.back(), json);
   write_statuses(states, past.changes, json);
   json.key("role").text(task.role.view());
-  const Text& user = info.user.empty() ? task.framework.info->user : info.user;
-  json.key("user").text(user.view());
+  json.key("user").text(shown.user.view());
   json.close();
 }
 

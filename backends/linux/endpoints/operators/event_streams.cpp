@@ -145,7 +145,7 @@ void EventStreams::write_news(Subscriber& subscriber) {
   if (std::exchange(subscriber.heartbeat_due, false)) {
     subscriber.stream->write(api::operator_heartbeat(subscriber.encoding));
   }
-  const MasterReader reader(sources_, subscriber.client);
+  const MasterReader reader = sources_.read_as(subscriber.client);
   const std::uint64_t end = std::min(news_end(), subscriber.next + kEventsPerStep);
   for (std::size_t bytes = 0; subscriber.next < end && bytes < api::LongMessage::kPieceSize;) {
     std::string event =

@@ -97,6 +97,28 @@ OperatorSession::Answer answer_to(const std::shared_ptr<HttpExchange>& exchange)
   return [exchange](HttpResponse response) { exchange->answer(std::move(response)); };
 }
 
+std::string policy_answer(const MasterSources& sources, const Subject& client,
+                          api::PolicyQuery query, api::ResponseForm form) {
+  const MasterReader reader = sources.read_as(client);
+  switch (query) {
+    case api::PolicyQuery::Roles:
+      return api::roles_response(reader.roles(), form);
+    case api::PolicyQuery::Weights:
+      return api::weights_response(reader.weights(), form);
+    case api::PolicyQuery::Quota:
+      return api::quota_response(reader.quotas(), form);
+    case api::PolicyQuery::MaintenanceStatus:
+      return api::maintenance_status_response(reader.draining_machines(),
+                                              reader.view().machines_down(), form);
+    case api::PolicyQuery::MaintenanceSchedule:
+      return api::schedule_response(reader.view().maintenance_schedule(), form);
+    case api::PolicyQuery::Master:
+      break;
+  }
+  return api::master_response({sources.address, sources.started, sources.chronicle.elected()},
+                              form);
+}
+
 }  // namespace
 
 OperatorEndpoint::OperatorEndpoint(const Parts& parts, MasterSources sources)
@@ -146,7 +168,7 @@ void OperatorEndpoint::call(const HttpRequest& request,
     return parts_.session.submit(std::move(*wanted), client, answer_to(exchange));
   if (const auto* const query = std::get_if<api::PolicyQuery>(&*read)) {
     return exchange->answer(
-        encoded_response(MasterReader(sources_, client).answer(*query, encoding), encoding));
+        encoded_response(policy_answer(sources_, client, *query, encoding), encoding));
   }
   if (const auto* const query = std::get_if<api::StateQuery>(&*read)) {
     const StateAnswers::Request waiting{*query, encoding, client, exchange};
@@ -163,7 +185,7 @@ HttpResponse OperatorEndpoint::get(const OperatorRoute& route, const HttpRequest
   if (!identity) return identity.error();
   const Subject client = subject_of(request);
   if (route.query) {
-    return with_callback(json_response(MasterReader(sources_, client).answer(*route.query, {})),
+    return with_callback(json_response(policy_answer(sources_, client, *route.query, {})),
                          request.parameter("jsonp"));
   }
   if (route.path == "/why")

@@ -37,7 +37,7 @@ StateSnapshot::StateSnapshot(const MasterSources& sources, const Subject& client
                              api::StateQuery query, api::Encoding encoding)
     : master_(sources.master),
       chronicle_(sources.chronicle),
-      reader_(sources, client),
+      reader_(sources.read_as(client)),
       text_(api::begin_state(query, encoding, sources.heartbeat_interval)) {
   using Query = api::StateQuery;
   const auto add_part = [this](const char* field, void (StateSnapshot::*note)()) {
@@ -155,8 +155,7 @@ void StateSnapshot::note_frameworks() {
   for_each_recent(chronicle_.completed_frameworks(), [&](const auto& ended) {
     const FrameworkRecord& one = ended.framework;
     if (master_.frameworks().find(one.id) != kNoSlot || !reader_.view().sees(one)) return;
-    completed.push_back(reader_.framework(one, false));
-    completed.back().times = {ended.registration.first, ended.registration.latest, ended.at};
+    completed.push_back(MasterReader::framework(ended));
   });
   add_list("completed_frameworks", std::move(completed), [this](const auto& one) {
     api::open_framework(one, text_);

@@ -9,7 +9,7 @@
 #include <deque>
 #include <string>
 
-#include "backends/linux/endpoints/operators/master_reader.hpp"
+#include "backends/linux/endpoints/operators/master_sources.hpp"
 #include "backends/linux/pages/steps.hpp"
 
 namespace meseta {

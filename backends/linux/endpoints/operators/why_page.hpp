@@ -6,7 +6,7 @@
 // What the client may not see is unknown to it.
 #pragma once
 
-#include "backends/linux/endpoints/operators/master_reader.hpp"
+#include "backends/linux/endpoints/operators/master_sources.hpp"
 #include "backends/linux/net/http_message.hpp"
 
 namespace meseta {

@@ -1,6 +1,5 @@
-#include "backends/linux/endpoints/operators/master_reader.hpp"
+#include "backends/linux/pages/master_reader.hpp"
 
-#include "backends/linux/pages/page.hpp"
 #include "engine/master/authorization.hpp"
 
 namespace meseta {
@@ -12,30 +11,48 @@ api::RegistrationTimes times_of(const Chronicle::Registration* registration) {
   return {.first = registration->first, .latest = registration->latest};
 }
 
+Resources used_on(const Master& master, const AgentRecord& agent) {
+  Resources used;
+  master.task_table().for_each(agent.tasks, [&](Slot slot) {
+    const TaskRecord& task = master.task_table()[slot];
+    if (!is_terminal(task.state)) used.add(*task.info->resources);
+  });
+  for_each<&ExecutorRecord::of_agent>(master.executor_table(), agent.executors, [&](Slot slot) {
+    used.add(master.executor_table()[slot].info->resources);
+  });
+  return used;
+}
+
 }  // namespace
 
 api::AgentDescription MasterReader::agent(AgentId id, const Ref<AgentInfo>& info) const {
   api::AgentDescription to{
       .id = id,
       .info = info,
-      .pid = sources_.info.agent_pid(id, info->ip.str() + ":" + info->port.str()),
-      .times = times_of(sources_.chronicle.agent(id)),
+      .pid =
+          info_.agent_pid(id, info->ip.str() + (info->port.empty() ? "" : ":") + info->port.str()),
+      .times = times_of(chronicle_.agent(id)),
       .configured = view_.visible(info->resources)};
   if (const Registry::Agent* const known = master_.registry().agent(id)) {
     to.deactivated = known->deactivated;
     to.drained = known->drained;
     to.drain = known->drain;
   }
-  if (const auto* const noted = sources_.chronicle.agent(id)) to.draining_since = noted->draining;
+  if (const auto* const noted = chronicle_.agent(id)) to.draining_since = noted->draining;
   to.total = to.configured;
   const Slot slot = master_.agents().find(id);
-  if (slot == kNoSlot || !master_.agents()[slot].accounted) return to;
+  if (slot == kNoSlot) return to;
   const AgentRecord& record = master_.agents()[slot];
-  const AgentUsage usage = usage_of(master_, record);
-  to.active = record.session.valid() && !to.deactivated;
-  to.total = view_.visible(master_.allocator()->total(id));
-  to.allocated = view_.visible(usage.used);
-  to.offered = view_.visible(usage.offered);
+  to.connected = record.session.valid();
+  to.active = to.connected && !to.deactivated;
+  if (!record.accounted) return to;
+  const Resources used = used_on(master_, record);
+  Resources rest = master_.allocator()->total(id);
+  to.total = view_.visible(rest);
+  to.allocated = view_.visible(used);
+  rest.subtract_saturating(master_.allocator()->free(id));
+  rest.subtract_saturating(used);
+  to.offered = view_.visible(rest);
   return to;
 }
 
@@ -44,7 +61,10 @@ api::FrameworkDescription MasterReader::framework(const FrameworkRecord& known,
   api::FrameworkDescription to{.id = known_as(known.id, known.info),
                                .info = known.info,
                                .connected = connected,
-                               .times = times_of(sources_.chronicle.framework(known.id))};
+                               .times = times_of(chronicle_.framework(known.id))};
+  to.served = known.served();
+  to.recovered =
+      known.state == FrameworkState::Disconnected && chronicle_.framework(known.id) == nullptr;
   const Slot slot = master_.frameworks().find(known.id);
   if (slot == kNoSlot || !master_.frameworks()[slot].info) return to;
   for (const Text& role : master_.frameworks()[slot].roles) {
@@ -54,6 +74,12 @@ api::FrameworkDescription MasterReader::framework(const FrameworkRecord& known,
   return to;
 }
 
+api::FrameworkDescription MasterReader::framework(const Chronicle::CompletedFramework& ended) {
+  return {.id = known_as(ended.framework.id, ended.framework.info),
+          .info = ended.framework.info,
+          .times = {ended.registration.first, ended.registration.latest, ended.at}};
+}
+
 api::TaskDescription MasterReader::task(const FrameworkRecord& owner, const TaskInfo& info,
                                         TaskState state) {
   return {.framework = known_as(owner.id, owner.info),
@@ -61,25 +87,6 @@ api::TaskDescription MasterReader::task(const FrameworkRecord& owner, const Task
           .state = state,
           .role = info.role.empty() ? owner.default_role() : info.role,
           .user = master::user_of(*owner.info, info)};
-}
-
-std::string MasterReader::answer(api::PolicyQuery query, api::ResponseForm form) const {
-  switch (query) {
-    case api::PolicyQuery::Roles:
-      return api::roles_response(roles(), form);
-    case api::PolicyQuery::Weights:
-      return api::weights_response(weights(), form);
-    case api::PolicyQuery::Quota:
-      return api::quota_response(quotas(), form);
-    case api::PolicyQuery::MaintenanceStatus:
-      return api::maintenance_status_response(draining_machines(), view_.machines_down(), form);
-    case api::PolicyQuery::MaintenanceSchedule:
-      return api::schedule_response(view_.maintenance_schedule(), form);
-    case api::PolicyQuery::Master:
-      break;
-  }
-  return api::master_response({sources_.address, sources_.started, sources_.chronicle.elected()},
-                              form);
 }
 
 std::map<Text, std::int64_t> MasterReader::weights() const {
@@ -104,22 +111,41 @@ std::vector<QuotaConfig> MasterReader::quotas() const {
   return all;
 }
 
-std::map<Text, api::RoleDescription> MasterReader::roles() const {
-  std::map<Text, api::RoleDescription> all;
-  for (const auto& [role, milli] : weights()) all[role].weight_milli = milli;
-  for (const QuotaConfig& quota : quotas()) all.try_emplace(quota.role);
-  for (const Slot slot : master_.frameworks().ordered()) {
-    const FrameworkRecord& one = master_.frameworks()[slot];
-    if (!one.info) continue;
-    for (const Text& role : one.roles) {
-      const Quantities used = master_.allocator()->used(one.id, role);
-      if (!used.empty()) all[role].allocated += used;
-    }
-    if (!view_.sees(one)) continue;
-    for (const Text& role : one.info->roles)
-      all[role].frameworks.push_back(known_as(one.id, one.info));
+MasterReader::Roles MasterReader::configured_roles() const {
+  Roles all;
+  for (const auto& [role, milli] : weights()) all[role] = {.weight_milli = milli, .listed = true};
+  for (const QuotaConfig& quota : quotas()) all[quota.role].listed = true;
+  return all;
+}
+
+// Its resources count also if the client may not see the framework.
+void MasterReader::add_to_roles(const FrameworkRecord& framework, Roles& roles) const {
+  if (!framework.info) return;
+  for (const Text& role : framework.roles) {
+    roles[role].allocated += master_.allocator()->used(framework.id, role);
+    roles[role].offered += master_.allocator()->offered(framework.id, role);
   }
-  std::erase_if(all, [&](const auto& one) { return !view_.sees_role(one.first); });
+  if (!view_.sees(framework)) return;
+  for (const Text& role : framework.info->roles) {
+    roles[role].frameworks.push_back(known_as(framework.id, framework.info));
+    roles[role].listed = true;
+  }
+}
+
+void MasterReader::add_to_roles(const AgentRecord& agent, Roles& roles) const {
+  if (!agent.accounted) return;
+  master_.allocator()->total(agent.id).reserved().for_each([&](const Resource& resource) {
+    roles[resource.reservations->back().role].reserved += Resources(resource).scalars();
+  });
+}
+
+MasterReader::Roles MasterReader::roles() const {
+  Roles all = configured_roles();
+  for (const Slot slot : master_.frameworks().ordered())
+    add_to_roles(master_.frameworks()[slot], all);
+  std::erase_if(all, [&](const auto& one) {
+    return !view_.sees_role(one.first) || (!one.second.listed && one.second.allocated.empty());
+  });
   return all;
 }
 
