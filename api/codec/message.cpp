@@ -4,6 +4,7 @@
 #include <google/protobuf/wire_format_lite.h>
 
 #include "api/json/json.hpp"
+#include "engine/base/try.hpp"
 
 namespace meseta::api {
 
@@ -79,7 +80,7 @@ Result<void> check_call_size(std::string_view body, Encoding encoding,
 }  // namespace
 
 Result<void> parse(std::string_view body, Encoding encoding, google::protobuf::Message& to) {
-  if (auto fits = check_call_size(body, encoding, *to.GetDescriptor()); !fits) return fits;
+  TRY(check_call_size(body, encoding, *to.GetDescriptor()));
   if (encoding == Encoding::Json) return from_json(body, to);
   if (!to.ParsePartialFromArray(body.data(), static_cast<int>(body.size()))) {
     return refuse("invalid protobuf: expected a " + std::string(to.GetTypeName()));

@@ -33,7 +33,7 @@ Result<void> Campaign::run() {
   // Even with one trial at a time, the second run of a seed is in another process than the first.
   seats_.resize(1 + std::max<std::size_t>(options_.jobs, 2));
   for (;;) {
-    if (auto begun = begin_some(); !begun) return begun;
+    TRY(begin_some());
     if (busy_ == 0) return {};
     wait();
     if (options_.progress) options_.progress(*this);
@@ -53,7 +53,7 @@ Result<void> Campaign::begin_some() {
       if (seats_[seat].worker && seats_[seat].worker->busy()) continue;
       auto task = new_seeds ? next_seeds(seat) : open_round(seat);
       if (!task) continue;
-      if (auto begun = begin(seat, std::move(*task)); !begun) return begun;
+      TRY(begin(seat, std::move(*task)));
     }
   }
   return {};

@@ -82,14 +82,14 @@ Result<void> add_variables(const CommandLine& line, Flags& flags) {
         const char* const value =
             has_variable(prefix, name) ? std::getenv(variable.c_str()) : nullptr;
         if (value == nullptr || *value == '\0') continue;
-        if (auto added = flags.add(flag, value_of(flag, value), variable); !added) return added;
+        TRY(flags.add(flag, value_of(flag, value), variable));
       }
     }
   }
   for (const Variable& variable : variables()) {
     if (const Flag* const flag = line.find(variable.name)) {  // By its old name.
       const std::string value = value_of(*flag, variable.value);
-      if (auto added = flags.add(*flag, value, variable.variable); !added) return added;
+      TRY(flags.add(*flag, value, variable.variable));
       continue;
     }
     // Only masters that can be standbys take part in an election.
@@ -141,9 +141,7 @@ Result<void> add_file(const CommandLine& line, const std::string& path, Flags& f
     }
     const auto setting = yaml_setting(*flag, value);
     if (!setting) return refuse_at(value.place, setting.error().message);
-    if (auto added = flags.add(*flag, *setting, sources.describe(value.place)); !added) {
-      return added;
-    }
+    TRY(flags.add(*flag, *setting, sources.describe(value.place)));
   }
   return {};
 }
@@ -169,7 +167,7 @@ Result<void> add_sources(const CommandLine& line, Flags& flags,
                          const std::vector<const CommandLine*>& others) {
   if (!line.configurable && !is_client(line)) return {};
   const CommandLine part = settable(line);
-  if (auto added = add_variables(part, flags); !added) return added;
+  TRY(add_variables(part, flags));
   const auto file = flags.get("config");
   return file ? add_file(part, *file, flags, others) : Result<void>();
 }

@@ -34,7 +34,7 @@ Result<void> load_libraries(const Flags& flags) {
     const auto json = json_of_flag(flag, value);
     TRY(json);
     std::vector<LibraryRequest> more;
-    if (auto read = store(*json, parse_manifest(json->text), more); !read) return read;
+    TRY(store(*json, parse_manifest(json->text), more));
     libraries.insert(libraries.end(), more.begin(), more.end());
   }
   if (auto loaded = process_modules().load(libraries); !loaded) {
@@ -72,7 +72,7 @@ CommandLine with_authorizer_flag(CommandLine line, const std::string& group) {
 }
 
 Result<void> load_modules(const Flags& flags) {
-  if (auto loaded = load_libraries(flags); !loaded) return loaded;
+  TRY(load_libraries(flags));
   const auto authorizer = flags.get("authorizer");
   if (!authorizer) return {};
   if (auto selected = process_modules().select_authorizer(*authorizer); !selected) {

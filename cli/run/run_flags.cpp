@@ -114,10 +114,10 @@ Result<void> check_out(const std::string& out, const std::vector<std::string>& i
 
 Result<void> check_outputs(const RunPlan& plan, const std::vector<std::string>& inputs) {
   if (plan.out) {
-    if (auto checked = check_out(*plan.out, inputs); !checked) return checked;
+    TRY(check_out(*plan.out, inputs));
   }
   if (plan.trace) {
-    if (auto checked = check_trace(plan, *plan.trace, inputs); !checked) return checked;
+    TRY(check_trace(plan, *plan.trace, inputs));
   }
   if (!plan.history) return {};
   if (plan.configuration.size() > kConfigurationMax) {

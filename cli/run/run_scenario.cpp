@@ -76,7 +76,7 @@ using NamedFiles = std::initializer_list<std::pair<const char*, std::string>>;
 
 Result<void> write_files(const std::string& folder, NamedFiles files) {
   for (const auto& [name, bytes] : files) {
-    if (auto written = write_file(folder + "/" + name, bytes); !written) return written;
+    TRY(write_file(folder + "/" + name, bytes));
   }
   return {};
 }

@@ -8,6 +8,7 @@
 
 #include "engine/allocator/demand_search.hpp"
 #include "engine/allocator/state.hpp"
+#include "engine/base/try.hpp"
 
 namespace meseta {
 
@@ -16,7 +17,7 @@ Result<void> Allocator::set_demand(FrameworkId framework, const RoleDemand& dema
   State& state = *state_;
   const ClientSlot client = state.client_slot(framework, demand.role);
   CHECK(state.clients[client].subscribed);
-  if (auto done = state.demands.of(client).set(demand, matchers); !done) return done;
+  TRY(state.demands.of(client).set(demand, matchers));
   const bool had = state.demands.clients.test(client);
   demand.shapes.empty() ? state.demands.clients.clear(client) : state.demands.clients.set(client);
   if (!had && demand.shapes.empty()) return {};

@@ -7,6 +7,7 @@
 #include <string_view>
 #include <utility>
 
+#include "engine/base/try.hpp"
 #include "engine/resources/role.hpp"
 #include "engine/resources/text_cursor.hpp"
 
@@ -101,7 +102,7 @@ class Sums {
   Result<void> add_up(Blame&& blame) {
     for (auto quota = quotas_.rbegin(); quota != quotas_.rend(); ++quota) {
       const Text& role = quota->first;
-      if (auto added = add(role, quota->second, blame); !added) return added;
+      TRY(add(role, quota->second, blame));
     }
     return {};
   }

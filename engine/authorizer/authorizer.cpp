@@ -5,11 +5,12 @@
 
 #include "engine/authorizer/claims.hpp"
 #include "engine/authorizer/validation.hpp"
+#include "engine/base/try.hpp"
 
 namespace meseta {
 
 Result<void> Authorizer::set(const Acls& acls) {
-  if (auto valid = validate_acls(acls, limits_); !valid) return valid;
+  TRY(validate_acls(acls, limits_));
   std::array<Rules, kActions> rules;
   for (const Acl& acl : acls.list) {
     rules[static_cast<std::size_t>(acl.action)].push_back(

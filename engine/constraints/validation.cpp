@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "engine/base/lookup.hpp"
+#include "engine/base/try.hpp"
 #include "engine/resources/role.hpp"
 
 namespace meseta {
@@ -91,7 +92,7 @@ Result<void> validate_constraints(const OfferConstraints& constraints,
     if (!seen.insert(role.role, true).second) {
       return refuse(field_name(role.role) + ": listed twice; expected each role once");
     }
-    if (auto valid = validate(role, limits); !valid) return valid;
+    TRY(validate(role, limits));
     for (const ConstraintGroup& group : role.groups) count += group.constraints.size();
     if (count > limits.constraints_max) {
       return refuse("offer_constraints: too many constraints in all; at most " +

@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "engine/base/try.hpp"
 #include "engine/resources/role.hpp"
 
 namespace meseta {
@@ -94,7 +95,7 @@ Result<void> validate_demand(const RoleDemand& demand) {
     return refuse("offer_copies_max: " + std::to_string(demand.offer_copies_max) +
                   "; expected 1 to " + std::to_string(kOfferCopiesMax));
   }
-  if (auto valid = at_most("shapes", demand.shapes.size(), kShapesMax); !valid) return valid;
+  TRY(at_most("shapes", demand.shapes.size(), kShapesMax));
   for (std::size_t i = 0; i < demand.shapes.size(); ++i) {
     const auto valid = validate_shape(demand.shapes[i]);
     if (!valid) return refuse(field_of(i) + valid.error().message);

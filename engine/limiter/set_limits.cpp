@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/base/try.hpp"
 #include "engine/limiter/call_limiter.hpp"
 
 namespace meseta {
@@ -56,7 +57,7 @@ CallLimiter::Queues CallLimiter::make_queues(const RateLimits& limits) {
 }
 
 Result<void> CallLimiter::set(const RateLimits& limits, Time now) {
-  if (auto valid = validate(limits); !valid) return valid;
+  TRY(validate(limits));
   see(now);
 
   std::vector<std::pair<std::uint64_t, Slot>> in_order;

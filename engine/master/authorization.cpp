@@ -3,6 +3,7 @@
 #include <optional>
 #include <string>
 
+#include "engine/base/try.hpp"
 #include "engine/master/operation_authorization.hpp"
 
 namespace meseta::master {
@@ -101,9 +102,7 @@ Result<void> authorize(const State& m, const UpdateRateLimits& call) {
 
 Result<void> authorize(const State& m, const UpdateWhitelist& call) {
   constexpr const char* kWhat = "update the whitelist";
-  if (auto allowed = authorize(m, call.principal, Action::DeactivateAgents, kWhat); !allowed) {
-    return allowed;
-  }
+  TRY(authorize(m, call.principal, Action::DeactivateAgents, kWhat));
   return authorize(m, call.principal, Action::ReactivateAgents, kWhat);
 }
 

@@ -6,6 +6,7 @@
 #include <utility>
 #include <variant>
 
+#include "engine/base/try.hpp"
 #include "engine/resources/bare.hpp"
 #include "engine/resources/text_form.hpp"
 
@@ -93,8 +94,8 @@ Check no_other_principal(std::string_view what, const Text& principal, const Ope
 }
 
 Check may_reserve(const Resource& entry, const OperationCaller& by) {
-  if (auto fine = has_dynamic_reservation(entry); !fine) return fine;
-  if (auto fine = no_volume(entry); !fine) return fine;
+  TRY(has_dynamic_reservation(entry));
+  TRY(no_volume(entry));
   if (by.is_operator) return {};
   const Reservation& made = entry.reservations->back();
   if (made.role != by.role && !is_ancestor(by.role.view(), made.role.view())) {
@@ -102,7 +103,7 @@ Check may_reserve(const Resource& entry, const OperationCaller& by) {
                   "'; expected the role of the offers, '" + by.role.str() +
                   "', or a role below it");
   }
-  if (auto fine = no_other_principal("reservation", made.principal, by); !fine) return fine;
+  TRY(no_other_principal("reservation", made.principal, by));
   if (entry.reservations->size() > 1 && !by.capabilities.reservation_refinement) {
     return refuse(
         "refines a reservation; the framework needs the capability RESERVATION_REFINEMENT");
@@ -130,8 +131,8 @@ Check replaces(const Operation::Reserve& wanted) {
       return refuse("differs in its reservation; all resources must have the same reservation");
     };
   };
-  if (auto fine = each_entry("reserve.source", wanted.source, has(before)); !fine) return fine;
-  if (auto fine = each_entry("reserve.resources", wanted.resources, has(after)); !fine) return fine;
+  TRY(each_entry("reserve.source", wanted.source, has(before)));
+  TRY(each_entry("reserve.resources", wanted.resources, has(after)));
   if (before == after) {
     return refuse("reserve.source: already reserved as in reserve.resources; expected a change");
   }
@@ -184,7 +185,7 @@ Result<Conversion> convert(const Operation::Unreserve& wanted, const OperationCa
   Check fine = valid_field("unreserve.resources", wanted.resources);
   if (fine) {
     fine = each_entry("unreserve.resources", wanted.resources, [](const Resource& entry) -> Check {
-      if (auto reserved = has_dynamic_reservation(entry); !reserved) return reserved;
+      TRY(has_dynamic_reservation(entry));
       return no_volume(entry);
     });
   }
@@ -212,15 +213,13 @@ bool has_volume(const Resources& total, const Resource& volume) {
 }
 
 Check may_create(const Resource& entry, const OperationCaller& by, const OperationTarget& on) {
-  if (auto fine = is_volume_listed_once(entry); !fine) return fine;
+  TRY(is_volume_listed_once(entry));
   if (has_volume(on.total, entry)) {
     return refuse(
         "has the persistence id of a volume that its role has on the agent; expected an unused id");
   }
   if (by.is_operator) return {};
-  if (auto fine = no_other_principal("volume", entry.disk->persistence_principal, by); !fine) {
-    return fine;
-  }
+  TRY(no_other_principal("volume", entry.disk->persistence_principal, by));
   if (entry.shared && !by.capabilities.shared_resources) {
     return refuse("is shared; the framework needs the capability SHARED_RESOURCES");
   }
@@ -253,13 +252,13 @@ Result<Conversion> convert(const Operation::Destroy& wanted, const OperationCall
 
 // A single volume whose size can change.
 Check resizable(std::string_view field, const Resources& volume) {
-  if (auto valid = valid_field(field, volume); !valid) return valid;
+  TRY(valid_field(field, volume));
   if (volume.entries() != 1) {
     return refuse(std::string(field) + ": " + std::to_string(volume.entries()) +
                   " resources; expected one volume");
   }
   return each_entry(field, volume, [](const Resource& entry) -> Check {
-    if (auto fine = is_volume_listed_once(entry); !fine) return fine;
+    TRY(is_volume_listed_once(entry));
     if (entry.shared) return refuse("is shared; shared volumes cannot be resized");
     if (without_volume(entry).divisible()) return {};
     return refuse("is a whole disk; only volumes on a part of a disk can be resized");

@@ -11,7 +11,7 @@ namespace meseta::master {
 namespace {
 
 Result<void> validate_without_regexes(const RoleDemand& demand, const FrameworkInfo& info) {
-  if (auto valid = validate_demand(demand); !valid) return valid;
+  TRY(validate_demand(demand));
   if (std::find(info.roles.begin(), info.roles.end(), demand.role) != info.roles.end()) return {};
   return refuse("role: '" + demand.role.str() +
                 "' is not a role of the framework; expected one of its roles");
@@ -26,7 +26,7 @@ std::array<Quantity, 4> part_of(const Resources& all, std::uint32_t parts) {
 
 Result<void> validate_request(const RoleDemand& demand, const FrameworkInfo& info,
                               const MasterOptions& options) {
-  if (auto valid = validate_without_regexes(demand, info); !valid) return valid;
+  TRY(validate_without_regexes(demand, info));
   for (std::size_t i = 0; i < demand.shapes.size(); ++i) {
     const auto compiled = compile_shape(demand, i, matchers_of(options));
     TRY(compiled);

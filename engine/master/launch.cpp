@@ -49,11 +49,9 @@ Result<void> validate_itself(const State& m, Bundle& bundle, const TaskInfo& wan
     return refuse("Task is invalid: " + wanted.payload.str());
   }
   const Text& role = m.frameworks[bundle.framework].roles[bundle.role];
-  if (auto valid = validate_task(m, bundle.framework, bundle.agent, role, wanted); !valid) {
-    return valid;
-  }
+  TRY(validate_task(m, bundle.framework, bundle.agent, role, wanted));
   if (bundle.checked && bundle.checked.same(wanted.resources)) return {};
-  if (auto valid = validate_taken(wanted.resources); !valid) return valid;
+  TRY(validate_taken(wanted.resources));
   bundle.checked = wanted.resources;
   return {};
 }

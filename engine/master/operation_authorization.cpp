@@ -5,6 +5,8 @@
 #include <string>
 #include <string_view>
 
+#include "engine/base/try.hpp"
+
 namespace meseta::master {
 
 namespace {
@@ -35,7 +37,7 @@ class Rights {
     const Resources lost = wanted.source.filter([&](const Resource& entry) {
       return entry.reserved() && !keeps(wanted.resources, entry.reservations->back());
     });
-    if (auto allowed = ask(Action::UnreserveResources, lost, reserver_of); !allowed) return allowed;
+    TRY(ask(Action::UnreserveResources, lost, reserver_of));
     return ask(Action::ReserveResources, wanted.resources, role_of);
   }
   Result<void> operator()(const Operation::Unreserve& wanted) const {

@@ -66,7 +66,7 @@ Result<void> validate_supervision(const Supervision& terms) {
       {"Timeout of the task's health check", terms.health.timeout},
       {"Grace period of the task's health check", terms.health_grace}};
   for (const auto& [what, span] : spans) {
-    if (auto valid = validate_span(what, span); !valid) return valid;
+    TRY(validate_span(what, span));
   }
   return {};
 }
@@ -75,7 +75,7 @@ Result<void> validate_supervision(const Supervision& terms) {
 // revocable resources only.
 Result<void> validate_total(const AgentInfo& info, const Resources& total) {
   if (total.empty()) return {};
-  if (auto valid = validate(total); !valid) return valid;
+  TRY(validate(total));
   if (as_given(total.non_revocable()) == as_given(info.resources.non_revocable())) return {};
   return refuse("Agent's total resources " + to_string(total) + " do not match " +
                 to_string(info.resources) + "; expected only other reservations and volumes");
@@ -87,8 +87,8 @@ Result<void> validate_agent(const RegisterAgent& message) {
   if (!message.info) return refuse("Agent info is missing");
   if (message.info->resources.empty())
     return refuse("Agent has no resources; expected at least one");
-  if (auto valid = validate(message.info->resources); !valid) return valid;
-  if (auto valid = validate_total(*message.info, message.total); !valid) return valid;
+  TRY(validate(message.info->resources));
+  TRY(validate_total(*message.info, message.total));
   for (const Resource& resource : total_of(message).list()) {
     if (resource.uses == 1) continue;
     return refuse("Agent lists the shared volume " + to_string(resource) + " " +
@@ -120,7 +120,7 @@ Result<void> validate_subscription(const Subscribe& call, const MasterOptions& o
                   std::to_string(options.framework_roles_max));
   }
   for (const Text& role : info.roles) {
-    if (auto valid = validate_role(role.view()); !valid) return valid;
+    TRY(validate_role(role.view()));
   }
   if (const auto twice = first_repeated(info.roles)) {
     return refuse("Framework lists the role '" + twice->str() + "' twice; expected it once");
@@ -130,7 +130,7 @@ Result<void> validate_subscription(const Subscribe& call, const MasterOptions& o
       return refuse("Suppressed role '" + role.str() + "' is not one of the framework's roles");
     }
   }
-  if (auto valid = validate_span("Failover timeout", info.failover_timeout); !valid) return valid;
+  TRY(validate_span("Failover timeout", info.failover_timeout));
   TRY(compile_constraints(info, options));
   return validate_smallest_offers(info.smallest_offers, info.roles);
 }
@@ -172,9 +172,7 @@ Result<void> validate_accept(State& m, Slot framework, const Accept& call) {
 
 Result<void> validate_operation_id(const State& m, Slot framework, const Text& id) {
   if (id.empty()) return {};
-  if (auto valid = validate_name("Operation id", id.view(), m.options.task_name_size_max); !valid) {
-    return valid;
-  }
+  TRY(validate_name("Operation id", id.view(), m.options.task_name_size_max));
   const auto& operations = m.frameworks[framework].operations;
   if (operations.contains(id)) return refuse("Operation has duplicate id '" + id.str() + "'");
   if (operations.size() < m.options.operations_max) return {};
@@ -185,10 +183,7 @@ Result<void> validate_operation_id(const State& m, Slot framework, const Text& i
 
 Result<void> validate_task(const State& m, Slot framework, Slot agent, const Text& role,
                            const TaskInfo& task) {
-  if (auto valid = validate_name("Task id", task.name.view(), m.options.task_name_size_max);
-      !valid) {
-    return valid;
-  }
+  TRY(validate_name("Task id", task.name.view(), m.options.task_name_size_max));
   if (m.tasks.find(framework, task.name) != kNoSlot) {
     return refuse("Task has duplicate id '" + task.name.str() + "'");
   }
@@ -196,9 +191,9 @@ Result<void> validate_task(const State& m, Slot framework, Slot agent, const Tex
     return refuse("Task is for agent " + to_string(task.agent) + " but the offers are from " +
                   to_string(m.agents[agent].id));
   }
-  if (auto valid = validate_span("Task's kill grace period", task.kill_grace); !valid) return valid;
+  TRY(validate_span("Task's kill grace period", task.kill_grace));
   if (task.supervision) {
-    if (auto valid = validate_supervision(*task.supervision); !valid) return valid;
+    TRY(validate_supervision(*task.supervision));
   }
   if (!task.role.empty() && task.role != role) {
     return refuse("Task is for role '" + task.role.str() + "' but the offers are for '" +
@@ -209,9 +204,7 @@ Result<void> validate_task(const State& m, Slot framework, Slot agent, const Tex
 
 Result<void> validate_executor(const MasterOptions& options, const ExecutorInfo& executor) {
   const Text& name = executor.name;
-  if (auto valid = validate_name("Executor id", name.view(), options.task_name_size_max); !valid) {
-    return valid;
-  }
+  TRY(validate_name("Executor id", name.view(), options.task_name_size_max));
   if (auto valid = validate(executor.resources); !valid) {
     return refuse("Executor uses invalid resources: " + valid.error().message);
   }

@@ -165,9 +165,8 @@ class Reader {
       if (c == '"') return text;
       if (c != '\\') {
         text += c;
-      } else if (auto escape = read_escape(text); !escape) {
-        return tl::unexpected(escape.error());
-      }
+      } else
+        TRY(read_escape(text));
     }
   }
 

@@ -2,6 +2,7 @@
 
 #include <string>
 
+#include "engine/base/try.hpp"
 #include "engine/resources/role.hpp"
 #include "engine/resources/text_cursor.hpp"
 
@@ -16,7 +17,7 @@ Result<void> validate_reservations(const ReservationStack& stack) {
   const Reservation* outer = nullptr;
   for (const Reservation& inner : stack) {
     const std::string_view role = inner.role.view();
-    if (auto valid = validate_role(role); !valid) return valid;
+    TRY(validate_role(role));
     if (role == kEverybody) return refuse("reservation is for the role '*'; expected another role");
     if (inner.labels.size() > kLabelsMax) {
       return refuse("reservation has " + std::to_string(inner.labels.size()) + " labels; at most " +

@@ -42,7 +42,7 @@ Result<void> validate_value(const Resource& resource) {
   if (!resource.name.is(KnownName::Gpus)) {
     return refuse(name + " has GPU cards; expected them only for gpus");
   }
-  if (auto valid = resource.cards.validate(); !valid) return valid;
+  TRY(resource.cards.validate());
   if (resource.cards.total() == resource.scalar) return {};
   return refuse("gpus is " + to_string(resource.scalar) + " but its cards sum to " +
                 to_string(resource.cards.total()) + "; expected equal amounts");
@@ -54,7 +54,7 @@ Result<void> validate_volume(const Resource& resource) {
     if (!resource.name.is(KnownName::Disk)) {
       return refuse(name + " has disk info; expected it only for disk");
     }
-    if (auto valid = validate_disk(*resource.disk); !valid) return valid;
+    TRY(validate_disk(*resource.disk));
   }
   if (resource.persistent_volume() && !resource.reserved()) {
     return refuse("persistent volume is not reserved; expected a reservation");
@@ -149,10 +149,10 @@ std::strong_ordering operator<=>(const Resource& a, const Resource& b) {
 
 Result<void> validate(const Resource& resource) {
   TRY(parse_resource_name(resource.name.view()));
-  if (auto valid = validate_kind(resource); !valid) return valid;
-  if (auto valid = validate_value(resource); !valid) return valid;
+  TRY(validate_kind(resource));
+  TRY(validate_value(resource));
   if (resource.reserved()) {
-    if (auto valid = validate_reservations(*resource.reservations); !valid) return valid;
+    TRY(validate_reservations(*resource.reservations));
   }
   return validate_volume(resource);
 }

@@ -279,7 +279,7 @@ Result<void> validate(const Resources& resources) {
   std::map<ResourceName, ValueKind> kinds;
   std::set<std::pair<std::string, Text>> volumes;
   for (const Resource& resource : resources.list()) {
-    if (auto valid = validate(resource); !valid) return valid;
+    TRY(validate(resource));
     const auto [known, first] = kinds.emplace(resource.name, resource.kind);
     if (!first && known->second != resource.kind) {
       return refuse(quoted(resource.name.view()) +

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <string>
 
+#include "engine/base/try.hpp"
+
 namespace meseta {
 
 namespace {
@@ -35,11 +37,7 @@ Result<void> validate_smallest_offers(std::span<const SmallestOffer> offers,
                                  : ": not a role of the framework; expected one of its roles"));
     }
     left.erase(found);
-    if (auto valid =
-            validate_alternatives(offer.alternatives, field + ".min_allocatable_resources");
-        !valid) {
-      return valid;
-    }
+    TRY(validate_alternatives(offer.alternatives, field + ".min_allocatable_resources"));
   }
   return {};
 }

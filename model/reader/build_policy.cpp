@@ -8,6 +8,7 @@
 #include "engine/authorizer/old_acl_fields.hpp"
 #include "engine/authorizer/validation.hpp"
 #include "engine/base/number_text.hpp"
+#include "engine/base/try.hpp"
 #include "engine/limiter/rate_limits.hpp"
 #include "engine/resources/text_cursor.hpp"
 #include "model/reader/builders.hpp"
@@ -126,7 +127,7 @@ void build_form(const scenario::Policy& from, const char* field, const std::stri
 Result<Acls> parse_acls(std::string_view text) {
   Result<Acls> acls = parse_acls_json(text);
   if (!acls) return acls;
-  if (auto valid = validate_acls(*acls, {}); !valid) return tl::unexpected(valid.error());
+  TRY(validate_acls(*acls, {}));
   return acls;
 }
 

@@ -4,6 +4,7 @@
 #include <set>
 #include <utility>
 
+#include "engine/base/try.hpp"
 #include "engine/resources/bare.hpp"
 #include "engine/resources/text_cursor.hpp"
 #include "modules/loader/guards.hpp"
@@ -27,7 +28,7 @@ Result<void> check_resources(const Resources& resources) {
 
 // Only an estimator lends resources, and only an operation makes dynamic reservations and volumes.
 Result<void> check_agent_resources(const Resources& resources) {
-  if (auto valid = check_resources(resources); !valid) return valid;
+  TRY(check_resources(resources));
   if (as_given(resources.non_revocable()) != resources) {
     return refuse("expected no revocable resources, dynamic reservations or volumes");
   }

@@ -4,6 +4,7 @@
 #include <numeric>
 #include <set>
 
+#include "engine/base/try.hpp"
 #include "planning/questions/agent_selection.hpp"
 #include "planning/questions/first_true.hpp"
 
@@ -20,7 +21,7 @@ Result<std::optional<std::int64_t>> SizeSearch::run() {
   // A wrong bound or step is reported before the first run.
   for (const std::int64_t index : {last, std::int64_t{0}, std::min<std::int64_t>(1, last)}) {
     if (setting_.counts_agents()) break;
-    if (const auto plan = setting_.plan(index); !plan) return tl::unexpected(plan.error());
+    TRY(setting_.plan(index));
   }
   const auto near = first_true(last, setting_.guess(), [&](std::int64_t index) {
     return passes(index, {.seeds = 1, .misses = 0});
@@ -56,9 +57,7 @@ Result<bool> SizeSearch::passes(std::int64_t index, Demanded demanded) {
     return false;
   }
   tried.agents = agent_count(plan->scenario);
-  if (auto ran = run_seeds(*plan, seeds, demanded.misses - misses(), tried.runs); !ran) {
-    return tl::unexpected(ran.error());
-  }
+  TRY(run_seeds(*plan, seeds, demanded.misses - misses(), tried.runs));
   std::set<std::uint64_t> missed;
   for (const GoalRun& run : tried.runs.all) {
     if (!run.good()) missed.insert(run.seed);
@@ -83,7 +82,7 @@ Result<void> SizeSearch::run_seeds(const RunPlan& plan, const std::vector<std::u
       if (!runs.all.back().good()) ++misses;
       ++taken;
     } else if (started < seeds.size() && pieces.running() < question_.jobs) {
-      if (auto begun = pieces.start(started++, work); !begun) return begun;
+      TRY(pieces.start(started++, work));
     } else if (auto one = pieces.wait(minutes(1))) {
       done.emplace(one->piece, std::move(one->result));
     }

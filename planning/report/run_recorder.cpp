@@ -205,7 +205,7 @@ Result<void> RunRecorder::commit() {
   if (trace_file_ && trace_file_->failed()) return trace_file_->commit();
   for (OutputFile* const file : {jobs_file_.get(), trace_file_.get()}) {
     if (file == nullptr) continue;
-    if (auto committed = file->commit(); !committed) return committed;
+    TRY(file->commit());
   }
   return {};
 }

@@ -56,8 +56,7 @@ Result<void> read_grid(const SweepValues& given, SweepPlan& plan) {
         parse_axis(text).and_then([&](Axis axis) { return plan.grid.add(std::move(axis)); });
     if (!added) return added;
   }
-  if (auto added = add_compared_policies(plan.scenario_path, given, plan.grid); !added)
-    return added;
+  TRY(add_compared_policies(plan.scenario_path, given, plan.grid));
   if (plan.grid.cells() * plan.seeds.count() > kSweepRunsMax) {
     return refuse("there are " + with_separators(plan.grid.cells() * plan.seeds.count()) +
                   " runs; expected at most " + with_separators(kSweepRunsMax) +

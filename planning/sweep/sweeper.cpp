@@ -93,7 +93,7 @@ class Sweeper {
   Result<void> finish(const Pieces::Done& ended) {
     std::optional<Row> row = ended.result ? read_row(*ended.result) : std::nullopt;
     if (row && folder_ != nullptr) {
-      if (auto kept = folder_->keep(ended.piece, *ended.result); !kept) return kept;
+      TRY(folder_->keep(ended.piece, *ended.result));
     }
     if (!row)
       row = Row{.error =

@@ -3,6 +3,8 @@
 #include <map>
 #include <mutex>
 
+#include "engine/base/try.hpp"
+
 namespace meseta {
 
 namespace {
@@ -51,7 +53,7 @@ Result<NetworkNamespace> make_container_namespace() {
   TRY(made);
   TRY(made->run([]() -> Result<void> {
     for (const auto& [name, value] : pattern->changes) {
-      if (auto set = set_network_setting(name, value); !set) return set;
+      TRY(set_network_setting(name, value));
     }
     return {};
   }));

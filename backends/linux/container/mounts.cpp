@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "backends/linux/container/sandbox.hpp"
+#include "engine/base/try.hpp"
 
 namespace meseta {
 
@@ -96,7 +97,7 @@ Result<void> add_volumes(const ContainerConfig& container, ContainerPlan& plan) 
   if (volumes.size() > kVolumesMax) return refuse("expected at most 256 volumes");
   for (std::size_t i = 0; i < volumes.size(); ++i) {
     const Volume& volume = volumes[i];
-    if (auto good = check_volume(volume, container, plan); !good) return good;
+    TRY(check_volume(volume, container, plan));
     for (std::size_t j = 0; j < i; ++j) {
       const std::string& other = volumes[j].target;
       if (holds(other, volume.target) || holds(volume.target, other)) {

@@ -58,7 +58,7 @@ Result<void> make_at(const fs::path& run, const std::optional<Owner>& owner) {
   }
   if (reason != 0)
     return refuse("cannot make the sandbox " + run.string() + ": " + strerror(reason));
-  if (auto given = give_to_owner(run, owner); !given) return given;
+  TRY(give_to_owner(run, owner));
   const fs::path latest = runs / "latest";
   fs::remove(latest, error);
   fs::create_directory_symlink(run.filename(), latest, error);
@@ -95,9 +95,8 @@ Result<std::string> make_member_sandbox(const std::string& executor, const std::
   std::error_code error;
   if (fs::exists(executor, error)) {  // It may be old, and is needed again.
     fs::last_write_time(executor, fs::file_time_type::clock::now(), error);
-  } else if (auto made = make_at(executor, std::nullopt); !made) {
-    return tl::unexpected(made.error());
-  }
+  } else
+    TRY(make_at(executor, std::nullopt));
   const fs::path all = fs::path(executor) / kMemberSandboxes;
   const fs::path links = fs::path(executor) / kMemberLinks;
   const fs::path sandbox = all / or_new(container);

@@ -82,7 +82,7 @@ std::vector<std::string> without_repetitions(std::vector<std::string> variables)
 
 Result<void> InitStart::write_plan() {
   const InitFolder folder(launch.folder.path());
-  if (auto reserved = folder.reserve_status(); !reserved) return reserved;
+  TRY(folder.reserve_status());
   const std::string programs = init.substr(0, init.rfind('/') + 1);
   plan.fetch =
       fetch_command(programs, launch.command.files, launch.sandboxes, launch.container.owner);
@@ -100,7 +100,7 @@ Result<void> InitStart::write_plan() {
     plan.by_image = launch.command.by_image;
   }
   if (plan == ContainerPlan()) return {};
-  if (auto written = folder.write_plan(plan); !written) return written;
+  TRY(folder.write_plan(plan));
   fault_point("launch: plan written");
   return {};
 }

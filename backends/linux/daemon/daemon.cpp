@@ -128,11 +128,11 @@ Result<std::unique_ptr<Daemon>> Daemon::start(Options options) {
 }
 
 Result<void> Daemon::begin() {
-  if (auto locked = lock_folder(); !locked) return locked;
-  if (auto listens = listen(); !listens) return listens;
-  if (auto added = add_master(); !added) return added;
-  if (auto added = add_agents(); !added) return added;
-  if (auto added = add_frameworks(); !added) return added;
+  TRY(lock_folder());
+  TRY(listen());
+  TRY(add_master());
+  TRY(add_agents());
+  TRY(add_frameworks());
   if (local_master_) return local_master_->run([this](Epoch epoch) { announce_leader(epoch); });
   announce_leader(Epoch{1});  // The epochs of a remote master do not matter here.
   return {};
@@ -163,7 +163,7 @@ Result<void> Daemon::listen() {
   const auto port = http_.listen(options_.ip, options_.port, options_.security.caller.tls);
   TRY(port);
   if (!options_.socket_file.empty()) {
-    if (auto listens = http_.listen_at(options_.socket_file); !listens) return listens;
+    TRY(http_.listen_at(options_.socket_file));
   }
   log_.write(LogLevel::Info, "started",
              {{"ip", options_.ip}, {"port", std::to_string(*port)}, {"work_dir", options_.work}});

@@ -63,7 +63,7 @@ Result<void> read_all(int file, const std::function<Result<void>(std::string_vie
     const ssize_t size = read(file, data.data(), data.size());
     if (size < 0) return refuse(strerror(errno));
     if (size == 0) return {};
-    if (auto taken = take({data.data(), static_cast<std::size_t>(size)}); !taken) return taken;
+    TRY(take({data.data(), static_cast<std::size_t>(size)}));
   }
 }
 

@@ -15,6 +15,7 @@
 #include <vector>
 
 #include "backends/linux/fetch/new_file.hpp"
+#include "engine/base/try.hpp"
 
 namespace meseta {
 
@@ -82,7 +83,7 @@ Result<void> unpack_archive(int file, const std::string& name, std::int64_t byte
       return refuse_entry(path, disk.get());
     }
     left -= kEntryBytes;
-    if (auto written = write_entry(reader.get(), disk.get(), path, left); !written) return written;
+    TRY(write_entry(reader.get(), disk.get(), path, left));
     if (left < 0) {
       return refuse(name + ": content larger than " + std::to_string(bytes_max) + " bytes");
     }
@@ -99,14 +100,12 @@ Result<void> gunzip(int file, const std::string& name, std::int64_t bytes_max) {
       gzdopen(fcntl(file, F_DUPFD_CLOEXEC, 0), "r"), gzclose_r);
   if (reader == nullptr || gzdirect(reader.get()) != 0) return refuse(name + ": not a gzip file");
   NewFile unpacked(bytes_max);
-  if (auto made = unpacked.create(name.substr(0, name.size() - 3), false); !made) return made;
+  TRY(unpacked.create(name.substr(0, name.size() - 3), false));
   std::vector<char> data(1 << 16);
   for (;;) {
     const int size = gzread(reader.get(), data.data(), static_cast<unsigned>(data.size()));
     if (size <= 0) break;
-    if (auto written = unpacked.write({data.data(), static_cast<std::size_t>(size)}); !written) {
-      return written;
-    }
+    TRY(unpacked.write({data.data(), static_cast<std::size_t>(size)}));
   }
   int error = Z_OK;
   const char* const why = gzerror(reader.get(), &error);

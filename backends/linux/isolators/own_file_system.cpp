@@ -74,9 +74,8 @@ Result<void> OwnFileSystem::prepare(const ContainerConfig& container, ContainerP
   TRY(layers);
   if (*layers) {
     plan.layers = **std::move(layers);
-  } else if (auto planned = plan_pull(wants, plan); !planned) {
-    return planned;
-  }
+  } else
+    TRY(plan_pull(wants, plan));
   plan.scratch = container.sandbox + ".root";
   plan.namespaces |= CLONE_NEWNS;
   // Through the host's processes, /proc would lead to the host's root.

@@ -1,6 +1,7 @@
 #include "backends/linux/isolators/shared_file_system.hpp"
 
 #include "backends/linux/container/mounts.hpp"
+#include "engine/base/try.hpp"
 
 namespace meseta {
 
@@ -9,7 +10,7 @@ Result<void> SharedFileSystem::prepare(const ContainerConfig& container,
   if (!container.wants.image.empty()) {
     return refuse("images need --isolation=filesystem/linux on this agent");
   }
-  if (auto added = add_volumes(container, plan); !added) return added;
+  TRY(add_volumes(container, plan));
   // A set-uid program must not trust a folder such as /etc that its caller has replaced.
   const bool root = !container.owner || container.owner->uid == 0;
   if (!container.wants.volumes.empty() && !root) plan.no_new_privileges = true;

@@ -14,6 +14,8 @@
 #include <cstring>
 #include <utility>
 
+#include "engine/base/try.hpp"
+
 namespace meseta {
 
 namespace http = boost::beast::http;
@@ -74,7 +76,7 @@ Result<void> HttpCall::send_and_receive() {
     if (size < 0 && errno == EAGAIN) return {};
     if (size < 0) return refuse(strerror(errno));
     unparsed_.append(part.data(), static_cast<std::size_t>(size));
-    if (auto received = receive(static_cast<std::size_t>(size)); !received) return received;
+    TRY(receive(static_cast<std::size_t>(size)));
   }
   return {};
 }

@@ -57,7 +57,7 @@ Result<void> Tls::read() {
   if (options_.certificate.empty() && options_.key.empty()) return {};
   if (options_.key.empty()) return refuse(options_.certificate + ": the certificate needs its key");
   if (options_.certificate.empty()) return refuse(options_.key + ": the key needs its certificate");
-  if (auto checked = check_key(options_.key); !checked) return checked;
+  TRY(check_key(options_.key));
   context_->use_certificate_chain_file(options_.certificate, error);
   if (error) return refuse(options_.certificate + ": " + error.message());
   context_->use_private_key_file(options_.key, ssl::context::pem, error);

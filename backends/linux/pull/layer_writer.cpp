@@ -91,7 +91,7 @@ Result<void> write_content(int file, archive* reader, DiskSpace& space) {
     const int read = archive_read_data_block(reader, &data, &size, &offset);
     if (read == ARCHIVE_EOF) return {};
     if (read < ARCHIVE_WARN) return refuse_archive(reader);
-    if (auto taken = space.take(size); !taken) return taken;
+    TRY(space.take(size));
     const auto* next = static_cast<const char*>(data);
     while (size > 0) {
       const ssize_t written = pwrite(file, next, size, offset);
@@ -108,7 +108,7 @@ Result<void> make_file(int folder, const char* name, archive* reader, archive_en
   constexpr int kNew = O_WRONLY | O_CREAT | O_EXCL | O_NOFOLLOW | O_CLOEXEC;
   const Descriptor file(openat(folder, name, kNew, 0600));
   if (file.get() < 0) return refuse_system();
-  if (auto written = write_content(file.get(), reader, space); !written) return written;
+  TRY(write_content(file.get(), reader, space));
   const bool done = ftruncate(file.get(), archive_entry_size(entry)) == 0 &&
                     set_owner(file.get(), entry) && set_capabilities(file.get(), entry) &&
                     futimens(file.get(), times_of(entry).data()) == 0;
@@ -191,13 +191,13 @@ Result<void> LayerWriter::make_folder(const Place& place, archive_entry* entry) 
   }
   if (!set_owner(folder.get(), entry)) return refuse_system();
   std::string path = parent_path_ + "/" + place.name;
-  if (auto kept = keep_name(path); !kept) return kept;
+  TRY(keep_name(path));
   folders_.emplace_back(std::move(path), times_of(entry)[0]);
   return {};
 }
 
 Result<void> LayerWriter::leave_out(std::string path) {
-  if (auto kept = keep_name(path); !kept) return kept;
+  TRY(keep_name(path));
   left_out_.insert(std::move(path));
   return {};
 }
@@ -248,7 +248,7 @@ Result<void> LayerWriter::add(archive* reader, archive_entry* entry) {
   constexpr std::size_t kBlock = 4096;  // Bytes that also an empty file may take.
   const char* const path = archive_entry_pathname(entry);
   if (path == nullptr) return refuse("a file has no valid name");
-  if (auto taken = space_.take(kBlock); !taken) return taken;
+  TRY(space_.take(kBlock));
   auto place = place_of(path);
   if (!place) return refuse(std::string(path) + ": " + place.error().message);
   Result<void> done;

@@ -83,7 +83,7 @@ Result<void> Registry::get(const std::string& path, const Limits& limits,
         return refuse("no TLS connection with the registry");
       base_ = "http://" + image_.registry;
     } else if (answer->status == 401 && !std::exchange(authenticated, true)) {
-      if (auto done = authenticate(answer->challenge); !done) return done;
+      TRY(authenticate(answer->challenge));
     } else {
       return refuse(refusal_of(answer->status));
     }
@@ -152,15 +152,15 @@ Result<NextBytes> Registry::layer(const std::string& digest, Descriptor file) {
   Sha256 hash;
   DiskSpace space(file.get());
   const Limits limits{kLayerBytesMax, layer_seconds_max_};
-  const auto got = get("/blobs/" + digest, limits, [&](std::string_view part) {
-    if (auto taken = space.take(part.size()); !taken) return taken;
+  const auto got = get("/blobs/" + digest, limits, [&](std::string_view part) -> Result<void> {
+    TRY(space.take(part.size()));
     hash.add(part);
     while (!part.empty()) {
       const ssize_t written = write(file.get(), part.data(), part.size());
-      if (written < 0) return Result<void>(refuse(strerror(errno)));
+      if (written < 0) return refuse(strerror(errno));
       part.remove_prefix(static_cast<std::size_t>(written));
     }
-    return Result<void>();
+    return {};
   });
   TRY(got);
   if (const std::string actual = hash.digest(); actual != digest) {

@@ -23,7 +23,7 @@ class PlainBytes {
     archive_read_support_filter_zstd(reader_.get());
     archive_read_support_format_raw(reader_.get());
     archive_entry* entry = nullptr;
-    if (auto opened = open_archive(reader_, packed); !opened) return opened;
+    TRY(open_archive(reader_, packed));
     if (archive_read_next_header(reader_.get(), &entry) < ARCHIVE_WARN) {
       return refuse_archive(reader_.get());
     }
@@ -57,7 +57,7 @@ class PlainBytes {
 Result<void> write_files(NextBytes& plain, int folder) {
   const ArchiveReader reader(archive_read_new(), archive_free);
   archive_read_support_format_tar(reader.get());
-  if (auto opened = open_archive(reader, plain); !opened) return opened;
+  TRY(open_archive(reader, plain));
   LayerWriter writer(folder);
   for (std::int64_t files = 0;; ++files) {
     archive_entry* entry = nullptr;
@@ -67,7 +67,7 @@ Result<void> write_files(NextBytes& plain, int folder) {
     if (files == kLayerFilesMax) {
       return refuse("more than " + std::to_string(kLayerFilesMax) + " files");
     }
-    if (auto added = writer.add(reader.get(), entry); !added) return added;
+    TRY(writer.add(reader.get(), entry));
   }
   return writer.finish();
 }
@@ -76,9 +76,9 @@ Result<void> write_files(NextBytes& plain, int folder) {
 
 Result<void> unpack_layer(NextBytes packed, const std::string& digest, int folder) {
   PlainBytes plain;
-  if (auto opened = plain.open(packed); !opened) return opened;
+  TRY(plain.open(packed));
   NextBytes next = [&plain] { return plain.next(); };
-  if (auto written = write_files(next, folder); !written) return written;
+  TRY(write_files(next, folder));
   for (;;) {  // The archive ends before its last bytes.
     const auto rest = next();
     TRY(rest);

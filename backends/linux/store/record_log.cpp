@@ -85,7 +85,7 @@ Result<std::int64_t> RecordLog::number(std::string_view sql) const {
 // Runs `change` in one transaction, which is rolled back if it fails.
 template <class Change>
 Result<void> RecordLog::change(Change&& change) {
-  if (auto done = run("BEGIN IMMEDIATE"); !done) return done;
+  TRY(run("BEGIN IMMEDIATE"));
   Result<void> done = change();
   if (done) done = run("COMMIT");
   if (!done) static_cast<void>(run("ROLLBACK"));
@@ -145,7 +145,7 @@ bool RecordLog::sound() const {
 
 Result<void> RecordLog::prepare() {
   if (options_.alone) {
-    if (auto done = execute("PRAGMA locking_mode=EXCLUSIVE"); !done) return done;
+    TRY(execute("PRAGMA locking_mode=EXCLUSIVE"));
   }
   // Syncs the write-ahead log with each transaction.
   if (auto done = execute("PRAGMA journal_mode=WAL; PRAGMA synchronous=FULL"); !done) return done;
@@ -163,7 +163,7 @@ Result<void> RecordLog::prepare() {
   if (*version != 0 && *version != kEncoding) {
     encoding_ = encoding_of(*version);
     if (options_.convert) {
-      if (auto done = convert(std::exchange(encoding_, kEncoding)); !done) return done;
+      TRY(convert(std::exchange(encoding_, kEncoding)));
     }
   }
   if (auto done =
@@ -187,7 +187,7 @@ Result<void> RecordLog::convert(std::uint32_t encoding) {
   const auto records = read(encoding);
   TRY(records);
   return change([&]() -> Result<void> {
-    if (auto done = overwrite(*records); !done) return done;
+    TRY(overwrite(*records));
     return execute(marks(encoding_));
   });
 }
@@ -258,7 +258,7 @@ Result<void> RecordLog::replace(std::span<const Record> records) {
 }
 
 Result<void> RecordLog::overwrite(std::span<const Record> records) {
-  if (auto done = run("DELETE FROM record"); !done) return done;
+  TRY(run("DELETE FROM record"));
   std::vector<std::string> bytes;
   for (const Record& record : records) bytes.push_back(encoded(record, encoding_));
   return insert(bytes);

@@ -5,6 +5,7 @@
 
 #include "backends/linux/os/durable_file.hpp"
 #include "backends/linux/os/read_file.hpp"
+#include "engine/base/try.hpp"
 
 namespace meseta {
 
@@ -31,7 +32,7 @@ Result<void> copy(const std::string& from, const std::string& to) {
     const auto database = read_file(from);
     if (!database) return refuse(from + ": cannot be read");
     if (log() != before) continue;
-    if (auto done = write_durably(to + "-wal", before); !done) return done;
+    TRY(write_durably(to + "-wal", before));
     return write_durably(to, *database);
   }
   return refuse(from + ": another process keeps writing to it");

@@ -48,7 +48,7 @@ std::optional<std::string> take_setting(MesosSettings& settings, const std::stri
 
 // Mesos listens on all addresses, with or without authentication.
 Result<void> add_mesos_defaults(MesosDaemon daemon, const CommandLine& line, Flags& flags) {
-  if (auto added = flags.add(*line.find("ip"), "0.0.0.0", ""); !added) return added;
+  TRY(flags.add(*line.find("ip"), "0.0.0.0", ""));
   if (flags.get("ip")->starts_with("127.") || flags.has("ssl-require-client-cert")) return {};
   const auto needed = daemon == MesosDaemon::Master
                           ? std::vector{"authenticate-frameworks", "authenticate-agents",

@@ -74,7 +74,7 @@ Result<void> read_flag_folder(const fs::path& folder, MesosSettings& to) {
     TRY(text);
     to.push_back({name, *text, file});
   }
-  if (auto read = read_entries(folder / "attributes", to); !read) return read;
+  TRY(read_entries(folder / "attributes", to));
   return read_entries(folder / "resources", to);
 }
 
@@ -135,11 +135,11 @@ Result<void> read_mesos_files(MesosDaemon daemon, const std::string& etc, MesosS
     const fs::path file = fs::path(etc) / "default" / name;
     if (!fs::exists(file, error)) continue;
     found = true;
-    if (auto ran = run_defaults(file); !ran) return ran;
+    TRY(run_defaults(file));
   }
   for (const char* const name : own) {
     found = found || fs::is_directory(fs::path(etc) / name, error);
-    if (auto read = read_flag_folder(fs::path(etc) / name, to); !read) return read;
+    TRY(read_flag_folder(fs::path(etc) / name, to));
   }
   if (!found) {
     return refuse(etc + ": expected the folder " + own.back() + ", or the file default/" +

@@ -1,6 +1,7 @@
 // The options of agents. They have the names of Mesos where they mean the same.
 #include "cli/flags/flag_text.hpp"
 #include "cli/linux/options/option_flags.hpp"
+#include "engine/base/try.hpp"
 #include "engine/resources/role.hpp"
 #include "engine/resources/text_form.hpp"
 
@@ -37,11 +38,8 @@ Result<void> check_name(const std::string& flag, const std::string& text, std::s
 // Its flag is read after --default-role.
 Result<void> read_resources(const std::string& given, Options& to) {
   const std::string text = unquoted(given);
-  if (auto read = store(quoted_value("--resources", text), parse_resources(text, to.default_role),
-                        to.resources);
-      !read) {
-    return read;
-  }
+  TRY(store(quoted_value("--resources", text), parse_resources(text, to.default_role),
+            to.resources));
   Result<void> valid;
   to.resources.for_each([&](const Resource& resource) {
     if (valid) valid = check_name("--resources", text, resource.name.view(), "cpus:2;mem:1024");
@@ -51,10 +49,7 @@ Result<void> read_resources(const std::string& given, Options& to) {
 
 Result<void> read_attributes(const std::string& given, Options& to) {
   const std::string text = unquoted(given);
-  if (auto read = store(quoted_value("--attributes", text), parse_attributes(text), to.attributes);
-      !read) {
-    return read;
-  }
+  TRY(store(quoted_value("--attributes", text), parse_attributes(text), to.attributes));
   for (const Attribute& attribute : to.attributes.list) {
     auto valid = check_name("--attributes", text, attribute.name.view(), "rack:a;disk:ssd");
     if (!valid) return valid;

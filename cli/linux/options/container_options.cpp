@@ -53,7 +53,7 @@ Result<void> read_docker_socket(const std::string& value, Options& to) {
 Result<void> read_docker_config(const std::string& value, Options& to) {
   const auto json = json_of_flag("docker-config", value);
   TRY(json);
-  if (auto valid = check_json(*json); !valid) return valid;
+  TRY(check_json(*json));
   to.docker.config =
       json->file.empty() ? json->text : std::filesystem::absolute(json->file).string();
   return {};

@@ -47,9 +47,7 @@ Result<void> read_acls(const std::string& value, Daemon::Options& to) {
   const auto json = json_of_flag("acls", value);
   TRY(json);
   warn_of(*json, old_acl_fields(json->text));
-  if (auto read = store(*json, parse_acls_json(json->text), to.policy.acls); !read) {
-    return read;
-  }
+  TRY(store(*json, parse_acls_json(json->text), to.policy.acls));
   const auto valid = validate_acls(to.policy.acls, to.policy.acl_limits);
   return valid ? Result<void>() : refuse(json->describe(valid.error().message));
 }

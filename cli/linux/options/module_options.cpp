@@ -127,7 +127,7 @@ OptionFlags agent_module_options() {
 
 Result<void> add_container_modules(Daemon::Options& options) {
   IsolationOptions& to = options.containers;
-  if (auto added = add_loaded("isolation", options.isolation, to.isolators); !added) return added;
+  TRY(add_loaded("isolation", options.isolation, to.isolators));
   return add_loaded("containerizers", options.containerizers, to.containerizers);
 }
 

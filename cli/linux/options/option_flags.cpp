@@ -187,7 +187,7 @@ Result<void> read_options(const Flags& flags, const OptionFlags& table, Daemon::
     const std::string& name = option.flag.name;
     const auto given = flags.get(name);
     if (given) {
-      if (auto read = option.read(*given, to); !read) return read;
+      TRY(option.read(*given, to));
     }
     to.flags[name_in_mesos(name)] = given ? *given : option.show(to);
   }

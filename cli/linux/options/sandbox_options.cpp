@@ -4,6 +4,7 @@
 #include "backends/linux/launcher/sandbox_gc.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/linux/options/option_flags.hpp"
+#include "engine/base/try.hpp"
 #include "engine/resources/quantity.hpp"
 #include "model/scenario/forms.hpp"
 
@@ -42,7 +43,7 @@ OptionFlag delay_flag() {
                                   sandbox_delay, {Duration{}, days(365)});
   flag.read = [read = std::move(flag.read)](const std::string& text,
                                             Daemon::Options& to) -> Result<void> {
-    if (auto done = read(text, to); !done) return done;
+    TRY(read(text, to));
     if (sandbox_delay(to) < SandboxGc::kDelayMin) {
       complain("warning: --gc-delay: '" + text + "': sandboxes are kept for at least one minute");
     }

@@ -224,9 +224,7 @@ Result<Caller> caller_of(const Flags& flags) {
 Result<void> read_security(const Flags& flags, Daemon::Options& options) {
   Security& security = options.security;
   for (const char* const name : {"credentials", "http-credentials"}) {
-    if (auto read = read_json_flag(flags, name, Credentials::parse, security.credentials); !read) {
-      return read;
-    }
+    TRY(read_json_flag(flags, name, Credentials::parse, security.credentials));
     warn_of_readers(flags, name);
   }
   security.frameworks = flags.has("authenticate-frameworks");

@@ -165,9 +165,7 @@ Result<Flags> parse_client(const std::vector<std::string>& arguments) {
   const CommandLine master = line();
   auto flags = parse_flags(client_line(), arguments);
   if (!flags) return flags;
-  if (auto added = add_sources(client_line(), *flags, {&master}); !added) {
-    return tl::unexpected(added.error());
-  }
+  TRY(add_sources(client_line(), *flags, {&master}));
   return flags;
 }
 

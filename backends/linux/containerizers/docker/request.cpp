@@ -109,7 +109,7 @@ Result<void> add_volume(const Volume& volume, const ContainerConfig& container,
   std::string source = volume.path;
   std::string target = volume.target;
   for (const std::string& path : {source, target}) {
-    if (auto good = check_path(path); !good) return good;
+    TRY(check_path(path));
   }
   if (target.empty()) return refuse("volumes: expected a container_path");
   const bool relative = !target.starts_with('/');
@@ -140,7 +140,7 @@ Result<void> add_volumes(const ContainerConfig& container, const DockerOptions& 
                          JsonObject& host) {
   std::string driver;
   for (const Volume& volume : container.wants.volumes) {
-    if (auto added = add_volume(volume, container, options, host); !added) return added;
+    TRY(add_volume(volume, container, options, host));
     if (volume.driver.empty()) continue;
     if (!driver.empty() && driver != volume.driver) {
       return refuse("volumes: drivers '" + driver + "' and '" + volume.driver +

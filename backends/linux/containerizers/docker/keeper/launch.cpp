@@ -93,16 +93,16 @@ Result<Launched> Launch::run() {
 }
 
 Result<void> Launch::take_steps() {
-  if (auto done = take("fetch", &Launch::fetch); !done) return done;
+  TRY(take("fetch", &Launch::fetch));
   if (plan_.docker.force_pull) {
-    if (auto done = take("pull", &Launch::pull); !done) return done;
+    TRY(take("pull", &Launch::pull));
   }
   const std::size_t before = report_.size();
-  if (auto done = take("mount", &Launch::create); !done) return done;
+  TRY(take("mount", &Launch::create));
   if (missing_) {
     report_.resize(before);
-    if (auto done = take("pull", &Launch::pull); !done) return done;
-    if (auto done = take("mount", &Launch::create); !done) return done;
+    TRY(take("pull", &Launch::pull));
+    TRY(take("mount", &Launch::create));
   }
   return take("run", &Launch::start);
 }
@@ -146,7 +146,7 @@ Result<void> Launch::pull() {
     while (!engine_.wait_limit().await(call->descriptor(), call->events())) {
       if (const auto alive = engine_.ask("GET", "/_ping"); !alive) return failure_of(alive);
     }
-    if (auto went = engine_.advance(*call); !went) return went;
+    TRY(engine_.advance(*call));
     if (call->status() != 200) continue;  // The engine says why, all at once.
     for (const JsonValue& line : progress.read(call->take())) {
       if (const std::string error = value_at(line, "error"); !error.empty()) return refuse(error);
@@ -189,7 +189,7 @@ Result<void> Launch::start() {
   auto output = engine_.begin("POST", path + "/attach?stream=1&stdout=1&stderr=1");
   TRY(output);
   while (output->status() == 0) {  // Otherwise the first output could be lost.
-    if (auto went = engine_.advance(*output); !went) return went;
+    TRY(engine_.advance(*output));
   }
   if (output->status() / 100 != 2) return failure_of(engine_.finish(*output));
   container_.output = *std::move(output);
