@@ -9,13 +9,13 @@ namespace {
 TEST(HelpText, HasUsageDescriptionAndFlags) {
   const CommandLine line{
       .command = "run",
-      .argument = "SCENARIO",
+      .argument = "FILE",
       .summary = "Run a scenario.",
       .about = "More about it.",
       .flags = {
           {.name = "seed", .value = "N", .help = "Seed.", .range = "1 to 9", .standard = "3"},
           {.name = "set", .value = "PATH=VALUE", .help = "Replace a value.", .repeatable = true}}};
-  EXPECT_EQ(help_text(line), R"(Usage: meseta run SCENARIO [FLAGS]
+  EXPECT_EQ(help_text(line), R"(Usage: meseta run FILE [FLAGS]
 
 Run a scenario.
 
