@@ -32,6 +32,9 @@ install(FILES cmake/MesetaModule.cmake DESTINATION "${package_dir}" COMPONENT en
 if(TARGET cli)
   meseta_install(cli api_scenario_proto backends_sim cli modules_loader planning services text
                  model_components model_reader model_results model_scenario model_traces model_workload)
+  # The headers of model/reader include it.
+  install(FILES "${PROJECT_BINARY_DIR}/api/meseta/scenario.pb.h" DESTINATION "${CMAKE_INSTALL_INCLUDEDIR}/meseta/api/meseta"
+          COMPONENT cli)
 endif()
 include(MesetaOlderNames)
 

@@ -8,7 +8,7 @@ endfunction()
 
 file(REMOVE_RECURSE "${work}")
 foreach(component IN LISTS components)
-  run("${CMAKE_COMMAND}" --install "${build}" --prefix "${work}/prefix" --component ${component})
+  run("${CMAKE_COMMAND}" --install "${build}" --prefix "${work}/prefix" --component ${component} OUTPUT_QUIET)
 endforeach()
 run("${CMAKE_COMMAND}" -S "${source}" -B "${work}/build" -G "${generator}"
     "-DCMAKE_PREFIX_PATH=${work}/prefix" "-DCMAKE_CXX_COMPILER=${compiler}"
