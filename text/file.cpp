@@ -121,6 +121,14 @@ Result<std::string> unpacked(std::string bytes, std::size_t bytes_max) {
   return checked(std::move(out));
 }
 
+std::string shortened_path(const std::string& path) {
+  namespace fs = std::filesystem;
+  const fs::path shorter = fs::path(path).lexically_normal();
+  std::error_code ignored;
+  const bool differs = fs::exists(path, ignored) && !fs::equivalent(path, shorter, ignored);
+  return differs ? path : shorter.string();
+}
+
 Result<std::string> DiskFiles::read(const std::string& path) {
   const auto refuse_with = [&](int error) {
     return refuse("cannot read " + path + ": " + std::strerror(error) +

@@ -18,6 +18,9 @@ inline constexpr std::size_t kFileBytesMax = std::size_t{1} << 30U;
 [[nodiscard]] Result<std::string> unpacked(std::string bytes,
                                            std::size_t bytes_max = kFileBytesMax);
 
+// The path without `.` and `..`, unless that is another file, as it can be behind a symbolic link.
+[[nodiscard]] std::string shortened_path(const std::string& path);
+
 // Errors say what is wrong and what is expected, without a place in the scenario.
 class FileReader {
  public:

@@ -57,7 +57,7 @@ YamlNode yaml_of(const FaultSpec& fault) {
 
 void anchor_path(YamlNode& path, const std::filesystem::path& file) {
   const auto from = path.place.overridden() ? std::filesystem::path() : file.parent_path();
-  path.text = std::filesystem::absolute(from / path.text).lexically_normal().string();
+  path.text = shortened_path(std::filesystem::absolute(from / path.text));
 }
 
 // Makes the paths of traces absolute, as the shrunk scenario may be in another folder.

@@ -41,6 +41,10 @@ class Names(unittest.TestCase):
         shutil.copy(SCENARIOS / "laptop.yaml", self.folder / "quickstart")
         self.assertEqual(self.digest("quickstart"), self.digest("laptop"))
 
+    def test_a_scenario_behind_a_link_finds_the_files_above_its_folder(self) -> None:
+        (self.folder / "linked").symlink_to(SCENARIOS / "examples")
+        self.assertEqual(self.digest("linked/batsim.yaml"), self.digest("examples/batsim"))
+
     def test_an_unknown_name_is_answered_with_all_names(self) -> None:
         first, names = self.meseta("run", "quikstart", status=2).split("\n", 1)
         self.assertEqual(first, f"meseta: scenario 'quikstart': no such file; expected a file, or one of the scenarios in {SCENARIOS}:")
