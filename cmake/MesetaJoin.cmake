@@ -12,6 +12,9 @@
 # A larger unit saves little more, and is compiled again for each change of a source.
 set(meseta_hot_sources_max 30)
 set(meseta_cold_sources_max 50)
+if(MESETA_ALL_COLD)
+  set(meseta_hot_sources_max 100)  # Such a program is built once.
+endif()
 
 # cold_unit.sh cannot rename the groups of constructors that g++ makes, or symbols in the files of link-time optimisation,
 # which builds with profiles lead to.

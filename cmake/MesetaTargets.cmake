@@ -22,6 +22,10 @@ if(MESETA_WERROR)
   list(APPEND meseta_warnings -Werror)
 endif()
 
+# These libraries call no function that throws, and compile faster without exceptions. Tests that derive from their
+# classes need RTTI.
+set(meseta_without_exceptions "^(engine_[a-z]+|services|model_(workload|scenario|results)|backends_sim)$")
+
 # A fused multiply-add rounds once where two operations round twice: a report that differs between
 # processors is not reproducible.
 function(meseta_compile_options target)
@@ -38,14 +42,10 @@ function(meseta_compile_options target)
      AND target MATCHES "^(engine_[a-z]+|model_workload|backends_sim)$")
     target_compile_options(${target} PRIVATE -mllvm -inline-threshold=700)
   endif()
-  set(engine "${PROJECT_SOURCE_DIR}/engine")
-  cmake_path(IS_PREFIX engine "${CMAKE_CURRENT_SOURCE_DIR}" in_engine)
-  if(in_engine)
-    # The engine calls no function that throws. Tests that derive from its classes need RTTI.
+  # Some libraries need it, and all users of a precompiled header must have the same flags.
+  target_compile_options(${target} PRIVATE -pthread)
+  if(target MATCHES "${meseta_without_exceptions}")
     target_compile_options(${target} PRIVATE -fno-exceptions)
-  else()
-    # Some libraries need it, and all users of a precompiled header must have the same flags.
-    target_compile_options(${target} PRIVATE -pthread)
   endif()
 endfunction()
 
@@ -97,7 +97,7 @@ function(meseta_library name)
     # Folders below engine/event, which come before it, must not see it.
     if(NOT TARGET engine_event OR arg_OWN_FLAGS)
       set(precompiled "")
-    elseif(folder MATCHES "^${PROJECT_SOURCE_DIR}/engine/")
+    elseif(name MATCHES "${meseta_without_exceptions}")
       set(precompiled PRECOMPILED engine)
     else()
       set(precompiled PRECOMPILED other)

@@ -10,6 +10,11 @@ namespace meseta {
 
 // `call()` returns a Result. `function` names it in errors.
 template <class Call>
+auto call_module(const char* function, Call call) -> decltype(call());
+
+// Code without exceptions can include this header, but cannot call a module.
+#ifdef __cpp_exceptions
+template <class Call>
 auto call_module(const char* function, Call call) -> decltype(call()) {
   try {
     return call();
@@ -19,5 +24,6 @@ auto call_module(const char* function, Call call) -> decltype(call()) {
     return refuse(std::string(function) + " threw an exception of an unknown type");
   }
 }
+#endif
 
 }  // namespace meseta

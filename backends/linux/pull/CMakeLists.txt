@@ -10,7 +10,7 @@ add_executable(meseta_pull ${sources} "${linux}/container/image_reference.cpp"
                "${linux}/os/read_file.cpp" "${resources}/json_value.cpp"
                "${resources}/text_cursor.cpp")
 meseta_compile_options(meseta_pull)
-meseta_join(meseta_pull)
+meseta_join(meseta_pull COLD ALL)  # Its time goes to libcurl, libarchive and the kernel.
 target_compile_features(meseta_pull PRIVATE cxx_std_20)
 target_include_directories(meseta_pull PRIVATE "${PROJECT_SOURCE_DIR}")
 target_link_libraries(meseta_pull PRIVATE PkgConfig::libarchive PkgConfig::libcurl OpenSSL::Crypto)
