@@ -6,6 +6,7 @@
 #include "cli/flags/mesos_names.hpp"
 #include "engine/base/closest.hpp"
 #include "engine/base/number_text.hpp"
+#include "engine/base/try.hpp"
 
 namespace meseta::cli {
 
@@ -95,6 +96,17 @@ std::string syntax_error(const CommandLine& line, const po::invalid_command_line
   }
   if (error.kind() == po::invalid_syntax::extra_parameter) return name + " takes no value";
   return std::string(error.what()) + "; " + see_help(line);
+}
+
+// An unset variable of a shell must not stand for "all", "any" or the usual folder.
+Result<void> check_not_empty(const CommandLine& line, const Flags& flags,
+                             std::span<const std::string> names) {
+  const std::string hint = " is empty; is a variable of the shell not set?";
+  if (std::count(names.begin(), names.end(), "") > 0) return refuse(line.argument + hint);
+  for (const std::string name : {"framework", "state-dir"}) {
+    if (flags.get(name) == "") return refuse("--" + name + hint);
+  }
+  return {};
 }
 
 std::string repeated(const std::string& name) { return name + " is given more than once"; }
@@ -223,6 +235,8 @@ Result<Flags> parse_flags(const CommandLine& line, std::span<const std::string> 
     return refuse("missing " + line.argument + "; expected `meseta " + line.command + " " +
                   line.argument + "`");
   }
+  TRY(check_not_empty(line, flags,
+                      {positionals.data(), line.takes_command ? most : positionals.size()}));
   if (most > 1 || (many && !positionals.empty()))
     flags.command_.assign(positionals.begin() + 1, positionals.end());
   if (!positionals.empty()) flags.argument_ = positionals.front();

@@ -15,14 +15,31 @@ const CommandLine kKillLine{
     .summary = "Kill a task.",
     .about =
         "The task has the grace period of its kill policy to end. Its framework gets a status "
-        "update. If several tasks have this id, the newest one is killed.",
+        "update. If several frameworks run a task with this id, --framework must name one.",
     .flags = {framework_flag()}};
+
+// The id of the one framework that runs such a task. Empty if there is none.
+Result<std::string> only_owner(MasterQuery& master, const std::string& name) {
+  const auto page = master.get("/tasks", "limit=-1&task_id=" + percent_encoded(name));
+  TRY(page);
+  std::string owner;
+  for (const Json task : list_in(*page, "tasks")) {
+    if (names_terminal_state(text_in(task, "state"))) continue;
+    if (!owner.empty() && owner != text_in(task, "framework_id")) {
+      return refuse("several frameworks run a task '" + name + "'; name one with --framework");
+    }
+    owner = text_in(task, "framework_id");
+  }
+  return owner;
+}
 
 Result<void> kill_task(const Flags& flags) {
   auto master = MasterQuery::of(flags);
   TRY(master);
   const std::string& name = flags.argument();
-  const auto task = find_task(*master, name, flags.get("framework").value_or(""));
+  const auto owner = flags.has("framework") ? *flags.get("framework") : only_owner(*master, name);
+  TRY(owner);
+  const auto task = find_task(*master, name, *owner);
   TRY(task);
   return master->post("/tasks/kill", "framework_id=" + percent_encoded(task->framework) +
                                          "&task_id=" + percent_encoded(name));

@@ -1,4 +1,8 @@
 // `meseta scale`, `restart`, `rollback` and `down`: changes of services that run.
+#include <unistd.h>
+
+#include <iostream>
+
 #include "cli/flags/exit_status.hpp"
 #include "cli/linux/cluster/master_command.hpp"
 #include "cli/linux/services/scheduler_client.hpp"
@@ -32,6 +36,19 @@ Result<services::Change> change_in(const std::string& argument, ChangeKind kind)
   return change;
 }
 
+// Asks only where a person sees the question and can answer it.
+Result<void> confirm_removal_of_all(const StateFolder& folder) {
+  if (tcgetpgrp(STDIN_FILENO) != getpgrp() || isatty(STDERR_FILENO) == 0) return {};
+  const auto report = folder.report();
+  TRY(report);
+  if (report->services.empty()) return {};
+  std::cerr << "Remove all services and jobs (" << report->services.size() << ")? [y/N] ";
+  std::string answer;
+  std::getline(std::cin, answer);
+  if (same_name(answer, "y") || same_name(answer, "yes")) return {};
+  return refuse("nothing was removed");
+}
+
 Result<int> request_change(const Flags& flags, ChangeKind kind) {
   const auto change = change_in(flags.argument(), kind);
   TRY(change);
@@ -42,6 +59,7 @@ Result<int> request_change(const Flags& flags, ChangeKind kind) {
   if (!folder->has_scheduler()) {
     return refuse("no scheduler runs in " + folder->path() + "; start it with `meseta up -d`");
   }
+  if (change->subjects.empty() && !flags.has("yes")) TRY(confirm_removal_of_all(*folder));
   const auto request = folder->submit(*change);
   TRY(request);
   return follow_request(*folder, *request, *change, *wait);
@@ -81,8 +99,10 @@ std::vector<Command> service_change_commands() {
            .argument = "SERVICE",
            .argument_optional = true,
            .summary = "Stop and remove services and jobs.",
-           .about = "Several are separated by commas. Without a name all are removed. The "
-                    "scheduler ends with the last one, unless it has --standby."})};
+           .about = "Several are separated by commas. Without a name all are removed, after a "
+                    "question if this is a terminal. The "
+                    "scheduler ends with the last one, unless it has --standby.",
+           .flags = {{.name = "yes", .help = "Remove all without a question.", .letter = "y"}}})};
 }
 
 }  // namespace meseta::cli
