@@ -6,10 +6,14 @@ import (
 	"fmt"
 	"log"
 	"os"
+	"strings"
 	"time"
 
 	mesos "github.com/mesos/mesos-go/api/v1/lib"
+	"github.com/mesos/mesos-go/api/v1/lib/agent"
+	agentcalls "github.com/mesos/mesos-go/api/v1/lib/agent/calls"
 	"github.com/mesos/mesos-go/api/v1/lib/httpcli"
+	"github.com/mesos/mesos-go/api/v1/lib/httpcli/httpagent"
 	"github.com/mesos/mesos-go/api/v1/lib/httpcli/httpmaster"
 	"github.com/mesos/mesos-go/api/v1/lib/maintenance"
 	"github.com/mesos/mesos-go/api/v1/lib/master"
@@ -57,6 +61,22 @@ func changeResources(agent mesos.AgentID) {
 	send(calls.UnreserveResources(agent, disk))
 }
 
+// For a stream the client sends two Accept lines.
+func execIn(task mesos.Task) {
+	toAgent := httpagent.NewSender(httpcli.New(httpcli.Endpoint(strings.Replace(os.Args[1], "/api", "/slave(1)/api", 1))).Send)
+	id := mesos.ContainerID{Value: "session", Parent: task.Statuses[len(task.Statuses)-1].ContainerStatus.ContainerID}
+	command := "echo inside"
+	call := agentcalls.LaunchNestedContainerSession(id, &mesos.CommandInfo{Value: &command}, nil)
+	response, err := toAgent.Send(context.Background(), agentcalls.NonStreaming(call))
+	if err != nil {
+		log.Fatal(call.Type, ": ", err)
+	}
+	defer response.Close()
+	for output := (agent.ProcessIO{}); response.Decode(&output) == nil; output.Reset() {
+		fmt.Print(string(output.GetData().GetData()))
+	}
+}
+
 func maintain(machine mesos.MachineID) {
 	window := maintenance.Window{MachineIDs: []mesos.MachineID{machine}}
 	window.Unavailability.Start.Nanoseconds = time.Now().UnixNano()
@@ -80,6 +100,7 @@ func main() {
 	task, agent := state.GetTasks.Tasks[0], state.GetAgents.Agents[0].AgentInfo
 	fmt.Println(task.Name, task.State, state.GetFrameworks.Frameworks[0].FrameworkInfo.Name, agent.Hostname)
 	fmt.Print(string(get(calls.ReadFile(sandbox+"/stdout", 0)).ReadFile.Data))
+	execIn(task)
 	events := send(calls.Subscribe())
 	changeResources(*agent.ID)
 	maintain(mesos.MachineID{Hostname: &agent.Hostname})

@@ -36,7 +36,7 @@ class MesosGo(unittest.TestCase):
         cluster.first_line("web")
         output = subprocess.check_output([client, f"http://127.0.0.1:{cluster.port}/api/v1"], text=True, timeout=60)
         self.assertEqual(output.splitlines(), [
-            "web TASK_RUNNING example localhost", "hello", "weight 2.5", "quota eng 10", "draining localhost",
+            "web TASK_RUNNING example localhost", "hello", "inside", "weight 2.5", "quota eng 10", "draining localhost",
             "SUBSCRIBED", "TASK_UPDATED", "AGENT_REMOVED"])
 
 

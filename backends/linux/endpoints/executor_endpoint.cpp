@@ -123,7 +123,7 @@ HttpResponse ExecutorEndpoint::respond(const HttpRequest& request,
   }
   auto* const subscription = std::get_if<SubscribeExecutor>(&call->content);
   if (subscription == nullptr) return handle_call(*std::move(call), *executor);
-  const auto answer = accepted(request.header("Accept"));
+  const auto answer = accepted(request.header_list("Accept"));
   if (!answer)
     return refused(406,
                    "The Accept header allows neither application/json nor application/x-protobuf");

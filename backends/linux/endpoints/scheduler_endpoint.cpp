@@ -214,7 +214,7 @@ HttpResponse SchedulerEndpoint::respond(const HttpRequest& request,
     if (call->is_update) return update(*std::move(call), **caller, exchange);
     return handle_call(*std::move(call), **caller);
   }
-  const auto answer = accepted(request.header("Accept"));
+  const auto answer = accepted(request.header_list("Accept"));
   if (!answer)
     return refused(406,
                    "The Accept header allows neither application/json nor application/x-protobuf");

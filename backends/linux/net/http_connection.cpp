@@ -88,7 +88,7 @@ class Connection final : public HttpExchange, public std::enable_shared_from_thi
     if (request.method == "HEAD") return send_head(answer);
     if ((answer->rest || answer->part.size() > kPlainMax) &&
         answer->message.count(http::field::content_encoding) == 0 &&
-        accepts_gzip(request.header("Accept-Encoding"))) {
+        accepts_gzip(request.header_list("Accept-Encoding"))) {
       answer->gzip = std::make_shared<Gzip>();
       answer->message.set(http::field::content_encoding, "gzip");
     }

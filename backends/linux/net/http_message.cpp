@@ -24,6 +24,14 @@ std::string_view HttpRequest::header(std::string_view name) const {
   return {};
 }
 
+std::string HttpRequest::header_list(std::string_view name) const {
+  std::string list;
+  for (const auto& [key, value] : headers) {
+    if (same_name(key, name)) list += (list.empty() ? "" : ",") + value;
+  }
+  return list;
+}
+
 std::string_view HttpRequest::credentials(std::string_view scheme) const {
   std::string_view value = header("Authorization");
   const std::size_t end = value.find(' ');

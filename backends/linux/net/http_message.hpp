@@ -27,6 +27,8 @@ struct HttpRequest {
 
   // The value of a header, or empty. The case of the name does not matter.
   [[nodiscard]] std::string_view header(std::string_view name) const;
+  // The same for a header that is a list, and so can have several lines.
+  [[nodiscard]] std::string header_list(std::string_view name) const;
   // What the `Authorization` header has after its scheme, such as `Basic`. Empty: another scheme.
   [[nodiscard]] std::string_view credentials(std::string_view scheme) const;
   // The decoded value of a parameter of the query, as in `a=1&b=%2F`, or empty.

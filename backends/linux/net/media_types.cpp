@@ -81,7 +81,7 @@ tl::expected<CallEncodings, HttpResponse> call_encodings(const HttpRequest& requ
   if (request.method != "POST") return tl::unexpected(wrong_method(request, "POST"));
   const auto call = encoding_of(request);
   TRY(call);
-  const auto answer = accepted(request.header("Accept"));
+  const auto answer = accepted(request.header_list("Accept"));
   if (answer) return CallEncodings{*call, *answer};
   return tl::unexpected(
       refused(406, "The Accept header allows neither application/json nor application/x-protobuf"));

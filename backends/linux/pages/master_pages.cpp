@@ -95,7 +95,7 @@ HttpResponse MasterPages::shared_page(std::string_view path, const HttpRequest& 
   std::string key(path);
   for (const char* const name : kPageParameters)
     key += "&" + percent_encoded(request.parameter(name));
-  if (request.header("Cache-Control").find("no-cache") == std::string_view::npos) {
+  if (request.header_list("Cache-Control").find("no-cache") == std::string_view::npos) {
     if (auto joined = shared_.join(key, reader)) return *std::move(joined);
   }
   HttpResponse response = own_page(path, request, reader);

@@ -9,9 +9,9 @@ namespace meseta {
 
 // Older clients accept the type of the records, and get the same stream.
 tl::expected<StreamFormat, HttpResponse> stream_format(const HttpRequest& request) {
-  const std::string_view accept = request.header("Accept");
+  const std::string accept = request.header_list("Accept");
   const bool framed = accept.find(api::kRecordIoType) != std::string_view::npos;
-  const auto encoding = accepted(framed ? request.header("Message-Accept") : accept);
+  const auto encoding = accepted(framed ? request.header_list("Message-Accept") : accept);
   if (!encoding) {
     return tl::unexpected(
         refused(406,
