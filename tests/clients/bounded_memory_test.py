@@ -24,7 +24,7 @@ PAGES_MAX = 64  # That are being written.
 
 
 def post(path: str, length: int) -> bytes:
-    return f"POST {path} HTTP/1.1\r\nHost: here\r\nContent-Type: application/json\r\nContent-Length: {length}\r\n\r\n".encode()
+    return f"POST {path} HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\nContent-Length: {length}\r\n\r\n".encode()
 
 
 @unittest.skipIf("TSAN_OPTIONS" in os.environ, "the thread sanitizer multiplies the memory (optional)")
@@ -119,7 +119,7 @@ class BoundedMemory(unittest.TestCase):
     def test_readers_that_do_not_read_a_large_page(self) -> None:
         for _ in range(12):
             self.large_framework()
-        readers = [self.connected(b"GET /state HTTP/1.1\r\nHost: here\r\n\r\n") for _ in range(100)]
+        readers = [self.connected(b"GET /state HTTP/1.1\r\nHost: localhost\r\n\r\n") for _ in range(100)]
         for reader in readers:
             reader.recv(1)
         self.assert_served_within(600)

@@ -14,6 +14,7 @@ from cluster import MESETA, Daemon
 
 DEBIAN_PYTHON = "/usr/bin/python3"
 SCREENSHOTS = Path(MESETA).parent / "screenshots"
+ALIAS = "node.example"  # The browser takes it for 127.0.0.1.
 DESKTOP, PHONE = (1360, 900), (390, 844)
 # Makes the page's own requests visible, also the requests that a policy stops.
 WATCH = """
@@ -41,7 +42,7 @@ def start_chromium() -> Any:
     options.binary_location = found["chromium"]
     for flag in ("headless=new", "no-sandbox", "disable-gpu", "disable-dev-shm-usage", "disable-background-networking", "no-proxy-server",
                  "disable-component-update", "disable-extensions", "disable-component-extensions-with-background-pages",
-                 "host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"):
+                 f"host-resolver-rules=MAP {ALIAS} 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"):
         options.add_argument(f"--{flag}")
     options.set_capability("goog:loggingPrefs", {"browser": "ALL"})
     driver = webdriver.Chrome(service=Service(found["chromium-driver"]), options=options)

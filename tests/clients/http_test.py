@@ -31,7 +31,7 @@ class ConnectionTest(ClusterTest):
 
     def head(self, *headers, path="/api/v1/scheduler"):
         """The head of a POST request."""
-        return "\r\n".join([f"POST {path} HTTP/1.1", "Host: here", *headers, "", ""]).encode()
+        return "\r\n".join([f"POST {path} HTTP/1.1", "Host: localhost", *headers, "", ""]).encode()
 
     def answer(self, connection):
         """The next answer's first line, and its body."""
@@ -75,7 +75,7 @@ class Limits(ConnectionTest):
             with contextlib.suppress(ConnectionResetError):
                 self.assertEqual(connection.recv(1), b"")
         for connection in idle[7:]:
-            connection.sendall(b"GET /health HTTP/1.1\r\nHost: here\r\n\r\n")
+            connection.sendall(b"GET /health HTTP/1.1\r\nHost: localhost\r\n\r\n")
             self.assertEqual(self.answer(connection)[0], "HTTP/1.1 200 OK")
         # The framework's connections were open for longer, but are in use.
         framework.post(calls, revive, Mesos_Stream_Id=framework.stream_id).read()

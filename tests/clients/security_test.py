@@ -220,7 +220,7 @@ class Certificates(SecurityTest):
         with socket.create_connection(("127.0.0.1", master.port), timeout=30) as connection:
             stream = self.tls.wrap_socket(connection, server_hostname="127.0.0.1",
                                           suppress_ragged_eofs=False)
-            stream.sendall(b"GET /version HTTP/1.1\r\nHost: here\r\nConnection: close\r\n\r\n")
+            stream.sendall(b"GET /version HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n")
             while stream.recv(4096):
                 pass  # A closed connection is an error, too.
             stream.close()
@@ -272,7 +272,7 @@ class Certificates(SecurityTest):
     def test_who_expects_no_tls_or_too_much_of_it_is_told(self):
         secure = self.daemon("master", *self.flags())
         with socket.create_connection(("127.0.0.1", secure.port), timeout=30) as connection:
-            connection.sendall(b"POST /api/v1/scheduler HTTP/1.1\r\nHost: here\r\nContent-Length: 1\r\n\r\nx")
+            connection.sendall(b"POST /api/v1/scheduler HTTP/1.1\r\nHost: localhost\r\nContent-Length: 1\r\n\r\nx")
             with connection.makefile("rb") as stream:
                 self.assertEqual(stream.readline(), b"HTTP/1.1 400 Bad Request\r\n")
                 self.assertIn(b"This port uses TLS", stream.read())

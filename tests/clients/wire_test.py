@@ -71,7 +71,7 @@ class Streams(ClusterTest):
         connection = socket.create_connection(("127.0.0.1", self.cluster.port), timeout=30)
         self.addCleanup(connection.close)
         body = json.dumps(SUBSCRIBE)
-        connection.sendall(f"POST /api/v1/scheduler HTTP/1.1\r\nHost: here\r\nAccept: {accept}\r\n"
+        connection.sendall(f"POST /api/v1/scheduler HTTP/1.1\r\nHost: localhost\r\nAccept: {accept}\r\n"
                            f"Content-Type: application/json\r\nContent-Length: {len(body)}\r\n"
                            f"Connection: close\r\n\r\n{body}".encode())
         stream = connection.makefile("rb")
@@ -182,7 +182,7 @@ class Answers(ClusterTest):
     def test_they_come_in_the_order_of_the_requests(self):
         paths = ["/version", "/nothing", "/health", "/state", "/version"] * 20
         with socket.create_connection(("127.0.0.1", self.cluster.port), timeout=30) as connection:
-            connection.sendall("".join(f"GET {path} HTTP/1.1\r\nHost: here\r\n\r\n"
+            connection.sendall("".join(f"GET {path} HTTP/1.1\r\nHost: localhost\r\n\r\n"
                                        for path in paths).encode())
             with connection.makefile("rb") as stream:
                 for path in paths:

@@ -55,6 +55,26 @@ bool decided_by_acls(const DaemonOptions& options) {
   return options.master.empty() && !options.policy.authorization_policy;
 }
 
+KnownSites sites_of(const DaemonOptions& options, std::uint16_t port) {
+  KnownSites sites = options.security.sites;
+  // Other machines use names that are unknown here. With TLS a browser checks the name itself.
+  const bool tls = options.security.caller.tls != nullptr;
+  if (sites.hosts.empty() && (tls || !options.ip.starts_with("127."))) sites.hosts = {"*"};
+  // The web interface of Mesos comes from a master, and asks the agents.
+  const std::string scheme = tls ? "https" : "http";
+  for (const std::string& name :
+       {master_name(options), machine_hostname(), reachable_ip(options.ip)}) {
+    sites.hosts.push_back(name);
+    sites.add_daemon(scheme, name, std::to_string(port));
+  }
+  for (const auto& master : parse_addresses(options.master).value_or(std::vector<std::string>())) {
+    const std::size_t colon = master.rfind(':');
+    if (is_address(master))
+      sites.add_daemon(scheme, master.substr(0, colon), master.substr(colon + 1));
+  }
+  return sites;
+}
+
 // Tasks need the other half of the files.
 std::size_t connections_max(const DaemonOptions& options) {
   return std::clamp<std::size_t>(file_limit() / 2, 1, options.connections_max);
@@ -162,6 +182,7 @@ Result<void> Daemon::lock_folder() {
 Result<void> Daemon::listen() {
   const auto port = http_.listen(options_.ip, options_.port, options_.security.caller.tls);
   TRY(port);
+  sites_ = sites_of(options_, *port);
   if (!options_.socket_file.empty()) {
     TRY(http_.listen_at(options_.socket_file));
   }
@@ -252,6 +273,9 @@ void Daemon::announce_leader(Epoch epoch) {
 
 void Daemon::authenticate(HttpRequest& head,
                           const std::function<void(HttpServer::Admission)>& decided) {
+  if (const auto refusal = sites_.refusal(head))
+    return admit(head, tl::unexpected(*refusal), decided);
+  head.from_known_page = sites_.knows_page(head);
   authenticator_.identify(head, [=, this, &head](const Authenticator::Identity& identity) {
     const bool unknown = identity && !identity->has_value() && options_.security.authenticator;
     // A probe of the daemon's health must not depend on the server that a module asks.

@@ -87,6 +87,7 @@ class Daemon {
   Authenticator authenticator_;
   ModuleAuthenticator module_authenticator_{reactor_, options_.security.authenticator};
   Login readers_;
+  KnownSites sites_;
   DaemonPages pages_;
   DaemonCalls daemon_calls_;
   AgentApi agent_api_;

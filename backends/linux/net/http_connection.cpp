@@ -62,6 +62,7 @@ class Connection final : public HttpExchange, public std::enable_shared_from_thi
     error_code ignored;  // If the client has disconnected already, read() notices it.
     socket_->native().set_option(asio::ip::tcp::no_delay(true), ignored);
     local_ = socket_->has_local_peer();
+    by_socket_file_ = socket_->is_socket_file();
     socket_->accept([self = shared_from_this()](const Result<void>& ready) {
       if (ready) return self->read();
       if (!self->socket_->peer_speaks_http()) return self->shut();
@@ -155,6 +156,7 @@ class Connection final : public HttpExchange, public std::enable_shared_from_thi
       if (failure) return self->refuse_rest(*failure);
       HttpRequest& request = self->reader_.request();
       request.local = self->local_;
+      request.by_socket_file = self->by_socket_file_;
       if (!self->service_.admit) return self->admitted({});
       self->service_.admit(
           request, [self](const HttpServer::Admission& admission) { self->admitted(admission); });
@@ -361,6 +363,7 @@ class Connection final : public HttpExchange, public std::enable_shared_from_thi
   bool streamed_ = false;   // The handler receives the body in parts.
   bool receiving_ = false;  // A read of such a part, or of what is ignored, is under way.
   bool local_ = false;
+  bool by_socket_file_ = false;
   bool handling_ = false;  // The handler is being called.
   bool accepted_ = false;  // It has answered during that call, and the answer is held.
   bool in_batch_ = false;

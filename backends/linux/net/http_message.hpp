@@ -24,6 +24,8 @@ struct HttpRequest {
   std::string body;
   bool local = false;                    // The client is on this computer.
   std::optional<std::string> principal;  // Of the client, if it is authenticated.
+  bool by_socket_file = false;
+  bool from_known_page = false;  // See KnownSites.
 
   // The value of a header, or empty. The case of the name does not matter.
   [[nodiscard]] std::string_view header(std::string_view name) const;

@@ -7,6 +7,7 @@
 
 #include "backends/linux/net/caller.hpp"
 #include "backends/linux/net/credentials.hpp"
+#include "backends/linux/net/known_sites.hpp"
 #include "modules/http_authenticator.hpp"
 
 namespace meseta {
@@ -31,6 +32,7 @@ struct Security {
   ContainerClients containers;
 
   std::shared_ptr<const HttpAuthenticator> authenticator;  // Of modules, or null.
+  KnownSites sites;  // Those of the flags. A daemon adds its own.
 
   [[nodiscard]] bool can_authenticate() const { return !credentials.empty() || authenticator; }
 };

@@ -156,6 +156,11 @@ void Socket::write_some(const Parts<asio::const_buffer>& parts, Done done) {
   socket_.async_write_some(parts, std::move(done));
 }
 
+bool Socket::is_socket_file() const {
+  error_code error;
+  return socket_.local_endpoint(error).data()->sa_family == AF_UNIX;
+}
+
 bool Socket::has_local_peer() const {
   error_code error;
   const Protocol::endpoint own = socket_.local_endpoint(error);

@@ -65,6 +65,7 @@ class Socket : public std::enable_shared_from_this<Socket> {
   [[nodiscard]] bool disconnected();
   // Whether the peer is on this computer.
   [[nodiscard]] bool has_local_peer() const;
+  [[nodiscard]] bool is_socket_file() const;
 
   [[nodiscard]] executor_type get_executor() { return socket_.get_executor(); }
   [[nodiscard]] Native& native() { return socket_; }

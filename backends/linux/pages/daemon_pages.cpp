@@ -68,15 +68,19 @@ HttpResponse sandbox_paths_page(const SandboxFiles& files, const Approver& reade
 
 }  // namespace
 
-HttpResponse with_callback(HttpResponse response, const std::string& callback) {
+HttpResponse with_callback(HttpResponse response, const ScriptCallback& callback) {
+  // A page that hides its origin can look like a program, but its browser obeys this. It also keeps
+  // pages from running a file of a sandbox as a script.
+  if (!callback.for_known_page)
+    response.headers.emplace_back("Cross-Origin-Resource-Policy", "same-origin");
   const auto type = std::find(response.headers.begin(), response.headers.end(),
                               HttpHeaders::value_type("Content-Type", "application/json"));
-  if (callback.empty() || type == response.headers.end()) return response;
-  if (!is_callback(callback))
-    return refused(400, "jsonp: '" + callback + "': expected the name of a function");
+  if (callback.name.empty() || type == response.headers.end()) return response;
+  if (!is_callback(callback.name))
+    return refused(400, "jsonp: '" + callback.name + "': expected the name of a function");
   type->second = "text/javascript";
   response.shared_part = nullptr;
-  response.body = callback + "(" + response.body;
+  response.body = callback.name + "(" + response.body;
   if (!response.rest) {
     response.body += ");";
     return response;
@@ -105,7 +109,7 @@ void DaemonPages::show(const HttpRequest& request, const Subject& reader,
     path = path.substr(0, path.rfind('/'));
   }
   if (!page) return exchange->answer(refused(404, "Unknown page: " + request.path));
-  const std::string callback = request.parameter("jsonp");
+  const ScriptCallback callback(request);
   if (auto* const ready = std::get_if<HttpResponse>(&*page)) {
     return exchange->answer(with_callback(std::move(*ready), callback));
   }
@@ -116,7 +120,7 @@ void DaemonPages::show(const HttpRequest& request, const Subject& reader,
       [this, callback, exchange](const DiskPage& make) { answer(make, callback, exchange); });
 }
 
-void DaemonPages::answer(const DiskPage& make, const std::string& callback,
+void DaemonPages::answer(const DiskPage& make, const ScriptCallback& callback,
                          const std::shared_ptr<HttpExchange>& exchange) {
   const auto response = std::make_shared<HttpResponse>();
   reactor_.run_in_background(

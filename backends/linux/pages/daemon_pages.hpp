@@ -33,7 +33,14 @@
 namespace meseta {
 
 // For web pages of other origins, which may load scripts but not data.
-[[nodiscard]] HttpResponse with_callback(HttpResponse response, const std::string& callback);
+struct ScriptCallback {
+  explicit ScriptCallback(const HttpRequest& request)
+      : name(request.parameter("jsonp")), for_known_page(request.from_known_page) {}
+
+  std::string name;  // Empty: the request is for data.
+  bool for_known_page;
+};
+[[nodiscard]] HttpResponse with_callback(HttpResponse response, const ScriptCallback& callback);
 
 class DaemonPages {
  public:
@@ -66,7 +73,7 @@ class DaemonPages {
 
  private:
   // Makes the page in the background.
-  void answer(const DiskPage& make, const std::string& callback,
+  void answer(const DiskPage& make, const ScriptCallback& callback,
               const std::shared_ptr<HttpExchange>& exchange);
   [[nodiscard]] std::optional<AnyPage> find(std::string_view path, std::optional<std::size_t> agent,
                                             const HttpRequest& request, const Subject& reader);

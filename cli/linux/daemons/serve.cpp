@@ -1,6 +1,8 @@
 // master, agent and local: the same process, with a master, an agent, or both.
 #include "cli/linux/daemons/serve.hpp"
 
+#include <unistd.h>
+
 #include <csignal>
 #include <string>
 
@@ -177,12 +179,24 @@ int serve(const Flags& flags, const std::string& what, Daemon::Options options) 
   return Met;
 }
 
+void warn_of_root(const Flags& flags, const Daemon::Options& options) {
+  for (const char* const decided :
+       {"authenticate-frameworks", "ssl-require-client-cert", "acls", "authorizer", "insecure"}) {
+    if (flags.has(decided)) return;
+  }
+  if (geteuid() != 0 || options.log_level > LogLevel::Warning) return;
+  complain(
+      "warning: each user of this machine can run tasks as root; start it as another user, or add "
+      "--authenticate-frameworks");
+}
+
 int local(const Flags& flags) {
   auto options = options_of(flags, local_kind(), local_line());
   if (!options) return refused_flag(flags, options.error());
   const auto agents = parse_number("--agents", flags.get("agents").value_or("1"), 1, kAgentsMax);
   if (!agents) return refused_flag(flags, agents.error());
   options->agents = static_cast<std::uint32_t>(*agents);
+  warn_of_root(flags, *options);
   return serve(flags,
                "master and " + std::to_string(*agents) + (*agents == 1 ? " agent" : " agents"),
                *std::move(options));

@@ -53,6 +53,17 @@ List authentication_flags(const std::string& credentials, const List& required,
   flags.push_back({.name = "authenticate-http-readonly",
                    .help = "Require authentication to read state and sandboxes."});
   flags.push_back({.name = "insecure", .help = "Allow remote access without authentication."});
+  flags.push_back(
+      {.name = "allowed-hosts",
+       .value = "NAMES",
+       .help = "Names that clients may use for this process, besides its hostname, localhost and "
+               "IP addresses. At most 100, separated by commas. '*' is every name.",
+       .standard = "none on loopback without TLS, else '*'"});
+  flags.push_back({.name = "allowed-origins",
+                   .value = "URLS",
+                   .help = "Web sites that may read pages with jsonp, besides this process and its "
+                           "masters. At most 100, separated by commas. '*' is every site.",
+                   .standard = "none"});
   for (Flag& flag : flags) flag.group = kAccess;
   return flags;
 }
@@ -92,6 +103,20 @@ Result<void> read_principals(const Flags& flags, const std::string& flag, const 
   for (std::string name; std::getline(list, name, ',');) {
     if (name.empty()) return invalid_value("--" + flag, *names, "principals, as in 'ann,bob'");
     to.insert(name);
+  }
+  return {};
+}
+
+Result<void> read_sites(const Flags& flags, const std::string& flag,
+                        bool (*is_valid)(const std::string&), const std::string& example,
+                        std::vector<std::string>& to) {
+  constexpr std::size_t kSitesMax = 100;
+  if (!flags.has(flag)) return {};
+  std::istringstream list(*flags.get(flag) + ",");
+  for (std::string site; std::getline(list >> std::ws, site, ','); to.push_back(site)) {
+    if (site != "*" && !is_valid(site)) return invalid_value("--" + flag, site, example);
+    if (to.size() == kSitesMax)
+      return refuse("--" + flag + ": too many; expected at most " + std::to_string(kSitesMax));
   }
   return {};
 }
@@ -236,6 +261,10 @@ Result<void> read_security(const Flags& flags, Daemon::Options& options) {
     if (flags.has(name) && !security.can_authenticate()) return without_credentials(name);
   }
   TRY(read_admins(flags, security));
+  TRY(read_sites(flags, "allowed-hosts", is_host_name, "a name without a port",
+                 security.sites.hosts));
+  TRY(read_sites(flags, "allowed-origins", is_origin,
+                 "an origin such as https://tools.example:8443", security.sites.origins));
   auto caller = caller_of(flags);
   TRY(caller);
   if (caller->tls && caller->tls->options().certificate.empty()) {

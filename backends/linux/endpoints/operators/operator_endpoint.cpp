@@ -186,7 +186,7 @@ HttpResponse OperatorEndpoint::get(const OperatorRoute& route, const HttpRequest
   const Subject client = subject_of(request);
   if (route.query) {
     return with_callback(json_response(policy_answer(sources_, client, *route.query, {})),
-                         request.parameter("jsonp"));
+                         ScriptCallback(request));
   }
   if (route.path == "/why")
     return why_page(sources_, request, client, parts_.reactor.clock().now());
