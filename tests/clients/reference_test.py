@@ -237,6 +237,11 @@ class Log(unittest.TestCase):
         refused.subscribe()
         refused.next("ERROR")
         refused.disconnect()
+        leaving = master.framework(failover_timeout=600)
+        leaving.subscribe()
+        leaving.next("SUBSCRIBED")
+        leaving.disconnect()
+        wait_until(lambda: "framework_disconnected" in {event for _, event, _ in self.told(of_master)})
         for daemon in (master, agent):
             self.assertEqual([get(daemon, path).status for path in ("/healthz", "/no/such/page")], [200, 404])
         agent.stop()
