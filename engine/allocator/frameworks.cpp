@@ -106,7 +106,7 @@ void Allocator::remove_framework(FrameworkId framework) {
     state.exclusions.drop_client(client);
     state.demands.drop_client(client);
     state.notes.blocked.clear(client);
-    if (state.set_smallest(client, {})) state.refresh_all_idle();
+    if (state.set_smallest(client, std::span<const SmallestOffer>())) state.refresh_all_idle();
     state.order->remove(client);
     state.quotas.drop(state.clients[client].quota);
     state.known_clients.clear(client);

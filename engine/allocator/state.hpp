@@ -49,6 +49,14 @@ class AllocatorBooks::State {
 
   bool set_smallest(ClientSlot client, std::span<const SmallestOffer> given);
   void refresh_all_idle();  // Must be called after set_smallest() has returned true.
+  [[deprecated("pass the framework's SmallestOffers")]] bool set_smallest(
+      ClientSlot client, std::optional<std::vector<Quantities>> smallest) {
+    std::vector<SmallestOffer> given;
+    if (smallest) given.push_back({clients[client].role, *std::move(smallest)});
+    const bool changed = set_smallest(client, given);
+    if (changed) refresh_all_idle();
+    return changed;
+  }
   [[nodiscard]] const std::vector<Quantities>& smallest_for(ClientSlot client) const;
   [[nodiscard]] bool large_enough(const Resources& offer, ClientSlot client) const;
   [[nodiscard]] bool large_enough_for_somebody(const Resources& offer) const;
