@@ -149,6 +149,11 @@ void SingleTask::woken(Time, Calls& calls) {
 
 int SingleTask::finish() {
   finish_output();
+  // After an early signal the master may be about to answer, and would keep the framework.
+  const Time overdue = reactor_.clock().now() + seconds(1);
+  while (!framework_.subscribed() && framework_.problem().empty() &&
+         reactor_.clock().now() < overdue)
+    reactor_.run_for(milliseconds(1));
   framework_.tear_down();
   while (framework_.tearing_down() && !framework_.torn_down()) reactor_.run_for(milliseconds(1));
   if (!end_) {
