@@ -36,9 +36,10 @@ class Requests(unittest.TestCase):
         self.assertEqual(get(started(self, Cluster("--allowed-hosts", "*")), "/state", {"Host": "other.example"}).status, 200)
 
     def test_only_known_pages_get_a_script_that_a_browser_hands_over(self) -> None:
-        cluster = started(self, Cluster("--allowed-origins", "https://tools.example:443/"))
+        cluster = started(self, Cluster("--allowed-origins", "https://tools.example:443/", "--allowed-hosts", "alias.example"))
         for path in ("/state", "/slave(1)/state", "/files/debug", "/maintenance/schedule"):
             for page, expected in (("https://tools.example/a?b", (200, None)), (f"http://localhost:{cluster.port}/", (200, None)),
+                                   (f"http://alias.example:{cluster.port}/", (200, None)), ("http://alias.example/", (403, None)),
                                    ("http://tools.example/", (403, None)), ("https://tools.example.other.example/", (403, None)),
                                    (f"http://other.example/://127.0.0.1:{cluster.port}", (403, None)), ("", (200, "same-origin"))):
                 answer = get(cluster, f"{path}?jsonp=f", {"Referer": page})

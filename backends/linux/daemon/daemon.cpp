@@ -60,13 +60,12 @@ KnownSites sites_of(const DaemonOptions& options, std::uint16_t port) {
   // Other machines use names that are unknown here. With TLS a browser checks the name itself.
   const bool tls = options.security.caller.tls != nullptr;
   if (sites.hosts.empty() && (tls || !options.ip.starts_with("127."))) sites.hosts = {"*"};
-  // The web interface of Mesos comes from a master, and asks the agents.
+  sites.hosts.insert(sites.hosts.end(),
+                     {master_name(options), machine_hostname(), reachable_ip(options.ip)});
+  if (options.ip == "0.0.0.0") sites.hosts.emplace_back("localhost");
+  // The web interface of Mesos asks the agents, and its master by that master's own name.
   const std::string scheme = tls ? "https" : "http";
-  for (const std::string& name :
-       {master_name(options), machine_hostname(), reachable_ip(options.ip)}) {
-    sites.hosts.push_back(name);
-    sites.add_daemon(scheme, name, std::to_string(port));
-  }
+  for (const std::string& name : sites.hosts) sites.add_daemon(scheme, name, std::to_string(port));
   for (const auto& master : parse_addresses(options.master).value_or(std::vector<std::string>())) {
     const std::size_t colon = master.rfind(':');
     if (is_address(master))
