@@ -18,7 +18,8 @@ FETCH = os.path.join(os.path.dirname(os.path.abspath(os.environ.get("MESETA", "b
 class Server(http.server.ThreadingHTTPServer):
     """Sends the responses in `pages`, by path: (status, headers, body). There is no answer for None.
 
-    `asked` has the paths that were asked for, and `delay` the seconds before each answer.
+    `asked` has the paths that were asked for, and `delay` the seconds before each answer. `first` has, by path,
+    a list of responses that come before. The status 0 closes the connection. `ranges` has the Range and If-Range of requests.
     """
 
     daemon_threads = True
@@ -26,7 +27,9 @@ class Server(http.server.ThreadingHTTPServer):
     def __init__(self, context=None):
         super().__init__(("127.0.0.1", 0), Handler)
         self.pages = {}
+        self.first = {}
         self.asked = []
+        self.ranges = []
         self.delay = 0
         self.over = threading.Event()
         if context:
@@ -47,6 +50,12 @@ class Handler(http.server.BaseHTTPRequestHandler):
         self.server.asked.append(self.path)
         time.sleep(self.server.delay)
         status, headers, body = self.server.pages.get(self.path, (404, {}, b"nothing here"))
+        if self.server.first.get(self.path):
+            status, headers, body = self.server.first[self.path].pop(0)
+        if "Range" in self.headers:
+            self.server.ranges.append((self.headers["Range"], self.headers["If-Range"]))
+        if status == 0:
+            return
         if status is None:
             self.server.over.wait()
             return

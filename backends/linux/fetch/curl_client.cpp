@@ -2,21 +2,25 @@
 
 #include <strings.h>
 
+#include <algorithm>
 #include <array>
+#include <chrono>
 #include <cstdlib>
+#include <optional>
+#include <thread>
+
+#include "engine/base/try.hpp"
 
 namespace meseta {
 
 namespace {
 
 constexpr std::size_t kChallengeMax = 4096;  // Bytes.
-
-struct Incoming {
-  CURL* curl;
-  const CurlClient::Take& take;
-  std::int64_t left;  // Bytes.
-  Result<void> taken;
-};
+constexpr std::size_t kErrorBodyMax = 4096;  // Bytes.
+constexpr int kAfterRedirects = -1;
+constexpr int kAttemptsMax = 4;
+constexpr std::chrono::milliseconds kFirstPause(500);  // Each later one is twice as long.
+constexpr std::chrono::seconds kRetryAfterMax(60);
 
 long status_of(CURL* curl) {
   long status = 0;
@@ -24,17 +28,25 @@ long status_of(CURL* curl) {
   return status;
 }
 
-std::size_t take_data(char* data, std::size_t /*always 1*/, std::size_t size, void* context) {
-  auto& incoming = *static_cast<Incoming*>(context);
-  incoming.left -= static_cast<std::int64_t>(size);
-  if (incoming.left < 0) return 0;  // A smaller number ends the transfer.
-  if (status_of(incoming.curl) == 200) incoming.taken = incoming.take({data, size});
-  return incoming.taken ? size : 0;
+std::string header_of(CURL* curl, const char* name) {
+  curl_header* header = nullptr;
+  const auto found = curl_easy_header(curl, name, 0, CURLH_HEADER, kAfterRedirects, &header);
+  return found == CURLHE_OK ? header->value : "";
+}
+
+// A server that refuses the first connection is mostly a wrong one. Later it may be restarting.
+bool is_passing(CURLcode code, long status, int attempts) {
+  if (code == CURLE_OK || code == CURLE_HTTP_RETURNED_ERROR) {
+    return status == 408 || status == 429 || status == 500 || (502 <= status && status <= 504);
+  }
+  constexpr std::array kBroken{CURLE_PARTIAL_FILE, CURLE_GOT_NOTHING, CURLE_RECV_ERROR,
+                               CURLE_SEND_ERROR,   CURLE_HTTP2,       CURLE_HTTP2_STREAM};
+  return std::count(kBroken.begin(), kBroken.end(), code) > 0 ||
+         (code == CURLE_COULDNT_CONNECT && attempts > 1);
 }
 
 // Of several challenges, one for a token counts: registries that know both prefer it.
 std::string challenge_of(CURL* curl) {
-  constexpr int kAfterRedirects = -1;
   std::string challenge;
   curl_header* header = nullptr;
   for (std::size_t i = 0; curl_easy_header(curl, "WWW-Authenticate", i, CURLH_HEADER,
@@ -49,12 +61,106 @@ std::string challenge_of(CURL* curl) {
 
 }  // namespace
 
-Result<CurlClient::Answer> CurlClient::send(const Request& request, const Take& take) {
+// All attempts of one request.
+struct CurlClient::Transfer {
+  using SteadyClock = std::chrono::steady_clock;
+
+  // A smaller result than `size` ends the attempt.
+  static std::size_t receive(char* data, std::size_t /*always 1*/, std::size_t size,
+                             void* context) {
+    auto& self = *static_cast<Transfer*>(context);
+    if (!std::exchange(self.latest.begun, true)) self.begin_body();
+    self.latest.bytes += static_cast<std::int64_t>(size);
+    if (self.latest.wrong_range || !self.taken || self.too_long()) return 0;
+    if (self.latest.is_body) {
+      self.held = self.latest.bytes;
+      self.taken = self.sink.take({data, size});
+    } else {
+      self.latest.error_body.append(data,
+                                    std::min(size, kErrorBodyMax - self.latest.error_body.size()));
+    }
+    return self.taken ? size : 0;
+  }
+
+  void begin_body() {
+    const long status = status_of(curl);
+    if (status == 200) {
+      latest.is_body = true;
+      clear();
+      version = header_of(curl, "ETag");
+      if (version.starts_with("W/")) version.clear();  // It does not promise the same bytes.
+    } else if (resumes() && (status == 206 || status == 416)) {
+      latest.is_body = header_of(curl, "Content-Range").starts_with("bytes " + range());
+      latest.wrong_range = !latest.is_body;
+      latest.bytes = held;
+    }
+  }
+
+  // A server may send less than the rest that it was asked for.
+  void end_body(CURLcode code) {
+    if (!latest.begun && (code == CURLE_OK || code == CURLE_HTTP_RETURNED_ERROR)) begin_body();
+    if (code == CURLE_OK && latest.is_body && status_of(curl) == 206) {
+      latest.wrong_range = !header_of(curl, "Content-Range").ends_with("/" + std::to_string(held));
+    }
+    if (latest.wrong_range) clear();
+  }
+
+  void clear() {
+    if (std::exchange(held, 0) > 0) taken = sink.clear();
+  }
+
+  // None: the server asks for too long a pause, or the time would be over.
+  [[nodiscard]] std::optional<std::chrono::milliseconds> pause_after(int attempts) const {
+    curl_off_t asked = 0;
+    curl_easy_getinfo(curl, CURLINFO_RETRY_AFTER, &asked);
+    if (attempts == kAttemptsMax || asked > kRetryAfterMax.count()) return std::nullopt;
+    const auto pause = std::max<std::chrono::milliseconds>(std::chrono::seconds(asked),
+                                                           kFirstPause * (1 << (attempts - 1)));
+    if (request.seconds_max > 0 && pause.count() >= milliseconds_left()) return std::nullopt;
+    return pause;
+  }
+
+  // 0: no limit.
+  [[nodiscard]] long milliseconds_left() const {
+    const long spent = (SteadyClock::now() - begun) / std::chrono::milliseconds(1);
+    return request.seconds_max == 0 ? 0 : std::max(1L, request.seconds_max * 1000 - spent);
+  }
+  [[nodiscard]] bool resumes() const {
+    return held > 0 && request.form.empty() && (request.immutable || !version.empty());
+  }
+  [[nodiscard]] std::string range() const { return std::to_string(held) + "-"; }
+  [[nodiscard]] bool too_long() const { return latest.bytes > request.bytes_max; }
+
+  struct Attempt {
+    bool begun = false;
+    bool is_body = false;  // What arrives is for the sink.
+    bool wrong_range = false;
+    std::int64_t bytes = 0;  // With those that it goes on from.
+    std::string error_body;
+    std::array<char, CURL_ERROR_SIZE> why{};
+  };
+
+  CURL* curl;
+  const Request& request;
+  const Sink& sink;
+  SteadyClock::time_point begun = SteadyClock::now();
+  std::int64_t held = 0;  // The sink has so many bytes.
+  std::string version;    // Their ETag, or empty.
+  Result<void> taken;
+  Attempt latest;
+};
+
+CURLcode CurlClient::attempt(Transfer& transfer) {
   CURL* const curl = curl_.get();
-  Incoming incoming{curl, take, request.bytes_max, {}};
-  std::array<char, CURL_ERROR_SIZE> why{};
+  const Request& request = transfer.request;
+  transfer.latest = {};
   curl_slist* list = nullptr;
   for (const std::string& header : request.headers) list = curl_slist_append(list, header.c_str());
+  if (transfer.resumes()) {
+    list = curl_slist_append(list, ("Range: bytes=" + transfer.range()).c_str());
+    if (!request.immutable)
+      list = curl_slist_append(list, ("If-Range: " + transfer.version).c_str());
+  }
   const std::unique_ptr<curl_slist, decltype(&curl_slist_free_all)> headers(list,
                                                                             curl_slist_free_all);
   curl_easy_reset(curl);
@@ -67,14 +173,14 @@ Result<CurlClient::Answer> CurlClient::send(const Request& request, const Take& 
   set(CURLOPT_FOLLOWLOCATION, 1L);
   set(CURLOPT_MAXREDIRS, options_.redirects_max);
   set(CURLOPT_CONNECTTIMEOUT, options_.connect_seconds_max);
-  set(CURLOPT_TIMEOUT, request.seconds_max);
+  set(CURLOPT_TIMEOUT_MS, transfer.milliseconds_left());
   set(CURLOPT_LOW_SPEED_LIMIT, 1L);
   set(CURLOPT_LOW_SPEED_TIME, options_.stall_seconds_max);
   set(CURLOPT_USERAGENT, options_.user_agent.c_str());
-  set(CURLOPT_ERRORBUFFER, why.data());
+  set(CURLOPT_ERRORBUFFER, transfer.latest.why.data());
   set(CURLOPT_HTTPHEADER, headers.get());
-  set(CURLOPT_WRITEFUNCTION, &take_data);
-  set(CURLOPT_WRITEDATA, &incoming);
+  set(CURLOPT_WRITEFUNCTION, &Transfer::receive);
+  set(CURLOPT_WRITEDATA, &transfer);
   if (!request.form.empty()) set(CURLOPT_POSTFIELDS, request.form.c_str());
   if (!options_.uses_proxy) set(CURLOPT_NOPROXY, "*");
   if (options_.stops_early) {
@@ -86,12 +192,34 @@ Result<CurlClient::Answer> CurlClient::send(const Request& request, const Take& 
 
   const CURLcode code = curl_easy_perform(curl);
   set(CURLOPT_ERRORBUFFER, nullptr);
-  if (!incoming.taken) return tl::unexpected(incoming.taken.error());
-  if (incoming.left < 0 || code == CURLE_FILESIZE_EXCEEDED) return refuse(options_.too_long);
-  if (code == CURLE_OK || code == CURLE_HTTP_RETURNED_ERROR) {
-    return Answer{.status = status_of(curl), .challenge = challenge_of(curl)};
+  transfer.end_body(code);
+  return code;
+}
+
+Result<CurlClient::Answer> CurlClient::send(const Request& request, const Sink& sink) {
+  CURL* const curl = curl_.get();
+  Transfer transfer{.curl = curl, .request = request, .sink = sink};
+  const Transfer::Attempt& latest = transfer.latest;
+  CURLcode code = CURLE_OK;
+  for (int attempts = 1;; ++attempts) {
+    code = attempt(transfer);
+    TRY(transfer.taken);
+    if (!latest.wrong_range && !is_passing(code, status_of(curl), attempts)) break;
+    const auto pause = transfer.pause_after(attempts);
+    if (!pause) break;
+    std::this_thread::sleep_for(*pause);
   }
-  const std::string error = why[0] != '\0' ? why.data() : curl_easy_strerror(code);
+  if (latest.wrong_range) return refuse("the server does not send the rest of a broken download");
+  if (transfer.too_long() || code == CURLE_FILESIZE_EXCEEDED) return refuse(options_.too_long);
+  if (code == CURLE_OK && latest.is_body) return Answer{.status = 200};
+  transfer.clear();
+  TRY(transfer.taken);
+  if (code == CURLE_OK || code == CURLE_HTTP_RETURNED_ERROR) {
+    return Answer{.status = status_of(curl),
+                  .challenge = challenge_of(curl),
+                  .error_body = latest.error_body};
+  }
+  const std::string error = latest.why[0] != '\0' ? latest.why.data() : curl_easy_strerror(code);
   if (code == CURLE_SSL_CONNECT_ERROR) return Answer{.tls_error = error};
   return refuse(error);
 }

@@ -2,6 +2,9 @@
 //
 // It sends one request after the other, follows redirects, and speaks only HTTP and HTTPS. It
 // verifies certificates by the system's authorities, or by those in SSL_CERT_FILE.
+//
+// After a passing error, such as 503 or a broken connection, it repeats the request a few times. It
+// asks only for the rest of a body, if it can tell that the body is still the same.
 #pragma once
 
 #include <curl/curl.h>
@@ -35,21 +38,30 @@ class CurlClient {
     std::vector<std::string> headers;  // `Name: value`. Other hosts get no Authorization.
     std::string form;                  // Sent by POST; empty: GET.
     std::int64_t bytes_max = 0;
-    long seconds_max = 0;  // From the first byte sent to the last received; 0: no limit.
+    long seconds_max = 0;    // From the first byte sent to the last received; 0: no limit.
+    bool immutable = false;  // The URL has the digest of the body.
   };
   struct Answer {
-    long status = 0;        // 0: the TLS handshake failed, as with a server that has no TLS.
-    std::string tls_error;  // Why it failed.
-    std::string challenge;  // How to authenticate: the value of WWW-Authenticate.
+    long status = 0;         // 0: the TLS handshake failed, as with a server that has no TLS.
+    std::string tls_error;   // Why it failed.
+    std::string challenge;   // How to authenticate: the value of WWW-Authenticate.
+    std::string error_body;  // Its beginning, if the status is not 200.
   };
-  using Take = std::function<Result<void>(std::string_view)>;
+  // Gets the body in parts. It holds nothing after a status other than 200.
+  struct Sink {
+    std::function<Result<void>(std::string_view)> take;
+    std::function<Result<void>()> clear;
+  };
 
   explicit CurlClient(Options options) : options_(std::move(options)) {}
 
-  // `take` gets the body in parts, if the status is 200.
-  [[nodiscard]] Result<Answer> send(const Request& request, const Take& take);
+  [[nodiscard]] Result<Answer> send(const Request& request, const Sink& sink);
 
  private:
+  struct Transfer;
+
+  [[nodiscard]] CURLcode attempt(Transfer& transfer);
+
   Options options_;
   std::unique_ptr<CURL, decltype(&curl_easy_cleanup)> curl_{curl_easy_init(), curl_easy_cleanup};
 };

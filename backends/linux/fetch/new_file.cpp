@@ -65,6 +65,12 @@ Result<void> NewFile::write(std::string_view data) {
   return {};
 }
 
+Result<void> NewFile::clear() {
+  size_ = 0;
+  if (ftruncate(file_.get(), 0) == 0 && lseek(file_.get(), 0, SEEK_SET) == 0) return {};
+  return refuse(name_ + ": " + strerror(errno));
+}
+
 Result<void> NewFile::appear() {
   if (renameat(folder_.get(), temporary_.c_str(), folder_.get(), name_.c_str()) != 0) {
     return refuse(name_ + ": " + strerror(errno));

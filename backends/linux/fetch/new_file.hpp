@@ -31,6 +31,7 @@ class NewFile {
   // `name`: a path below `root`, without `..`. Missing folders are made.
   [[nodiscard]] Result<void> create(const std::string& name, bool executable);
   [[nodiscard]] Result<void> write(std::string_view data);
+  [[nodiscard]] Result<void> clear();
   [[nodiscard]] Result<void> appear();
 
   // Open for reading, too.

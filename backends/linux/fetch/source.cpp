@@ -49,7 +49,8 @@ Result<void> download(const std::string& url, const FetchLimits& limits, NewFile
                      .connect_seconds_max = limits.connect_seconds_max,
                      .stall_seconds_max = limits.stall_seconds_max});
   const auto answer = client.send({.url = url, .bytes_max = limits.bytes_max},
-                                  [&](std::string_view data) { return file.write(data); });
+                                  {.take = [&](std::string_view data) { return file.write(data); },
+                                   .clear = [&] { return file.clear(); }});
   TRY(answer);
   if (answer->status == 200) return {};
   if (!answer->tls_error.empty()) return refuse(answer->tls_error);

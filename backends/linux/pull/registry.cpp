@@ -33,14 +33,19 @@ bool asks_for(const std::string& challenge, const char* scheme) {
   return strncasecmp(challenge.c_str(), scheme, std::strlen(scheme)) == 0;
 }
 
-CurlClient::Take append_to(std::string& text) {
-  return [&text](std::string_view part) -> Result<void> {
+CurlClient::Sink append_to(std::string& text) {
+  const auto take = [&text](std::string_view part) -> Result<void> {
     text += part;
     return {};
   };
+  const auto clear = [&text]() -> Result<void> {
+    text.clear();
+    return {};
+  };
+  return {take, clear};
 }
 
-std::string refusal_of(long status) {
+std::string meaning_of(long status) {
   switch (status) {
     case 401:
     case 403:
@@ -52,6 +57,17 @@ std::string refusal_of(long status) {
     default:
       return "the registry answered " + std::to_string(status) + "; expected 200";
   }
+}
+
+std::string refusal_of(const CurlClient::Answer& answer) {
+  constexpr std::size_t kOwnWordsMax = 200;  // Bytes.
+  const auto json = parse_json(answer.error_body);
+  const JsonValue* const errors = json ? json->find("errors") : nullptr;
+  if (errors == nullptr || errors->items.empty()) return meaning_of(answer.status);
+  std::string words = text_at(errors->items.front(), {"message"}).substr(0, kOwnWordsMax);
+  std::replace_if(
+      words.begin(), words.end(), [](char c) { return c < ' ' || c > '~'; }, '?');
+  return meaning_of(answer.status) + (words.empty() ? "" : " (it says: " + words + ")");
 }
 
 }  // namespace
@@ -66,16 +82,17 @@ Registry::Registry(ImageReference image, RegistryLogin login, long layer_seconds
 
 // A token is valid for a few minutes only, so each request may need another.
 Result<void> Registry::get(const std::string& path, const Limits& limits,
-                           const CurlClient::Take& take) {
+                           const CurlClient::Sink& sink) {
   for (bool authenticated = false;;) {
     const std::string url = base_ + "/v2/" + image_.repository + path;
     CurlClient::Request request{.url = url,
                                 .headers = {std::string("Accept: ") + kManifestTypes},
                                 .bytes_max = limits.bytes,
-                                .seconds_max = limits.seconds};
+                                .seconds_max = limits.seconds,
+                                .immutable = path.starts_with("/blobs/")};
     if (!path.starts_with("/manifests/")) request.headers.clear();
     if (!authorization_.empty()) request.headers.push_back(authorization_);
-    const auto answer = http_.send(request, take);
+    const auto answer = http_.send(request, sink);
     TRY(answer);
     if (answer->status == 200) return {};
     if (answer->status == 0) {
@@ -85,7 +102,7 @@ Result<void> Registry::get(const std::string& path, const Limits& limits,
     } else if (answer->status == 401 && !std::exchange(authenticated, true)) {
       TRY(authenticate(answer->challenge));
     } else {
-      return refuse(refusal_of(answer->status));
+      return refuse(refusal_of(*answer));
     }
   }
 }
@@ -114,7 +131,7 @@ Result<void> Registry::authenticate(const std::string& challenge) {
   std::string body;
   const auto answer = http_.send(request, append_to(body));
   if (!answer) return refuse("token: " + answer.error().message);
-  if (answer->status != 200) return refuse("token: " + refusal_of(answer->status));
+  if (answer->status != 200) return refuse("token: " + refusal_of(*answer));
   const auto json = parse_json(body);
   std::string token = json ? text_at(*json, {"token"}) : "";
   if (json && token.empty()) token = text_at(*json, {"access_token"});
@@ -152,7 +169,7 @@ Result<NextBytes> Registry::layer(const std::string& digest, Descriptor file) {
   Sha256 hash;
   DiskSpace space(file.get());
   const Limits limits{kLayerBytesMax, layer_seconds_max_};
-  const auto got = get("/blobs/" + digest, limits, [&](std::string_view part) -> Result<void> {
+  const auto take = [&](std::string_view part) -> Result<void> {
     TRY(space.take(part.size()));
     hash.add(part);
     while (!part.empty()) {
@@ -161,8 +178,13 @@ Result<NextBytes> Registry::layer(const std::string& digest, Descriptor file) {
       part.remove_prefix(static_cast<std::size_t>(written));
     }
     return {};
-  });
-  TRY(got);
+  };
+  const auto clear = [&]() -> Result<void> {
+    hash = Sha256();
+    if (ftruncate(file.get(), 0) == 0 && lseek(file.get(), 0, SEEK_SET) == 0) return {};
+    return refuse(strerror(errno));
+  };
+  TRY(get("/blobs/" + digest, limits, {take, clear}));
   if (const std::string actual = hash.digest(); actual != digest) {
     return refuse("digest mismatch: expected " + digest + ", got " + actual);
   }

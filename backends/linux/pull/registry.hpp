@@ -36,7 +36,7 @@ class Registry {
   };
 
   [[nodiscard]] Result<void> get(const std::string& path, const Limits& limits,
-                                 const CurlClient::Take& take);
+                                 const CurlClient::Sink& sink);
   [[nodiscard]] Result<std::string> text(const std::string& path, const std::string& digest);
   // Gets the right to pull, as the registry's challenge says.
   [[nodiscard]] Result<void> authenticate(const std::string& challenge);
