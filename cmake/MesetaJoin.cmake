@@ -10,7 +10,7 @@
 # time. cold_unit.sh keeps their code out of the hot units.
 
 # A larger unit saves little more, and is compiled again for each change of a source.
-set(meseta_hot_sources_max 30)
+set(meseta_hot_sources_max 45)
 set(meseta_cold_sources_max 50)
 if(MESETA_ALL_COLD)
   set(meseta_hot_sources_max 100)  # Such a program is built once.
