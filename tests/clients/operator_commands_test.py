@@ -68,8 +68,9 @@ class Shares(ClusterTest):
 
     def test_weights_are_set_within_their_bounds(self) -> None:
         self.ok("weights", "set", 'a"=0.001,b=1048.576')
-        for weights in ("c=0", "c=1048.577", "c", "c=1,c=2", ""):
+        for weights in ("c=0", "c=1048.577", "c", "c=1,c=2"):
             self.fails("weights: ", "weights", "set", weights)
+        self.fails("is empty", "weights", "set", "")
         self.assertEqual(self.rows("weights"), [['a"', "0.001"], ["b", "1048.576"]])
         self.assertEqual(len(self.json("weights")["get_weights"]["weight_infos"]), 2)
 

@@ -59,7 +59,7 @@ class Service(unittest.TestCase):
         with open(log, "w", encoding="utf-8") as file, mock.patch.dict(os.environ, {"PATH": path}):
             move(cgroup)
             try:
-                started(self, Daemon("local", "--logging-level=warning", *RESOURCES, log=file))
+                started(self, Daemon("local", "--logging-level=warning", "--insecure", *RESOURCES, log=file))
             finally:
                 move(before)
         return log, asked

@@ -184,10 +184,11 @@ void warn_of_root(const Flags& flags, const Daemon::Options& options) {
        {"authenticate-frameworks", "ssl-require-client-cert", "acls", "authorizer", "insecure"}) {
     if (flags.has(decided)) return;
   }
-  if (geteuid() != 0 || options.log_level > LogLevel::Warning) return;
-  complain(
-      "warning: each user of this machine can run tasks as root; start it as another user, or add "
-      "--authenticate-frameworks");
+  if (geteuid() != 0) return;
+  const std::string why =
+      "each user of this machine can run tasks as root; start it as another user, or add "
+      "--authenticate-frameworks";
+  EventLog(options.log_level).write(LogLevel::Warning, "open_to_local_users", {{"why", why}});
 }
 
 int local(const Flags& flags) {
