@@ -135,7 +135,7 @@ struct CurlClient::Transfer {
     bool begun = false;
     bool is_body = false;  // What arrives is for the sink.
     bool wrong_range = false;
-    std::int64_t bytes = 0;  // With those that it goes on from.
+    std::int64_t bytes = 0;  // Includes the bytes of earlier attempts.
     std::string error_body;
     std::array<char, CURL_ERROR_SIZE> why{};
   };

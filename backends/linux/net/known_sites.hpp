@@ -18,7 +18,7 @@ namespace meseta {
 struct KnownSites {
   // Names for the Host header, besides IP addresses and localhost. `*`: all.
   std::vector<std::string> hosts;
-  // Origins such as `http://tools:8080`, besides the one that a request goes to. `*`: all.
+  // Origins such as `http://tools:8080`, besides the target of a request. `*`: all.
   std::vector<std::string> origins;
 
   // Adds the pages of the daemon at `scheme://host:port`. Names of loopback stand for each other.
