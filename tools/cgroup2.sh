@@ -60,10 +60,15 @@ trap 'rm -rf "$shared"' EXIT
 chmod +x "$shared/init"
 truncate -s 10G "$shared/disk"
 /sbin/mkfs.ext4 -q "$shared/disk"
+preload=
+if grep -qw amx_tile /proc/cpuinfo; then
+  preload=$shared/registers.so
+  clang++ -O2 -shared -fPIC -Wl,-z,now,--as-needed -o "$preload" "$(dirname "$0")/cgroup2_registers.cpp"
+fi
 
 : >"$shared/output" # Here already, as `tail` can be faster than the second Linux.
 # The kernel's messages are printed only if it fails.
-linux.uml mem=2G root=/dev/root rootfstype=hostfs rootflags=/ ro ubda="$shared/disk" \
+LD_PRELOAD=$preload linux.uml mem=2G root=/dev/root rootfstype=hostfs rootflags=/ ro ubda="$shared/disk" \
   init="$shared/init" uml_dir="$shared" con=null con0=null,fd:2 con1=null,fd:1 loglevel=1 \
   </dev/null >"$shared/output" 2>"$shared/log" &
 second=$! # It is the leader of a process group.
