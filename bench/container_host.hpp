@@ -1,11 +1,13 @@
 // ContainerHost is an agent's launcher with sleeping tasks, for benchmarks.
 #pragma once
 
+#include <sched.h>
 #include <unistd.h>
 
 #include <filesystem>
 #include <fstream>
 #include <string>
+#include <thread>
 #include <utility>
 #include <vector>
 
@@ -26,6 +28,13 @@ inline constexpr const char* kIsolation =
 inline constexpr const char* kContainedTask = R"({"command": {"shell": false, "value": "/bin/sleep",
   "arguments": ["sleep", "1000"]}, "container": {"type": "MESOS",
   "mesos": {"image": {"type": "DOCKER", "docker": {"name": "sleeper"}}}}})";
+
+// Root in an unprivileged container cannot.
+inline bool can_make_containers() {
+  bool can = false;
+  std::thread([&can] { can = unshare(CLONE_NEWNS) == 0; }).join();
+  return can && geteuid() == 0;
+}
 
 struct Counter final : Component {
   void handle(const Event& event, Time, Outbox&) override {

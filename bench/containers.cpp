@@ -160,8 +160,8 @@ Options parse(int argc, char** argv) {
 }  // namespace meseta::bench
 
 int main(int argc, char** argv) {
-  if (geteuid() != 0) {
-    std::puts("containers need root");
+  if (!meseta::bench::can_make_containers()) {
+    std::puts("skipped: needs root with the right to make namespaces");
     return 0;
   }
   meseta::raise_file_limit();

@@ -131,8 +131,8 @@ void measure(const std::string& root, const std::vector<std::uint32_t>& counts, 
 }  // namespace meseta::bench
 
 int main(int argc, char** argv) {
-  if (geteuid() != 0) {
-    std::puts("nothing measured without root");
+  if (!meseta::bench::can_make_containers()) {
+    std::puts("skipped: needs root with the right to make namespaces");
     return 0;
   }
   meseta::raise_file_limit();
