@@ -6,11 +6,15 @@
 #include <algorithm>
 #include <array>
 #include <cerrno>
+#include <cstdlib>
 #include <cstring>
 #include <filesystem>
 #include <set>
+#include <string_view>
+#include <system_error>
 #include <utility>
 
+#include "backends/linux/container/helper_variables.hpp"
 #include "backends/linux/container/init_folder.hpp"
 #include "backends/linux/container/init_protocol.hpp"
 #include "backends/linux/containerizers/fetch_command.hpp"
@@ -78,6 +82,18 @@ std::vector<std::string> without_repetitions(std::vector<std::string> variables)
   return kept;
 }
 
+void add_download_variables(std::vector<std::string>& variables) {
+  for (const char* const name : kDownloadVariables) {
+    const char* const value = std::getenv(name);
+    if (value == nullptr || *value == '\0') continue;
+    // A relative path would lead into the sandbox.
+    const bool is_path = std::string_view(name).starts_with("SSL_");
+    std::error_code error;
+    variables.push_back(std::string(name) + "=" +
+                        (is_path ? std::filesystem::absolute(value, error).string() : value));
+  }
+}
+
 }  // namespace
 
 Result<void> InitStart::write_plan() {
@@ -98,6 +114,9 @@ Result<void> InitStart::write_plan() {
                      {"--store", store, "--container", launch.container.id, "--headroom",
                       std::to_string(launch.sandboxes.headroom_milli)});
     plan.by_image = launch.command.by_image;
+  }
+  if (!plan.fetch.empty() || !plan.pull.empty() || !plan.docker.socket.empty()) {
+    add_download_variables(plan.pull_variables);
   }
   if (plan == ContainerPlan()) return {};
   TRY(folder.write_plan(plan));

@@ -4,13 +4,16 @@
 
 #include <array>
 #include <charconv>
+#include <cstring>
 #include <string_view>
+
+#include "backends/linux/fetch/shown_text.hpp"
 
 namespace meseta {
 
 namespace {
 
-const std::array<option, 13> kFlags{{{"uri", required_argument, nullptr, 'u'},
+const std::array<option, 17> kFlags{{{"uri", required_argument, nullptr, 'u'},
                                      {"output", required_argument, nullptr, 'o'},
                                      {"executable", no_argument, nullptr, 'x'},
                                      {"extract", no_argument, nullptr, 'e'},
@@ -22,6 +25,10 @@ const std::array<option, 13> kFlags{{{"uri", required_argument, nullptr, 'u'},
                                      {"redirects-max", required_argument, nullptr, 'r'},
                                      {"connect-seconds-max", required_argument, nullptr, 'c'},
                                      {"stall-seconds-max", required_argument, nullptr, 's'},
+                                     {"uid", required_argument, nullptr, 'U'},
+                                     {"gid", required_argument, nullptr, 'G'},
+                                     {"group", required_argument, nullptr, 'g'},
+                                     {"report", required_argument, nullptr, 'R'},
                                      {}}};
 
 // False: the flag does not describe the URI before it.
@@ -62,6 +69,26 @@ bool limit(FetchLimits& limits, int flag) {
   return error == std::errc() && end == text.data() + text.size() && *number >= least;
 }
 
+// For setresuid(2) it means "as before".
+constexpr unsigned kNoId = ~0U;
+
+// False: the flag has no id and no descriptor, or its number is invalid.
+bool identify(FetchArguments& read, int flag) {
+  if (flag != 'U' && flag != 'G' && flag != 'g' && flag != 'R') return false;
+  unsigned number = kNoId;
+  const char* const end = optarg + std::strlen(optarg);
+  if (std::from_chars(optarg, end, number).ptr != end || number == kNoId) return false;
+  if (flag == 'R') {
+    read.report = static_cast<int>(number);
+    return true;
+  }
+  Owner& user = read.user ? *read.user : read.user.emplace(Owner{.uid = kNoId, .gid = kNoId});
+  if (flag == 'U') user.uid = number;
+  if (flag == 'G') user.gid = number;
+  if (flag == 'g') user.groups.push_back(number);
+  return true;
+}
+
 }  // namespace
 
 Result<FetchArguments> read_arguments(int argc, char** argv) {
@@ -74,13 +101,17 @@ Result<FetchArguments> read_arguments(int argc, char** argv) {
       return refuse("unexpected " + std::string(argv[optind - 1]));
     } else if (flag == 'u') {
       read.uris.push_back({.value = optarg});
+      std::strncpy(optarg, masked_uri(optarg).c_str(), read.uris.back().value.size());
     } else if (flag == 'd') {
       read.cache = optarg;
     } else if ((read.uris.empty() || !describe(read.uris.back(), flag)) &&
-               !limit(read.limits, flag)) {
+               !limit(read.limits, flag) && !identify(read, flag)) {
       const std::string value = optarg != nullptr ? " " + std::string(optarg) : "";
       return refuse("unexpected --" + std::string(kFlags.at(which).name) + value);
     }
+  }
+  if (read.user && (read.user->uid == kNoId || read.user->gid == kNoId)) {
+    return refuse("expected both --uid and --gid");
   }
   const bool announced = std::string_view(argv[optind - 1]) == "--";
   if (announced != (optind < argc)) return refuse("expected a program after --");

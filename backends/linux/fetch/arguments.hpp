@@ -2,9 +2,11 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
+#include "backends/linux/os/owner.hpp"
 #include "engine/base/result.hpp"
 
 namespace meseta {
@@ -28,12 +30,15 @@ struct FetchLimits {
 
 struct FetchArguments {
   FetchLimits limits;
-  std::string cache;  // Folder of the cache; empty: no cache.
+  std::string cache;          // Folder of the cache; empty: no cache.
+  std::optional<Owner> user;  // None: that of this process.
+  int report = -1;            // Descriptor that is told why a fetch failed; -1: none.
   std::vector<FetchedUri> uris;
   // Program to run afterwards, with its arguments: the end of argv. Null: none.
   char** program = nullptr;
 };
 
+// Masks the URIs in `argv`, which all users of the computer can see.
 Result<FetchArguments> read_arguments(int argc, char** argv);
 
 }  // namespace meseta

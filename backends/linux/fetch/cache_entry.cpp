@@ -6,6 +6,7 @@
 
 #include <cerrno>
 #include <climits>
+#include <cstdio>
 #include <cstring>
 #include <filesystem>
 #include <functional>
@@ -13,6 +14,8 @@
 #include <system_error>
 #include <utility>
 
+#include "backends/linux/fetch/sha256.hpp"
+#include "backends/linux/fetch/shown_text.hpp"
 #include "backends/linux/fetch/source.hpp"
 #include "backends/linux/os/percent.hpp"
 
@@ -24,6 +27,11 @@ namespace {
 
 constexpr const char* kLock = "lock";
 constexpr off_t kKeeping = 0;  // Locked by a process that adds a file.
+
+std::string cached_name(const std::string& uri) {
+  const std::string name = percent_encoded(uri);
+  return name.size() <= NAME_MAX && masked_uri(uri) == uri ? name : digest_of(uri);
+}
 
 off_t byte_of(const std::string& name) {
   return static_cast<off_t>(1 + std::hash<std::string>()(name) % (std::size_t{1} << 62U));
@@ -67,7 +75,7 @@ void remove_oldest(const std::string& folder, std::int64_t bytes_max) {
 
 CacheEntry::CacheEntry(std::string folder, const std::string& uri, std::string sha256)
     : path_(std::move(folder)),
-      name_(percent_encoded(uri)),
+      name_(cached_name(uri)),
       sha256_(std::move(sha256)),
       folder_(open_own(path_)),
       file_(find()) {
@@ -75,6 +83,8 @@ CacheEntry::CacheEntry(std::string folder, const std::string& uri, std::string s
   constexpr int kShared = O_RDWR | O_CREAT | O_NOFOLLOW | O_CLOEXEC;
   lock_ = Descriptor(openat(folder_.get(), kLock, kShared, 0600));
   lock_byte(lock_.get(), byte_of(name_));
+  // Earlier versions have named each file by its URI.
+  renameat(folder_.get(), percent_encoded(uri).c_str(), folder_.get(), name_.c_str());
   file_ = find();  // The process that held the lock may have fetched it.
   if (file_.get() >= 0) lock_ = Descriptor();
 }
@@ -89,7 +99,6 @@ Descriptor CacheEntry::find() const {
 Result<void> CacheEntry::keep(const NewFile& fetched, std::int64_t bytes_max) const {
   if (folder_.get() < 0)
     return refuse(path_ + ": expected a folder that only this user can write to");
-  if (name_.size() > NAME_MAX) return refuse("URI too long for a file name");
   if (fetched.size() > bytes_max) return refuse_larger_than(bytes_max);
   if (!lock_byte(lock_.get(), kKeeping)) return refuse(path_ + "/lock: " + strerror(errno));
   remove_oldest(path_, bytes_max - fetched.size());

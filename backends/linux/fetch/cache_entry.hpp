@@ -1,6 +1,7 @@
 // CacheEntry is a file in the cache of what tasks of this user have fetched.
 //
 //     CACHE/http:%2F%2Fhost%2Fa.tar     a file, by its URI; changed when it was last used
+//          /sha256:HEX                  the same, by the digest of a URI that is long or secret
 //          /lock                        a byte of it for each URI that is being fetched
 //
 // The folder belongs to one user; a folder that others can write to is not used. Tasks get copies.

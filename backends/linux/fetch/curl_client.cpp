@@ -9,6 +9,7 @@
 #include <optional>
 #include <thread>
 
+#include "backends/linux/os/read_file.hpp"
 #include "engine/base/try.hpp"
 
 namespace meseta {
@@ -18,7 +19,8 @@ namespace {
 constexpr std::size_t kChallengeMax = 4096;  // Bytes.
 constexpr std::size_t kErrorBodyMax = 4096;  // Bytes.
 constexpr int kAfterRedirects = -1;
-constexpr int kAttemptsMax = 4;
+constexpr int kFailuresMax = 4;  // In a row, without getting further.
+constexpr int kAttemptsMax = 20;
 constexpr std::chrono::milliseconds kFirstPause(500);  // Each later one is twice as long.
 constexpr std::chrono::seconds kRetryAfterMax(60);
 
@@ -34,15 +36,51 @@ std::string header_of(CURL* curl, const char* name) {
   return found == CURLHE_OK ? header->value : "";
 }
 
-// A server that refuses the first connection is mostly a wrong one. Later it may be restarting.
-bool is_passing(CURLcode code, long status, int attempts) {
+// `why`: libcurl's words. Only they tell a broken handshake from a server without TLS.
+bool is_passing(CURLcode code, long status, std::string_view why) {
   if (code == CURLE_OK || code == CURLE_HTTP_RETURNED_ERROR) {
     return status == 408 || status == 429 || status == 500 || (502 <= status && status <= 504);
   }
-  constexpr std::array kBroken{CURLE_PARTIAL_FILE, CURLE_GOT_NOTHING, CURLE_RECV_ERROR,
-                               CURLE_SEND_ERROR,   CURLE_HTTP2,       CURLE_HTTP2_STREAM};
-  return std::count(kBroken.begin(), kBroken.end(), code) > 0 ||
-         (code == CURLE_COULDNT_CONNECT && attempts > 1);
+  if (code == CURLE_SSL_CONNECT_ERROR) {
+    const auto says = [&](const char* words) { return why.find(words) != std::string_view::npos; };
+    return says("SSL_ERROR_SYSCALL") || says("reset by peer") || says("unexpected eof");
+  }
+  constexpr std::array kBroken{CURLE_PARTIAL_FILE,
+                               CURLE_GOT_NOTHING,
+                               CURLE_RECV_ERROR,
+                               CURLE_SEND_ERROR,
+                               CURLE_HTTP2,
+                               CURLE_HTTP2_STREAM,
+                               CURLE_COULDNT_CONNECT,
+                               CURLE_COULDNT_RESOLVE_HOST,
+                               CURLE_COULDNT_RESOLVE_PROXY,
+                               CURLE_OPERATION_TIMEDOUT};
+  return std::count(kBroken.begin(), kBroken.end(), code) > 0;
+}
+
+std::string error_of(CURLcode code, const std::string& why) {
+  // libcurl quotes the address with its password.
+  if (why.starts_with("Unsupported proxy")) return "the agent's environment names an invalid proxy";
+  return why.empty() ? curl_easy_strerror(code) : why;
+}
+
+// The content of SSL_CERT_FILE; empty: there is none that can be read.
+std::string& authorities() {
+  const char* const path = std::getenv("SSL_CERT_FILE");
+  static std::string text = path == nullptr ? "" : read_file(path).value_or("");
+  return text;
+}
+
+// libcurl itself does not read these variables, which OpenSSL and other programs honour.
+void set_authorities(CURL* curl) {
+  curl_blob known{authorities().data(), authorities().size(), CURL_BLOB_NOCOPY};
+  if (known.len > 0) {
+    curl_easy_setopt(curl, CURLOPT_CAINFO_BLOB, &known);
+  } else if (const char* const file = std::getenv("SSL_CERT_FILE")) {
+    curl_easy_setopt(curl, CURLOPT_CAINFO, file);  // So the error names it.
+  }
+  if (const char* const folder = std::getenv("SSL_CERT_DIR"))
+    curl_easy_setopt(curl, CURLOPT_CAPATH, folder);
 }
 
 // Of several challenges, one for a token counts: registries that know both prefer it.
@@ -109,13 +147,30 @@ struct CurlClient::Transfer {
     if (std::exchange(held, 0) > 0) taken = sink.clear();
   }
 
-  // None: the server asks for too long a pause, or the time would be over.
-  [[nodiscard]] std::optional<std::chrono::milliseconds> pause_after(int attempts) const {
+  [[nodiscard]] std::chrono::seconds retry_after() const {
     curl_off_t asked = 0;
     curl_easy_getinfo(curl, CURLINFO_RETRY_AFTER, &asked);
-    if (attempts == kAttemptsMax || asked > kRetryAfterMax.count()) return std::nullopt;
-    const auto pause = std::max<std::chrono::milliseconds>(std::chrono::seconds(asked),
-                                                           kFirstPause * (1 << (attempts - 1)));
+    return std::chrono::seconds(asked);
+  }
+
+  [[nodiscard]] std::string attempts_text() const {
+    if (retry_after() > kRetryAfterMax) {
+      return " (it asks to wait " + std::to_string(retry_after().count()) + " s)";
+    }
+    return attempts > 1 ? " (" + std::to_string(attempts) + " attempts)" : "";
+  }
+
+  // None: enough attempts have failed, the server asks for too long a pause, or the time would be
+  // over.
+  [[nodiscard]] std::optional<std::chrono::milliseconds> pause_after_failure() {
+    if (resumes() && held > furthest) {
+      furthest = held;
+      failures = 0;
+    }
+    if (++failures == kFailuresMax || attempts == kAttemptsMax) return std::nullopt;
+    if (retry_after() > kRetryAfterMax) return std::nullopt;
+    const auto pause =
+        std::max<std::chrono::milliseconds>(retry_after(), kFirstPause * (1 << (failures - 1)));
     if (request.seconds_max > 0 && pause.count() >= milliseconds_left()) return std::nullopt;
     return pause;
   }
@@ -144,16 +199,22 @@ struct CurlClient::Transfer {
   const Request& request;
   const Sink& sink;
   SteadyClock::time_point begun = SteadyClock::now();
-  std::int64_t held = 0;  // The sink has so many bytes.
-  std::string version;    // Their ETag, or empty.
+  std::int64_t held = 0;      // The sink has so many bytes.
+  std::string version;        // Their ETag, or empty.
+  std::int64_t furthest = 0;  // The most that it has had.
+  int attempts = 0;
+  int failures = 0;
   Result<void> taken;
   Attempt latest;
 };
+
+void CurlClient::read_authorities() { authorities(); }
 
 CURLcode CurlClient::attempt(Transfer& transfer) {
   CURL* const curl = curl_.get();
   const Request& request = transfer.request;
   transfer.latest = {};
+  ++transfer.attempts;
   curl_slist* list = nullptr;
   for (const std::string& header : request.headers) list = curl_slist_append(list, header.c_str());
   if (transfer.resumes()) {
@@ -187,8 +248,8 @@ CURLcode CurlClient::attempt(Transfer& transfer) {
     set(CURLOPT_FAILONERROR, 1L);
     set(CURLOPT_MAXFILESIZE_LARGE, request.bytes_max);
   }
-  // libcurl itself does not read this variable, which OpenSSL and other programs honour.
-  if (const char* const trusted = std::getenv("SSL_CERT_FILE")) set(CURLOPT_CAINFO, trusted);
+  if (request.head) set(CURLOPT_NOBODY, 1L);
+  set_authorities(curl);
 
   const CURLcode code = curl_easy_perform(curl);
   set(CURLOPT_ERRORBUFFER, nullptr);
@@ -201,25 +262,28 @@ Result<CurlClient::Answer> CurlClient::send(const Request& request, const Sink& 
   Transfer transfer{.curl = curl, .request = request, .sink = sink};
   const Transfer::Attempt& latest = transfer.latest;
   CURLcode code = CURLE_OK;
-  for (int attempts = 1;; ++attempts) {
+  for (;;) {
     code = attempt(transfer);
     TRY(transfer.taken);
-    if (!latest.wrong_range && !is_passing(code, status_of(curl), attempts)) break;
-    const auto pause = transfer.pause_after(attempts);
+    if (!latest.wrong_range && !is_passing(code, status_of(curl), latest.why.data())) break;
+    const auto pause = transfer.pause_after_failure();
     if (!pause) break;
     std::this_thread::sleep_for(*pause);
   }
   if (latest.wrong_range) return refuse("the server does not send the rest of a broken download");
   if (transfer.too_long() || code == CURLE_FILESIZE_EXCEEDED) return refuse(options_.too_long);
-  if (code == CURLE_OK && latest.is_body) return Answer{.status = 200};
+  if (code == CURLE_OK && latest.is_body) {
+    return Answer{.status = 200, .digest = header_of(curl, "Docker-Content-Digest")};
+  }
   transfer.clear();
   TRY(transfer.taken);
   if (code == CURLE_OK || code == CURLE_HTTP_RETURNED_ERROR) {
     return Answer{.status = status_of(curl),
                   .challenge = challenge_of(curl),
-                  .error_body = latest.error_body};
+                  .error_body = latest.error_body,
+                  .attempts = transfer.attempts_text()};
   }
-  const std::string error = latest.why[0] != '\0' ? latest.why.data() : curl_easy_strerror(code);
+  const std::string error = error_of(code, latest.why.data()) + transfer.attempts_text();
   if (code == CURLE_SSL_CONNECT_ERROR) return Answer{.tls_error = error};
   return refuse(error);
 }

@@ -1,7 +1,7 @@
 // CurlClient is a blocking client for servers outside the cluster, such as registries.
 //
 // It sends one request after the other, follows redirects, and speaks only HTTP and HTTPS. It
-// verifies certificates by the system's authorities, or by those in SSL_CERT_FILE.
+// verifies certificates by the system's authorities, or by those in SSL_CERT_FILE and SSL_CERT_DIR.
 //
 // After a passing error, such as 503 or a broken connection, it repeats the request a few times. It
 // asks only for the rest of a body, if it can tell that the body is still the same.
@@ -40,18 +40,24 @@ class CurlClient {
     std::int64_t bytes_max = 0;
     long seconds_max = 0;    // From the first byte sent to the last received; 0: no limit.
     bool immutable = false;  // The URL has the digest of the body.
+    bool head = false;       // Asks for the headers only.
   };
   struct Answer {
     long status = 0;         // 0: the TLS handshake failed, as with a server that has no TLS.
     std::string tls_error;   // Why it failed.
     std::string challenge;   // How to authenticate: the value of WWW-Authenticate.
     std::string error_body;  // Its beginning, if the status is not 200.
+    std::string attempts;  // Why there was no further attempt, for the end of a message; or empty.
+    std::string digest;    // The value of Docker-Content-Digest.
   };
   // Gets the body in parts. It holds nothing after a status other than 200.
   struct Sink {
     std::function<Result<void>(std::string_view)> take;
     std::function<Result<void>()> clear;
   };
+
+  // Reads SSL_CERT_FILE now, for a process that is about to give up the right to do so.
+  static void read_authorities();
 
   explicit CurlClient(Options options) : options_(std::move(options)) {}
 

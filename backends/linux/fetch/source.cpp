@@ -54,7 +54,8 @@ Result<void> download(const std::string& url, const FetchLimits& limits, NewFile
   TRY(answer);
   if (answer->status == 200) return {};
   if (!answer->tls_error.empty()) return refuse(answer->tls_error);
-  return refuse("server answered " + std::to_string(answer->status) + "; expected 200");
+  return refuse("server answered " + std::to_string(answer->status) + "; expected 200" +
+                answer->attempts);
 }
 
 Result<void> read_all(int file, const std::function<Result<void>(std::string_view)>& take) {

@@ -15,6 +15,7 @@
 #include <vector>
 
 #include "backends/linux/fetch/new_file.hpp"
+#include "backends/linux/fetch/task_output.hpp"
 #include "engine/base/try.hpp"
 
 namespace meseta {
@@ -77,8 +78,14 @@ Result<void> unpack_archive(int file, const std::string& name, std::int64_t byte
     const int read = archive_read_next_header(reader.get(), &entry);
     if (read == ARCHIVE_EOF) break;
     if (read < ARCHIVE_WARN) return refuse_entry(name.c_str(), reader.get());
-    const char* const path = archive_entry_pathname(entry);
-    if (path == nullptr) return refuse(name + ": broken archive: a file has no name");
+    const char* const named = archive_entry_pathname(entry);
+    if (named == nullptr) return refuse(name + ": broken archive: a file has no name");
+    const std::string place = place_in_sandbox(named);
+    const char* const path = place.c_str();
+    archive_entry_copy_pathname(entry, path);
+    if (const char* const original = archive_entry_hardlink(entry)) {
+      archive_entry_copy_hardlink(entry, beside_task_output(original).c_str());
+    }
     if (archive_write_header(disk.get(), entry) < ARCHIVE_WARN) {
       return refuse_entry(path, disk.get());
     }
@@ -100,7 +107,7 @@ Result<void> gunzip(int file, const std::string& name, std::int64_t bytes_max) {
       gzdopen(fcntl(file, F_DUPFD_CLOEXEC, 0), "r"), gzclose_r);
   if (reader == nullptr || gzdirect(reader.get()) != 0) return refuse(name + ": not a gzip file");
   NewFile unpacked(bytes_max);
-  TRY(unpacked.create(name.substr(0, name.size() - 3), false));
+  TRY(unpacked.create(place_in_sandbox(name.substr(0, name.size() - 3)), false));
   std::vector<char> data(1 << 16);
   for (;;) {
     const int size = gzread(reader.get(), data.data(), static_cast<unsigned>(data.size()));
