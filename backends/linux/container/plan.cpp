@@ -17,9 +17,9 @@ constexpr std::array<std::string_view, 8> kMounts{"host",    "sandbox", "proc", 
                                                   "devices", "memory",  "shared", "agent"};
 
 // Lists of texts, with a line for each text.
-constexpr std::array<std::string_view, 8> kLists{
-    "layer",         "fetch",          "pull",  "pull_variable", "image_entrypoint",
-    "image_command", "image_variable", "module"};
+constexpr std::array<std::string_view, 9> kLists{
+    "layer",         "fetch",          "pull",   "pull_variable", "image_entrypoint",
+    "image_command", "image_variable", "module", "image_volume"};
 template <class Plan>
 auto lists_of(Plan& plan) {
   return std::array{&plan.layers,
@@ -29,7 +29,8 @@ auto lists_of(Plan& plan) {
                     &plan.image.entrypoint,
                     &plan.image.command,
                     &plan.image.variables,
-                    &plan.modules};
+                    &plan.modules,
+                    &plan.image.volumes};
 }
 
 // The words of one line, each taken in its turn.
@@ -126,6 +127,8 @@ bool read_image(std::string_view name, Words& words, ContainerPlan& plan) {
     plan.image_use = words.text();
   } else if (name == "image_folder") {
     plan.image.folder = words.text();
+  } else if (name == "image_stop_signal") {
+    plan.image.stop_signal = words.text();
   } else if (name == "by_image") {
     plan.by_image = true;
   } else {
@@ -216,6 +219,7 @@ std::string to_text(const ContainerPlan& plan) {
   }
   word("image_owner", plan.image.owner);
   word("image_folder", plan.image.folder);
+  word("image_stop_signal", plan.image.stop_signal);
   word("image_use", plan.image_use);
   if (plan.by_image) line("by_image", "");
   word("module_sandbox", plan.module_sandbox);

@@ -23,11 +23,11 @@ struct ContainerPlan {
       Host,     // `source`, a path on the host that the task's user can reach.
       Sandbox,  // `source` in the sandbox. Made with the owner and mode of `target` if missing.
       Proc,     // /proc, of the container's processes.
-      Sys,      // /sys, always read-only.
+      Sys,      // /sys with the container's cgroups, always read-only.
       Devices,  // /dev, with a few harmless devices.
       Memory,   // An empty tmpfs for all users, of `size` bytes; 0: half of the memory.
       Parent,   // `source` in the folder `parent`. Made for all tasks of the group if missing.
-      Agent,    // `source`, a file of the agent, which the task's user need not reach.
+      Agent,    // `source`, a file that the task's user need not reach. An image gets a copy.
     };
     Kind kind = Kind::Host;
     bool read_only = false;
@@ -64,6 +64,8 @@ struct ContainerPlan {
     std::vector<std::string> command;
     std::vector<std::string> variables;  // `NAME=value`.
     std::string folder;                  // Working folder; empty: as without an image.
+    std::string stop_signal;             // A name or a number; empty: SIGTERM.
+    std::vector<std::string> volumes;    // Folders that its program expects.
     friend bool operator==(const Image&, const Image&) = default;
   };
   Image image;
