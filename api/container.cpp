@@ -186,6 +186,10 @@ Container container_of(const TaskInfo& task, const Container& defaults) {
   if (task.executor && executor.ParsePartialFromString(task.executor->payload.str())) {
     read_networks(executor.container(), container);
   }
+  for (const mesos::v1::Label& label : info.labels().labels()) {
+    if (label.key() == kIgnoreImageUserLabel)
+      container.ignores_image_user = label.value() == "true";
+  }
   container.cpus_max = limit_on(info, "cpus");
   container.mem_max = limit_on(info, "mem");
   return container;

@@ -23,6 +23,10 @@ struct WindowSize {
 };
 [[nodiscard]] WindowSize window_of(const mesos::v1::TTYInfo& terminal);
 
+// In the Mesos containerizer, a task of root with this label and the value `true` stays root,
+// whatever user its image has. Docker has the parameter `user` for that.
+inline constexpr const char* kIgnoreImageUserLabel = "meseta.ignore_image_user";
+
 struct Container {
   enum class Type : std::uint8_t { Any, Mesos, Docker };
   struct Volume {
@@ -87,6 +91,7 @@ struct Container {
   std::optional<std::int64_t> cpus_max;
   std::optional<std::int64_t> mem_max;
   std::optional<WindowSize> terminal;  // Its first size. None: the task has no terminal.
+  bool ignores_image_user = false;
 };
 
 // Reads a ContainerInfo in JSON. Errors name the field.
