@@ -8,7 +8,7 @@ meseta_library(backends_linux DEPS netlink api model_components model_reader mod
                     endpoints/agent/* !endpoints/agent/*_feed endpoints/operators/*setting* endpoints/operators/obstacle_words
                     endpoints/operators/why_page services/listing_* services/master_stream services/remote_framework
                     # What each start and end of a task runs is hot.
-                    container/container_namespace container/image_reference
+                    container/container_namespace container/image_reference container/kept_files
                     container/leftover_processes container/network_folder container/registry_login container/unused_layers
                     containerizers/checks containerizers/docker/* containerizers/fetch_command containerizers/known_isolators
                     containerizers/module_containerizer containerizers/port_watch

@@ -152,7 +152,7 @@ class FullDisks(ImageTest):
         server.pages = Image(fills).pages("fills")
         self.refused("disk nearly full", f"127.0.0.1:{server.server_port}/fills")
         Image(fits).save(self.images + "/fits.tar")
-        self.pulled("fits")
+        self.pulled("fits", "--container", "1")
         disk.fill()
         Image(layer(("b", b""))).save(self.images + "/small.tar")
         self.refused("disk nearly full: 0 bytes free", "small")

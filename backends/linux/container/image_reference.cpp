@@ -62,6 +62,11 @@ bool looks_like_host(std::string_view part) {
   return part.find_first_of(".:") != std::string_view::npos || part == "localhost";
 }
 
+bool names_registry(std::string_view name) {
+  const std::size_t slash = name.find('/');
+  return slash != std::string_view::npos && looks_like_host(name.substr(0, slash));
+}
+
 std::string known_registry(std::string_view host) {
   const bool hub = host == "docker.io" || host == "index.docker.io";
   return hub ? kDockerHub : std::string(host);
@@ -86,8 +91,8 @@ Result<ImageReference> parse_image_reference(std::string_view name, const std::s
     if (!is_image_digest(image.digest)) return refuse_name();
     rest = rest.substr(0, at);
   }
-  const std::size_t slash = rest.find('/');
-  if (slash != std::string_view::npos && looks_like_host(rest.substr(0, slash))) {
+  if (names_registry(rest)) {
+    const std::size_t slash = rest.find('/');
     image.registry = known_registry(rest.substr(0, slash));
     rest.remove_prefix(slash + 1);
   }
@@ -97,11 +102,29 @@ Result<ImageReference> parse_image_reference(std::string_view name, const std::s
   }
   image.repository = rest;
   if (!is_repository(rest) || !is_tag(image.tag)) return refuse_name();
+  if (const std::size_t path = image.registry.find('/'); path != std::string::npos) {
+    image.repository.insert(0, image.registry.substr(path + 1) + "/");
+    image.registry.resize(path);
+  }
   if (!is_host(image.registry)) return refuse_name();
-  if (image.registry == kDockerHub && rest.find('/') == std::string_view::npos) {
+  if (image.registry == kDockerHub && image.repository.find('/') == std::string::npos) {
     image.repository.insert(0, "library/");
   }
   return image;
+}
+
+std::vector<RepositoryPlace> repository_places(std::string_view name, const std::string& registry) {
+  const auto repository_at = [&](const std::string& where) {
+    return parse_image_reference(name, where).value_or(ImageReference()).repository;
+  };
+  const std::string plain = repository_at(registry);
+  if (names_registry(name)) return {{"", plain}};
+  const std::string path = registry.substr(std::min(registry.find('/'), registry.size()));
+  const std::string mirrored = repository_at(kDockerHub);
+  std::vector<RepositoryPlace> places{{"", (path + "/" + mirrored).substr(1)}};
+  if (plain != places.front().repository) places.push_back({"", plain});
+  if (!path.empty()) places.push_back({path, mirrored});
+  return places;
 }
 
 std::string to_string(const ImageReference& image) {
@@ -118,13 +141,19 @@ Result<std::string> parse_registry(std::string_view address) {
   if (plain) host.remove_prefix(kPlain.size());
   if (host.starts_with(kSecure)) host.remove_prefix(kSecure.size());
   if (host.ends_with('/')) host.remove_suffix(1);
-  if (!is_host(host)) {
-    return refuse("'" + std::string(address) + "': expected a host such as registry.example:5000");
+  std::string_view path = host.substr(std::min(host.find('/'), host.size()));
+  host.remove_suffix(path.size());
+  constexpr std::string_view kApi = "/v2";
+  if (path.ends_with(kApi)) path.remove_suffix(kApi.size());
+  if (path.starts_with("/v2/")) path.remove_prefix(kApi.size());
+  if (!is_host(host) || (!path.empty() && !is_repository(path.substr(1)))) {
+    return refuse("'" + std::string(address) +
+                  "': expected a host such as registry.example:5000 or registry.example/mirror");
   }
   if (plain && !is_loopback_registry(host)) {
     return refuse("'" + std::string(address) + "': expected https; http is for this machine only");
   }
-  return known_registry(host);
+  return known_registry(host).append(path);
 }
 
 bool is_loopback_registry(std::string_view registry) {

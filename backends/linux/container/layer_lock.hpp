@@ -16,6 +16,8 @@ enum class LayerLock { Exclusive, Shared, IfFree };
 
 // The lock for STORE/uses.
 inline constexpr off_t kUsesLock = off_t{1} << 61U;
+// Held by the process that makes room.
+inline constexpr off_t kRemovalLock = kUsesLock + 1;
 
 // `name`: of the layer's folder, 64 hexadecimal digits.
 [[nodiscard]] off_t unpack_lock(const std::string& name);

@@ -1,8 +1,10 @@
 #include "backends/linux/containerizers/fetch_command.hpp"
 
 #include <algorithm>
+#include <filesystem>
 #include <functional>
 #include <initializer_list>
+#include <system_error>
 
 namespace meseta {
 
@@ -15,6 +17,9 @@ std::vector<std::string> fetch_command(const std::string& programs,
   const auto add = [&](std::initializer_list<std::string> more) {
     arguments.insert(arguments.end(), more);
   };
+  std::error_code error;
+  add({"--kept-layers", std::filesystem::absolute(sandboxes.image_store, error), "--kept-fetched",
+       std::filesystem::absolute(sandboxes.fetch_cache, error)});
   if (sandboxes.fetch_cache_bytes_max > 0 &&
       std::any_of(files.begin(), files.end(), std::mem_fn(&api::Command::File::cached))) {
     add({"--cache-dir", fetch_cache_of(owner, sandboxes.fetch_cache), "--cache-bytes-max",

@@ -110,9 +110,11 @@ Result<void> InitStart::write_plan() {
     plan.pull.front().insert(0, programs);
     const std::string store = std::filesystem::absolute(launch.sandboxes.image_store).string();
     plan.image_use = store + "/uses/" + launch.container.id;
+    std::error_code error;
     plan.pull.insert(plan.pull.begin() + 1,
                      {"--store", store, "--container", launch.container.id, "--headroom",
-                      std::to_string(launch.sandboxes.headroom_milli)});
+                      std::to_string(launch.sandboxes.headroom_milli), "--kept-fetched",
+                      std::filesystem::absolute(launch.sandboxes.fetch_cache, error)});
     plan.by_image = launch.command.by_image;
   }
   if (!plan.fetch.empty() || !plan.pull.empty() || !plan.docker.socket.empty()) {

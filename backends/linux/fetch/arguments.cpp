@@ -13,7 +13,7 @@ namespace meseta {
 
 namespace {
 
-const std::array<option, 17> kFlags{{{"uri", required_argument, nullptr, 'u'},
+const std::array<option, 19> kFlags{{{"uri", required_argument, nullptr, 'u'},
                                      {"output", required_argument, nullptr, 'o'},
                                      {"executable", no_argument, nullptr, 'x'},
                                      {"extract", no_argument, nullptr, 'e'},
@@ -25,6 +25,8 @@ const std::array<option, 17> kFlags{{{"uri", required_argument, nullptr, 'u'},
                                      {"redirects-max", required_argument, nullptr, 'r'},
                                      {"connect-seconds-max", required_argument, nullptr, 'c'},
                                      {"stall-seconds-max", required_argument, nullptr, 's'},
+                                     {"kept-layers", required_argument, nullptr, 'L'},
+                                     {"kept-fetched", required_argument, nullptr, 'F'},
                                      {"uid", required_argument, nullptr, 'U'},
                                      {"gid", required_argument, nullptr, 'G'},
                                      {"group", required_argument, nullptr, 'g'},
@@ -104,6 +106,8 @@ Result<FetchArguments> read_arguments(int argc, char** argv) {
       std::strncpy(optarg, masked_uri(optarg).c_str(), read.uris.back().value.size());
     } else if (flag == 'd') {
       read.cache = optarg;
+    } else if (flag == 'L' || flag == 'F') {
+      (flag == 'L' ? read.kept.layers : read.kept.fetched) = optarg;
     } else if ((read.uris.empty() || !describe(read.uris.back(), flag)) &&
                !limit(read.limits, flag) && !identify(read, flag)) {
       const std::string value = optarg != nullptr ? " " + std::string(optarg) : "";

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "backends/linux/container/kept_files.hpp"
 #include "backends/linux/os/owner.hpp"
 #include "engine/base/result.hpp"
 
@@ -31,6 +32,7 @@ struct FetchLimits {
 struct FetchArguments {
   FetchLimits limits;
   std::string cache;          // Folder of the cache; empty: no cache.
+  KeptFiles kept;             // Can be removed to make room.
   std::optional<Owner> user;  // None: that of this process.
   int report = -1;            // Descriptor that is told why a fetch failed; -1: none.
   std::vector<FetchedUri> uris;

@@ -7,6 +7,7 @@
 #include <cerrno>
 #include <climits>
 #include <cstdio>
+#include <cstdlib>
 #include <cstring>
 #include <filesystem>
 #include <functional>
@@ -14,10 +15,12 @@
 #include <system_error>
 #include <utility>
 
+#include "backends/linux/fetch/check_room.hpp"
 #include "backends/linux/fetch/sha256.hpp"
 #include "backends/linux/fetch/shown_text.hpp"
 #include "backends/linux/fetch/source.hpp"
 #include "backends/linux/os/percent.hpp"
+#include "engine/base/try.hpp"
 
 namespace meseta {
 
@@ -54,24 +57,40 @@ Descriptor open_own(const std::string& path) {
   return own ? std::move(folder) : Descriptor();
 }
 
-// Until the files take no more than `bytes_max`.
-void remove_oldest(const std::string& folder, std::int64_t bytes_max) {
-  std::multimap<fs::file_time_type, fs::path> by_use;
+// Until the files take no more than `bytes_max`, and the disk has room.
+void remove_oldest(const std::string& folder, std::int64_t bytes_max,
+                   const std::function<bool()>& has_room) {
+  std::multimap<fs::file_time_type, std::pair<fs::path, std::uintmax_t>> by_use;
   std::uintmax_t bytes = 0;
   std::error_code error;
   for (const auto& entry : fs::directory_iterator(folder, error)) {
-    if (entry.path().filename() == kLock) continue;
-    by_use.emplace(entry.last_write_time(error), entry.path());
-    bytes += entry.file_size(error);
+    const std::uintmax_t size = entry.file_size(error);
+    if (error || entry.path().filename() == kLock) continue;  // The agent may have removed it.
+    by_use.emplace(entry.last_write_time(error), std::pair(entry.path(), size));
+    bytes += size;
   }
-  for (const auto& [used, path] : by_use) {
-    if (bytes <= static_cast<std::uintmax_t>(bytes_max)) return;
-    bytes -= fs::file_size(path, error);
+  for (const auto& [used, file] : by_use) {
+    if (bytes <= static_cast<std::uintmax_t>(bytes_max) && has_room()) return;
+    const auto& [path, size] = file;
+    bytes -= size;
     fs::remove(path, error);
   }
 }
 
 }  // namespace
+
+std::string cache_of(const Owner& user, const std::string& caches) {
+  std::string path = caches + "/" + std::to_string(user.uid);
+  if (access(path.c_str(), F_OK) == 0) return path;
+  // No other fetcher finds the folder before it has its owner.
+  std::string draft = path + ".XXXXXX";
+  if (mkdtemp(draft.data()) != nullptr &&
+      (lchown(draft.c_str(), user.uid, user.gid) != 0 ||
+       renameat2(AT_FDCWD, draft.c_str(), AT_FDCWD, path.c_str(), RENAME_NOREPLACE) != 0)) {
+    rmdir(draft.c_str());
+  }
+  return path;
+}
 
 CacheEntry::CacheEntry(std::string folder, const std::string& uri, std::string sha256)
     : path_(std::move(folder)),
@@ -101,7 +120,11 @@ Result<void> CacheEntry::keep(const NewFile& fetched, std::int64_t bytes_max) co
     return refuse(path_ + ": expected a folder that only this user can write to");
   if (fetched.size() > bytes_max) return refuse_larger_than(bytes_max);
   if (!lock_byte(lock_.get(), kKeeping)) return refuse(path_ + "/lock: " + strerror(errno));
-  remove_oldest(path_, bytes_max - fetched.size());
+  const auto room = [&] {
+    return check_room(lock_.get(), static_cast<std::uint64_t>(fetched.size()));
+  };
+  remove_oldest(path_, bytes_max - fetched.size(), [&] { return room().has_value(); });
+  TRY(room());
   NewFile kept(bytes_max, folder_.get());
   return kept.create(name_, false)
       .and_then([&] { return copy_all(fetched.descriptor(), kept); })

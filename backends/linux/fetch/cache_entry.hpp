@@ -13,9 +13,13 @@
 
 #include "backends/linux/fetch/new_file.hpp"
 #include "backends/linux/os/descriptor.hpp"
+#include "backends/linux/os/owner.hpp"
 #include "engine/base/result.hpp"
 
 namespace meseta {
+
+// The cache of `user` in the folder `caches`. Root makes it if it is missing.
+[[nodiscard]] std::string cache_of(const Owner& user, const std::string& caches);
 
 class CacheEntry {
  public:

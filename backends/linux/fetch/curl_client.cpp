@@ -45,17 +45,15 @@ bool is_passing(CURLcode code, long status, std::string_view why) {
     const auto says = [&](const char* words) { return why.find(words) != std::string_view::npos; };
     return says("SSL_ERROR_SYSCALL") || says("reset by peer") || says("unexpected eof");
   }
-  constexpr std::array kBroken{CURLE_PARTIAL_FILE,
-                               CURLE_GOT_NOTHING,
-                               CURLE_RECV_ERROR,
-                               CURLE_SEND_ERROR,
-                               CURLE_HTTP2,
-                               CURLE_HTTP2_STREAM,
-                               CURLE_COULDNT_CONNECT,
-                               CURLE_COULDNT_RESOLVE_HOST,
-                               CURLE_COULDNT_RESOLVE_PROXY,
-                               CURLE_OPERATION_TIMEDOUT};
+  constexpr std::array kBroken{CURLE_PARTIAL_FILE, CURLE_GOT_NOTHING, CURLE_RECV_ERROR,
+                               CURLE_SEND_ERROR,   CURLE_HTTP2,       CURLE_HTTP2_STREAM};
   return std::count(kBroken.begin(), kBroken.end(), code) > 0;
+}
+
+// The server or its network may be restarting.
+bool is_absence(CURLcode code) {
+  return code == CURLE_COULDNT_CONNECT || code == CURLE_COULDNT_RESOLVE_HOST ||
+         code == CURLE_COULDNT_RESOLVE_PROXY || code == CURLE_OPERATION_TIMEDOUT;
 }
 
 std::string error_of(CURLcode code, const std::string& why) {
@@ -265,7 +263,9 @@ Result<CurlClient::Answer> CurlClient::send(const Request& request, const Sink& 
   for (;;) {
     code = attempt(transfer);
     TRY(transfer.taken);
-    if (!latest.wrong_range && !is_passing(code, status_of(curl), latest.why.data())) break;
+    const bool again = latest.wrong_range || is_passing(code, status_of(curl), latest.why.data()) ||
+                       (options_.waits_for_server && is_absence(code));
+    if (!again) break;
     const auto pause = transfer.pause_after_failure();
     if (!pause) break;
     std::this_thread::sleep_for(*pause);

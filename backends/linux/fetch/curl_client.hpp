@@ -28,7 +28,8 @@ class CurlClient {
     std::string too_long = "the answer is too long";  // The error beyond Request::bytes_max.
     bool uses_proxy = true;                           // The environment names the proxy.
     bool follows_https_to_http = false;
-    bool stops_early = false;  // It reads no body after an error status or too large a length.
+    bool stops_early = false;      // It reads no body after an error status or too large a length.
+    bool waits_for_server = true;  // It also repeats a request that has reached no server.
     long redirects_max = 10;
     long connect_seconds_max = 30;
     long stall_seconds_max = 60;  // Without receiving a byte.

@@ -2,11 +2,13 @@
 // given.
 //
 //     meseta-fetch [LIMIT]... [--cache-dir DIR] [--uid N --gid N [--group N]...] [--report N]
+//                  [--kept-layers DIR] [--kept-fetched DIR]
 //                  [--uri URI [--output NAME] [--executable] [--extract] [--cached]]...
 //                  [-- PROGRAM ARGUMENT...]
 //
 //   --uid N        with --gid and --group: the user who reads and writes the files
 //   --report N     a descriptor that gets one line with the cause of a failure
+//   --kept-...     what can be removed to make room (room_maker.hpp)
 //   --uri URI      http://, https://, file:/// or an absolute path; #sha256=HEX at its end is the
 //                  digest that the content must have
 //   --output NAME  in the working folder. Default: the last part of the URI's path
@@ -35,6 +37,7 @@
 #include "backends/linux/fetch/cache_entry.hpp"
 #include "backends/linux/fetch/curl_client.hpp"
 #include "backends/linux/fetch/new_file.hpp"
+#include "backends/linux/fetch/room_maker.hpp"
 #include "backends/linux/fetch/shown_text.hpp"
 #include "backends/linux/fetch/source.hpp"
 #include "backends/linux/fetch/task_output.hpp"
@@ -99,8 +102,13 @@ Result<void> become(const Owner& user) {
   return {};
 }
 
-Result<void> fetch_all(const FetchArguments& arguments) {
+Result<void> fetch_all(FetchArguments arguments) {
   constexpr std::size_t kUriShownMax = 200;  // Bytes. The log has room for the cause after it.
+  // The agent has not known the user that an image names.
+  if (arguments.user && !arguments.cache.empty() && !arguments.kept.fetched.empty()) {
+    arguments.cache = cache_of(*arguments.user, arguments.kept.fetched);
+  }
+  const RoomMaker room(arguments.kept);
   if (arguments.user) TRY(become(*arguments.user));
   for (const FetchedUri& uri : arguments.uris) {
     const std::string shown = masked_uri(uri.value);

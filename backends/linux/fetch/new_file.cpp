@@ -9,6 +9,9 @@
 #include <cstring>
 #include <filesystem>
 
+#include "backends/linux/fetch/check_room.hpp"
+#include "backends/linux/fetch/room_maker.hpp"
+
 namespace meseta {
 
 namespace fs = std::filesystem;
@@ -42,6 +45,7 @@ Result<void> NewFile::create(const std::string& name, bool executable) {
   const fs::path path(name);
   if (!stays_below(path))
     return refuse("invalid file name '" + name + "'; expected a path in the sandbox, without ..");
+  RoomMaker::expect(kInodeBytes);
   folder_ = open_folder(root_, path.parent_path());
   if (folder_.get() < 0) return refuse(path.parent_path().string() + ": " + strerror(errno));
   name_ = path.filename();
@@ -57,6 +61,7 @@ Result<void> NewFile::create(const std::string& name, bool executable) {
 Result<void> NewFile::write(std::string_view data) {
   size_ += static_cast<std::int64_t>(data.size());
   if (size_ > bytes_max_) return refuse_larger_than(bytes_max_);
+  RoomMaker::expect(data.size());
   while (!data.empty()) {
     const ssize_t written = ::write(file_.get(), data.data(), data.size());
     if (written < 0) return refuse(name_ + ": " + strerror(errno));

@@ -14,7 +14,9 @@
 #include <string_view>
 #include <vector>
 
+#include "backends/linux/fetch/check_room.hpp"
 #include "backends/linux/fetch/new_file.hpp"
+#include "backends/linux/fetch/room_maker.hpp"
 #include "backends/linux/fetch/task_output.hpp"
 #include "engine/base/try.hpp"
 
@@ -26,7 +28,6 @@ using Archive = std::unique_ptr<archive, decltype(&archive_free)>;
 
 constexpr std::array<std::string_view, 8> kArchives{".tar",  ".tar.gz", ".tgz", ".tar.bz2",
                                                     ".tbz2", ".tar.xz", ".txz", ".zip"};
-constexpr std::int64_t kEntryBytes = 4096;  // What an empty file takes on a disk, about.
 
 tl::unexpected<Refusal> refuse_entry(const char* name, archive* from) {
   const char* const what = archive_error_string(from);
@@ -58,6 +59,7 @@ Result<void> write_entry(archive* reader, archive* disk, const char* name, std::
     if (read < ARCHIVE_OK) return refuse_entry(name, reader);
     left -= static_cast<std::int64_t>(size);
     if (left < 0) return {};
+    RoomMaker::expect(size);
     if (archive_write_data_block(disk, data, size, offset) < ARCHIVE_OK) {
       return refuse_entry(name, disk);
     }
@@ -86,10 +88,11 @@ Result<void> unpack_archive(int file, const std::string& name, std::int64_t byte
     if (const char* const original = archive_entry_hardlink(entry)) {
       archive_entry_copy_hardlink(entry, beside_task_output(original).c_str());
     }
+    RoomMaker::expect(kInodeBytes);
     if (archive_write_header(disk.get(), entry) < ARCHIVE_WARN) {
       return refuse_entry(path, disk.get());
     }
-    left -= kEntryBytes;
+    left -= kInodeBytes;
     TRY(write_entry(reader.get(), disk.get(), path, left));
     if (left < 0) {
       return refuse(name + ": content larger than " + std::to_string(bytes_max) + " bytes");

@@ -5,8 +5,8 @@ set(resources "${PROJECT_SOURCE_DIR}/engine/resources")
 add_executable(meseta_pull ${sources} "${linux}/container/image_reference.cpp"
                "${linux}/container/layer_lock.cpp" "${linux}/container/registry_login.cpp"
                "${PROJECT_SOURCE_DIR}/text/base64.cpp"
-               "${linux}/container/unused_layers.cpp" "${linux}/container/plan.cpp" "${linux}/os/folder_tree.cpp" "${linux}/os/percent.cpp"
-               "${linux}/fetch/curl_client.cpp" "${linux}/fetch/sha256.cpp"
+               "${linux}/container/kept_files.cpp" "${linux}/container/plan.cpp" "${linux}/os/folder_tree.cpp" "${linux}/os/percent.cpp"
+               "${linux}/fetch/curl_client.cpp" "${linux}/fetch/check_room.cpp" "${linux}/fetch/sha256.cpp" "${linux}/fetch/shown_text.cpp"
                "${linux}/os/read_file.cpp" "${resources}/json_value.cpp"
                "${resources}/text_cursor.cpp")
 meseta_compile_options(meseta_pull)

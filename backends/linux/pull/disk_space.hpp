@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <cstdint>
 
+#include "backends/linux/container/kept_files.hpp"
 #include "engine/base/result.hpp"
 
 namespace meseta {
@@ -13,7 +14,11 @@ class DiskSpace {
   // `file`: a descriptor of any file on the disk, which must stay open.
   explicit DiskSpace(int file) : file_(file) {}
 
-  // Call it before that many bytes are written. Refused: the disk is nearly full.
+  // What this process may remove to make room.
+  [[nodiscard]] static KeptFiles& kept();
+
+  // Call it before that many bytes are written. Refused: the disk is nearly full, even without the
+  // kept files.
   [[nodiscard]] Result<void> take(std::size_t bytes);
 
  private:

@@ -1,12 +1,11 @@
 #include "backends/linux/pull/documents.hpp"
 
-#include <sys/utsname.h>
-
 #include <algorithm>
-#include <array>
+#include <optional>
 #include <utility>
 
 #include "backends/linux/container/image_reference.hpp"
+#include "backends/linux/fetch/shown_text.hpp"
 #include "backends/linux/pull/limits.hpp"
 #include "engine/base/try.hpp"
 
@@ -16,32 +15,29 @@ namespace {
 
 constexpr int kIndexesMax = 4;  // One inside the other.
 
-// How images call this computer's processor.
-std::string architecture() {
-  constexpr std::array<std::pair<std::string_view, std::string_view>, 5> kNames{
-      {{"x86_64", "amd64"},
-       {"aarch64", "arm64"},
-       {"i686", "386"},
-       {"armv7l", "arm"},
-       {"loongarch64", "loong64"}}};
-  utsname about{};
-  uname(&about);
-  for (const auto& [machine, name] : kNames) {
-    if (machine == about.machine) return std::string(name);
-  }
-  return about.machine;
+Platform platform_in(const JsonValue* json) {
+  if (json == nullptr) return {};
+  const auto part = [&](const char* name) { return shown_line(text_at(*json, {name}), 32); };
+  return {part("os"), part("architecture"), part("variant")};
 }
 
-// The digest of the manifest for this computer.
+// The digest of the best manifest for this computer; of equal ones the first.
 Result<std::string> choose(const JsonValue& manifests) {
-  const std::string processor = architecture();
+  std::optional<int> best;
+  std::string digest;
+  std::string offered;
   for (const JsonValue& each : manifests.items) {
-    const bool any = each.find("platform") == nullptr;
-    const bool fits = text_at(each, {"platform", "os"}) == "linux" &&
-                      text_at(each, {"platform", "architecture"}) == processor;
-    if (any || fits) return text_at(each, {"digest"});
+    const Platform platform = platform_in(value_at(each, {"platform"}));
+    if (platform.os != "unknown") offered += " " + to_string(platform);  // Else an attestation.
+    if (const auto rank = rank_of(platform); rank > best) {
+      best = rank;
+      digest = text_at(each, {"digest"});
+    }
   }
-  return refuse("the image is not for linux on " + processor);
+  if (best) return digest;
+  const Platform& own = own_platform();
+  return refuse("the image is not for linux on " + to_string(own).substr(own.os.size() + 1) +
+                (offered.empty() ? "" : "; it is for" + shown_line(offered, 200)));
 }
 
 Result<ImageManifest> parse_manifest(const JsonValue& json) {
@@ -119,6 +115,7 @@ Result<ImageConfig> parse_image_config(std::string_view text) {
   }
   std::string& folder = config.program.folder;
   if (!folder.empty() && folder.front() != '/') folder.insert(0, "/");
+  config.platform = platform_in(&*json);
   return config;
 }
 

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "backends/linux/container/plan.hpp"
+#include "backends/linux/pull/platform.hpp"
 #include "engine/base/result.hpp"
 #include "engine/resources/json_value.hpp"
 
@@ -29,6 +30,7 @@ struct ImageManifest {
 struct ImageConfig {
   std::vector<std::string> layers;  // Digests of their content without compression, in that order.
   ContainerPlan::Image program;     // `owner` is the user as the image writes it.
+  Platform platform = {};
 };
 
 using ReadDocument = std::function<Result<std::string>(const std::string& digest)>;

@@ -18,6 +18,7 @@ struct FoundLayer {
 struct FoundImage {
   std::string config;              // The text of its configuration.
   std::vector<FoundLayer> layers;  // The lowest is the first.
+  std::string digest = {};         // Of its index or manifest in a registry.
 };
 
 }  // namespace meseta

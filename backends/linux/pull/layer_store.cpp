@@ -2,24 +2,28 @@
 
 #include <fcntl.h>
 #include <sys/stat.h>
-#include <sys/statvfs.h>
 #include <unistd.h>
 
+#include <array>
 #include <cerrno>
+#include <climits>
 #include <cstdint>
 #include <cstdio>
 #include <cstring>
 #include <filesystem>
 #include <fstream>
+#include <set>
 #include <system_error>
 #include <utility>
 
+#include "backends/linux/container/kept_files.hpp"
 #include "backends/linux/container/layer_lock.hpp"
-#include "backends/linux/container/unused_layers.hpp"
+#include "backends/linux/fetch/check_room.hpp"
 #include "backends/linux/fetch/sha256.hpp"
 #include "backends/linux/os/folder_tree.hpp"
 #include "backends/linux/os/percent.hpp"
 #include "backends/linux/os/read_file.hpp"
+#include "backends/linux/pull/disk_space.hpp"
 #include "engine/base/try.hpp"
 
 namespace meseta {
@@ -85,7 +89,7 @@ Result<Descriptor> LayerStore::lock_source(const std::string& source) const {
 Result<std::string> LayerStore::get(const std::string& digest,
                                     const std::function<Result<void>(int folder)>& unpack) const {
   if (auto path = find(digest)) return *std::move(path);
-  make_room();
+  TRY(prepare_disk());
   const std::string name = digest.substr(kDigestKindBytes);
   const auto lock = lock_layers(folder_, unpack_lock(name), LayerLock::Exclusive);
   TRY(lock);
@@ -111,30 +115,43 @@ Result<std::string> LayerStore::make(const std::string& path,
 // The lock keeps other processes from removing layers that this one is about to use.
 Result<void> LayerStore::use(const std::string& container,
                              const std::vector<std::string>& digests) const {
-  const auto lock = lock_layers(folder_, kUsesLock, LayerLock::Shared);
-  TRY(lock);
-  const std::string path = folder_ + "/uses/" + container;
-  std::ofstream file(path);
-  for (const std::string& digest : digests) file << digest.substr(kDigestKindBytes) << "\n";
-  file.flush();
-  return file ? Result<void>() : refuse_path(path);
+  std::set<std::string>& names = DiskSpace::kept().wanted;
+  names.clear();
+  for (const std::string& digest : digests) names.insert(digest.substr(kDigestKindBytes));
+  constexpr std::array<timespec, 2> kUsedNow{{{0, UTIME_NOW}, {0, UTIME_OMIT}}};
+  for (const std::string& name : names) {
+    utimensat(AT_FDCWD, (folder_ + "/layers/" + name).c_str(), kUsedNow.data(), 0);
+  }
+  const auto record = [&]() -> Result<void> {
+    const auto lock = lock_layers(folder_, kUsesLock, LayerLock::Shared);
+    TRY(lock);
+    const std::string path = folder_ + "/uses/" + container;
+    std::ofstream file(path);
+    for (const std::string& name : names) file << name << "\n";
+    file.flush();
+    return file ? Result<void>() : refuse_path(path);
+  };
+  if (container.empty() || record()) return {};
+  return prepare_disk().and_then(record);
 }
 
-void LayerStore::make_room() const {
-  constexpr std::uint64_t kWhole = 1'000;
-  struct statvfs disk {};
-  const bool full =
-      statvfs(folder_.c_str(), &disk) == 0 &&
-      disk.f_bavail * kWhole < disk.f_blocks * static_cast<std::uint64_t>(headroom_milli_);
-  if (full) remove_unused_layers(folder_);
+Result<void> LayerStore::prepare_disk() const {
+  keep_disk_free(DiskSpace::kept(), headroom_milli_);
+  const Descriptor store(::open(folder_.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
+  return DiskSpace(store.get()).take(kInodeBytes);
+}
+
+std::string LayerStore::path_of_image(const std::string& name) const {
+  const std::string encoded = percent_encoded(name);
+  return folder_ + "/names/" + (encoded.size() <= NAME_MAX ? encoded : digest_of(name));
 }
 
 std::optional<std::string> LayerStore::find_image(const std::string& name) const {
-  return read_file(folder_ + "/names/" + percent_encoded(name));
+  return read_file(path_of_image(name));
 }
 
 Result<void> LayerStore::keep_image(const std::string& name, const std::string& config) const {
-  const std::string path = folder_ + "/names/" + percent_encoded(name);
+  const std::string path = path_of_image(name);
   std::string draft = folder_ + "/names/.new-XXXXXX";
   const Descriptor file(mkostemp(draft.data(), O_CLOEXEC));
   const auto size = static_cast<ssize_t>(config.size());
@@ -148,7 +165,7 @@ Result<void> LayerStore::keep_image(const std::string& name, const std::string& 
 }
 
 Result<Descriptor> LayerStore::new_file() const {
-  make_room();
+  TRY(prepare_disk());
   std::string path = folder_ + "/layers/fetched-XXXXXX";
   Descriptor file(mkostemp(path.data(), O_CLOEXEC));
   if (file.get() < 0) return refuse_path(path);

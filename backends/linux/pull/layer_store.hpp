@@ -4,12 +4,12 @@
 //                 /HEX.new    one that is being unpacked; after a crash it is removed by the next
 //                 /HEX.old    one that is being removed
 //                 /lock       has a byte for each layer that is being fetched or unpacked
-//     STORE/names/NAME        the configuration of an image, by the image's name
+//     STORE/names/NAME        the configuration of an image, by the image's name, or by the
+//                             digest of a name that is too long
 //     STORE/uses/CONTAINER    the layers that a container uses, one a line; the agent removes it
 //
 // A layer gets its name when all of it is on the disk. Layers that no container uses are removed
-// when another is fetched or unpacked and the disk is nearly full. Several processes may use the
-// store.
+// when their room is needed (container/kept_files.hpp). Several processes may use the store.
 #pragma once
 
 #include <cstdint>
@@ -33,11 +33,11 @@ class LayerStore {
 
   // The layer's folder. None: it is not in the store.
   [[nodiscard]] std::optional<std::string> find(const std::string& digest) const;
-  // From now on these layers stay, if they are there.
+  // From now on these layers stay, if they are there. `container` empty: only for this process.
   [[nodiscard]] Result<void> use(const std::string& container,
                                  const std::vector<std::string>& digests) const;
-  // Waits until no other process fetches a layer from there. Closing the descriptor lets the next
-  // one do so.
+  // Waits until no other process fetches a layer or an image from there. Closing the descriptor
+  // lets the next one do so.
   [[nodiscard]] Result<Descriptor> lock_source(const std::string& source) const;
   // Returns the layer's folder. Unless it is there, `unpack` fills an empty one. Other processes
   // that want the layer wait for that, so `unpack` must not wait for a server: an image chooses the
@@ -58,8 +58,9 @@ class LayerStore {
   [[nodiscard]] Result<std::string> make(
       const std::string& path, const std::function<Result<void>(int folder)>& unpack) const;
 
-  // Removes unused layers if the disk is nearly full.
-  void make_room() const;
+  // Restores the headroom, if it can. Refused: the disk is nearly full.
+  [[nodiscard]] Result<void> prepare_disk() const;
+  [[nodiscard]] std::string path_of_image(const std::string& name) const;
 
   std::string folder_;
   std::int64_t headroom_milli_;

@@ -13,8 +13,4 @@ inline constexpr std::int64_t kLayerFilesMax = 4'000'000;
 inline constexpr std::size_t kNamesMax = std::size_t{256} << 20U;  // Bytes, of a layer's folders.
 inline constexpr long kDocumentSecondsMax = 300;                   // To fetch a manifest.
 
-// What images leave free on the disk: a hundredth of it, and not more than 1 GiB.
-inline constexpr std::uint64_t kDiskPartKept = 100;
-inline constexpr std::uint64_t kDiskBytesKept = std::uint64_t{1} << 30U;
-
 }  // namespace meseta

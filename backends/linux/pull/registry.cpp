@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "backends/linux/fetch/sha256.hpp"
+#include "backends/linux/fetch/shown_text.hpp"
 #include "backends/linux/os/percent.hpp"
 #include "backends/linux/pull/disk_space.hpp"
 #include "backends/linux/pull/documents.hpp"
@@ -59,58 +60,99 @@ std::string meaning_of(long status) {
   }
 }
 
+// Registries have `errors`, and servers of tokens `details`. Proxies have a line, or a web page.
+std::string own_words_in(const std::string& body) {
+  const auto json = parse_json(body);
+  if (!json)
+    return body.find_first_of("<{") == std::string::npos
+               ? body.substr(0, body.find_first_of("\r\n"))
+               : "";
+  const JsonValue* const errors = value_at(*json, {"errors"});
+  const JsonValue& error =
+      errors == nullptr || errors->items.empty() ? *json : errors->items.front();
+  for (const char* const name : {"message", "details", "error_description", "error", "code"}) {
+    if (std::string words = text_at(error, {name}); !words.empty()) return words;
+  }
+  return {};
+}
+
 std::string refusal_of(const CurlClient::Answer& answer) {
   constexpr std::size_t kOwnWordsMax = 200;  // Bytes.
-  const auto json = parse_json(answer.error_body);
-  const JsonValue* const errors = json ? json->find("errors") : nullptr;
-  if (errors == nullptr || errors->items.empty()) return meaning_of(answer.status);
-  std::string words = text_at(errors->items.front(), {"message"}).substr(0, kOwnWordsMax);
-  std::replace_if(
-      words.begin(), words.end(), [](char c) { return c < ' ' || c > '~'; }, '?');
-  return meaning_of(answer.status) + (words.empty() ? "" : " (it says: " + words + ")");
+  if (answer.status == 0) return "no TLS connection with the registry: " + answer.tls_error;
+  const std::string words = shown_line(own_words_in(answer.error_body), kOwnWordsMax);
+  return meaning_of(answer.status) + (words.empty() ? "" : " (it says: " + words + ")") +
+         answer.attempts;
+}
+
+// Many registries deny access to a repository that they do not have.
+bool may_be_elsewhere(long status) {
+  return status == 400 || status == 401 || status == 403 || status == 404;
+}
+
+CurlClient::Request document_at(const std::string& path) {
+  return {.url = path, .bytes_max = kDocumentMax, .seconds_max = kDocumentSecondsMax};
 }
 
 }  // namespace
 
-Registry::Registry(ImageReference image, RegistryLogin login, long layer_seconds_max)
-    : image_(std::move(image)),
-      login_(std::move(login)),
-      layer_seconds_max_(layer_seconds_max),
+Registry::Registry(Options options)
+    : image_(std::move(options.image)),
+      places_(std::move(options.places)),
+      login_(std::move(options.login)),
+      layer_seconds_max_(options.layer_seconds_max),
       local_(is_loopback_registry(image_.registry)),
-      http_({.user_agent = "meseta-pull", .uses_proxy = !local_}),
+      http_({.user_agent = "meseta-pull",
+             .uses_proxy = !local_,
+             .waits_for_server = options.waits_for_server}),
       base_("https://" + image_.registry) {}
 
 // A token is valid for a few minutes only, so each request may need another.
-Result<void> Registry::get(const std::string& path, const Limits& limits,
-                           const CurlClient::Sink& sink) {
+Result<CurlClient::Answer> Registry::send(const RepositoryPlace& place, CurlClient::Request request,
+                                          const CurlClient::Sink& sink) {
+  const std::string path = place.root + "/v2/" + place.repository + request.url;
+  request.immutable = request.url.starts_with("/blobs/");
   for (bool authenticated = false;;) {
-    const std::string url = base_ + "/v2/" + image_.repository + path;
-    CurlClient::Request request{.url = url,
-                                .headers = {std::string("Accept: ") + kManifestTypes},
-                                .bytes_max = limits.bytes,
-                                .seconds_max = limits.seconds,
-                                .immutable = path.starts_with("/blobs/")};
-    if (!path.starts_with("/manifests/")) request.headers.clear();
+    request.url = base_ + path;
+    request.headers.clear();
+    if (!request.immutable) request.headers.push_back(std::string("Accept: ") + kManifestTypes);
     if (!authorization_.empty()) request.headers.push_back(authorization_);
-    const auto answer = http_.send(request, sink);
+    auto answer = http_.send(request, sink);
     TRY(answer);
-    if (answer->status == 200) return {};
-    if (answer->status == 0) {
-      if (!local_ || base_.starts_with("http://"))
-        return refuse("no TLS connection with the registry");
+    if (answer->status == 0 && local_ && base_.starts_with("https://")) {
       base_ = "http://" + image_.registry;
     } else if (answer->status == 401 && !std::exchange(authenticated, true)) {
-      TRY(authenticate(answer->challenge));
+      auto token = authenticate(answer->challenge, place.repository);
+      if (!token || token->status != 200) return token;
     } else {
-      return refuse(refusal_of(*answer));
+      return answer;
     }
   }
 }
 
-Result<void> Registry::authenticate(const std::string& challenge) {
+Result<CurlClient::Answer> Registry::search(const CurlClient::Request& request,
+                                            const CurlClient::Sink& sink) {
+  CurlClient::Answer first;
+  for (const RepositoryPlace& place : places_) {
+    if (places_.size() > 1) authorization_.clear();  // A token is for one repository.
+    auto answer = send(place, request, sink);
+    if (answer && answer->status == 200) places_ = std::vector{place};
+    if (!answer || !may_be_elsewhere(answer->status)) return answer;
+    if (first.status == 0) first = *std::move(answer);
+  }
+  return first;
+}
+
+Result<void> Registry::get(const CurlClient::Request& request, const CurlClient::Sink& sink) {
+  const auto answer = search(request, sink);
+  TRY(answer);
+  return answer->status == 200 ? Result<void>() : refuse(refusal_of(*answer));
+}
+
+Result<CurlClient::Answer> Registry::authenticate(const std::string& challenge,
+                                                  const std::string& repository) {
   const std::string basic = login_.basic.empty() ? "" : "Authorization: Basic " + login_.basic;
   authorization_ = basic;
-  if (!asks_for(challenge, "bearer")) return {};
+  if (!asks_for(challenge, "bearer")) return CurlClient::Answer{.status = 200};
   const std::string realm = part_of(challenge, "realm");
   // Otherwise a registry could send this program to any server of this computer.
   const bool plain = base_.starts_with("http://") && realm.starts_with("http://");
@@ -118,9 +160,8 @@ Result<void> Registry::authenticate(const std::string& challenge) {
   const std::string scope = part_of(challenge, "scope");
   const std::string query =
       "service=" + form_value(part_of(challenge, "service")) +
-      "&scope=" + form_value(scope.empty() ? "repository:" + image_.repository + ":pull" : scope);
-  CurlClient::Request request{
-      .url = realm, .bytes_max = kDocumentMax, .seconds_max = kDocumentSecondsMax};
+      "&scope=" + form_value(scope.empty() ? "repository:" + repository + ":pull" : scope);
+  CurlClient::Request request = document_at(realm);
   if (login_.token.empty()) {
     request.url += (realm.find('?') == std::string::npos ? "?" : "&") + query;
     if (!basic.empty()) request.headers.push_back(basic);
@@ -129,8 +170,9 @@ Result<void> Registry::authenticate(const std::string& challenge) {
                    form_value(login_.token);
   }
   std::string body;
-  const auto answer = http_.send(request, append_to(body));
+  auto answer = http_.send(request, append_to(body));
   if (!answer) return refuse("token: " + answer.error().message);
+  if (places_.size() > 1 && may_be_elsewhere(answer->status)) return answer;
   if (answer->status != 200) return refuse("token: " + refusal_of(*answer));
   const auto json = parse_json(body);
   std::string token = json ? text_at(*json, {"token"}) : "";
@@ -139,17 +181,27 @@ Result<void> Registry::authenticate(const std::string& challenge) {
                                                   [](char c) { return '!' <= c && c <= '~'; });
   if (!good) return refuse("token: the answer has none");
   authorization_ = "Authorization: Bearer " + token;
-  return {};
+  return answer;
 }
 
 Result<std::string> Registry::text(const std::string& path, const std::string& digest) {
   std::string text;
-  const auto got = get(path, {kDocumentMax, kDocumentSecondsMax}, append_to(text));
+  const auto got = get(document_at(path), append_to(text));
   TRY(got);
   if (!digest.empty() && digest_of(text) != digest) {
     return refuse("digest mismatch: expected " + digest + ", got " + digest_of(text));
   }
   return text;
+}
+
+Result<std::string> Registry::present_digest() {
+  auto request = document_at("/manifests/" + (image_.digest.empty() ? image_.tag : image_.digest));
+  request.head = true;
+  std::string none;
+  const auto answer = search(request, append_to(none));
+  TRY(answer);
+  if (answer->status == 200 && !image_.digest.empty()) return image_.digest;
+  return is_image_digest(answer->digest) ? answer->digest : "";
 }
 
 Result<std::string> Registry::manifest(const std::string& digest) {
@@ -168,7 +220,6 @@ std::string Registry::source_of(const std::string& digest) const {
 Result<NextBytes> Registry::layer(const std::string& digest, Descriptor file) {
   Sha256 hash;
   DiskSpace space(file.get());
-  const Limits limits{kLayerBytesMax, layer_seconds_max_};
   const auto take = [&](std::string_view part) -> Result<void> {
     TRY(space.take(part.size()));
     hash.add(part);
@@ -184,7 +235,9 @@ Result<NextBytes> Registry::layer(const std::string& digest, Descriptor file) {
     if (ftruncate(file.get(), 0) == 0 && lseek(file.get(), 0, SEEK_SET) == 0) return {};
     return refuse(strerror(errno));
   };
-  TRY(get("/blobs/" + digest, limits, {take, clear}));
+  TRY(get(
+      {.url = "/blobs/" + digest, .bytes_max = kLayerBytesMax, .seconds_max = layer_seconds_max_},
+      {take, clear}));
   if (const std::string actual = hash.digest(); actual != digest) {
     return refuse("digest mismatch: expected " + digest + ", got " + actual);
   }
@@ -196,12 +249,12 @@ Result<FoundImage> find_in_registry(const std::shared_ptr<Registry>& registry,
                                     const LayerStore& store) {
   auto text = registry->manifest("");
   TRY(text);
-  const auto manifest = find_manifest(
-      *std::move(text), [&](const std::string& digest) { return registry->manifest(digest); });
+  const auto manifest =
+      find_manifest(*text, [&](const std::string& digest) { return registry->manifest(digest); });
   TRY(manifest);
   auto config = registry->config(manifest->config);
-  TRY(config);
-  FoundImage image{.config = *std::move(config), .layers = {}};
+  if (!config) return refuse("configuration: " + config.error().message);
+  FoundImage image{.config = *std::move(config), .layers = {}, .digest = digest_of(*text)};
   for (const std::string& digest : manifest->layers) {
     const auto fetch = [registry, store, digest]() -> Result<NextBytes> {
       auto file = store.new_file();

@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <memory>
 #include <string>
+#include <vector>
 
 #include "backends/linux/container/image_reference.hpp"
 #include "backends/linux/container/registry_login.hpp"
@@ -18,9 +19,19 @@ namespace meseta {
 
 class Registry {
  public:
-  // `layer_seconds_max`: for fetching one layer.
-  Registry(ImageReference image, RegistryLogin login, long layer_seconds_max);
+  struct Options {
+    ImageReference image;
+    std::vector<RepositoryPlace> places;  // At least one.
+    RegistryLogin login;
+    long layer_seconds_max = 0;    // For fetching one layer.
+    bool waits_for_server = true;  // See CurlClient.
+  };
 
+  explicit Registry(Options options);
+
+  // The digest that the image's name leads to, by a request that registries do not count. Empty:
+  // the registry does not tell it, and manifest() has to find out.
+  [[nodiscard]] Result<std::string> present_digest();
   // `digest`: of a manifest; empty: that which the image's name leads to.
   [[nodiscard]] Result<std::string> manifest(const std::string& digest);
   [[nodiscard]] Result<std::string> config(const std::string& digest);
@@ -30,18 +41,21 @@ class Registry {
   [[nodiscard]] Result<NextBytes> layer(const std::string& digest, Descriptor file);
 
  private:
-  struct Limits {
-    std::int64_t bytes;
-    long seconds;
-  };
-
-  [[nodiscard]] Result<void> get(const std::string& path, const Limits& limits,
-                                 const CurlClient::Sink& sink);
+  // `request` has the path below the repository for a URL. The answer can have any status.
+  [[nodiscard]] Result<CurlClient::Answer> send(const RepositoryPlace& place,
+                                                CurlClient::Request request,
+                                                const CurlClient::Sink& sink);
+  // The same at each place, until one has the image. Only that one is asked from then on.
+  [[nodiscard]] Result<CurlClient::Answer> search(const CurlClient::Request& request,
+                                                  const CurlClient::Sink& sink);
+  [[nodiscard]] Result<void> get(const CurlClient::Request& request, const CurlClient::Sink& sink);
   [[nodiscard]] Result<std::string> text(const std::string& path, const std::string& digest);
-  // Gets the right to pull, as the registry's challenge says.
-  [[nodiscard]] Result<void> authenticate(const std::string& challenge);
+  // Gets the right to pull, as the registry's challenge says. Returns the answer about the token.
+  [[nodiscard]] Result<CurlClient::Answer> authenticate(const std::string& challenge,
+                                                        const std::string& repository);
 
   ImageReference image_;
+  std::vector<RepositoryPlace> places_;
   RegistryLogin login_;
   long layer_seconds_max_;
   bool local_;

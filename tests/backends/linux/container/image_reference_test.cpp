@@ -45,12 +45,21 @@ TEST(ImageReference, IsNoPathAndNothingElse) {
   EXPECT_EQ(read(std::string(255, 'a')), "r/" + std::string(255, 'a') + ":latest");
 }
 
+TEST(ImageReference, AMirrorCanHaveAPath) {
+  for (const char* const address : {"h/a/b", "https://h/a/b/", "h/v2/a/b", "h/a/b/v2/"}) {
+    EXPECT_EQ(parse_registry(address), "h/a/b") << address;
+  }
+  EXPECT_EQ(parse_registry("h/v2/"), "h");
+  EXPECT_EQ(read("team/app", "h/a"), "h/a/team/app:latest");
+  EXPECT_EQ(read("localhost/app", "h/a"), "localhost/app:latest");
+}
+
 TEST(ImageReference, RegistriesElsewhereAreAskedByHttps) {
   EXPECT_EQ(parse_registry("https://registry.example:5000/"), "registry.example:5000");
   EXPECT_EQ(parse_registry("docker.io"), kDockerHub);
   EXPECT_EQ(parse_registry("http://127.0.0.1:5000"), "127.0.0.1:5000");
   for (const char* const address : {"http://127.example", "http://registry.example:127", "", "a b",
-                                    "h/path", "ftp://h", "h:123456"}) {
+                                    "h/../path", "h//path", "h/a?b", "ftp://h", "h:123456"}) {
     EXPECT_FALSE(parse_registry(address).has_value()) << address;
   }
   for (const char* const here : {"localhost", "localhost:1", "127.1.2.3:4", "[::1]", "[::1]:5"}) {
