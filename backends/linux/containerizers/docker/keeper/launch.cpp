@@ -14,11 +14,10 @@
 #include <utility>
 #include <vector>
 
-#include "backends/linux/containerizers/docker/image.hpp"
-#include "backends/linux/containerizers/docker/keeper/login.hpp"
+#include "backends/linux/containerizers/docker/keeper/image_pull.hpp"
 #include "backends/linux/containerizers/docker/keeper_protocol.hpp"
 #include "backends/linux/init/duty.hpp"
-#include "backends/linux/init/error_pipe.hpp"
+#include "backends/linux/init/fetcher.hpp"
 #include "backends/linux/init/program.hpp"
 #include "engine/base/try.hpp"
 
@@ -110,51 +109,25 @@ Result<void> Launch::take_steps() {
 // As the task's user, with the files of the host.
 Result<void> Launch::fetch() {
   if (plan_.fetch.empty()) return {};
-  std::array<int, 2> pipe{};
-  if (pipe2(pipe.data(), O_CLOEXEC) != 0) return refuse("too many open files");
+  const init::Fetcher program;
   const pid_t fetcher = fork();
   if (fetcher < 0) return refuse("too many processes");
   if (fetcher == 0) {
     setpgid(0, 0);
-    std::vector<std::string> texts = plan_.fetch;
-    init::exec_program({}, owner_, texts.front(), pointers(texts).data(), init::ErrorPipe(pipe[1]));
+    program.exec(plan_, owner_);
   }
-  close(pipe[1]);
-  if (const std::string error = init::rest_of(pipe[0]); !error.empty()) return refuse(error);
   int status = 0;
   while (waitpid(fetcher, &status, WNOHANG) == 0) {
     const int signal = sigwaitinfo(&signals_, nullptr);
     if (signal != SIGTERM && signal != SIGQUIT) continue;
     ended_ = true;
-    kill(-fetcher, SIGKILL);
+    kill(fetcher, SIGKILL);
   }
-  if (status != 0) return refuse("some files could not be fetched; see `stderr`");
+  if (status != 0) return refuse(program.failure(status));
   return {};
 }
 
-// The engine stops a pull when its connection is closed.
-Result<void> Launch::pull() {
-  const auto image = parse_image_reference(plan_.docker.image, kDockerHub);
-  TRY(image);
-  const auto login = login_for(image->registry, plan_, engine_.wait_limit());
-  TRY(login);
-  auto call = engine_.begin("POST", pull_target(*image), "", login_header(*login, image->registry));
-  TRY(call);
-  JsonLines progress;
-  while (!call->done()) {
-    // A pull can wait long for other pulls. So it has no time limit while the engine responds.
-    while (!engine_.wait_limit().await(call->descriptor(), call->events())) {
-      if (const auto alive = engine_.ask("GET", "/_ping"); !alive) return failure_of(alive);
-    }
-    TRY(engine_.advance(*call));
-    if (call->status() != 200) continue;  // The engine says why, all at once.
-    for (const JsonValue& line : progress.read(call->take())) {
-      if (const std::string error = value_at(line, "error"); !error.empty()) return refuse(error);
-    }
-  }
-  if (call->status() / 100 == 2) return {};
-  return failure_of(engine_.finish(*call));
-}
+Result<void> Launch::pull() { return pull_image(plan_, engine_); }
 
 // The engine goes on with a short request that is cancelled. The removal should come after it.
 Result<DockerEngine::Answer> Launch::complete(HttpCall& call) {
