@@ -113,6 +113,10 @@ Result<ImageConfig> parse_image_config(std::string_view text) {
   if (!std::all_of(config.layers.begin(), config.layers.end(), is_image_digest)) {
     return refuse("configuration: a layer has no SHA-256");
   }
+  config.program.stop_signal = text_at(*json, {"config", "StopSignal"});
+  if (const JsonValue* const volumes = value_at(*json, {"config", "Volumes"})) {
+    config.program.volumes = volumes->keys;
+  }
   std::string& folder = config.program.folder;
   if (!folder.empty() && folder.front() != '/') folder.insert(0, "/");
   config.platform = platform_in(&*json);
