@@ -42,6 +42,19 @@ class Cache(FetchTest):
                 file.write(b"spoilt")
         self.assertEqual(self.server.asked, ["/a.tar"] * 3)  # Two of them without the cache.
 
+    def test_long_and_secret_uris_are_kept_by_their_digest(self) -> None:
+        paths = ["/a?" + "x" * 2000 + end for end in "12"] + ["/a?token=sesame"]
+        for path in paths * 2:
+            self.assertEqual(self.fetched_cached(self.page(path, path.encode()), "a")[0], path.encode())
+        self.assertEqual(self.server.asked, paths)
+        self.assertNotIn("sesame", str(self.kept()))
+
+    def test_a_file_with_a_secret_in_its_name_is_used_and_renamed(self) -> None:
+        uri = self.url + "/a?token=sesame"
+        os.rename(self.original("a"), os.path.join(self.cache, urllib.parse.quote(uri, safe=":=")))
+        self.assertEqual(self.fetched_cached(uri, "a")[0], b"text")
+        self.assertNotIn("sesame", str(self.kept()))
+
     def test_a_copy_is_unpacked_and_runs_as_the_original_does(self):
         uri = self.page("/a.tar", tar(("b", b"#!/bin/sh\necho ran")))
         for _ in range(2):

@@ -1,19 +1,22 @@
 #!/usr/bin/env python3
 """Tests meseta-fetch: it writes files to the sandbox, and nowhere else, before the command starts."""
 
+import gzip
 import hashlib
 import os
+import pathlib
 import ssl
 import stat
 import subprocess
 import sys
 import tarfile
 import unittest
+from concurrent.futures import ThreadPoolExecutor
 
 sys.path.insert(0, os.path.dirname(__file__))
 
-from cluster import closed_port
-from fetching import FETCH, FetchTest, tar
+from cluster import closed_port, wait_until
+from fetching import FETCH, FetchTest, tar, zipped
 
 
 class Transfers(FetchTest):
@@ -61,8 +64,7 @@ class Transfers(FetchTest):
                          *(("expected http://", uri) for uri in
                            ("hdfs://host/a", "ftp://host/a", "file://host/a", "a/b")),
                          ("invalid file name", self.url), ("invalid file name", self.url + "/folder/")):
-            self.refused(f"{uri}: ", "--uri", uri)
-            self.refused(why, "--uri", uri)
+            self.assertIn(f"cannot fetch {uri}: ", self.refused(why, "--uri", uri))
         self.assertEqual(self.files(), {})
 
     def test_who_says_which_file_he_means_gets_no_other(self):
@@ -85,12 +87,49 @@ class Transfers(FetchTest):
             os.remove(os.path.join(self.sandbox, uri[-1]))
 
     def test_a_server_that_says_nothing_more_is_left(self):
-        for uri in self.page("/a", None, **{"Content-Length": "9"}), self.page("/b", b"", None):
-            self.refused("too slow", "--stall-seconds-max", "1", "--uri", uri)
+        uris = self.page("/a", None, **{"Content-Length": "9"}), self.page("/b", b"", None)
+        self.server.first = {path: [self.server.pages[path], (503, {}, b""), (503, {}, b"")] for path in ("/a", "/b")}
+        with ThreadPoolExecutor() as pool:
+            list(pool.map(lambda uri: self.refused("too slow", "--stall-seconds-max", "1", "--uri", uri), uris))
+        self.assertEqual(sorted(self.server.asked), ["/a"] * 4 + ["/b"] * 4)
         self.assertEqual(self.files(), {})
 
 
+class Secrets(FetchTest):
+    def test_they_are_sent_but_not_shown(self) -> None:
+        self.page("/a?X-Amz-Signature=sesame&v=1", b"text")
+        host = self.url.removeprefix("http://")
+        for uri in ("http://ann:sesame@HOST/a?X-Amz-Signature=sesame&v=1", "http://sesame@HOST/none", "http://HOST/a@b?token=sesame",
+                    "ftp://ann:sesame@HOST/a", "ann:sesame@HOST/a"):
+            told = self.fetch("--cache-dir", self.outside + "/none", "--uri", uri.replace("HOST", host), "--cached").stderr
+            self.assertIn(uri.replace("HOST", host).replace("sesame", "***"), told)
+            self.assertNotIn("sesame", told)
+        self.assertEqual((self.files(), self.server.headers[0]["Authorization"]), ({"a": b"text"}, "Basic YW5uOnNlc2FtZQ=="))
+        self.refused(f"http://ann:***@{host}/a: ", "--uri", f"http://ann:open/sesame@{host}/a")
+
+    def test_other_users_do_not_see_them_among_the_arguments(self) -> None:
+        uri = self.page("/a", None).replace("//", "//ann:sesame@")
+        fetcher = self.enterContext(subprocess.Popen([FETCH, "--uri", uri], cwd=self.sandbox))
+        self.addCleanup(fetcher.kill)
+        wait_until(lambda: self.server.asked)
+        self.assertIn(b"//ann:***@", pathlib.Path(f"/proc/{fetcher.pid}/cmdline").read_bytes())
+
+    def test_an_invalid_proxy_is_not_quoted(self) -> None:
+        for proxy in "http://ann:sesame@127.0.0.1:port", self.url.replace("http://", "odd://ann:sesame@"):
+            self.assertNotIn("sesame", self.refused("invalid proxy", "--uri", self.url + "/a", env={"http_proxy": proxy}))
+
+
 class Names(FetchTest):
+    def test_no_file_replaces_the_output_of_the_task(self) -> None:
+        own = pathlib.Path(self.sandbox, "stdout")
+        own.write_bytes(b"own")
+        linked = tar((".//stdout", b"old"), ("link", (tarfile.LNKTYPE, "stdout")), ("stderr/stdout", b"old"))
+        for name, content in ("stdout", b"old"), ("stdout.gz", gzip.compress(b"old")), ("a.zip", zipped("stdout", "old")), ("a.tar", linked):
+            self.assertIn("stdout.fetched", self.fetched("--uri", self.original(name, content), "--extract"))
+            self.assertEqual((own.read_bytes(), self.files()["stdout.fetched"]), (b"own", b"old"))
+            own.with_suffix(".fetched").unlink()
+        self.assertEqual([self.files()[name] for name in ("link", "stderr.fetched/stdout")], [b"old"] * 2)
+
     def test_a_file_can_have_another_name_and_folder(self):
         path = self.original("a")
         self.fetched("--uri", path, "--output", "conf/new/b.yaml", "--uri", path, "--output", "./c")
@@ -143,6 +182,7 @@ class Program(FetchTest):
         for arguments, why in ((["--output", "a", "--", "true"], "--output a"), ([], "program"),
                                (["--uri", "/a", "--bytes-max", "0", "--", "true"], "--bytes-max 0"),
                                (["--bytes-max", "1k", "--", "true"], "--bytes-max 1k"),
+                               (["--uid", "1", "--uri", "/a"], "--gid"), (["--uid", "-1", "--gid", "1", "--uri", "/a"], "--uid -1"),
                                (["--none", "--", "true"], "--none"), (["--uri"], "--uri"),
                                (["--uri", "/a", "true"], "program"), (["--"], "program")):
             ran = subprocess.run([FETCH, *arguments], capture_output=True, text=True, timeout=60,

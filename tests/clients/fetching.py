@@ -30,6 +30,7 @@ class Server(http.server.ThreadingHTTPServer):
         self.first = {}
         self.asked = []
         self.ranges = []
+        self.headers = []  # Of each request.
         self.delay = 0
         self.over = threading.Event()
         if context:
@@ -48,6 +49,7 @@ class Server(http.server.ThreadingHTTPServer):
 class Handler(http.server.BaseHTTPRequestHandler):
     def do_GET(self):
         self.server.asked.append(self.path)
+        self.server.headers.append(self.headers)
         time.sleep(self.server.delay)
         status, headers, body = self.server.pages.get(self.path, (404, {}, b"nothing here"))
         if self.server.first.get(self.path):
@@ -135,6 +137,7 @@ class FetchTest(unittest.TestCase):
         self.assertEqual((ran.returncode, ran.stdout), (1, ""), ran.stderr)
         self.assertIn(why, ran.stderr)
         self.assertEqual(self.files(self.outside), before)
+        return ran.stderr
 
     def files(self, root=None):
         """The contents of all files by path."""

@@ -2,9 +2,12 @@
 """Fetches and pulls against a server that fails for a while."""
 
 import shutil
+import socket
+import threading
 import time
 import unittest
 
+from cluster import closed_port
 from fetching import FetchTest, Server
 from images import Image, ImageTest, digest, layer
 
@@ -37,7 +40,7 @@ class Fetches(FetchTest):
 
     def test_a_final_error_is_not_repeated(self) -> None:
         self.refused("404", "--uri", self.url + "/a")
-        self.refused("429", "--uri", self.page("/b", b"", 429, **{"Retry-After": "61"}))
+        self.refused("429; expected 200 (it asks to wait 61 s)", "--uri", self.page("/b", b"", 429, **{"Retry-After": "61"}))
         self.assertEqual(self.server.asked, ["/a", "/b"])
 
     def test_it_waits_as_long_as_the_server_asks(self) -> None:
@@ -48,6 +51,25 @@ class Fetches(FetchTest):
     def test_a_broken_download_goes_on_if_the_file_has_a_version(self) -> None:
         self.arrives_after(broken(self.BODY, ETag='"1"'), BUSY, part(self.BODY))
         self.assertEqual((self.server.ranges, len(self.server.asked)), ([("bytes=4-", '"1"')] * 2, 3))
+
+    def test_an_attempt_that_gets_further_does_not_count(self) -> None:
+        rests = [(206, {**part(self.BODY, at)[1], "Content-Length": str(10 - at)}, self.BODY[at:at + 1]) for at in range(4, 8)]
+        self.arrives_after(broken(self.BODY, ETag='"1"'), *rests, part(self.BODY, 8))
+
+    def test_a_server_that_is_down_may_come_back(self) -> None:
+        self.refused("(4 attempts)", "--uri", f"http://127.0.0.1:{closed_port(self)}/a")
+
+    def test_a_handshake_is_repeated_only_if_it_breaks(self) -> None:
+        listener = self.enterContext(socket.create_server(("127.0.0.1", 0)))
+
+        def answer() -> None:
+            for text in b"", b"HTTP/1.0 400 No TLS\r\n\r\n":
+                with listener.accept()[0] as connection:
+                    connection.recv(1 << 16)
+                    connection.sendall(text)
+
+        threading.Thread(target=answer, daemon=True).start()
+        self.refused("(2 attempts)", "--uri", f"https://127.0.0.1:{listener.getsockname()[1]}/a")
 
     def test_two_versions_are_never_mixed(self) -> None:
         for headers, ranges in ({}, 0), ({"ETag": 'W/"1"'}, 0), ({"ETag": '"1"'}, 1):
@@ -98,6 +120,9 @@ class Pulls(ImageTest):
     def test_the_words_of_the_registry_are_shown(self) -> None:
         self.server.pages[self.manifest] = (403, {}, b'{"errors": [{"code": "DENIED", "message": "quota\\u001b used"}]}')
         self.refused("(it says: quota? used)", self.name)
+        for body in b'{"details": "locked"}', b"locked\r\n":
+            self.server.pages.update({self.manifest: self.challenge, self.token: (401, {}, body)})
+            self.refused("(it says: locked)", self.name)
 
 
 if __name__ == "__main__":

@@ -16,7 +16,7 @@ import unittest
 
 sys.path.insert(0, os.path.dirname(__file__))
 
-from cluster import wait_until
+from cluster import started, wait_until
 from disk import Disk, alone
 from fetching import Server
 from images import ARCHITECTURE, PULL, Image, ImageTest, digest, layer
@@ -202,6 +202,7 @@ class Names(ImageTest):
         for name, file in (("saved", "saved"), ("saved:3", "saved"), ("layout:1.2", "layout"),
                            ("layout", "layout"), ("exact:7", "exact"), ("team/app:1", "app")):
             self.assertEqual(self.found(name), [file], name)
+        self.nowhere = f"127.0.0.1:{started(self, Server()).server_port}"  # It has no images.
         for name in "saved:4", "layout:2", "exact", "team/app":
             self.refused(f"{self.nowhere}: ", name)
 

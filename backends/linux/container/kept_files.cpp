@@ -128,6 +128,7 @@ void make_room(const KeptFiles& kept, int place, const std::function<bool()>& en
     }
   }
   if (!removed.empty()) forget_images_with(removed, kept.layers);
+  if (!all.empty() && !enough()) syncfs(place);  // Some file systems count freed blocks only then.
 }
 
 void keep_disk_free(const KeptFiles& kept, std::int64_t free_milli,

@@ -77,9 +77,9 @@ OptionFlags image_flags() {
                  .standard = "none"},
                 images_folder),
       text_flag({.name = "docker-registry",
-                 .value = "HOST[:PORT]",
+                 .value = "HOST[:PORT][/PATH]",
                  .help = "Registry of Docker images that are not in --images-dir and whose name "
-                         "has no registry."},
+                         "has no registry. It can be a mirror."},
                 docker_registry),
       text_flag({.name = "docker-store-dir",
                  .value = "DIR",
