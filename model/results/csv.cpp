@@ -1,8 +1,22 @@
 #include "model/results/csv.hpp"
 
+#include <algorithm>
+
 namespace meseta {
 
+namespace {
+
+bool looks_like_formula(std::string_view text) {
+  text.remove_prefix(std::min(text.find_first_not_of(' '), text.size()));
+  if (text.find_first_of("=@\t\r\n") == 0) return true;
+  return text.find_first_of("+-") == 0 &&
+         text.find_first_not_of("0123456789.", 1) != std::string_view::npos;
+}
+
+}  // namespace
+
 std::string csv_field(std::string_view text) {
+  if (looks_like_formula(text)) return csv_field("'" + std::string(text));
   if (text.find_first_of(",\"\r\n") == std::string_view::npos) return std::string(text);
   std::string quoted = "\"";
   for (const char c : text) {

@@ -9,7 +9,7 @@
 
 namespace meseta {
 
-// One field.
+// One field. A text that a spreadsheet would take for a formula gets a `'` in front.
 std::string csv_field(std::string_view text);
 
 // Why tasks waited: a line for each task, class of agents and reason.

@@ -47,6 +47,14 @@ class Jobs(WithFolder):
                 self.assertAlmostEqual(float(job[name]), seconds, delta=0.2)
             self.assertAlmostEqual(float(job["stretch"]), number + 1, delta=0.02)
 
+    def test_no_name_is_a_formula(self) -> None:
+        formulas, numbers = ["=1+1", "+A1", "-1+1", "@SUM(A1)"], ["-1", "+2.5", "a=b"]
+        (self.folder / "t.csv").write_text("name,cpus,mem,duration\n" + "".join(f"{name},1,32,60\n" for name in numbers + formulas))
+        run = Run(self.folder, """{name: s, cluster: [{name: a, count: 1, resources: "cpus:1;mem:64"}],
+            traces: [{format: tasks, jobs: t.csv}], frameworks: [{name: f, trace: {}}]}""")
+        self.assertCountEqual([job["job_id"] for job in run.jobs()], numbers + [f"'{name}" for name in formulas])
+        self.assertIn("f,'=1+1,", (run.out / "waits.csv").read_text())
+
     def test_have_the_tasks_and_the_work_of_the_summary(self):
         run = Run(self.folder, BUSY)
         jobs, summary = run.jobs(), run.summary
