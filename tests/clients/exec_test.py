@@ -2,6 +2,8 @@
 """Tests `meseta exec` in plain processes, isolated containers and Docker containers."""
 
 import fcntl
+import http.server
+import json
 import os
 import select
 import signal
@@ -9,12 +11,13 @@ import subprocess
 import sys
 import tempfile
 import termios
+import threading
 import unittest
 
 sys.path.insert(0, os.path.dirname(__file__))
 
 from agent_api import SMALL, TERMINAL, WithTask, stdin
-from cluster import MESETA, Cluster, started, wait_until
+from cluster import MESETA, Cluster, meseta, started, wait_until
 from docker_case import Docker, start_engine
 from docker_tasks import docker
 from two_computers import need
@@ -62,6 +65,21 @@ class Plain(WithTask):
             end(client)
             self.assertEqual((client.wait(60), termios.tcgetattr(inside)), (status, before))
             wait_until(lambda: self.run_exec("--", "sh", "-c", "kill -0 $(cat $MESOS_SANDBOX/pid)")[0] == 1)
+
+
+class WithoutContainer(unittest.TestCase):
+    def test_the_error_tells_an_early_agent_from_a_task_that_starts(self) -> None:
+        class Master(http.server.BaseHTTPRequestHandler):
+            def do_GET(self) -> None:
+                state = "TASK_RUNNING" if "task_id=old" in self.path else "TASK_STAGING"
+                body = json.dumps({"tasks": [{"state": state, "slave_id": "S1", "statuses": [{"state": state}]}]}).encode()
+                self.wfile.write(b"HTTP/1.0 200 OK\r\nContent-Length: %d\r\n\r\n%s" % (len(body), body))
+
+        server = self.enterContext(http.server.HTTPServer(("127.0.0.1", 0), Master))
+        threading.Thread(target=server.serve_forever).start()
+        self.addCleanup(server.shutdown)
+        for task, error in (("old", "runs, but its agent S1 .* upgrade the agent"), ("new", "is not running yet")):
+            self.assertRegex(meseta("exec", task, f"--master=127.0.0.1:{server.server_port}", "--", "true").stderr, error)
 
 
 class Isolated(Plain):

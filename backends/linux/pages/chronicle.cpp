@@ -150,13 +150,20 @@ void Chronicle::note_sent(const Body& message, Time now) {
   }
 }
 
-// After a failover only the agents know since when tasks run.
+// After a failover only the agents know since when tasks run. After its upgrade an agent can know
+// more about their containers.
 void Chronicle::note_reported(const RegisterAgent& message) {
   for (const RegisterAgent::Running& task : message.tasks) {
-    if (!task.task || task.since == Time{} || is_terminal(task.state)) continue;
+    if (!task.task || is_terminal(task.state)) continue;
     if (master_.frameworks().find(task.framework) == kNoSlot) continue;
-    if (reached_at(task.framework, task.task->name, task.state) != nullptr) continue;
-    note_state({task.framework, task.task->name}, change_of(task.state, task.since, task.details));
+    const Time* const reached = reached_at(task.framework, task.task->name, task.state);
+    if (reached == nullptr && task.since == Time{}) continue;
+    if (reached != nullptr) {
+      const StateChange& last = changes(task.framework, task.task->name).back();
+      if (last.state != task.state || !last.known.empty() || !task.details) continue;
+    }
+    note_state({task.framework, task.task->name},
+               change_of(task.state, reached == nullptr ? task.since : *reached, task.details));
   }
 }
 

@@ -94,6 +94,11 @@ Result<ExecSession> exec_session(const Flags& flags) {
   TRY(master);
   auto task = find_task(*master, flags.argument(), flags.get("framework").value_or(""));
   TRY(task);
+  if (task->started && !task->ended && task->container.empty()) {
+    return refuse(
+        "the task '" + flags.argument() + "' runs, but its agent " + task->agent +
+        " reports no container; an early 0.1.0 cannot run commands in tasks, so upgrade the agent");
+  }
   if (task->ended || task->container.empty()) {
     return refuse("the task '" + flags.argument() +
                   (task->ended ? "' has ended" : "' is not running yet"));

@@ -43,7 +43,8 @@ Result<KnownTask> find_task(MasterQuery& master, const std::string& name,
   }
   if (tasks.empty()) return refuse("unknown task '" + name + "'; see `meseta tasks --all`");
   const Json task = tasks.front();
-  if (text_in(task, "state") == "TASK_UNREACHABLE")
+  const std::string state = text_in(task, "state");
+  if (state == "TASK_UNREACHABLE")
     return refuse("the agent of the task '" + name + "' is unreachable; see `meseta agents`");
   const std::string executor = text_in(task, "executor_id");
   return KnownTask{.framework = text_in(task, "framework_id"),
@@ -51,7 +52,8 @@ Result<KnownTask> find_task(MasterQuery& master, const std::string& name,
                    .member = executor.empty() ? "" : name,
                    .agent = text_in(task, "slave_id"),
                    .container = container_of_task(task),
-                   .ended = names_terminal_state(text_in(task, "state"))};
+                   .ended = names_terminal_state(state),
+                   .started = state != "TASK_STAGING" && state != "TASK_STARTING"};
 }
 
 Result<std::string> find_framework(MasterQuery& master, const std::string& name) {

@@ -15,6 +15,7 @@ struct KnownTask {
   std::string agent;
   std::vector<std::string> container;  // Its id, after those of its parents. Empty: not known yet.
   bool ended = false;
+  bool started = false;
 };
 
 // Whether the state with this name, such as `TASK_FAILED`, is terminal.
