@@ -36,6 +36,11 @@ void add_status(const StateChange& change, wire::Task& task) {
   if (change.healthy) status.set_healthy(*change.healthy);
 }
 
+void clear_secrets(wire::CommandInfo& command) {
+  command.clear_environment();
+  command.clear_uris();
+}
+
 }  // namespace
 
 void describe(const TaskDescription& task, wire::Task& to) {
@@ -57,7 +62,7 @@ void describe(const TaskDescription& task, wire::Task& to) {
   if (given.has_labels()) *to.mutable_labels() = given.labels();
   if (given.has_discovery()) *to.mutable_discovery() = given.discovery();
   if (given.has_container()) *to.mutable_container() = without_logins(given.container());
-  if (given.has_health_check()) *to.mutable_health_check() = given.health_check();
+  if (given.has_health_check()) *to.mutable_health_check() = without_secrets(given.health_check());
   if (given.has_kill_policy()) *to.mutable_kill_policy() = given.kill_policy();
   if (!given.limits().empty()) *to.mutable_limits() = given.limits();
 }
@@ -67,10 +72,7 @@ void describe(const std::string& framework, const ExecutorInfo& info, wire::Exec
   to.mutable_executor_id()->set_value(info.name.str());
   to.mutable_framework_id()->set_value(framework);
   to.clear_data();
-  if (to.has_command()) {
-    to.mutable_command()->clear_environment();
-    to.mutable_command()->clear_uris();
-  }
+  if (to.has_command()) clear_secrets(*to.mutable_command());
   if (to.has_container()) *to.mutable_container() = without_logins(to.container());
 }
 
@@ -182,11 +184,22 @@ void write_unavailability(const Unavailability& from, wire::Unavailability& to) 
 
 wire::ContainerInfo without_logins(wire::ContainerInfo container) {
   const auto clear = [](auto& holder) {
-    if (holder.image().has_docker()) holder.mutable_image()->mutable_docker()->clear_config();
+    if (!holder.image().has_docker()) return;
+    wire::Image::Docker shown;
+    shown.set_name(holder.image().docker().name());
+    *holder.mutable_image()->mutable_docker() = shown;
   };
   if (container.has_mesos()) clear(*container.mutable_mesos());
-  for (auto& volume : *container.mutable_volumes()) clear(volume);
+  for (auto& volume : *container.mutable_volumes()) {
+    clear(volume);
+    if (volume.source().has_secret()) volume.mutable_source()->mutable_secret()->clear_value();
+  }
   return container;
+}
+
+wire::HealthCheck without_secrets(wire::HealthCheck check) {
+  if (check.has_command()) clear_secrets(*check.mutable_command());
+  return check;
 }
 
 }  // namespace meseta::api

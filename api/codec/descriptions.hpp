@@ -1,7 +1,8 @@
 // A description is a task, executor, framework, agent or master, as the APIs show it to readers.
 //
 // All required fields are set, also for objects that did not come through the API. Secrets are left
-// out: logins at registries, and the environment, URIs and data of executors.
+// out: logins at registries, secret volumes, the environment and URIs of commands, and the data of
+// executors.
 #pragma once
 
 #include <string>
@@ -38,5 +39,6 @@ void write_unavailability(const Unavailability& from, mesos::v1::Unavailability&
 
 // Readers may see a task, but not log in at the registry of its image.
 [[nodiscard]] mesos::v1::ContainerInfo without_logins(mesos::v1::ContainerInfo container);
+[[nodiscard]] mesos::v1::HealthCheck without_secrets(mesos::v1::HealthCheck check);
 
 }  // namespace meseta::api
