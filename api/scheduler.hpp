@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "api/encoding.hpp"
+#include "api/foreign_agent_ids.hpp"
 #include "api/task_defaults.hpp"
 #include "engine/base/result.hpp"
 #include "engine/event/body.hpp"
@@ -43,7 +44,8 @@ struct SchedulerCall {
                ShutdownExecutor, MessageToExecutor, RequestOffers>
       content;
   EventFormat format;  // Of a Subscribe. The encoding is not set: it follows from `Accept`.
-  std::vector<OperationStatus> refused;  // Of an Accept: its invalid operations that have an id.
+  std::vector<OperationStatus> refused;     // Of an Accept: its invalid operations that have an id.
+  std::vector<std::string> foreign_agents;  // The texts of the stand-ins in `content`.
 };
 
 using DefaultsOf = std::function<TaskDefaults(FrameworkId)>;
@@ -79,6 +81,7 @@ struct Subscriber {
   const MasterAddress* master = nullptr;
   const DescribeAgent* describe = nullptr;  // Null: each agent is the default one.
   Duration heartbeat_interval = kHeartbeatInterval;
+  const ForeignAgentIds* foreign_agents = nullptr;  // Null: it has named none.
 };
 
 // One text for each event. Empty if the API has no event for the message.

@@ -80,25 +80,35 @@ Result<Content> acknowledge_operation(const Call::AcknowledgeOperationStatus& fr
   return OperationAck{agent_id(from.agent_id().value()), Text(from.operation_id().value()), *id};
 }
 
-Reconcile reconcile(const Call::Reconcile& from) {
+// For a call whose answer names the agent again.
+AgentId claimed_agent(const std::string& text, SchedulerCall& read) {
+  const AgentId id = agent_id(text);
+  if (id.valid() || text.empty()) return id;
+  read.foreign_agents.push_back(text);
+  return ForeignAgentIds::stand_in(text);
+}
+
+Reconcile reconcile(const Call::Reconcile& from, SchedulerCall& read) {
   Reconcile call;
   for (const auto& task : from.tasks()) {
-    call.tasks.push_back({Text(task.task_id().value()), agent_id(task.agent_id().value())});
+    call.tasks.push_back(
+        {Text(task.task_id().value()), claimed_agent(task.agent_id().value(), read)});
   }
   return call;
 }
 
-ReconcileOperations reconcile_operations(const Call::ReconcileOperations& from) {
+ReconcileOperations reconcile_operations(const Call::ReconcileOperations& from,
+                                         SchedulerCall& read) {
   ReconcileOperations call;
   for (const auto& operation : from.operations()) {
-    call.operations.push_back(
-        {Text(operation.operation_id().value()), agent_id(operation.agent_id().value())});
+    call.operations.push_back({Text(operation.operation_id().value()),
+                               claimed_agent(operation.agent_id().value(), read)});
   }
   return call;
 }
 
-Kill kill(const Call::Kill& from) {
-  Kill call{Text(from.task_id().value()), agent_id(from.agent_id().value())};
+Kill kill(const Call::Kill& from, SchedulerCall& read) {
+  Kill call{Text(from.task_id().value()), claimed_agent(from.agent_id().value(), read)};
   if (from.kill_policy().has_grace_period()) {
     call.grace =
         Duration{std::max<std::int64_t>(0, from.kill_policy().grace_period().nanoseconds())};
@@ -150,7 +160,7 @@ Result<Content> call_content(const Call& call, const DefaultsOf& defaults_of, Sc
     case Call::SUPPRESS:
       return Suppress{texts(call.suppress().roles())};
     case Call::KILL:
-      return needs(call.has_kill(), "kill", [&] { return kill(call.kill()); });
+      return needs(call.has_kill(), "kill", [&] { return kill(call.kill(), read); });
     case Call::ACKNOWLEDGE:
       return needs(call.has_acknowledge(), "acknowledge",
                    [&] { return acknowledge(call.acknowledge()); });
@@ -158,10 +168,11 @@ Result<Content> call_content(const Call& call, const DefaultsOf& defaults_of, Sc
       return needs(call.has_acknowledge_operation_status(), "acknowledge_operation_status",
                    [&] { return acknowledge_operation(call.acknowledge_operation_status()); });
     case Call::RECONCILE:
-      return needs(call.has_reconcile(), "reconcile", [&] { return reconcile(call.reconcile()); });
+      return needs(call.has_reconcile(), "reconcile",
+                   [&] { return reconcile(call.reconcile(), read); });
     case Call::RECONCILE_OPERATIONS:
       return needs(call.has_reconcile_operations(), "reconcile_operations",
-                   [&] { return reconcile_operations(call.reconcile_operations()); });
+                   [&] { return reconcile_operations(call.reconcile_operations(), read); });
     case Call::SHUTDOWN:
       return needs(call.has_shutdown(), "shutdown", [&] {
         return ShutdownExecutor{{},

@@ -104,16 +104,28 @@ class EventWriter {
     }
   }
 
+  template <class Status>
+  void restore_agent_id(AgentId agent, Status& to) const {
+    if (!ForeignAgentIds::is_stand_in(agent)) return;
+    const ForeignAgentIds* const known = subscriber_.foreign_agents;
+    const std::string text = known == nullptr ? "" : known->text_of(agent);
+    to.clear_agent_id();
+    if (!text.empty()) to.mutable_agent_id()->set_value(text);
+  }
+
   void add_events(const UpdateForward& message) {
     add(Event::UPDATE, [&](Event& event) {
-      api::write(message.status, *event.mutable_update()->mutable_status());
+      auto& status = *event.mutable_update()->mutable_status();
+      api::write(message.status, status);
+      restore_agent_id(message.status.agent, status);
     });
   }
 
   void add_events(const OperationUpdateForward& message) {
     add(Event::UPDATE_OPERATION_STATUS, [&](Event& event) {
-      api::write(message.status, form({}),
-                 *event.mutable_update_operation_status()->mutable_status());
+      auto& status = *event.mutable_update_operation_status()->mutable_status();
+      api::write(message.status, form({}), status);
+      restore_agent_id(message.status.agent, status);
     });
   }
 

@@ -5,6 +5,7 @@
 #include <variant>
 
 #include "api/record_io.hpp"
+#include "api/status_executor.hpp"
 #include "backends/linux/hooks/task_hooks.hpp"
 #include "backends/linux/net/media_types.hpp"
 #include "backends/linux/os/owner.hpp"
@@ -37,6 +38,7 @@ class SchedulerEndpoint::Subscription final : public RemoteSession {
     subscriber_.format = format;
     subscriber_.master = &endpoint.address_;
     subscriber_.info = info_;
+    subscriber_.foreign_agents = &foreign_agents;
     subscriber_.describe = &endpoint.describe_;
     subscriber_.heartbeat_interval = endpoint.heartbeat_interval_;
   }
@@ -63,7 +65,7 @@ class SchedulerEndpoint::Subscription final : public RemoteSession {
       subscriber_.framework = message.as<Subscribed>().framework;
       endpoint_.latest_[framework()] = this;
     }
-    if (message.is<UpdateForward>()) return send_update(message);
+    if (message.is<UpdateForward>()) return send_update(message.as<UpdateForward>().status);
     write_events(message);
     // Some clients process a record only when the next one arrives.
     if (message.is<Subscribed>()) send_heartbeat();
@@ -80,6 +82,7 @@ class SchedulerEndpoint::Subscription final : public RemoteSession {
   [[nodiscard]] const Ref<FrameworkInfo>& shared_info() const { return info_; }
 
   SessionId session;
+  api::ForeignAgentIds foreign_agents;
 
  private:
   struct Update {
@@ -93,18 +96,18 @@ class SchedulerEndpoint::Subscription final : public RemoteSession {
   }
 
   // A framework that does not understand TASK_KILLING gets it only from its own executors.
-  void send_update(const Body& message) {
-    const StatusUpdate& status = message.as<UpdateForward>().status;
+  void send_update(StatusUpdate status) {
     const bool its_own = status.details && status.details->said.valid();
-    if (status.state != TaskState::Killing || subscriber_.format.killing || its_own) {
-      return write_events(message);
+    if (status.state == TaskState::Killing && !subscriber_.format.killing && !its_own) {
+      if (status.uuid.valid()) {
+        return endpoint_.deliver(session, Ack{status.agent, status.task, status.uuid});
+      }
+      status.state = TaskState::Running;  // The answer to RECONCILE.
     }
-    if (status.uuid.valid()) {
-      return endpoint_.deliver(session, Ack{status.agent, status.task, status.uuid});
+    if (const Ref<TaskInfo> task = endpoint_.find_task(framework(), status.task)) {
+      status = api::with_executor(std::move(status), *task);
     }
-    StatusUpdate running = status;  // The answer to RECONCILE.
-    running.state = TaskState::Running;
-    write_events(endpoint_.body(UpdateForward{std::move(running)}));
+    write_events(endpoint_.body(UpdateForward{std::move(status)}));
   }
 
   void write(const std::string& record) { stream_->write(api::with_size_line(record)); }
@@ -172,6 +175,12 @@ void SchedulerEndpoint::send_heartbeats() {
 SchedulerEndpoint::Subscription* SchedulerEndpoint::find(FrameworkId framework) const {
   const auto caller = latest_.find(framework);
   return caller == latest_.end() ? nullptr : caller->second;
+}
+
+Ref<TaskInfo> SchedulerEndpoint::find_task(FrameworkId framework, const Text& name) const {
+  const Slot owner = master_.frameworks().find(framework);
+  const Slot task = owner == kNoSlot ? kNoSlot : master_.task_table().find(owner, name);
+  return task == kNoSlot ? nullptr : master_.task_table()[task].info;
 }
 
 std::optional<HttpResponse> SchedulerEndpoint::refusal(const HttpRequest& head) const {
@@ -288,6 +297,12 @@ HttpResponse SchedulerEndpoint::handle_call(api::SchedulerCall call, Subscriptio
   if (auto* const accept = std::get_if<Accept>(&call.content);
       accept != nullptr && hook_ != nullptr) {
     decorate_tasks(*hook_, call.framework, caller.shared_info(), *accept);
+  }
+  for (const std::string& agent : call.foreign_agents) caller.foreign_agents.add(agent);
+  // A placeholder for the agent must not keep a task alive.
+  if (auto* const kill = std::get_if<Kill>(&call.content);
+      kill != nullptr && !call.foreign_agents.empty() && find_task(call.framework, kill->task)) {
+    kill->agent = {};
   }
   for (OperationStatus& status : call.refused) {
     status.framework = call.framework;

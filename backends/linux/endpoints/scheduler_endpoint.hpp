@@ -57,6 +57,8 @@ class SchedulerEndpoint {
   // Whether the master would accept the update: 200, 400 or 403.
   [[nodiscard]] HttpResponse check_update(const Subscribe& update) const;
   [[nodiscard]] Subscription* find(FrameworkId framework) const;
+  // Null if the master does not have it.
+  [[nodiscard]] Ref<TaskInfo> find_task(FrameworkId framework, const Text& name) const;
   template <class Message>
   [[nodiscard]] Body body(Message message);
   template <class Message>

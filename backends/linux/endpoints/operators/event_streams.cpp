@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "api/status_executor.hpp"
 #include "backends/linux/net/media_types.hpp"
 
 namespace meseta {
@@ -21,7 +22,8 @@ std::string event_for(const MasterReader& reader, const MasterNews& news, api::E
     case MasterNews::Kind::TaskAdded:
       return api::task_added(MasterReader::task(owner, *news.task, status.state), encoding);
     case MasterNews::Kind::TaskUpdated:
-      return api::task_updated(known_as(owner.id, owner.info), status, encoding);
+      return api::task_updated(known_as(owner.id, owner.info),
+                               api::with_executor(status, *news.task), encoding);
     case MasterNews::Kind::AgentAdded:
       return api::agent_added(reader.agent(status.agent, news.agent), encoding);
     case MasterNews::Kind::AgentRemoved:
