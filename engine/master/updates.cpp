@@ -44,16 +44,19 @@ void note(State& m, Slot task, const StatusUpdate& status, Time now) {
 
 }  // namespace
 
+void adapt_status(const FrameworkInfo& framework, StatusUpdate& status) {
+  if (framework.partition_aware) return;
+  status.state = without_partitions(status.state);
+  status.latest_state = without_partitions(status.latest_state);
+  if (status.reason == StatusReason::AgentRemovedByOperator) {
+    status.reason = StatusReason::AgentRemoved;
+  }
+}
+
 void tell(State& m, Slot framework, StatusUpdate status, const Turn& turn) {
   const FrameworkRecord& record = m.frameworks[framework];
   if (record.state != FrameworkState::Connected) return;
-  if (!record.info->partition_aware) {
-    status.state = without_partitions(status.state);
-    status.latest_state = without_partitions(status.latest_state);
-    if (status.reason == StatusReason::AgentRemovedByOperator) {
-      status.reason = StatusReason::AgentRemoved;
-    }
-  }
+  adapt_status(*record.info, status);
   ++m.stats.updates_forwarded;
   turn.out.send(record.session, UpdateForward{std::move(status)});
 }

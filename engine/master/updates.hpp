@@ -16,8 +16,10 @@
 
 namespace meseta::master {
 
-// Sends an update to a framework, if it is connected. Frameworks that are not partition-aware get
-// LOST instead of the newer states.
+// Frameworks that are not partition-aware get LOST instead of the newer states.
+void adapt_status(const FrameworkInfo& framework, StatusUpdate& status);
+
+// Adapts an update and sends it to a framework, if that is connected.
 void tell(State& m, Slot framework, StatusUpdate status, const Turn& turn);
 
 // The time of a state that the master reports: now, or for UNREACHABLE when the agent was last

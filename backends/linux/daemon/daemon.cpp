@@ -207,7 +207,7 @@ Result<void> Daemon::listen() {
 }
 
 Result<void> Daemon::add_master() {
-  Observer& observer = pages_.agent_observer(lost_agents_);
+  Observer& observer = pages_.agent_observer(pending_updates_);
   reactor_.loop().dispatcher().observe(&observer);
   if (election_) {
     reactor_.loop().dispatcher().observe(&pages_.add_master(observer));

@@ -25,6 +25,7 @@
 #include "backends/linux/net/module_authenticator.hpp"
 #include "backends/linux/os/file_lock.hpp"
 #include "backends/linux/pages/daemon_pages.hpp"
+#include "backends/linux/transport/pending_updates.hpp"
 #include "backends/linux/transport/remote_master.hpp"
 
 namespace meseta {
@@ -79,6 +80,7 @@ class Daemon {
   Master master_;  // Not part of the loop if the master is remote.
   EngineObserver engine_observer_{log_, master_};
   LostAgentHook lost_agents_{options_.hook.get(), master_, engine_observer_};
+  PendingUpdates pending_updates_{reactor_, router_, master_, lost_agents_};
   NodeId master_node_;  // Of the local or the remote master.
   std::vector<NodeId> framework_nodes_;
   std::unique_ptr<RemoteMaster> remote_master_;
