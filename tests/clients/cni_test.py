@@ -129,6 +129,21 @@ class Networks(CniTest):
         self.assertEqual(self.agent.output("names"),
                          "db\n10.88.0.2 db\nnameserver 10.88.0.1\nsearch a.test b.test\nNoNewPrivs:\t1\n")
 
+    def test_name_servers_on_the_loopback_link_of_the_host_are_left_out(self) -> None:
+        own, upstream = self.folder / "resolver", Path("/run/NetworkManager/no-stub-resolv.conf")
+        local = "nameserver 127.0.0.1\nnameserver\t127.0.1.1 # cache\nnameserver ::1\nsearch a.test\n"
+        own.write_text(local)
+        shell(f"mount --bind {own} /etc/resolv.conf")
+        self.addCleanup(shell, "umount /etc/resolv.conf")
+        self.start(*self.flags)
+        self.assertEqual(self.output("none", "cat /etc/resolv.conf", joining("blue")), "search a.test\n")
+        wait_until(lambda: "warning name_servers_removed removed=127.0.0.1,127.0.1.1,::1 used=none" in self.log.read_text())
+        upstream.parent.mkdir(exist_ok=True)
+        upstream.write_text("nameserver 127.0.0.2\nnameserver 10.88.0.7\n")
+        self.assertEqual(self.output("behind", "cat /etc/resolv.conf", joining("blue")), "search a.test\nnameserver 10.88.0.7\n")
+        own.write_text(local + "nameserver fd00::1")
+        self.assertEqual(self.output("other", "cat /etc/resolv.conf", joining("blue")), "search a.test\nnameserver fd00::1\n")
+
     def test_an_image_gets_the_names_unless_a_volume_replaces_them(self) -> None:
         shell(f"cd {self.folder}; mkdir -p tiny/bin; cp /bin/busybox tiny/bin/sh; echo mine > mine")
         self.start("--isolation=network/cni,filesystem/linux", *self.flags[1:], f"--images-dir={self.folder}")
@@ -253,6 +268,18 @@ class Plugins(CniTest):
         self.network("slow", self.plugin("hangs", ADD="sleep 120"))
         self.start(*self.flags, "--network-cni-plugin-timeout=200ms")
         self.assertIn("ADD of hangs: no answer within 200ms", self.failure(joining("slow")))
+        self.assert_nothing_left()
+
+    def test_a_failed_del_is_repeated_while_other_networks_stay(self) -> None:
+        self.network("red", bridge(1), self.plugin("busy", DEL="[ -e go ] || exit 1"))
+        self.start(*self.flags)
+        self.launch("web", "sleep 600", container=joining("blue"))
+        kept = self.update("web", "TASK_RUNNING")["container_status"]["container_id"]["value"]
+        self.output("task", "true", joining("red"))
+        wait_until(lambda: "DEL of busy: exit status 1" in self.log.read_text())
+        (self.folder / "go").touch()
+        wait_until(lambda: glob.glob("/run/meseta/networks/*/") == [f"/run/meseta/networks/{kept}/"])
+        self.kill("web")
         self.assert_nothing_left()
 
     def test_a_failed_del_is_repeated_by_the_next_agent(self) -> None:

@@ -1,18 +1,44 @@
 #include "backends/linux/containerizers/container_network.hpp"
 
+#include <unistd.h>
+
+#include <fstream>
+
 #include "backends/linux/container/network_folder.hpp"
 #include "backends/linux/isolators/network/cni/cni_networks.hpp"
 #include "backends/linux/isolators/network/port_mapping/port_mapping.hpp"
 
 namespace meseta {
 
-Result<void> disconnect_network(const ContainerPlan& plan) {
+namespace {
+
+constexpr const char* kStuckFile = "/stuck";  // In the network's folder.
+
+Result<void> remove_network(const ContainerPlan& plan) {
   const NetworkFolder folder(plan.network.folder);
   TRY(CniNetworks(plan).remove());  // Its addresses can outlast the folder.
   if (!folder.exists()) return {};
   TRY(port_mapping::PortMapping::disconnect(folder));
   folder.remove();
   return {};
+}
+
+}  // namespace
+
+Result<void> disconnect_network(const ContainerPlan& plan) {
+  Result<void> removed = remove_network(plan);
+  if (!removed && !plan.network.folder.empty()) {
+    std::ofstream(plan.network.folder + kStuckFile) << removed.error().message << '\n';
+  }
+  return removed;
+}
+
+std::vector<std::string> stuck_networks(const std::string& work) {
+  std::vector<std::string> folders;
+  for (const NetworkFolder& folder : NetworkFolder::orphans(work)) {
+    if (access((folder.path() + kStuckFile).c_str(), F_OK) == 0) folders.push_back(folder.path());
+  }
+  return folders;
 }
 
 void disconnect_orphans(const std::string& work) {

@@ -1,5 +1,7 @@
 #include "backends/linux/daemon/daemon.hpp"
 
+#include <unistd.h>
+
 #include <algorithm>
 #include <filesystem>
 #include <system_error>
@@ -235,11 +237,18 @@ Result<void> Daemon::add_agents() {
           options_.resources.push_reservation({.role = Text(options_.default_role)});
     }
   }
+  std::vector<std::string> folders;
   for (std::uint32_t i = 0; i < options_.agents; ++i) {
     const auto folder = agents_.add(pages_.info());
     TRY(folder);
     pages_.add_agent(*folder, agents_.nodes().back());
     agent_api_.add(agents_.nodes().back(), *agents_.agents().back(), *folder);
+    folders.push_back(*folder);
+  }
+  // Containers of an earlier process can have networks, whatever the isolators are now.
+  if (!options_.launcher && geteuid() == 0) {
+    networks_.start(std::move(folders),
+                    options_.isolation.find("network/cni") != std::string::npos);
   }
   return {};
 }

@@ -16,6 +16,7 @@
 #include "backends/linux/daemon/daemon_options.hpp"
 #include "backends/linux/daemon/local_agents.hpp"
 #include "backends/linux/daemon/local_master.hpp"
+#include "backends/linux/daemon/network_upkeep.hpp"
 #include "backends/linux/endpoints/agent/agent_api.hpp"
 #include "backends/linux/endpoints/daemon_calls.hpp"
 #include "backends/linux/hooks/lost_agent_hook.hpp"
@@ -81,6 +82,7 @@ class Daemon {
   EngineObserver engine_observer_{log_, master_};
   LostAgentHook lost_agents_{options_.hook.get(), master_, engine_observer_};
   PendingUpdates pending_updates_{reactor_, router_, master_, lost_agents_};
+  NetworkUpkeep networks_{reactor_, log_};
   NodeId master_node_;  // Of the local or the remote master.
   std::vector<NodeId> framework_nodes_;
   std::unique_ptr<RemoteMaster> remote_master_;

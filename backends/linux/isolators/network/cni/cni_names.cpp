@@ -11,7 +11,7 @@
 #include <cstring>
 #include <fstream>
 
-#include "backends/linux/os/read_file.hpp"
+#include "backends/linux/isolators/network/cni/host_resolver.hpp"
 #include "engine/base/try.hpp"
 
 namespace meseta {
@@ -38,13 +38,6 @@ void mount_name_file(const std::string& name, const api::Container& wants, Conta
                          .read_only = true,
                          .source = plan.network.folder + "/" + name,
                          .target = target});
-}
-
-// A container cannot reach systemd-resolved on the host's loopback link, but the servers behind it.
-std::string host_resolver() {
-  std::string text = read_file("/etc/resolv.conf").value_or("");
-  if (text.find("nameserver 127.0.0.53") == std::string::npos) return text;
-  return read_file("/run/systemd/resolve/resolv.conf").value_or(text);
 }
 
 Result<void> write_for_all_users(const std::string& path, const std::string& text) {
@@ -84,7 +77,7 @@ Result<void> write_names(const ContainerPlan& plan, const std::vector<CniResult>
   TRY(write_for_all_users(folder + "/hostname", plan.hostname + "\n"));
   TRY(write_for_all_users(folder + "/hosts", hosts));
   return write_for_all_users(folder + "/resolv.conf",
-                             resolver.empty() ? host_resolver() : resolver);
+                             resolver.empty() ? HostResolver::read().text : resolver);
 }
 
 }  // namespace meseta
