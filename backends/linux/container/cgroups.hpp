@@ -1,16 +1,19 @@
 // Cgroups finds the cgroup controllers of this computer, of version 1 and 2.
 //
-//     version 1   a hierarchy per controller    /sys/fs/cgroup/memory/ROOT/CONTAINER
-//     version 2   one for all controllers       /sys/fs/cgroup/ROOT/CONTAINER
+//     version 1   a hierarchy per controller    /sys/fs/cgroup/memory/HOME/ROOT/CONTAINER
+//     version 2   one for all controllers       /sys/fs/cgroup/HOME/ROOT/CONTAINER
 //
-// A computer can have controllers of both versions, but each controller only in one.
+// A computer can have controllers of both versions, but each controller only in one. HOME is in
+// cgroup_home.hpp. If it is a scope, there is no ROOT.
 #pragma once
 
+#include <functional>
 #include <map>
 #include <optional>
 #include <string>
 #include <string_view>
 
+#include "backends/linux/container/cgroup_home.hpp"
 #include "backends/linux/container/plan.hpp"
 #include "engine/base/result.hpp"
 
@@ -21,10 +24,12 @@ class Cgroups {
   struct Controller {
     std::string folder;  // Of the cgroups of all containers.
     int version = 1;
+    std::string hierarchy;        // Its mount. Empty: all containers are in `folder`.
+    std::function<void()> renew;  // Set if the folder can vanish. Makes it again.
   };
 
   // From `mountinfo`, the text of /proc/self/mountinfo.
-  Cgroups(std::string_view mountinfo, std::string root);
+  Cgroups(std::string_view mountinfo, std::string root, CgroupHome home = {});
 
   // Makes the folder for the cgroups of containers. Refused: there is no such controller, or the
   // kernel refuses.
@@ -37,6 +42,9 @@ class Cgroups {
   };
   [[nodiscard]] std::optional<Place> find(const std::string& controller,
                                           std::string_view memberships) const;
+
+  // The folder of a cgroup with this path in /proc/PID/cgroup. Empty: it is not mounted.
+  [[nodiscard]] std::string folder_of(const std::string& controller, const std::string& path) const;
 
   // The number that a file begins with. None: there is no number.
   [[nodiscard]] static std::optional<std::uint64_t> read_number(const std::string& path);
@@ -51,9 +59,16 @@ class Cgroups {
                                  const std::string& which = "");
 
  private:
-  std::map<std::string, std::string, std::less<>> first_;  // Mounts by controller, version 1.
-  std::string second_;                                     // The mount of version 2, if any.
+  struct Mount {
+    std::string folder;
+    std::string top;  // The path of the cgroup that is mounted. Empty: the root.
+  };
+  [[nodiscard]] Result<Controller> enable_second(const std::string& controller) const;
+
+  std::map<std::string, Mount, std::less<>> first_;  // By controller, version 1.
+  Mount second_;                                     // Of version 2, if any.
   std::string root_;
+  CgroupHome home_;
 };
 
 // The container's cgroup for a controller. Adds one to the plan if there is none in that hierarchy.

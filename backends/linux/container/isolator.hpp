@@ -12,6 +12,7 @@
 #include <optional>
 #include <string>
 
+#include "backends/linux/container/cgroup_home.hpp"
 #include "backends/linux/container/config.hpp"
 #include "backends/linux/container/network_options.hpp"
 #include "backends/linux/container/plan.hpp"
@@ -73,7 +74,7 @@ class Isolator {
 };
 
 struct IsolationOptions {
-  std::string cgroups_root = "meseta";  // Below the mount of each hierarchy.
+  std::string cgroups_root = "meseta";  // Below `cgroup_home`.
   bool cfs_quota = false;     // Limit containers to their `cpus`, even if processors are idle.
   bool swap_limited = false;  // Count swap as memory.
   std::uint32_t pids_max = 32'768;                // Processes and threads of a container.
@@ -95,6 +96,7 @@ struct IsolationOptions {
   // Modules that can be selected, by name.
   std::map<std::string, std::shared_ptr<const IsolatorModule>, std::less<>> isolators;
   std::map<std::string, std::shared_ptr<const ContainerizerModule>, std::less<>> containerizers;
+  CgroupHome cgroup_home;
 };
 
 }  // namespace meseta

@@ -42,8 +42,8 @@ Result<std::shared_ptr<const Isolation>> Isolation::make(std::string_view names,
     return refuse("invalid cgroup name '" + root +
                   "'; expected a name without / that does not begin with .");
   }
-  const IsolatorTools tools{
-      options, Cgroups(read_file("/proc/self/mountinfo").value_or(""), options.cgroups_root)};
+  const IsolatorTools tools{options, Cgroups(read_file("/proc/self/mountinfo").value_or(""),
+                                             options.cgroups_root, options.cgroup_home)};
   const auto isolation = std::make_shared<Isolation>();
   isolation->networks_defined_ = !options.cni.config_folder.empty();
   while (!names.empty()) {

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "backends/linux/election/folder_election.hpp"
+#include "backends/linux/launcher/cgroup_delegation.hpp"
 #include "backends/linux/log/request_log.hpp"
 #include "backends/linux/net/address.hpp"
 #include "backends/linux/os/machine.hpp"
@@ -102,6 +103,17 @@ void set_watched_ports(DaemonOptions& options) {
   watch.agent_ports = (given.empty() ? machine_resources(options.work, 1) : given).ports().list();
 }
 
+void set_cgroup_home(DaemonOptions& options) {
+  IsolationOptions& containers = options.containers;
+  if (geteuid() != 0 || (options.isolation.empty() && containers.containerizers.empty())) return;
+  if (auto home = find_cgroup_home(containers.cgroups_root)) {
+    containers.cgroup_home = *std::move(home);
+  } else {
+    EventLog(options.log_level)
+        .write(LogLevel::Warning, "cgroups_not_delegated", {{"why", home.error().message}});
+  }
+}
+
 }  // namespace
 
 Daemon::Daemon(Options options, const Containerizers::Factory& containerizers)
@@ -139,6 +151,7 @@ Result<std::unique_ptr<Daemon>> Daemon::start(Options options) {
   raise_file_limit();  // Each task and each client needs some.
   set_mapped_ports(options);
   set_watched_ports(options);
+  set_cgroup_home(options);
   auto containerizers = Containerizers::make(options.containerizers, options.isolation,
                                              options.containers, options.docker);
   TRY(containerizers);

@@ -25,7 +25,7 @@ class MemoryCgroup final : public Isolator {
   MemoryCgroup(Cgroups::Controller controller, bool swap_limited)
       : controller_(std::move(controller)),
         swap_limited_(swap_limited),
-        protection_(std::make_shared<MemoryProtection>(controller_.folder)) {}
+        protection_(std::make_shared<MemoryProtection>()) {}
   // Refused: this computer cannot limit swap.
   [[nodiscard]] static Result<void> check_swap_limit(const Cgroups::Controller& controller);
 

@@ -21,10 +21,12 @@ void MemoryProtection::resize(const std::string& cgroup, std::uint64_t bytes) {
 
 void MemoryProtection::set(const std::string& cgroup, std::uint64_t bytes) {
   std::uint64_t& amount = amounts_[cgroup];
-  sum_ = sum_ - amount + bytes;
+  const std::string parent = cgroup.substr(0, cgroup.rfind('/'));
+  std::uint64_t& sum = sums_[parent];
+  sum = sum - amount + bytes;
   amount = bytes;
   if (bytes == 0) amounts_.erase(cgroup);
-  Cgroups::write(folder_ + "/memory.low", std::to_string(sum_));
+  Cgroups::write(parent + "/memory.low", std::to_string(sum));
 }
 
 }  // namespace meseta

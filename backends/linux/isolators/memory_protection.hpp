@@ -10,15 +10,11 @@
 #include <memory>
 #include <mutex>
 #include <string>
-#include <utility>
 
 namespace meseta {
 
 class MemoryProtection : public std::enable_shared_from_this<MemoryProtection> {
  public:
-  // `folder`: of the parent.
-  explicit MemoryProtection(std::string folder) : folder_(std::move(folder)) {}
-
   // Counts a container as long as the caller holds the result.
   [[nodiscard]] std::shared_ptr<const void> protect(const std::string& cgroup, std::uint64_t bytes);
   // Changes the amount of a container that is counted.
@@ -27,10 +23,9 @@ class MemoryProtection : public std::enable_shared_from_this<MemoryProtection> {
  private:
   void set(const std::string& cgroup, std::uint64_t bytes);
 
-  const std::string folder_;
   std::mutex mutex_;
   std::map<std::string, std::uint64_t> amounts_;  // By cgroup.
-  std::uint64_t sum_ = 0;
+  std::map<std::string, std::uint64_t> sums_;  // By parent. Recovered containers can have another.
 };
 
 }  // namespace meseta

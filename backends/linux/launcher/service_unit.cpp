@@ -8,19 +8,18 @@
 
 #include <algorithm>
 #include <array>
+#include <chrono>
 #include <csignal>
+#include <mutex>
+#include <thread>
 #include <vector>
 
 #include "backends/linux/os/descriptor.hpp"
+#include "backends/linux/os/read_file.hpp"
 
 namespace meseta {
 
-namespace {
-
-constexpr std::string_view kProperty = "KillMode=";
-
-// The path in the hierarchy that systemd manages: `1:name=systemd:PATH`, or `0::PATH` if there is
-// no other.
+// `1:name=systemd:PATH`, or `0::PATH` if there is no other.
 std::string_view systemd_path(std::string_view cgroups) {
   std::string_view path;
   while (!cgroups.empty()) {
@@ -35,7 +34,9 @@ std::string_view systemd_path(std::string_view cgroups) {
   return path;
 }
 
-// Starts a program whose output goes to the pipe. Returns its process id; 0: it cannot be started.
+namespace {
+
+// Starts a program whose output goes to `output`. Returns its process id; 0: it cannot be started.
 pid_t start(std::vector<std::string> arguments, int output) {
   std::vector<char*> pointers;
   pointers.reserve(arguments.size() + 1);
@@ -46,10 +47,18 @@ pid_t start(std::vector<std::string> arguments, int output) {
   posix_spawn_file_actions_addopen(&actions, STDIN_FILENO, "/dev/null", O_RDONLY, 0);
   posix_spawn_file_actions_adddup2(&actions, output, STDOUT_FILENO);
   posix_spawn_file_actions_addopen(&actions, STDERR_FILENO, "/dev/null", O_WRONLY, 0);
+  posix_spawn_file_actions_addclosefrom_np(&actions, STDERR_FILENO + 1);
+  posix_spawnattr_t attributes;
+  posix_spawnattr_init(&attributes);
+  sigset_t none;
+  sigemptyset(&none);
+  posix_spawnattr_setsigmask(&attributes, &none);
+  posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETSID | POSIX_SPAWN_SETSIGMASK);
   pid_t pid = 0;
   const int error =
-      posix_spawnp(&pid, pointers.front(), &actions, nullptr, pointers.data(), environ);
+      posix_spawnp(&pid, pointers.front(), &actions, &attributes, pointers.data(), environ);
   posix_spawn_file_actions_destroy(&actions);
+  posix_spawnattr_destroy(&attributes);
   return error == 0 ? pid : 0;
 }
 
@@ -71,12 +80,13 @@ std::optional<ServiceUnit> ServiceUnit::find(std::string_view cgroups) {
   return found;
 }
 
-std::string ServiceUnit::kill_mode(const std::string& systemctl, Duration patience) const {
+std::string ServiceUnit::property(const std::string& key, const std::string& systemctl,
+                                  Duration patience) const {
   std::array<int, 2> pipe{};
   if (pipe2(pipe.data(), O_CLOEXEC) != 0) return {};
   const Descriptor read_end(pipe[0]);
   Descriptor write_end(pipe[1]);
-  std::vector<std::string> command{systemctl, "show", "--property=KillMode", "--", name};
+  std::vector<std::string> command{systemctl, "show", "--property=" + key, "--", name};
   if (of_user) command.insert(command.begin() + 1, "--user");
   const pid_t pid = start(std::move(command), write_end.get());
   write_end = Descriptor();
@@ -89,7 +99,33 @@ std::string ServiceUnit::kill_mode(const std::string& systemctl, Duration patien
   waitpid(pid, nullptr, 0);
   std::string_view line(text.data(), static_cast<std::size_t>(std::max<ssize_t>(size, 0)));
   line = line.substr(0, line.find('\n'));
-  return std::string(line.starts_with(kProperty) ? line.substr(kProperty.size()) : "");
+  return std::string(line.starts_with(key + "=") ? line.substr(key.size() + 1) : "");
+}
+
+Result<void> ServiceUnit::start_scope(const std::string& scope, const std::string& folder) const {
+  static std::mutex mutex;
+  const std::scoped_lock lock(mutex);
+  const auto runs = [&] {
+    return read_file(folder + "/cgroup.events").value_or("").find("populated 1") !=
+           std::string::npos;
+  };
+  if (runs()) return {};
+  const Descriptor nowhere(open("/dev/null", O_WRONLY | O_CLOEXEC));
+  // At a shutdown `Before` stops the agent first, so that it does not start the scope again.
+  const pid_t pid =
+      start({"systemd-run", of_user ? "--user" : "--system", "--scope", "--collect",
+             "--unit=" + scope, "--slice=-.slice", "--description=Meseta containers",
+             "--property=Delegate=yes", "--property=TasksMax=infinity", "--property=Before=" + name,
+             "env", "-i", "/bin/sh", "-c", "cd /; sleep infinity &"},
+            nowhere.get());
+  if (pid == 0) return refuse("cannot run systemd-run to start " + scope);
+  const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds(30);
+  while (waitpid(pid, nullptr, WNOHANG) == 0) {
+    if (std::chrono::steady_clock::now() > deadline) kill(pid, SIGKILL);
+    std::this_thread::sleep_for(std::chrono::milliseconds(5));
+  }
+  if (runs()) return {};
+  return refuse("systemd-run has not started " + scope + " in " + folder);
 }
 
 bool kills_tasks(std::string_view kill_mode) {
