@@ -75,9 +75,10 @@ std::optional<Duration> grace_of(const ExecutorInfo& executor) {
 }
 
 ExecutorTitle executor_title(const TaskInfo& task) {
-  if (!task.command) {
+  if (task.executor || !task.command) {
+    const Text& payload = task.executor ? task.executor->payload : task.payload;
     mesos::v1::ExecutorInfo executor;
-    static_cast<void>(executor.ParsePartialFromString(task.payload.str()));
+    static_cast<void>(executor.ParsePartialFromString(payload.str()));
     return {executor.name(), executor.source()};
   }
   const auto command = command_in<mesos::v1::TaskInfo>(task.payload);

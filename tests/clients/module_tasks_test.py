@@ -212,7 +212,7 @@ class Oversubscription(ModuleCase):
 
     def test_what_is_in_use_stays_lent_until_the_controller_evicts_it(self) -> None:
         master = self.logging(*FAST, kind="master")
-        self.logging("--master", f"127.0.0.1:{master.port}", *self.flags[2:], kind="agent")
+        agent = self.logging("--master", f"127.0.0.1:{master.port}", *self.flags[2:], kind="agent")
         self.await_lent(master, 3)
         framework = self.borrower(master, "PARTITION_AWARE")
         start(framework, "owner", cpus=4)
@@ -223,6 +223,7 @@ class Oversubscription(ModuleCase):
         status = framework.state_of("borrower", *ENDS)
         self.assertEqual([status[key] for key in ("state", "reason", "source", "message")],
                          ["TASK_GONE", "REASON_CONTAINER_PREEMPTED", "SOURCE_AGENT", "Evicted: it is listed"])
+        self.assertEqual(agent.page("/metrics/snapshot")["slave/executors_preempted"], 1)
         self.await_lent(master, 1)
         self.assertEqual([task["id"] for task in master.page("/tasks")["tasks"] if task["state"] == "TASK_RUNNING"], ["owner"])
         self.assertIn("is no container with revocable resources", self.log())

@@ -174,7 +174,7 @@ class Executors(ClusterTest):
         self.assertEqual(status["executor_id"], {"value": "pod"})
         self.assertIn("parent", status["container_status"]["container_id"])
 
-    def test_the_tasks_of_a_group_have_different_series_of_statistics(self):
+    def test_the_tasks_of_a_group_have_one_series_of_statistics(self):
         framework = self.subscribed()
         offer = framework.next("OFFERS")["offers"]["offers"][0]
         tasks = [{"name": "same", "task_id": {"value": name}, "agent_id": offer["agent_id"],
@@ -182,8 +182,8 @@ class Executors(ClusterTest):
         group = {"executor": {"executor_id": {"value": "pod"}, "type": "DEFAULT"}, "task_group": {"tasks": tasks}}
         framework.call("ACCEPT", accept={"offer_ids": [offer["id"]], "operations": [{"type": "LAUNCH_GROUP", "launch_group": group}]})
         address = f"127.0.0.1:{self.cluster.port}/slave(1)"
-        wait_until(lambda: len(tools.container_series(address)) >= 2)
-        self.assertEqual(sorted(tools.container_series(address)), [("pod", framework.info["id"]["value"], name) for name in "ab"])
+        wait_until(lambda: len(self.cluster.page("/slave(1)/containers?by_task=true")) == 2)
+        self.assertEqual(sorted(tools.container_series(address)), [("pod", framework.info["id"]["value"], "")])
 
 
 class Master(ClusterTest):

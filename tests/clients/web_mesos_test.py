@@ -7,6 +7,7 @@ It is not part of Meseta. WEBUI_OF_MESOS names a copy, such as src/webui of Meso
 import json
 import os
 import re
+import tempfile
 import unittest
 from pathlib import Path
 from typing import Any
@@ -50,7 +51,9 @@ class Copy(BrowserCase):
 
     def setUp(self) -> None:
         super().setUp()
-        self.cluster = BusyCluster(self, "--webui_dir", COPY, agent_flags=("--hostname", "127.0.0.1"))
+        self.logs = Path(self.enterContext(tempfile.TemporaryDirectory(prefix="meseta-")))
+        self.cluster = BusyCluster(self, "--webui_dir", COPY, f"--log-dir={self.logs}",
+                                   agent_flags=("--hostname", "127.0.0.1", f"--log-dir={self.logs}"))
         self.driver.get(f"http://127.0.0.1:{self.cluster.master.port}/")
         self.sees("home", "Cluster: busy", "web web eng RUNNING healthy", "done done eng FINISHED", "Running 1", "Total 4 0 1.0 GB 1.1 GB")
 
@@ -88,8 +91,24 @@ class Copy(BrowserCase):
         self.go(f"{agent}/frameworks/{self.cluster.framework_id}")
         self.sees("agent-framework", "Roles: eng", "Completed Executors", "Sandbox")
         self.follow("web")
-        self.sees("executor", "Executor Role: eng", "web web eng TASK_RUNNING healthy 0.5 0 32 MB")
+        self.sees("executor", "Executor Role: eng", "web web eng TASK_RUNNING healthy 0.5", "32 MB")
         self.until(lambda: bool(re.search(r"cpus [\d.]+ [\d.]+ gpus n/a 0 mem [\d.]+ [km]b \d+ mb", self.words())), True)
+
+    def test_the_logs_of_the_daemons(self) -> None:
+        self.expected_errors = ["/favicon.ico"]
+        first = self.driver.current_window_handle
+        for kind, view, title in (("master", "", "Leading Master Log"), ("agent", f"agents/{self.cluster.agent_id['value']}", "Agent Log")):
+            (self.logs / f"meseta-{kind}.log").write_text(f"line of the {kind}\n")
+            self.go(view)
+            self.sees(kind, title)
+            self.driver.find_element("css selector", "[ng-click^=streamLogs]").click()
+            self.until(lambda: len(self.driver.window_handles), 2)
+            self.driver.switch_to.window(next(window for window in self.driver.window_handles if window != first))
+            try:
+                self.shows("#data", f"line of the {kind}")
+            finally:
+                self.driver.close()
+                self.driver.switch_to.window(first)
 
     def test_the_sandbox_and_a_growing_log(self) -> None:
         self.expected_errors = ["/favicon.ico"]  # The window of the log names no icon.

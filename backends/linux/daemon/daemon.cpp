@@ -3,6 +3,7 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <cctype>
 #include <filesystem>
 #include <system_error>
 #include <utility>
@@ -12,6 +13,7 @@
 #include "backends/linux/log/request_log.hpp"
 #include "backends/linux/net/address.hpp"
 #include "backends/linux/os/machine.hpp"
+#include "backends/linux/os/percent.hpp"
 #include "backends/linux/os/secret.hpp"
 #include "engine/base/try.hpp"
 
@@ -40,6 +42,22 @@ std::string_view route(std::string_view path) {
   }
   while (path.size() > 1 && path.ends_with('/')) path.remove_suffix(1);
   return path;
+}
+
+// Clients may encode any character, as in `/slave%281%29`. Those that no route has stay encoded, so
+// the path keeps its segments and is safe in a header.
+std::string plain_path(std::string_view path) {
+  constexpr std::size_t kEscapeBytes = 3;
+  std::string plain;
+  while (!path.empty()) {
+    const std::string meant = path[0] == '%' ? percent_decoded(path.substr(0, kEscapeBytes)) : "";
+    const bool decoded =
+        meant.size() == 1 && (std::isalnum(static_cast<unsigned char>(meant[0])) != 0 ||
+                              meant.find_first_of("()-_.~") == 0);
+    plain += decoded ? meant[0] : path[0];
+    path.remove_prefix(decoded ? kEscapeBytes : 1);
+  }
+  return plain;
 }
 
 // Pages that need no authentication.
@@ -294,6 +312,7 @@ void Daemon::announce_leader(Epoch epoch) {
 
 void Daemon::authenticate(HttpRequest& head,
                           const std::function<void(HttpServer::Admission)>& decided) {
+  if (head.path.find('%') != std::string::npos) head.path = plain_path(head.path);
   if (const auto refusal = sites_.refusal(head))
     return admit(head, tl::unexpected(*refusal), decided);
   head.from_known_page = sites_.knows_page(head);

@@ -120,8 +120,8 @@ HttpResponse DaemonCalls::set_level(const api::DaemonCall& call, const Subject& 
 void DaemonCalls::answer_from_disk(const api::DaemonCall& call, const Subject& caller,
                                    api::Encoding encoding,
                                    const std::shared_ptr<HttpExchange>& exchange) {
-  const auto reader =
-      std::make_shared<const Approver>(authorizer_.approver(caller, Action::AccessSandboxes));
+  const auto reader = std::make_shared<const Approver>(
+      authorizer_.approver(caller, SandboxFiles::action_for(call.path)));
   const auto response = std::make_shared<HttpResponse>();
   // The approver shares objects with the engine, so only this thread owns it.
   reactor_.run_in_background(

@@ -58,6 +58,12 @@ bool has_log_file() {
   return log.file.get() >= 0;
 }
 
+std::string log_file_path() {
+  LogFile& log = process_log_file();
+  const std::scoped_lock lock(log.mutex);
+  return log.path;
+}
+
 void append_to_log_file(std::string_view line) {
   LogFile& log = process_log_file();
   const std::scoped_lock lock(log.mutex);

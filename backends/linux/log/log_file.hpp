@@ -16,6 +16,8 @@ namespace meseta {
 [[nodiscard]] Result<void> open_log_file(const std::string& path);
 
 [[nodiscard]] bool has_log_file();
+// Empty if there is none.
+[[nodiscard]] std::string log_file_path();
 
 // Any thread can call it. A line that cannot be written is dropped: stderr still has it.
 void append_to_log_file(std::string_view line);

@@ -73,6 +73,7 @@ void AgentMetrics::Counts::count(const Event& event, std::span<const Want> wants
   if (event.body.is<TaskEnded>()) {
     const auto& end = event.as<TaskEnded>();
     ++executors_ended;
+    if (end.reason == StatusReason::ContainerPreempted) ++executors_preempted;
     if (end.reason == StatusReason::ContainerLaunchFailed) ++launch_errors;
     if (end.state == TaskState::Gone && end.reason == StatusReason::None) ++recovery_errors;
   }
@@ -97,6 +98,9 @@ void AgentMetrics::write(const Agent& agent, NodeId node, Duration uptime,
   out.add({"slave/executors_terminated", "agent_executors_ended_total",
            "Custom executors and commands that have ended."},
           {}, counts.executors_ended);
+  out.add({"slave/executors_preempted", "agent_executors_preempted_total",
+           "Custom executors and commands that were evicted."},
+          {}, counts.executors_preempted);
   out.add({"slave/container_launch_errors", "agent_launch_errors_total",
            "Containers that could not be started."},
           {}, counts.launch_errors);
@@ -111,8 +115,7 @@ void AgentMetrics::write(const Agent& agent, NodeId node, Duration uptime,
       "Messages between frameworks and executors. Invalid ones are dropped."};
   out.add(kFrameworkMessages, {"valid"}, counts.framework_messages.valid);
   out.add(kFrameworkMessages, {"invalid"}, counts.framework_messages.invalid);
-  // Tools fail without these keys, but Meseta does not have what they count.
-  out.add({.key = "slave/executors_preempted"}, {}, 0);
+  // Tools fail without this key, but Meseta does not have what it counts.
   out.add({.key = "slave/invalid_status_updates"}, {}, 0);
 }
 

@@ -26,6 +26,7 @@ class AgentMetrics final : public Observer {
  private:
   struct Counts {
     std::uint64_t executors_ended = 0;
+    std::uint64_t executors_preempted = 0;
     std::uint64_t launch_errors = 0;
     std::uint64_t recovery_errors = 0;
     std::uint64_t updates = 0;

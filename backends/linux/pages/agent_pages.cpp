@@ -1,5 +1,6 @@
 #include "backends/linux/pages/agent_pages.hpp"
 
+#include <set>
 #include <string>
 #include <utility>
 
@@ -36,6 +37,7 @@ void write_agent(const Agent& agent, std::size_t index, const DaemonInfo& info, 
   json.key("attributes");
   write_attributes(agent.attributes(), json);
   write_domain(info.domain, json);
+  if (info.flags.contains("log_dir")) json.key("log_dir").text(info.flags.at("log_dir"));
   json.key("flags").open_object();
   for (const auto& [name, value] : info.flags) json.key(name).text(value);
   json.close();
@@ -93,17 +95,33 @@ void write_status_metrics(const AgentStatus& status, MetricWriter& out) {
           {}, status.sandbox_age_max, seconds(1));
 }
 
+// The sum of a group tells of all its tasks, so the viewer must be allowed to see each of them.
+void hide_containers(const Approver& viewer, bool by_task, std::vector<RunTask>& runs) {
+  std::set<TaskId> groups;
+  std::erase_if(runs, [&](const RunTask& run) {
+    if (viewer.permits({.value = run.task->user, .container = {}})) return false;
+    if (GroupUsage::is_member(*run.task)) groups.insert({run.framework, run.task->executor->name});
+    return true;
+  });
+  if (by_task) return;
+  std::erase_if(runs, [&](const RunTask& run) {
+    return GroupUsage::is_member(*run.task) &&
+           groups.contains({run.framework, run.task->executor->name});
+  });
+}
+
 }  // namespace
 
 std::optional<AnyPage> AgentPages::get(std::string_view path, std::size_t agent,
-                                       const DaemonInfo& info, const Subject& reader) const {
+                                       const DaemonInfo& info, const Subject& reader,
+                                       bool by_task) {
   if (agent >= agents_.size()) return std::nullopt;
   if (path == "/state") return state(agent, info, reader);
   if (const auto format = metric_format_of(path)) return metrics(agent, info, *format);
   if (path == "/readyz")
     return readiness(agents_[agent]->registered(), "The agent is not registered with a master");
-  if (path == "/containers") return containers(agent, &reader);
-  if (path == "/monitor/statistics") return containers(agent, nullptr);
+  if (path == "/containers") return containers(agent, &reader, by_task);
+  if (path == "/monitor/statistics") return containers(agent, nullptr, by_task);
   return std::nullopt;
 }
 
@@ -142,23 +160,24 @@ AnyPage AgentPages::metrics(std::size_t agent, const DaemonInfo& info, MetricFor
   return networks.empty() ? AnyPage(finish()) : AnyPage(finish);
 }
 
-PendingPage AgentPages::containers(std::size_t agent, const Subject* viewer) const {
+PendingPage AgentPages::containers(std::size_t agent, const Subject* viewer, bool by_task) {
   const auto page =
       std::make_shared<ContainerPage>(ContainerPage{.runs = agents_[agent]->launched(),
                                                     .containers = {},
                                                     .now = clock_.now(),
                                                     .with_status = viewer != nullptr});
+  GroupUsage* const groups = by_task ? nullptr : &groups_[agent];
+  if (groups != nullptr) groups->follow(page->runs, launcher_, nodes_[agent]);
   if (viewer != nullptr) {
-    const Approver approver = authorizer_.approver(*viewer, Action::ViewContainers);
-    std::erase_if(page->runs, [&](const RunTask& run) {
-      return !approver.permits({.value = run.task->user, .container = {}});
-    });
+    hide_containers(authorizer_.approver(*viewer, Action::ViewContainers), by_task, page->runs);
   }
-  return [page, node = nodes_[agent], &launcher = launcher_](std::function<void(DiskPage)> done) {
+  return [page, groups, node = nodes_[agent],
+          &launcher = launcher_](std::function<void(DiskPage)> done) {
     std::vector<TaskId> tasks;
     for (const RunTask& run : page->runs) tasks.push_back({run.framework, run.task->name});
-    launcher.describe(node, tasks, [page, done = std::move(done)](auto containers) {
+    launcher.describe(node, tasks, [page, groups, done = std::move(done)](auto containers) {
       page->containers = std::move(containers);
+      if (groups != nullptr) groups->merge(*page);
       done([page] { return page->make(); });
     });
   };

@@ -14,6 +14,7 @@
 #pragma once
 
 #include <cstddef>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string_view>
@@ -24,6 +25,7 @@
 #include "backends/linux/metrics/agent_metrics.hpp"
 #include "backends/linux/pages/daemon_info.hpp"
 #include "backends/linux/pages/disk_page.hpp"
+#include "backends/linux/pages/group_usage.hpp"
 #include "backends/linux/pages/sandbox_files.hpp"
 #include "engine/agent/agent.hpp"
 #include "engine/authorizer/authorizer.hpp"
@@ -49,9 +51,11 @@ class AgentPages {
   // `node`: of the next agent.
   void add_agent(NodeId node) { nodes_.push_back(node); }
 
-  // The page of the agent with the index `agent`. None if the page is unknown.
+  // The page of the agent with the index `agent`. None if the page is unknown. `by_task`: lists of
+  // containers have the tasks of a group instead of its executor.
   [[nodiscard]] std::optional<AnyPage> get(std::string_view path, std::size_t agent,
-                                           const DaemonInfo& info, const Subject& reader) const;
+                                           const DaemonInfo& info, const Subject& reader,
+                                           bool by_task = false);
 
  private:
   [[nodiscard]] DiskPage state(std::size_t agent, const DaemonInfo& info,
@@ -59,7 +63,7 @@ class AgentPages {
   [[nodiscard]] AnyPage metrics(std::size_t agent, const DaemonInfo& info,
                                 MetricFormat format) const;
   // The containers that `viewer` may see, with their status; null: all, without status.
-  [[nodiscard]] PendingPage containers(std::size_t agent, const Subject* viewer) const;
+  [[nodiscard]] PendingPage containers(std::size_t agent, const Subject* viewer, bool by_task);
 
   const std::vector<std::unique_ptr<Agent>>& agents_;
   const SandboxFiles& files_;
@@ -69,6 +73,7 @@ class AgentPages {
   const Clock& clock_;
   Time since_;
   std::optional<AgentMetrics> metrics_;
+  std::map<std::size_t, GroupUsage> groups_;  // By agent.
 };
 
 }  // namespace meseta

@@ -69,7 +69,10 @@ HttpResponse ContainerPage::make() const {
 void ContainerPage::write(const RunTask& run, const HostLauncher::RunningContainer& container,
                           JsonWriter& json) const {
   const SandboxPlace place = sandbox_place("", run);
-  const api::ExecutorTitle title = api::executor_title(*run.task);
+  TaskInfo titled = *run.task;
+  if (titled.command)
+    titled.executor = nullptr;  // The entry of one task of a group names the task.
+  const api::ExecutorTitle title = api::executor_title(titled);
   json.open_object();
   json.key("container_id").text(container.id);
   json.key("executor_id").text(place.executor);

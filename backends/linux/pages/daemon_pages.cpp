@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <charconv>
 
+#include "backends/linux/log/log_file.hpp"
 #include "backends/linux/net/request_origin.hpp"
 #include "engine/authorizer/validation.hpp"
 #include "text/json_writer.hpp"
@@ -44,8 +45,11 @@ HttpResponse version_page() {
 }
 
 // Maps the path of each sandbox that the reader may access to its folder.
-HttpResponse sandbox_paths_page(const SandboxFiles& files, const Approver& reader) {
+HttpResponse sandbox_paths_page(const SandboxFiles& files, const Approver& reader, bool with_logs) {
   std::map<std::string, std::string> folders;
+  if (with_logs) {
+    for (const std::string& log : files.logs()) folders.emplace(log, log_file_path());
+  }
   for (std::size_t agent = 0; agent < files.agents(); ++agent) {
     for (const SandboxFiles::Sandbox& sandbox : files.list(agent)) {
       const auto permitted = [&](const std::string& user) {
@@ -94,6 +98,7 @@ HttpResponse with_callback(HttpResponse response, const ScriptCallback& callback
 }
 
 Observer& DaemonPages::add_master(Observer& next) {
+  files_.add_master();
   return master_.emplace(observed_, reactor_.clock(), info_, next).chronicle();
 }
 
@@ -104,6 +109,9 @@ void DaemonPages::show(const HttpRequest& request, const Subject& reader,
   constexpr std::string_view kMaster = "/master/";
   if (!agent && path.starts_with(kMaster)) path.remove_prefix(kMaster.size() - 1);
   std::optional<AnyPage> page;
+  if (SandboxFiles::is_log(request.path)) {
+    page = files("/files/download", {.query = "path=" + request.path}, reader);
+  }
   while (!path.empty() && !page) {
     page = find(path, agent, request, reader);
     path = path.substr(0, path.rfind('/'));
@@ -154,7 +162,7 @@ std::optional<AnyPage> DaemonPages::find(std::string_view path, std::optional<st
   if (master_ && !agent) return master_->get(path, request, reader);
   DaemonInfo info = info_;
   if (!authorizer.permits(reader, Action::ViewFlags, {})) info.flags.clear();
-  return agents_.get(path, agent.value_or(0), info, reader);
+  return agents_.get(path, agent.value_or(0), info, reader, request.parameter("by_task") == "true");
 }
 
 std::optional<AnyPage> DaemonPages::files(std::string_view path, const HttpRequest& request,
@@ -164,10 +172,14 @@ std::optional<AnyPage> DaemonPages::files(std::string_view path, const HttpReque
   if (path == "/files/browse") page = &SandboxFiles::browse;
   if (path == "/files/download") page = &SandboxFiles::download;
   if (page == nullptr && path != "/files/debug") return std::nullopt;
-  const auto approver = std::make_shared<const Approver>(
-      observed_.authorizer().approver(reader, Action::AccessSandboxes));
-  if (page == nullptr)
-    return [approver, files = files_] { return sandbox_paths_page(files, *approver); };
+  const Authorizer& authorizer = observed_.authorizer();
+  const Action action = page == nullptr ? Action::AccessSandboxes
+                                        : SandboxFiles::action_for(request.parameter("path"));
+  const auto approver = std::make_shared<const Approver>(authorizer.approver(reader, action));
+  if (page == nullptr) {
+    const bool logs = authorizer.permits(reader, Action::AccessMesosLogs, {});
+    return [approver, logs, files = files_] { return sandbox_paths_page(files, *approver, logs); };
+  }
   return [page, approver, files = files_, request] { return (files.*page)(request, *approver); };
 }
 

@@ -154,6 +154,7 @@ void MasterPages::write_master(const Page& page) const {
   json.key("deactivated_slaves").number(agents.inactive());
   json.key("unreachable_slaves").number(master_.registry().unreachable().size());
   if (!master_.authorizer().permits(page.reader, Action::ViewFlags, {})) return;
+  if (info_.flags.contains("log_dir")) json.key("log_dir").text(info_.flags.at("log_dir"));
   json.key("flags").open_object();
   for (const auto& [name, value] : info_.flags) json.key(name).text(value);
   json.close();

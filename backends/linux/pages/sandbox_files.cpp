@@ -21,6 +21,7 @@
 #include "api/codec/ids.hpp"
 #include "backends/linux/container/framework_file.hpp"
 #include "backends/linux/container/sandbox.hpp"
+#include "backends/linux/log/log_file.hpp"
 #include "backends/linux/os/access_list.hpp"
 #include "backends/linux/os/descriptor.hpp"
 #include "backends/linux/os/file_name.hpp"
@@ -218,6 +219,23 @@ tl::expected<std::int64_t, HttpResponse> bytes_in(const HttpRequest& request,
   return tl::unexpected(refused(400, name + ": '" + text + "': expected a number of bytes, or -1"));
 }
 
+tl::expected<Found, HttpResponse> find_log(const std::vector<std::string>& logs,
+                                           const std::string& path, const Approver& reader) {
+  if (!reader.permits({})) return tl::unexpected(refused(403, "Not authorized to read the log"));
+  if (!has_log_file()) {
+    return tl::unexpected(refused(404, "There is no log file; start the daemon with --log-dir"));
+  }
+  Found found;
+  if (std::find(logs.begin(), logs.end(), path) != logs.end()) {
+    found.file =
+        Descriptor(open(log_file_path().c_str(), O_RDONLY | O_NONBLOCK | O_NOFOLLOW | O_CLOEXEC));
+  }
+  if (found.file.get() >= 0 && fstat(found.file.get(), &found.about) == 0 &&
+      S_ISREG(found.about.st_mode))
+    return found;
+  return tl::unexpected(refused(404, "Unknown file: " + path));
+}
+
 // The file or folder at `path`, if it is of that kind (S_IFREG, S_IFDIR). An error is the answer.
 tl::expected<Found, HttpResponse> find_file(const std::vector<std::string>& works,
                                             const std::string& path, mode_t kind,
@@ -265,6 +283,14 @@ void write_entry(const api::FileEntry& file, JsonWriter& json) {
 
 }  // namespace
 
+std::vector<std::string> SandboxFiles::logs() const {
+  std::vector<std::string> paths;
+  if (!has_log_file()) return paths;
+  if (has_master_) paths.emplace_back(kMasterLog);
+  if (!works_.empty()) paths.emplace_back(kAgentLog);
+  return paths;
+}
+
 HttpResponse SandboxFiles::read(const HttpRequest& request, const Approver& reader) const {
   const std::string path = request.parameter("path");
   const auto wanted = bytes_in(request, "offset", 0);
@@ -280,7 +306,8 @@ HttpResponse SandboxFiles::read(const HttpRequest& request, const Approver& read
 tl::expected<SandboxFiles::Part, HttpResponse> SandboxFiles::part(const std::string& path,
                                                                   Range range,
                                                                   const Approver& reader) const {
-  const auto found = find_file(works_, path, S_IFREG, reader);
+  const auto found =
+      is_log(path) ? find_log(logs(), path, reader) : find_file(works_, path, S_IFREG, reader);
   TRY(found);
   const int file = found->file.get();
   const OutputStart start = output_start(file);
@@ -344,7 +371,8 @@ tl::expected<std::vector<api::FileEntry>, HttpResponse> SandboxFiles::entries(
 
 HttpResponse SandboxFiles::download(const HttpRequest& request, const Approver& reader) const {
   const std::string path = request.parameter("path");
-  const auto found = find_file(works_, path, S_IFREG, reader);
+  const auto found =
+      is_log(path) ? find_log(logs(), path, reader) : find_file(works_, path, S_IFREG, reader);
   if (!found) return found.error();
   const auto size = static_cast<std::size_t>(found->about.st_size);
   if (size > kDownloadMax)

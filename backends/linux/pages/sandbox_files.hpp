@@ -14,16 +14,20 @@
 //
 // The reader must be authorized to access sandboxes of the user as which the task runs. For files
 // that the tasks of a group share this means the users of all its tasks.
+//
+// The paths `/master/log` and `/slave/log` are the log file of a process with a master or an agent.
 #pragma once
 
 #include <cstddef>
 #include <memory>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
 #include "api/daemon_call.hpp"
 #include "backends/linux/net/http_message.hpp"
+#include "engine/authorizer/action.hpp"
 #include "engine/authorizer/approver.hpp"
 
 namespace meseta {
@@ -39,7 +43,17 @@ class SandboxFiles {
   // The work folder that was added with this index.
   [[nodiscard]] const std::string& work(std::size_t agent) const { return works_.at(agent); }
 
-  // `reader` approves the action access_sandboxes.
+  void add_master() { has_master_ = true; }
+  [[nodiscard]] static bool is_log(std::string_view path) {
+    return path == kMasterLog || path == kAgentLog;
+  }
+  // Those paths of logs that this process has.
+  [[nodiscard]] std::vector<std::string> logs() const;
+
+  [[nodiscard]] static Action action_for(std::string_view path) {
+    return is_log(path) ? Action::AccessMesosLogs : Action::AccessSandboxes;
+  }
+  // `reader` approves the action for the path.
   [[nodiscard]] HttpResponse read(const HttpRequest& request, const Approver& reader) const;
   [[nodiscard]] HttpResponse browse(const HttpRequest& request, const Approver& reader) const;
   [[nodiscard]] HttpResponse download(const HttpRequest& request, const Approver& reader) const;
@@ -71,7 +85,11 @@ class SandboxFiles {
   [[nodiscard]] std::vector<Sandbox> list(std::size_t agent) const;
 
  private:
+  static constexpr std::string_view kMasterLog = "/master/log";
+  static constexpr std::string_view kAgentLog = "/slave/log";
+
   std::vector<std::string> works_;
+  bool has_master_ = false;
 };
 
 }  // namespace meseta

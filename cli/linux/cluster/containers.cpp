@@ -39,7 +39,7 @@ struct ContainerQuery {
 
   // Updates the table, and returns the page as text.
   [[nodiscard]] Result<std::string> read_into(ContainerTable& table) const {
-    auto answer = client.ask({.method = "GET", .path = path});
+    auto answer = client.ask({.method = "GET", .path = path, .query = "by_task=true"});
     if (!answer) {
       return refuse("no answer from the agent: " + without_controls(answer.error().message) +
                     "; check --agent");
