@@ -1,11 +1,23 @@
 """A test case with a cluster and a real Docker engine."""
 
+import json
+import pathlib
 import tempfile
 import unittest
 
 from cluster import RESOURCES, Daemon, wait_until
 from docker_engine import Engine, enter_own_network, need_engine
 from docker_tasks import Tasks, docker
+
+NO_FOLDERS = json.dumps({"defaultAction": "SCMP_ACT_ALLOW",  # A seccomp profile.
+                         "syscalls": [{"names": ["mkdir", "mkdirat"], "action": "SCMP_ACT_ERRNO"}]}, indent=1)
+
+
+def open_folder(test: unittest.TestCase) -> pathlib.Path:
+    """A temporary folder that all users can read."""
+    folder = pathlib.Path(test.enterContext(tempfile.TemporaryDirectory(prefix="meseta-")))
+    folder.chmod(0o755)
+    return folder
 
 
 def start_engine():
@@ -21,6 +33,7 @@ def start_engine():
 
 class Docker(unittest.TestCase):
     FLAGS = ()
+    USER = "root"  # Of the framework.
     engine = None
 
     @classmethod
@@ -32,7 +45,7 @@ class Docker(unittest.TestCase):
         cls.addClassCleanup(wait_until, lambda: not cls.engine.containers())
 
     def setUp(self):
-        self.framework = Tasks(self, self.cluster)
+        self.framework = Tasks(self, self.cluster, user=self.USER)
         self.name = self.id().rsplit(".", maxsplit=1)[-1][5:]
 
     def launch(self, command="true", container=None, **more):

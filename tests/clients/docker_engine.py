@@ -32,6 +32,14 @@ def enter_own_network():
     subprocess.run(["ip", "link", "set", "lo", "up"], check=True)
 
 
+def client(path: str, *arguments: str) -> "subprocess.CompletedProcess[str]":
+    """Runs Docker's own client with the engine at this socket, and without the user's settings."""
+    need("docker")
+    return subprocess.run(["docker", "--host", "unix://" + path, "--config", os.path.dirname(path) + "/client", *arguments],
+                          stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=400, check=False,
+                          env={"PATH": os.environ["PATH"]})
+
+
 class Connection(http.client.HTTPConnection):
     def __init__(self, path):
         super().__init__("localhost", timeout=60)
@@ -106,6 +114,9 @@ class Engine:
             answer = connection.getresponse()
             return answer.status, answer.read().decode()
 
+    def client(self, *arguments: str) -> "subprocess.CompletedProcess[str]":
+        return client(self.socket, *arguments)
+
     def containers(self):
         """The names of all containers, also of those that have ended."""
         return [container["Names"][0][1:] for container in json.loads(self.ask("GET", "/containers/json?all=1")[1])]
@@ -164,10 +175,10 @@ class Engine:
             status, answer = self.ask(method, path, **headers)
             assert status < 300 and "error" not in answer, answer
 
-    def add_busybox(self, name="busybox", changes=("ENV PATH=/bin",)):
+    def add_busybox(self, name="busybox", changes=("ENV PATH=/bin",), files=()):
         programs = subprocess.run([BUSYBOX, "--list"], capture_output=True, text=True, check=True).stdout.split()
         self.add_image(name, [(f"bin/{program}", "busybox") for program in programs if program != "busybox"],
-                       [("bin/busybox", BUSYBOX)], changes)
+                       [("bin/busybox", BUSYBOX), *files], changes)
 
     def add_host(self, name="host"):
         """An image that runs this computer's programs, if /usr is a volume."""

@@ -15,13 +15,15 @@ sys.path.insert(0, os.path.dirname(__file__))
 from cluster import RESOURCES, Daemon, started, wait_until
 from docker_engine import Engine, Registry, enter_own_network, need_engine
 from docker_proxy import Hold, Proxy
-from docker_tasks import Tasks, docker, grace
+from docker_tasks import Tasks, docker, grace, parameters
 from fetching import Server
 
 ENGINE = None
 REGISTRY = f"127.0.0.1:{Registry.PORT}"
 LOGIN = {"username": "ann", "password": "secret", "serveraddress": REGISTRY}
-GATED = "trap 'exit 4' TERM; echo 1; until [ -e /gate/open -o -e /gate/$MESOS_TASK_ID ]; do sleep 0.2; done; echo 2; exit 3"
+# A script with a trap, so that the engine is asked to stop it.
+GATED = ("echo \"trap 'exit 4' TERM; echo 1; until [ -e /gate/open -o -e /gate/$MESOS_TASK_ID ]; do sleep 0.2; done\" > /script;"
+         "echo 'echo 2; exit 3' >> /script; exec sh /script")
 LAUNCH = {"pull": "/images/create", "create": "/containers/create", "attach": "/attach", "start": "/start",
           "inspect": r"/containers/\w+/json"}
 LATER = {"running": "/wait", "stop": "/stop", "remove": "DELETE .*"}
@@ -333,6 +335,15 @@ class Versions(Faults):
             self.launch(used, "true")
             self.tasks.end(used)
             self.assertIn(f"POST /v{used}/containers/create", " ".join(self.proxy.answered))
+
+    def test_a_parameter_can_need_a_later_one(self) -> None:
+        self.begin(proxy=True)
+        for newest in ("1.42", "1.47"):
+            self.proxy.answers["/version"] = json.dumps({"MinAPIVersion": "1.24", "ApiVersion": newest}).encode()
+            self.launch(newest, "true", parameters=parameters(("annotation", "a=b")))
+            self.tasks.end(newest)
+        self.assertIn("parameter 'annotation': needs version 1.43", self.tasks.end("1.42")[1])
+        self.assertIn("POST /v1.43/containers/create", " ".join(self.proxy.answered))
 
 
 if __name__ == "__main__":

@@ -8,16 +8,20 @@ import pathlib
 import re
 import shutil
 import sys
+import tarfile
 import tempfile
 import unittest
 
 sys.path.insert(0, os.path.dirname(__file__))
 
 import docs_test
-from cluster import meseta, wait_until
-from docker_case import Docker, start_engine
+from cluster import meseta, started, wait_until
+from docker_case import Docker, open_folder, start_engine
 from docker_engine import Registry
-from docker_tasks import docker
+from docker_proxy import Proxy
+from docker_tasks import docker, parameters
+from fetching import Server
+from images import ARCHITECTURE, Image, layer, shell
 
 setUpModule = start_engine
 
@@ -80,6 +84,40 @@ class Images(Docker):
                     self.run_task({"value": "true", "uris": [{"value": path, "output_file": target}]}, self.image)
         wait_until(lambda: "destroy" in self.logged_steps())
         self.assertEqual(self.logged_steps(), ["prepare", "launch", "fetch", "pull", "mount", "run", "wait", "destroy"])
+
+    def test_a_link_in_the_sandbox_does_not_lead_to_the_login_of_another_user(self) -> None:
+        folder = open_folder(self)
+        (folder / "login").write_text(json.dumps({self.address: {"username": "ann", "password": "secret"}}))
+        (folder / "login").chmod(0o600)
+        (folder / "a.tar").write_bytes(layer((".dockercfg", (tarfile.SYMTYPE, f"{folder}/login"))))
+        (folder / "a.tar").chmod(0o644)
+        command = {"value": "true", "uris": [{"value": f"{folder}/a.tar"}]}
+        self.run_task(command, self.image)
+        self.refused("no basic auth credentials", {**command, "user": "nobody"}, self.image)
+
+    def test_an_engine_can_tell_an_error_only_in_its_detail(self) -> None:
+        proxy = started(self, Proxy(self.engine.socket))
+        proxy.answers["/version"] = b'{"ApiVersion": "1.41"}'
+        proxy.answers[f"/v1.41/images/create?fromImage={self.address}%2Fteam%2Fapp&tag=1"] = b'{"errorDetail": {"message": "no room"}}\n'
+        ran = meseta("execute", "--docker-socket", proxy.path, "--task", json.dumps({"command": {"value": "true"}, "container": self.image}))
+        self.assertIn("no room", ran.stderr)
+
+    def test_parameters_say_when_and_what_to_pull(self) -> None:
+        registry = started(self, Server())
+        name = f"127.0.0.1:{registry.server_port}/app"
+
+        def version_with(pushed: str, *pairs: tuple[str, str]) -> str:
+            registry.pages = {"/v2/": (200, {}, b"{}"), **Image(shell(), Env=[f"V={pushed}"]).pages("app")}
+            self.name += "_"
+            return self.run_task("echo $V", docker(name, parameters=parameters(*pairs))).strip()
+
+        self.refused("No such image", container=docker(name, force_pull_image=True, parameters=parameters(("pull", "never"))))
+        self.assertEqual(version_with("1", ("platform", "linux/" + ARCHITECTURE)), "1")
+        self.assertEqual(version_with("2", ("pull", "missing")), "1")
+        self.assertEqual(version_with("3", ("pull", "always")), "3")
+        registry.asked.clear()
+        self.refused("platform", container=docker(name, parameters=parameters(("platform", "linux/mips64le"))))
+        self.assertIn("/v2/app/manifests/latest", registry.asked)
 
     def logged_steps(self):
         return re.findall(rf"container_step .* task={self.name} .* step=(\w+)", pathlib.Path(self.log.name).read_text())

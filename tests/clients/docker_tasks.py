@@ -27,8 +27,8 @@ def grace(seconds):
 class Tasks(Framework):
     """Keeps all offers and updates, whatever it waits for: the master does not repeat an offer."""
 
-    def __init__(self, test, master, checkpoint=True):
-        super().__init__("127.0.0.1", master.port, failover_timeout=600, checkpoint=checkpoint)
+    def __init__(self, test, master, checkpoint=True, **info):
+        super().__init__("127.0.0.1", master.port, failover_timeout=600, checkpoint=checkpoint, **info)
         self.offers = {}
         self.updates = collections.defaultdict(list)
         self.subscribe()

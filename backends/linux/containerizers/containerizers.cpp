@@ -54,6 +54,10 @@ Result<Containerizers::Factory> Containerizers::make(std::string_view names,
   if (!process) return tl::unexpected(process.error());
   DockerOptions engine = docker;
   engine.cfs_quota = options.cfs_quota;
+  engine.seccomp_folder = options.seccomp_folder;
+  engine.seccomp_profile = options.seccomp_profile;
+  engine.no_new_privileges =
+      ("," + std::string(isolation) + ",").find(",linux/nnp,") != std::string::npos;
   return [tried, isolations = std::array{*std::move(mesos), *std::move(process)}, options, engine](
              Reactor& reactor, const std::string& init) {
     auto made = std::make_shared<Containerizers>();

@@ -206,20 +206,29 @@ Result<std::string> compile_seccomp_profile(std::string_view json,
   return program_of(filter);
 }
 
-Result<void> Seccomp::prepare(const ContainerConfig& container, ContainerPlan& plan) const {
+Result<std::optional<Seccomp::Profile>> Seccomp::profile_of(
+    const ContainerConfig& container) const {
   if (container.wants.seccomp_unconfined) {
-    if (container.wants.seccomp.empty()) return {};
+    if (container.wants.seccomp.empty()) return std::nullopt;
     return refuse("expected either profile_name or unconfined, not both");
   }
   const std::string& name = container.wants.seccomp.empty() ? profile_ : container.wants.seccomp;
-  if (name.empty()) return {};
+  if (name.empty()) return std::nullopt;
   if (folder_.empty() || name.find('/') != std::string::npos || name.starts_with('.')) {
     return refuse("profile '" + name + "': expected the name of a file in --seccomp-config-dir");
   }
   const auto json = read_file(folder_ + "/" + name);
   if (!json) return refuse("cannot read profile " + folder_ + "/" + name);
-  auto program = compile_seccomp_profile(*json, plan.capabilities);
-  if (!program) return refuse(name + ": " + program.error().message);
+  return Profile{name, *json};
+}
+
+Result<void> Seccomp::prepare(const ContainerConfig& container, ContainerPlan& plan) const {
+  const auto found = profile_of(container);
+  TRY(found);
+  const std::optional<Profile>& profile = *found;
+  if (!profile) return {};
+  auto program = compile_seccomp_profile(profile->json, plan.capabilities);
+  if (!program) return refuse(profile->name + ": " + program.error().message);
   plan.seccomp = *std::move(program);
   return {};
 }

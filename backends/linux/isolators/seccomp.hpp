@@ -24,6 +24,13 @@ class Seccomp final : public Isolator {
   [[nodiscard]] Result<void> prepare(const ContainerConfig& container,
                                      ContainerPlan& plan) const override;
 
+  struct Profile {
+    std::string name;
+    std::string json;
+  };
+  // None: the container runs without one.
+  [[nodiscard]] Result<std::optional<Profile>> profile_of(const ContainerConfig& container) const;
+
  private:
   std::string folder_;
   std::string profile_;

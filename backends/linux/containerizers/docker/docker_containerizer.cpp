@@ -41,8 +41,14 @@ void DockerContainerizer::launch(ContainerLaunch launch, std::any plan, Callback
   auto request = docker_request(launch.container, launch.command, environment,
                                 {launch.folder.work(), launch.folder.path()}, options_);
   its.docker.record = launch.folder.path() + init_protocol::kDockerFile;
-  its.docker.request = request.value_or("");  // It was possible in prepare().
-  launch.command.argv = {std::to_string(options_.timeout / milliseconds(1))};
+  std::vector<std::string>& arguments = launch.command.argv;
+  arguments = {std::to_string(options_.timeout / milliseconds(1))};
+  if (request) {
+    its.docker.request = std::move(request->body);
+    arguments.insert(arguments.end(), request->orders.begin(), request->orders.end());
+  } else {  // It was possible in prepare(), but a seccomp profile can be gone.
+    arguments.push_back(keeper_protocol::kRefusal + ("=" + request.error().message));
+  }
   InitContainerizer::launch(std::move(launch), std::move(its), std::move(callbacks));
 }
 

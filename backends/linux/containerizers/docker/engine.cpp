@@ -112,14 +112,15 @@ tl::unexpected<Refusal> DockerEngine::about(const Refusal& error) const {
 Result<HttpCall> DockerEngine::begin(const std::string& method, const std::string& target,
                                      const std::string& body, const std::string& headers) {
   TRY(negotiate());
-  auto call = HttpCall::begin(socket_, method, version_ + target, body, headers);
+  auto call =
+      HttpCall::begin(socket_, method, "/v1." + std::to_string(version_) + target, body, headers);
   if (!call) return about(call.error());
   return call;
 }
 
 // An engine knows the versions between its oldest and its newest one.
 Result<void> DockerEngine::negotiate() {
-  if (!version_.empty()) return {};
+  if (version_ != 0) return {};
   auto call = HttpCall::begin(socket_, "GET", "/version");
   if (!call) return about(call.error());
   const auto answer = finish(*call);
@@ -127,7 +128,18 @@ Result<void> DockerEngine::negotiate() {
   const int newest = minor_of(answer->value("ApiVersion"));
   if (newest == 0) return about({answer->message()});
   const int oldest = std::min(minor_of(answer->value("MinAPIVersion")), newest);
-  version_ = "/v1." + std::to_string(std::clamp(kMinorVersion, oldest, newest));
+  version_ = std::clamp(kMinorVersion, oldest, newest);
+  newest_ = newest;
+  return {};
+}
+
+Result<void> DockerEngine::need_version(int minor) {
+  TRY(negotiate());
+  if (newest_ < minor) {
+    return refuse("needs version 1." + std::to_string(minor) +
+                  " of Docker's API, but the engine has 1." + std::to_string(newest_));
+  }
+  version_ = std::max(version_, minor);
   return {};
 }
 

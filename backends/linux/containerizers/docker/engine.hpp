@@ -59,6 +59,8 @@ class DockerEngine {
   [[nodiscard]] Result<void> advance(HttpCall& call) const;
   // Blocks until its answer is complete.
   [[nodiscard]] Result<Answer> finish(HttpCall& call) const;
+  // Later requests have at least version 1.`minor` of the API. Refused: the engine is older.
+  [[nodiscard]] Result<void> need_version(int minor);
 
  private:
   [[nodiscard]] Result<void> negotiate();
@@ -68,7 +70,8 @@ class DockerEngine {
 
   std::string socket_;
   WaitLimit wait_limit_;
-  std::string version_;  // `/v1.41`; empty: not negotiated yet.
+  int version_ = 0;  // 41 for 1.41; 0: not negotiated yet.
+  int newest_ = 0;   // That the engine knows.
 };
 
 // Reads a stream with one JSON value a line, such as events or the progress of a pull.

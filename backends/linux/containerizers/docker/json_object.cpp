@@ -23,6 +23,10 @@ void JsonObject::set_texts(const std::string& name, const std::vector<std::strin
   for (const std::string& text : texts) add_text(name, text);
 }
 
+void JsonObject::set_unless_empty(const std::string& name, const JsonObject& object) {
+  if (!object.empty()) set(name, object.text());
+}
+
 void JsonObject::add(const std::string& name, std::string json) {
   Field& field = fields_[name];
   field.json.clear();

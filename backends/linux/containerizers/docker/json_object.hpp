@@ -16,6 +16,7 @@ class JsonObject {
   void set_text(const std::string& name, std::string_view text);
   void set_number(const std::string& name, std::int64_t number);
   void set_texts(const std::string& name, const std::vector<std::string>& texts);
+  void set_unless_empty(const std::string& name, const JsonObject& object);
   // The field is a list, or an object. It is made if it is missing.
   void add(const std::string& name, std::string json);
   void add_text(const std::string& name, std::string_view text);
@@ -23,6 +24,7 @@ class JsonObject {
 
   void erase(const std::string& name) { fields_.erase(name); }
   [[nodiscard]] bool has(const std::string& name) const { return fields_.contains(name); }
+  [[nodiscard]] bool empty() const { return fields_.empty(); }
   [[nodiscard]] std::string text() const;
 
  private:

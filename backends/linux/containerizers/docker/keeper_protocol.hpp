@@ -1,6 +1,6 @@
 // The keeper protocol is what meseta-docker adds to container/init_protocol.hpp.
 //
-//     meseta-docker FOLDER OWNER LIFE OUTPUT TIMEOUT
+//     meseta-docker FOLDER OWNER LIFE OUTPUT TIMEOUT ORDER...
 //
 // TIMEOUT is --docker-timeout in milliseconds. The files below are in FOLDER, and their names
 // follow that of the file `docker`. With them the agent never has to wait for the engine.
@@ -14,5 +14,19 @@ inline constexpr const char* kIdFile = ".id";
 inline constexpr const char* kOomFile = ".oom";
 // The step `destroy`, as on the report pipe. Written after the status.
 inline constexpr const char* kDestroyFile = ".destroy";
+
+// An ORDER is `NAME=VALUE`, and says what the request in the plan cannot say. These are the names.
+inline constexpr const char* kFolder = "folder";  // A volume's source, relative to the sandbox.
+inline constexpr const char* kSharedFolder = "shared-folder";  // One for all tasks of a group.
+inline constexpr const char* kNeedsRoot = "needs-root";        // A field that works only for root.
+inline constexpr const char* kVersion = "version";  // `MINOR PARAMETER`: the oldest API with it.
+inline constexpr const char* kNetwork = "network";  // `NAME JSON`: a further network to join.
+inline constexpr const char* kRefusal = "refusal";  // Why there is no request.
+// These have the value of the parameter.
+inline constexpr const char* kEnvFile = "env-file";
+inline constexpr const char* kLabelFile = "label-file";
+inline constexpr const char* kSeccompFile = "security-opt";  // Only the path.
+inline constexpr const char* kPlatform = "platform";
+inline constexpr const char* kPull = "pull";
 
 }  // namespace meseta::keeper_protocol

@@ -3,19 +3,19 @@
 #include <algorithm>
 #include <filesystem>
 #include <limits>
-#include <map>
 #include <system_error>
 
 #include "backends/linux/container/cgroup_bounds.hpp"
+#include "backends/linux/containerizers/docker/networks.hpp"
 #include "backends/linux/containerizers/docker/parameters.hpp"
+#include "backends/linux/containerizers/docker/rights.hpp"
+#include "backends/linux/containerizers/docker/volumes.hpp"
 #include "engine/base/try.hpp"
-#include "engine/resources/compact_json.hpp"
+#include "engine/resources/json_value.hpp"
 
 namespace meseta {
 
 namespace {
-
-using Volume = api::Container::Volume;
 
 constexpr const char* kImageLetters =
     "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-/:@";
@@ -43,115 +43,6 @@ void set_resources(const ContainerConfig& container, const DockerOptions& option
   if (most > least) host.set_number("OomScoreAdj", kOomScore);
 }
 
-bool names_network(const std::string& parameter) {
-  return parameter == "net" || parameter == "network";
-}
-
-// The first parameter that names a network overrides the field.
-std::string network_of(const api::Container::Docker& docker) {
-  for (const auto& [name, value] : docker.parameters) {
-    if (names_network(name)) return value;
-  }
-  return docker.network;
-}
-
-Result<void> set_network(const ContainerConfig& container, DockerBody& body) {
-  const api::Container::Docker& docker = container.wants.docker;
-  const std::string network = network_of(docker);
-  if (network.empty()) return refuse("network USER: expected one NetworkInfo with a name");
-  const bool host = network == "host";
-  if (host && !container.wants.hostname.empty()) {
-    return refuse("hostname: a container in the host's network cannot have its own");
-  }
-  if (!docker.ports.empty() && (host || network == "none")) {
-    return refuse("port_mappings: expected a network of its own, such as BRIDGE, not " + network);
-  }
-  body.host.set_text("NetworkMode", network);
-  if (!container.wants.hostname.empty()) body.top.set_text("Hostname", container.wants.hostname);
-  std::map<std::string, std::vector<std::string>> bindings;  // By the port in the container.
-  for (const api::Container::Docker::Port& port : docker.ports) {
-    if (!Ranges(container.ports).contains(port.host)) {
-      return refuse("port_mappings: the task does not own port " + std::to_string(port.host));
-    }
-    const std::string inside = std::to_string(port.container) + "/" + port.protocol;
-    body.top.put("ExposedPorts", inside, "{}");
-    bindings[inside].push_back(json_object({{"HostPort", json_quoted(std::to_string(port.host))}}));
-  }
-  for (const auto& [inside, ports] : bindings) {
-    body.host.put("PortBindings", inside, json_array(ports));
-  }
-  return {};
-}
-
-// Binds separate their parts by colons.
-Result<void> check_path(const std::string& path) {
-  const auto parts = path + "/";
-  if (path.find(':') != std::string::npos) return refuse("volumes: '" + path + "' has a colon");
-  if (("/" + parts).find("/../") != std::string::npos) {
-    return refuse("volumes: '" + path + "': expected no '..'");
-  }
-  return {};
-}
-
-// The path of a sandbox has the id of its task, so it may have colons.
-void add_mount(const std::string& source, const std::string& target, bool read_only,
-               JsonObject& host) {
-  JsonObject mount;
-  mount.set_text("Type", "bind");
-  mount.set_text("Source", source);
-  mount.set_text("Target", target);
-  if (read_only) mount.set("ReadOnly", "true");
-  host.add("Mounts", mount.text());
-}
-
-Result<void> add_volume(const Volume& volume, const ContainerConfig& container,
-                        const DockerOptions& options, JsonObject& host) {
-  std::string source = volume.path;
-  std::string target = volume.target;
-  for (const std::string& path : {source, target}) {
-    TRY(check_path(path));
-  }
-  if (target.empty()) return refuse("volumes: expected a container_path");
-  const bool relative = !target.starts_with('/');
-  if (relative) target = options.sandbox_folder + "/" + target;
-  switch (volume.from) {
-    case Volume::From::Host:
-    case Volume::From::Docker:
-      break;
-    case Volume::From::Sandbox:
-      if (relative) return refuse("volumes: host_path and container_path cannot both be relative");
-      source = container.sandbox + "/" + source;
-      break;
-    case Volume::From::Parent:
-      source = (container.parent.empty() ? container.sandbox : container.parent) + "/" + source;
-      break;
-    case Volume::From::Other:
-      return refuse("volumes: expected a host_path, a sandbox_path or a docker_volume");
-  }
-  if (source.find(':') == std::string::npos) {
-    host.add_text("Binds", source + ":" + target + (volume.read_only ? ":ro" : ":rw"));
-  } else {
-    add_mount(source, target, volume.read_only, host);
-  }
-  return {};
-}
-
-Result<void> add_volumes(const ContainerConfig& container, const DockerOptions& options,
-                         JsonObject& host) {
-  std::string driver;
-  for (const Volume& volume : container.wants.volumes) {
-    TRY(add_volume(volume, container, options, host));
-    if (volume.driver.empty()) continue;
-    if (!driver.empty() && driver != volume.driver) {
-      return refuse("volumes: drivers '" + driver + "' and '" + volume.driver +
-                    "': expected one driver for all volumes");
-    }
-    driver = volume.driver;
-    host.set_text("VolumeDriver", driver);
-  }
-  return {};
-}
-
 }  // namespace
 
 std::string agent_label(const std::string& work) {
@@ -161,14 +52,14 @@ std::string agent_label(const std::string& work) {
 
 std::string docker_name(const std::string& container) { return "mesos-" + container; }
 
-Result<std::string> docker_request(const ContainerConfig& container, const api::Command& command,
-                                   const std::vector<std::string>& environment,
-                                   const DockerFolders& folders, const DockerOptions& options) {
+Result<DockerRequest> docker_request(const ContainerConfig& container, const api::Command& command,
+                                     const std::vector<std::string>& environment,
+                                     const DockerFolders& folders, const DockerOptions& options) {
   const api::Container& wants = container.wants;
   if (wants.image.empty() || wants.image.find_first_not_of(kImageLetters) != std::string::npos) {
     return refuse("docker.image: '" + wants.image + "': expected a name such as debian:12");
   }
-  DockerBody body;
+  DockerBody body{.sandbox = container.sandbox};
   body.top.set_text("Image", wants.image);
   body.top.put("Labels", kAgentLabel, json_quoted(agent_label(folders.work)));
   body.top.put("Labels", kFolderLabel, json_quoted(container.id + " " + folders.task));
@@ -176,17 +67,16 @@ Result<std::string> docker_request(const ContainerConfig& container, const api::
   if (!command.words.empty()) body.top.set_texts("Cmd", command.words);
   for (const std::string& variable : environment) body.top.add_text("Env", variable);
   set_resources(container, options, body.host);
-  if (wants.docker.privileged) body.host.set("Privileged", "true");
-  TRY(set_network(container, body));
-  add_mount(container.sandbox, options.sandbox_folder, false, body.host);
-  TRY(add_volumes(container, options, body.host));
+  TRY(docker::set_rights(container, options, body));
+  TRY(docker::set_networks(container, body));
+  TRY(docker::set_volumes(container, options.sandbox_folder, body));
   for (const bool memory : {true, false}) {  // `memory-swap` changes what `memory` has set.
     for (const auto& [name, value] : wants.docker.parameters) {
-      if ((name == "memory") != memory || names_network(name)) continue;
-      TRY(apply_parameter(name, value, body));
+      if ((name == "memory") != memory || docker::is_about_networks(name)) continue;
+      TRY(docker::apply_parameter(name, value, body));
     }
   }
-  return body.text();
+  return DockerRequest{body.text(), body.orders};
 }
 
 std::string docker_update(const ContainerConfig& resources, std::int64_t limit,

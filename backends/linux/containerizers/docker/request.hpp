@@ -6,6 +6,7 @@
 //     network           host, bridge, none, or the name of a network of the engine
 //     ports             host ports must be among the `ports` resources of the task
 //     volumes           relative paths are in the sandbox
+//     rights            user, capabilities, seccomp and limits: see rights.hpp
 //     parameters        flags of `docker run` (parameters.hpp), which override all of this
 #pragma once
 
@@ -25,6 +26,10 @@ struct DockerOptions {
   std::string sandbox_folder = "/mnt/mesos/sandbox";  // The sandbox as containers see it.
   bool cfs_quota = false;         // Limit containers to their `cpus`, even if processors are idle.
   Duration timeout = minutes(2);  // For each answer of the engine.
+  // As in IsolationOptions.
+  std::string seccomp_folder;
+  std::string seccomp_profile;
+  bool no_new_privileges = false;  // The agent has the isolator `linux/nnp`.
 };
 
 // What a container's labels say, so that its agent finds it again.
@@ -40,13 +45,17 @@ inline constexpr const char* kAgentLabel = "meseta.agent";
 [[nodiscard]] std::string agent_label(const std::string& work);
 [[nodiscard]] std::string docker_name(const std::string& container);
 
-// Returns the body of POST /containers/create. `environment`: `NAME=value`. Refused: the task asks
-// for something that it may not have.
-[[nodiscard]] Result<std::string> docker_request(const ContainerConfig& container,
-                                                 const api::Command& command,
-                                                 const std::vector<std::string>& environment,
-                                                 const DockerFolders& folders,
-                                                 const DockerOptions& options);
+struct DockerRequest {
+  std::string body;                 // Of POST /containers/create.
+  std::vector<std::string> orders;  // See keeper_protocol.hpp.
+};
+
+// `environment`: `NAME=value`. Refused: the task asks for something that it may not have.
+[[nodiscard]] Result<DockerRequest> docker_request(const ContainerConfig& container,
+                                                   const api::Command& command,
+                                                   const std::vector<std::string>& environment,
+                                                   const DockerFolders& folders,
+                                                   const DockerOptions& options);
 
 // The body of POST /containers/ID/update, for other resources. The limit of the memory, `limit`
 // bytes until now, only grows: the container may use all of it.

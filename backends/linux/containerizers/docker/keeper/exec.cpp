@@ -16,9 +16,9 @@
 #include <cstdlib>
 
 #include "backends/linux/container/init_protocol.hpp"
-#include "backends/linux/containerizers/docker/container_processes.hpp"
 #include "backends/linux/containerizers/docker/engine.hpp"
 #include "backends/linux/containerizers/docker/json_object.hpp"
+#include "backends/linux/containerizers/docker/keeper/process_family.hpp"
 #include "backends/linux/containerizers/docker/keeper/streams.hpp"
 #include "backends/linux/init/duty.hpp"
 #include "backends/linux/init/program.hpp"
@@ -70,7 +70,8 @@ class Exec {
     std::vector<std::string> command;
     long long timeout_ms = 0;  // 0: no limit.
     bool input = false;
-    std::string owner;  // OWNER and TERMINAL of init/exec_in_container.hpp.
+    bool check = false;  // What it leaves running is killed.
+    std::string owner;   // OWNER and TERMINAL of init/exec_in_container.hpp.
     std::string terminal;
   };
 
@@ -95,17 +96,30 @@ class Exec {
     const bool ended = call && wait_for(*call, asked.get());
     const auto state = engine_.ask("GET", path_ + "/json");
     const std::string code = state && state->good() ? state->value("ExitCode") : "";
-    if (ended && !code.empty()) return std::atoi(code.c_str());
-    send_signal(SIGKILL);
+    if (ended && !code.empty()) {
+      if (options_.check) kill_leftovers(*state);
+      return std::atoi(code.c_str());
+    }
+    kill_all();
     init::end_by_signal(SIGKILL);
   }
 
  private:
   [[nodiscard]] bool has_terminal() const { return !options_.terminal.empty(); }
 
+  // The shell of a check collects its killed children. Otherwise the container's first process
+  // inherits them, and with most programs they stay as zombies.
+  [[nodiscard]] bool has_trap() const {
+    const std::vector<std::string>& command = options_.command;
+    return options_.check && command.size() == 3 && command[1] == "-c" &&
+           (command[0] == "sh" || command[0] == "/bin/sh");
+  }
+
   [[nodiscard]] std::string body() const {
     JsonObject body;
-    body.set_texts("Cmd", options_.command);
+    std::vector<std::string> command = options_.command;
+    if (has_trap()) command.back().insert(0, "trap 'wait; exit 143' TERM; ");
+    body.set_texts("Cmd", command);
     for (char** variable = environ; *variable != nullptr; ++variable)
       body.add_text("Env", *variable);
     for (const char* const output : {"AttachStdout", "AttachStderr"}) body.set(output, "true");
@@ -119,23 +133,50 @@ class Exec {
   }
 
   // The engine knows the process only a moment after it was asked to start it.
-  void send_signal(int signal) {
+  ProcessFamily family() {
     constexpr int kAttemptsMax = 60;
     for (int attempt = 0; attempt < kAttemptsMax; ++attempt) {
       const auto state = engine_.ask("GET", path_ + "/json");
-      if (!state || !state->good()) return;
-      const int program = std::atoi(state->value("Pid").c_str());
-      if (program > 0) signal_process(open_process(program, state->value("ContainerID")), signal);
-      if (program > 0 || !state->value("ExitCode").empty()) return;
+      if (!state || !state->good()) break;
+      ProcessFamily its = family_in(*state);
+      if (its.first() > 0 || !state->value("ExitCode").empty()) return its;
       poll(nullptr, 0, 50);
     }
+    return family_in({});
+  }
+
+  [[nodiscard]] ProcessFamily family_in(const DockerEngine::Answer& state) const {
+    return {std::atoi(state.value("Pid").c_str()), state.value("ContainerID"), engine_};
+  }
+
+  // Mostly its process group is empty, and it takes long to read all processes.
+  void kill_leftovers(const DockerEngine::Answer& state) const {
+    ProcessFamily its = family_in(state);
+    if (its.first() > 1 && (kill(-its.first(), 0) == 0 || errno == EPERM)) its.kill_others();
+  }
+
+  void kill_all() {
+    constexpr int kTrapMs = 1'000;
+    ProcessFamily its = family();
+    // With either signal, the first process starts no further command.
+    its.send(has_trap() ? SIGTERM : SIGSTOP, {its.first()});
+    its.kill_others();
+    const Descriptor first = its.open(its.first());
+    pollfd ended{.fd = first.get(), .events = POLLIN, .revents = 0};
+    if (has_trap() && first.get() >= 0) poll(&ended, 1, kTrapMs);
+    its.send(SIGKILL, {its.first()});
+    its.kill_others();
   }
 
   // False: the agent has asked for the end at once.
   bool pass_on_signal(int asked) {
     signalfd_siginfo signal{};
     if (read(asked, &signal, sizeof signal) <= 0 || signal.ssi_signo != SIGTERM) return false;
-    send_signal(SIGTERM);
+    ProcessFamily its = family();
+    std::vector<int> group = its.others();
+    std::erase_if(group, [&](int pid) { return getpgid(pid) != its.first(); });
+    group.insert(group.begin(), its.first());
+    its.send(SIGTERM, group);
     return true;
   }
 
@@ -195,7 +236,8 @@ int check(const char* keeper, const char* timeout, const std::vector<std::string
   const std::string process = std::string("/proc/") + keeper;
   const int errors = open((process + "/fd/2").c_str(), O_WRONLY | O_APPEND | O_CLOEXEC);
   for (const int output : {STDOUT_FILENO, STDERR_FILENO}) dup2(errors, output);
-  return Exec(keeper, {.command = command, .timeout_ms = std::atoll(timeout) / 1'000'000})
+  return Exec(keeper,
+              {.command = command, .timeout_ms = std::atoll(timeout) / 1'000'000, .check = true})
       .run(signals);
 }
 

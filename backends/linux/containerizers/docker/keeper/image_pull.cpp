@@ -51,7 +51,7 @@ Result<void> pause_pull(Duration span, const DockerEngine& engine) {
 // The turn lasts until the descriptor is closed. A pull that has waited long makes no other wait:
 // if the registry is down, each would add its own time to that of the others.
 Result<Descriptor> await_turn(const ContainerPlan::Docker& docker, const std::string& image,
-                              const DockerEngine& engine) {
+                              bool forced, const DockerEngine& engine) {
   // In the agent's folder: see TaskFolder.
   const std::string path =
       docker.record.substr(0, docker.record.rfind('/')) + "/../../../pulls.lock";
@@ -64,7 +64,7 @@ Result<Descriptor> await_turn(const ContainerPlan::Docker& docker, const std::st
   int pauses = 0;
   while (fcntl(file.get(), F_OFD_SETLK, &range) != 0 && errno == EAGAIN) {
     // A forced pull asks anyway. By now the engine has the manifest, and only compares its digest.
-    if (++pauses > kTurnPausesMax && docker.force_pull) break;
+    if (++pauses > kTurnPausesMax && forced) break;
     TRY(pause_pull(kTurnPause, engine));
   }
   return pauses > kTurnPausesMax ? Descriptor() : std::move(file);
@@ -97,21 +97,23 @@ Result<PullEnd> pull_once(const std::string& target, const std::string& login,
 
 }  // namespace
 
-Result<void> pull_image(const ContainerPlan& plan, DockerEngine& engine) {
+Result<void> pull_image(const ContainerPlan& plan, const PullWish& wish, const init::Ids& owner,
+                        DockerEngine& engine) {
   const std::string& name = plan.docker.image;
   const auto image = parse_image_reference(name, kDockerHub);
   TRY(image);
-  const auto login = login_for(image->registry, plan, engine.wait_limit());
+  const auto login = login_for(image->registry, plan, owner, engine.wait_limit());
   TRY(login);
-  const auto turn = await_turn(plan.docker, to_string(*image), engine);
+  const auto turn = await_turn(plan.docker, to_string(*image), wish.forced, engine);
   TRY(turn);
-  if (!plan.docker.force_pull) {  // Another container may have pulled it meanwhile.
+  if (!wish.forced && wish.platform.empty()) {  // Another container may have pulled it meanwhile.
     const auto known = engine.ask("GET", "/images/" + name + "/json");
     TRY(known);
     if (known->good()) return {};
   }
   for (int attempts = 1;; ++attempts) {
-    const auto end = pull_once(pull_target(*image), login_header(*login, image->registry), engine);
+    const auto end = pull_once(pull_target(*image) + wish.platform,
+                               login_header(*login, image->registry), engine);
     TRY(end);
     if (end->error.empty()) return {};
     if (!end->is_passing() || attempts == kPullAttemptsMax) {

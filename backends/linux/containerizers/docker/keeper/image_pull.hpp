@@ -5,13 +5,22 @@
 // here.
 #pragma once
 
+#include <string>
+
 #include "backends/linux/container/plan.hpp"
 #include "backends/linux/containerizers/docker/engine.hpp"
+#include "backends/linux/init/privileges.hpp"
 #include "engine/base/result.hpp"
 
 namespace meseta::docker {
 
+struct PullWish {
+  bool forced = false;   // Even if the engine has the image.
+  std::string platform;  // `&platform=...`; empty: that of the engine.
+};
+
 // Blocks until the engine has the image, or its requests are cancelled.
-[[nodiscard]] Result<void> pull_image(const ContainerPlan& plan, DockerEngine& engine);
+[[nodiscard]] Result<void> pull_image(const ContainerPlan& plan, const PullWish& wish,
+                                      const init::Ids& owner, DockerEngine& engine);
 
 }  // namespace meseta::docker

@@ -1,12 +1,14 @@
 #include "backends/linux/containerizers/docker/keeper/launch.hpp"
 
 #include <fcntl.h>
+#include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <array>
 #include <chrono>
+#include <cstdio>
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
@@ -14,12 +16,17 @@
 #include <utility>
 #include <vector>
 
+#include "backends/linux/containerizers/docker/keeper/container_user.hpp"
 #include "backends/linux/containerizers/docker/keeper/image_pull.hpp"
+#include "backends/linux/containerizers/docker/keeper/parameter_files.hpp"
+#include "backends/linux/containerizers/docker/keeper/sandbox_access.hpp"
 #include "backends/linux/containerizers/docker/keeper_protocol.hpp"
 #include "backends/linux/init/duty.hpp"
 #include "backends/linux/init/fetcher.hpp"
 #include "backends/linux/init/program.hpp"
+#include "backends/linux/os/percent.hpp"
 #include "engine/base/try.hpp"
+#include "engine/resources/compact_json.hpp"
 
 namespace meseta::docker {
 
@@ -36,21 +43,32 @@ std::string address_of(const DockerEngine::Answer& state) {
   const JsonValue* const settings = parsed ? parsed->find("NetworkSettings") : nullptr;
   const JsonValue* const networks = settings == nullptr ? nullptr : settings->find("Networks");
   if (networks == nullptr) return {};
+  const JsonValue* const first = networks->find(value_at(*parsed, "HostConfig.NetworkMode"));
+  if (first != nullptr) return value_at(*first, "IPAddress");
   for (const JsonValue& network : networks->items) {
     if (std::string address = value_at(network, "IPAddress"); !address.empty()) return address;
   }
   return {};
 }
 
-// The engine makes missing folders for `Binds`, but not for `Mounts`. If this fails, it says so.
-void make_mounted_folders(const std::string& request) {
-  const auto parsed = parse_json(request);
-  const JsonValue* const host = parsed ? parsed->find("HostConfig") : nullptr;
-  const JsonValue* const mounts = host == nullptr ? nullptr : host->find("Mounts");
-  if (mounts == nullptr) return;
-  for (const JsonValue& mount : mounts->items) {
-    std::error_code error;
-    std::filesystem::create_directories(value_at(mount, "Source"), error);
+// For tasks of all users. If this fails, the engine says why.
+void make_shared_folder(const std::string& path) {
+  const mode_t mask = umask(0);
+  std::error_code error;
+  std::filesystem::create_directories(path, error);
+  umask(mask);
+}
+
+void warn(const std::string& text) { std::fprintf(stderr, "WARNING: %s\n", text.c_str()); }
+
+// Such as that the image is for another platform, or that the kernel lacks a limit. The limit of
+// swap is the agent's wish, not the task's.
+void show_warnings(const DockerEngine::Answer& answer) {
+  const auto parsed = parse_json(answer.body);
+  const JsonValue* const warnings = parsed ? parsed->find("Warnings") : nullptr;
+  if (warnings == nullptr) return;
+  for (const JsonValue& warning : warnings->items) {
+    if (warning.text.find("swap limit") == std::string::npos) warn(warning.text);
   }
 }
 
@@ -93,7 +111,7 @@ Result<Launched> Launch::run() {
 
 Result<void> Launch::take_steps() {
   TRY(take("fetch", &Launch::fetch));
-  if (plan_.docker.force_pull) {
+  if (always_pulls()) {
     TRY(take("pull", &Launch::pull));
   }
   const std::size_t before = report_.size();
@@ -127,7 +145,15 @@ Result<void> Launch::fetch() {
   return {};
 }
 
-Result<void> Launch::pull() { return pull_image(plan_, engine_); }
+Result<void> Launch::pull() {
+  return pull_image(plan_, {.forced = always_pulls(), .platform = platform_query()}, owner_,
+                    engine_);
+}
+
+bool Launch::always_pulls() const {
+  const std::string pulls = orders_.last(keeper_protocol::kPull);
+  return pulls.empty() ? plan_.docker.force_pull : pulls == "always";
+}
 
 // The engine goes on with a short request that is cancelled. The removal should come after it.
 Result<DockerEngine::Answer> Launch::complete(HttpCall& call) {
@@ -139,21 +165,77 @@ Result<DockerEngine::Answer> Launch::complete(HttpCall& call) {
   return answer;
 }
 
+std::string Launch::platform_query() const {
+  const std::string platform = orders_.last(keeper_protocol::kPlatform);
+  return platform.empty() ? "" : "&platform=" + percent_encoded(platform);
+}
+
+Result<void> Launch::prepare() {
+  if (plan_.docker.request.empty()) return refuse(orders_.last(keeper_protocol::kRefusal));
+  for (const std::string& need : orders_.all(keeper_protocol::kVersion)) {
+    const auto known = engine_.need_version(std::atoi(need.c_str()));
+    if (known) continue;
+    return refuse("parameter '" + need.substr(need.find(' ') + 1) + "': " + known.error().message);
+  }
+  const TaskUser user(owner_, engine_.wait_limit());
+  for (const std::string& path : orders_.all(keeper_protocol::kFolder)) TRY(user.make_folder(path));
+  for (const std::string& path : orders_.all(keeper_protocol::kSharedFolder))
+    make_shared_folder(path);
+  auto request = with_parameter_files(plan_.docker.request, orders_, user);
+  TRY(request);
+  request_ = *std::move(request);
+  return {};
+}
+
 Result<void> Launch::create() {
   const ContainerPlan::Docker& docker = plan_.docker;
-  make_mounted_folders(docker.request);
-  auto call = engine_.begin("POST", "/containers/create?name=" + docker.name, docker.request);
+  if (request_.empty()) TRY(prepare());
+  auto call =
+      engine_.begin("POST", "/containers/create?name=" + docker.name + platform_query(), request_);
   TRY(call);
   const auto made = complete(*call);
   created_ = !made || made->good();
   // The first attempt is also the question whether the engine has the image.
-  const bool missing =
-      made && made->status == 404 && made->message().find("o such image") != std::string::npos;
-  if (missing && !std::exchange(missing_, true)) return {};
+  const std::string why = made && made->status == 404 ? made->message() : "";
+  const bool missing = why.find("o such image") != std::string::npos ||
+                       why.find("specified platform") != std::string::npos;
+  const bool pulls = orders_.last(keeper_protocol::kPull) != "never";
+  if (missing && pulls && !std::exchange(missing_, true)) return {};
   if (!made || !made->good()) return failure_of(made);
   container_.id = made->value("Id");
   // It is not synced: no process survives a crash of the computer.
   std::ofstream(docker.record + keeper_protocol::kIdFile) << container_.id;
+  show_warnings(*made);
+  TRY(join_networks());
+  return admit_user();
+}
+
+// Before version 1.44 of the API, a container is created with one network.
+Result<void> Launch::join_networks() {
+  for (const std::string& network : orders_.all(keeper_protocol::kNetwork)) {
+    const std::size_t space = network.find(' ');
+    const auto joined = engine_.ask("POST", "/networks/" + network.substr(0, space) + "/connect",
+                                    json_object({{"Container", json_quoted(container_.id)},
+                                                 {"EndpointConfig", network.substr(space + 1)}}));
+    if (!joined || !joined->good()) return failure_of(joined);
+  }
+  return {};
+}
+
+// Only the engine knows what the image says.
+Result<void> Launch::admit_user() {
+  const auto state = engine_.ask("GET", "/containers/" + plan_.docker.name + "/json");
+  if (!state || !state->good()) return failure_of(state);
+  const auto user = find_user(state->value("Config.User"), container_.id, engine_);
+  TRY(user);
+  const std::string field = orders_.last(keeper_protocol::kNeedsRoot);
+  if (user->uid != 0 && !field.empty()) {
+    return refuse(field + ": Docker gives them only to root, but the container has user " +
+                  std::to_string(user->uid) + "; use the Mesos containerizer");
+  }
+  auto opened = open_sandbox_to(*user, owner_.uid);
+  if (opened || geteuid() == 0) return opened;
+  warn(opened.error().message);  // Not all file systems have access lists; not all tasks need one.
   return {};
 }
 
@@ -178,6 +260,8 @@ Result<void> Launch::inspect() {
   const auto state = engine_.ask("GET", "/containers/" + container_.id + "/json");
   if (!state || !state->good()) return failure_of(state);
   container_.pid = std::atoi(state->value("State.Pid").c_str());
+  container_.terminal = state->value("Config.Tty") == "true";
+  container_.stop_signal = state->value("Config.StopSignal");
   const std::string record = std::to_string(container_.pid) + " " + address_of(*state);
   // The next process of the agent would wait for this file.
   if (init::write_file(plan_.docker.record, record)) return {};

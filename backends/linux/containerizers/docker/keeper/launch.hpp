@@ -4,7 +4,7 @@
 //
 //     fetch    brings the task's files
 //     pull     brings the image, if the engine does not have it
-//     mount    makes the container, with its volumes
+//     mount    makes the container, with its volumes, and opens the sandbox to its user
 //     run      starts the program
 #pragma once
 
@@ -15,6 +15,7 @@
 
 #include "backends/linux/container/plan.hpp"
 #include "backends/linux/containerizers/docker/engine.hpp"
+#include "backends/linux/containerizers/docker/keeper/orders.hpp"
 #include "backends/linux/init/privileges.hpp"
 
 namespace meseta::docker {
@@ -27,15 +28,17 @@ struct Launched {
   std::string id;  // That of the engine.
   int pid = 0;     // Of the first process; 0: it has ended already.
   std::optional<HttpCall> output;
+  bool terminal = false;
+  std::string stop_signal;  // Empty: SIGTERM.
 };
 
 class Launch {
  public:
   // `signals`: SIGCHLD, and those that ask the container to end. All of them are blocked. The
   // latter cancel the requests of `engine`.
-  Launch(const ContainerPlan& plan, const init::Ids& owner, const sigset_t& signals,
+  Launch(const ContainerPlan& plan, Orders orders, const init::Ids& owner, const sigset_t& signals,
          DockerEngine& engine)
-      : plan_(plan), owner_(owner), signals_(signals), engine_(engine) {}
+      : plan_(plan), orders_(orders), owner_(owner), signals_(signals), engine_(engine) {}
 
   // Refused: why the program does not run.
   [[nodiscard]] Result<Launched> run();
@@ -51,15 +54,23 @@ class Launch {
   Result<void> take_steps();
   Result<void> fetch();
   Result<void> pull();
+  Result<void> prepare();
   Result<void> create();
+  Result<void> join_networks();
+  Result<void> admit_user();
   Result<void> start();
   Result<void> inspect();
   Result<DockerEngine::Answer> complete(HttpCall& call);
+  [[nodiscard]] bool always_pulls() const;
+  // `&platform=...`, or nothing.
+  [[nodiscard]] std::string platform_query() const;
 
   const ContainerPlan& plan_;
+  Orders orders_;
   const init::Ids& owner_;
   const sigset_t& signals_;
   DockerEngine& engine_;
+  std::string request_;  // With the files that parameters name.
   std::string report_;
   bool ended_ = false;
   bool created_ = false;

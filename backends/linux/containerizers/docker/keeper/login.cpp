@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "backends/linux/containerizers/docker/image.hpp"
+#include "backends/linux/containerizers/docker/keeper/task_user.hpp"
 #include "backends/linux/init/error_pipe.hpp"
 #include "backends/linux/os/descriptor.hpp"
 #include "backends/linux/os/pointers.hpp"
@@ -84,10 +85,12 @@ Result<RegistryLogin> ask_helper(const std::string& program, const std::string& 
 }  // namespace
 
 Result<RegistryLogin> login_for(const std::string& registry, const ContainerPlan& plan,
-                                WaitLimit wait_limit) {
+                                const init::Ids& owner, WaitLimit wait_limit) {
   for (const char* const path : {".docker/config.json", ".dockercfg"}) {
+    // It can be a link to the logins of another user.
+    const std::string text = TaskUser(owner, wait_limit).read(path, kTextMax).value_or("");
     // Docker, too, ignores a file that is malformed.
-    if (auto own = find_login(text_at(path), registry); own && !own->empty()) return own;
+    if (auto own = find_login(text, registry); own && !own->empty()) return own;
   }
   const std::string& config = plan.docker.config;
   auto login = find_login(config.starts_with('/') ? text_at(config) : config, registry);

@@ -12,11 +12,13 @@
 #include "backends/linux/container/plan.hpp"
 #include "backends/linux/container/registry_login.hpp"
 #include "backends/linux/containerizers/docker/engine.hpp"
+#include "backends/linux/init/privileges.hpp"
 
 namespace meseta::docker {
 
 // `wait_limit`: with a helper.
 [[nodiscard]] Result<RegistryLogin> login_for(const std::string& registry,
-                                              const ContainerPlan& plan, WaitLimit wait_limit);
+                                              const ContainerPlan& plan, const init::Ids& owner,
+                                              WaitLimit wait_limit);
 
 }  // namespace meseta::docker

@@ -70,7 +70,7 @@ bool keep(const ContainerPlan& plan, char** arguments, const sigset_t& signals) 
   const WaitLimit brief{.timeout = std::min(timeout, kLastRequests)};
   DockerEngine engine(plan.docker.socket, {.timeout = timeout, .cancel = asked.get()});
   const init::Ids owner = init::parse_ids(arguments[2]);
-  Launch launch(plan, owner, signals, engine);
+  Launch launch(plan, Orders(arguments + 6), owner, signals, engine);
   auto launched = launch.run();
   init::report(launch.report() + (launched ? protocol::kStarted : ""));
   close(protocol::kReportPipe);

@@ -16,6 +16,8 @@ namespace {
 constexpr std::chrono::milliseconds kRetry{200};
 // For the last output after SIGKILL. The agent waits a bit longer before it ends this process.
 constexpr std::chrono::seconds kAfterKill{2};
+// For the engine to send signals that this process may not send. No output is copied meanwhile.
+constexpr Duration kSignalWait = seconds(10);
 
 // Seconds since 1970, as the engine compares them with the times of lines.
 std::string now() {
@@ -47,6 +49,10 @@ Watch::Watch(DockerEngine& engine, Launched container)
       id_(std::move(container.id)),
       process_(open_process(container.pid, id_)),
       output_(std::move(container.output)),
+      terminal_(container.terminal),
+      stop_signal_(signal_number(container.stop_signal)),
+      shell_(ProcessFamily{container.pid, id_,
+                           engine.with({kSignalWait, engine.wait_limit().cancel})}),
       hidden_(process_.get() < 0) {}
 
 Watch::End Watch::run(const sigset_t& signals, init::AgentWatch agent, const init::Output& files) {
@@ -90,7 +96,8 @@ std::optional<HttpCall> Watch::begin(const char* method, const std::string& what
 
 // Waits until a signal came, the process has ended, or one of the calls has gone on.
 void Watch::serve_calls(Clock::time_point until, int signals) {
-  std::vector<pollfd> all{{process_.get(), POLLIN, 0}, {signals, POLLIN, 0}};
+  std::vector<pollfd> all{
+      {process_.get(), POLLIN, 0}, {signals, POLLIN, 0}, {shell_.descriptor(), POLLIN, 0}};
   const auto add = [&all](const HttpCall& call) {
     all.push_back({call.descriptor(), call.events(), 0});
   };
@@ -106,6 +113,7 @@ void Watch::serve_calls(Clock::time_point until, int signals) {
     dead_ = true;
     process_ = Descriptor();
   }
+  if (all[2].revents != 0 && shell_.is_over()) signal_first(true);
   std::erase_if(kills_, [](HttpCall& call) { return !call.send_and_receive() || call.done(); });
   copy_output();
   read_exit();
@@ -143,7 +151,7 @@ void Watch::find_again() {
   if (!output_) {
     const std::string follow = ended_ ? "" : "follow=1&";
     output_ = begin("GET", "/logs?" + follow + "stdout=1&stderr=1&since=" + lost_);
-    streams_ = Streams();  // A part of a frame is lost.
+    streams_ = Streams(terminal_);  // A part of a frame is lost.
   }
   if (ended_) {
     end_.code = code_in(state->value("State.ExitCode"));
@@ -165,10 +173,17 @@ void Watch::kill(bool now) {
   forced_ = forced_ || now;
   if (ended_) return;
   end_.killed = true;
+  if (now) return signal_first(true);
+  signaled_ = signaled_ || shell_.send(stop_signal_);
+  if (!signaled_) return signal_first(false);
+  if (shell_.is_over()) signal_first(true);
+}
+
+void Watch::signal_first(bool now) {
   // The engine waits longer than the grace, after which this process ends the container.
   auto call = begin("POST", now ? "/kill" : "/stop?t=2147483");
   // The engine may hang, or be away. With the first process of a container all others end.
-  if (now || !call) signal_process(process_, now ? SIGKILL : SIGTERM);
+  if (now || !call) signal_process(process_, now ? SIGKILL : stop_signal_);
   if (call) kills_.push_back(*std::move(call));
 }
 

@@ -18,6 +18,7 @@
 
 #include "backends/linux/containerizers/docker/engine.hpp"
 #include "backends/linux/containerizers/docker/keeper/launch.hpp"
+#include "backends/linux/containerizers/docker/keeper/shell_stop.hpp"
 #include "backends/linux/containerizers/docker/keeper/streams.hpp"
 #include "backends/linux/init/agent_watch.hpp"
 #include "backends/linux/init/grace.hpp"
@@ -46,6 +47,7 @@ class Watch {
   void find_again();
   void hear(const siginfo_t& asked);
   void kill(bool now);
+  void signal_first(bool now);
   void limit_wait();
   void wait_for_exit();
   [[nodiscard]] std::chrono::nanoseconds timeout() const;
@@ -60,7 +62,11 @@ class Watch {
   std::string lost_;         // When the engine went away; empty: it is there.
   Clock::time_point retry_;  // When to ask for the state again.
   Clock::time_point deadline_ = Clock::time_point::max();  // For the engine to tell the end.
-  Streams streams_;
+  bool terminal_;
+  Streams streams_{terminal_};
+  int stop_signal_;
+  ShellStop shell_;
+  bool signaled_ = false;  // `shell_` has sent the stop signal.
   init::Grace grace_;
   bool forced_ = false;  // It gets no more time to end.
   bool dead_ = false;    // Its first process has ended.

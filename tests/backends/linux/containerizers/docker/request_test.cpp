@@ -30,7 +30,7 @@ std::string value_of(const std::string& path, const ContainerConfig& container,
                      const DockerOptions& options = {}) {
   const auto request = docker_request(container, {}, {"A=b"}, {"/srv/agent", "/srv/t"}, options);
   if (!request) return request.error().message;
-  const auto parsed = parse_json(*request);
+  const auto parsed = parse_json(request->body);
   if (!parsed) return parsed.error().message;
   return value_at(*parsed, path);
 }
@@ -39,7 +39,7 @@ std::string value_of(const std::string& path, const ContainerConfig& container,
 std::string request_of(Container wants) {
   const auto request =
       docker_request(config_with(std::move(wants)), {}, {}, {"/srv/agent", "/srv/t"}, {});
-  return request ? *request : request.error().message;
+  return request ? request->body : request.error().message;
 }
 
 TEST(DockerRequest, ResourcesAreSharesAndLimits) {

@@ -1,0 +1,34 @@
+// Orders are the last arguments of meseta-docker: see keeper_protocol.hpp.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace meseta::docker {
+
+class Orders {
+ public:
+  // The list ends with a null pointer.
+  explicit Orders(char** arguments) : arguments_(arguments) {}
+
+  [[nodiscard]] std::vector<std::string> all(const std::string& name) const {
+    std::vector<std::string> values;
+    for (char** order = arguments_; *order != nullptr; ++order) {
+      const std::string_view text = *order;
+      if (text.starts_with(name + "=")) values.emplace_back(text.substr(name.size() + 1));
+    }
+    return values;
+  }
+
+  // Empty: there is none.
+  [[nodiscard]] std::string last(const std::string& name) const {
+    const std::vector<std::string> values = all(name);
+    return values.empty() ? "" : values.back();
+  }
+
+ private:
+  char** arguments_;
+};
+
+}  // namespace meseta::docker
