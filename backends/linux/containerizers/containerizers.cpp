@@ -70,7 +70,8 @@ Result<Containerizers::Factory> Containerizers::make(std::string_view names,
         std::make_unique<DockerContainerizer>(reactor, beside(init, kDockerKeeper), engine));
     made->sweeps_ = std::find(tried.begin(), tried.end(), kDocker) != tried.end();
     for (const auto& [name, its] : options.containerizers) {
-      const Cgroups cgroups(read_file("/proc/self/mountinfo").value_or(""), options.cgroups_root);
+      const Cgroups cgroups(read_file("/proc/self/mountinfo").value_or(""), options.cgroups_root,
+                            options.cgroup_home);
       made->all_.push_back(
           std::make_unique<ModuleContainerizer>(reactor, name, init, its, cgroups));
     }
