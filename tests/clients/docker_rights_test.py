@@ -145,8 +145,9 @@ class Rights(Docker):
 
     def test_a_user_other_than_root_overrides_the_image(self) -> None:
         command = {"value": "touch $MESOS_SANDBOX/a /own/b && id -u; grep NoNewPrivs /proc/self/status", "user": "nobody"}
-        for self.name in ("busybox", "named"):
-            self.assertEqual(self.run_task(command, confined(("volume", "./own:/own"), image=self.name)),
+        for image in ("busybox", "named"):
+            self.name += "_"
+            self.assertEqual(self.run_task(command, confined(("volume", "./own:/own"), image=image)),
                              f"{NOBODY}\nNoNewPrivs:\t1\n")
         self.name = "parameter"
         self.assertEqual(self.run_task(command, confined(("volume", "./own:/own"), ("user", "7"))).split()[0], "7")

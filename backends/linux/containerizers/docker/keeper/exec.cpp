@@ -156,7 +156,7 @@ class Exec {
   }
 
   void kill_all() {
-    constexpr int kTrapMs = 1'000;
+    constexpr int kTrapMs = 3'000;  // The agent waits a bit longer.
     ProcessFamily its = family();
     // With either signal, the first process starts no further command.
     its.send(has_trap() ? SIGTERM : SIGSTOP, {its.first()});
