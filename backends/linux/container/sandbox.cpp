@@ -47,6 +47,24 @@ Result<void> give_to_owner(const fs::path& sandbox, const std::optional<Owner>& 
   return refuse("cannot give the sandbox to its user: " + std::string(strerror(errno)));
 }
 
+// Lets all users pass through a folder of the agent. One that an agent of an earlier version has
+// made has the mode of that agent's umask.
+void open_passage(const fs::path& folder) {
+  constexpr mode_t kPass = S_IXGRP | S_IXOTH;
+  struct stat about {};
+  if (stat(folder.c_str(), &about) != 0 || (about.st_mode & kPass) == kPass) return;
+  chmod(folder.c_str(), (about.st_mode & 07777U) | kPass);
+}
+
+// Up to `agents`. The mode of --work-dir is the operator's choice.
+void open_way_to(const fs::path& run) {
+  constexpr int kDepth = 8;  // WORK/slaves/AGENT/frameworks/FRAMEWORK/executors/EXECUTOR/runs.
+  std::vector<fs::path> way{run.parent_path()};
+  for (int i = 0; i < kDepth; ++i) way.push_back(way.back().parent_path());
+  if (way.back().filename() != "agents" || way[kDepth - 2].filename() != "slaves") return;
+  for (const fs::path& folder : way) open_passage(folder);
+}
+
 Result<void> make_at(const fs::path& run, const std::optional<Owner>& owner) {
   const fs::path runs = run.parent_path();
   std::error_code error;
@@ -80,6 +98,7 @@ Result<std::string> make_sandbox(const SandboxPlace& place, const std::optional<
                                  const std::string& container) {
   std::string path = (runs_at(place) / or_new(container)).string();
   TRY(make_at(path, owner));
+  if (owner) open_way_to(path);
   return path;
 }
 
@@ -111,6 +130,7 @@ Result<std::string> make_member_sandbox(const std::string& executor, const std::
   }
   if (error) return refuse("cannot make the sandbox " + sandbox.string() + ": " + error.message());
   TRY(give_to_owner(sandbox, owner));
+  if (owner) open_way_to(executor);
   allow_traversal(executor, owner ? owner->uid : geteuid());
   return sandbox.string();
 }
@@ -142,6 +162,7 @@ std::string fetch_cache_of(const std::optional<Owner>& owner, const std::string&
   std::error_code error;
   const fs::path all = fs::absolute(cache, error);
   fs::create_directories(all, error);
+  if (owner) open_passage(all);
   std::string folder = (all / std::to_string(owner ? owner->uid : geteuid())).string();
   if (mkdir(folder.c_str(), 0700) == 0 && owner &&
       lchown(folder.c_str(), owner->uid, owner->gid) != 0) {

@@ -20,6 +20,8 @@ namespace protocol = init_protocol;
 
 namespace {
 
+constexpr mode_t kUmask = 022;  // Of every container, whatever the agent has.
+
 // The agent still reads the report.
 bool has_agent() {
   pollfd report{.fd = protocol::kReportPipe, .events = 0, .revents = 0};
@@ -36,12 +38,13 @@ void set_signals(sigset_t& signals) {
   sigemptyset(&signals);
   for (const int signal : {SIGCHLD, SIGTERM, SIGQUIT}) sigaddset(&signals, signal);
   sigprocmask(SIG_BLOCK, &signals, nullptr);
-  signal(SIGPIPE, SIG_IGN);
+  for (const int of_write : {SIGPIPE, SIGXFSZ}) signal(of_write, SIG_IGN);
 }
 
 }  // namespace
 
 bool begin_duty(const char* life, sigset_t& signals) {
+  umask(kUmask);
   set_signals(signals);
   // A socket of the agent would stay open with the task.
   close_range(protocol::kLock + 1, UINT_MAX, 0);
@@ -58,6 +61,7 @@ bool begin_duty(const char* life, sigset_t& signals) {
 bool begin_command(int last, sigset_t& signals) {
   const pid_t agent = getppid();
   close_range(static_cast<unsigned>(last) + 1, UINT_MAX, 0);
+  umask(kUmask);
   set_signals(signals);
   prctl(PR_SET_CHILD_SUBREAPER, 1);
   prctl(PR_SET_PDEATHSIG, SIGQUIT);

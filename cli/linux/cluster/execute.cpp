@@ -1,4 +1,6 @@
 // `meseta execute`: runs one task, here or in a cluster, and prints its output.
+#include <sys/stat.h>
+
 #include <csignal>
 #include <thread>
 
@@ -113,6 +115,7 @@ Result<int> run_in_own_cluster(const Flags& flags, const api::DescribedTask& tas
   TRY(read_options(flags, container_options(), options));
   TRY(add_container_modules(options));
   if (task.docker && !flags.has("containerizers")) options.containerizers = "docker";
+  umask(022);  // As in `meseta local`.
   const auto work = TemporaryFolder::make();
   TRY(work);
   options.work = (*work)->path();

@@ -1,6 +1,7 @@
 // master, agent and local: the same process, with a master, an agent, or both.
 #include "cli/linux/daemons/serve.hpp"
 
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include <csignal>
@@ -156,6 +157,8 @@ int refused_flag(const Flags& flags, const Refusal& refusal) {
 // Prints the address and serves until a signal stops the process.
 int serve(const Flags& flags, const std::string& what, Daemon::Options options) {
   std::signal(SIGPIPE, SIG_IGN);  // The reader of the log may have ended.
+  // Tasks of other users pass through the agent's folders. Private files get modes of their own.
+  umask(022);
   if (const auto made = make_folder(options.work); !made) {
     return bad_input("--work-dir: " + made.error().message);
   }
