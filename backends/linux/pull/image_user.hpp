@@ -9,7 +9,7 @@
 
 namespace meseta {
 
-// `user`: `USER` or `USER:GROUP`, each a name or a number; empty: the image names none. `layers`:
+// `user`: `USER` or `USER:GROUP`, each a name or a number; empty: root. `layers`:
 // folders, the topmost first. Returns it as OWNER in init_protocol.hpp.
 [[nodiscard]] Result<std::string> find_image_user(const std::string& user,
                                                   const std::vector<std::string>& layers);

@@ -71,14 +71,19 @@ bool set_owner_of_name(int folder, const char* name, archive_entry* entry) {
          utimensat(folder, name, times_of(entry).data(), AT_SYMLINK_NOFOLLOW) == 0;
 }
 
-bool set_capabilities(int file, archive_entry* entry) {
+// Other attributes would give orders to overlayfs or to the host's security modules.
+bool set_attributes(int file, archive_entry* entry) {
   const char* name = nullptr;
   const void* value = nullptr;
   std::size_t size = 0;
   archive_entry_xattr_reset(entry);
   while (archive_entry_xattr_next(entry, &name, &value, &size) == ARCHIVE_OK) {
-    if (name == nullptr || std::strcmp(name, kCapabilities) != 0) continue;
-    if (fsetxattr(file, name, value, size, 0) != 0 && errno != ENOTSUP) return false;
+    const std::string_view key = name == nullptr ? "" : name;
+    // File systems have different limits for these, and an image also runs without them.
+    if (key.starts_with("user.") && !key.starts_with("user.overlay."))
+      fsetxattr(file, name, value, size, 0);
+    if (key != kCapabilities) continue;
+    if (fsetxattr(file, kCapabilities, value, size, 0) != 0 && errno != ENOTSUP) return false;
   }
   return true;
 }
@@ -110,9 +115,12 @@ Result<void> make_file(int folder, const char* name, archive* reader, archive_en
   if (file.get() < 0) return refuse_system();
   TRY(write_content(file.get(), reader, space));
   const bool done = ftruncate(file.get(), archive_entry_size(entry)) == 0 &&
-                    set_owner(file.get(), entry) && set_capabilities(file.get(), entry) &&
+                    set_owner(file.get(), entry) &&
                     futimens(file.get(), times_of(entry).data()) == 0;
-  return done ? Result<void>() : refuse_system();
+  if (!done) return refuse_system();
+  if (set_attributes(file.get(), entry)) return {};
+  return errno == EPERM ? refuse("the file has capabilities, so the agent needs CAP_SETFCAP")
+                        : refuse_system();
 }
 
 }  // namespace
@@ -189,7 +197,8 @@ Result<void> LayerWriter::make_folder(const Place& place, archive_entry* entry) 
     folder = Descriptor(openat(place.folder, place.name.c_str(), kFolder));
     if (found.is_hidden() && !make_opaque(folder.get())) return refuse_system();
   }
-  if (!set_owner(folder.get(), entry)) return refuse_system();
+  if (!set_owner(folder.get(), entry) || !set_attributes(folder.get(), entry))
+    return refuse_system();
   std::string path = parent_path_ + "/" + place.name;
   TRY(keep_name(path));
   folders_.emplace_back(std::move(path), times_of(entry)[0]);
