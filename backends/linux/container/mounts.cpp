@@ -18,6 +18,18 @@ using Volume = api::Container::Volume;
 constexpr std::size_t kPathMax = 4096;
 constexpr std::size_t kVolumesMax = 256;
 
+// Without `.`, and without slashes that are repeated or at the end.
+std::string tidied(std::string_view path) {
+  std::string tidy = path.starts_with('/') ? "/" : "";
+  while (!path.empty()) {
+    const std::string_view name = path.substr(0, path.find('/'));
+    path.remove_prefix(std::min(name.size() + 1, path.size()));
+    if (name.empty() || name == ".") continue;
+    tidy.append(tidy.empty() || tidy == "/" ? "" : "/").append(name);
+  }
+  return tidy;
+}
+
 // Names separated by single slashes, without `.` and `..`.
 bool is_plain(std::string_view path) {
   if (path.empty() || path.ends_with('/') || path.size() > kPathMax ||
@@ -71,17 +83,23 @@ Result<void> check_volume(const Volume& volume, const ContainerConfig& container
   if (volume.from == Volume::From::Parent && is_of_members(volume.path)) {
     return refuse(name + volume.path + " is reserved for the sandboxes of the group's tasks");
   }
-  if (!is_target(volume)) return refuse(name + "expected an absolute path without . or ..");
+  if (!is_target(volume)) return refuse(name + "expected an absolute path below / without ..");
   const bool host = volume.from == Volume::From::Host;
-  if (host ? !is_absolute(volume.path) : !is_plain(volume.path)) {
+  if (host ? volume.path != "/" && !is_absolute(volume.path) : !is_plain(volume.path)) {
     return refuse(name + "'" + volume.path + "': expected " +
-                  (host ? "an absolute path" : "a path in the sandbox") + " without . or ..");
+                  (host ? "an absolute path" : "a path in the sandbox") + " without ..");
   }
   const bool own_root = !plan.layers.empty() || !plan.pull.empty();
   if (!own_root && holds(volume.target, container.sandbox)) {
     return refuse(name + "it would hide the sandbox, " + container.sandbox);
   }
   return {};
+}
+
+// Outer volumes come before those inside them, and those in the sandbox last.
+auto order_of(const ContainerPlan::Mount& mount) {
+  return std::pair(!mount.target.starts_with('/'),
+                   std::count(mount.target.begin(), mount.target.end(), '/'));
 }
 
 }  // namespace
@@ -95,22 +113,35 @@ void mount_once(ContainerPlan::Mount mount, ContainerPlan& plan) {
 Result<void> add_volumes(const ContainerConfig& container, ContainerPlan& plan) {
   const std::vector<Volume>& volumes = container.wants.volumes;
   if (volumes.size() > kVolumesMax) return refuse("expected at most 256 volumes");
-  for (std::size_t i = 0; i < volumes.size(); ++i) {
-    const Volume& volume = volumes[i];
+  std::vector<ContainerPlan::Mount> mounts;
+  for (Volume volume : volumes) {
+    volume.path = tidied(volume.path);
+    volume.target = tidied(volume.target);
     TRY(check_volume(volume, container, plan));
-    for (std::size_t j = 0; j < i; ++j) {
-      const std::string& other = volumes[j].target;
-      if (holds(other, volume.target) || holds(volume.target, other)) {
-        return refuse("volumes " + other + " and " + volume.target + ": one is inside the other");
-      }
+    const auto same = [&](const auto& other) { return other.target == volume.target; };
+    if (std::any_of(mounts.begin(), mounts.end(), same)) {
+      return refuse("volume " + volume.target + ": two volumes have this container_path");
     }
     if (volume.from == Volume::From::Parent) plan.parent = container.parent;
-    plan.mounts.push_back({.kind = mount_kind(volume.from),
-                           .read_only = volume.read_only,
-                           .source = volume.path,
-                           .target = volume.target});
+    mounts.push_back({.kind = mount_kind(volume.from),
+                      .read_only = volume.read_only,
+                      .source = volume.path,
+                      .target = volume.target});
     plan.namespaces |= CLONE_NEWNS;
   }
+  // In an image the sandbox stays visible below a volume such as /mnt, if it can get a folder
+  // there.
+  const auto hides = [&](const auto& mount) {
+    return !mount.read_only && mount.target != plan.folder && holds(mount.target, plan.folder);
+  };
+  if (std::any_of(mounts.begin(), mounts.end(), hides)) {
+    mounts.insert(
+        mounts.begin(),
+        {.kind = ContainerPlan::Mount::Kind::Sandbox, .source = ".", .target = plan.folder});
+  }
+  std::stable_sort(mounts.begin(), mounts.end(),
+                   [](const auto& a, const auto& b) { return order_of(a) < order_of(b); });
+  plan.mounts.insert(plan.mounts.end(), mounts.begin(), mounts.end());
   return {};
 }
 

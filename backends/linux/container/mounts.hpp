@@ -11,7 +11,7 @@ namespace meseta {
 void mount_once(ContainerPlan::Mount mount, ContainerPlan& plan);
 
 // Adds the container's volumes: from the host, its sandbox, or its executor's sandbox. Refused:
-// other sources, paths with `.` or `..`, volumes inside one another, and volumes that hide the
+// other sources, paths with `..`, two volumes at one path, and volumes that hide the
 // sandbox.
 [[nodiscard]] Result<void> add_volumes(const ContainerConfig& container, ContainerPlan& plan);
 

@@ -43,9 +43,9 @@ std::vector<pid_t> children() {
 
 }  // namespace
 
-void ask_others(pid_t group) {
+void ask_others(pid_t group, int signal) {
   for (const pid_t pid : children()) {
-    if (getpgid(pid) != group) kill(pid, SIGTERM);
+    if (getpgid(pid) != group) kill(pid, signal);
   }
 }
 

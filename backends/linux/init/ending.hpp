@@ -11,7 +11,7 @@ namespace meseta::init {
 
 // Asks the children of this process to end that are not in the group. Processes of the task whose
 // parents have ended are children of this process.
-void ask_others(pid_t group);
+void ask_others(pid_t group, int signal);
 
 // Returns when this process has no children left, and the cgroups have no processes. This must be
 // the subreaper of the task's processes.

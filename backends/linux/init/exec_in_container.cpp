@@ -23,17 +23,15 @@
 #include "backends/linux/init/membership.hpp"
 #include "backends/linux/init/network.hpp"
 #include "backends/linux/init/program.hpp"
+#include "backends/linux/init/relay.hpp"
 #include "backends/linux/init/terminal.hpp"
+#include "backends/linux/init/waiting.hpp"
 
 namespace meseta::init {
 
 namespace {
 
 constexpr int kErrors = 2;
-
-std::string text_of(const std::string& path) {
-  return rest_of(open(path.c_str(), O_RDONLY | O_CLOEXEC));
-}
 
 // Texts that each end with a zero, as the kernel shows arguments and variables.
 std::vector<std::string> texts_of(const std::string& path) {
@@ -83,6 +81,7 @@ struct RunningContainer {
     auto found = its.size() > 4 ? read_plan(its[1]) : std::nullopt;
     if (!found) end_by_signal(SIGKILL);  // The task has ended.
     plan = *std::move(found);
+    plan.by_image = false;  // The command names its program.
     read_image(its[1], plan);
     add_variables(texts_of(init + "/environ"));
     add_image_variables(plan);
@@ -93,7 +92,7 @@ struct RunningContainer {
   }
 
   // Starts a child of this process in the container.
-  pid_t start(const Ids& user, const Terminal& terminal, const std::string& file,
+  pid_t start(const Ids& user, const Terminal& terminal, Relay& relay, const std::string& file,
               char** arguments) const {
     const ErrorPipe errors(kErrors);
     // setns() puts only the children of this process into the namespace of processes.
@@ -104,11 +103,13 @@ struct RunningContainer {
     errors.check(processes == 0 || setns(inside, processes) == 0, "processes");
     const pid_t program = Membership(plan, errors).fork(errors);
     if (program == 0) {
+      relay.enter();
       terminal.enter(user.uid, errors);
       enter_network(plan, errors);
       errors.check(others == 0 || setns(inside, others) == 0, "container");
       if (plan.folder.empty()) errors.check(chdir(folder.c_str()) == 0, folder);
       enter_working_folder(plan, owner, errors);
+      enter_image(plan, owner, user, errors);
       exec_program(plan, user, file, arguments, errors);
     }
     errors.check(program > 0, "fork");
@@ -149,11 +150,15 @@ int nested_status(char** arguments, const sigset_t& signals) {
         terminal.open(size, Descriptor(STDIN_FILENO), Descriptor(init_protocol::kWindowPipe)),
         "terminal");
   }
-  const pid_t program = container.start(user, terminal, arguments[3], arguments + 4);
+  Relay relay;
+  ErrorPipe(kErrors).check(relay.open(signals), "pipe");
+  const pid_t program = container.start(user, terminal, relay, arguments[3], arguments + 4);
   terminal.start();
   int status = 0;
-  wait_for(program, signals, AgentWatch(init_protocol::kEndsWithAgent), container.output, status);
+  wait_for(program, signals, AgentWatch(init_protocol::kEndsWithAgent), container.output, relay,
+           SIGTERM, status);
   end_all({});
+  relay.finish();
   return status;
 }
 
@@ -166,12 +171,15 @@ int exec_in_container(char** arguments, const std::string& file, char** program_
   const RunningContainer container(arguments[0]);
   const int task_errors = open((container.init + "/fd/2").c_str(), O_WRONLY | O_APPEND | O_CLOEXEC);
   for (const int output : {STDOUT_FILENO, kErrors}) dup2(task_errors, output);
-  const pid_t program = container.start(user_of(container.plan, container.owner), Terminal(), file,
-                                        program_arguments);
+  Relay relay;
+  ErrorPipe(kErrors).check(relay.open(signals), "pipe");
+  const pid_t program = container.start(user_of(container.plan, container.owner), Terminal(), relay,
+                                        file, program_arguments);
   int status = 0;
-  const bool killed =
-      wait_for(program, signals, AgentWatch(init_protocol::kEndsWithAgent), Output(), status);
+  const bool killed = wait_for(program, signals, AgentWatch(init_protocol::kEndsWithAgent),
+                               Output(), relay, SIGTERM, status);
   end_all({});
+  relay.finish();
   if (killed || !WIFEXITED(status)) end_by_signal(SIGKILL);
   return WEXITSTATUS(status);
 }

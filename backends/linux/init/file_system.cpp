@@ -4,7 +4,6 @@
 #include <grp.h>
 #include <linux/openat2.h>
 #include <sched.h>
-#include <sys/fsuid.h>
 #include <sys/mount.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
@@ -13,7 +12,16 @@
 #include <algorithm>
 #include <cerrno>
 #include <string>
+#include <utility>
 #include <vector>
+
+#include "backends/linux/init/cgroup_view.hpp"
+#include "backends/linux/init/file_user.hpp"
+#include "backends/linux/init/mount_calls.hpp"
+#include "backends/linux/init/mount_points.hpp"
+#include "backends/linux/init/root_files.hpp"
+#include "backends/linux/init/system_folders.hpp"
+#include "backends/linux/os/descriptor.hpp"
 
 namespace meseta::init {
 
@@ -21,85 +29,56 @@ namespace {
 
 using Mount = ContainerPlan::Mount;
 
-constexpr unsigned kHarmless = MOUNT_ATTR_NOSUID | MOUNT_ATTR_NODEV;
-constexpr const char* kDevices[]{"null", "zero", "full", "random", "urandom", "tty"};
-
-int open_beneath(int folder, const char* path, std::uint64_t flags, std::uint64_t resolve) {
-  const open_how how{.flags = flags | O_CLOEXEC, .mode = 0, .resolve = resolve};
-  return static_cast<int>(syscall(SYS_openat2, folder, path, &how, sizeof how));
+// With the rights of the caller. False: see errno.
+bool make_folders(const std::string& path) {
+  for (std::size_t end = 0; end < path.size();) {
+    end = std::min(path.find('/', end + 1), path.size());
+    if (mkdir(path.substr(0, end).c_str(), 0755) != 0 && errno != EEXIST) return false;
+  }
+  return true;
 }
 
-// A file system that is not mounted yet. `options`: `name`, `value`, ...
-int new_file_system(const char* type, const std::vector<std::string>& options,
-                    unsigned attributes) {
-  const int context = fsopen(type, FSOPEN_CLOEXEC);
-  if (context < 0) return -1;
-  for (std::size_t i = 0; i + 1 < options.size(); i += 2) {
-    const int set =
-        fsconfig(context, FSCONFIG_SET_STRING, options[i].c_str(), options[i + 1].c_str(), 0);
-    if (set != 0) return -1;
-  }
-  if (fsconfig(context, FSCONFIG_CMD_CREATE, nullptr, nullptr, 0) != 0) return -1;
-  return fsmount(context, FSMOUNT_CLOEXEC, attributes);
-}
-
-int attach(int tree, int target) {
-  return move_mount(tree, "", target, "", MOVE_MOUNT_F_EMPTY_PATH | MOVE_MOUNT_T_EMPTY_PATH);
-}
-
-// While this object lives, files are opened and made with the rights of another user.
-class FileUser {
- public:
-  FileUser(uid_t uid, gid_t gid) {
-    setfsgid(gid);
-    setfsuid(uid);
-  }
-  FileUser(const FileUser&) = delete;
-  FileUser& operator=(const FileUser&) = delete;
-  ~FileUser() {
-    const int reason = errno;
-    setfsuid(geteuid());
-    setfsgid(getegid());
-    errno = reason;
-  }
-};
-
-int open_as(const Ids& owner, const char* path) {
+// For an image a missing folder is made, as by Docker.
+int open_on_host(const ContainerPlan& plan, const std::string& path, const Ids& owner) {
   const FileUser user(owner.uid, owner.gid);
-  return open(path, O_PATH | O_CLOEXEC);
+  const int found = open(path.c_str(), O_PATH | O_CLOEXEC);
+  if (found >= 0 || errno != ENOENT || plan.layers.empty()) return found;
+  return make_folders(path) ? open(path.c_str(), O_PATH | O_CLOEXEC) : -1;
 }
 
-// Opens the path below `folder`. Makes it, and the folders that lead to it, if they are missing.
-// Follows no link.
-int make_beneath(int folder, const std::string& path, bool is_folder, mode_t mode) {
-  folder = dup(folder);
-  for (std::size_t begin = 0; begin < path.size() && folder >= 0;) {
-    const std::size_t end = std::min(path.find('/', begin), path.size());
-    const std::string name = path.substr(begin, end - begin);
-    if (end < path.size() || is_folder) {
-      mkdirat(folder, name.c_str(), mode);
-    } else {
-      close(openat(folder, name.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0644));
-    }
-    const int next =
-        open_beneath(folder, name.c_str(), O_PATH, RESOLVE_BENEATH | RESOLVE_NO_SYMLINKS);
-    close(folder);
-    folder = next;
-    begin = end + 1;
+// The owner and mode for a new folder in the sandbox: those of the folder that it replaces. In an
+// image, a task of another user than root owns it, as it may be unknown there.
+struct stat model_for(const ContainerPlan& plan, const Mount& mount, int root,
+                      const struct stat& sandbox) {
+  const Descriptor replaced(open_beneath(root, mount.target.c_str(), O_PATH, RESOLVE_IN_ROOT));
+  struct stat like = sandbox;
+  const bool found = fstat(replaced.get(), &like) == 0;
+  if (plan.layers.empty()) return like;
+  if (!found) like.st_mode = 0755;
+  if (sandbox.st_uid != 0) {
+    like.st_uid = sandbox.st_uid;
+    like.st_gid = sandbox.st_gid;
   }
-  return folder;
+  return like;
+}
+
+int make_as(const Ids& owner, int folder, const std::string& path) {
+  const FileUser user(owner.uid, owner.gid);
+  return make_beneath(folder, path, true, 0777);
 }
 
 // Follows no link: the owner of the sandbox can put links there at any moment.
-int open_in_sandbox(const Mount& mount) {
+int open_in_sandbox(const ContainerPlan& plan, const Mount& mount, int root) {
   constexpr std::uint64_t kThere = RESOLVE_BENEATH | RESOLVE_NO_SYMLINKS;
   const int found = open_beneath(AT_FDCWD, mount.source.c_str(), O_PATH, kThere);
   if (found >= 0 || errno != ENOENT) return found;
-  struct stat like {};
-  if (stat(mount.target.c_str(), &like) != 0 && fstatat(AT_FDCWD, ".", &like, 0) != 0) return -1;
+  struct stat sandbox {};
+  if (stat(".", &sandbox) != 0) return -1;
+  const struct stat like = model_for(plan, mount, root, sandbox);
   const std::string path = "./" + mount.source;
   const std::size_t slash = path.rfind('/');
-  const int above = open_beneath(AT_FDCWD, path.substr(0, slash).c_str(), O_PATH, kThere);
+  const int above = make_as({.uid = sandbox.st_uid, .gid = sandbox.st_gid, .groups = {}}, AT_FDCWD,
+                            path.substr(0, slash));
   const std::string name = path.substr(slash + 1);
   if (above < 0 || mkdirat(above, name.c_str(), 0700) != 0) return -1;
   const int made = open_beneath(above, name.c_str(), O_RDONLY | O_DIRECTORY, kThere);
@@ -107,11 +86,6 @@ int open_in_sandbox(const Mount& mount) {
   const bool alike = made >= 0 && fchown(made, like.st_uid, like.st_gid) == 0 &&
                      fchmod(made, like.st_mode & 07777U) == 0;
   return alike ? made : -1;
-}
-
-int make_as(const Ids& owner, int folder, const std::string& path) {
-  const FileUser user(owner.uid, owner.gid);
-  return make_beneath(folder, path, true, 0777);
 }
 
 // Tasks of several users may share the first folder, so all can write there; other users cannot
@@ -134,42 +108,43 @@ int open_in_parent(const std::string& parent, const std::string& path, const Ids
   return found;
 }
 
-int open_source(const ContainerPlan& plan, const Mount& mount, const Ids& owner) {
-  if (mount.kind == Mount::Kind::Sandbox) return open_in_sandbox(mount);
+int open_source(const ContainerPlan& plan, const Mount& mount, const Ids& owner, int root) {
+  if (mount.kind == Mount::Kind::Sandbox) return open_in_sandbox(plan, mount, root);
   if (mount.kind == Mount::Kind::Parent) return open_in_parent(plan.parent, mount.source, owner);
   if (mount.kind == Mount::Kind::Agent) return open(mount.source.c_str(), O_PATH | O_CLOEXEC);
-  return open_as(owner, mount.source.c_str());
+  return open_on_host(plan, mount.source, owner);
+}
+
+// Devices work only in a volume that asks for those of the host.
+bool has_devices(const Mount& mount, int source) {
+  if (mount.kind != Mount::Kind::Host && mount.kind != Mount::Kind::Agent) return false;
+  struct stat about {};
+  fstat(source, &about);
+  return S_ISCHR(about.st_mode) || S_ISBLK(about.st_mode) ||
+         (mount.source + "/").starts_with("/dev/");
 }
 
 // A copy of the source as a mount of its own.
-int copy_of(const ContainerPlan& plan, const Mount& mount, const Ids& owner) {
-  const int source = open_source(plan, mount, owner);
-  if (source < 0) return -1;
-  const int tree =
-      open_tree(source, "", OPEN_TREE_CLONE | OPEN_TREE_CLOEXEC | AT_EMPTY_PATH | AT_RECURSIVE);
-  close(source);
-  mount_attr attributes{};
-  attributes.attr_set = kHarmless | (mount.read_only ? MOUNT_ATTR_RDONLY : 0);
-  attributes.propagation = MS_PRIVATE;
-  const unsigned all = AT_EMPTY_PATH | AT_RECURSIVE;
-  if (tree >= 0 && mount_setattr(tree, "", all, &attributes, sizeof attributes) != 0) return -1;
-  return tree;
+int copy_of(const ContainerPlan& plan, const Mount& mount, const Ids& owner, int root) {
+  const Descriptor source(open_source(plan, mount, owner, root));
+  if (source.get() < 0) return -1;
+  const unsigned attributes = has_devices(mount, source.get()) ? MOUNT_ATTR_NOSUID : kHarmless;
+  return copy_tree(source.get(), "", attributes | (mount.read_only ? MOUNT_ATTR_RDONLY : 0));
 }
 
-int tree_of(const ContainerPlan& plan, const Mount& mount, const Ids& owner) {
+int tree_of(const ContainerPlan& plan, const Mount& mount, const Ids& owner, int root) {
   switch (mount.kind) {
     case Mount::Kind::Host:
     case Mount::Kind::Sandbox:
     case Mount::Kind::Parent:
     case Mount::Kind::Agent:
-      return copy_of(plan, mount, owner);
+      return copy_of(plan, mount, owner, root);
     case Mount::Kind::Proc:
-      return new_file_system("proc", {}, kHarmless | MOUNT_ATTR_NOEXEC);
+      return new_file_system("proc", {}, kNoPrograms);
     case Mount::Kind::Sys:
-      return new_file_system("sysfs", {}, kHarmless | MOUNT_ATTR_NOEXEC | MOUNT_ATTR_RDONLY);
+      return new_file_system("sysfs", {}, kNoPrograms | MOUNT_ATTR_RDONLY);
     case Mount::Kind::Devices:
-      return new_file_system("tmpfs", {"size", "64k", "mode", "755"},
-                             kHarmless | MOUNT_ATTR_NOEXEC);
+      return new_file_system("tmpfs", {"size", "64m", "mode", "755"}, kNoPrograms);
     case Mount::Kind::Memory:
       return mount.size == 0
                  ? new_file_system("tmpfs", {"mode", "1777"}, kHarmless)
@@ -179,56 +154,69 @@ int tree_of(const ContainerPlan& plan, const Mount& mount, const Ids& owner) {
   return -1;
 }
 
-// Opens the folder or file `path` in `root`, made if missing. Links are resolved inside `root`.
-int make_target(int root, const std::string& path, bool is_folder) {
-  const int there = open_beneath(root, path.c_str(), O_PATH, RESOLVE_IN_ROOT);
-  if (there >= 0 || errno != ENOENT) return there;
-  return make_beneath(root, path.substr(1), is_folder, 0755);
-}
-
-bool is_folder(int file) {
-  struct stat status {};
-  return fstatat(file, "", &status, AT_EMPTY_PATH) == 0 && S_ISDIR(status.st_mode);
-}
-
-// The place where `tree` will be mounted. In a sandbox it is made with the rights of its owner.
+// A mount point in the sandbox or in a volume is made with the rights of the owner, and not behind
+// a link. Elsewhere among the host's files it has to exist.
 int open_target(const ContainerPlan& plan, const Mount& mount, const Ids& owner, int root,
-                int tree) {
-  const bool own = !plan.layers.empty();
-  if (mount.target.starts_with('/')) {
-    return own ? make_target(root, mount.target, is_folder(tree))
-               : open_beneath(root, mount.target.c_str(), O_PATH, RESOLVE_IN_ROOT);
+                bool is_folder) {
+  const auto find = [&](const std::string& path) {
+    return open_beneath(root, path.c_str(), O_PATH, RESOLVE_IN_ROOT);
+  };
+  const auto make = [&](const Descriptor& folder, const std::string& path) {
+    const FileUser user(owner.uid, owner.gid);
+    return make_beneath(folder.get(), path, is_folder, 0755);
+  };
+  if (!mount.target.starts_with('/')) {
+    return make(Descriptor(plan.layers.empty() ? open(".", O_PATH | O_CLOEXEC) : find(plan.folder)),
+                mount.target);
   }
-  const int sandbox = own ? open_beneath(root, plan.folder.c_str(), O_PATH, RESOLVE_IN_ROOT)
-                          : open(".", O_PATH | O_CLOEXEC);
-  const FileUser user(owner.uid, owner.gid);
-  const int target = make_beneath(sandbox, mount.target, is_folder(tree), 0755);
-  close(sandbox);
-  return target;
+  const int found = find(mount.target);
+  if (found >= 0 || errno != ENOENT) return found;
+  for (const Mount& outer : plan.mounts) {
+    if (!mount.target.starts_with(outer.target + "/")) continue;
+    return make(Descriptor(find(outer.target)), mount.target.substr(outer.target.size() + 1));
+  }
+  return -1;
 }
 
-// Mounts the host's devices: to make new ones takes a right that a container may not have.
-void fill_devices(int folder, const ErrorPipe& errors) {
-  for (const char* const name : kDevices) {
-    const std::string host = std::string("/dev/") + name;
-    const int tree = open_tree(AT_FDCWD, host.c_str(), OPEN_TREE_CLONE | OPEN_TREE_CLOEXEC);
-    const int target = make_target(folder, "/" + std::string(name), false);
-    errors.check(tree >= 0 && target >= 0 && attach(tree, target) == 0, host);
-    close(tree);
-    close(target);
+// Completes a mount in the root of an image.
+void arrange(const ContainerPlan& plan, Mount::Kind kind, int tree, OwnRoot& root,
+             const ErrorPipe& errors) {
+  if (kind == Mount::Kind::Devices) {
+    fill_devices(tree, errors);
+    root.add_own(tree);
+  } else if (kind == Mount::Kind::Proc) {
+    protect_proc(tree, errors);
+  } else if (kind == Mount::Kind::Sys) {
+    protect_sys(tree, errors);
+    mount_cgroups(plan, tree, errors);
   }
-  constexpr const char* kLinks[][2]{{"/proc/self/fd", "fd"},
-                                    {"/proc/self/fd/0", "stdin"},
-                                    {"/proc/self/fd/1", "stdout"},
-                                    {"/proc/self/fd/2", "stderr"}};
-  for (const auto& link : kLinks) symlinkat(link[0], folder, link[1]);
-  const int terminals = new_file_system("devpts", {"ptmxmode", "0666", "mode", "0620"},
-                                        MOUNT_ATTR_NOSUID | MOUNT_ATTR_NOEXEC);
-  const int target = make_target(folder, "/pts", true);
-  errors.check(terminals >= 0 && target >= 0 && attach(terminals, target) == 0, "/dev/pts");
-  symlinkat("pts/ptmx", folder, "ptmx");
-  close(terminals);
-  close(target);
+}
+
+void mount_all(const ContainerPlan& plan, const Ids& owner, int root, const ErrorPipe& errors) {
+  const bool image = !plan.layers.empty();
+  OwnRoot own(root, owner);
+  if (image) write_root_files(plan, own, errors);
+  // Opened before any is mounted: one may hide the source of another.
+  std::vector<std::pair<const Mount*, Descriptor>> trees;
+  for (const Mount& mount : plan.mounts) {
+    if (is_copied(plan, mount)) continue;
+    const int tree = tree_of(plan, mount, owner, root);
+    errors.check(tree >= 0, mount.source.empty() ? mount.target : mount.source);
+    trees.emplace_back(&mount, tree);
+  }
+  for (const auto& [mount, tree] : trees) {
+    const bool folder = is_folder(tree.get());
+    const Descriptor target(image && mount->target.starts_with('/')
+                                ? own.make(mount->target, folder)
+                                : open_target(plan, *mount, owner, root, folder));
+    errors.check(target.get() >= 0, mount->target);
+    if (folder != is_folder(target.get())) {
+      errors.fail(mount->target + (folder ? ": a folder cannot replace a file"
+                                          : ": a file cannot replace a folder"));
+    }
+    errors.check(attach(tree.get(), target.get()) == 0, mount->target);
+    if (image) arrange(plan, mount->kind, tree.get(), own, errors);
+  }
 }
 
 // Mounts the layers as one root, and returns it. The kernel takes at most 4095 bytes of options, so
@@ -270,20 +258,7 @@ void enter_file_system(const ContainerPlan& plan, const Ids& owner, const ErrorP
   const int root =
       plan.layers.empty() ? open("/", O_PATH | O_CLOEXEC) : mount_layers(plan, owner, errors);
   errors.check(root >= 0, "/");
-
-  std::vector<int> trees;  // Opened before any is mounted: one may hide the source of another.
-  for (const Mount& mount : plan.mounts) {
-    trees.push_back(tree_of(plan, mount, owner));
-    errors.check(trees.back() >= 0, mount.source.empty() ? mount.target : mount.source);
-  }
-  for (std::size_t i = 0; i < trees.size(); ++i) {
-    const Mount& mount = plan.mounts[i];
-    const int target = open_target(plan, mount, owner, root, trees[i]);
-    errors.check(target >= 0 && attach(trees[i], target) == 0, mount.target);
-    if (mount.kind == Mount::Kind::Devices) fill_devices(trees[i], errors);
-    close(target);
-    close(trees[i]);
-  }
+  mount_all(plan, owner, root, errors);
   if (plan.layers.empty()) return;
   // The old root is mounted over the new one for a moment, and then unmounted.
   errors.check(fchdir(root) == 0 && syscall(SYS_pivot_root, ".", ".") == 0 &&
@@ -299,11 +274,7 @@ void enter_working_folder(const ContainerPlan& plan, const Ids& owner, const Err
   }
   errors.check(owner.same || setgroups(owner.groups.size(), owner.groups.data()) == 0, "groups");
   const FileUser user(owner.uid, owner.gid);
-  for (std::size_t end = 0; end < folder.size();) {
-    end = std::min(folder.find('/', end + 1), folder.size());
-    mkdir(folder.substr(0, end).c_str(), 0755);
-  }
-  errors.check(chdir(folder.c_str()) == 0, folder);
+  errors.check(make_folders(folder) && chdir(folder.c_str()) == 0, folder);
 }
 
 }  // namespace meseta::init

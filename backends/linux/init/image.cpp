@@ -2,10 +2,14 @@
 
 #include <fcntl.h>
 #include <sys/prctl.h>
+#include <sys/stat.h>
+#include <sys/utsname.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <array>
+#include <cctype>
 #include <cerrno>
 #include <csignal>
 #include <cstdlib>
@@ -13,8 +17,11 @@
 #include <utility>
 
 #include "backends/linux/container/init_protocol.hpp"
+#include "backends/linux/init/cgroup_view.hpp"
 #include "backends/linux/init/duty.hpp"
+#include "backends/linux/init/file_user.hpp"
 #include "backends/linux/init/program.hpp"
+#include "backends/linux/os/descriptor.hpp"
 
 namespace meseta::init {
 
@@ -39,6 +46,39 @@ void add(ContainerPlan image, ContainerPlan& plan) {
   plan.image = std::move(image.image);
 }
 
+// The file may be a volume, so it is read with the rights of `owner`.
+std::string home_of(uid_t user, const Ids& owner) {
+  constexpr off_t kBytesMax = 1 << 20;
+  const FileUser rights(owner.uid, owner.gid);
+  struct stat about {};
+  if (stat("/etc/passwd", &about) != 0 || !S_ISREG(about.st_mode)) return "/";
+  const Descriptor file(open("/etc/passwd", O_RDONLY | O_NONBLOCK | O_NOCTTY | O_CLOEXEC));
+  std::string text(static_cast<std::size_t>(std::min(about.st_size, kBytesMax)), '\n');
+  if (read(file.get(), text.data(), text.size()) < 0) return "/";
+  for (const std::string_view line : parts_of(text, '\n')) {
+    const std::vector<std::string_view> fields = parts_of(line, ':');
+    if (fields.size() > 5 && fields[2] == std::to_string(user)) return std::string(fields[5]);
+  }
+  return "/";
+}
+
+// As kill(1) has it, without `SIG`.
+bool names_signal(const std::string& name, int number) {
+  if (name == std::to_string(number)) return true;
+  if (const char* const usual = sigabbrev_np(number)) return name == usual;
+  const auto from = [](const std::string& end, const char* sign, int distance) {
+    return distance == 0 ? end : end + sign + std::to_string(distance);
+  };
+  return name == from("RTMIN", "+", number - SIGRTMIN) ||
+         name == from("RTMAX", "-", SIGRTMAX - number);
+}
+
+bool is_only_in_root(const std::string& word) {
+  struct stat about {};
+  return stat(("/" + word).c_str(), &about) == 0 && S_ISREG(about.st_mode) &&
+         access(word.c_str(), F_OK) != 0;
+}
+
 }  // namespace
 
 void pull_image(const std::string& folder, ContainerPlan& plan, const ErrorPipe& errors) {
@@ -54,6 +94,10 @@ void pull_image(const std::string& folder, ContainerPlan& plan, const ErrorPipe&
   if (status != 0) errors.fail(text.empty() ? "the image could not be pulled" : text);
   auto image = parse_container_plan(text);
   if (!image || image->layers.empty()) errors.fail("the image has no layers");
+  if (stop_signal_of(*image) == 0) {
+    errors.fail("StopSignal of the image: '" + image->image.stop_signal +
+                "': expected a signal such as SIGQUIT or 3");
+  }
   const std::string path = folder + init_protocol::kImageFile;
   errors.check(write_file(path, text), path);
   add(*std::move(image), plan);
@@ -77,6 +121,36 @@ void add_image_variables(const ContainerPlan& plan) {
     setenv(variable.substr(0, end).c_str(), variable.c_str() + end + 1, 0);
   }
   if (!plan.pull.empty()) setenv("PATH", kPath, 0);
+}
+
+void enter_image(const ContainerPlan& plan, const Ids& owner, const Ids& user,
+                 const ErrorPipe& errors) {
+  if (plan.layers.empty()) return;
+  enter_cgroup_namespace(errors);
+  const char* const home = getenv("HOME");
+  if (home == nullptr || *home == '\0') setenv("HOME", home_of(user.uid, owner).c_str(), 1);
+  utsname names{};
+  if (uname(&names) == 0) setenv("HOSTNAME", names.nodename, 0);
+}
+
+int stop_signal_of(const ContainerPlan& plan) {
+  std::string name = plan.image.stop_signal;
+  if (name.empty()) return SIGTERM;
+  for (char& letter : name)
+    letter = static_cast<char>(std::toupper(static_cast<unsigned char>(letter)));
+  if (name.starts_with("SIG")) name.erase(0, 3);
+  if (name == "IO") return SIGIO;  // The C library calls it POLL.
+  for (int number = 1; number <= SIGRTMAX; ++number) {
+    if (names_signal(name, number)) return number;
+  }
+  return 0;
+}
+
+void enter_folder_of(const ContainerPlan& plan, const std::vector<std::string>& words,
+                     const ErrorPipe& errors) {
+  if (plan.image.folder.empty() && std::any_of(words.begin(), words.end(), is_only_in_root)) {
+    errors.check(chdir("/") == 0, "/");
+  }
 }
 
 std::vector<std::string> image_program(const ContainerPlan& plan, char** arguments,

@@ -42,7 +42,9 @@
 #include "backends/linux/init/privileges.hpp"
 #include "backends/linux/init/program.hpp"
 #include "backends/linux/init/progress.hpp"
+#include "backends/linux/init/relay.hpp"
 #include "backends/linux/init/terminal.hpp"
+#include "backends/linux/init/waiting.hpp"
 
 namespace meseta::init {
 namespace {
@@ -60,6 +62,7 @@ struct Task {
   Progress progress;
   sigset_t signals;  // That this process waits for.
   Terminal* terminal = nullptr;
+  Relay* relay = nullptr;
 };
 
 // Why the container's cgroups could not be made; empty if they are there.
@@ -84,9 +87,11 @@ std::string make_cgroups(const ContainerPlan& plan) {
 [[noreturn]] void run_task(const Task& task, const ErrorPipe& errors) {
   const ContainerPlan& plan = task.plan;
   add_image_variables(plan);
+  enter_image(plan, task.requested_user, task.user, errors);
   task.terminal->enter(task.user.uid, errors);
   if (plan.by_image) {
     std::vector<std::string> words = image_program(plan, task.program, errors);
+    enter_folder_of(plan, words, errors);
     exec_program(plan, task.user, words.front(), pointers(words).data(), errors);
   }
   const std::string& file = plan.program;
@@ -129,10 +134,22 @@ void fetch(const Task& task, const Membership& cgroups, const ErrorPipe& errors)
   close(protocol::kReportPipe);
   close(protocol::kLock);
   int status = 0;
-  wait_for(first, task.signals, AgentWatch(protocol::kEndsWithAgent), Output(), status);
+  wait_for(first, task.signals, AgentWatch(protocol::kEndsWithAgent), Output(), *task.relay,
+           stop_signal_of(task.plan), status);
   const std::string end = end_text(status);
   static_cast<void>(write(end_pipe, end.data(), end.size()));
   _exit(0);
+}
+
+// Directly after /dev, so that a volume can replace either.
+void add_console(Task& task) {
+  using Kind = ContainerPlan::Mount::Kind;
+  auto& mounts = task.plan.mounts;
+  const auto devices = std::find_if(mounts.begin(), mounts.end(),
+                                    [](const auto& mount) { return mount.kind == Kind::Devices; });
+  if (devices == mounts.end() || task.plan.terminal.empty()) return;
+  mounts.insert(devices + 1,
+                {.kind = Kind::Agent, .source = task.terminal->path(), .target = "/dev/console"});
 }
 
 [[noreturn]] void launch(Task task, int error_pipe, int end_pipe) {
@@ -146,10 +163,12 @@ void fetch(const Task& task, const Membership& cgroups, const ErrorPipe& errors)
   task.progress.enter(Progress::Step::Fetch);
   fetch(task, cgroups, errors);
   task.progress.enter(Progress::Step::Execute);
+  task.relay->enter();
   enter_network(task.plan, errors);  // Image and files were fetched over the host's network.
   const std::string& name = task.plan.hostname;
   if (!name.empty()) errors.check(sethostname(name.data(), name.size()) == 0, "hostname");
   if ((task.plan.namespaces & CLONE_NEWNS) != 0) {
+    add_console(task);
     enter_file_system(task.plan, task.requested_user, errors);
   }
   enter_working_folder(task.plan, task.requested_user, errors);
@@ -180,9 +199,12 @@ std::string run_container(Task task) {
   if (!task.plan.terminal.empty() && !terminal.open_in(task.folder, task.plan.terminal)) {
     return status_text(protocol::kUnlaunchable, std::string("terminal: ") + strerror(errno));
   }
+  Relay relay;
+  task.relay = &relay;
   std::array<int, 2> errors{};
   std::array<int, 2> end_pipe{};
-  if (pipe2(errors.data(), O_CLOEXEC) != 0 || pipe2(end_pipe.data(), O_CLOEXEC) != 0) {
+  if (!relay.open(task.signals) || pipe2(errors.data(), O_CLOEXEC) != 0 ||
+      pipe2(end_pipe.data(), O_CLOEXEC) != 0) {
     return status_text(protocol::kUnlaunchable, std::string("pipe: ") + strerror(errno));
   }
   const pid_t first = fork_with(task.plan.namespaces);
@@ -194,6 +216,7 @@ std::string run_container(Task task) {
   if (first < 0 || !error || !error->empty()) {
     if (first > 0) kill(first, SIGKILL);
     end_all(task.plan.cgroups);
+    relay.finish();
     const std::string why = no_fork + error.value_or("killed before the program ran");
     report(task.progress.text(why));
     return error ? status_text(protocol::kUnlaunchable, why)
@@ -205,8 +228,12 @@ std::string run_container(Task task) {
   report(task.progress.text() + protocol::kStarted);
   close(protocol::kReportPipe);
   int status = 0;
-  const bool killed = wait_for(first, task.signals, AgentWatch(task.life), task.output, status);
+  // An inner init expects SIGTERM, and sends the image's signal itself.
+  if ((task.plan.namespaces & CLONE_NEWPID) == 0) read_image(task.folder, task.plan);
+  const bool killed = wait_for(first, task.signals, AgentWatch(task.life), task.output, relay,
+                               stop_signal_of(task.plan), status);
   end_all(task.plan.cgroups);
+  relay.finish();
   task.output.shorten();
   std::string end = rest_of(end_pipe[0]);  // Written by an inner init.
   if (end.empty()) end = end_text(status);

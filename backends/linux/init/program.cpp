@@ -5,7 +5,6 @@
 #include <sys/select.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -14,8 +13,6 @@
 #include <cstring>
 
 #include "backends/linux/container/init_protocol.hpp"
-#include "backends/linux/init/ending.hpp"
-#include "backends/linux/init/grace.hpp"
 
 namespace meseta::init {
 
@@ -27,6 +24,29 @@ std::string rest_of(int file) {
   }
   close(file);
   return text;
+}
+
+std::string text_of(const std::string& path) {
+  return rest_of(open(path.c_str(), O_RDONLY | O_CLOEXEC));
+}
+
+std::vector<std::string_view> parts_of(std::string_view text, char separator) {
+  std::vector<std::string_view> parts;
+  while (!text.empty()) {
+    parts.push_back(text.substr(0, text.find(separator)));
+    text.remove_prefix(std::min(parts.back().size() + 1, text.size()));
+  }
+  return parts;
+}
+
+std::size_t write_all(int file, std::string_view text) {
+  std::size_t done = 0;
+  while (done < text.size()) {
+    const ssize_t size = write(file, text.data() + done, text.size() - done);
+    if (size <= 0) break;
+    done += static_cast<std::size_t>(size);
+  }
+  return done;
 }
 
 std::optional<ContainerPlan> read_plan(const std::string& folder) {
@@ -67,46 +87,14 @@ void exec_program(const ContainerPlan& plan, const Ids& owner, const std::string
   sigemptyset(&none);
   sigprocmask(SIG_SETMASK, &none, nullptr);
   // A shell ignores the last two for an agent that it starts in the background, and nohup SIGHUP.
-  for (const int number : {SIGPIPE, SIGHUP, SIGINT, SIGQUIT}) signal(number, SIG_DFL);
+  for (const int number : {SIGPIPE, SIGXFSZ, SIGHUP, SIGINT, SIGQUIT}) signal(number, SIG_DFL);
   lower_file_limit();
   drop_privileges(plan, owner, errors);
   const std::string here = "./" + file;
   const bool is_here = file.find('/') == std::string::npos && is_program(here);
+  if (is_here && plan.by_image) execvp(file.c_str(), arguments);
   execvp(is_here ? here.c_str() : file.c_str(), arguments);
   errors.fail(file + ": " + strerror(errno));
-}
-
-bool wait_for(pid_t child, const sigset_t& signals, AgentWatch agent, const Output& output,
-              int& status) {
-  bool killed = false;
-  bool forced = false;
-  bool ended = false;
-  Grace grace;
-  for (;;) {
-    const timespec pause = grace.pause(std::min(agent.pause(), output.pause()));
-    siginfo_t asked{};
-    int signal = sigtimedwait(&signals, &asked, &pause);
-    if (signal < 0 && errno == EAGAIN && agent.expired()) signal = SIGQUIT;
-    if (signal == SIGTERM) grace.begin(asked);
-    if (grace.expired()) signal = SIGQUIT;
-    if (signal == SIGTERM || signal == SIGQUIT) {
-      killed = true;
-      forced = forced || signal == SIGQUIT;
-      const int how = signal == SIGTERM ? SIGTERM : SIGKILL;
-      if (!ended && (kill(-child, how) != 0 || how == SIGKILL))
-        kill(child, how);  // It may have left its group.
-    }
-    int of_one = 0;
-    pid_t one = 0;
-    while ((one = waitpid(-1, &of_one, WNOHANG)) > 0) {
-      if (one != child) continue;
-      status = of_one;
-      ended = true;
-      if (killed && !forced) ask_others(child);
-    }
-    if (ended && (one < 0 || !killed || forced)) return killed;
-    output.shorten();
-  }
 }
 
 }  // namespace meseta::init

@@ -1,4 +1,4 @@
-// Runs a program in a task's container, and waits for its end.
+// Runs a program in a task's container.
 #pragma once
 
 #include <sys/types.h>
@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "backends/linux/container/plan.hpp"
@@ -20,6 +21,11 @@ namespace meseta::init {
 
 // Reads the file to its end, and closes it.
 [[nodiscard]] std::string rest_of(int file);
+// Empty if the file cannot be read.
+[[nodiscard]] std::string text_of(const std::string& path);
+[[nodiscard]] std::vector<std::string_view> parts_of(std::string_view text, char separator);
+// Returns how many bytes were written. If not all, see errno.
+[[nodiscard]] std::size_t write_all(int file, std::string_view text);
 
 // The plan in a container's folder; an empty one if there is no file. None: it cannot be read.
 [[nodiscard]] std::optional<ContainerPlan> read_plan(const std::string& folder);
@@ -28,16 +34,8 @@ namespace meseta::init {
 [[nodiscard]] pid_t fork_with(std::uint64_t namespaces);
 
 // This process becomes the program `file`. If that is a name without a slash, it is searched in the
-// working folder and then in $PATH.
+// working folder and then in $PATH; that of an image first in $PATH.
 [[noreturn]] void exec_program(const ContainerPlan& plan, const Ids& owner, const std::string& file,
                                char** arguments, const ErrorPipe& errors);
-
-// Waits until this child has ended. SIGQUIT ends its process group, and SIGTERM asks the group to
-// end. Then the child's descendants may go on as well until the grace is over: a shell that waits
-// for a program ends at once, while the program still cleans up. True: one of the signals came, or
-// `agent` expired. `signals`: those two and SIGCHLD, which are blocked. Meanwhile `output` is kept
-// short.
-bool wait_for(pid_t child, const sigset_t& signals, AgentWatch agent, const Output& output,
-              int& status);
 
 }  // namespace meseta::init

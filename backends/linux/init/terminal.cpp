@@ -51,6 +51,11 @@ bool Terminal::open_in(const std::string& folder, const std::string& size) {
               named_pipe(folder + init_protocol::kWindowFile));
 }
 
+std::string Terminal::path() const {
+  unsigned number = 0;
+  return ioctl(outside_.get(), TIOCGPTN, &number) == 0 ? "/dev/pts/" + std::to_string(number) : "";
+}
+
 void Terminal::enter(uid_t user, const ErrorPipe& errors) const {
   const int inside = inside_.get();
   if (inside < 0) {

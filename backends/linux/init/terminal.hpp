@@ -30,6 +30,8 @@ class Terminal {
   // The same, with named pipes that it makes in the folder of a container.
   [[nodiscard]] bool open_in(const std::string& folder, const std::string& size);
 
+  // Its device on the host; empty: there is no terminal.
+  [[nodiscard]] std::string path() const;
   // In the program's process: begins a process group, with the terminal if there is one.
   void enter(uid_t user, const ErrorPipe& errors) const;
   // Begins to copy, in a thread. So it must come after the last fork.

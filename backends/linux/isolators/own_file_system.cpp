@@ -77,17 +77,18 @@ Result<void> OwnFileSystem::prepare(const ContainerConfig& container, ContainerP
   } else
     TRY(plan_pull(wants, plan));
   plan.scratch = container.sandbox + ".root";
-  plan.namespaces |= CLONE_NEWNS;
+  plan.namespaces |= CLONE_NEWNS | CLONE_NEWUTS;
   // Through the host's processes, /proc would lead to the host's root.
   if (!wants.share_pid_namespace) plan.namespaces |= CLONE_NEWPID;
   mount_once({.kind = MountKind::Proc, .target = "/proc"}, plan);
   mount_once({.kind = MountKind::Sys, .target = "/sys"}, plan);
-  plan.mounts.push_back({.kind = MountKind::Devices, .target = "/dev"});
+  // First, or it would hide the /dev/shm of `namespaces/ipc`.
+  plan.mounts.insert(plan.mounts.begin(), {.kind = MountKind::Devices, .target = "/dev"});
   mount_once({.kind = MountKind::Memory, .target = "/dev/shm"}, plan);
   for (const char* const file : kNameFiles) {
     if (access(file, R_OK) != 0) continue;
     plan.mounts.push_back(
-        {.kind = MountKind::Host, .read_only = true, .source = file, .target = file});
+        {.kind = MountKind::Agent, .read_only = true, .source = file, .target = file});
   }
   plan.mounts.push_back({.kind = MountKind::Sandbox, .source = ".", .target = kSandbox});
   plan.folder = kSandbox;

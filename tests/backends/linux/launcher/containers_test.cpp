@@ -335,6 +335,19 @@ TEST(Containers, MayHaveARootOfTheirOwn) {
   EXPECT_FALSE(std::filesystem::exists(ran.sandbox + ".root"));
 }
 
+TEST(Containers, WithAnImageReadTheirOwnLimitsAndCannotChangeThem) {
+  NEEDS_ROOT();
+  const TempFolder images;
+  make_image(images.path("base"));
+  ContainerHost host("filesystem/linux,cgroups/pids", {.pids_max = 77, .images = images.path()});
+  const auto ran = host.run(
+      "cd /sys/fs/cgroup; if [ -d pids ]; then cd pids; else own=$(tail -1 /proc/self/cgroup); "
+      "cd .${own#0::} || exit; fi; echo 99 > pids.max; cat pids.max",
+      R"("mesos": {"image": {"type": "DOCKER", "docker": {"name": "base"}}})");
+  EXPECT_THAT(ran.out, HasSubstr("77\n")) << ran.end.message.view();
+  EXPECT_THAT(ran.out, HasSubstr("Read-only file system"));
+}
+
 TEST(Containers, AreRefusedWhatNoIsolatorGives) {
   ContainerHost plain("");
   EXPECT_THAT(std::string(plain.run("true", kPrivateTmp).end.message.view()),

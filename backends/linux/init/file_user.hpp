@@ -1,0 +1,27 @@
+// FileUser is a scope in which files are opened and made with the rights of another user.
+#pragma once
+
+#include <sys/fsuid.h>
+#include <unistd.h>
+
+#include <cerrno>
+
+namespace meseta::init {
+
+class FileUser {
+ public:
+  FileUser(uid_t uid, gid_t gid) {
+    setfsgid(gid);
+    setfsuid(uid);
+  }
+  FileUser(const FileUser&) = delete;
+  FileUser& operator=(const FileUser&) = delete;
+  ~FileUser() {
+    const int reason = errno;
+    setfsuid(geteuid());
+    setfsgid(getegid());
+    errno = reason;
+  }
+};
+
+}  // namespace meseta::init

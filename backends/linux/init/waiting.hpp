@@ -1,0 +1,22 @@
+// Waiting is what an init does while its program runs.
+#pragma once
+
+#include <sys/types.h>
+
+#include <csignal>
+
+#include "backends/linux/init/agent_watch.hpp"
+#include "backends/linux/init/output.hpp"
+#include "backends/linux/init/relay.hpp"
+
+namespace meseta::init {
+
+// Waits until this child has ended. SIGQUIT ends its process group, and SIGTERM asks the group to
+// end by `stop_signal`. Then the child's descendants may go on as well until the grace is over: a
+// shell that waits for a program ends at once, while the program still cleans up. True: one of the
+// signals came, or `agent` expired. `signals`: those two and SIGCHLD, which are blocked. Meanwhile
+// `relay` copies, and `output` is kept short.
+bool wait_for(pid_t child, const sigset_t& signals, AgentWatch agent, const Output& output,
+              Relay& relay, int stop_signal, int& status);
+
+}  // namespace meseta::init
