@@ -28,7 +28,7 @@
 //
 //     isolate 1200
 //     pull 0                  only if there is an image to pull
-//     fetch 53000 some files could not be fetched; see `stderr`
+//     fetch 53000 cannot fetch /srv/app.tar: No such file or directory
 //
 // SIGQUIT ends the container. SIGTERM asks it to end; sent by sigqueue(3) with a number, it ends
 // the container that many milliseconds later, even if no agent is left.

@@ -72,7 +72,7 @@ struct ContainerPlan {
   // Command that pulls the container's image, and prints `layers` and `image` as a plan; empty:
   // there is nothing to pull. It runs as root, with these variables only.
   std::vector<std::string> pull;
-  std::vector<std::string> pull_variables;
+  std::vector<std::string> pull_variables;  // `fetch` gets some: see helper_variables.hpp.
   std::string image_use;  // File that keeps the pulled layers. Removed with the container.
   bool by_image = false;  // The task names no program: its arguments are for that of the image.
   // Command that fetches the task's files, run in the sandbox on the host; empty: no files.

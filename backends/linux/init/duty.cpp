@@ -12,6 +12,7 @@
 #include <cstdlib>
 #include <string_view>
 
+#include "backends/linux/container/helper_variables.hpp"
 #include "backends/linux/container/init_protocol.hpp"
 
 namespace meseta::init {
@@ -45,6 +46,7 @@ void set_signals(sigset_t& signals) {
 
 bool begin_duty(const char* life, sigset_t& signals) {
   umask(kUmask);
+  unwrap_variables(environ);
   set_signals(signals);
   // A socket of the agent would stay open with the task.
   close_range(protocol::kLock + 1, UINT_MAX, 0);
@@ -60,6 +62,7 @@ bool begin_duty(const char* life, sigset_t& signals) {
 
 bool begin_command(int last, sigset_t& signals) {
   const pid_t agent = getppid();
+  unwrap_variables(environ);
   close_range(static_cast<unsigned>(last) + 1, UINT_MAX, 0);
   umask(kUmask);
   set_signals(signals);

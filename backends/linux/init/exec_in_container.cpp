@@ -15,6 +15,7 @@
 #include <string>
 #include <vector>
 
+#include "backends/linux/container/helper_variables.hpp"
 #include "backends/linux/container/init_protocol.hpp"
 #include "backends/linux/init/duty.hpp"
 #include "backends/linux/init/ending.hpp"
@@ -83,7 +84,7 @@ struct RunningContainer {
     plan = *std::move(found);
     plan.by_image = false;  // The command names its program.
     read_image(its[1], plan);
-    add_variables(texts_of(init + "/environ"));
+    add_variables(unwrapped_variables(texts_of(init + "/environ")));
     add_image_variables(plan);
     folder.resize(static_cast<std::size_t>(
         std::max<ssize_t>(readlink((init + "/cwd").c_str(), folder.data(), folder.size()), 0)));

@@ -34,6 +34,7 @@
 #include "backends/linux/init/ending.hpp"
 #include "backends/linux/init/error_pipe.hpp"
 #include "backends/linux/init/exec_in_container.hpp"
+#include "backends/linux/init/fetcher.hpp"
 #include "backends/linux/init/file_system.hpp"
 #include "backends/linux/init/image.hpp"
 #include "backends/linux/init/membership.hpp"
@@ -112,14 +113,12 @@ void pull(Task& task, const ErrorPipe& errors) {
 // As the task's user, with the files of the host and without the limits of the container.
 void fetch(const Task& task, const Membership& cgroups, const ErrorPipe& errors) {
   if (task.plan.fetch.empty()) return;
-  const pid_t fetcher = cgroups.fork(errors);
-  if (fetcher == 0) {
-    std::vector<std::string> texts = task.plan.fetch;
-    exec_program({}, task.user, texts.front(), pointers(texts).data(), errors);
-  }
+  const Fetcher fetcher;
+  const pid_t child = cgroups.fork(errors);
+  if (child == 0) fetcher.exec(task.plan, task.user);
   int status = 0;
-  errors.check(fetcher > 0 && waitpid(fetcher, &status, 0) == fetcher, "fetch");
-  if (status != 0) errors.fail("some files could not be fetched; see `stderr`");
+  errors.check(child > 0 && waitpid(child, &status, 0) == child, "fetch");
+  if (status != 0) errors.fail(fetcher.failure(status));
 }
 
 // The first process in the container's namespace. Processes there whose parent ends become its

@@ -94,7 +94,8 @@ void exec_program(const ContainerPlan& plan, const Ids& owner, const std::string
   const bool is_here = file.find('/') == std::string::npos && is_program(here);
   if (is_here && plan.by_image) execvp(file.c_str(), arguments);
   execvp(is_here ? here.c_str() : file.c_str(), arguments);
-  errors.fail(file + ": " + strerror(errno));
+  const char* const hint = errno == ENOEXEC ? "; is it built for another architecture?" : "";
+  errors.fail(file + ": " + strerror(errno) + hint);
 }
 
 }  // namespace meseta::init

@@ -27,11 +27,6 @@ constexpr std::size_t kLoginsMax = 100'000;  // Bytes. The kernel takes variable
 // Files that a container needs to resolve host names.
 constexpr const char* kNameFiles[]{"/etc/resolv.conf", "/etc/hosts"};
 
-// Variables of the agent by which programs find proxies and certificate authorities.
-constexpr const char* kNetworkVariables[]{"HTTPS_PROXY", "https_proxy",  "http_proxy",
-                                          "ALL_PROXY",   "all_proxy",    "NO_PROXY",
-                                          "no_proxy",    "SSL_CERT_FILE"};
-
 // The name of one entry, not a path.
 bool is_name(std::string_view name) {
   return !name.empty() && name != "." && name != ".." && name.find('/') == std::string_view::npos;
@@ -132,10 +127,6 @@ Result<void> OwnFileSystem::plan_pull(const api::Container& wants, ContainerPlan
   }
   if (wants.docker.force_pull) plan.pull.emplace_back("--force");
   plan.pull.push_back(wants.image);
-  for (const char* const name : kNetworkVariables) {
-    const char* const value = std::getenv(name);
-    if (value != nullptr) plan.pull_variables.push_back(std::string(name) + "=" + value);
-  }
   const std::string& own = wants.docker.config;
   auto logins = own.empty() ? logins_of(images_.logins) : Result<std::string>(own);
   TRY(logins);
