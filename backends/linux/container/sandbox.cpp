@@ -73,6 +73,8 @@ Result<void> make_at(const fs::path& run, const std::optional<Owner>& owner) {
   for (int i = 0; i < kAttempts && reason == ENOENT; ++i) {
     fs::create_directories(runs, error);
     reason = mkdir(run.c_str(), 0700) == 0 ? 0 : errno;
+    // EEXIST: a folder was removed between two steps, too.
+    if (reason == ENOENT && error && error.value() != EEXIST) reason = error.value();
   }
   if (reason != 0)
     return refuse("cannot make the sandbox " + run.string() + ": " + strerror(reason));
