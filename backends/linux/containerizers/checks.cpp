@@ -11,6 +11,7 @@
 #include <utility>
 #include <vector>
 
+#include "backends/linux/container/helper_variables.hpp"
 #include "backends/linux/container/init_protocol.hpp"
 #include "backends/linux/os/read_file.hpp"
 #include "backends/linux/os/spawn.hpp"
@@ -43,7 +44,7 @@ void Checks::begin(int init, const api::Check& check, Duration timeout, CheckAns
   arguments.insert(arguments.end(), check.command.argv.begin(), check.command.argv.end());
   auto work = std::make_shared<std::packaged_task<Result<int>()>>(
       [arguments = std::move(arguments), variables = check.command.environment] {
-        return Spawn().run(arguments, variables);
+        return Spawn().run(arguments, wrapped_variables(variables));
       });
   const std::uint64_t number = ++begun_;
   commands_[number] = {

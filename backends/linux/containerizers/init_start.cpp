@@ -174,8 +174,8 @@ Result<InitStart::Process> InitStart::run(const Isolation& isolation) {
   Spawn spawn;
   hand_over(launch.container.sandbox, files, spawn);
   const Result<int> pid = spawn.run(
-      arguments(),
-      environment_of(launch, plan.folder.empty() ? launch.container.sandbox : plan.folder));
+      arguments(), wrapped_variables(environment_of(
+                       launch, plan.folder.empty() ? launch.container.sandbox : plan.folder)));
   TRY(pid);
   fault_point("start: init spawned");
   return Process{*pid, report.release()};

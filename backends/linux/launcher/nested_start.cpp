@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "backends/linux/container/helper_variables.hpp"
 #include "backends/linux/container/init_protocol.hpp"
 #include "backends/linux/os/spawn.hpp"
 #include "backends/linux/os/window_size.hpp"
@@ -87,7 +88,7 @@ Result<NestedStart::Process> NestedStart::run() const {
       terminal ? window_size_text(terminal->rows, terminal->columns) : "",
       command.program.empty() ? command.argv.front() : command.program};
   arguments.insert(arguments.end(), command.argv.begin(), command.argv.end());
-  const Result<int> pid = spawn.run(std::move(arguments), command.environment);
+  const Result<int> pid = spawn.run(std::move(arguments), wrapped_variables(command.environment));
   TRY(pid);
   ours.pid = *pid;
   return ours;

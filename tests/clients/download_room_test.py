@@ -1,0 +1,80 @@
+#!/usr/bin/env python3
+"""Pulls and fetches take the room of unused layers and of cached files, as much as they need."""
+
+import glob
+import json
+import os
+import pathlib
+import time
+import unittest
+
+from cluster import RESOURCES, Daemon, meseta, started
+from disk import Disk, alone, mount
+from fetching import Server, tar
+from images import BUSYBOX, Image, ImageTest, layer, missing, shell
+
+MISSING = missing(BUSYBOX)
+
+
+@unittest.skipIf(MISSING, MISSING)
+class Bytes(ImageTest):
+    def files(self, name: str, percent: int) -> list[tuple[str, bytes]]:
+        """They take that part of the disk."""
+        return [(name + ".mark", bytes(percent << 20))]
+
+    def setUp(self) -> None:
+        super().setUp()
+        alone()
+        disk = started(self, Disk(100))
+        mount("-o", "remount,nr_inodes=2000", disk.folder)
+        self.store, self.cache = disk.folder + "/store", pathlib.Path(disk.folder, "cache")
+        self.server = started(self, Server())
+        self.address = f"127.0.0.1:{self.server.server_port}"
+        # Without a headroom nothing is removed ahead of need.
+        self.cluster = started(self, Daemon("local", *RESOURCES, "--isolation", "filesystem/linux", "--gc-disk-headroom", "0",
+                                            "--docker-store-dir", self.store, "--fetcher-cache-dir", str(self.cache), disk=disk.folder))
+        os.chmod(self.cluster.folder.name, 0o755)
+        self.pulled(self.image("used", 1), "--container", "1")
+        for name in "newer", "older", "newer":
+            time.sleep(0.02)  # The clock for file times has a low resolution.
+            self.pulled(self.image(name, 30))
+
+    def image(self, name: str, percent: int) -> str:
+        self.server.pages.update(Image(shell(), layer(*self.files(name, percent))).pages(name))
+        return f"{self.address}/{name}"
+
+    def layers(self) -> set[str]:
+        return {pathlib.Path(path).stem for path in glob.glob(self.store + "/layers/*/*.mark")}
+
+    def execute(self, **task: object) -> str:
+        ran = meseta("execute", "--master", f"127.0.0.1:{self.cluster.port}", "--task", json.dumps({"command": {"value": "echo ran"}, **task}))
+        return str(ran.stdout or ran.stderr)
+
+    def run_image(self, percent: int) -> str:
+        return self.execute(container={"type": "MESOS", "mesos": {"image": {"type": "DOCKER", "docker": {"name": self.image("new", percent)}}}})
+
+    def test_a_pull_removes_the_layer_that_was_used_longest_ago(self) -> None:
+        self.assertEqual((self.run_image(45), self.layers()), ("ran\n", {"used", "newer", "new"}))
+        self.assertEqual(glob.glob(self.store + "/names/*older*"), [])
+
+    def test_a_fetch_of_any_user_does_the_same(self) -> None:
+        self.server.pages["/a.tgz"] = (200, {}, tar(*self.files("new", 45), mode="w:gz"))
+        told = self.execute(command={"value": "echo ran", "user": "nobody", "uris": [{"value": f"http://{self.address}/a.tgz"}]})
+        self.assertEqual((told, self.layers()), ("ran\n", {"used", "newer"}))
+
+    def test_cached_files_go_too_and_nothing_else(self) -> None:
+        for folder, files in ("other", [("stays", b"")]), ("0", self.files("cached", 20)):
+            (self.cache / folder).mkdir(parents=True)
+            for name, content in files:
+                (self.cache / folder / name).write_bytes(content)
+        self.assertRegex(self.run_image(101), "image .*: disk nearly full")
+        self.assertEqual((self.layers(), [path.name for path in self.cache.glob("*/*")]), ({"used"}, ["stays"]))
+
+
+class Inodes(Bytes):
+    def files(self, name: str, percent: int) -> list[tuple[str, bytes]]:
+        return [(name + ".mark", b""), *((str(number), b"") for number in range(percent * 20))]
+
+
+if __name__ == "__main__":
+    unittest.main()
