@@ -95,6 +95,14 @@ class Downloads(unittest.TestCase):
         self.assertEqual((self.output("forced"), front.asked[-1]), ("ten", ("HEAD", "manifest")))
         self.assertEqual(front.asked.count(("GET", "manifest")), 1)
 
+    def test_an_image_for_another_architecture_gets_a_warning(self) -> None:
+        self.begin()
+        with unittest.mock.patch("images.ARCHITECTURE", "mips"):
+            Image(shell()).push(self.registry.address, "other")
+        self.start("t", "echo ran", image=self.registry.address + "/other")
+        self.assertEqual(self.output("t"), "ran\n")  # Only its label is wrong.
+        self.assertIn("linux/mips", self.cluster.output("t", "stderr"))
+
     def test_each_step_of_a_fetch_can_fail_for_a_while_or_for_good(self) -> None:
         self.begin()
         server = started(self, Server())

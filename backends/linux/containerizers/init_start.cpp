@@ -46,8 +46,7 @@ Descriptor moved_up(const Descriptor& file) {
   return Descriptor(fcntl(file.get(), F_DUPFD_CLOEXEC, 10));
 }
 
-// Makes a file for the output of a task. It belongs to the task's user, because a program that
-// opens /dev/stdout or /dev/stderr opens this file with its own rights.
+// Makes a file for the output of a task. It belongs to the task's user.
 Result<Descriptor> make_output(const ContainerConfig& container, const char* name) {
   const std::string path = container.sandbox + "/" + name;
   // The sandbox is new: a file or link that is already there was put there by another process.
