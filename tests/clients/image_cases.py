@@ -102,7 +102,7 @@ def runtime() -> Container:
         Case("ls /proc/self/fd", "0 1 2 3"),
         Case("stat -Lc %F /proc/$$/fd/0 /proc/$$/fd/1 /proc/$$/fd/2; wc -c", "character special file fifo fifo 0"),
         Case("echo 1; echo 2 > /dev/stdout; echo 3 | tee /dev/stderr", "1 2 3 3"),
-        Case("echo x > /proc/1/fd/1", "x", "process 1", mesos="x|.*Permission denied"),
+        Case("id -u; echo x > /proc/1/fd/1", "0 x", "process 1", mesos="0 x|65534 .*Permission denied"),
         # Read-only and masked paths. A kernel may lack some.
         Case(mount_of("/proc/sys"), "proc ro nosuid nodev noexec"),
         *(Case(mount_of("/proc/" + name), "(proc ro .*)?") for name in ("bus", "fs", "irq", "sysrq-trigger")),
@@ -125,7 +125,7 @@ def runtime() -> Container:
         Case("echo $$", "1", "process 1", mesos=r"\d+"),
         Case("ulimit -n", r"\d+", "open files", mesos="1024"),
         Case(status("SigBlk"), "0+"),
-        Case(status("NoNewPrivs"), "0"),
+        Case("id -u; " + status("NoNewPrivs"), "0 0", "setuid programs", docker="0 0|65534 1"),
         Case(status("CapAmb"), "0+"),
         Case(f"printf %x $((0x$({status('CapEff')}) & 0xa80425fb))", "a80425fb"),
         Case(status("CapBnd"), "0+a80425fb", "privileges", mesos="[0-9a-f]{16}"),
@@ -160,7 +160,7 @@ def files(shell: bytes) -> Container:
         Case("readlink /f/soft; stat -c %A /f/fifo; cat /f/ä*", "../none prw-rw-rw- long"),
         Case("stat -c %F /f/null", "character special file", "device files", mesos=".*No such file.*"),
         Case("test $(id -u) = 65534 || /f/" + status("CapEff"), "0+400"),
-        Case("test $(id -u) != 65534 || /f/" + status("CapEff"), "", "setuid programs", mesos="0*")])
+        Case("test $(id -u) != 65534 || /f/" + status("CapEff"), "", "setuid programs", mesos="0*", docker="0*")])
 
 
 def volumes() -> Container:

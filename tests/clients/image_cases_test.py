@@ -124,6 +124,9 @@ class Cases(unittest.TestCase):
         for (name, user), reference in self.reference.items():
             with self.subTest(container=name, user=user):
                 self.launch(framework, way, name, user)
+                if way == "docker" and self.table[name].terminal:
+                    self.assertIn("of type MESOS can have a terminal", framework.end(f"{name}-{user}")[1])
+                    continue
                 results = self.results(cluster, framework, name, user)
                 self.assertEqual(len(results), len(reference), results)
                 wrong = [f"{case.script}: {result!r}, but {expected!r} under docker run"
