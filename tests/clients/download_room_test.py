@@ -47,11 +47,13 @@ class Bytes(ImageTest):
         return {pathlib.Path(path).stem for path in glob.glob(self.store + "/layers/*/*.mark")}
 
     def execute(self, **task: object) -> str:
-        ran = meseta("execute", "--master", f"127.0.0.1:{self.cluster.port}", "--task", json.dumps({"command": {"value": "echo ran"}, **task}))
+        ran = meseta("execute", "--master", f"127.0.0.1:{self.cluster.port}",
+                     "--task", json.dumps({"command": {"value": "echo ran"}, **task}))
         return str(ran.stdout or ran.stderr)
 
     def run_image(self, percent: int) -> str:
-        return self.execute(container={"type": "MESOS", "mesos": {"image": {"type": "DOCKER", "docker": {"name": self.image("new", percent)}}}})
+        image = {"type": "DOCKER", "docker": {"name": self.image("new", percent)}}
+        return self.execute(container={"type": "MESOS", "mesos": {"image": image}})
 
     def test_a_pull_removes_the_layer_that_was_used_longest_ago(self) -> None:
         self.assertEqual((self.run_image(45), self.layers()), ("ran\n", {"used", "newer", "new"}))

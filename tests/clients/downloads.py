@@ -146,7 +146,8 @@ class Downloads(unittest.TestCase):
 
     def test_a_fetch_has_the_proxy_and_the_authorities_of_the_agent(self) -> None:
         folder = self.enterContext(tempfile.TemporaryDirectory())  # Only the agent can read it.
-        subprocess.run(["openssl", "req", "-x509", "-newkey", "ed25519", "-nodes", "-subj", "/CN=test", "-addext", "subjectAltName=IP:127.0.0.1",
+        subprocess.run(["openssl", "req", "-x509", "-newkey", "ed25519", "-nodes", "-subj", "/CN=test",
+                        "-addext", "subjectAltName=IP:127.0.0.1",
                         "-keyout", "key", "-out", "certificate"], cwd=folder, check=True, capture_output=True)
         context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
         context.load_cert_chain(folder + "/certificate", folder + "/key")
@@ -155,7 +156,8 @@ class Downloads(unittest.TestCase):
         proxy.pages[nowhere + "/a"] = secure.pages["/b"] = (200, {}, b"text\n")
         self.begin(http_proxy=f"http://ann:sesame@127.0.0.1:{proxy.server_port}", SSL_CERT_FILE=os.path.relpath(folder + "/certificate"),
                    **dict.fromkeys(("no_proxy", "NO_PROXY", "https_proxy", "HTTPS_PROXY", "all_proxy", "ALL_PROXY"), ""))
-        self.start("t", "cat a b; stat -c %u a; echo $http_proxy$SSL_CERT_FILE", nowhere + "/a", f"https://127.0.0.1:{secure.server_port}/b",
+        self.start("t", "cat a b; stat -c %u a; echo $http_proxy$SSL_CERT_FILE",
+                   nowhere + "/a", f"https://127.0.0.1:{secure.server_port}/b",
                    user="nobody", environment=variables(https_proxy=nowhere, no_proxy="*", LD_PRELOAD="/none.so"))
         self.assertEqual(self.output("t"), "text\ntext\n65534\n\n")
         self.assertNotIn("none.so", self.cluster.output("t", "stderr"))
@@ -171,7 +173,8 @@ class Downloads(unittest.TestCase):
                          health_check={"type": "COMMAND", "command": check, "delay_seconds": 0, "timeout_seconds": 600})
         self.tasks.running("t")
         wait_until(lambda: self.cluster.output("t", "checked") == "1 2\n")
-        children = [pid for path in glob.glob(f"/proc/{self.cluster.process.pid}/task/*/children") for pid in pathlib.Path(path).read_text().split()]
+        children = [pid for path in glob.glob(f"/proc/{self.cluster.process.pid}/task/*/children")
+                    for pid in pathlib.Path(path).read_text().split()]
         self.assertEqual(len(children), 2)
         for pid in children:
             self.assertNotIn(b"LD_PRELOAD=/none.so", pathlib.Path(f"/proc/{pid}/environ").read_bytes().split(b"\0"))

@@ -124,7 +124,8 @@ class Names(FetchTest):
         own = pathlib.Path(self.sandbox, "stdout")
         own.write_bytes(b"own")
         linked = tar((".//stdout", b"old"), ("link", (tarfile.LNKTYPE, "stdout")), ("stderr/stdout", b"old"))
-        for name, content in ("stdout", b"old"), ("stdout.gz", gzip.compress(b"old")), ("a.zip", zipped("stdout", "old")), ("a.tar", linked):
+        for name, content in (("stdout", b"old"), ("stdout.gz", gzip.compress(b"old")), ("a.zip", zipped("stdout", "old")),
+                              ("a.tar", linked)):
             self.assertIn("stdout.fetched", self.fetched("--uri", self.original(name, content), "--extract"))
             self.assertEqual((own.read_bytes(), self.files()["stdout.fetched"]), (b"own", b"old"))
             own.with_suffix(".fetched").unlink()

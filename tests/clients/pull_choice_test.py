@@ -47,14 +47,16 @@ class Platforms(Choice):
         self.addCleanup(subprocess.run, ["umount", "/proc/cpuinfo"], check=True)
         name = self.index("amd64/v4", "", "386", "amd64/v2", "amd64", "amd64/v3", "amd64/v5")
         for best, more in (("amd64", "avx2"), ("amd64/v2", "cx16 lahf_lm popcnt pni sse4_1 sse4_2 ssse3"),
-                           ("amd64/v3", "abm avx bmi1 bmi2 f16c fma movbe xsave avx512f"), ("amd64/v4", "avx512bw avx512cd avx512dq avx512vl")):
+                           ("amd64/v3", "abm avx bmi1 bmi2 f16c fma movbe xsave avx512f"),
+                           ("amd64/v4", "avx512bw avx512cd avx512dq avx512vl")):
             about.write_text(f"{about.read_text()} {more}")
             self.assertEqual(self.mark(name, "--force"), best)
         self.refused("not for linux on amd64/v4; it is for linux/amd64/v5 linux/arm64", self.index("amd64/v5", "arm64"))
         self.assertEqual(self.mark(self.index("arm64", "386")), "386")
 
     def test_a_single_image_for_another_computer_is_named(self) -> None:
-        for change, status, words in ({}, 0, ""), ({"architecture": "vax"}, 0, "warning: image one: it is for linux/vax"), ({"os": "windows"}, 1, ""):
+        for change, status, words in (({}, 0, ""), ({"architecture": "vax"}, 0, "warning: image one: it is for linux/vax"),
+                                      ({"os": "windows"}, 1, "")):
             image = marked("one")
             image.config = json.dumps({**json.loads(image.config), **change}).encode()
             image.save(self.images + "/one.tar")
@@ -72,7 +74,8 @@ class Registries(Choice):
 
     def test_the_default_registry_can_be_a_mirror_or_a_private_one(self) -> None:
         for path, name, repository in (("", "nginx", "library/nginx"), ("", "own", "own"), ("", "team/app", "team/app"),
-                                       ("/hub", "nginx", "hub/library/nginx"), ("/hub", "own", "hub/own"), ("/below", "redis", "library/redis")):
+                                       ("/hub", "nginx", "hub/library/nginx"), ("/hub", "own", "hub/own"),
+                                       ("/below", "redis", "library/redis")):
             marked(repository).push(self.address, repository)
             self.assertEqual(self.mark(name, "--registry", self.front.address + path), repository)
         self.refused("no such image", "none", "--registry", self.front.address)
