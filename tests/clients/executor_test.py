@@ -60,6 +60,7 @@ class CustomExecutors(ExecutorTest):
         framework.state_of("b", "TASK_RUNNING")
         framework.call("KILL", kill={"task_id": {"value": "b"}})
         self.assertEqual(framework.state_of("b", *DONE)["state"], "TASK_KILLED")
+        self.cluster.first_line("worker")
         self.assertEqual(self.cluster.output("worker").splitlines().count("SUBSCRIBED"), 1)
 
     def test_it_talks_with_its_framework_until_that_wants_it_ended(self):
