@@ -202,8 +202,8 @@ std::string run_container(Task task) {
   task.relay = &relay;
   std::array<int, 2> errors{};
   std::array<int, 2> end_pipe{};
-  if (!relay.open(task.signals) || pipe2(errors.data(), O_CLOEXEC) != 0 ||
-      pipe2(end_pipe.data(), O_CLOEXEC) != 0) {
+  if (!relay.open(task.signals, task.plan.cgroups.empty()) ||
+      pipe2(errors.data(), O_CLOEXEC) != 0 || pipe2(end_pipe.data(), O_CLOEXEC) != 0) {
     return status_text(protocol::kUnlaunchable, std::string("pipe: ") + strerror(errno));
   }
   const pid_t first = fork_with(task.plan.namespaces);

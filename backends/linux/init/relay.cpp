@@ -16,18 +16,15 @@
 
 namespace meseta::init {
 
-bool Relay::open(const sigset_t& signals) {
+bool Relay::open(const sigset_t& signals, bool named) {
   for (Stream& stream : streams_) {
     struct stat about {};
     if (fstat(stream.file, &about) != 0 || !S_ISREG(about.st_mode)) continue;
-    std::array<int, 2> ends{};
-    if (pipe2(ends.data(), O_CLOEXEC) != 0) return false;
-    stream.reader = Descriptor(ends[0]);
-    stream.writer = Descriptor(ends[1]);
-    fcntl(ends[0], F_SETFL, O_NONBLOCK);
+    const bool opened = (named && stream.open_named()) || stream.open_unnamed();
+    if (!opened) return false;
     // A program opens /dev/stdout as the user that it has become. The only way to the pipe is
     // /proc/PID/fd, which is closed to other users.
-    fchmod(ends[1], 0666);
+    fchmod(stream.writer.get(), 0666);
   }
   signals_ = Descriptor(signalfd(-1, &signals, SFD_CLOEXEC));
   return signals_.get() >= 0;
@@ -68,6 +65,31 @@ void Relay::finish() {
       size = stream.copy();
     stream.tell_loss();
   }
+}
+
+// The name is removed at once. Until then, the owner of the folder can put something else there.
+bool Relay::Stream::open_named() {
+  const std::string path = std::string(name) + ".pipe";
+  if (mkfifo(path.c_str(), 0600) != 0) return false;
+  reader =
+      Descriptor(::open(path.c_str(), O_RDONLY | O_NONBLOCK | O_NOFOLLOW | O_NOCTTY | O_CLOEXEC));
+  unlink(path.c_str());
+  struct stat about {};
+  if (fstat(reader.get(), &about) != 0 || !S_ISFIFO(about.st_mode) || about.st_nlink != 0 ||
+      about.st_uid != geteuid()) {
+    return false;
+  }
+  const std::string same = "/proc/self/fd/" + std::to_string(reader.get());
+  writer = Descriptor(::open(same.c_str(), O_WRONLY | O_CLOEXEC));
+  return writer.get() >= 0;
+}
+
+bool Relay::Stream::open_unnamed() {
+  std::array<int, 2> ends{};
+  if (pipe2(ends.data(), O_CLOEXEC) != 0) return false;
+  reader = Descriptor(ends[0]);
+  writer = Descriptor(ends[1]);
+  return fcntl(reader.get(), F_SETFL, O_NONBLOCK) == 0;
 }
 
 ssize_t Relay::Stream::copy() {

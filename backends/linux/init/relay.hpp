@@ -20,7 +20,10 @@ class Relay {
  public:
   // Makes a pipe for each of the descriptors 1 and 2 that is a regular file. False: see errno.
   // Without this call there is nothing to copy.
-  [[nodiscard]] bool open(const sigset_t& signals);
+  // `named`: /proc shows the pipes as `stdout.pipe` and `stderr.pipe` in the working folder, if
+  // that can have pipes. So an agent finds the task's processes without this one
+  // (leftover_processes.hpp).
+  [[nodiscard]] bool open(const sigset_t& signals, bool named = false);
   // In a child: the pipes become its descriptors 1 and 2, and it copies nothing itself.
   void enter();
 
@@ -38,6 +41,8 @@ class Relay {
     std::uint64_t lost = 0;  // Bytes.
     int reason = 0;          // Why they were lost, an errno.
 
+    bool open_named();
+    bool open_unnamed();
     ssize_t copy();  // Returns what read(2) does.
     void tell_loss();
   };

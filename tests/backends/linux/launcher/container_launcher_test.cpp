@@ -118,6 +118,18 @@ TEST(ContainerLauncher, ProcessesThatATaskHasStartedEndWithItsInit) {
   EXPECT_EQ(count_processes(endless.substr(6)), 0);
 }
 
+TEST(ContainerLauncher, AProcessThatHasKeptOnlyTheOutputOfItsTaskEndsWithItsInit) {
+  const std::string seconds = std::to_string(60'000'000 + getpid());
+  const std::string sleeper = std::string("/bin/sleep") + '\0' + seconds;
+  ContainerHost host("");
+  host.launch("(setsid env -i /bin/sh -c 'exec /bin/sleep " + seconds + "' &); exec sleep 1000");
+  ASSERT_TRUE(host.heard<TaskStarted>());
+  ASSERT_TRUE(host.comes_to([&] { return count_processes(sleeper) == 1; }));
+  kill(*host.init(), SIGKILL);
+  EXPECT_EQ(host.end().end.state, TaskState::Failed);
+  EXPECT_EQ(count_processes(sleeper), 0);
+}
+
 TEST(ContainerLauncher, AnInitThatIsStoppedDelaysTheEndOfItsTaskAndOfTheAgentAndPreventsNeither) {
   const std::string endless = "sleep " + std::to_string(30'000'000 + getpid());
   ContainerHost host("");
