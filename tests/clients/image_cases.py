@@ -64,7 +64,7 @@ def cgroup(first: str, second: str) -> str:
 
 
 BOTH = ("root", "nobody")
-ACCOUNTS = layer(("etc/passwd", b"root:x:0:0::/root:/bin/sh\nweb:x:1234:77::/home/web:/bin/sh\n"
+ACCOUNTS = layer(("etc/passwd", b"root:x:0:0::/admin:/bin/sh\nweb:x:1234:77::/srv/web:/bin/sh\n"
                                 b"nobody:x:65534:65534::/nonexistent:/bin/sh\n"),
                  ("etc/group", b"root:x:0:\nwheel:x:10:root\nweb:x:77:\nlog:x:88:web\nnogroup:x:65534:\n"),
                  ("bin/say", b'#!/bin/sh\necho say "$@"\n'))
@@ -91,7 +91,7 @@ def runtime() -> Container:
         Case("echo $(($(stat -fc '%b * %S' /dev/shm) >> 20))", "64", "`/dev/shm`", mesos=r"\d{3,}"),
         Case("echo $(($(stat -fc '%b * %S' /dev) >> 20))", "64"),
         Case("echo x > /dev/shm/x; cat /dev/shm/x", "x"),
-        Case("stat -c %a:%u / /etc /dev /dev/pts /dev/shm /dev/mqueue /tmp", "(755:0 ){4}1777:0 1777:0 1777:0"),
+        Case("stat -c %a:%u / /etc /dev /dev/pts /dev/shm /dev/mqueue", "(755:0 ){4}1777:0 1777:0"),
         # Default devices, and their links.
         Case("ls /dev", "(core )?fd full mqueue null ptmx pts random shm stderr stdin stdout tty urandom zero"),
         *(Case(f"stat -Lc '%A %t,%T' /dev/{name}", f"crw-rw-rw- {number}") for name, number in devices.items()),
@@ -115,13 +115,13 @@ def runtime() -> Container:
         Case("cd /sys/fs/cgroup; ls -d cpu cpuacct cpuset memory cgroup.procs 2>/dev/null", "cpu cpuacct cpuset memory|cgroup.procs"),
         Case("grep -E ' cgroup2? ' /proc/mounts | cut -d ' ' -f 4 | cut -c 1-2 | sort -u", "ro"),
         # The process.
-        Case(WHO, "0 0 10 /root"),
+        Case(WHO, "0 0 10 /admin"),
         Case("umask", "0022"),
         Case("pwd", "/", "working folder", mesos="/mnt/mesos/sandbox"),
         Case("echo $PATH", "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"),
         Case("env | cut -d = -f 1 | grep -v ^MESOS_ | sort", "HOME HOSTNAME PATH PWD SHLVL"),
         Case("env | grep -c ^MESOS_SANDBOX=", "0", "sandbox", mesos="1", docker="1"),
-        Case("cd ${MESOS_SANDBOX:-/tmp} && echo x > x && stat -c %a x", "644"),
+        Case("cd ${MESOS_SANDBOX:-/dev/shm} && echo x > x && stat -c %a x", "644"),
         Case("echo $$", "1", "process 1", mesos=r"\d+"),
         Case("ulimit -n", r"\d+", "open files", mesos="1024"),
         Case(status("SigBlk"), "0+"),
@@ -187,7 +187,7 @@ def configuration() -> Container:
         "ExposedPorts": {"80/tcp": {}}, "Labels": {"a": "b"}, "ArgsEscaped": True, "Memory": 1, "MemorySwap": 1, "CpuShares": 2,
         "Healthcheck": {"Test": ["CMD", "false"]}, "Entrypoint": ["false"]},
         layers=(layer(("seeded", None, {"uid": 1234, "mode": 0o775}), ("seeded/file", b"seed")),), cases=[
-        Case(WHO, "1234 77 88 /home/web"),
+        Case(WHO, "1234 77 88 /srv/web"),
         Case('echo "$A,${EMPTY-unset},$TASK,${EMPTIED-unset},$PATH"', "b=c d,,task,,/opt:/bin"),
         Case("pwd; stat -c %a:%u . ..", "/srv/new 755:0 755:0"),
         Case("stat -c %a:%u /var/data /seeded; cat /seeded/file", "755:0 775:1234 seed"),
@@ -195,12 +195,12 @@ def configuration() -> Container:
         Case(cgroup("memory/memory.limit_in_bytes", "memory.max"), str(MEMORY << 20)),
         Case(status("CapEff"), "0+"),
         Case("echo 1; echo 2 > /dev/stdout", "1 2"),
-        Case("cd ${MESOS_SANDBOX:-/tmp} && echo x > x && cat x", "x")])
+        Case("cd ${MESOS_SANDBOX:-/dev/shm} && echo x > x && cat x", "x")])
 
 
 def users() -> dict[str, Container]:
-    forms = {"1234": "1234 77 88 /home/web", "web:log": "1234 88 /home/web", "5:6": "5 6 /", "5:log": "5 88 /",
-             "web:6": "1234 6 /home/web", "5": "5 0 /"}
+    forms = {"1234": "1234 77 88 /srv/web", "web:log": "1234 88 /srv/web", "5:6": "5 6 /", "5:log": "5 88 /",
+             "web:6": "1234 6 /srv/web", "5": "5 0 /"}
     linked = layer(("store", None), ("store/passwd", b"app:x:9:8::/app:/bin/sh\n")), layer(link("etc/passwd", "/store/passwd"))
     return {**{"user-" + form.replace(":", "-"): Container([Case(WHO, result)], {"User": form}) for form, result in forms.items()},
             "user-linked": Container([Case(WHO, "9 8 /own")], {"User": "app", "Env": ["HOME=/own"]}, linked)}

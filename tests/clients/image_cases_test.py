@@ -63,8 +63,9 @@ class Cases(unittest.TestCase):
 
     @classmethod
     def docker(cls, *arguments: str) -> str:
-        return subprocess.check_output(["docker", "--host", "unix://" + cls.engine.socket, "--config", cls.folder, *arguments],
-                                       text=True, stdin=subprocess.DEVNULL, env={"PATH": os.environ["PATH"]})
+        ran = cls.engine.client(*arguments)
+        assert ran.returncode == 0, ran.stderr
+        return ran.stdout
 
     @classmethod
     def volumes(cls, container: Container) -> list[str]:
@@ -102,7 +103,8 @@ class Cases(unittest.TestCase):
             info["tty_info"] = {}
         command = {"value": script_of(container)} if container.command is None else {"shell": False, **container.command}
         variables = [{"name": key, "value": value} for key, value in container.variables.items()]
-        framework.start(f"{name}-{user}", {**command, "environment": {"variables": variables}, **({} if user == "root" else {"user": user})},
+        framework.start(f"{name}-{user}",
+                        {**command, "environment": {"variables": variables}, **({} if user == "root" else {"user": user})},
                         cpus=0.5, mem=MEMORY, container=info, kill_policy=grace(60))
 
     def results(self, cluster: WrappedCluster, framework: Tasks, name: str, user: str) -> list[str]:
