@@ -210,7 +210,11 @@ def programs() -> dict[str, Container]:
     both = {"Entrypoint": ["say", "entry"], "Cmd": ["command"]}
     in_root = (layer(("say", b"#!/bin/sh\necho from $PWD\n")),)
     traps = "trap 'echo 10; exit' 10; trap 'echo 37; exit' 37; echo ready; sleep 1000 & wait"
+    # The worker would end by the stop signal, whose number is lower, if it got that as well.
+    server = b"#!/bin/sh\ntrap 'kill -37 $!; wait $!; echo $?; exit' 10; sh -c 'echo ready; exec sleep 1000' & wait"
     return {
+        "workers": Container([Case("", "ready 165")], {"Cmd": ["/server"], "StopSignal": "10"}, (layer(("server", server)),),
+                             command={}, stopped=True),
         "entrypoint": Container([Case("", "say entry command")], {**both, "WorkingDir": "/"}, in_root, command={}),
         "arguments": Container([Case("", "say entry own")], both, command={"arguments": ["own"]}),
         "value": Container([Case("", "say entry pwd", "entrypoint", mesos="/mnt/mesos/sandbox")], both, command={"value": "pwd"}),

@@ -104,6 +104,18 @@ class Settings(Case):
         self.framework.end("t")
         self.assertEqual(self.cluster.output("t"), "ready\nquit\n")
 
+    def test_the_stop_signal_reaches_a_program_behind_one_that_passes_nothing_on(self) -> None:
+        self.image(("app", b"#!/bin/sh\ntrap 'echo cleaned; exit' TERM; echo ready; while :; do sleep 0.1; done"),
+                   ("script", b"#!/bin/sh\n/app; echo ended"))
+        for name, words in ("script", ["/script"]), ("program", ["busybox", "time", "/app"]):
+            self.framework.start(name, {"shell": False, "value": words[0], "arguments": words}, kill_policy=grace(60),
+                                 container={"type": "MESOS", **IMAGE})
+            self.framework.running(name)
+            self.cluster.first_line(name)
+            self.framework.kill(name)
+            self.framework.end(name)
+            self.assertEqual(self.cluster.output(name), "ready\ncleaned\n")
+
     def test_files_keep_the_attributes_of_users_only(self) -> None:
         try:
             os.setxattr(self.host, "user.a", b"")

@@ -157,7 +157,7 @@ int nested_status(char** arguments, const sigset_t& signals) {
   terminal.start();
   int status = 0;
   wait_for(program, signals, AgentWatch(init_protocol::kEndsWithAgent), container.output, relay,
-           SIGTERM, status);
+           ContainerPlan(), status);
   end_all({});
   relay.finish();
   return status;
@@ -178,7 +178,7 @@ int exec_in_container(char** arguments, const std::string& file, char** program_
                                         file, program_arguments);
   int status = 0;
   const bool killed = wait_for(program, signals, AgentWatch(init_protocol::kEndsWithAgent),
-                               Output(), relay, SIGTERM, status);
+                               Output(), relay, ContainerPlan(), status);
   end_all({});
   relay.finish();
   if (killed || !WIFEXITED(status)) end_by_signal(SIGKILL);

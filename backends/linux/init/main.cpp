@@ -134,7 +134,7 @@ void fetch(const Task& task, const Membership& cgroups, const ErrorPipe& errors)
   close(protocol::kLock);
   int status = 0;
   wait_for(first, task.signals, AgentWatch(protocol::kEndsWithAgent), Output(), *task.relay,
-           stop_signal_of(task.plan), status);
+           task.plan, status);
   const std::string end = end_text(status);
   static_cast<void>(write(end_pipe, end.data(), end.size()));
   _exit(0);
@@ -229,8 +229,8 @@ std::string run_container(Task task) {
   int status = 0;
   // An inner init expects SIGTERM, and sends the image's signal itself.
   if ((task.plan.namespaces & CLONE_NEWPID) == 0) read_image(task.folder, task.plan);
-  const bool killed = wait_for(first, task.signals, AgentWatch(task.life), task.output, relay,
-                               stop_signal_of(task.plan), status);
+  const bool killed =
+      wait_for(first, task.signals, AgentWatch(task.life), task.output, relay, task.plan, status);
   end_all(task.plan.cgroups);
   relay.finish();
   task.output.shorten();
