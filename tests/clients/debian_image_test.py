@@ -86,7 +86,7 @@ def recipes() -> dict[str, tuple[bytes, dict[str, Any]]]:
         "postgres": (postgres, {**database, "User": "postgres"}),
         "postgres-as-root": (postgres, database),
         # The registry of RMI is a server that each JVM has.
-        "java": (layer(("start", JAVA_START)), {"User": "www-data", "WorkingDir": "/srv/app", "Volumes": {"/tmp": {}}, "Cmd": [
+        "java": (layer(("start", JAVA_START)), {"User": "www-data", "WorkingDir": "/srv/app", "Volumes": {"/srv/data": {}}, "Cmd": [
             "java", "-XshowSettings:properties", "-Xlog:gc+init,gc+heap+exit", "sun.rmi.registry.RegistryImpl"]})}
 
 

@@ -16,6 +16,7 @@ sys.path.insert(0, os.path.dirname(__file__))
 from cluster import MESETA, Cluster, meseta, started, wait_until
 from docker_case import NO_FOLDERS, Docker, open_folder, start_engine
 from docker_tasks import docker, grace, parameters
+from framework import scalar
 from images import layer
 from service_case import ServiceCase, service
 
@@ -59,7 +60,8 @@ class Processes(Docker):
         (folder / "files.tar").chmod(0o644)
         command = {"value": "set -e; cd $MESOS_SANDBOX; echo 2 >> a/b; cp a/b made; cp made /own; cat /own/made",
                    "uris": [{"value": f"{folder}/files.tar"}]}
-        volumes = [{"container_path": "/own", "host_path": "x/y", "mode": "RW"}]
+        volumes = [{"container_path": "/own", "host_path": "x/y", "mode": "RW"},
+                   {"container_path": "host", "host_path": str(folder), "mode": "RW"}]
         self.assertEqual(self.run_task(command, docker("named", volumes=volumes)), "1\n2\n")
         self.assertEqual([path.stat().st_uid for path in (folder, folder / "files.tar")], [0, 0])
 
@@ -92,6 +94,16 @@ class Processes(Docker):
         self.check_twice("setsid sleep 777 & sleep 777 || touch /went-on", 2)
         wait_until(lambda: self.inside("ps", "-o", "comm").count("sleep") == 1)  # Zombies count, too.
         self.assertNotIn("went-on", self.inside("ls", "/"))
+
+    def test_a_session_ends_whole_with_its_client(self) -> None:
+        self.started("sleep 1000; true")
+        with subprocess.Popen([MESETA, "exec", "--master", f"127.0.0.1:{self.cluster.port}", self.name, "--",
+                               "sh", "-c", "sleep 777; true"], stdin=subprocess.DEVNULL) as session:
+            try:
+                wait_until(lambda: "\nsleep 777" in self.inside("ps", "-o", "args"))
+            finally:
+                session.kill()
+        wait_until(lambda: "sleep 777" not in self.inside("ps", "-o", "args"))
 
     def test_a_check_that_ends_leaves_nothing_running(self) -> None:
         self.check_twice("sleep 777 >/dev/null 2>&1 &", 60)
@@ -152,6 +164,19 @@ class Rights(Docker):
         self.name = "parameter"
         self.assertEqual(self.run_task(command, confined(("volume", "./own:/own"), ("user", "7"))).split()[0], "7")
 
+    def test_all_users_of_a_group_can_use_a_shared_folder(self) -> None:
+        self.framework.until(lambda: self.framework.offered_cpus() >= 2)
+        offers, small = list(self.framework.offers.values()), [scalar("cpus", 0.1), scalar("mem", 32), scalar("disk", 1)]
+        shared = {"container_path": "/shared", "mode": "RW", "source": {"type": "SANDBOX_PATH", "sandbox_path": {"type": "PARENT", "path": "a"}}}
+        tasks = [{"name": user, "task_id": {"value": user}, "agent_id": offers[0]["agent_id"], "resources": small,
+                  "command": {"value": f"touch /shared/{user}", "user": user}, "container": docker("named", volumes=[shared])}
+                 for user in ("root", "nobody")]
+        group = {"executor": {"type": "DEFAULT", "executor_id": {"value": "pod"}, "resources": small}, "task_group": {"tasks": tasks}}
+        self.framework.call("ACCEPT", accept={"offer_ids": [offer["id"] for offer in offers],
+                                              "operations": [{"type": "LAUNCH_GROUP", "launch_group": group}]})
+        for user in ("root", "nobody"):
+            self.assertEqual(self.framework.end(user)[0], "TASK_FINISHED", self.framework.end(user))
+
     def test_a_label_keeps_root(self) -> None:
         labels = {"labels": [{"key": "meseta.ignore_image_user", "value": "true"}]}
         self.assertEqual(self.run_task("id -u", docker("named"), labels=labels), "0\n")
@@ -192,7 +217,7 @@ class RulesOfTheAgent(Docker):
     def test_seccomp(self) -> None:
         for self.name, seccomp, made in (("default", {}, "b\n"), ("named", {"profile_name": "lax"}, "a\n"),
                                          ("unconfined", {"unconfined": True}, "a\nb\n")):
-            self.assertEqual(self.run_task("cd /tmp; mkdir a; ln -s a b; ls", confined(seccomp=seccomp)), made)
+            self.assertEqual(self.run_task("cd /dev/shm; mkdir a; ln -s a b; ls", confined(seccomp=seccomp)), made)
         self.refused("--seccomp-config-dir", container=confined(seccomp={"profile_name": "../lax"}))
 
     def test_no_task_gets_new_privileges(self) -> None:

@@ -9,6 +9,7 @@ import unittest
 sys.path.insert(0, os.path.dirname(__file__))
 
 from cluster import Cluster, started, wait_until
+from docker_case import open_folder
 from docker_engine import Podman, Registry, enter_own_network, need_engine
 from docker_tasks import Tasks, docker, grace, parameters
 
@@ -55,6 +56,16 @@ class WithPodman(unittest.TestCase):
         self.tasks.kill("t", kill_policy=grace(60))
         self.assertEqual(self.tasks.end("t")[0], "TASK_KILLED")
         self.assertEqual(self.cluster.output("t"), "cleaned\n")
+
+    def test_the_user_of_an_image_has_the_sandbox_and_the_stop_signal(self) -> None:
+        users = open_folder(self) / "passwd"
+        users.write_text("web:x:1234:77::/:/bin/sh\n")
+        self.engine.add_busybox(REGISTRY + "/named", ("ENV PATH=/bin", "USER web"), [("etc/passwd", users)])
+        self.launch("""sh -c 'trap "id -u > $MESOS_SANDBOX/made; exit" TERM; echo ready; while :; do sleep 0.1; done'; true""", "named")
+        self.tasks.running("t")
+        self.cluster.first_line("t")
+        self.tasks.kill("t", kill_policy=grace(60))
+        self.assertEqual((self.tasks.end("t")[0], self.cluster.output("t", "made")), ("TASK_KILLED", "1234\n"))
 
     def test_privileged(self):
         self.launch("mount -t tmpfs none /mnt", privileged=True)

@@ -49,6 +49,12 @@ bool share_file(const std::string& path, const struct stat& file, uid_t user) {
          (!S_ISDIR(file.st_mode) || set("system.posix_acl_default"));
 }
 
+bool is_mount_point(const Descriptor& file) {
+  struct statx about {};
+  return statx(file.get(), "", AT_EMPTY_PATH, 0, &about) == 0 &&
+         (about.stx_attributes & STATX_ATTR_MOUNT_ROOT) != 0;
+}
+
 // By descriptors, as other processes of the owner can rename what is in the sandbox.
 Result<void> open_tree(const std::filesystem::path& name, const init::Ids& user, uid_t owner,
                        int depth) {
@@ -58,7 +64,7 @@ Result<void> open_tree(const std::filesystem::path& name, const init::Ids& user,
   const Descriptor file(open(name.c_str(), O_PATH | O_NOFOLLOW | O_CLOEXEC));
   struct stat about {};
   if (file.get() < 0 || fstat(file.get(), &about) != 0) return refuse(strerror(errno));
-  if (about.st_uid != owner) return {};
+  if (about.st_uid != owner || (depth > 0 && is_mount_point(file))) return {};
   const std::string path = "/proc/self/fd/" + std::to_string(file.get());
   if (S_ISDIR(about.st_mode)) {
     std::error_code error;

@@ -8,7 +8,7 @@
 
 namespace meseta::docker {
 
-// Changes only what belongs to `owner`, and follows no links.
+// Changes only what belongs to `owner`, and follows neither links nor mounts.
 [[nodiscard]] Result<void> open_sandbox_to(const init::Ids& user, uid_t owner);
 
 }  // namespace meseta::docker
