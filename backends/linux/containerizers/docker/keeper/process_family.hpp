@@ -37,7 +37,7 @@ class ProcessFamily {
   DockerEngine engine_;
 };
 
-// The last word of a line in /proc/PID/status, such as that of `SigCgt`; empty: there is none.
+// The last field of a line in /proc/PID/status, such as that of `SigCgt`; empty: there is none.
 [[nodiscard]] std::string status_field(int pid, const std::string& name);
 
 }  // namespace meseta::docker

@@ -1,5 +1,6 @@
 #include "backends/linux/containerizers/docker/keeper/shell_stop.hpp"
 
+#include <poll.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -40,6 +41,16 @@ bool has_signal(int pid, const char* set, int signal) {
   return (std::strtoull(status_field(pid, set).c_str(), nullptr, 16) >> (signal - 1) & 1U) != 0;
 }
 
+// Until SIGSTOP has taken effect, another signal can end a shell that is not process 1.
+bool await_stop(int pid) {
+  constexpr int kAttemptsMax = 200;
+  for (int attempt = 0; attempt < kAttemptsMax; ++attempt) {
+    if (status_field(pid, "State").starts_with('T')) return true;
+    poll(nullptr, 0, 5);
+  }
+  return false;
+}
+
 }  // namespace
 
 bool ShellStop::send(int signal) {
@@ -56,7 +67,8 @@ bool ShellStop::send(int signal) {
     if (!signal_process(process, SIGSTOP)) asked_ = family_.others();
   }
   // At once for the whole group, so that no new process is missed.
-  const bool group = geteuid() == 0 && getpgid(shell) == shell && kill(-shell, signal) == 0;
+  const bool group = geteuid() == 0 && getpgid(shell) == shell &&
+                     (held_ == 0 || await_stop(shell)) && kill(-shell, signal) == 0;
   std::vector<int> rest;
   if (!group && held_ == 0) rest.push_back(shell);
   for (const int pid : family_.others()) {
