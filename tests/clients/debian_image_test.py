@@ -201,7 +201,7 @@ class Servers(unittest.TestCase):
             urllib.request.urlopen(f"http://127.0.0.1:{PORT}/?second", timeout=PATIENCE).close()
 
         self.expect("nginx", use, stdout=["configuring as www-data\n", "configured\n", "/?first 200\n", "/?second 200\n"],
-                    stderr=["getrlimit", "(SIGHUP) received", "gracefully shutting down", "gracefully shutting down"])
+                    stderr=["getrlimit", "(SIGHUP) received", "(SIGQUIT) received"])
 
     def expect_database(self, image: str) -> None:
         def use(server: Server) -> None:

@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """Tests the parameters of Docker tasks against the flags of Docker's own client."""
 
+import contextlib
 import http.server
 import json
 import os
@@ -29,23 +30,31 @@ RESOURCES = [scalar("cpus", 3), {"name": "ports", "type": "RANGES", "ranges": {"
 # Each line is one container. All engines can run these.
 COMMON = """
 net-alias=a network-alias=b ip=10.78.0.9 link-local-ip=169.254.0.9 link=other:o add-host=db:10.0.0.1 dns=127.0.0.9 dns-search=test
-publish=31000:80 publish=127.0.0.1:31001-31002:81-82/udp publish=31003-31005:83 publish=84 publish=127.0.0.1::85 expose=90-92/udp expose=93
-mount=type=tmpfs,dst=/a,tmpfs-size=1m,tmpfs-mode=1770 mount=type=bind,src={folder},target=/b,ro,bind-propagation=rprivate volume=/c tmpfs=/d:size=64k
-mount='source=data,destination=/a,volume-nocopy,volume-label=a=b,volume-driver=local,volume-opt=type=tmpfs,volume-opt=device=tmpfs,"volume-opt=o=size=1m,uid=7"'
+publish=31000:80 publish=127.0.0.1:31001-31002:81-82/udp publish=31003-31005:83 publish=84 publish=127.0.0.1::85 \
+expose=90-92/udp expose=93
+mount=type=tmpfs,dst=/a,tmpfs-size=1m,tmpfs-mode=1770 mount=type=bind,src={folder},target=/b,ro,bind-propagation=rprivate \
+volume=/c tmpfs=/d:size=64k
+mount='source=data,destination=/a,volume-nocopy,volume-label=a=b,volume-driver=local,\
+volume-opt=type=tmpfs,volume-opt=device=tmpfs,"volume-opt=o=size=1m,uid=7"'
 env-file={folder}/pairs env=A=last label-file={folder}/pairs label=A=last security-opt=seccomp={folder}/profile rm=true restart=no
 health-cmd='test -e /' health-interval=1m30s health-timeout=1.5s health-retries=2 health-start-period=500ms tty=true interactive=1
-device=/dev/zero:rw device=/dev/zero:/dev/a device=/dev/null:/dev/b:r security-opt=systempaths=unconfined no-healthcheck=true shm-size=1.5MiB
+device=/dev/zero:rw device=/dev/zero:/dev/a device=/dev/null:/dev/b:r security-opt=systempaths=unconfined no-healthcheck=true \
+shm-size=1.5MiB
 """.strip().splitlines()
 # These need devices or a certain kernel.
 SPECIAL = """
 gpus=all gpus=2 gpus='"device=0,1",driver=nvidia,"capabilities=compute,utility"' gpus=options=a=b
-blkio-weight=20 blkio-weight-device=/dev/a:30 device-read-bps=/dev/a:1mb device-write-bps=/dev/a:2k device-read-iops=/dev/a:3 device-write-iops=/dev/a:4
-cpu-period=1000 cpu-quota=2000 cpu-rt-period=3 cpu-rt-runtime=2 cpu-shares=7 cpuset-cpus=0-1 cpuset-mems=0 pids-limit=9 ulimit=core=1 ulimit=core=2:3
+blkio-weight=20 blkio-weight-device=/dev/a:30 device-read-bps=/dev/a:1mb device-write-bps=/dev/a:2k \
+device-read-iops=/dev/a:3 device-write-iops=/dev/a:4
+cpu-period=1000 cpu-quota=2000 cpu-rt-period=3 cpu-rt-runtime=2 cpu-shares=7 cpuset-cpus=0-1 cpuset-mems=0 \
+pids-limit=9 ulimit=core=1 ulimit=core=2:3
 memory-swap=2g memory=1g memory-reservation=1m memory-swappiness=3 oom-kill-disable=true oom-score-adj=-5 cgroup-parent=a cgroupns=private
-cap-add=CAP_KILL cap-drop=CAP_CHOWN privileged=true user=a:b group-add=c userns=host uts=host pid=host ipc=none security-opt=seccomp=unconfined
+cap-add=CAP_KILL cap-drop=CAP_CHOWN privileged=true user=a:b group-add=c userns=host uts=host pid=host ipc=none \
+security-opt=seccomp=unconfined
 dns-opt=a dns-option=b domainname=c hostname=d ip6=fd00::9 publish-all=true publish=[::1]:31000:80 sysctl=net.a=1
 publish=published=31000,target=80,protocol=udp device-cgroup-rule='c 1:3 r' isolation=default runtime=a storage-opt=size=1G
-entrypoint=/a workdir=/b init=true read-only=true stop-signal=INT stop-timeout=4 log-driver=local log-opt=a=b pull=never platform=linux/arm64
+entrypoint=/a workdir=/b init=true read-only=true stop-signal=INT stop-timeout=4 log-driver=local log-opt=a=b \
+pull=never platform=linux/arm64
 volume=a:/a:ro volume=/b:/b volume-driver=c volumes-from=d mount=type=bind,src=/a,dst=/e,consistency=cached disable-content-trust=true
 network=name=blue,alias=a,driver-opt=b=c,ip=10.0.0.9 detach=false sig-proxy=true
 """.strip().splitlines()
@@ -68,7 +77,7 @@ def flags_of(pairs: Pairs) -> list[str]:
 
 def essence(value: Any, name: str = "") -> Any:
     """A container's description without defaults, and without what the agent adds or does itself."""
-    if name in ("ExposedPorts", "Volumes"):
+    if name in ("ExposedPorts", "Volumes", "Binds"):  # The client keeps them in no order.
         return sorted(value or ())
     if name in ("MaskedPaths", "ReadonlyPaths"):
         return value == []
@@ -88,7 +97,9 @@ class Recorder(http.server.BaseHTTPRequestHandler):
     """A recent engine that keeps the last request for a container, and refuses it."""
 
     def answer(self, status: int, body: bytes) -> None:
-        self.wfile.write(b"HTTP/1.0 %d -\r\nApi-Version: 1.50\r\nOstype: linux\r\nContent-Type: application/json\r\n\r\n%s" % (status, body))
+        head = b"HTTP/1.0 %d -\r\nApi-Version: 1.50\r\nOstype: linux\r\nContent-Type: application/json\r\n\r\n" % status
+        with contextlib.suppress(BrokenPipeError):  # The agent has ended.
+            self.wfile.write(head + body)
 
     def do_HEAD(self) -> None:
         self.answer(200, b"")
@@ -169,7 +180,8 @@ class Parameters(Docker):
 
     def test_the_manual_has_each_flag(self) -> None:
         page = (pathlib.Path(__file__).parents[2] / "docs/containers/docker.md").read_text(encoding="utf-8")
-        working, refused = ({name for cell in re.findall(r"^\| ([^|]*)", part, re.MULTILINE) for name in re.findall(r"`([a-z0-9-]+)`", cell)}
+        working, refused = ({name for cell in re.findall(r"^\| ([^|]*)", part, re.MULTILINE)
+                             for name in re.findall(r"`([a-z0-9-]+)`", cell)}
                             for part in page.split("\n## Parameters")[1].split("\n## ")[0].split("### Refused parameters"))
         flags = set(re.findall(r"^  (?:-\w,|   ) --([\w-]+)", self.engine.client("run", "--help").stdout, re.MULTILINE))
         self.assertGreater(len(flags), 80)
@@ -207,7 +219,8 @@ class Parameters(Docker):
                 self.refused(why, container=self.having(line), resources=RESOURCES)
 
     def test_a_further_network_and_a_terminal(self) -> None:
-        status = self.started("tty; ip address; sleep 1000; true", self.having("net=own net=name=further,ip=10.79.0.7 ip=10.78.0.7 tty mac-address=02:00:00:00:00:07"))
+        status = self.started("tty; ip address; sleep 1000; true",
+                              self.having("net=own net=name=further,ip=10.79.0.7 ip=10.78.0.7 tty mac-address=02:00:00:00:00:07"))
         self.assertEqual(status["container_status"]["network_infos"][0]["ip_addresses"][0]["ip_address"], "10.78.0.7")
         wait_until(lambda: all(part in self.cluster.output(self.name) for part in ("/dev/pts/0", "10.79.0.7", "02:00:00:00:00:07")))
         self.framework.kill(self.name)

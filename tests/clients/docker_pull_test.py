@@ -99,7 +99,8 @@ class Images(Docker):
         proxy = started(self, Proxy(self.engine.socket))
         proxy.answers["/version"] = b'{"ApiVersion": "1.41"}'
         proxy.answers[f"/v1.41/images/create?fromImage={self.address}%2Fteam%2Fapp&tag=1"] = b'{"errorDetail": {"message": "no room"}}\n'
-        ran = meseta("execute", "--docker-socket", proxy.path, "--task", json.dumps({"command": {"value": "true"}, "container": self.image}))
+        ran = meseta("execute", "--docker-socket", proxy.path,
+                     "--task", json.dumps({"command": {"value": "true"}, "container": self.image}))
         self.assertIn("no room", ran.stderr)
 
     def test_parameters_say_when_and_what_to_pull(self) -> None:

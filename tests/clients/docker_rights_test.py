@@ -167,7 +167,8 @@ class Rights(Docker):
     def test_all_users_of_a_group_can_use_a_shared_folder(self) -> None:
         self.framework.until(lambda: self.framework.offered_cpus() >= 2)
         offers, small = list(self.framework.offers.values()), [scalar("cpus", 0.1), scalar("mem", 32), scalar("disk", 1)]
-        shared = {"container_path": "/shared", "mode": "RW", "source": {"type": "SANDBOX_PATH", "sandbox_path": {"type": "PARENT", "path": "a"}}}
+        shared = {"container_path": "/shared", "mode": "RW",
+                  "source": {"type": "SANDBOX_PATH", "sandbox_path": {"type": "PARENT", "path": "a"}}}
         tasks = [{"name": user, "task_id": {"value": user}, "agent_id": offers[0]["agent_id"], "resources": small,
                   "command": {"value": f"touch /shared/{user}", "user": user}, "container": docker("named", volumes=[shared])}
                  for user in ("root", "nobody")]
