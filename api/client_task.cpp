@@ -98,7 +98,8 @@ Result<DescribedTask> described(const mesos::v1::TaskInfo& task) {
       .agent = task.agent_id().value(),
       .resources = *std::move(resources),
       .info = task.SerializeAsString(),
-      .docker = is_docker(task.container()) || is_docker(task.executor().container())};
+      .docker = is_docker(task.container()) || is_docker(task.executor().container()),
+      .has_executor = task.has_executor()};
 }
 
 }  // namespace

@@ -32,6 +32,7 @@ struct DescribedTask {
   std::string info;      // The whole TaskInfo, as protobuf.
   bool docker = false;   // It runs in a Docker container.
   bool amounts = false;  // Only amounts matter: reserved resources are as good as others.
+  bool has_executor = false;
 
   // `info` with the part of these resources that the task takes. None: it does not fit.
   [[nodiscard]] std::optional<std::string> info_for(const Resources& offered) const;

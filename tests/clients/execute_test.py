@@ -188,6 +188,11 @@ class Execute(unittest.TestCase):
         self.assertEqual((ran.returncode, ran.stderr), (0, ""))
         self.assertIn("SUBSCRIBED\nLAUNCH\n", ran.stdout)
 
+    def test_output_of_an_executor_can_arrive_after_the_end_of_its_task(self) -> None:
+        late = executor()
+        late["command"]["value"] = f"all=$({late['command']['value']}); sleep 0.3; echo \"$all\""
+        self.assertIn("SUBSCRIBED\nLAUNCH\n", execute("--task", json.dumps({"executor": late})).stdout)
+
     def test_what_is_wrong_in_a_description_is_told_with_its_place(self):
         for task, why in (('{"command": {"value": 1}}', "--task: command.value: expected a string, not 1"),
                           ('{"command": }', "--task: column 13: expected a JSON value"),

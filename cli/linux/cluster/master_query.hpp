@@ -68,6 +68,8 @@ class MasterQuery {
 
   // A client for the agent with this id.
   [[nodiscard]] Result<HttpClient> agent(const std::string& id);
+  // Where the agent of the latest such call has its own pages, as in `/slave(1)`.
+  [[nodiscard]] const std::string& agent_path() const { return agent_path_; }
   // That of --credential, or empty.
   [[nodiscard]] std::string principal() const;
   [[nodiscard]] const std::vector<Candidate>& masters() const { return masters_; }
@@ -85,6 +87,7 @@ class MasterQuery {
   Duration timeout_;
   std::string body_;
   simdjson::dom::parser parser_;
+  std::string agent_path_;
 };
 
 // Prints a page: unchanged with --json, else as a table, whose first `left` columns are aligned

@@ -20,6 +20,7 @@ constexpr int kSignaled = 128;
 constexpr Duration kSignalPoll = milliseconds(20);
 constexpr Duration kSilentWait = seconds(3);  // Then it says what it waits for.
 constexpr Duration kExitStatusWait = seconds(15);
+constexpr Duration kExecutorWait = seconds(30);
 
 constexpr std::string_view kExited = "Command exited with status ";
 constexpr std::string_view kTerminated = "Command terminated with signal ";
@@ -136,7 +137,7 @@ std::vector<Reconcile::Claim> SingleTask::claims() const {
 void SingleTask::disconnected(Time now, Calls&) {
   lost_at_ = now;
   loss_ = "lost the connection to the master: " + without_controls(framework_.problem());
-  const bool reconnects = !ended_ && options_.framework.failover_timeout > Duration{};
+  const bool reconnects = !end_ && !ended_ && options_.framework.failover_timeout > Duration{};
   if (reconnects) complain(loss_ + "; reconnecting");
 }
 
@@ -148,7 +149,8 @@ void SingleTask::woken(Time, Calls& calls) {
 }
 
 int SingleTask::finish() {
-  finish_output();
+  // An executor outlives its task, and its update can arrive before its output.
+  if (!task_.has_executor) finish_output();
   // After an early signal the master may be about to answer, and would keep the framework.
   const Time overdue = reactor_.clock().now() + seconds(1);
   while (!framework_.subscribed() && framework_.problem().empty() &&
@@ -156,6 +158,7 @@ int SingleTask::finish() {
     reactor_.run_for(milliseconds(1));
   framework_.tear_down();
   while (framework_.tearing_down() && !framework_.torn_down()) reactor_.run_for(milliseconds(1));
+  finish_output();
   if (!end_) {
     complain("interrupted before the task was launched");
     return kSignaled + interrupted_;
@@ -175,7 +178,9 @@ void SingleTask::follow(MasterQuery masters, const std::string& framework,
                         const std::string& agent) {
   const auto client = masters.agent(agent);
   if (!client) return complain("cannot read the output of the task: " + client.error().message);
-  TaskOutput(*client, framework, task_.executor).follow(ended_);
+  TaskOutput output(*client, framework, task_.executor);
+  output.follow(ended_);
+  if (task_.has_executor && end_) output.follow_executor(masters.agent_path(), kExecutorWait);
 }
 
 }  // namespace meseta::cli

@@ -61,8 +61,21 @@ Result<void> TaskOutput::print(File file, std::FILE* to) {
 }
 
 void TaskOutput::follow(const std::atomic<bool>& ended) {
+  follow_until([&] { return ended.load(); });
+}
+
+void TaskOutput::follow_executor(const std::string& agent_path, Duration patience) {
+  const auto end = std::chrono::steady_clock::now() + std::chrono::nanoseconds(patience.ns);
+  follow_until([&] {
+    const auto containers = agent_.ask({.method = "GET", .path = agent_path + "/containers"});
+    return !containers || containers->body.find(json_quoted(framework_)) == std::string::npos ||
+           std::chrono::steady_clock::now() > end;
+  });
+}
+
+void TaskOutput::follow_until(const std::function<bool()>& ended) {
   for (bool last = false; !last;) {
-    last = ended;
+    last = ended();
     static_cast<void>(print(File::Stdout, stdout));
     static_cast<void>(print(File::Stderr, stderr));
     if (!last) std::this_thread::sleep_for(std::chrono::milliseconds(50));

@@ -5,6 +5,7 @@
 #include <atomic>
 #include <cstddef>
 #include <cstdio>
+#include <functional>
 #include <string>
 #include <utility>
 
@@ -29,8 +30,11 @@ class TaskOutput {
   [[nodiscard]] Result<void> print(File file, std::FILE* to);
   // Copies both files to the stdout and stderr of this process while they grow, until `ended`.
   void follow(const std::atomic<bool>& ended);
+  // The same until the framework has no container on the agent, or `patience` is over.
+  void follow_executor(const std::string& agent_path, Duration patience);
 
  private:
+  void follow_until(const std::function<bool()>& ended);
   [[nodiscard]] Result<HttpResponse> ask(const std::string& file) const;
   [[nodiscard]] Result<HttpResponse> ask(const std::string& framework,
                                          const std::string& file) const;
