@@ -16,6 +16,8 @@ namespace {
 namespace wire = mesos::v1;
 
 constexpr Duration kKillGrace = seconds(3);  // The default, as in Mesos.
+constexpr std::size_t kDescriptionBytesMax = 4U << 20U;
+constexpr int kVariablesMax = 16'384;  // Shells need quadratic time for them.
 
 tl::unexpected<Refusal> refuse_part(const std::string& part, const Refusal& refusal) {
   return refuse(part + ": " + refusal.message);
@@ -33,9 +35,21 @@ Refusal no_terminal() {
   return {"container.tty_info: only a command in a container of type MESOS can have a terminal"};
 }
 
+Result<Text> description_of(const google::protobuf::MessageLite& message) {
+  const std::string bytes = message.SerializeAsString();
+  if (bytes.size() <= kDescriptionBytesMax) return Text(bytes);
+  return refuse("its description has " + std::to_string(bytes.size()) +
+                " bytes; expected at most " + std::to_string(kDescriptionBytesMax) +
+                ", and larger data in `uris`");
+}
+
 // Without a line the shell ends at once, as if the task had done its work. Without the shell the
 // image can know what to run.
 Result<void> check_command(const wire::CommandInfo& command) {
+  if (const int count = command.environment().variables_size(); count > kVariablesMax) {
+    return refuse("command.environment: " + std::to_string(count) +
+                  " variables; expected at most " + std::to_string(kVariablesMax));
+  }
   if (!command.shell() || command.has_value()) return {};
   return refuse("command.value: missing; expected a line for the shell");
 }
@@ -54,10 +68,12 @@ Result<Ref<ExecutorInfo>> executor_info(const wire::ExecutorInfo& executor) {
     return refuse("executor.shutdown_grace_period: expected 0 or more nanoseconds, not " +
                   std::to_string(executor.shutdown_grace_period().nanoseconds()));
   }
+  auto description = description_of(executor);
+  if (!description) return refuse_part("executor", description.error());
   return make_ref(ExecutorInfo{.name = Text(executor.executor_id().value()),
                                .resources = *std::move(taken),
                                .user = Text(executor.command().user()),
-                               .payload = Text(executor.SerializeAsString()),
+                               .payload = *std::move(description),
                                .custom = custom});
 }
 
@@ -176,6 +192,8 @@ Result<Ref<TaskInfo>> task_info(const wire::TaskInfo& task, const TaskDefaults& 
   }
   auto watched = supervision(task);
   TRY(watched);
+  auto description = description_of(task);
+  TRY(description);
   TaskInfo info{.name = Text(task.task_id().value()),
                 .agent = agent_id(task.agent_id().value()),
                 .resources = make_ref(*std::move(taken)),
@@ -183,7 +201,7 @@ Result<Ref<TaskInfo>> task_info(const wire::TaskInfo& task, const TaskDefaults& 
                 .user = user_of(task, defaults.user),
                 .kill_grace = kKillGrace,
                 .command = task.has_command(),
-                .payload = Text(task.SerializeAsString()),
+                .payload = *std::move(description),
                 .supervision = *std::move(watched)};
   if (task.kill_policy().has_grace_period()) {
     info.kill_grace = Duration{task.kill_policy().grace_period().nanoseconds()};

@@ -83,6 +83,7 @@ void add_executor(State& m, ExecutorRecord record) {
   m.allocated += taken_by_executor(record);
   const Slot agent = record.agent;
   const Slot framework = record.framework;
+  m.agents[agent].described_bytes += record.info->payload.size();
   const Slot executor = m.executors.make(std::move(record));
   append<&ExecutorRecord::of_agent>(m.executors, m.agents[agent].executors, executor);
   append<&ExecutorRecord::of_framework>(m.executors, m.frameworks[framework].executors, executor);
@@ -92,6 +93,7 @@ void remove_executor(State& m, Slot executor, Time now) {
   const ExecutorRecord& record = m.executors[executor];
   const FrameworkRecord& framework = m.frameworks[record.framework];
   m.allocated -= taken_by_executor(record);
+  m.agents[record.agent].described_bytes -= record.info->payload.size();
   m.allocator->release(framework.id, framework.roles[record.role], m.agents[record.agent].id,
                        record.info->resources, now);
   unlink<&ExecutorRecord::of_agent>(m.executors, m.agents[record.agent].executors, executor);

@@ -56,6 +56,14 @@ Result<void> validate_itself(const State& m, Bundle& bundle, const TaskInfo& wan
   return {};
 }
 
+Result<void> check_described(const State& m, const Bundle& bundle, std::uint64_t more) {
+  const std::uint64_t all = m.agents[bundle.agent].described_bytes + more;
+  if (all <= m.options.described_bytes_per_agent_max) return {};
+  return refuse("Tasks and executors of the agent would have descriptions of " +
+                std::to_string(all) + " bytes; expected at most " +
+                std::to_string(m.options.described_bytes_per_agent_max));
+}
+
 // `left` is the available resources.
 Result<Ref<TaskInfo>> check_fit(const State& m, const Bundle& bundle, const Resources& left,
                                 const Ref<TaskInfo>& wanted) {
@@ -129,6 +137,7 @@ Result<Ref<TaskInfo>> checked(const State& m, Bundle& bundle, const Ref<TaskInfo
   if (auto valid = validate_itself(m, bundle, *wanted); !valid) {
     return tl::unexpected(std::move(valid.error()));
   }
+  TRY(check_described(m, bundle, described_bytes(*wanted)));
   if (!wanted->executor) {
     if (wanted->command) return check_fit(m, bundle, bundle.remainder, wanted);
     return refuse("Task has neither a command nor an executor; expected one");
@@ -194,15 +203,18 @@ Result<Tasks> checked(const State& m, Bundle& bundle, const Operation::LaunchGro
   for (const Ref<TaskInfo>& wanted : group.tasks) names.tasks.push_back(wanted->name);
   const Ref<TaskGroup> together = make_ref(std::move(names));
   Tasks tasks;
+  std::uint64_t bytes = 0;
   for (const Ref<TaskInfo>& wanted : group.tasks) {
     TaskInfo info = *wanted;
     info.executor = group.executor;
     info.group = together;
+    bytes += described_bytes(info);
     auto task = check_fit(m, trial, trial.remainder, make_ref(std::move(info)));
     if (!task) return refuse("Task '" + wanted->name.str() + "': " + task.error().message);
     take(trial, *(*task)->resources);
     tasks.push_back(*std::move(task));
   }
+  TRY(check_described(m, bundle, bytes));
   return tasks;
 }
 

@@ -82,6 +82,9 @@ struct MasterOptions {
 
   // The authorizer of a module, which is asked in addition to the ACLs. May be null.
   std::shared_ptr<const AuthorizationPolicy> authorization_policy;
+
+  // The descriptions of all tasks and executors of an agent, which it sends to each new master.
+  std::uint64_t described_bytes_per_agent_max = 128U << 20U;
 };
 
 }  // namespace meseta

@@ -46,6 +46,7 @@ Slot add_task(State& m, TaskRecord record) {
   record.history.add(record.state);
   const Slot agent = record.agent;
   const Slot framework = record.framework;
+  m.agents[agent].described_bytes += described_bytes(*record.info);
   const Slot task = m.tasks.make(std::move(record));
   m.tasks.enroll(m.agents[agent].tasks, task);
   m.tasks.enroll(m.frameworks[framework].tasks, task);
@@ -68,6 +69,7 @@ void remove_task(State& m, Slot task, Time now) {
   if (!is_terminal(record.state)) give_back(m, record, now);
   --counter(m, record.state);
   m.agents[record.agent].tasks.drop();
+  m.agents[record.agent].described_bytes -= described_bytes(*record.info);
   m.frameworks[record.framework].tasks.drop();
   if (!m.details.empty()) m.details.erase(task);
   m.tasks.release(task);

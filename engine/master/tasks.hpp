@@ -21,4 +21,9 @@ void complete_task(State& m, Slot task, Time now);
 void on(State& m, const Kill& call, Slot framework, const Turn& turn);
 void on(State& m, const KillFrameworkTask& call, const Turn& turn);
 
+// What a task adds to the registration of its agent, as far as its framework decides that.
+[[nodiscard]] inline std::uint64_t described_bytes(const TaskInfo& task) {
+  return task.payload.size() + (task.executor ? task.executor->payload.size() : 0);
+}
+
 }  // namespace meseta::master

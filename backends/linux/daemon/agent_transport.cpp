@@ -2,6 +2,7 @@
 
 #include <optional>
 
+#include "backends/linux/transport/registration_size.hpp"
 #include "engine/event/messages.hpp"
 #include "engine/event/registration_messages.hpp"
 
@@ -24,6 +25,7 @@ void AgentTransport::send(NodeId from, SessionId session, Body message) {
           completed({from, {task.framework, info.name}}, task.state, task.details, executor.str());
     }
     changes_.add_to(from, agent.completed);
+    fit_registration(agent);
     message = bodies_.make(std::move(agent));
   }
   next_.send(from, session, std::move(message));

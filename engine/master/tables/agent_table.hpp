@@ -50,11 +50,12 @@ struct AgentRecord {
   std::uint32_t lost = 0;  // Its number in LostAgents. 0 if it is not there.
   Body registration;       // The RegisterAgent to answer when its record is durable.
   Roster tasks;
-  List offers;                    // Linked by OfferRecord::of_agent.
-  List inverse_offers;            // Linked by InverseOfferRecord::of_agent.
-  List executors;                 // Linked by ExecutorRecord::of_agent.
-  List operations;                // Linked by OperationRecord::of_agent.
-  Unavailability unavailability;  // The planned downtime, if it is `accounted`.
+  List offers;                        // Linked by OfferRecord::of_agent.
+  List inverse_offers;                // Linked by InverseOfferRecord::of_agent.
+  List executors;                     // Linked by ExecutorRecord::of_agent.
+  List operations;                    // Linked by OperationRecord::of_agent.
+  Unavailability unavailability;      // The planned downtime, if it is `accounted`.
+  std::uint64_t described_bytes = 0;  // Of its tasks and executors.
 
   // Whether the state of its tasks is unknown but will be known soon, so none should be reported.
   [[nodiscard]] bool in_transition() const {

@@ -38,6 +38,17 @@ TEST_F(MasterExecutors, ATaskHasACommandOrAnExecutor) {
   EXPECT_EQ(refused(info), "Task has neither a command nor an executor; expected one");
 }
 
+TEST_F(MasterExecutors, AnExecutorCountsForItselfAndForEachTaskInTheDescriptionsOfItsAgent) {
+  const std::size_t most = MasterOptions().described_bytes_per_agent_max;
+  const ExecutorInfo executor{.name = Text("e"), .payload = Text(std::string(most / 8, 'x'))};
+  for (const char* const name : {"1", "2", "3", "4", "5", "6", "7"}) {
+    EXPECT_EQ(refused(hosted(name, executor)), "");
+  }
+  EXPECT_EQ(refused(hosted("8", executor)),
+            "Tasks and executors of the agent would have descriptions of 150994944 bytes; expected "
+            "at most 134217728");
+}
+
 TEST_F(MasterExecutors, OfSeveralMistakesTheFirstIsTold) {
   TaskInfo info = hosted("", {.name = Text("")});
   info.agent = {7, 99};
