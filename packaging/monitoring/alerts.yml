@@ -33,6 +33,14 @@ groups:
           summary: "{{ $labels.instance }} does not answer"
           description: "Check the process, and the credentials of Prometheus."
 
+      - alert: MesetaAgentDegraded
+        expr: meseta_agent_degraded == 1
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} cannot start tasks"
+          description: "Its disk is full or broken. `meseta agents` says which."
+
       - alert: MesetaAgentsUnreachable
         expr: increase(meseta_master_agent_removals_total{reason="unhealthy"}[15m]) > 0
         labels: {severity: warning}

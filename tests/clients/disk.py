@@ -21,9 +21,9 @@ def mount(*arguments):
 
 
 class Disk:
-    def __init__(self, megabytes=8):
+    def __init__(self, megabytes=8, inodes=0):
         self.folder = tempfile.mkdtemp(prefix="meseta-disk-")
-        mount("-t", "tmpfs", "-o", f"size={megabytes}m", "none", self.folder)
+        mount("-t", "tmpfs", "-o", f"size={megabytes}m,nr_inodes={inodes}", "none", self.folder)
 
     def close(self):
         subprocess.run(["umount", "--lazy", self.folder], check=True)
@@ -45,3 +45,15 @@ class Disk:
     def allow(self, how):
         """Remounts the disk as `ro` or `rw`. It must not be in use."""
         mount("-o", f"remount,{how}", self.folder)
+
+
+class Ext4Disk(Disk):
+    """It has no blocks that only root can use."""
+
+    def __init__(self, megabytes: int, inodes: int) -> None:
+        self.folder = tempfile.mkdtemp(prefix="meseta-disk-")
+        with tempfile.NamedTemporaryFile(dir="/dev/shm") as image:
+            subprocess.run(["mkfs.ext4", "-q", "-m0", "-b4096", f"-N{inodes}", image.name, f"{megabytes}m"], check=True)
+            if subprocess.run(["mount", "-o", "loop", image.name, self.folder], check=False).returncode != 0:
+                os.rmdir(self.folder)
+                raise unittest.SkipTest("needs a loop device (optional)")

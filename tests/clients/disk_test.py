@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Tests full, read-only and damaged disks of masters and agents: there is an error, and nothing is lost."""
+"""Tests full, read-only and damaged disks of masters and agents without a reserve: there is an error, and nothing is lost."""
 
 import os
 import shutil
@@ -30,10 +30,10 @@ class Disks(unittest.TestCase):
         self.addCleanup(self.log.close)
 
     def start(self, master_disk=None, agent_disk=None):
-        self.master = started(self, Daemon("master", disk=master_disk, log=self.log))
+        self.master = started(self, Daemon("master", "--disk-reserve=0B", disk=master_disk, log=self.log))
         self.agent = started(self, Daemon(
             "agent", "--master", f"127.0.0.1:{self.master.port}", *RESOURCES,
-            "--registration-backoff-factor", "100ms", disk=agent_disk, log=self.log))
+            "--registration-backoff-factor", "100ms", "--disk-reserve=0B", disk=agent_disk, log=self.log))
 
     def subscribed(self, **info):
         """Subscribes as soon as there is a leader that can store it."""
@@ -97,6 +97,7 @@ class Disks(unittest.TestCase):
                 self.disk.fill()
                 open(end, "w", encoding="utf-8").close()
                 self.told("records_not_stored", self.agent.folder.name, "full")
+                wait_until(lambda: "checkpoint cannot be written" in self.master.page("/slaves")["slaves"][0].get("degraded", ""))
                 if crash:
                     self.agent.stop(signal.SIGKILL)
                     self.assertIn("full", self.refusal(self.agent))

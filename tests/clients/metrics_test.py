@@ -113,7 +113,7 @@ class Counts(unittest.TestCase):
     def test_fetches_and_old_sandboxes(self) -> None:
         master = started(self, Daemon("master"))
         agent = started(self, Daemon("agent", "--master", f"127.0.0.1:{master.port}", *RESOURCES, "--disk-watch-interval=1s",
-                                     "--gc-disk-headroom=1", "--fetcher-cache-size=1MB"))
+                                     "--gc-delay=1m", "--gc-disk-headroom=0", "--fetcher-cache-size=1MB"))
         server = Server()
         self.addCleanup(server.close)
         server.pages["/found"] = (200, {}, b"x" * 1000)

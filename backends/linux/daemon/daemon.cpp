@@ -235,7 +235,8 @@ Result<void> Daemon::listen() {
        .agent_status = [this] { return agents_.status(); },
        .task_changes = [this](
                            NodeId agent,
-                           const TaskId& task) { return agents_.task_changes().of(agent, task); }});
+                           const TaskId& task) { return agents_.task_changes().of(agent, task); },
+       .agent_trouble = [this](NodeId agent) { return router_.trouble(agent); }});
   return {};
 }
 

@@ -62,6 +62,7 @@ struct DaemonOptions {
   IsolationOptions containers;
   SandboxOptions sandboxes;
   SandboxGc::Options sandbox_gc;
+  std::int64_t disk_reserve_bytes = 32U << 20U;  // For the master, and for all agents together.
   DockerOptions docker;
   MakeLauncher launcher;  // Replaces the containerizers.
   OversubscriptionOptions oversubscription;

@@ -8,7 +8,6 @@
 
 #include "api/command.hpp"
 #include "backends/linux/container/task_folder.hpp"
-#include "backends/linux/container/unused_layers.hpp"
 #include "backends/linux/launcher/container_launcher.hpp"
 #include "backends/linux/launcher/service_unit.hpp"
 #include "backends/linux/os/folder_tree.hpp"
@@ -20,18 +19,6 @@
 namespace meseta {
 
 namespace {
-
-// The records without those that later ones have replaced. These are also removed from the log.
-Result<std::vector<Record>> compacted(RecordLog& log) {
-  auto records = log.read();
-  if (!records) return records;
-  std::vector<Ref<Record>> shared;
-  for (Record& record : *records) shared.push_back(make_ref(std::move(record)));
-  std::vector<Record> shorter = compact_checkpoint(shared);
-  if (shorter.size() == shared.size()) return shorter;
-  TRY(log.replace(shorter));
-  return shorter;
-}
 
 // An agent from before clusters had ids belongs to the cluster of the master in the same process.
 Result<void> add_cluster(const DaemonOptions& options, std::vector<Record>& records,
@@ -122,7 +109,10 @@ LocalAgents::LocalAgents(const DaemonServices& services, const DaemonOptions& op
                     count(run);
                     measure_caches();
                   }),
-      executors_(services.reactor, services.router, *launcher_, options.security.executors) {}
+      health_(services, sandbox_gc_),
+      executors_(services.reactor, services.router, *launcher_, options.security.executors) {
+  launcher_->on_full_disk([this](std::function<void()> done) { sandbox_gc_.run(std::move(done)); });
+}
 
 LocalAgents::~LocalAgents() {
   for (const NodeId node : nodes_) launcher_->leave(node);
@@ -136,14 +126,18 @@ Result<std::string> LocalAgents::add(const DaemonInfo& info) {
   std::filesystem::create_directories(folder, error);
   if (error) return refuse(folder + ": " + error.message());
   const std::string checkpoint = folder + "/checkpoint.db";
-  auto log = RecordLog::open(checkpoint, {.strict = options_.strict});
+  auto log = RecordLog::open(
+      checkpoint,
+      {.strict = options_.strict,
+       .reserve_bytes = static_cast<std::uint64_t>(options_.disk_reserve_bytes) / options_.agents,
+       .compact = compact_checkpoint});
   TRY(log);
   if ((*log)->replaced()) {
     services_.log.write(LogLevel::Error, "records_damaged", {{"file", checkpoint}});
     // Nothing is known of its tasks any more, so they end when the launcher joins.
     for (const TaskFolder& task : TaskFolder::leftovers(folder, true)) task.end_with_agent();
   }
-  auto records = compacted(**log);
+  auto records = (*log)->read_compacted();
   if (!records) return refuse(checkpoint + ": " + records.error().message);
   if (options_.master.empty()) {
     if (auto added = add_cluster(options_, *records, **log); !added) {
@@ -163,6 +157,8 @@ Result<std::string> LocalAgents::add(const DaemonInfo& info) {
   const NodeId node = nodes_.emplace_back(loop.add(agent));
   const std::uint32_t openings = (*log)->openings();
   services_.store.join(node, *std::move(log));
+  services_.store.insist(node);
+  health_.add(node, folder);
   const std::string endpoint = info.ip + ":" + std::to_string(info.port);
   const HostLauncher::Access access{.endpoint = endpoint,
                                     .pid = "slave(" + std::to_string(index + 1) + ")@" + endpoint,
@@ -171,8 +167,9 @@ Result<std::string> LocalAgents::add(const DaemonInfo& info) {
   if (index == 0 && !options_.launcher) check_service(services_);
   transport_.set_ip(info.ip);
   executors_.add(node, *tokens);
-  sandbox_gc_.add(folder, layer_store_of(folder, options_.sandboxes.image_store));
-  caches_.insert(ContainerLauncher::fetch_cache(options_.sandboxes, folder));
+  const KeptFiles kept = ContainerLauncher::kept_files(options_.sandboxes, folder);
+  sandbox_gc_.add(folder, kept);
+  caches_.insert(kept.fetched);
   status_.recovery = status_.recovery + (services_.reactor.clock().now() - begin);
   loop.post(
       node,
@@ -182,6 +179,12 @@ Result<std::string> LocalAgents::add(const DaemonInfo& info) {
       .emplace_back(services_, *launcher_, agent, node, options_.oversubscription)
       .start()
       .map([&] { return std::string(folder); });
+}
+
+AgentStatus LocalAgents::status() const {
+  AgentStatus status = status_;
+  status.degraded = health_.trouble();
+  return status;
 }
 
 ContainerObserver LocalAgents::counting(ContainerObserver next) {
@@ -200,6 +203,13 @@ void LocalAgents::count(const SandboxGc::Run& run) {
   status_.sandbox_removals_failed += run.failed;
   status_.sandboxes_pending = run.pending;
   status_.sandbox_age_max = run.age_max;
+  if (!run.failure.empty() && std::exchange(removal_failure_, run.failure) != run.failure) {
+    services_.log.write(LogLevel::Warning, "sandboxes_not_removed",
+                        {{"sandboxes", std::to_string(run.failed)}, {"why", run.failure}});
+  }
+  for (const std::string& sandbox : run.emptied) {
+    services_.log.write(LogLevel::Warning, "sandbox_emptied", {{"sandbox", sandbox}});
+  }
   if (run.removed == 0) return;
   services_.log.write(LogLevel::Info, "sandboxes_removed",
                       {{"sandboxes", std::to_string(run.removed)}});

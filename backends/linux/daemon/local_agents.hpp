@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "backends/linux/container/container_steps.hpp"
+#include "backends/linux/daemon/agent_health.hpp"
 #include "backends/linux/daemon/agent_transport.hpp"
 #include "backends/linux/daemon/daemon_options.hpp"
 #include "backends/linux/daemon/daemon_services.hpp"
@@ -47,7 +48,7 @@ class LocalAgents {
   [[nodiscard]] ExecutorEndpoint& executors() { return executors_; }
   [[nodiscard]] const std::vector<std::unique_ptr<Agent>>& agents() const { return agents_; }
   [[nodiscard]] const std::vector<NodeId>& nodes() const { return nodes_; }
-  [[nodiscard]] const AgentStatus& status() const { return status_; }
+  [[nodiscard]] AgentStatus status() const;
 
  private:
   [[nodiscard]] Result<Ref<AgentInfo>> agent_info(std::size_t index, const DaemonInfo& info) const;
@@ -63,6 +64,8 @@ class LocalAgents {
   std::unique_ptr<HostLauncher> launcher_;
   AgentTransport transport_;
   SandboxGc sandbox_gc_;
+  std::string removal_failure_;  // The latest one that was logged.
+  AgentHealth health_;
   ExecutorEndpoint executors_;
   std::vector<std::unique_ptr<Agent>> agents_;
   std::vector<NodeId> nodes_;

@@ -46,7 +46,7 @@ LocalMaster::LocalMaster(const DaemonServices& services, const DaemonOptions& op
                  {master, pages.chronicle(), pages.info(), api_address(pages.info()),
                   services.reactor.clock().now(), options.heartbeat_interval,
                   options.event_stream_timeout}),
-      agents_(services.reactor, services.router, master, node_,
+      agents_(services.reactor, services.router, services.log, master, node_,
               {.realm = "mesos-master-agent", .required = options.security.agents}),
       web_(daemon_calls.logins().readers, WebFiles(services.reactor, options.webui_dir),
            AgentFiles(services.reactor, master, pages, options.security.caller.tls)) {
@@ -87,7 +87,10 @@ Result<Election::Tenure> LocalMaster::lead(std::uint32_t replaced) {
   TRY(settings_.recover());
   const std::string& path = *file;
   const bool convert = !options_.standby || options_.upgrade_registry;
-  auto registry = RecordLog::open(path, {.alone = options_.standby, .convert = convert});
+  auto registry = RecordLog::open(
+      path, {.alone = options_.standby,
+             .convert = convert,
+             .reserve_bytes = static_cast<std::uint64_t>(options_.disk_reserve_bytes)});
   TRY(registry);
   auto records = (*registry)->read();
   if (!records) return refuse(path + ": " + records.error().message);

@@ -1,10 +1,14 @@
 #include "backends/linux/election/folder_election.hpp"
 
+#include <fcntl.h>
+#include <unistd.h>
+
 #include <algorithm>
 #include <array>
 #include <fstream>
 
 #include "backends/linux/net/address.hpp"
+#include "backends/linux/os/descriptor.hpp"
 #include "backends/linux/os/durable_file.hpp"
 #include "engine/base/try.hpp"
 
@@ -22,6 +26,17 @@ std::string read_leader(const std::string& folder) {
   std::array<char, 512> line{};
   std::ifstream(folder + "/leader").getline(line.data(), line.size());
   return is_address(line.data()) ? line.data() : "";
+}
+
+// A full disk has no room for a new file, but for another first line of the old one.
+Result<void> write_leader(const std::string& folder, const std::string& address) {
+  const std::string path = folder + "/leader";
+  const std::string line = address + "\n";
+  const auto written = write_durably(path, line);
+  if (written) return {};
+  const Descriptor old(open(path.c_str(), O_WRONLY | O_SYNC | O_CLOEXEC | O_NOFOLLOW));
+  if (write(old.get(), line.data(), line.size()) == std::ssize(line)) return {};
+  return refuse(path + ": " + written.error().message);
 }
 
 }  // namespace
@@ -182,9 +197,7 @@ void FolderElection::set_leader(const std::string& leader) {
 }
 
 Result<void> FolderElection::lead() {
-  if (auto written = write_durably(folder_ + "/leader", address_ + "\n"); !written) {
-    return refuse(folder_ + "/leader: " + written.error().message);
-  }
+  TRY(write_leader(folder_, address_));
   set_leader("");
   const Result<Tenure> led = callbacks_.elected(number_);
   TRY(led);

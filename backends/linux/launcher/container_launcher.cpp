@@ -7,12 +7,12 @@
 
 #include "api/command.hpp"
 #include "api/framework_file.hpp"
-#include "backends/linux/container/unused_layers.hpp"
 #include "backends/linux/containerizers/container_network.hpp"
 #include "backends/linux/hooks/task_hooks.hpp"
 #include "backends/linux/launcher/describe_containers.hpp"
 #include "backends/linux/launcher/task_report.hpp"
 #include "backends/linux/launcher/task_variables.hpp"
+#include "backends/linux/os/disk_room.hpp"
 #include "backends/linux/os/fault_point.hpp"
 #include "backends/linux/os/file_lock.hpp"
 #include "backends/linux/os/secret.hpp"
@@ -27,10 +27,10 @@ constexpr Duration kSweepInterval = minutes(1);
 
 std::string lock_of(const std::string& work) { return work + "/lock"; }
 
-// By default files that are kept for later tasks are in the agent's folder.
 SandboxOptions with_cache(SandboxOptions options, const std::string& work) {
-  options.fetch_cache = ContainerLauncher::fetch_cache(options, work);
-  options.image_store = layer_store_of(work, options.image_store);
+  KeptFiles kept = ContainerLauncher::kept_files(options, work);
+  options.fetch_cache = std::move(kept.fetched);
+  options.image_store = std::move(kept.layers);
   return options;
 }
 
@@ -106,11 +106,22 @@ void ContainerLauncher::launch(NodeId agent, const RunTask& run) {
             .container = container.id,
             .parent = container_name(container.parent),
             .executor = launch->place.executor};
+  tasks_.insert_or_assign(key, std::move(task));
+  if (make_room_ && DiskRoom::of(launch->place.work).full()) {
+    return make_room_([this, key, number, later = *std::move(launch)]() mutable {
+      prepare(key, number, std::move(later));
+    });
+  }
+  prepare(key, number, *std::move(launch));
+}
+
+void ContainerLauncher::prepare(const Key& key, std::uint64_t number, TaskLaunch launch) {
+  const auto task = tasks_.find(key);
+  if (task == tasks_.end() || task->second.launch != number) return;
   const auto steps = std::make_shared<ContainerSteps>();
   const auto work = std::make_shared<std::packaged_task<Result<TaskLaunch::Ready>()>>(
-      [launch = *std::move(launch), steps] { return launch.prepare(*steps); });
-  task.ready = work->get_future();
-  tasks_.insert_or_assign(key, std::move(task));
+      [launch = std::move(launch), steps] { return launch.prepare(*steps); });
+  task->second.ready = work->get_future();
   reactor_.run_in_background(
       Reactor::BackgroundQueue::General, [work] { (*work)(); },
       [this, key, number, steps] { prepared(key, number, *steps); });

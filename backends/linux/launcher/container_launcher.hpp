@@ -13,6 +13,7 @@
 #include <utility>
 #include <vector>
 
+#include "backends/linux/container/kept_files.hpp"
 #include "backends/linux/containerizers/containerizers.hpp"
 #include "backends/linux/launcher/host_launcher.hpp"
 #include "backends/linux/launcher/parent_sandboxes.hpp"
@@ -38,10 +39,11 @@ class ContainerLauncher final : public HostLauncher {
         observer_(std::move(observer)),
         hook_(std::move(hook)) {}
 
-  // The folder of the fetcher cache for an agent with the folder `work`.
-  [[nodiscard]] static std::string fetch_cache(const SandboxOptions& options,
-                                               const std::string& work) {
-    return options.fetch_cache.empty() ? work + "/fetched" : options.fetch_cache;
+  // By default they are in the agent's folder `work`.
+  [[nodiscard]] static KeptFiles kept_files(const SandboxOptions& options,
+                                            const std::string& work) {
+    return {.layers = options.image_store.empty() ? work + "/images" : options.image_store,
+            .fetched = options.fetch_cache.empty() ? work + "/fetched" : options.fetch_cache};
   }
 
   [[nodiscard]] Result<void> join(NodeId agent, std::string work,
@@ -67,6 +69,7 @@ class ContainerLauncher final : public HostLauncher {
   bool evict(NodeId agent, const TaskId& task, const std::string& container,
              const std::string& why) override;
   void listen(const Listener& listener) override { listener_ = listener; }
+  void on_full_disk(const MakeRoom& make_room) override { make_room_ = make_room; }
 
  private:
   void sweep(NodeId agent);
@@ -99,6 +102,7 @@ class ContainerLauncher final : public HostLauncher {
   };
 
   [[nodiscard]] Result<TaskLaunch> describe_launch(NodeId agent, const RunTask& run) const;
+  void prepare(const Key& key, std::uint64_t number, TaskLaunch launch);
   void prepared(const Key& key, std::uint64_t launch, const ContainerSteps& steps);
   void begin(const Key& key, Task& task, TaskLaunch::Ready ready);
   [[nodiscard]] Containerizer::Callbacks callbacks(const Key& key, const std::string& container);
@@ -118,6 +122,7 @@ class ContainerLauncher final : public HostLauncher {
   ContainerObserver observer_;
   std::shared_ptr<Hook> hook_;
   Listener listener_;
+  MakeRoom make_room_;
   std::map<NodeId, Agent> agents_;
   std::map<Key, Task> tasks_;
   std::uint64_t launches_ = 0;

@@ -88,6 +88,10 @@ class HostLauncher : public Launcher {
     std::function<bool(NodeId, const TaskEnded&)> ended;
   };
   virtual void listen(const Listener& /*listener*/) {}
+
+  // A launch that finds the disk full calls this once, and goes on when `done` is called.
+  using MakeRoom = std::function<void(std::function<void()> done)>;
+  virtual void on_full_disk(const MakeRoom& /*make_room*/) {}
 };
 
 using MakeLauncher = std::function<std::unique_ptr<HostLauncher>(Reactor&)>;

@@ -1,9 +1,8 @@
 #include "backends/linux/launcher/sandbox_gc.hpp"
 
-#include <sys/statvfs.h>
-
 #include <algorithm>
 #include <chrono>
+#include <cstring>
 #include <filesystem>
 #include <set>
 #include <system_error>
@@ -11,7 +10,8 @@
 #include "backends/linux/container/framework_file.hpp"
 #include "backends/linux/container/sandbox.hpp"
 #include "backends/linux/container/task_folder.hpp"
-#include "backends/linux/container/unused_layers.hpp"
+#include "backends/linux/launcher/ended_sandboxes.hpp"
+#include "backends/linux/os/disk_room.hpp"
 #include "backends/linux/os/folder_tree.hpp"
 
 namespace meseta {
@@ -20,18 +20,7 @@ namespace fs = std::filesystem;
 
 namespace {
 
-double used_part(const std::string& folder) {
-  struct statvfs disk {};
-  if (statvfs(folder.c_str(), &disk) != 0 || disk.f_blocks == 0) return 0;
-  return 1 - static_cast<double>(disk.f_bavail) / static_cast<double>(disk.f_blocks);
-}
-
-std::vector<fs::path> entries(const fs::path& folder) {
-  std::vector<fs::path> all;
-  std::error_code error;
-  for (const auto& entry : fs::directory_iterator(folder, error)) all.push_back(entry.path());
-  return all;
-}
+constexpr std::int64_t kKeptFreeMilliMin = 20;  // With this much no disk is full.
 
 bool older(const fs::path& folder, fs::file_time_type than) {
   std::error_code error;
@@ -48,31 +37,31 @@ struct Look {
 
 // What a container writes over its image is in `RUN.root`, beside its sandbox `RUN`.
 void remove_runs(const fs::path& runs, const Look& look) {
-  std::error_code error;
-  for (const fs::path& run : entries(runs)) {
-    if (look.stopped) break;
-    if (fs::is_symlink(run, error)) continue;  // `latest`
+  for_each_entry(runs, [&](const fs::path& run) {
+    std::error_code error;
+    if (look.stopped || fs::is_symlink(run, error)) return;  // `latest`
     const fs::path sandbox = fs::path(run).replace_extension();
-    if (look.needed.contains(sandbox.string())) continue;
+    if (look.needed.contains(sandbox.string())) return;
     if (!older(run, look.oldest)) {
       if (run == sandbox) ++look.counts.pending;
-      continue;
+      return;
     }
-    remove_tree(run);
-    if (run == sandbox) ++(fs::exists(run, error) ? look.counts.failed : look.counts.removed);
-  }
+    const int failure = remove_tree(run);
+    if (failure != 0) look.counts.failure = run.string() + ": " + strerror(failure);
+    if (run == sandbox) ++(failure != 0 ? look.counts.failed : look.counts.removed);
+  });
 }
 
 void remove_executors(const fs::path& all, const Look& look) {
   std::error_code error;
-  for (const fs::path& executor : entries(all)) {
+  for_each_entry(all, [&](const fs::path& executor) {
     const fs::path runs = executor / "runs";
     remove_runs(runs, look);
     // A new run may have begun meanwhile.
     if (!fs::exists(runs / "latest", error)) fs::remove(runs / "latest", error);
     fs::remove(runs, error);
     fs::remove(executor, error);
-  }
+  });
   fs::remove(all, error);
 }
 
@@ -94,11 +83,6 @@ Duration SandboxGc::age_max(const Options& options, double used) {
   return {static_cast<std::int64_t>(static_cast<double>(options.delay.ns) * std::max(0.0, left))};
 }
 
-bool SandboxGc::removes_layers(const Options& options, double used) {
-  constexpr double kHeadrooms = 1.5;
-  return 1 - used < kHeadrooms * static_cast<double>(options.headroom_milli) / 1'000;
-}
-
 // Only remove_runs() removes folders that are not empty.
 SandboxGc::Run SandboxGc::remove(const std::string& work, Duration age_max,
                                  const std::atomic<bool>& stopped) {
@@ -111,39 +95,64 @@ SandboxGc::Run SandboxGc::remove(const std::string& work, Duration age_max,
   remove_members(look);
   remove_executors(fs::path(work) / kStandaloneSandboxes, look);
   std::error_code error;
-  for (const fs::path& agent : entries(fs::path(work) / "slaves")) {
-    for (const fs::path& framework : entries(agent / "frameworks")) {
+  for_each_entry(work + "/slaves", [&](const fs::path& agent) {
+    for_each_entry(agent / "frameworks", [&](const fs::path& framework) {
       remove_executors(framework / "executors", look);
       if (!fs::exists(framework / "executors", error))
         fs::remove(framework / kFrameworkFile, error);
       fs::remove(framework, error);
-    }
+    });
     fs::remove(agent / "frameworks", error);
     fs::remove(agent, error);
-  }
+  });
   return run;
 }
 
+void SandboxGc::Run::add(const Run& other) {
+  removed += other.removed;
+  failed += other.failed;
+  pending += other.pending;
+  age_max = other.age_max;
+  if (!other.failure.empty()) failure = other.failure;
+}
+
+SandboxGc::Run SandboxGc::collect(const std::vector<Folders>& agents, const Options& options,
+                                  const std::atomic<bool>& stopped) {
+  Run all;
+  std::vector<std::string> full;
+  for (const auto& [work, kept] : agents) {
+    keep_disk_free(kept, std::max(options.headroom_milli * 3 / 2, kKeptFreeMilliMin), stopped);
+    const DiskRoom room = DiskRoom::of(work);
+    all.add(remove(work, age_max(options, room.full() ? 1 : room.used()), stopped));
+    if (room.full()) full.push_back(work);
+  }
+  all.emptied = empty_ended_sandboxes(full, stopped);
+  return all;
+}
+
 void SandboxGc::schedule() {
-  reactor_.after(options_.pause, [this] {
-    auto all = std::make_shared<Run>();
-    reactor_.run_in_background(
-        Reactor::BackgroundQueue::General,
-        [agents = agents_, options = options_, stopped = stopped_, all] {
-          for (const auto& [work, images] : agents) {
-            if (removes_layers(options, used_part(images))) remove_unused_layers(images, *stopped);
-            const Run run = remove(work, age_max(options, used_part(work)), *stopped);
-            *all = {.removed = all->removed + run.removed,
-                    .failed = all->failed + run.failed,
-                    .pending = all->pending + run.pending,
-                    .age_max = run.age_max};
-          }
-        },
-        [this, all] {
-          finished_(*all);
-          schedule();
-        });
-  });
+  reactor_.after(options_.pause, [this] { run([this] { schedule(); }); });
+}
+
+void SandboxGc::run(std::function<void()> done) {
+  waiting_.push_back(std::move(done));
+  if (!running_) begin_run();
+}
+
+void SandboxGc::begin_run() {
+  running_ = true;
+  const auto all = std::make_shared<Run>();
+  reactor_.run_in_background(
+      Reactor::BackgroundQueue::General,
+      [agents = agents_, options = options_, stopped = stopped_, all] {
+        *all = collect(agents, options, *stopped);
+      },
+      [this, all, waiting = std::exchange(waiting_, {})] {
+        finished_(*all);
+        for (const auto& done : waiting) done();
+        running_ = false;
+        if (!waiting_.empty()) begin_run();
+      });
 }
 
 }  // namespace meseta

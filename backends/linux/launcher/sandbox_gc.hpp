@@ -9,8 +9,9 @@
 // a group's executor is needed by each of its tasks; the sandboxes of these tasks are removed one
 // by one.
 //
-// Layers of images that no container uses are removed first, when less than one and a half times
-// the headroom is free: they can be pulled again.
+// Unused layers of images and cached files are removed first, when less than one and a half times
+// the headroom is free: they can be downloaded again. Inodes count like bytes. If the disk is still
+// full after all that, younger sandboxes are emptied (ended_sandboxes.hpp).
 #pragma once
 
 #include <atomic>
@@ -22,6 +23,7 @@
 #include <utility>
 #include <vector>
 
+#include "backends/linux/container/kept_files.hpp"
 #include "backends/linux/reactor/reactor.hpp"
 #include "engine/base/time.hpp"
 
@@ -44,6 +46,10 @@ class SandboxGc {
     std::size_t failed = 0;   // Some of their files are left.
     std::size_t pending = 0;  // They are not old enough.
     Duration age_max;
+    std::string failure;  // The last path that could not be removed, and why.
+    std::vector<std::string> emptied;
+
+    void add(const Run& other);
   };
   // Called after each run.
   using Finished = std::function<void(const Run&)>;
@@ -57,14 +63,16 @@ class SandboxGc {
   SandboxGc(const SandboxGc&) = delete;
   SandboxGc& operator=(const SandboxGc&) = delete;
 
-  // An agent keeps its tasks below the folder `work`, and the layers of images in `images`.
-  void add(std::string work, std::string images) {
-    agents_.push_back({std::move(work), std::move(images)});
+  // An agent keeps its tasks below the folder `work`.
+  void add(std::string work, KeptFiles kept) {
+    agents_.push_back({std::move(work), std::move(kept)});
   }
+
+  // Calls `done` after a run that begins now, or after the present one.
+  void run(std::function<void()> done);
 
   // `used`: part of the disk that is used, 0 to 1.
   [[nodiscard]] static Duration age_max(const Options& options, double used);
-  [[nodiscard]] static bool removes_layers(const Options& options, double used);
   // Removes the sandboxes below `work` that are older, and folders that are empty then. Returns
   // early when another thread sets `stopped`.
   static Run remove(const std::string& work, Duration age_max,
@@ -73,15 +81,20 @@ class SandboxGc {
  private:
   struct Folders {
     std::string work;
-    std::string images;
+    KeptFiles kept;
   };
 
+  static Run collect(const std::vector<Folders>& agents, const Options& options,
+                     const std::atomic<bool>& stopped);
   void schedule();
+  void begin_run();
 
   Reactor& reactor_;
   Options options_;
   Finished finished_;
   std::vector<Folders> agents_;
+  std::vector<std::function<void()>> waiting_;  // For the next run.
+  bool running_ = false;
   std::shared_ptr<std::atomic<bool>> stopped_ = std::make_shared<std::atomic<bool>>(false);
 };
 

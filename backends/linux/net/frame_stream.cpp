@@ -1,5 +1,6 @@
 #include "backends/linux/net/frame_stream.hpp"
 
+#include <netdb.h>
 #include <netinet/tcp.h>
 
 #include <algorithm>
@@ -21,6 +22,7 @@ using boost::system::error_code;
 namespace {
 
 constexpr std::size_t kSizeBytes = 4;
+constexpr std::size_t kFramePartBytes = 1U << 20U;
 constexpr AnswerLimits kUpgradeLimits{.head_bytes_max = 4'096};
 
 // The kernel probes a silent peer, and closes the connection if data is not acknowledged.
@@ -36,6 +38,12 @@ void set_keepalive(int socket) {
   set(IPPROTO_TCP, TCP_NODELAY, 1);
 }
 
+// One large frame does not keep its memory for the rest of the session.
+void clear_buffer(std::string& buffer) {
+  buffer.clear();
+  if (buffer.capacity() > kFramePartBytes) buffer.shrink_to_fit();
+}
+
 class FrameSocket final : public FrameStream, public std::enable_shared_from_this<FrameSocket> {
  public:
   explicit FrameSocket(std::shared_ptr<Socket> socket) : socket_(std::move(socket)) {
@@ -49,10 +57,12 @@ class FrameSocket final : public FrameStream, public std::enable_shared_from_thi
 
   void write(std::string_view frame) override {
     if (closing_) return;
+    if (frame.size() > kFrameMax) return drop("cannot send a frame of", frame.size(), kFrameMax);
+    if (unsent_.size() > kUnsentMax)
+      return drop("the peer has not read", unsent_.size(), kUnsentMax);
     const auto size = static_cast<std::uint32_t>(frame.size());
     for (unsigned shift = 0; shift < 32; shift += 8) unsent_ += static_cast<char>(size >> shift);
     unsent_ += frame;
-    if (unsent_.size() > kUnsentMax) return end();
     write_more();
   }
 
@@ -62,7 +72,26 @@ class FrameSocket final : public FrameStream, public std::enable_shared_from_thi
     write_more();
   }
 
+  [[nodiscard]] std::size_t unsent() const override { return unsent_.size() + sending_.size(); }
+
+  [[nodiscard]] std::string peer() const override {
+    error_code unknown;
+    const auto peer = socket_->native().remote_endpoint(unknown);
+    std::array<char, NI_MAXHOST> ip{};
+    getnameinfo(peer.data(), static_cast<socklen_t>(peer.size()), ip.data(), ip.size(), nullptr, 0,
+                NI_NUMERICHOST);
+    return ip.data();
+  }
+
  private:
+  void drop(const std::string& what, std::size_t bytes, std::size_t bytes_max) {
+    if (callbacks_.dropped) {
+      callbacks_.dropped(what + " " + std::to_string(bytes) + " bytes; expected at most " +
+                         std::to_string(bytes_max));
+    }
+    end();
+  }
+
   void read() {
     asio::async_read(*socket_, asio::buffer(size_),
                      [self = shared_from_this()](error_code error, std::size_t) {
@@ -74,12 +103,20 @@ class FrameSocket final : public FrameStream, public std::enable_shared_from_thi
   void read_frame() {
     std::size_t size = 0;
     for (std::size_t i = 0; i < kSizeBytes; ++i) size |= std::size_t{size_[i]} << (8 * i);
-    if (size > kFrameMax) return end();
-    frame_.resize(size);
-    asio::async_read(*socket_, asio::buffer(frame_),
-                     [self = shared_from_this()](error_code error, std::size_t) {
+    if (size > kFrameMax) return drop("received a frame of", size, kFrameMax);
+    read_part(size);
+  }
+
+  // Memory is taken as the bytes arrive, not for what the peer announces.
+  void read_part(std::size_t size) {
+    const std::size_t done = frame_.size();
+    frame_.resize(std::min(size, done + kFramePartBytes));
+    asio::async_read(*socket_, asio::buffer(frame_) + done,
+                     [self = shared_from_this(), size](error_code error, std::size_t) {
                        if (error) return self->end();
+                       if (self->frame_.size() < size) return self->read_part(size);
                        if (self->callbacks_.received) self->callbacks_.received(self->frame_);
+                       clear_buffer(self->frame_);
                        self->read();
                      });
   }
@@ -93,7 +130,7 @@ class FrameSocket final : public FrameStream, public std::enable_shared_from_thi
     std::swap(sending_, unsent_);
     asio::async_write(*socket_, asio::buffer(sending_),
                       [self = shared_from_this()](error_code error, std::size_t) {
-                        self->sending_.clear();
+                        clear_buffer(self->sending_);
                         if (error) return self->end();
                         self->write_more();
                       });

@@ -19,13 +19,16 @@ namespace meseta {
 
 class FrameStream {
  public:
-  static constexpr std::size_t kFrameMax = 64U << 20U;    // Bytes.
-  static constexpr std::size_t kUnsentMax = 256U << 20U;  // With more the peer is disconnected.
+  static constexpr std::size_t kFrameMax = 256U << 20U;  // Bytes. See fit_registration().
+  static constexpr std::size_t kUnsentMax = 256U
+                                            << 20U;  // With more, the next frame ends the stream.
   static constexpr Duration kSilenceMax = seconds(30);
 
   struct Callbacks {
     std::function<void(std::string_view)> received;
     std::function<void()> closed;  // Called once, by whatever the stream ends. It is the last call.
+    // Called before `closed` if the stream ends because of a limit.
+    std::function<void(const std::string& why)> dropped;
   };
 
   FrameStream() = default;
@@ -37,6 +40,8 @@ class FrameStream {
   virtual void start(Callbacks callbacks) = 0;
   virtual void write(std::string_view frame) = 0;
   virtual void close() = 0;  // After all frames are sent. No callback is called from now on.
+  [[nodiscard]] virtual std::size_t unsent() const = 0;  // Bytes.
+  [[nodiscard]] virtual std::string peer() const = 0;    // Its IP address.
 };
 
 class Socket;

@@ -31,6 +31,9 @@ void write_agent(const Agent& agent, std::size_t index, const DaemonInfo& info, 
   if (agent.drain()) write_drain_config(*agent.drain(), json.key("drain_config"));
   json.key("resource_providers").raw("[]");
   json.key("registered").boolean(agent.registered());
+  if (const std::string why = info.agent_status().degraded; !why.empty()) {
+    json.key("degraded").text(why);
+  }
   write_time("start_time", since, json);
   json.key("resources");
   write_resources(agent.total(), json);
@@ -67,6 +70,9 @@ void write_agent_reservations(const Agent& agent, const Approver& roles, JsonWri
 void write_status_metrics(const AgentStatus& status, MetricWriter& out) {
   out.add({"slave/recovery_time_secs", "agent_recovery_seconds", "Time to recover at the start."},
           {}, status.recovery, seconds(1));
+  out.add({"slave/degraded", "agent_degraded",
+           "1 if the disk is full or the checkpoint cannot be written."},
+          {}, std::uint64_t{status.degraded.empty() ? 0U : 1U});
   constexpr Metric kFetches{"containerizer/fetcher/task_fetches_{outcome}", "agent_fetches_total",
                             "Launches by the outcome of fetching their files."};
   out.add(kFetches, {"succeeded"}, status.fetches_succeeded);

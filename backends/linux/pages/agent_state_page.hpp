@@ -5,8 +5,8 @@
 //                     "tasks": [...], "completed_tasks": [...]}], "completed_executors": [...]}]
 //     "completed_frameworks": [...]    those without running executors; `frameworks` has them, too
 //
-// An executor is listed as long as its sandbox exists, which a background thread finds out, and so
-// is the description of its framework. Its tasks, and the latest ones that have ended, are known
+// An executor is listed while its sandbox is a recent one, which a background thread finds out, and
+// so is the description of its framework. Its tasks, and the latest ones that have ended, are known
 // until the agent's process ends. The rest is written in parts by the engine's thread, as the pages
 // of a master are.
 #pragma once

@@ -76,6 +76,10 @@ void write_slave_fields(const Page& page, const AgentRecord& agent, bool full) {
   write_agent_identity(shown, json);
   write_domain(agent.info->domain.view(), json);
   write_standing(shown, json);
+  if (const std::string why = page.info.agent_trouble(agent.node);
+      shown.connected && !why.empty()) {
+    json.key("degraded").text(why);
+  }
   write_resources(shown.total, json.key("resources"));
   write_resources(shown.allocated, json.key("used_resources"));
   write_resources(shown.offered, json.key("offered_resources"));

@@ -32,6 +32,7 @@ struct AgentStatus {
   std::uint64_t sandbox_removals_failed = 0;
   std::uint64_t sandboxes_pending = 0;
   Duration sandbox_age_max;
+  std::string degraded;  // Why; empty if they are not.
 };
 
 struct DaemonInfo {
@@ -51,6 +52,8 @@ struct DaemonInfo {
   // When a task of an agent here reached its states. Valid until the agent's next event.
   using Changes = std::span<const api::StateChange>;
   std::function<Changes(NodeId, const TaskId&)> task_changes = [](auto&&...) { return Changes(); };
+  // Why an agent of the master is degraded. Empty if it is not.
+  std::function<std::string(NodeId)> agent_trouble = [](NodeId) { return std::string(); };
 
   // The process of an agent, as tools address it: `slave(1)@10.0.0.1:5051`.
   [[nodiscard]] std::string agent_pid(AgentId agent, const std::string& address) const {

@@ -21,6 +21,7 @@
 #include "api/codec/ids.hpp"
 #include "backends/linux/container/framework_file.hpp"
 #include "backends/linux/container/sandbox.hpp"
+#include "backends/linux/container/sandbox_list.hpp"
 #include "backends/linux/log/log_file.hpp"
 #include "backends/linux/os/access_list.hpp"
 #include "backends/linux/os/descriptor.hpp"
@@ -390,22 +391,20 @@ HttpResponse SandboxFiles::download(const HttpRequest& request, const Approver& 
 
 std::vector<SandboxFiles::Sandbox> SandboxFiles::list(std::size_t agent) const {
   std::vector<Sandbox> all;
-  std::error_code error;
-  for (const auto& known_as : fs::directory_iterator(works_.at(agent) + "/slaves", error)) {
-    for (const auto& framework : fs::directory_iterator(known_as.path() / "frameworks", error)) {
-      const auto owner = std::make_shared<const std::string>(
-          read_file(framework.path() / kFrameworkFile).value_or(""));
-      for (const auto& executor : fs::directory_iterator(framework.path() / "executors", error)) {
-        if (all.size() == kEntriesMax) return all;
-        const fs::path runs = executor.path() / "runs";
-        const fs::path directory = runs / fs::read_symlink(runs / "latest", error);
-        const Descriptor sandbox(open(directory.c_str(), O_PATH | O_DIRECTORY | O_CLOEXEC));
-        if (error || sandbox.get() < 0) continue;  // The sandbox is being created.
-        all.push_back({percent_decoded(framework.path().filename().string()),
-                       percent_decoded(executor.path().filename().string()), directory.string(),
-                       user_names(users_of(directory, sandbox.get(), "")), owner});
-      }
+  fs::path described;
+  std::shared_ptr<const std::string> owner;
+  for (const std::string& directory : recent_sandboxes(works_.at(agent), kEndedListedMax)) {
+    const fs::path executor = fs::path(directory).parent_path().parent_path();
+    const fs::path framework = executor.parent_path().parent_path();
+    if (std::exchange(described, framework) != framework) {
+      owner =
+          std::make_shared<const std::string>(read_file(framework / kFrameworkFile).value_or(""));
     }
+    const Descriptor sandbox(open(directory.c_str(), O_PATH | O_DIRECTORY | O_CLOEXEC));
+    if (sandbox.get() < 0) continue;
+    all.push_back({percent_decoded(framework.filename().string()),
+                   percent_decoded(executor.filename().string()), directory,
+                   user_names(users_of(directory, sandbox.get(), "")), owner});
   }
   return all;
 }

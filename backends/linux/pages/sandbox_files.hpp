@@ -35,6 +35,7 @@ namespace meseta {
 class SandboxFiles {
  public:
   static constexpr std::size_t kEntriesMax = 10'000;       // That are listed of a folder.
+  static constexpr std::size_t kEndedListedMax = 1'000;    // Sandboxes of an agent.
   static constexpr std::size_t kDownloadMax = 64U << 20U;  // Bytes.
 
   // Adds the work folder of an agent; see TaskFolder.
@@ -73,7 +74,7 @@ class SandboxFiles {
   [[nodiscard]] tl::expected<std::vector<api::FileEntry>, HttpResponse> entries(
       std::string path, const Approver& reader) const;
 
-  // The latest sandbox of each executor of an agent, at most kEntriesMax.
+  // The latest sandbox of each executor of an agent that runs, and of those that have ended last.
   struct Sandbox {
     std::string framework;
     std::string executor;

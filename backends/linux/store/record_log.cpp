@@ -4,6 +4,7 @@
 #include <sqlite3.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <filesystem>
 #include <system_error>
 #include <utility>
@@ -48,6 +49,8 @@ void RecordLog::Resetter::operator()(sqlite3_stmt* statement) const {
 
 RecordLog::~RecordLog() {
   statements_.clear();
+  // The log stays, as after a crash: on a full disk the next process could not make one.
+  if (reserve_.spent()) sqlite3_db_config(database_, SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, 1, nullptr);
   sqlite3_close(database_);
 }
 
@@ -85,11 +88,17 @@ Result<std::int64_t> RecordLog::number(std::string_view sql) const {
 // Runs `change` in one transaction, which is rolled back if it fails.
 template <class Change>
 Result<void> RecordLog::change(Change&& change) {
-  TRY(run("BEGIN IMMEDIATE"));
-  Result<void> done = change();
-  if (done) done = run("COMMIT");
-  if (!done) static_cast<void>(run("ROLLBACK"));
-  return done;
+  for (bool first = true;; first = false) {
+    TRY(run("BEGIN IMMEDIATE"));
+    Result<void> done = change();
+    if (done) done = run("COMMIT");
+    if (done) return done;
+    rolled_back_for_ = sqlite3_errcode(database_);
+    const bool full = rolled_back_for_ == SQLITE_FULL;
+    static_cast<void>(run("ROLLBACK"));
+    // After a checkpoint the log is written from its beginning, which needs no new space.
+    if (!full || !first || sqlite3_wal_checkpoint(database_, nullptr) != SQLITE_OK) return done;
+  }
 }
 
 Result<std::unique_ptr<RecordLog>> RecordLog::open(const std::string& path,
@@ -128,11 +137,12 @@ Result<std::unique_ptr<RecordLog>> RecordLog::open_file(const std::string& path,
   std::unique_ptr<RecordLog> log(new RecordLog(path, database, options));
   if (status != SQLITE_OK) return refuse(path + ": " + log->last_error());
   if (auto ready = log->prepare(); !ready) {
-    const int why = sqlite3_errcode(database);
+    const int why = log->rolled_back_for_.value_or(sqlite3_errcode(database));
     damaged = why == SQLITE_CORRUPT || why == SQLITE_NOTADB;
     return refuse(path + ": " + ready.error().message);
   }
   damaged = !options.strict && !log->sound();
+  if (!damaged) log->reserve_room();
   return log;
 }
 
@@ -144,7 +154,8 @@ bool RecordLog::sound() const {
 }
 
 Result<void> RecordLog::prepare() {
-  if (options_.alone) {
+  // Without other processes SQLite needs no file for shared memory.
+  if (reserve_.use_if_full() || options_.alone) {
     TRY(execute("PRAGMA locking_mode=EXCLUSIVE"));
   }
   // Syncs the write-ahead log with each transaction.
@@ -166,20 +177,31 @@ Result<void> RecordLog::prepare() {
       TRY(convert(std::exchange(encoding_, kEncoding)));
     }
   }
-  if (auto done =
-          execute("BEGIN;"
-                  "CREATE TABLE IF NOT EXISTS record(number INTEGER PRIMARY KEY, bytes BLOB);"
-                  "CREATE TABLE IF NOT EXISTS counter(name TEXT PRIMARY KEY, value INTEGER);"
-                  "INSERT OR IGNORE INTO counter VALUES('epoch', 0), ('openings', 0);"
-                  "UPDATE counter SET value = value + 1 WHERE name = 'openings';" +
-                  marks(encoding_) + "COMMIT");
-      !done) {
-    return done;
-  }
+  const auto counted = change([&] {
+    return execute(
+        "CREATE TABLE IF NOT EXISTS record(number INTEGER PRIMARY KEY, bytes BLOB);"
+        "CREATE TABLE IF NOT EXISTS counter(name TEXT PRIMARY KEY, value INTEGER);"
+        "INSERT OR IGNORE INTO counter VALUES('epoch', 0), ('openings', 0);"
+        "UPDATE counter SET value = value + 1 WHERE name = 'openings';" +
+        marks(encoding_));
+  });
+  TRY(counted);
   const auto openings = number("SELECT value FROM counter WHERE name = 'openings'");
   if (!openings) return refuse(openings.error().message);
   openings_ = static_cast<std::uint32_t>(*openings - 1);
   return {};
+}
+
+void RecordLog::reserve_room() {
+  static_cast<void>(execute("PRAGMA journal_size_limit=33554432"));  // After large transactions.
+  reserve_.renew();
+  if (options_.compact == nullptr || reserve_.bytes() == 0) return;
+  // The file grows in steps. Compacted records stay within one, however long the disk is full.
+  constexpr std::int64_t kPageBytes = 4'096;
+  auto step = static_cast<int>(reserve_.bytes() / 4 / kPageBytes * kPageBytes);
+  sqlite3_int64 size = number("PRAGMA page_count").value_or(1) * kPageBytes;
+  sqlite3_file_control(database_, nullptr, SQLITE_FCNTL_CHUNK_SIZE, &step);
+  sqlite3_file_control(database_, nullptr, SQLITE_FCNTL_SIZE_HINT, &size);
 }
 
 // Converts what an earlier version wrote.
@@ -241,7 +263,7 @@ Result<void> RecordLog::insert(std::span<const std::string> records) {
 
 Result<void> RecordLog::append(std::span<const std::string> records, Epoch epoch) {
   const std::lock_guard lock(mutex_);
-  return change([&]() -> Result<void> {
+  const auto appended = change([&]() -> Result<void> {
     const auto newest = number("SELECT value FROM counter WHERE name = 'epoch'");
     if (!newest) return refuse(newest.error().message);
     if (*newest != epoch.value) {
@@ -250,11 +272,35 @@ Result<void> RecordLog::append(std::span<const std::string> records, Epoch epoch
     }
     return insert(records);
   });
+  TRY(appended);
+  for (const std::string& bytes : records) added_bytes_ += bytes.size();
+  constexpr std::size_t kAddedBytesMin = 16U << 10U;
+  const auto of_reserve = static_cast<std::size_t>(reserve_.bytes() / 16);
+  if (options_.compact != nullptr &&
+      added_bytes_ > std::max({kept_bytes_, of_reserve, kAddedBytesMin})) {
+    static_cast<void>(compact());
+  }
+  reserve_.renew();
+  return {};
 }
 
-Result<void> RecordLog::replace(std::span<const Record> records) {
+Result<std::vector<Record>> RecordLog::read_compacted() {
   const std::lock_guard lock(mutex_);
-  return change([&] { return overwrite(records); });
+  return compact();
+}
+
+// If the disk has no room for the change, all records stay until the next time.
+Result<std::vector<Record>> RecordLog::compact() {
+  added_bytes_ = 0;
+  auto records = read(encoding_);
+  if (!records || options_.compact == nullptr) return records;
+  std::vector<Ref<Record>> all;
+  for (Record& record : *records) all.push_back(make_ref(std::move(record)));
+  std::vector<Record> kept = options_.compact(all);
+  if (kept.size() < all.size()) static_cast<void>(change([&] { return overwrite(kept); }));
+  kept_bytes_ =
+      static_cast<std::size_t>(number("SELECT sum(length(bytes)) FROM record").value_or(0));
+  return kept;
 }
 
 Result<void> RecordLog::overwrite(std::span<const Record> records) {

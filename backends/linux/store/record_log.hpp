@@ -12,12 +12,14 @@
 #include <map>
 #include <memory>
 #include <mutex>
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
 
+#include "backends/linux/store/log_reserve.hpp"
 #include "engine/base/id.hpp"
 #include "engine/base/result.hpp"
 #include "engine/event/records.hpp"
@@ -37,6 +39,10 @@ struct RecordLogOptions {
   // Converts records of an earlier version. Otherwise new records are written in that version, so
   // that programs of that version can still open the file.
   bool convert = true;
+  std::uint64_t reserve_bytes = 0;  // See LogReserve.
+  // Returns the records without those that later ones have replaced. It is applied whenever the log
+  // has doubled, in the thread that appends. Null: all records stay.
+  std::vector<Record> (*compact)(const std::vector<Ref<Record>>&) = nullptr;
 };
 
 class RecordLog {
@@ -51,13 +57,13 @@ class RecordLog {
 
   // All records, in the order written.
   [[nodiscard]] Result<std::vector<Record>> read() const;
+  // The same after `compact` of the options.
+  [[nodiscard]] Result<std::vector<Record>> read_compacted();
   // Appends all of them or none. They are encoded before, so that only bytes pass between threads.
   [[nodiscard]] Result<void> append(std::span<const std::string> records, Epoch epoch = {});
   [[nodiscard]] static std::string encoded(const Record& record,
                                            std::uint32_t encoding = kEncoding);
   [[nodiscard]] std::uint32_t encoding() const { return encoding_; }  // Of its records.
-  // Replaces all records.
-  [[nodiscard]] Result<void> replace(std::span<const Record> records);
 
   // Begins the next epoch, or a later one, and returns it.
   [[nodiscard]] Result<Epoch> raise_epoch(Epoch at_least = {});
@@ -71,7 +77,10 @@ class RecordLog {
 
  private:
   RecordLog(std::string path, sqlite3* database, RecordLogOptions options)
-      : path_(std::move(path)), database_(database), options_(options) {}
+      : path_(std::move(path)),
+        database_(database),
+        options_(options),
+        reserve_(path_, options.reserve_bytes) {}
 
   struct Finalizer {
     void operator()(sqlite3_stmt* statement) const;
@@ -91,6 +100,8 @@ class RecordLog {
                                                                     bool& damaged);
   [[nodiscard]] bool sound() const;
   [[nodiscard]] Result<void> prepare();
+  void reserve_room();
+  [[nodiscard]] Result<std::vector<Record>> compact();
   [[nodiscard]] Result<void> convert(std::uint32_t encoding);
   [[nodiscard]] Result<std::vector<Record>> read(std::uint32_t encoding) const;
   [[nodiscard]] Result<void> overwrite(std::span<const Record> records);
@@ -106,9 +117,13 @@ class RecordLog {
   sqlite3* database_;
   mutable std::map<std::string, Kept, std::less<>> statements_;
   RecordLogOptions options_;
+  LogReserve reserve_;
+  std::size_t kept_bytes_ = 0;   // By the latest compaction,
+  std::size_t added_bytes_ = 0;  // and since then.
   std::uint32_t encoding_ = kEncoding;
   std::uint32_t openings_ = 0;
   bool replaced_ = false;
+  std::optional<int> rolled_back_for_;  // The latest error of a transaction.
 };
 
 }  // namespace meseta

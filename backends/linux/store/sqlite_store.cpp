@@ -33,22 +33,29 @@ void SqliteStore::persist(NodeId from, std::uint64_t ticket, Ref<Record> record)
 void SqliteStore::write_all() {
   for (const NodeId id : std::exchange(waiting_, {})) {
     Node& node = nodes_.at(id);
-    if (!node.writing.valid()) write(id, node);
+    if (!node.writing.valid() && node.obstacle.empty()) write(id, node);
   }
 }
 
 void SqliteStore::write(NodeId id, Node& node) {
+  begin(id, node,
+        std::make_shared<Transaction>(
+            Transaction{std::exchange(node.records, {}), std::exchange(node.tickets, {})}));
+}
+
+void SqliteStore::begin(NodeId id, Node& node,
+                        const std::shared_ptr<const Transaction>& transaction) {
   auto append = std::make_shared<std::packaged_task<Result<void>()>>(
-      [log = node.log, epoch = node.epoch, records = std::exchange(node.records, {})] {
-        return log->append(records, epoch);
+      [log = node.log, epoch = node.epoch, transaction] {
+        return log->append(transaction->records, epoch);
       });
   node.writing = append->get_future();
   reactor_.run_in_background(
       Reactor::BackgroundQueue::Store, [append] { (*append)(); },
-      [this, id, tickets = std::exchange(node.tickets, {})] { written(id, tickets); });
+      [this, id, transaction] { written(id, transaction); });
 }
 
-void SqliteStore::written(NodeId id, const std::vector<std::uint64_t>& tickets) {
+void SqliteStore::written(NodeId id, const std::shared_ptr<const Transaction>& transaction) {
   const auto found = nodes_.find(id);
   if (found == nodes_.end()) return;
   Node& node = found->second;
@@ -56,7 +63,16 @@ void SqliteStore::written(NodeId id, const std::vector<std::uint64_t>& tickets) 
   if (stored && node.is_still_leader && !node.is_still_leader()) {
     stored = refuse("another master may lead by now");
   }
-  report(id, tickets, stored.has_value());
+  if (!stored && node.insists) {
+    const std::string& why = stored.error().message;
+    if (std::exchange(node.obstacle, why) != why) failed_(node.log->path(), why);
+    return reactor_.after(seconds(1), [this, id, transaction] {
+      if (const auto its = nodes_.find(id); its != nodes_.end())
+        begin(id, its->second, transaction);
+    });
+  }
+  node.obstacle.clear();
+  report(id, transaction->tickets, stored.has_value());
   if (!stored) {  // Later records are refused, too, so that the log has no gaps.
     failed_(node.log->path(), stored.error().message);
     report(id, std::exchange(node.tickets, {}), false);

@@ -23,6 +23,10 @@ class SqliteStore final : public Store {
 
   // The node writes to this log from now on. Several masters can share one.
   void join(NodeId node, std::shared_ptr<RecordLog> log);
+  // No write of the node fails from now on: it is repeated each second, and later records wait.
+  void insist(NodeId node) { nodes_.at(node).insists = true; }
+  // Why the records of such a node wait. Empty if they do not.
+  [[nodiscard]] const std::string& obstacle(NodeId node) const { return nodes_.at(node).obstacle; }
   // Waits for the present write. Later records of the node are refused.
   void leave(NodeId node);
   // The master writes in this epoch from now on. What it has written counts only if it is still the
@@ -44,12 +48,19 @@ class SqliteStore final : public Store {
     std::vector<std::string> records;       // Of the next transaction.
     std::vector<std::uint64_t> tickets;     // One for each of these records.
     std::future<Result<void>> writing;      // The present transaction. Not valid if there is none.
+    bool insists = false;
+    std::string obstacle;
+  };
+  struct Transaction {
+    std::vector<std::string> records;
+    std::vector<std::uint64_t> tickets;
   };
 
   void write_all();
   void write(NodeId id, Node& node);
   void report(NodeId id, const std::vector<std::uint64_t>& tickets, bool stored);
-  void written(NodeId id, const std::vector<std::uint64_t>& tickets);
+  void begin(NodeId id, Node& node, const std::shared_ptr<const Transaction>& transaction);
+  void written(NodeId id, const std::shared_ptr<const Transaction>& transaction);
 
   Reactor& reactor_;
   std::function<void(NodeId)> resigned_ = [](NodeId) {};

@@ -10,22 +10,24 @@ namespace meseta {
 class AgentEndpoint::RemoteAgent final : public RemotePeer,
                                          public std::enable_shared_from_this<RemoteAgent> {
  public:
-  RemoteAgent(Reactor& reactor, SessionRouter& router)
-      : reactor_(reactor), router_(router), node_(router.add_peer(*this)) {}
+  RemoteAgent(Reactor& reactor, SessionRouter& router, EventLog& log)
+      : reactor_(reactor), router_(router), log_(log), node_(router.add_peer(*this)) {}
 
   [[nodiscard]] NodeId node() const { return node_; }
 
   void connect(std::shared_ptr<FrameStream> stream, const Master& master, NodeId node,
                Text principal, std::uint32_t encoding) {
     const auto session = std::make_shared<PeerSession>(
-        reactor_, router_, std::move(stream),
+        reactor_, router_, log_, std::move(stream),
         PeerSession::Remote{.role = PeerRole::Agent,
+                            .node = node_,
                             .principal = std::move(principal),
                             .encoding = encoding,
                             .accepts_frame = [self = shared_from_this(), &master] {
                               self->answered();
                               return master.leading();
                             }});
+    router_.set_trouble(node_, {});  // It tells of it again.
     session->begin(router_.accept(*session, node_, node));
     newest_ = session;
   }
@@ -66,6 +68,7 @@ class AgentEndpoint::RemoteAgent final : public RemotePeer,
 
   Reactor& reactor_;
   SessionRouter& router_;
+  EventLog& log_;
   NodeId node_;
   std::weak_ptr<PeerSession> newest_;
   NodeId watcher_;
@@ -76,9 +79,14 @@ class AgentEndpoint::RemoteAgent final : public RemotePeer,
   Time answered_at_;          // Or when the watch began.
 };
 
-AgentEndpoint::AgentEndpoint(Reactor& reactor, SessionRouter& router, const Master& master,
-                             NodeId node, Login login)
-    : reactor_(reactor), router_(router), master_(master), node_(node), login_(std::move(login)) {}
+AgentEndpoint::AgentEndpoint(Reactor& reactor, SessionRouter& router, EventLog& log,
+                             const Master& master, NodeId node, Login login)
+    : reactor_(reactor),
+      router_(router),
+      log_(log),
+      master_(master),
+      node_(node),
+      login_(std::move(login)) {}
 
 AgentEndpoint::~AgentEndpoint() = default;
 
@@ -103,7 +111,7 @@ void AgentEndpoint::handle(const HttpRequest& request,
   }
   if (agents_.size() >= agents_max_) forget_others();
   std::shared_ptr<RemoteAgent>& agent = agents_[process];
-  if (!agent) agent = std::make_shared<RemoteAgent>(reactor_, router_);
+  if (!agent) agent = std::make_shared<RemoteAgent>(reactor_, router_, log_);
   exchange->upgrade([this, agent, principal = Text(identity->value_or("")),
                      encoding = *encoding](std::shared_ptr<FrameStream> stream) {
     agent->connect(std::move(stream), master_, node_, principal, encoding);

@@ -10,6 +10,7 @@
 #include <memory>
 #include <string>
 
+#include "backends/linux/log/event_log.hpp"
 #include "backends/linux/net/http_exchange.hpp"
 #include "backends/linux/net/login.hpp"
 #include "backends/linux/reactor/reactor.hpp"
@@ -24,8 +25,8 @@ class AgentEndpoint {
   static constexpr std::size_t kOthersMax = 64;
 
   // The master is `node`. All but the login must outlive the endpoint.
-  AgentEndpoint(Reactor& reactor, SessionRouter& router, const Master& master, NodeId node,
-                Login login);
+  AgentEndpoint(Reactor& reactor, SessionRouter& router, EventLog& log, const Master& master,
+                NodeId node, Login login);
   ~AgentEndpoint();
 
   void handle(const HttpRequest& request, const std::shared_ptr<HttpExchange>& exchange);
@@ -37,6 +38,7 @@ class AgentEndpoint {
 
   Reactor& reactor_;
   SessionRouter& router_;
+  EventLog& log_;
   const Master& master_;
   NodeId node_;
   Login login_;

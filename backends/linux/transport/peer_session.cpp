@@ -11,10 +11,13 @@ namespace {
 constexpr char kMessage = 'm';
 constexpr char kPing = 'p';
 constexpr char kAnswer = 'a';
+constexpr char kTrouble = 't';
+constexpr std::size_t kTroubleBytesMax = 200;
 
 constexpr std::uint32_t kPreviousRelease = 7;
 
 constexpr std::uint32_t kUnansweredMax = 3;
+constexpr std::size_t kRepeatedBytesMax = 1U << 20U;
 
 }  // namespace
 
@@ -27,15 +30,20 @@ std::optional<std::uint32_t> encoding_of_peer(std::string_view version) {
   return std::nullopt;
 }
 
-PeerSession::PeerSession(Reactor& reactor, SessionRouter& router,
+PeerSession::PeerSession(Reactor& reactor, SessionRouter& router, EventLog& log,
                          std::shared_ptr<FrameStream> stream, Remote remote)
-    : reactor_(reactor), router_(router), stream_(std::move(stream)), remote_(std::move(remote)) {}
+    : reactor_(reactor),
+      router_(router),
+      log_(log),
+      stream_(std::move(stream)),
+      remote_(std::move(remote)) {}
 
 void PeerSession::begin(SessionId session) {
   session_ = session;
   self_ = shared_from_this();
   stream_->start({.received = [this](std::string_view frame) { receive(frame); },
-                  .closed = [self = shared_from_this()] { self->end(); }});
+                  .closed = [self = shared_from_this()] { self->end(); },
+                  .dropped = [this](const std::string& why) { log_dropped(why); }});
   if (remote_.role != PeerRole::Master) return;
   // After an election all agents connect together. They must not ping together from then on.
   constexpr std::int64_t kPhases = 1'000;
@@ -63,8 +71,16 @@ void PeerSession::expect_answers(Duration next) {
 void PeerSession::ping() { stream_->write({&kPing, 1}); }
 
 void PeerSession::send(const Body& message) {
+  // An agent repeats its registration, but a large one may still be on its way.
+  if (message.is<RegisterAgent>() && stream_->unsent() > kRepeatedBytesMax) return;
   const std::string bytes = encode_message(message, remote_.encoding);
   if (!bytes.empty()) stream_->write(kMessage + bytes);
+}
+
+void PeerSession::send_trouble(const std::string& trouble) { stream_->write(kTrouble + trouble); }
+
+void PeerSession::log_dropped(const std::string& why) {
+  log_.write(LogLevel::Error, "frame_dropped", {{"peer", stream_->peer()}, {"why", why}});
 }
 
 void PeerSession::closed() {
@@ -80,10 +96,17 @@ void PeerSession::receive(std::string_view frame) {
     return end();
   }
   if (frame.front() == kPing) stream_->write({&kAnswer, 1});
+  if (frame.front() == kTrouble) {
+    std::string trouble(frame.substr(1, kTroubleBytesMax));
+    std::erase_if(trouble, [](char letter) { return letter < ' ' || letter > '~'; });
+    router_.set_trouble(remote_.node, trouble);
+  }
   if (frame.front() != kMessage) return;
   Bodies& bodies = reactor_.loop().dispatcher().bodies();
   Body message = decode_message(frame.substr(1), remote_.role, bodies, remote_.encoding);
-  if (!message) {  // Unknown or damaged.
+  if (!message) {
+    log_dropped("received a message of " + std::to_string(frame.size()) +
+                " bytes that is unknown or damaged");
     stream_->close();
     return end();
   }

@@ -1,12 +1,13 @@
 // PeerSession is a session between a master and an agent in different processes, over one
 // FrameStream.
 //
-// The agent opens it, and ends it if the master does not answer its pings. A frame is a message, or
-// a ping or its answer:
+// The agent opens it, and ends it if the master does not answer its pings. A frame is a message, a
+// ping or its answer, or the agent's trouble. Other frames are skipped.
 //
 //     agent    dial ----------> master      /peer?process=NAME&version=N
 //              RegisterAgent ->             'm' and the message
 //                            <- ping        'p', answered by 'a'
+//              trouble ------->             't' and why it is degraded, or nothing
 //
 // Agents authenticate with that request, as every client does.
 #pragma once
@@ -17,6 +18,7 @@
 #include <string>
 #include <string_view>
 
+#include "backends/linux/log/event_log.hpp"
 #include "backends/linux/net/frame_stream.hpp"
 #include "backends/linux/reactor/reactor.hpp"
 #include "backends/linux/transport/peer_codec.hpp"
@@ -35,6 +37,7 @@ class PeerSession final : public RemoteSession, public std::enable_shared_from_t
  public:
   struct Remote {
     PeerRole role;
+    NodeId node;
     Text principal = {};  // Empty if the peer has not authenticated.
     std::uint32_t encoding = kEncoding;
     // Called with each frame. False: the component no longer takes messages, so the session ends.
@@ -42,23 +45,26 @@ class PeerSession final : public RemoteSession, public std::enable_shared_from_t
     Duration silence_max = FrameStream::kSilenceMax;  // Of a master.
   };
 
-  PeerSession(Reactor& reactor, SessionRouter& router, std::shared_ptr<FrameStream> stream,
-              Remote remote);
+  PeerSession(Reactor& reactor, SessionRouter& router, EventLog& log,
+              std::shared_ptr<FrameStream> stream, Remote remote);
 
   void begin(SessionId session);
   void ping();
 
   void send(const Body& message) override;
   void closed() override;
+  void send_trouble(const std::string& trouble) override;
 
  private:
   [[nodiscard]] Duration ping_interval() const;
   void expect_answers(Duration next);
   void receive(std::string_view frame);
+  void log_dropped(const std::string& why);
   void end();
 
   Reactor& reactor_;
   SessionRouter& router_;
+  EventLog& log_;
   std::shared_ptr<FrameStream> stream_;
   Remote remote_;
   SessionId session_;

@@ -61,8 +61,9 @@ void RemoteMaster::try_next(Search search) {
                  latest_leader_ = address;
                  latest_error_.clear();
                  const auto session = std::make_shared<PeerSession>(
-                     reactor_, router_, *std::move(stream),
+                     reactor_, router_, log_, *std::move(stream),
                      PeerSession::Remote{.role = PeerRole::Master,
+                                         .node = node_,
                                          .accepts_frame = [] { return true; },
                                          .silence_max = silence_max_});
                  session->begin(router_.connected(search.from, node_, *session));

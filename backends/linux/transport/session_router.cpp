@@ -48,6 +48,7 @@ NodeId SessionRouter::add_peer(RemotePeer& peer) {
 
 void SessionRouter::remove_peer(NodeId node) {
   peers_.erase(node);
+  troubles_.erase(node);
   loop_.remove(node);
 }
 
@@ -64,6 +65,8 @@ SessionId SessionRouter::accept(RemoteSession& remote, NodeId node, NodeId host)
 SessionId SessionRouter::connected(NodeId from, NodeId node, RemoteSession& remote) {
   const SessionId session = loop_.new_session(from, node);
   remote_.insert(session, RemoteEnd{&remote, node, from});
+  dialed_[from] = session;
+  if (troubles_.contains(from)) remote.send_trouble(trouble(from));
   loop_.post(from, SessionOpened{node, session}, clock_.now());
   return session;
 }
@@ -89,6 +92,20 @@ void SessionRouter::end_session(SessionId session) {
   remote_.erase(session);
   loop_.post(end.host, SessionClosed{end.node, session}, clock_.now());
   remove_own_node(end);
+}
+
+void SessionRouter::set_trouble(NodeId agent, const std::string& trouble) {
+  troubles_.erase(agent);
+  if (!trouble.empty()) troubles_.emplace(agent, trouble);
+  const auto session = dialed_.find(agent);
+  if (session == dialed_.end()) return;
+  if (const RemoteEnd* const end = remote_.find(session->second))
+    end->remote->send_trouble(trouble);
+}
+
+std::string SessionRouter::trouble(NodeId agent) const {
+  const auto found = troubles_.find(agent);
+  return found == troubles_.end() ? "" : found->second;
 }
 
 }  // namespace meseta

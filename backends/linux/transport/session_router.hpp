@@ -10,6 +10,7 @@
 
 #include <map>
 #include <set>
+#include <string>
 
 #include "engine/base/lookup.hpp"
 #include "engine/loop/loop.hpp"
@@ -27,6 +28,7 @@ class RemoteSession {
   // Both are called while the loop turns, so neither may call the router.
   virtual void send(const Body& message) = 0;
   virtual void closed() = 0;  // The component has closed the session. Nothing is sent afterwards.
+  virtual void send_trouble(const std::string& /*trouble*/) {}
 };
 
 // A remote process. It may have several sessions, one after the other.
@@ -72,6 +74,11 @@ class SessionRouter final : public Transport {
   // Tells the component that the remote process has closed the session, or that it was lost.
   void end_session(SessionId session);
 
+  // Why an agent is degraded; empty if it is not. The master of an agent here is told, also in
+  // later sessions. The engine decides nothing by it, so it is no message.
+  void set_trouble(NodeId agent, const std::string& trouble);
+  [[nodiscard]] std::string trouble(NodeId agent) const;
+
  private:
   struct NoComponent final : Component {
     void handle(const Event&, Time, Outbox&) override {}
@@ -89,7 +96,9 @@ class SessionRouter final : public Transport {
   NoComponent no_component_;
   std::map<NodeId, RemotePeer*> peers_;
   Lookup<SessionId, RemoteEnd> remote_;
-  std::set<SessionId> local_;  // Sessions between components of this process.
+  std::map<NodeId, std::string> troubles_;
+  std::map<NodeId, SessionId> dialed_;  // The latest session that each component has opened.
+  std::set<SessionId> local_;           // Sessions between components of this process.
 };
 
 }  // namespace meseta

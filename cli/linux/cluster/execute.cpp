@@ -111,7 +111,7 @@ Result<int> run_task(Result<MasterQuery> masters, const api::DescribedTask& task
 // Starts a cluster for this task only.
 Result<int> run_in_own_cluster(const Flags& flags, const api::DescribedTask& task,
                                SingleTask::Options own) {
-  Daemon::Options options{.init = path_of_init(), .port = 0};
+  Daemon::Options options{.init = path_of_init(), .port = 0, .disk_reserve_bytes = 0};
   TRY(read_options(flags, container_options(), options));
   TRY(add_container_modules(options));
   if (task.docker && !flags.has("containerizers")) options.containerizers = "docker";

@@ -53,6 +53,7 @@ Result<void> read_acls(const std::string& value, Daemon::Options& to) {
 }
 
 std::string& work_folder(Daemon::Options& o) { return o.work; }
+std::int64_t& disk_reserve(Daemon::Options& o) { return o.disk_reserve_bytes; }
 
 }  // namespace
 
@@ -62,6 +63,10 @@ OptionFlags daemon_options() {
                  .value = "DIR",
                  .help = "Folder for persistent state and sandboxes."},
                 work_folder),
+      bytes_flag(
+          "disk-reserve",
+          "Disk space that the daemon keeps for its own records, so that it works on a full disk.",
+          disk_reserve, {0, 1U << 30U}),
       parsed_flag({.name = "domain",
                    .value = "REGION/ZONE",
                    .help = "Region and zone of the daemon, also as a DomainInfo of Mesos in JSON.",

@@ -50,7 +50,7 @@ export class Cluster {
   setAgentStates(slaves, asked) {
     for (const slave of slaves) {
       const agent = this.agents.get(slave.id);
-      if (agent && agent.checked <= asked) Object.assign(agent, {state: agentState(slave), checked: asked});
+      if (agent && agent.checked <= asked) Object.assign(agent, {state: agentState(slave), degraded: slave.degraded, checked: asked});
     }
   }
 

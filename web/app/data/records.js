@@ -30,6 +30,7 @@ export function resourcesOf(list = []) {
 export function agentState(agent) {
   if (agent.drain_info) return agent.drain_info.state.toLowerCase();
   if (agent.deactivated) return 'deactivated';
+  if (agent.degraded) return 'degraded';
   return agent.active ? 'active' : 'disconnected';
 }
 

@@ -34,9 +34,9 @@ export function agentActions({cluster, connection}, id) {
     nodes: [deactivate, reactivate, drain],
     // `state`: empty if the agent is not registered.
     update(state) {
-      deactivate.hidden = !['active', 'disconnected'].includes(state);
+      deactivate.hidden = !['active', 'degraded', 'disconnected'].includes(state);
       reactivate.hidden = !['deactivated', 'drained'].includes(state);
-      drain.hidden = !['active', 'disconnected', 'deactivated'].includes(state);
+      drain.hidden = !['active', 'degraded', 'disconnected', 'deactivated'].includes(state);
     },
   };
 }

@@ -5,7 +5,7 @@ import {RESOURCES} from '../data/records.js';
 import {repeat} from '../data/repeat.js';
 import {agentActions} from '../parts/agent_actions.js';
 import {taskTables} from '../parts/task_table.js';
-import {badge, heading, link, notice, RESOURCE_TITLES, showFacts, stack, table, usage} from '../parts/widgets.js';
+import {badge, heading, link, muted, notice, RESOURCE_TITLES, showFacts, stack, table, usage} from '../parts/widgets.js';
 
 const STATE_PAUSE_MS = 1000;
 
@@ -17,7 +17,8 @@ export function agentTable(cluster, options) {
   const hasGpus = cluster.totals().total.gpus > 0;
   return table({key: agent => agent.id, sort: 'Agent', ...options, columns: [
     {title: 'Agent', value: agent => agent.hostname, cell: agent => link(agent.hostname, 'agents', agent.id)},
-    {title: 'State', value: agent => agent.state, cell: agent => badge(agent.state)},
+    {title: 'State', value: agent => `${agent.state} ${agent.degraded || ''}`.trim(),
+      cell: agent => [badge(agent.state), agent.degraded && muted(` ${agent.degraded}`)]},
     {title: 'Tasks', number: true, value: agent => used(agent).tasks},
     ...RESOURCES.filter(name => name !== 'gpus' || hasGpus).map(name => resource(name, name !== 'cpus')),
     {title: 'Attributes', minor: true, value: agent => `${agent.domain} ${agent.attributes}`.trim()},
@@ -46,7 +47,7 @@ export function agent(app, id) {
     update() {
       const found = find();
       fill(head.firstChild, `Agent ${found ? found.hostname : id}`);
-      fill(problem, !found && 'No agent with this id is registered.');
+      fill(problem, found ? found.degraded && `This agent is degraded: ${found.degraded}.` : 'No agent with this id is registered.');
       details.hidden = !found;
       actions.update(cluster.agents.has(id) ? found.state : '');
       tasks.update();

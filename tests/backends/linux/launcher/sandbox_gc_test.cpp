@@ -9,6 +9,7 @@
 #include "backends/linux/container/framework_file.hpp"
 #include "backends/linux/container/sandbox.hpp"
 #include "backends/linux/container/task_folder.hpp"
+#include "backends/linux/os/disk_room.hpp"
 #include "tests/backends/linux/temp_folder.hpp"
 
 namespace meseta {
@@ -157,12 +158,9 @@ TEST(SandboxGc, TheFullerTheDiskTheSoonerTheyGo) {
   EXPECT_EQ(SandboxGc::age_max(options, 1), Duration{});
 }
 
-TEST(SandboxGc, UnusedLayersAreRemovedBeforeSandboxesMustBe) {
-  const SandboxGc::Options options{.headroom_milli = 250};
-  EXPECT_FALSE(SandboxGc::removes_layers(options, 0.625));
-  EXPECT_TRUE(SandboxGc::removes_layers(options, 0.6875));
-  EXPECT_TRUE(SandboxGc::removes_layers({.headroom_milli = 1'000}, 0));
-  EXPECT_FALSE(SandboxGc::removes_layers({.headroom_milli = 0}, 1));
+TEST(SandboxGc, InodesCountLikeBytes) {
+  EXPECT_EQ((DiskRoom{.bytes = 8, .bytes_free = 6, .inodes = 8, .inodes_free = 1}).used(), 0.875);
+  EXPECT_EQ((DiskRoom{.bytes = 8, .bytes_free = 6}).used(), 0.25);
 }
 
 }  // namespace

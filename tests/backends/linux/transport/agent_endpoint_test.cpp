@@ -46,7 +46,8 @@ class AgentEndpointTest : public testing::Test {
   SessionRouter transport_{reactor_.loop(), reactor_.clock()};
   Stage stage_;
   Master master_{MasterOptions()};
-  AgentEndpoint endpoint_{reactor_, transport_, master_, reactor_.loop().add(recorder_), {}};
+  EventLog log_{LogLevel::Off};
+  AgentEndpoint endpoint_{reactor_, transport_, log_, master_, reactor_.loop().add(recorder_), {}};
   HttpServer server_{reactor_, [this](const HttpRequest& request, const auto& exchange) {
                        endpoint_.handle(request, exchange);
                      }};

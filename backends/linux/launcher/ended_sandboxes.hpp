@@ -1,0 +1,17 @@
+// Ended sandboxes are those in which nothing runs any more. They are the last files that an agent
+// gives up when its disk is full, even if the end of their task is not acknowledged yet.
+#pragma once
+
+#include <atomic>
+#include <string>
+#include <vector>
+
+namespace meseta {
+
+// Empties them, the largest first, until the disk has room. The ends of `stdout` and `stderr` stay,
+// as they say why a task has failed. `works`: the folders of agents. Returns the emptied sandboxes,
+// early if another thread sets `stopped`.
+std::vector<std::string> empty_ended_sandboxes(const std::vector<std::string>& works,
+                                               const std::atomic<bool>& stopped);
+
+}  // namespace meseta
