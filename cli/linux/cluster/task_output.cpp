@@ -49,7 +49,7 @@ Result<void> TaskOutput::print(File file, std::FILE* to) {
       return refuse("invalid answer from the agent: no data or offset");
     const std::size_t begin = std::strtoull(offset->text.c_str(), nullptr, 10);
     if (data->text.empty() && begin >= printed) return {};
-    if (data->text.empty()) {  // The task has emptied the file, for example by `> /dev/stdout`.
+    if (data->text.empty()) {  // The task has emptied the file, for example by `> stdout`.
       printed = 0;
       continue;
     }
