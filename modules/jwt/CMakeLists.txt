@@ -1,1 +1,1 @@
-meseta_own_module(meseta_jwt PkgConfig::libjwt)
+meseta_own_module(meseta_jwt PkgConfig::libjwt OpenSSL::Crypto)

@@ -2,14 +2,13 @@
 #include "modules/module.hpp"
 
 #include <algorithm>
-#include <cerrno>
-#include <cstdio>
-#include <cstring>
 #include <ctime>
 #include <utility>
 
 #include "engine/base/try.hpp"
 #include "engine/resources/text_cursor.hpp"
+#include "modules/jwt/key_file.hpp"
+#include "modules/jwt/key_set.hpp"
 #include "modules/jwt/token_check.hpp"
 
 namespace meseta::jwt {
@@ -17,7 +16,7 @@ namespace meseta::jwt {
 namespace {
 
 constexpr std::size_t kKeyBytesMax = 16'384;
-constexpr std::size_t kSecretBytesMin = 32;
+constexpr std::size_t kKeySetBytesMax = 1U << 20U;
 constexpr std::uint64_t kLeewaySecondsMax = 3'600;
 
 bool looks_like_token(const std::string& text) {
@@ -26,7 +25,8 @@ bool looks_like_token(const std::string& text) {
 
 class TokenAuthenticator final : public HttpAuthenticator {
  public:
-  explicit TokenAuthenticator(TokenCheck check) : check_(std::move(check)) {}
+  TokenAuthenticator(TokenCheck check, std::unique_ptr<KeyFile> keys)
+      : check_(std::move(check)), keys_(std::move(keys)) {}
 
   // Most frameworks know only basic authentication, so the password can be a token, too.
   [[nodiscard]] Result<std::optional<std::string>> authenticate(
@@ -34,7 +34,7 @@ class TokenAuthenticator final : public HttpAuthenticator {
     const bool basic = request.bearer.empty();
     const std::string& token = basic ? request.password : request.bearer;
     if (!looks_like_token(token)) return std::nullopt;
-    auto principal = check_.principal_of(token, std::time(nullptr));
+    auto principal = check_.principal_of(token, *keys_->present(), std::time(nullptr));
     TRY(principal);
     if (basic && *principal != request.user) return refuse("the token is for another principal");
     return *std::move(principal);
@@ -42,41 +42,23 @@ class TokenAuthenticator final : public HttpAuthenticator {
 
  private:
   TokenCheck check_;
+  std::unique_ptr<KeyFile> keys_;
 };
 
-// Without the line end that editors add.
-Result<std::string> read_key(const std::string& path) {
-  const std::unique_ptr<std::FILE, decltype(&std::fclose)> file(std::fopen(path.c_str(), "rbe"),
-                                                                std::fclose);
-  std::string key(kKeyBytesMax + 1, '\0');
-  if (file) key.resize(std::fread(key.data(), 1, key.size(), file.get()));
-  if (!file || std::ferror(file.get()) != 0) {
-    return refuse("key_file: " + path + ": " + std::strerror(errno));
-  }
-  if (key.size() > kKeyBytesMax) return refuse("key_file: expected at most 16384 bytes");
-  if (key.ends_with('\n')) key.resize(key.size() - (key.ends_with("\r\n") ? 2 : 1));
-  return key;
-}
+struct Settings {
+  TokenCheck check;
+  std::string key_file;
+  std::string jwks_file;
+  std::optional<jwt_alg_t> algorithm;
+};
 
-Result<void> check_key(const TokenCheck& check) {
-  const std::string algorithm = jwt_alg_str(check.algorithm);
-  if (!algorithm.starts_with("HS")) {
-    if (check.key.find("-----BEGIN PUBLIC KEY-----") != std::string::npos) return {};
-    return refuse("key_file: " + algorithm +
-                  " needs a public key in PEM, as `openssl pkey -pubout` writes it");
-  }
-  if (check.key.find("-----BEGIN ") != std::string::npos) {
-    return refuse("key_file: it has a key in PEM, but " + algorithm +
-                  " needs a secret; set the parameter algorithm, such as RS256");
-  }
-  if (check.key.size() >= kSecretBytesMin) return {};
-  return refuse("key_file: " + algorithm + " needs a secret of at least 32 bytes");
-}
-
-Result<void> set(const ModuleParameter& parameter, TokenCheck& check, std::string& key_file) {
+Result<void> set(const ModuleParameter& parameter, Settings& settings) {
+  TokenCheck& check = settings.check;
   const auto& [name, value] = parameter;
   if (name == "key_file") {
-    key_file = value;
+    settings.key_file = value;
+  } else if (name == "jwks_file") {
+    settings.jwks_file = value;
   } else if (name == "issuer") {
     check.issuer = value;
   } else if (name == "audience") {
@@ -84,8 +66,8 @@ Result<void> set(const ModuleParameter& parameter, TokenCheck& check, std::strin
   } else if (name == "principal_claim") {
     check.principal_claim = value;
   } else if (name == "algorithm") {
-    check.algorithm = jwt_str_alg(value.c_str());
-    if (check.algorithm != JWT_ALG_NONE && check.algorithm != JWT_ALG_INVAL) return {};
+    settings.algorithm = jwt_str_alg(value.c_str());
+    if (settings.algorithm != JWT_ALG_NONE && settings.algorithm != JWT_ALG_INVAL) return {};
     return refuse("algorithm is " + meseta::quoted(value) +
                   "; expected HS, RS or ES with 256, 384 or 512, such as RS256");
   } else if (name == "leeway_seconds") {
@@ -96,24 +78,34 @@ Result<void> set(const ModuleParameter& parameter, TokenCheck& check, std::strin
     check.leeway_seconds = static_cast<std::int64_t>(*number);
   } else {
     return refuse("unknown parameter " + meseta::quoted(name) +
-                  "; expected key_file, algorithm, issuer, audience, principal_claim or "
-                  "leeway_seconds");
+                  "; expected key_file, jwks_file, algorithm, issuer, audience, "
+                  "principal_claim or leeway_seconds");
   }
   return {};
 }
 
-Result<std::unique_ptr<HttpAuthenticator>> create(const ModuleParameters& parameters) {
-  TokenCheck check;
-  std::string key_file;
-  for (const ModuleParameter& parameter : parameters) {
-    TRY(set(parameter, check, key_file));
+KeyFile::Options key_file_of(const Settings& settings) {
+  const auto algorithm = settings.algorithm;
+  if (settings.key_file.empty()) {
+    return {"jwks_file", settings.jwks_file, kKeySetBytesMax,
+            [algorithm](const std::string& text) { return parse_key_set(text, algorithm); }};
   }
-  if (key_file.empty()) return refuse("the parameter key_file is missing");
-  auto key = read_key(key_file);
-  TRY(key);
-  check.key = *std::move(key);
-  TRY(check_key(check));
-  return std::make_unique<TokenAuthenticator>(std::move(check));
+  return {"key_file", settings.key_file, kKeyBytesMax, [algorithm](const std::string& text) {
+            return parse_single_key(text, algorithm.value_or(JWT_ALG_HS256));
+          }};
+}
+
+Result<std::unique_ptr<HttpAuthenticator>> create(const ModuleParameters& parameters) {
+  Settings settings;
+  for (const ModuleParameter& parameter : parameters) {
+    TRY(set(parameter, settings));
+  }
+  if (settings.key_file.empty() == settings.jwks_file.empty()) {
+    return refuse("expected exactly one of the parameters key_file and jwks_file");
+  }
+  auto keys = std::make_unique<KeyFile>(key_file_of(settings));
+  TRY(keys->load());
+  return std::make_unique<TokenAuthenticator>(std::move(settings.check), std::move(keys));
 }
 
 }  // namespace

@@ -4,29 +4,54 @@
 #include <cstdlib>
 #include <memory>
 #include <optional>
+#include <set>
 
 #include "engine/base/try.hpp"
 #include "engine/resources/json_value.hpp"
 #include "engine/resources/text_cursor.hpp"
+#include "modules/jwt/base64url.hpp"
 
 namespace meseta::jwt {
 
 namespace {
 
 using OwnedText = std::unique_ptr<char, decltype(&std::free)>;
+using OwnedToken = std::unique_ptr<jwt_t, decltype(&jwt_free)>;
+
+// It is not verified, and only chooses among the keys.
+std::optional<std::string> header_field(const Result<JsonValue>& header, std::string_view name) {
+  const JsonValue* const field = header ? header->find(name) : nullptr;
+  return field == nullptr ? std::nullopt : std::optional(field->text);
+}
+
+Result<OwnedToken> verified(const std::string& token, const Keys& keys) {
+  const auto header = parse_json(from_base64url(token.substr(0, token.find('.'))));
+  const auto id = header_field(header, "kid");
+  const jwt_alg_t algorithm = jwt_str_alg(header_field(header, "alg").value_or("").c_str());
+  std::set<jwt_alg_t> expected;
+  for (const Key& key : keys.list) {
+    if (id && key.id && id != key.id) continue;
+    expected.insert(key.algorithms.begin(), key.algorithms.end());
+    // Otherwise a public key could serve as the secret of HS256.
+    if (std::count(key.algorithms.begin(), key.algorithms.end(), algorithm) == 0) continue;
+    jwt_t* read = nullptr;
+    const int error =
+        jwt_decode(&read, token.c_str(), reinterpret_cast<const unsigned char*>(key.bytes.data()),
+                   static_cast<int>(key.bytes.size()));
+    OwnedToken owned(read, jwt_free);
+    if (error == 0 && jwt_get_alg(read) == algorithm) return owned;
+  }
+  if (expected.empty()) return refuse("the token is signed with an unknown key");
+  std::string names;
+  for (const jwt_alg_t one : expected) names += std::string(jwt_alg_str(one)) + ", ";
+  return refuse("the token has no valid signature of " + names + "or a typ other than JWT");
+}
 
 // Of a token with a valid signature.
-Result<JsonValue> claims_of(const std::string& token, const TokenCheck& check) {
-  jwt_t* read = nullptr;
-  const int error =
-      jwt_decode(&read, token.c_str(), reinterpret_cast<const unsigned char*>(check.key.data()),
-                 static_cast<int>(check.key.size()));
-  const std::unique_ptr<jwt_t, decltype(&jwt_free)> owned(read, jwt_free);
-  // Otherwise a public key could serve as the secret of HS256.
-  if (error != 0 || jwt_get_alg(read) != check.algorithm) {
-    return refuse(std::string("the token has no valid signature of ") +
-                  jwt_alg_str(check.algorithm) + ", or a typ other than JWT");
-  }
+Result<JsonValue> claims_of(const std::string& token, const Keys& keys) {
+  const auto owned = verified(token, keys);
+  TRY(owned);
+  jwt_t* const read = owned->get();
   if (OwnedText(jwt_get_headers_json(read, "crit"), std::free)) {
     return refuse("the token needs extensions that are not supported: crit");
   }
@@ -57,9 +82,10 @@ bool is_for(const JsonValue* claim, const std::string& audience) {
 
 }  // namespace
 
-Result<std::string> TokenCheck::principal_of(const std::string& token, std::int64_t now) const {
+Result<std::string> TokenCheck::principal_of(const std::string& token, const Keys& keys,
+                                             std::int64_t now) const {
   if (token.size() > kTokenBytesMax) return refuse("the token is longer than 16384 bytes");
-  const auto claims = claims_of(token, *this);
+  const auto claims = claims_of(token, keys);
   TRY(claims);
   const auto end = seconds_of(claims->find("exp"));
   if (!end) return refuse("the token has no time of expiry; expected the claim exp");

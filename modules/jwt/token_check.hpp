@@ -1,27 +1,24 @@
 // TokenCheck is the verification of JSON Web Tokens (RFC 7519) that one issuer has signed.
 #pragma once
 
-#include <jwt.h>
-
 #include <cstdint>
 #include <string>
 
-#include "engine/base/result.hpp"
+#include "modules/jwt/keys.hpp"
 
 namespace meseta::jwt {
 
 struct TokenCheck {
   static constexpr std::size_t kTokenBytesMax = 16'384;
 
-  jwt_alg_t algorithm = JWT_ALG_HS256;  // A token that names another one is refused.
-  std::string key;                      // The secret, or the public key in PEM.
-  std::string issuer;                   // Empty: any.
-  std::string audience;                 // Empty: the token must have none.
+  std::string issuer;    // Empty: any.
+  std::string audience;  // Empty: the token must have none.
   std::string principal_claim = "sub";
   std::int64_t leeway_seconds = 60;  // By how much the clocks may differ.
 
   // The principal of a valid token. `now`: seconds since 1970.
-  [[nodiscard]] Result<std::string> principal_of(const std::string& token, std::int64_t now) const;
+  [[nodiscard]] Result<std::string> principal_of(const std::string& token, const Keys& keys,
+                                                 std::int64_t now) const;
 };
 
 }  // namespace meseta::jwt

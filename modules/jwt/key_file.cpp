@@ -1,0 +1,67 @@
+#include "modules/jwt/key_file.hpp"
+
+#include <sys/stat.h>
+
+#include <array>
+#include <cerrno>
+#include <cstdio>
+#include <cstring>
+
+namespace meseta::jwt {
+
+namespace {
+
+std::string summary_of(const Keys& keys) {
+  return (keys.list.empty() ? "no usable key"
+                            : "usable keys: " + std::to_string(keys.list.size())) +
+         (keys.skipped.empty() ? "" : "; " + keys.skipped);
+}
+
+}  // namespace
+
+std::string KeyFile::about(const std::string& text) const {
+  return options_.parameter + ": " + options_.path + ": " + text;
+}
+
+Result<std::string> KeyFile::read() const {
+  const std::unique_ptr<std::FILE, decltype(&std::fclose)> file(
+      std::fopen(options_.path.c_str(), "rbe"), std::fclose);
+  if (!file) return refuse(std::strerror(errno));
+  std::string text;
+  for (std::array<char, 4'096> part{}; text.size() <= options_.bytes_max;) {
+    text.append(part.data(), std::fread(part.data(), 1, part.size(), file.get()));
+    if (std::ferror(file.get()) != 0) return refuse(std::strerror(errno));
+    if (std::feof(file.get()) != 0) break;
+  }
+  if (text.size() <= options_.bytes_max) return text;
+  return refuse("expected at most " + std::to_string(options_.bytes_max) + " bytes");
+}
+
+Result<void> KeyFile::load() {
+  const auto text = read();
+  auto keys = text.and_then(options_.parse);
+  if (!keys) return refuse(about(keys.error().message));
+  if (keys->list.empty()) return refuse(about(summary_of(*keys)));
+  struct stat file {};
+  regular_ = stat(options_.path.c_str(), &file) == 0 && S_ISREG(file.st_mode);
+  seen_ = *text;
+  keys_ = std::make_shared<const Keys>(*std::move(keys));
+  return {};
+}
+
+std::shared_ptr<const Keys> KeyFile::present() {
+  const std::lock_guard lock(mutex_);
+  if (!regular_) return keys_;
+  const auto text = read();
+  const std::string& seen = text ? *text : text.error().message;
+  if (seen == seen_) return keys_;
+  seen_ = seen;
+  auto keys = text.and_then(options_.parse);
+  const std::string news =
+      keys ? "read again; " + summary_of(*keys) : keys.error().message + "; the earlier keys stay";
+  std::fprintf(stderr, "meseta_jwt: %s\n", about(news).c_str());
+  if (keys) keys_ = std::make_shared<const Keys>(*std::move(keys));
+  return keys_;
+}
+
+}  // namespace meseta::jwt
