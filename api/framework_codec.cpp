@@ -17,6 +17,10 @@ namespace {
 using WireCall = mesos::v1::scheduler::Call;
 using WireEvent = mesos::v1::scheduler::Event;
 
+constexpr const char* kMarkTask = "meseta-pacing-mark";
+// With an id of another form, a master does not answer while any agent may still reregister.
+constexpr AgentId kMarkAgent{.epoch = 1, .number = UINT32_MAX};
+
 template <class Id>
 Id hashed_id(std::string_view text) {
   constexpr std::uint64_t kValid = std::uint64_t{1} << 63U;
@@ -198,6 +202,8 @@ class FrameworkCodec::Writer {
     for (const Text& role : info.roles) to.add_roles(role.str());
     for (const auto& [capability, has] :
          {std::pair{Capability::MULTI_ROLE, true},
+          // Otherwise the master acknowledges that state itself, in calls that nothing paces.
+          {Capability::TASK_KILLING_STATE, true},
           {Capability::RESERVATION_REFINEMENT, info.capabilities.reservation_refinement},
           {Capability::PARTITION_AWARE, info.partition_aware},
           {Capability::GPU_RESOURCES, info.capabilities.gpu_resources},
@@ -269,6 +275,22 @@ std::string FrameworkCodec::agent(AgentId id) const {
 std::string FrameworkCodec::write(const Body& message) {
   WireCall call;
   return Writer(*this, call).write(message) ? serialize(call, encoding_) : "";
+}
+
+std::string FrameworkCodec::write_mark() const {
+  WireCall call;
+  call.set_type(WireCall::RECONCILE);
+  call.mutable_framework_id()->set_value(framework_);
+  auto& task = *call.mutable_reconcile()->add_tasks();
+  task.mutable_task_id()->set_value(kMarkTask);
+  task.mutable_agent_id()->set_value(to_string(kMarkAgent));
+  return serialize(call, encoding_);
+}
+
+bool FrameworkCodec::answers_mark(const Message& message) {
+  const auto* const update = std::get_if<UpdateForward>(&message);
+  return update != nullptr && update->status.task.view() == kMarkTask &&
+         !update->status.uuid.valid();
 }
 
 Result<FrameworkCodec::Message> FrameworkCodec::read(std::string_view record) {

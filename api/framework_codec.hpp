@@ -43,6 +43,11 @@ class FrameworkCodec {
   // No message for events that a Driver does not need.
   [[nodiscard]] Result<Message> read(std::string_view record);
 
+  // A call without an effect that each master answers at its turn: RECONCILE of a task on an agent
+  // that does not exist.
+  [[nodiscard]] std::string write_mark() const;
+  [[nodiscard]] static bool answers_mark(const Message& message);
+
  private:
   class Reader;
   class Writer;

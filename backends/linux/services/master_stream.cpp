@@ -1,5 +1,6 @@
 #include "backends/linux/services/master_stream.hpp"
 
+#include <chrono>
 #include <condition_variable>
 #include <deque>
 #include <mutex>
@@ -10,6 +11,7 @@ namespace meseta {
 
 struct MasterStream::Shared : std::enable_shared_from_this<Shared> {
   static constexpr std::size_t kUnhandledMax = 1'000;  // Events. Then the stream is not read.
+  static constexpr std::chrono::seconds kLastEventWait{2};
 
   Shared(Reactor& its_reactor, Callbacks its_callbacks)
       : reactor(its_reactor), callbacks(std::move(its_callbacks)) {}
@@ -63,7 +65,7 @@ struct MasterStream::Shared : std::enable_shared_from_this<Shared> {
     }
   }
 
-  void send_calls() {
+  void send_calls(Duration pause) {
     for (std::unique_lock lock(mutex);; calls.pop_front()) {
       changed.wait(lock, [&] { return closed || !calls.empty(); });
       if (closed) return;
@@ -72,12 +74,19 @@ struct MasterStream::Shared : std::enable_shared_from_this<Shared> {
       lock.unlock();
       const auto answer = master.ask(call);
       if (!answer || answer->status != 202) {
+        if (answer &&
+            answer->status == 403) {  // The stream is ending, and its last event says why.
+          lock.lock();
+          changed.wait_for(lock, kLastEventWait, [&] { return closed; });
+          lock.unlock();
+        }
         report(answer ? "a call is answered with status " + std::to_string(answer->status) + ": " +
                             answer->body
                       : answer.error().message,
                true);
         return;
       }
+      std::this_thread::sleep_for(std::chrono::nanoseconds(pause.ns));
       lock.lock();
     }
   }
@@ -94,10 +103,11 @@ struct MasterStream::Shared : std::enable_shared_from_this<Shared> {
   bool closed = false;
 };
 
-MasterStream::MasterStream(Reactor& reactor, std::string subscribe, Callbacks callbacks)
+MasterStream::MasterStream(Reactor& reactor, std::string subscribe, Callbacks callbacks,
+                           Duration pause)
     : shared_(std::make_shared<Shared>(reactor, std::move(callbacks))) {
   std::thread(&Shared::read_events, shared_, std::move(subscribe)).detach();
-  std::thread(&Shared::send_calls, shared_).detach();
+  std::thread(&Shared::send_calls, shared_, pause).detach();
 }
 
 MasterStream::~MasterStream() {

@@ -28,8 +28,8 @@ class MasterStream {
     std::function<void(const std::string& why)> ended;  // Once. Nothing follows it.
   };
 
-  // `subscribe` and all calls are protobuf.
-  MasterStream(Reactor& reactor, std::string subscribe, Callbacks callbacks);
+  // `subscribe` and all calls are protobuf. `pause` follows each call.
+  MasterStream(Reactor& reactor, std::string subscribe, Callbacks callbacks, Duration pause = {});
   ~MasterStream();
   MasterStream(const MasterStream&) = delete;
   MasterStream& operator=(const MasterStream&) = delete;

@@ -70,17 +70,20 @@ void RemoteFramework::handle(const Event& event, Time now, Outbox& out) {
 }
 
 void RemoteFramework::flush() {
-  for (std::string& call : std::exchange(unsent_, {})) subscription_->send(std::move(call));
+  if (unsent_.empty()) return;
+  for (std::string& call : unsent_.take(codec_.write_mark())) subscription_->send(std::move(call));
 }
 
 // Not by the Driver, which would close the subscription before the call has left.
 void RemoteFramework::tear_down() {
   if (!subscribed() || !subscription_ || std::exchange(tearing_down_, true)) return;
-  subscription_->send(codec_.write(reactor_.loop().dispatcher().bodies().make(Teardown{})));
+  unsent_.add(codec_.write(reactor_.loop().dispatcher().bodies().make(Teardown{})));
+  reactor_.turn();
 }
 
 bool RemoteFramework::torn_down() const {
-  return tearing_down_ && (refused() || (subscribed() && subscription_ && subscription_->idle()));
+  return tearing_down_ &&
+         (refused() || (subscribed() && subscription_ && unsent_.empty() && subscription_->idle()));
 }
 
 void RemoteFramework::open(NodeId from, NodeId peer) {
@@ -92,14 +95,18 @@ void RemoteFramework::open(NodeId from, NodeId peer) {
 void RemoteFramework::send(NodeId, SessionId session, Body message) {
   if (session != session_) return;
   if (!message.is<Subscribe>()) {
-    if (std::string call = codec_.write(message); !call.empty()) unsent_.push_back(std::move(call));
+    std::string call = codec_.write(message);
+    if (call.empty()) return;
+    const bool is_repeated = message.is<Ack>() || message.is<Kill>() || message.is<Reconcile>();
+    is_repeated ? unsent_.add_once(std::move(call)) : unsent_.add(std::move(call));
   } else if (!subscription_) {  // The Driver repeats it while the master is slow.
     const auto ask = [open = open_, lost = lost_](const auto& call) { return open(call, lost); };
     subscription_ = std::make_unique<MasterStream>(
         reactor_, codec_.write(message),
         MasterStream::Callbacks{.open = ask,
                                 .received = [this](const std::string& record) { receive(record); },
-                                .ended = [this](const std::string& why) { lose(why); }});
+                                .ended = [this](const std::string& why) { lose(why); }},
+        unsent_.pause());
   }
 }
 
@@ -123,6 +130,11 @@ void RemoteFramework::receive(const std::string& record) {
   }
   if (const auto* const error = std::get_if<FrameworkError>(&*message)) {
     problem_ = error->message.str();
+    unsent_.hear_error(problem_);
+  }
+  if (api::FrameworkCodec::answers_mark(*message)) {
+    unsent_.mark_answered();
+    return reactor_.turn();
   }
   Loop& loop = reactor_.loop();
   std::visit(

@@ -4,15 +4,16 @@
 // subscription that fails is followed by another.
 //
 // Calls wait until flush(). So the owner can store id() and the policy's state after a turn of the
-// reactor, before the master hears of anything that the turn has decided.
+// reactor, before the master hears of anything that the turn has decided. It must flush()
+// after each turn, as a call can wait longer for the master to catch up (CallPacer).
 #pragma once
 
 #include <memory>
 #include <optional>
 #include <string>
-#include <vector>
 
 #include "api/framework_codec.hpp"
+#include "backends/linux/services/call_pacer.hpp"
 #include "backends/linux/services/master_stream.hpp"
 #include "engine/scheduler/driver.hpp"
 
@@ -71,7 +72,7 @@ class RemoteFramework final : private Component, private Transport, private Stor
   SessionId session_;
   api::FrameworkCodec codec_{""};
   std::unique_ptr<MasterStream> subscription_;
-  std::vector<std::string> unsent_;
+  CallPacer unsent_;
   std::string problem_;
   bool tearing_down_ = false;
 };
