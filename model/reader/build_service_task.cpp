@@ -5,6 +5,7 @@
 #include "engine/resources/text_cursor.hpp"
 #include "engine/resources/text_form.hpp"
 #include "model/reader/build_services.hpp"
+#include "model/reader/scalar_reader.hpp"
 #include "services/agent_filter.hpp"
 #include "text/re2_matchers.hpp"
 
@@ -13,6 +14,22 @@ namespace meseta {
 namespace {
 
 using services::TaskSpec;
+
+// Resources drop an amount of 0, so only the text shows that it was named.
+bool names_resource(std::string text, std::string_view name) {
+  const auto separates = [](char c) {
+    return std::string_view(";:(\"\t\r\n").find(c) != std::string_view::npos;
+  };
+  std::replace_if(text.begin(), text.end(), separates, ' ');
+  return (" " + text + " ").find(" " + std::string(name) + " ") != std::string::npos;
+}
+
+Resources unnamed_defaults(const scenario::ServiceOrJob& from) {
+  const auto* const field = scenario::ServiceOrJob::descriptor()->FindFieldByName("resources");
+  const Resources all = parse_resources(rule_of(*field).preset()).value_or(Resources());
+  return all.filter(
+      [&](const Resource& one) { return !names_resource(from.resources(), one.name.view()); });
+}
 
 // In canonical form, so that another way to write them is no new version.
 std::string build_amounts(const scenario::ServiceOrJob& from, const Building& building) {
@@ -27,7 +44,7 @@ std::string build_amounts(const scenario::ServiceOrJob& from, const Building& bu
                       std::string("unknown resource '") + written + "'; expected '" + meant + "'");
     }
   });
-  if (plain) return to_string(resources);
+  if (plain) return to_string(resources + unnamed_defaults(from));
   building.refuse(from, "resources",
                   "resources is " + meseta::quoted(from.resources()) +
                       "; expected amounts such as cpus:0.5;mem:256, with whole gpus; the keys "
