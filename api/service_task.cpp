@@ -2,6 +2,7 @@
 
 #include <map>
 
+#include "api/container.hpp"
 #include "mesos/v1/mesos.pb.h"
 
 namespace meseta::api {
@@ -30,6 +31,7 @@ class ServiceTaskWriter {
     const std::string line = copy_files(variables) + task_.command;
     line.empty() ? to.set_shell(false) : to.set_value(line);
     if (!task_.user.empty()) to.set_user(task_.user);
+    if (instance_.image_user) to.set_user("root");
     for (const auto& [name, value] : variables) {
       auto& variable = *to.mutable_environment()->add_variables();
       variable.set_name(name);
@@ -76,6 +78,10 @@ class ServiceTaskWriter {
   }
 
  private:
+  [[nodiscard]] std::string image_name() const {
+    return instance_.digest.empty() ? task_.image : task_.image + "@" + instance_.digest;
+  }
+
   [[nodiscard]] std::uint32_t listens_on(const services::Port& port) const {
     return network_ == "host" || port.inner == 0 ? port.host : port.inner;
   }
@@ -109,7 +115,13 @@ class ServiceTaskWriter {
     using Docker = mesos::v1::ContainerInfo::DockerInfo;
     to.set_type(mesos::v1::ContainerInfo::DOCKER);
     Docker& docker = *to.mutable_docker();
-    docker.set_image(task_.image);
+    docker.set_image(image_name());
+    if (instance_.pulls) docker.set_force_pull_image(true);
+    if (task_.user == "root") {
+      mesos::v1::Parameter& user = *docker.add_parameters();
+      user.set_key("user");
+      user.set_value("0:0");
+    }
     if (network_ == "host") return docker.set_network(Docker::HOST);
     docker.set_network(network_ == "bridge" ? Docker::BRIDGE : Docker::USER);
     if (network_ != "bridge") to.add_network_infos()->set_name(network_);
@@ -121,7 +133,8 @@ class ServiceTaskWriter {
     if (!task_.image.empty()) {
       mesos::v1::Image& image = *to.mutable_mesos()->mutable_image();
       image.set_type(mesos::v1::Image::DOCKER);
-      image.mutable_docker()->set_name(task_.image);
+      image.mutable_docker()->set_name(image_name());
+      if (instance_.pulls) image.set_cached(false);
     }
     if (network_ == "host") return;
     mesos::v1::NetworkInfo& network = *to.add_network_infos();
@@ -145,6 +158,11 @@ Text service_payload(const std::string& service, const services::TaskSpec& task,
   if (writer.needs_container()) writer.write_container(*info.mutable_container());
   if (task.health.kind != CheckKind::None) writer.write_health(*info.mutable_health_check());
   writer.write_discovery(service, *info.mutable_discovery());
+  if (task.user == "root" && !task.image.empty() && !instance.docker) {
+    mesos::v1::Label& label = *info.mutable_labels()->add_labels();
+    label.set_key(kIgnoreImageUserLabel);
+    label.set_value("true");
+  }
   return Text(info.SerializePartialAsString());
 }
 

@@ -1,1 +1,1 @@
-meseta_library(services DEPS engine_scheduler)
+meseta_library(services INTERNAL image_pulls listing_merge DEPS engine_scheduler)

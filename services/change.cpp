@@ -6,6 +6,8 @@
 
 #include "engine/base/closest.hpp"
 #include "engine/base/try.hpp"
+#include "services/change_facts.hpp"
+#include "services/listing_merge.hpp"
 #include "services/state.hpp"
 
 namespace meseta::services {
@@ -16,34 +18,65 @@ std::string version_text(const Version& version) {
   return "version " + std::to_string(version.number);
 }
 
-// The stable version keeps its number, so that its instances need not be replaced.
-Version version_for(Service& service, const TaskSpec& task) {
-  if (service.stable && service.stable->task == task) return *service.stable;
-  return {++service.versions, task};
+// If the tag was not resolved, a digest stays: agents that have pulled it do not know it by the
+// tag.
+ImageChoice image_for(const Service& service, const TaskSpec& task, const ChangeFacts& facts) {
+  ImageChoice present =
+      service.target.task.image == task.image ? service.target.image : ImageChoice();
+  for (const ChangeFacts::Image& image : facts.images) {
+    if (image.service != service.name || image.name != task.image) continue;
+    if (image.choice.kind != ImageChoice::Kind::Tag || present.digest.empty()) return image.choice;
+  }
+  return present;
 }
 
-std::string update_job(Service& job, const ServiceSpec& spec, bool is_new) {
+// A file that has not changed replaces no instance, also if its tag has moved.
+std::string image_text(const Service& service, const ImageChoice& found, bool has_new_version) {
+  const ImageChoice& used = service.target.image;
+  const std::string restart = "`meseta restart " + service.name;
+  if (found.kind == ImageChoice::Kind::Kept && !used.digest.empty()) {
+    return "; it keeps its digest until " + restart + " --pull missing`";
+  }
+  if (used.digest.empty()) return "";
+  if (found.supersedes(used)) return "; its tag has another image now, which " + restart + "` runs";
+  return has_new_version ? ", image " + used.digest : "";
+}
+
+// The stable version keeps its number, so that its instances need not be replaced.
+Version version_for(Service& service, const TaskSpec& task, const ImageChoice& image) {
+  if (service.stable && service.stable->task == task && !image.supersedes(service.stable->image)) {
+    return *service.stable;
+  }
+  return {++service.versions, task, image};
+}
+
+std::string update_job(Service& job, const ServiceSpec& spec, const ImageChoice& image,
+                       bool is_new) {
   const Terms before = std::exchange(job.terms, spec.terms);
   const bool changed = is_new || job.target.task != spec.task;
   if (is_new || before.schedule != spec.terms.schedule) job.scheduled = kTimeMax;
   const bool is_due = changed || !before.schedule.empty() || job.stage == Service::Stage::Stopped;
   if (is_due && spec.terms.schedule.empty()) {
-    job.aim_at({++job.versions, spec.task});
+    job.aim_at({++job.versions, spec.task, image});
     return "runs once";
   }
-  if (changed) job.target = {++job.versions, spec.task};
+  if (changed) job.target = {++job.versions, spec.task, image};
   if (is_new) job.stage = Service::Stage::Done;
   if (!changed && before == spec.terms) return "unchanged";
   return spec.terms.schedule.empty() ? "changed" : "runs at '" + spec.terms.schedule + "'";
 }
 
-std::string update_service(Service& service, const ServiceSpec& spec, bool is_new) {
+std::string update_service(Service& service, const ServiceSpec& spec, const ImageChoice& image,
+                           bool is_new) {
   const Terms before = std::exchange(service.terms, spec.terms);
-  if (is_new || service.target.task != spec.task) {
-    service.aim_at(version_for(service, spec.task));
+  const bool has_failed = service.stage == Service::Stage::Stopped;
+  const bool repaired = has_failed && image.digest != service.target.image.digest;
+  if (is_new || repaired || service.target.task != spec.task) {
+    service.aim_at(version_for(service, spec.task, image));
     return (is_new ? "starts with " : "updates to ") + version_text(service.target);
   }
-  if (service.stage == Service::Stage::Stopped) {
+  if (has_failed) {
+    service.pulled.clear();
     service.aim_at(service.target);
     return "tries " + version_text(service.target) + " again";
   }
@@ -54,7 +87,7 @@ std::string update_service(Service& service, const ServiceSpec& spec, bool is_ne
   return before == spec.terms ? "unchanged" : "changed";
 }
 
-Result<std::string> update(State& state, const ServiceSpec& spec) {
+Result<std::string> update(State& state, const ServiceSpec& spec, const ChangeFacts& facts) {
   Service* service = state.find(spec.name);
   const bool is_new = service == nullptr || service->removed;
   if (service == nullptr) {
@@ -68,15 +101,18 @@ Result<std::string> update(State& state, const ServiceSpec& spec) {
                   " already; remove it first with `meseta down " + spec.name + "`");
   }
   service->removed = false;
-  return spec.terms.job ? update_job(*service, spec, is_new)
-                        : update_service(*service, spec, is_new);
+  const std::uint32_t versions = service->versions;
+  const ImageChoice image = image_for(*service, spec.task, facts);
+  const std::string done =
+      (spec.terms.job ? update_job : update_service)(*service, spec, image, is_new);
+  return done + image_text(*service, image, service->versions != versions);
 }
 
-Result<std::string> bring_up(State& state, const Stack& stack) {
+Result<std::string> bring_up(State& state, const Stack& stack, const ChangeFacts& facts) {
   std::string lines;
   std::set<std::string> named;
   for (const ServiceSpec& spec : stack.services) {
-    const auto done = update(state, spec);
+    const auto done = update(state, spec, facts);
     TRY(done);
     lines += spec.name + ": " + *done + "\n";
     named.insert(spec.name);
@@ -85,8 +121,7 @@ Result<std::string> bring_up(State& state, const Stack& stack) {
     if (other.removed || named.contains(other.name)) continue;
     lines += other.name + ": not in the file; it stays until `meseta down " + other.name + "`\n";
   }
-  if (stack.listings) state.listings = *stack.listings;
-  return lines;
+  return lines + merge_listings(stack, facts.file, state);
 }
 
 Result<std::string> scale(Service& service, std::uint32_t instances) {
@@ -95,12 +130,15 @@ Result<std::string> scale(Service& service, std::uint32_t instances) {
   return "scales to " + std::to_string(instances);
 }
 
-std::string restart(Service& service, const std::optional<Behavior>& simulated) {
+std::string restart(Service& service, const std::optional<Behavior>& simulated,
+                    const ChangeFacts& facts) {
   if (service.terms.job && service.stage == Service::Stage::Rolling) return "is running already";
-  Version next{++service.versions, service.target.task};
+  const ImageChoice image = image_for(service, service.target.task, facts);
+  Version next{++service.versions, service.target.task, image};
   if (simulated) next.task.simulated = *simulated;
   service.aim_at(std::move(next));
-  return service.terms.job ? "runs now" : "restarts as " + version_text(service.target);
+  return (service.terms.job ? "runs now" : "restarts as " + version_text(service.target)) +
+         image_text(service, image, true);
 }
 
 Result<std::string> roll_back(Service& service) {
@@ -122,7 +160,8 @@ std::string take_down(Service& service) {
   return "stops";
 }
 
-Result<std::string> change_one(Change::Kind kind, const Change::Subject& subject, State& state) {
+Result<std::string> change_one(Change::Kind kind, const Change::Subject& subject,
+                               const ChangeFacts& facts, State& state) {
   Service* const service = state.find(subject.name);
   if (service == nullptr || (service->removed && kind != Change::Kind::Down)) {
     std::vector<std::string> names;
@@ -137,7 +176,7 @@ Result<std::string> change_one(Change::Kind kind, const Change::Subject& subject
     case Change::Kind::Scale:
       return scale(*service, subject.instances);
     case Change::Kind::Restart:
-      return restart(*service, subject.simulated);
+      return restart(*service, subject.simulated, facts);
     case Change::Kind::Rollback:
       return roll_back(*service);
     default:
@@ -145,14 +184,14 @@ Result<std::string> change_one(Change::Kind kind, const Change::Subject& subject
   }
 }
 
-Result<std::string> change_each(const Change& change, State& state) {
+Result<std::string> change_each(const Change& change, const ChangeFacts& facts, State& state) {
   std::vector<Change::Subject> subjects = change.subjects;
   if (subjects.empty() && change.kind == Change::Kind::Down) {
     for (const Service& service : state.services) subjects.push_back({.name = service.name});
   }
   std::string lines;
   for (const Change::Subject& subject : subjects) {
-    const auto done = change_one(change.kind, subject, state);
+    const auto done = change_one(change.kind, subject, facts, state);
     TRY(done);
     lines += subject.name + ": " + *done + "\n";
   }
@@ -184,9 +223,13 @@ Result<void> check_whole(const State& state) {
 }  // namespace
 
 Result<std::string> make_change(const Change& change, State& state) {
+  return make_change(change, {}, state);
+}
+
+Result<std::string> make_change(const Change& change, const ChangeFacts& facts, State& state) {
   State next = state;
-  auto lines =
-      change.kind == Change::Kind::Up ? bring_up(next, change.stack) : change_each(change, next);
+  auto lines = change.kind == Change::Kind::Up ? bring_up(next, change.stack, facts)
+                                               : change_each(change, facts, next);
   if (!lines) return lines;
   TRY(check_whole(next));
   state = std::move(next);

@@ -40,6 +40,9 @@ struct Instance {
   bool draining = false;          // It is in no listing, and will be killed.
   Time kill_at = kTimeMax;        // When it has drained, or when its kill is repeated.
   std::optional<Time> unchanged;  // Since when `healthy` has been as it is.
+  std::string digest;             // Of its image. Empty: the name decides.
+  bool pulls = false;             // Its agent asks the registry, even if it has the image.
+  bool image_user = false;        // It is launched as root, and so runs as the user of its image.
 
   // It counts as one of the wanted instances.
   [[nodiscard]] bool live() const { return phase == Phase::Launched || phase == Phase::Running; }

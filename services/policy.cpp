@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "engine/event/decoder.hpp"
+#include "services/image_pulls.hpp"
 #include "services/job_runs.hpp"
 #include "services/status.hpp"
 
@@ -59,6 +60,7 @@ void ServicesPolicy::started(Time now, Calls& calls) {
   offers_.clear();
   requests_ = {};
   without_docker_.clear();
+  without_root_.clear();
   woken(now, calls);
 }
 
@@ -92,6 +94,7 @@ void ServicesPolicy::update(const StatusUpdate& status, Time now, Calls& calls) 
     if (instance != nullptr) on_absent(*service, *instance, status, now);
   } else if (instance != nullptr) {
     instance->hear(status, now);
+    if (status.state == TaskState::Running) note_pulled(*service, *instance);
   } else if (service != nullptr) {  // It was given up, and its agent has reregistered.
     service->instances.push_back(
         {.task = status.task, .agent = status.agent, .phase = Instance::Phase::Stopping});
@@ -112,16 +115,33 @@ void ServicesPolicy::on_absent(Service& service, Instance& instance, const Statu
   }
   const Instance ended = instance;
   service.instances.erase(service.instances.begin() + (&instance - service.instances.data()));
-  if (!ended.live()) return;
+  if (!ended.live() || learn_from(service, ended, status)) return;
+  std::string why = reason_in(status);
+  if (ended.image_user && status.reason == StatusReason::TaskUnauthorized) {
+    why += ", which the user of an image needs; set `user` in the file";
+  }
+  if (service.terms.job) {
+    note_run_end(service, ended, status.state, std::move(why), now);
+  } else if (is_failure(status)) {
+    note_failure(service, ended.version, std::move(why), now);
+  }
+}
+
+bool ServicesPolicy::learn_from(Service& service, const Instance& ended,
+                                const StatusUpdate& status) {
   const Version* const version = launched_version(service);
   const TaskSpec& task = version != nullptr ? version->task : service.target.task;
-  if (ended.docker && task.containerizer == TaskSpec::Containerizer::Any && lacks_docker(status)) {
+  if (lacks_docker(status)) {
+    if (!ended.docker || task.containerizer != TaskSpec::Containerizer::Any) return false;
     without_docker_.insert(ended.agent);
-  } else if (service.terms.job) {
-    note_run_end(service, ended, status.state, reason_in(status), now);
-  } else if (is_failure(status)) {
-    note_failure(service, ended.version, reason_in(status), now);
+    return true;
   }
+  if (status.reason != StatusReason::ContainerLaunchFailed) return false;
+  if (ended.image_user && status.message.view().ends_with("the agent does not run as root")) {
+    without_root_.insert(ended.agent);
+    return true;
+  }
+  return pull_otherwise(service, ended, reason_in(status));
 }
 
 void ServicesPolicy::wake_soon(Time now, Calls& calls) {

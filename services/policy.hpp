@@ -14,7 +14,7 @@
 #include <string>
 
 #include "engine/scheduler/policy.hpp"
-#include "services/change.hpp"
+#include "services/change_facts.hpp"
 #include "services/offer_pool.hpp"
 #include "services/offer_requests.hpp"
 #include "services/rollout.hpp"
@@ -46,8 +46,8 @@ class ServicesPolicy final : public SchedulerPolicy {
 
   [[nodiscard]] const State& state() const { return state_; }
   // woken() must be called after it.
-  [[nodiscard]] Result<std::string> change(const Change& change) {
-    return make_change(change, state_);
+  [[nodiscard]] Result<std::string> change(const Change& change, const ChangeFacts& facts = {}) {
+    return make_change(change, facts, state_);
   }
 
   void started(Time now, Calls& calls) override;
@@ -63,6 +63,9 @@ class ServicesPolicy final : public SchedulerPolicy {
  private:
   void wake_soon(Time now, Calls& calls);
   void on_absent(Service& service, Instance& instance, const StatusUpdate& status, Time now);
+  // Whether the end shows that the next launch must be another, and so is no failure.
+  [[nodiscard]] bool learn_from(Service& service, const Instance& ended,
+                                const StatusUpdate& status);
   [[nodiscard]] Time step(Time now, Calls& calls);
   [[nodiscard]] Time advance(Service& service, Time now, Calls& calls);
   // Returns how many instances still need offers.
@@ -74,6 +77,7 @@ class ServicesPolicy final : public SchedulerPolicy {
   OfferPool offers_;
   OfferRequests requests_;
   std::set<AgentId> without_docker_;
+  std::set<AgentId> without_root_;
   Time wake_at_ = kTimeMax;
   Time next_change_ = kTimeMax;
 };

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "services/image_pulls.hpp"
 #include "services/job_runs.hpp"
 #include "services/policy.hpp"
 
@@ -23,6 +24,13 @@ Ref<Supervision> supervision_of(const TaskSpec& task) {
     terms.failures_max = health.failures_max;
   }
   return terms == Supervision() ? nullptr : make_ref(terms);
+}
+
+// In the Mesos containerizer, a version from state of format 1 has the user of the scheduler, which
+// owns the files in its volumes.
+bool runs_as_image_user(const Version& version, bool docker) {
+  return !version.task.image.empty() && version.task.user.empty() &&
+         (docker || version.image.kind != ImageChoice::Kind::None);
 }
 
 Time send_kills(Service& service, Time now, Calls& calls) {
@@ -113,7 +121,9 @@ void ServicesPolicy::launch(Service& service, const Version& version,
                                .checked = task.health.kind != CheckKind::None,
                                .confirmed = true,
                                .unchanged = now});
-  const Instance& instance = service.instances.back();
+  Instance& instance = service.instances.back();
+  choose_pull(service, version, instance);
+  instance.image_user = runs_as_image_user(version, docker) && !without_root_.contains(offer.agent);
   offers_.launch(placed, make_ref(TaskInfo{.name = instance.task,
                                            .agent = offer.agent,
                                            .resources = make_ref(placed.share.resources),

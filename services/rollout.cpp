@@ -118,8 +118,10 @@ void finish_if_complete(Service& service) {
   if (!is_complete(service)) return;
   service.stage = Service::Stage::Done;
   if (service.undone == 0) service.failure.clear();
-  // A restart must not take the place of the version that a rollback returns to.
-  const bool is_restart = service.stable && service.stable->task == service.target.task;
+  // A restart with the same image must not take the place of the version that a rollback returns
+  // to.
+  const bool is_restart = service.stable && service.stable->task == service.target.task &&
+                          service.stable->image.digest == service.target.image.digest;
   if (!is_restart) service.previous = std::move(service.stable);
   service.stable = service.target;
 }

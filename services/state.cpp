@@ -28,6 +28,7 @@ void Service::aim_at(Version version) {
   failures = 0;
   undone = 0;
   failure.clear();
+  pull_warning.clear();
   backoff = {};
   asked = false;
 }

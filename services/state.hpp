@@ -9,23 +9,30 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "services/image_choice.hpp"
 #include "services/instance.hpp"
 #include "services/stack.hpp"
 
 namespace meseta::services {
 
+// From this encoding on, the state has what ChangeFacts have said.
+inline constexpr std::uint32_t kFactsEncoding = 9;
+
 struct Version {
   std::uint32_t number = 0;  // Counted from 1 for each service.
   TaskSpec task;
+  ImageChoice image;
 
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     visit_all(v, self.number, self.task);
+    v.since(kFactsEncoding, "", self.image);
   }
 };
 
@@ -62,6 +69,8 @@ struct Service {
   bool asked = false;    // Offers were revived for the instances that are missing.
   std::string obstacle;  // Why the latest offers did not fit.
   Time compares_from;    // While `asked`: from then on it needs all offers, see OfferRequests.
+  std::map<AgentId, std::uint32_t> pulled;  // The highest version whose tag an agent has asked for.
+  std::string pull_warning;  // Why instances may not have the present image of the tag.
 
   [[nodiscard]] Instance* find(const Text& task);
   // Begins to replace the instances by those of this version.
@@ -75,10 +84,22 @@ struct Service {
   }
 };
 
+// Which services file has named a listing last.
+struct ListingOrigin {
+  std::string listing;
+  std::string file;  // As in ChangeFacts.
+
+  template <class Self, class V>
+  static void visit_fields(Self& self, V&& v) {
+    visit_all(v, self.listing, self.file);
+  }
+};
+
 struct State {
   std::vector<Service> services;  // Ordered by name.
   std::vector<Listing> listings;
   std::uint64_t launches = 0;
+  std::vector<ListingOrigin> origins;  // Listings from state of format 1 have none.
 
   // Null if there is none of this name.
   [[nodiscard]] Service* find(std::string_view name);
@@ -92,6 +113,7 @@ struct State {
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     visit_all(v, self.services, self.listings, self.launches);
+    v.since(kFactsEncoding, "", self.origins);
   }
 };
 

@@ -87,6 +87,10 @@ Result<YamlNode> scenario_tree(std::string_view yaml, const Sources& sources) {
   const bool has_services = root->find("services") != nullptr || root->find("jobs") != nullptr;
   if (has_services) add_default_cluster(*root);
   TRY(apply_overrides(*root, sources));
+  // With its last item commented out, the key must not remove the listings of all files.
+  std::erase_if(root->entries, [](const YamlEntry& entry) {
+    return entry.key == "listings" && entry.value.kind == YamlNode::Kind::Null;
+  });
   if (has_services) add_default_events(*root);
   return root;
 }

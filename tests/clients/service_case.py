@@ -26,6 +26,7 @@ def service(name: str = "web", command: str = "exec sleep 600", **more: Any) -> 
 
 class ServiceCase(unittest.TestCase):
     masters = ""  # Their addresses.
+    up_flags: tuple[str, ...] = ()
 
     def setUp(self) -> None:
         self.folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory(prefix="meseta-")))
@@ -73,7 +74,7 @@ class ServiceCase(unittest.TestCase):
         return str(self.folder / "services.yaml")
 
     def up(self, *services: Json, status: int = 0, wait: str = "200s", **more: Any) -> str:
-        return self.meseta("up", self.file(*services, **more), "--wait", wait, status=status)
+        return self.meseta("up", self.file(*services, **more), "--wait", wait, *self.up_flags, status=status)
 
     def ps(self, name: str = "web") -> Json:
         return json.loads(self.meseta("ps", name, "--json"))["services"][0]

@@ -101,6 +101,7 @@ class Guide(WithProxy):
 
 class Containers(WithProxy):
     engine: Engine
+    up_flags = ("--pull", "missing")  # No test asks the registry of Docker.
 
     @classmethod
     def setUpClass(cls) -> None:

@@ -3,6 +3,7 @@
 
 import json
 import os
+import shutil
 import sys
 import unittest
 
@@ -22,6 +23,31 @@ class OnACluster(ServiceCase):
 
 
 class Files(OnACluster):
+    def test_resources_that_are_not_named_keep_their_default(self) -> None:
+        self.up(service("a", resources="cpus:0.2"), service("b", resources="mem : 64"), service("c", resources="cpus:0.2;mem:0"))
+        used = {task["name"]: (task["resources"]["cpus"], task["resources"]["mem"]) for task in self.cluster.page("/tasks")["tasks"]}
+        self.assertEqual(used, {"a": (0.2, 128), "b": (0.1, 64), "c": (0.2, 0)})
+
+    def test_listings_of_several_files_are_merged(self) -> None:
+        def up(name: str, files: str | None) -> None:
+            listings = None if files is None else [{"template": "in", "file": file} for file in files]
+            self.meseta("up", shutil.copy(self.file(service(name), listings=listings), self.folder / f"{name}.yaml"))
+
+        def current() -> str:
+            self.meseta("restart", "web")
+            return "".join(file for file in "abc" if (self.folder / file).read_text() == self.tasks()[0])
+
+        (self.folder / "in").write_text("{{#web}}{{task}}{{/web}}")
+        up("web", "ab")
+        up("shop", "c")
+        self.assertEqual(current(), "abc")
+        self.process.kill()
+        self.process.wait()
+        self.scheduler()
+        for name, files, expected in (("web", "a", "ac"), ("shop", None, "a"), ("shop", "a", "a"), ("web", "b", "ab"), ("shop", "", "")):
+            up(name, files)
+            self.assertEqual(current(), expected, (name, files))
+
     def test_variables_secrets_and_files_reach_the_program_unchanged(self) -> None:
         (self.folder / "key.txt").write_bytes(b"\xef\xbb\xbfit's $ecret\r\n")
         (self.folder / "run.sh").write_text('#!/bin/sh\necho "$MODE/$KEY/$SERVICE_NAME/$SERVICE_FILE_0"; cat "a \'b"; exec sleep 600\n')

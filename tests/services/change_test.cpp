@@ -1,5 +1,6 @@
 #include "services/change.hpp"
 
+#include "services/change_facts.hpp"
 #include "tests/services/service_builders.hpp"
 
 namespace meseta::services {
@@ -59,6 +60,29 @@ TEST(ServiceChanges, ListingsStayUnlessTheFileHasThatKey) {
   EXPECT_EQ(state.listings.size(), 1);
   answer_to({.stack = {.listings = std::vector<Listing>()}}, state);
   EXPECT_EQ(state.listings.size(), 0);
+}
+
+TEST(ServiceChanges, OnePipeDoesNotRemoveTheListingsOfAnother) {
+  State state;
+  answer_to({.stack = {.listings = std::vector{Listing{.file = {.name = "a"}}}}}, state);
+  EXPECT_EQ(answer_to({.stack = {.listings = std::vector{Listing{.file = {.name = "b"}}}}}, state),
+            "a: a listing of another file; it stays\n");
+  EXPECT_EQ(state.listings.size(), 2);
+}
+
+TEST(ServiceChanges, AFailedVersionIsReplacedWhenItsTagHasMoved) {
+  State state;
+  const auto up = [&](const std::string& digest) {
+    ServiceSpec spec = spec_of("web", 1);
+    spec.task.image = "app";
+    const ChangeFacts facts{.images = {{"web", "app", {ImageChoice::Kind::Digest, digest}}}};
+    std::string answer = *make_change({.stack = {.services = {spec}}}, facts, state);
+    state.find("web")->stage = Service::Stage::Stopped;
+    return answer;
+  };
+  EXPECT_EQ(up("broken"), "web: starts with version 1, image broken\n");
+  EXPECT_EQ(up("broken"), "web: tries version 1 again\n");
+  EXPECT_EQ(up("mended"), "web: updates to version 2, image mended\n");
 }
 
 TEST(ServiceChanges, ARefusedChangeChangesNothing) {

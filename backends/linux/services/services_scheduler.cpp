@@ -145,8 +145,9 @@ void ServicesScheduler::answer_requests() {
   for (const std::string& id : ids) {
     const auto is_answer = [&](const ChangeAnswer& answer) { return answer.request == id; };
     if (std::any_of(answers.begin(), answers.end(), is_answer)) continue;
-    const auto done = folder_.request(id).and_then(
-        [&](const services::Change& change) { return tenure_->policy->change(change); });
+    const auto done = folder_.request(id).and_then([&](const ChangeRequest& asked) {
+      return tenure_->policy->change(asked.change, asked.facts);
+    });
     if (answers.size() == kAnswersMax) answers.erase(answers.begin());
     answers.push_back({id, !done, done ? *done : done.error().message});
     if (!done && id == options_.own_request) end(tl::unexpected(done.error()));

@@ -23,16 +23,20 @@ namespace meseta {
 
 namespace {
 
-// Each file is this line, the checksum of the rest on a line, and the encoded values.
-constexpr std::string_view kServicesFormat = "meseta services 1\n";
-constexpr std::uint32_t kServicesEncoding = 8;
+// Each file is the line of a format, the checksum of the rest on a line, and the encoded values.
+struct ServicesFormat {
+  std::string_view line;
+  std::uint32_t encoding;
+};
+constexpr ServicesFormat kServicesFormat1{"meseta services 1\n", 8};
+constexpr ServicesFormat kServicesFormat2{"meseta services 2\n", services::kFactsEncoding};
 
 template <class... Values>
-std::string sealed(const Values&... values) {
+std::string sealed(const ServicesFormat& format, const Values&... values) {
   std::string bytes;
-  Encoder encoder(bytes, kServicesEncoding);
+  Encoder encoder(bytes, format.encoding);
   (encoder.encode(values), ...);
-  return std::string(kServicesFormat) + std::to_string(crc32c(bytes)) + "\n" + bytes;
+  return std::string(format.line) + std::to_string(crc32c(bytes)) + "\n" + bytes;
 }
 
 // The values stay as they are if the file does not exist.
@@ -41,13 +45,14 @@ Result<void> unseal(const std::string& path, Values&... values) {
   const std::optional<std::string> text = read_file(path);
   if (!text) return errno == ENOENT ? Result<void>() : refuse(path + ": " + strerror(errno));
   std::string_view rest = *text;
-  if (!rest.starts_with(kServicesFormat) && rest.starts_with("meseta services ")) {
+  const auto format = rest.starts_with(kServicesFormat1.line) ? kServicesFormat1 : kServicesFormat2;
+  if (!rest.starts_with(format.line) && rest.starts_with("meseta services ")) {
     return refuse(path + ": written by another version of meseta; use that version");
   }
-  rest.remove_prefix(std::min(kServicesFormat.size(), rest.size()));
+  rest.remove_prefix(std::min(format.line.size(), rest.size()));
   const std::string_view checksum = rest.substr(0, rest.find('\n'));
   rest.remove_prefix(std::min(checksum.size() + 1, rest.size()));
-  Decoder decoder(kServicesEncoding);
+  Decoder decoder(format.encoding);
   decoder.feed(rest);
   if (checksum == std::to_string(crc32c(rest))) {
     (decoder.decode(values), ...);
@@ -112,6 +117,11 @@ bool StateFolder::has_scheduler() const {
   return fcntl(file.get(), F_OFD_GETLK, &lock) == 0 && lock.l_type != F_UNLCK;
 }
 
+bool StateFolder::has_older_scheduler() const {
+  return has_scheduler() &&
+         read_file(path_ + "/state").value_or("").starts_with(kServicesFormat1.line);
+}
+
 Result<StoredServices> StateFolder::load() const {
   StoredServices stored;
   TRY(unseal(path_ + "/state", stored.framework, stored.answers, stored.state));
@@ -127,7 +137,7 @@ Result<ServicesReport> StateFolder::report() const {
 Result<void> StateFolder::store(const Enrollment& framework,
                                 const std::vector<ChangeAnswer>& answers,
                                 const services::State& state) {
-  std::string bytes = sealed(framework, answers, state);
+  std::string bytes = sealed(kServicesFormat2, framework, answers, state);
   if (bytes == stored_) return {};
   TRY(write_named(path_ + "/state", bytes));
   stored_ = std::move(bytes);
@@ -136,7 +146,7 @@ Result<void> StateFolder::store(const Enrollment& framework,
 
 // Not synced: the next scheduler writes it again.
 Result<void> StateFolder::publish(const ServicesReport& report) {
-  std::string bytes = sealed(report);
+  std::string bytes = sealed(kServicesFormat1, report);  // Older commands can read it.
   if (bytes == published_) return {};
   const std::string path = path_ + "/report";
   const std::string fresh = path + ".new";
@@ -153,10 +163,11 @@ void StateFolder::forget() {
   published_.clear();
 }
 
-Result<std::string> StateFolder::submit(const services::Change& change) const {
+Result<std::string> StateFolder::submit(const ChangeRequest& request) const {
   const auto now = std::chrono::system_clock::now().time_since_epoch();
   std::string id = std::to_string(now.count()) + "-" + new_secret();
-  TRY(write_named(path_ + "/requests/" + id, sealed(change)));
+  const auto format = has_older_scheduler() ? kServicesFormat1 : kServicesFormat2;
+  TRY(write_named(path_ + "/requests/" + id, sealed(format, request)));
   return id;
 }
 
@@ -172,10 +183,10 @@ std::vector<std::string> StateFolder::requests() const {
   return ids;
 }
 
-Result<services::Change> StateFolder::request(const std::string& id) const {
-  services::Change change;  // Of a request that was withdrawn: it changes nothing.
-  TRY(unseal(path_ + "/requests/" + id, change));
-  return change;
+Result<ChangeRequest> StateFolder::request(const std::string& id) const {
+  ChangeRequest request;  // One that was withdrawn changes nothing.
+  TRY(unseal(path_ + "/requests/" + id, request));
+  return request;
 }
 
 bool StateFolder::remove_request(const std::string& id) const {

@@ -17,7 +17,7 @@
 
 #include "backends/linux/os/descriptor.hpp"
 #include "engine/base/result.hpp"
-#include "services/change.hpp"
+#include "services/change_facts.hpp"
 #include "services/status.hpp"
 
 namespace meseta {
@@ -67,6 +67,17 @@ struct StoredServices {
   services::State state;
 };
 
+struct ChangeRequest {
+  services::Change change;
+  services::ChangeFacts facts;
+
+  template <class Self, class V>
+  static void visit_fields(Self& self, V&& v) {
+    v("", self.change);
+    v.since(services::kFactsEncoding, "", self.facts);
+  }
+};
+
 class StateFolder {
  public:
   // Refuses a folder that is missing, belongs to another user, or that others can write to.
@@ -77,6 +88,8 @@ class StateFolder {
   // The calling process counts as a scheduler as long as the result exists.
   [[nodiscard]] Result<Descriptor> join() const;
   [[nodiscard]] bool has_scheduler() const;
+  // It writes format 1, and so gets requests without their facts.
+  [[nodiscard]] bool has_older_scheduler() const;
 
   // Both are empty if there is no such file yet. A damaged one is an error.
   [[nodiscard]] Result<StoredServices> load() const;
@@ -89,10 +102,10 @@ class StateFolder {
   void forget();
 
   // Returns the id of the request.
-  [[nodiscard]] Result<std::string> submit(const services::Change& change) const;
+  [[nodiscard]] Result<std::string> submit(const ChangeRequest& request) const;
   // The ids, the oldest first.
   [[nodiscard]] std::vector<std::string> requests() const;
-  [[nodiscard]] Result<services::Change> request(const std::string& id) const;
+  [[nodiscard]] Result<ChangeRequest> request(const std::string& id) const;
   // False if there is no such request.
   bool remove_request(const std::string& id) const;
 

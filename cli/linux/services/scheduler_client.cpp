@@ -8,6 +8,7 @@
 #include <set>
 #include <thread>
 
+#include "backends/linux/net/address.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/linux/cluster/master_command.hpp"
 #include "engine/base/try.hpp"
@@ -171,6 +172,25 @@ Result<StateFolder> state_folder_in(const Flags& flags, bool create) {
   if (!in_use || known.name.empty() || known.name == *name) return folder;
   return refuse(path + " has the services of the framework '" + known.name + "', not of '" + *name +
                 "'; choose another --state-dir");
+}
+
+bool share_a_master(const std::string& some, const std::string& others) {
+  const auto addresses = parse_addresses(some).value_or(std::vector<std::string>());
+  const auto more = parse_addresses(others).value_or(std::vector<std::string>());
+  return std::find_first_of(addresses.begin(), addresses.end(), more.begin(), more.end()) !=
+         addresses.end();
+}
+
+Result<void> check_meant_cluster(const Flags& flags, const StateFolder& folder) {
+  const bool named =
+      flags.has("state-dir") || flags.has("framework") || !variable("MESETA_STATE_DIR").empty();
+  const std::string meant = variable("MESETA_MASTER");
+  if (named || meant.empty() || !parse_addresses(meant)) return {};
+  const std::string used = folder.report().value_or(ServicesReport()).framework.masters;
+  if (used.empty() || share_a_master(used, meant)) return {};
+  return refuse("the services of " + folder.path() + " use the master " + used +
+                ", but MESETA_MASTER is " + meant +
+                "; name the folder that you mean with --state-dir");
 }
 
 Result<Duration> wait_in(const Flags& flags) {

@@ -16,6 +16,10 @@ namespace meseta::cli {
 [[nodiscard]] Result<std::string> framework_name_in(const Flags& flags);
 // Refuses a folder that is in use by a framework of another name than --framework.
 [[nodiscard]] Result<StateFolder> state_folder_in(const Flags& flags, bool create = false);
+// Whether two lists of addresses have one in common.
+[[nodiscard]] bool share_a_master(const std::string& some, const std::string& others);
+// Refuses the default folder if MESETA_MASTER names another cluster than its services use.
+[[nodiscard]] Result<void> check_meant_cluster(const Flags& flags, const StateFolder& folder);
 [[nodiscard]] Result<Duration> wait_in(const Flags& flags);
 
 // Prints the answer to the request, and then each change of the services that it is about. Returns

@@ -1,10 +1,12 @@
 // `meseta scale`, `restart`, `rollback` and `down`: changes of services that run.
 #include <unistd.h>
 
+#include <algorithm>
 #include <iostream>
 
 #include "cli/flags/exit_status.hpp"
 #include "cli/linux/cluster/master_command.hpp"
+#include "cli/linux/services/image_choices.hpp"
 #include "cli/linux/services/scheduler_client.hpp"
 #include "cli/linux/services/services.hpp"
 #include "engine/base/try.hpp"
@@ -31,6 +33,12 @@ Result<services::Change> change_in(const std::string& argument, ChangeKind kind)
     const std::string service = name.substr(0, equals);
     const auto count = parse_number(service, name.substr(equals + 1), 0, services::kInstancesMax);
     TRY(count);
+    const auto differs = [&](const auto& other) {
+      return other.name == service && other.instances != *count;
+    };
+    if (std::any_of(change.subjects.begin(), change.subjects.end(), differs)) {
+      return refuse("'" + service + "' has two numbers; expected one");
+    }
     change.subjects.push_back({.name = service, .instances = static_cast<std::uint32_t>(*count)});
   }
   return change;
@@ -42,7 +50,8 @@ Result<void> confirm_removal_of_all(const StateFolder& folder) {
   const auto report = folder.report();
   TRY(report);
   if (report->services.empty()) return {};
-  std::cerr << "Remove all services and jobs (" << report->services.size() << ")? [y/N] ";
+  std::cerr << "Remove all services and jobs (" << report->services.size() << ") of the cluster at "
+            << without_controls(report->framework.masters) << "? [y/N] ";
   std::string answer;
   std::getline(std::cin, answer);
   if (same_name(answer, "y") || same_name(answer, "yes")) return {};
@@ -59,8 +68,15 @@ Result<int> request_change(const Flags& flags, ChangeKind kind) {
   if (!folder->has_scheduler()) {
     return refuse("no scheduler runs in " + folder->path() + "; start it with `meseta up -d`");
   }
+  TRY(check_meant_cluster(flags, *folder));
   if (change->subjects.empty() && !flags.has("yes")) TRY(confirm_removal_of_all(*folder));
-  const auto request = folder->submit(*change);
+  ChangeRequest asked{.change = *change};
+  if (kind == ChangeKind::Restart) {
+    auto images = choose_images(flags, *folder, *change);
+    TRY(images);
+    asked.facts.images = *std::move(images);
+  }
+  const auto request = folder->submit(asked);
   TRY(request);
   return follow_request(*folder, *request, *change, *wait);
 }
@@ -85,10 +101,11 @@ std::vector<Command> service_change_commands() {
            .about = "Several are separated by commas. The next `meseta up FILE` sets the "
                     "number of the file again."}),
       change_command<ChangeKind::Restart>(
-          {.command = "restart",
-           .argument = "SERVICE",
-           .summary = "Replace the instances of a service, or run a job now.",
-           .about = "Several are separated by commas. Instances are replaced as in an update."}),
+          with_image_flags({.command = "restart",
+                            .argument = "SERVICE",
+                            .summary = "Replace the instances of a service, or run a job now.",
+                            .about = "Several are separated by commas. Instances are replaced as "
+                                     "in an update, and get the present image of their tag."})),
       change_command<ChangeKind::Rollback>(
           {.command = "rollback",
            .argument = "SERVICE",

@@ -119,4 +119,12 @@ Result<services::Stack> read_stack(const std::string& path,
   return stack;
 }
 
+std::string origin_of_stack(const std::string& path) {
+  std::error_code ignored;
+  const std::string file = fs::absolute(path, ignored).lexically_normal();
+  const bool is_stream =
+      file == "/dev/stdin" || file.starts_with("/dev/fd/") || file.starts_with("/proc/");
+  return is_stream ? "" : file;
+}
+
 }  // namespace meseta::cli

@@ -12,5 +12,7 @@ namespace meseta::cli {
 
 [[nodiscard]] Result<services::Stack> read_stack(const std::string& path,
                                                  const std::vector<std::string>& overrides);
+// What identifies the file from one `meseta up` to the next. Empty for a pipe.
+[[nodiscard]] std::string origin_of_stack(const std::string& path);
 
 }  // namespace meseta::cli

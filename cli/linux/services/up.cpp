@@ -10,6 +10,7 @@
 #include "backends/linux/services/services_scheduler.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/linux/cluster/master_command.hpp"
+#include "cli/linux/services/image_choices.hpp"
 #include "cli/linux/services/scheduler_client.hpp"
 #include "cli/linux/services/services.hpp"
 #include "cli/linux/services/stack_file.hpp"
@@ -52,9 +53,7 @@ const CommandLine kUpLine{
 // Services must not reach another cluster than the one in which they run.
 Result<void> check_same_cluster(const StateFolder& folder, const std::string& known,
                                 const ServicesScheduler::Options& options) {
-  for (const std::string& address : listed_names(known).value_or(std::vector<std::string>())) {
-    if (("," + options.addresses + ",").find("," + address + ",") != std::string::npos) return {};
-  }
+  if (share_a_master(known, options.addresses)) return {};
   return refuse("the services of " + folder.path() + " use the master " + known + ", not " +
                 options.addresses + "; choose another --state-dir for another cluster, or name " +
                 "an old address, too, if the masters have moved");
@@ -134,7 +133,9 @@ Result<int> up_with_file(const Flags& flags) {
   TRY(folder);
   auto options = scheduler_options(flags, *folder);
   TRY(options);
-  const auto request = folder->submit(change);
+  const auto images = choose_images(flags, *folder, change);
+  TRY(images);
+  const auto request = folder->submit({change, {origin_of_stack(flags.argument()), *images}});
   TRY(request);
   if (!folder->has_scheduler()) {
     options->own_request = *request;
@@ -145,7 +146,9 @@ Result<int> up_with_file(const Flags& flags) {
 }
 
 Result<int> up_without_file(const Flags& flags) {
-  if (flags.has("set")) return refuse("--set needs a file");
+  for (const std::string name : {"set", "pull", "docker-registry"}) {
+    if (flags.has(name)) return refuse("--" + name + " needs a file");
+  }
   const auto folder = state_folder_in(flags, flags.has("standby"));
   TRY(folder);
   auto options = scheduler_options(flags, *folder);
@@ -172,7 +175,7 @@ int up(const Flags& flags) {
 }  // namespace
 
 Command up_command() {
-  static const CommandLine kLine = MasterQuery::connected(with_wait(kUpLine));
+  static const CommandLine kLine = MasterQuery::connected(with_wait(with_image_flags(kUpLine)));
   return {Purpose::Services, &kLine, up};
 }
 

@@ -1,0 +1,37 @@
+// ChangeFacts are what a command has found out about a Change on a real machine. They are no part
+// of the Change, because scenarios and their histories have neither paths nor registries.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "services/change.hpp"
+#include "services/image_choice.hpp"
+
+namespace meseta::services {
+
+struct ChangeFacts {
+  struct Image {
+    std::string service;
+    std::string name;
+    ImageChoice choice;
+
+    template <class Self, class V>
+    static void visit_fields(Self& self, V&& v) {
+      visit_all(v, self.service, self.name, self.choice);
+    }
+  };
+
+  std::string file;  // The absolute path of the services file. Empty: it has none, as a pipe.
+  std::vector<Image> images;
+
+  template <class Self, class V>
+  static void visit_fields(Self& self, V&& v) {
+    visit_all(v, self.file, self.images);
+  }
+};
+
+[[nodiscard]] Result<std::string> make_change(const Change& change, const ChangeFacts& facts,
+                                              State& state);
+
+}  // namespace meseta::services
