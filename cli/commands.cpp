@@ -5,6 +5,7 @@
 
 #include "cli/check/check.hpp"
 #include "cli/check/worker.hpp"
+#include "cli/flags/empty_variables.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/flags/flag_sources.hpp"
 #include "cli/flags/module_flags.hpp"
@@ -86,6 +87,9 @@ int run_meseta(int argc, char** argv) {
     for (const Command& other : commands()) lines.push_back(other.line);
     if (auto added = add_sources(*command.line, *flags, lines); !added) {
       return bad_input(added.error().message);
+    }
+    if (const auto meant = check_empty_variables(*command.line, *flags); !meant) {
+      return bad_input(meant.error().message);
     }
     for (const std::string& warning : unknown_variables(*command.line, lines)) {
       complain("warning: " + warning);

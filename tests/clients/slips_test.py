@@ -6,10 +6,11 @@ import pty
 import subprocess
 import unittest
 
-from cluster import MESETA, Cluster, launched, started
+from cluster import MESETA, Cluster, Daemon, launched, started
 from service_case import QUICK_MASTER, ServiceCase, service
 
-DESTRUCTIVE = ("down", "restart", "rollback", "scale", "kill", "teardown", "drain", "deactivate", "maintenance down", "maintenance cancel")
+DESTRUCTIVE = ("down", "restart", "rollback", "scale", "kill", "teardown", "drain", "deactivate", "maintenance down", "maintenance cancel",
+               "quota remove", "unreserve --role web", "acls set", "rate-limits set", "weights set")
 
 
 class Slips(ServiceCase):
@@ -45,6 +46,48 @@ class Slips(ServiceCase):
             self.assertIn(f"{line[-1]} is empty", self.meseta(*line, "", status=2))
         self.assertEqual(self.running(), ["web.1"])
 
+    def test_other_empty_values_and_wildcards(self) -> None:
+        for line in (("scale", "web="), ("scale", "=0"), ("scale", "web=2,web=0"), ("down", "web,"), ("whitelist", "set", "node*"),
+                     ("kill", "web.1", "--master", ""), ("kill", "web.1", "--config", ""), ("kill", "web.1", "--framework", "*"),
+                     ("acls", "set", "/dev/null"), ("rate-limits", "set", "/dev/null")):
+            with self.subTest(line):
+                self.meseta(*line, status=2)
+        self.assertEqual(self.running(), ["web.1"])
+
+    def use_default_folder(self) -> None:
+        (self.folder / "meseta").mkdir()
+        (self.folder / "meseta/services").symlink_to(self.folder / "state")
+        self.addCleanup(setattr, self, "variables", self.variables)
+        self.variables = {"XDG_STATE_HOME": str(self.folder)}
+
+    def test_an_empty_variable_does_not_mean_the_default(self) -> None:
+        self.use_default_folder()
+        self.variables["MESETA_STATE_DIR"] = ""
+        for line in ("down", "down web", "scale web=0", "restart web", "rollback web"):
+            self.assertIn("MESETA_STATE_DIR is empty", self.meseta(*line.split(), status=2))
+        self.assertIn("warning: MESETA_STATE_DIR is empty", self.up(service()))
+        self.assertEqual(self.tasks(), ["web.1"])
+        self.meseta("scale", "web=1", "--state-dir", str(self.folder / "state"))
+        self.variables["MESETA_MASTER"] = ""
+        for command in DESTRUCTIVE[4:]:  # Without its credential, no command gets as far as the default master.
+            told = self.meseta(*command.split(), "web.1", "--credential", str(self.folder / "missing"), status=2)
+            self.assertIn("MESETA_MASTER is empty", told, command)
+        self.meseta("kill", "web.1", "--master", self.masters)
+
+    def test_the_default_folder_is_not_that_of_another_master(self) -> None:
+        self.use_default_folder()
+        self.meseta("scale", "web=1")
+        self.variables["MESETA_MASTER"] = f"unix://{self.folder}/staging"
+        self.assertIn("but MESETA_MASTER is", self.meseta("down", status=2))
+        self.assertEqual(self.running(), ["web.1"])
+
+    def test_mark_gone_does_not_choose_among_agents(self) -> None:
+        twins = [started(self, Daemon("agent", "--master", self.masters, "--hostname", "twin")) for _ in range(2)]
+        self.until(lambda: self.meseta("agents").count("twin") == 2)
+        twins[0].process.kill()
+        self.until(lambda: "disconnected" in self.meseta("agents"))
+        self.assertIn("2 agents have the hostname", self.meseta("drain", "twin", "--mark-gone", status=2))
+
     def test_an_argument_of_a_program_can_be_empty(self) -> None:
         self.assertEqual(self.meseta("exec", "web.1", "--", "echo", "", "a"), " a\n")
 
@@ -60,7 +103,7 @@ class Slips(ServiceCase):
     def test_down_without_a_name_asks_at_a_terminal(self) -> None:
         for typed in (b"\n", b"no\n", b"\x04"):
             status, shown = self.at_a_terminal(typed, "down")
-            self.assertIn("Remove all services and jobs (1)? [y/N]", shown)
+            self.assertIn(f"Remove all services and jobs (1) of the cluster at {self.masters}? [y/N]", shown)
             self.assertEqual((status, self.running()), (2, ["web.1"]))
         for typed, arguments in ((b"Y\n", ()), (b"", ("--yes",)), (b"", ("web",))):
             self.up(service())

@@ -94,6 +94,10 @@ Result<std::string> list_whitelist(MasterQuery& master, const Flags& flags) {
 Result<std::string> set_whitelist(MasterQuery& master, const Flags& flags) {
   const auto names = listed_names(flags.argument());
   TRY(names);
+  // It would match no agent, and so end all offers.
+  if (flags.argument() != "*" && flags.argument().find_first_of("*?[") != std::string::npos) {
+    return refuse("'" + flags.argument() + "': expected hostnames without wildcards, or '*' alone");
+  }
   TRY(master.put("/whitelist", flags.argument() == "*" ? "null" : json_array(*names, json_quoted)));
   return "Set the whitelist\n";
 }

@@ -1,5 +1,6 @@
 // `meseta drain`, `deactivate` and `reactivate`: take an agent out of service, and back.
 #include <chrono>
+#include <set>
 #include <thread>
 
 #include "backends/linux/os/percent.hpp"
@@ -41,14 +42,31 @@ Result<void> await_drained(MasterQuery& master, const KnownAgent& agent, Duratio
   }
 }
 
+// A hostname usually means the agent that is connected. But the one to mark gone is more likely
+// another.
+Result<void> check_only_agent(MasterQuery& master, const std::string& hostname) {
+  const auto page = master.get("/slaves");
+  TRY(page);
+  std::set<std::string> ids;
+  for (const char* const list : {"slaves", "recovered_slaves", "unreachable_slaves"}) {
+    for (const Json entry : list_in(*page, list)) {
+      if (same_name(text_in(entry, "hostname"), hostname)) ids.insert(text_in(entry, "id"));
+    }
+  }
+  if (ids.size() <= 1) return {};
+  return refuse(std::to_string(ids.size()) + " agents have the hostname '" + hostname +
+                "', and --mark-gone cannot be undone; use an id from `meseta agents`");
+}
+
 Result<std::string> drain(MasterQuery& master, const Flags& flags) {
   const auto timeout = duration_in(flags, "timeout", kDrainTimeout, {"1s", "7d"});
   TRY(timeout);
   const auto grace = duration_in(flags, "max-grace-period", "0s", {"0s", "7d"});
   TRY(grace);
+  const bool gone = flags.has("mark-gone");
+  if (gone) TRY(check_only_agent(master, flags.argument()));
   const auto agent = find_agent(master, flags.argument());
   TRY(agent);
-  const bool gone = flags.has("mark-gone");
   std::vector<std::pair<std::string, std::string>> fields{{"agent_id", agent->id_json()}};
   if (gone) fields.emplace_back("mark_gone", "true");
   if (flags.has("max-grace-period")) {
