@@ -14,8 +14,10 @@ namespace {
 std::string summary_of(const Keys& keys) {
   return (keys.list.empty() ? "no usable key"
                             : "usable keys: " + std::to_string(keys.list.size())) +
-         (keys.skipped.empty() ? "" : "; " + keys.skipped);
+         keys.skipped;
 }
+
+void report(const std::string& text) { std::fprintf(stderr, "meseta_jwt: %s\n", text.c_str()); }
 
 }  // namespace
 
@@ -42,6 +44,7 @@ Result<void> KeyFile::load() {
   auto keys = text.and_then(options_.parse);
   if (!keys) return refuse(about(keys.error().message));
   if (keys->list.empty()) return refuse(about(summary_of(*keys)));
+  if (!keys->skipped.empty()) report(about(summary_of(*keys)));
   struct stat file {};
   regular_ = stat(options_.path.c_str(), &file) == 0 && S_ISREG(file.st_mode);
   seen_ = *text;
@@ -59,7 +62,7 @@ std::shared_ptr<const Keys> KeyFile::present() {
   auto keys = text.and_then(options_.parse);
   const std::string news =
       keys ? "read again; " + summary_of(*keys) : keys.error().message + "; the earlier keys stay";
-  std::fprintf(stderr, "meseta_jwt: %s\n", about(news).c_str());
+  report(about(news));
   if (keys) keys_ = std::make_shared<const Keys>(*std::move(keys));
   return keys_;
 }

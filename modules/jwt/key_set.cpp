@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cstdlib>
 #include <memory>
 #include <utility>
 
@@ -144,8 +145,10 @@ Result<Keys> parse_key_set(std::string_view text, std::optional<jwt_alg_t> algor
     return refuse("it has zero bytes; expected UTF-8, not UTF-16");
   const auto set = parse_json(text);
   if (!set) {
-    const std::string& why = set.error().message;
-    return refuse(why.substr(0, why.find(':')) + ": expected valid JSON");
+    const char* const column = set.error().message.c_str() + std::string_view("column ").size();
+    const std::string_view before = text.substr(0, std::strtoul(column, nullptr, 10) - 1);
+    return refuse("line " + std::to_string(1 + std::count(before.begin(), before.end(), '\n')) +
+                  ": expected valid JSON, without comments or a comma after the last item");
   }
   const JsonValue* const list = set->find("keys");
   if (list == nullptr || list->kind != JsonValue::Kind::Array) {
@@ -156,8 +159,8 @@ Result<Keys> parse_key_set(std::string_view text, std::optional<jwt_alg_t> algor
   for (std::size_t i = 0; i < list->items.size(); ++i) {
     if (auto key = usable_key(list->items[i], algorithm)) {
       keys.list.push_back(*std::move(key));
-    } else if (keys.skipped.empty()) {
-      keys.skipped = "keys[" + std::to_string(i) + "]: " + key.error().message;
+    } else {
+      keys.skipped += "; skipped keys[" + std::to_string(i) + "]: " + key.error().message;
     }
   }
   return keys;

@@ -21,7 +21,7 @@ struct Key {
 
 struct Keys {
   std::vector<Key> list;
-  std::string skipped;  // Why the first key of the file that is not in the list is of no use.
+  std::string skipped;  // For each other key of the file, `; ` and why it is of no use.
 };
 
 // `text`: a secret, or a public key in PEM.

@@ -57,6 +57,7 @@ class KeySets(ModuleCase):
     def test_the_id_chooses_the_key(self) -> None:
         signers = [Signer(name, name) for name in ("RS256", "RS384", "RS512", "ES256", "ES384", "ES512")]
         self.start(key_set({"kty": "OKP"}, *(one.jwk(alg=one.algorithm, use="sig") for one in signers)))
+        self.assertIn("usable keys: 6; skipped keys[0]: expected kty", self.log())
         for one in signers:
             self.assertEqual([self.why_not(one.token(header)) for header in (None, {}, {"kid": "other"})], ["", "", UNKNOWN], one.name)
         signers[0].algorithm = "RS512"
@@ -87,7 +88,7 @@ class KeySets(ModuleCase):
 
     def test_a_set_without_a_usable_key_is_refused(self) -> None:
         one = Signer("one")
-        for text, why in (("<html>", "expected valid JSON"), (json.dumps(one.jwk()), "expected a set"), (key_set(), "no usable key"),
+        for text, why in (("\n<html>", "line 2: expected"), (json.dumps(one.jwk()), "expected a set"), (key_set(), "no usable key"),
                           (key_set(one.jwk(use="enc")), "keys[0]: expected use sig"), (key_set(one.jwk(x="AQ")), "no public key"),
                           (key_set(Signer("weak", "RS256", 1024).jwk()), "2048 to"), (key_set(*[one.jwk()] * 101), "at most 100 keys"),
                           (key_set(Signer("s", "HS256").jwk()), "needs the parameter algorithm"), (" " * 1048577, "at most 1048576")):
