@@ -10,7 +10,7 @@ import urllib.request
 from pathlib import Path
 from typing import Any
 
-from cluster import Cluster, Daemon, meseta, started, wait_until
+from cluster import Cluster, Daemon, leads, meseta, started, wait_until
 from executor_test import ExecutorTest
 from framework import scalar
 from framework_test import ClusterTest
@@ -103,6 +103,19 @@ class Logs(unittest.TestCase):
             self.assertIn(base64.b64encode(kind.encode()).decode(), call[1])
             self.assertEqual({status for status, _ in self.answers(daemon, other)}, {404})
             self.assertEqual((daemon.page("/state")["log_dir"], daemon.page("/files/debug")), (self.folder, {own: str(file)}))
+
+    def test_it_does_not_quote_a_body_that_cannot_be_read(self) -> None:
+        master = started(self, Daemon("master", f"--log-dir={self.folder}", "--log-level=info"))
+        wait_until(lambda: leads(master))
+        for body in (b'{"read_file": "sesame"}', b'{"read_file": sesame}'):
+            request = urllib.request.Request(f"http://127.0.0.1:{master.port}/api/v1", body, {"Content-Type": "application/json"})
+            with self.assertRaises(urllib.error.HTTPError) as refused:
+                urllib.request.urlopen(request, timeout=60).close()
+            with refused.exception as answer:
+                self.assertIn(b"sesame", answer.read())
+        log = ask(master, "/master/log")[1]
+        self.assertRegex(log, '(?s)why="read_file: expected an object".*why="invalid JSON: column 15"')
+        self.assertNotIn("sesame", log)
 
     def test_a_reader_needs_the_right_and_a_file(self) -> None:
         acls = json.dumps({"access_mesos_logs": [{"principals": {"type": "ANY"}, "logs": {"type": "NONE"}}]})

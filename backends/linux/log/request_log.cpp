@@ -1,5 +1,6 @@
 #include "backends/linux/log/request_log.hpp"
 
+#include <algorithm>
 #include <string>
 #include <utility>
 
@@ -20,8 +21,13 @@ void log_answer(EventLog& log, unsigned status, const std::string& method, const
   }
 }
 
+// The caller is shown the part of its body that cannot be read. That part can be a secret.
 std::string reason_of(const HttpResponse& response) {
-  return response.status < 400 ? "" : response.body.substr(0, response.body.find('\n'));
+  if (response.status < 400) return {};
+  std::string line = response.body.substr(0, response.body.find('\n'));
+  if (response.status != 400) return line;
+  const std::size_t column = line.find("column ", line.find("invalid JSON"));
+  return line.substr(0, std::min(line.find(", not "), line.find(':', column)));
 }
 
 class LoggedExchange final : public HttpExchange {
