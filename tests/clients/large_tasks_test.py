@@ -50,9 +50,11 @@ class LargeTasks(WornAgentCase):
 
     def test_a_dropped_frame_is_logged(self) -> None:
         self.start()
-        for frame, why in ((b"\xff\xff\xff\xff", "received a frame of 4294967295 bytes"), (b"\2\0\0\0m\xff", "received a message of 2 bytes")):
+        for frame, why in ((b"\xff\xff\xff\xff", "received a frame of 4294967295 bytes"),
+                           (b"\2\0\0\0m\xff", "received a message of 2 bytes")):
             with socket.create_connection(("127.0.0.1", self.master.port), timeout=60) as peer:
-                peer.sendall(b"GET /peer?process=p&version=10 HTTP/1.1\r\nHost: localhost\r\nUpgrade: meseta\r\nConnection: Upgrade\r\n\r\n")
+                peer.sendall(b"GET /peer?process=p&version=10 HTTP/1.1\r\nHost: localhost\r\n"
+                             b"Upgrade: meseta\r\nConnection: Upgrade\r\n\r\n")
                 self.assertIn(b" 101 ", peer.recv(4096))
                 peer.sendall(frame)
                 wait_until(lambda why=why: f'frame_dropped peer=127.0.0.1 why="{why}' in self.log())

@@ -20,7 +20,7 @@ void for_each_executor_folder(const std::string& work,
 
 std::set<std::string> recent_sandboxes(const std::string& work, std::size_t ended_max) {
   namespace fs = std::filesystem;
-  const std::set<std::string> needed = TaskFolder::sandboxes(work);
+  const auto needed = TaskFolder::needs(work);
   std::set<std::string> recent;
   std::set<std::pair<fs::file_time_type, std::string>> ended;
   for_each_executor_folder(work, [&](const std::string& executor) {
@@ -28,7 +28,7 @@ std::set<std::string> recent_sandboxes(const std::string& work, std::size_t ende
     const std::string runs = executor + "/runs/";
     const std::string sandbox = runs + fs::read_symlink(runs + "latest", error).string();
     if (error) return;  // The sandbox is being made.
-    if (needed.contains(sandbox)) {
+    if (needed && needed->has(sandbox)) {
       recent.insert(sandbox);
     } else {
       ended.emplace(fs::last_write_time(sandbox, error), sandbox);

@@ -55,15 +55,35 @@ void TaskFolder::drop_copies(const std::string& work) {
   }
 }
 
-std::set<std::string> TaskFolder::sandboxes(const std::string& work) {
-  std::set<std::string> found;
-  std::error_code error;
-  for (const auto& framework : fs::directory_iterator(work + "/meta", error)) {
-    for (const auto& task : fs::directory_iterator(framework, error)) {
+bool TaskFolder::Needs::has(const std::string& sandbox) const {
+  const std::string name = container_name(sandbox);
+  return own.contains(name) || shared.contains(name);
+}
+
+Result<TaskFolder::Needs> TaskFolder::needs(const std::string& work, Tasks tasks) {
+  std::string failure;
+  const auto entries = [&](const fs::path& folder) {
+    std::error_code error;
+    fs::directory_iterator all(folder, error);
+    if (error && error != std::errc::no_such_file_or_directory &&
+        error != std::errc::not_a_directory) {
+      failure = folder.string() + ": " + error.message();
+    }
+    return all;
+  };
+  Needs found;
+  for (const auto& framework : entries(work + "/meta")) {
+    for (const auto& task : entries(framework)) {
+      if (tasks == Tasks::Running && InitFolder(task.path().string()).status()) continue;
       const std::vector<std::string> its = TaskFolder(work, task.path().string()).needed();
-      found.insert(its.begin(), its.end());
+      for (const std::string& sandbox : its) {
+        (sandbox == its.front() ? found.own : found.shared).insert(container_name(sandbox));
+      }
+      found.groups.insert(executor_sandbox(its.front()));
     }
   }
+  found.groups.erase("");
+  if (!failure.empty()) return refuse(failure);
   return found;
 }
 

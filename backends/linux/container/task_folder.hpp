@@ -28,8 +28,17 @@ class TaskFolder {
   // If `work` is a copy of another agent's folder, removes the copied task folders: their
   // containers belong to that agent, and this one would kill them. If `work` was moved, they stay.
   static void drop_copies(const std::string& work);
-  // Paths of the sandboxes that tasks with a folder may still need.
-  [[nodiscard]] static std::set<std::string> sandboxes(const std::string& work);
+  // The sandboxes that tasks with a folder may still need. They go by their names, since an earlier
+  // process can have had another path to `work`. Refused: not all folders can be read.
+  struct Needs {
+    std::set<std::string> own;
+    std::set<std::string> shared;  // Those of the executors of groups.
+    std::set<std::string> groups;  // Paths of those that have the sandboxes of their tasks.
+
+    [[nodiscard]] bool has(const std::string& sandbox) const;
+  };
+  enum class Tasks { All, Running };
+  [[nodiscard]] static Result<Needs> needs(const std::string& work, Tasks tasks = Tasks::All);
   // Whether the folder at `path` is that of the container; in doubt, true. A folder is made before
   // its container and removed after it, and a later task can have the same path.
   [[nodiscard]] static bool records(const std::string& path, const std::string& container);
@@ -62,7 +71,7 @@ class TaskFolder {
   TaskFolder(std::string work, std::string path) : work_(std::move(work)), path_(std::move(path)) {}
   // A new one aside, which is not there yet.
   [[nodiscard]] TaskFolder another() const;
-  // Sandboxes that the task may still need; some paths may be empty.
+  // Sandboxes that the task may still need, its own first; some paths may be empty.
   [[nodiscard]] std::vector<std::string> needed() const;
   [[nodiscard]] Result<void> fill(const Contents& contents) const;
 

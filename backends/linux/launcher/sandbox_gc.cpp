@@ -4,7 +4,6 @@
 #include <chrono>
 #include <cstring>
 #include <filesystem>
-#include <set>
 #include <system_error>
 
 #include "backends/linux/container/framework_file.hpp"
@@ -30,7 +29,7 @@ bool older(const fs::path& folder, fs::file_time_type than) {
 
 struct Look {
   fs::file_time_type oldest;
-  std::set<std::string> needed;
+  const TaskFolder::Needs& needed;
   const std::atomic<bool>& stopped;
   SandboxGc::Run& counts;
 };
@@ -41,7 +40,7 @@ void remove_runs(const fs::path& runs, const Look& look) {
     std::error_code error;
     if (look.stopped || fs::is_symlink(run, error)) return;  // `latest`
     const fs::path sandbox = fs::path(run).replace_extension();
-    if (look.needed.contains(sandbox.string())) return;
+    if (look.needed.has(sandbox.string())) return;
     if (!older(run, look.oldest)) {
       if (run == sandbox) ++look.counts.pending;
       return;
@@ -67,10 +66,7 @@ void remove_executors(const fs::path& all, const Look& look) {
 
 // The sandboxes of a group's tasks, while their executor is still needed.
 void remove_members(const Look& look) {
-  std::set<std::string> executors;
-  for (const std::string& sandbox : look.needed) executors.insert(executor_sandbox(sandbox));
-  executors.erase("");
-  for (const std::string& executor : executors) {
+  for (const std::string& executor : look.needed.groups) {
     remove_runs(fs::path(executor) / kMemberSandboxes, look);
     remove_dead_links(executor);
   }
@@ -91,7 +87,12 @@ SandboxGc::Run SandboxGc::remove(const std::string& work, Duration age_max,
   // `needed`.
   const fs::file_time_type oldest =
       fs::file_time_type::clock::now() - std::chrono::nanoseconds(run.age_max.ns);
-  const Look look{oldest, TaskFolder::sandboxes(work), stopped, run};
+  const auto needed = TaskFolder::needs(work);
+  if (!needed) {
+    run.failure = needed.error().message;
+    return run;
+  }
+  const Look look{oldest, *needed, stopped, run};
   remove_members(look);
   remove_executors(fs::path(work) / kStandaloneSandboxes, look);
   std::error_code error;

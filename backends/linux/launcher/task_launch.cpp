@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "backends/linux/container/framework_file.hpp"
+#include "backends/linux/launcher/ended_sandboxes.hpp"
 #include "backends/linux/os/fault_point.hpp"
 #include "engine/base/try.hpp"
 
@@ -12,6 +13,7 @@ Result<TaskLaunch::Ready> TaskLaunch::prepare(ContainerSteps& steps) const {
   return steps.take("prepare", [&]() -> Result<Ready> {
     auto owner = owner_of(user);
     TRY(owner);
+    const auto kept = keep_new_sandboxes();
     const std::string& id = launch.container.id;
     const std::string& parent = launch.container.parent;
     const auto sandbox = parent.empty() ? make_sandbox(place, *owner, id)

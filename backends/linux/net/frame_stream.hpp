@@ -20,8 +20,8 @@ namespace meseta {
 class FrameStream {
  public:
   static constexpr std::size_t kFrameMax = 256U << 20U;  // Bytes. See fit_registration().
-  static constexpr std::size_t kUnsentMax = 256U
-                                            << 20U;  // With more, the next frame ends the stream.
+  // With more, the next frame ends the stream.
+  static constexpr std::size_t kUnsentMax = 256U << 20U;
   static constexpr Duration kSilenceMax = seconds(30);
 
   struct Callbacks {

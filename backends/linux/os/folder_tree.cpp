@@ -118,6 +118,8 @@ void clear_attributes(int folder, const char* name) {
   // To open a device can have effects.
   if (fstat(found.get(), &about) != 0 || !(S_ISREG(about.st_mode) || S_ISDIR(about.st_mode)))
     return;
+  if (S_ISREG(about.st_mode) && about.st_nlink > 1)
+    return;  // Another name can be outside the tree.
   const Descriptor file(open(path_of_open(found).c_str(), O_RDONLY | O_NONBLOCK | O_CLOEXEC));
   unsigned attributes = 0;
   if (ioctl(file.get(), FS_IOC_GETFLAGS, &attributes) != 0) return;
