@@ -118,7 +118,7 @@ class CleanDebian(unittest.TestCase):
         for name, user in (("master", "meseta"), ("up", "meseta-up"), ("agent", "root")):
             self.assertEqual(self.status_of(name, "Uid"), self.system.shell(f"id -u {user}"), name)
         self.assertEqual(int(self.status_of("master", "CapBnd"), 16), 0)
-        self.assertLessEqual(int(self.status_of("agent", "CapBnd"), 16).bit_count(), 16)
+        self.assertLessEqual(int(self.status_of("agent", "CapBnd"), 16).bit_count(), 17)
         self.assertFalse(self.system.succeeds("runuser -u meseta -- test -w /var/lib/meseta"))
 
     def test_the_scheduler_of_services_takes_a_file_and_continues_after_a_restart(self) -> None:

@@ -68,18 +68,21 @@ TEST(Volumes, AreInPlainPlacesOnly) {
   };
   EXPECT_TRUE(at("/mnt", "tmp", Volume::From::Sandbox).has_value());
   EXPECT_TRUE(at("/srvs", "/data", Volume::From::Host).has_value());
-  for (const char* const target : {"tmp", "/", "/a/../b", "/a//b", "/a/", "", "/a/."}) {
+  for (const char* const target : {"/a//b", "/a/", "/a/."}) {
+    EXPECT_TRUE(at(target, "a/", Volume::From::Sandbox).has_value()) << target;
+  }
+  for (const char* const target : {"tmp", "/", "/a/../b", "", "/./"}) {
     EXPECT_FALSE(at(target, "tmp", Volume::From::Sandbox).has_value()) << target;
   }
-  for (const char* const path : {"..", "a/../../b", "/etc", "", "a/"}) {
+  for (const char* const path : {"..", "a/../../b", "/etc", "", "../"}) {
     EXPECT_FALSE(at("/mnt", path, Volume::From::Sandbox).has_value()) << path;
   }
-  for (const char* const target : {"../b", "a/../b", "", "a/", "/srv/../b"}) {
+  for (const char* const target : {"../b", "a/../b", "", "./", "/srv/../b"}) {
     EXPECT_FALSE(at(target, "tmp", Volume::From::Parent).has_value()) << target;
   }
   EXPECT_TRUE(at("a/b", "tmp/c", Volume::From::Parent).has_value());
   EXPECT_FALSE(at("a", "../box", Volume::From::Parent).has_value());
-  for (const char* const path : {"containers", "containers/c", "tasks"}) {
+  for (const char* const path : {"containers", "./containers//c", "tasks/"}) {
     EXPECT_THAT(at("a", path, Volume::From::Parent).error().message,
                 HasSubstr("reserved for the sandboxes"));
   }
@@ -90,11 +93,11 @@ TEST(Volumes, AreInPlainPlacesOnly) {
   }
 }
 
-TEST(Volumes, AreNotInOneAnother) {
+TEST(Volumes, CanBeInOneAnotherButNotInOnePlace) {
   const Volume first{.path = "/x", .target = "/mnt"};
   EXPECT_TRUE(add({first, {.path = "/x", .target = "/mntfoo"}}).has_value());
-  EXPECT_FALSE(add({first, {.path = "/x", .target = "/mnt/a"}}).has_value());
-  EXPECT_FALSE(add({first, first}).has_value());
+  EXPECT_TRUE(add({first, {.path = "/x", .target = "/mnt/a"}}).has_value());
+  EXPECT_FALSE(add({first, {.path = "/y", .target = "/mnt/"}}).has_value());
 }
 
 TEST(Cgroups, AreWhereTheyAreMounted) {

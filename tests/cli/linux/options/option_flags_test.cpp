@@ -49,6 +49,7 @@ const std::vector<Bounds> kBounds{
      {"", "a", kTooLongSocketPath.c_str()}},
     {"max-connections", {"1", "1000000"}, {"0", "1000001", "-1", ""}},
     {"work-dir", {"a b"}, {""}},
+    {"disk-reserve", {"4KB", "1GB"}, {"2GB", "-1"}},
     {"domain",
      {"eu/a", R"({"fault_domain": {"region": {"name": "eu"}, "zone": {"name": "a"}}})"},
      {"", "/", "eu/", R"({"fault_domain": {"region": {"name": "eu"}}})"}},
