@@ -2,6 +2,7 @@
 """Tests volumes, modes and settings of images where `docker run` is no measure: rights, refusals and tasks without an image."""
 
 import os
+import subprocess
 import sys
 import tempfile
 import unittest
@@ -124,6 +125,44 @@ class Settings(Case):
         folder = self.unpacked(("a", b"", attribute("user.a", "b")), ("d", None, attribute("trusted.overlay.redirect", "/a")))
         self.assertEqual(os.getxattr(folder + "/a", "user.a"), b"b")
         self.assertNotIn("trusted.overlay.redirect", os.listxattr(folder + "/d"))
+
+
+class Privacy(Case):
+    def neighbour(self) -> str:
+        """The way through /proc to a folder that only root can reach otherwise."""
+        self.inner = self.host / "closed/inner"
+        self.inner.mkdir(parents=True)
+        self.inner.chmod(0o777)
+        self.inner.parent.chmod(0o700)
+        process = self.enterContext(subprocess.Popen(["cat"], stdin=subprocess.PIPE, cwd=self.inner))
+        return f"/proc/{process.pid}/cwd"
+
+    def test_the_folder_of_another_process_is_no_working_folder(self) -> None:
+        self.image(link("way", self.neighbour()), WorkingDir="/way")
+        self.assertIn("/way: ", self.result("touch x", user="nobody", linux_info={"share_pid_namespace": True}, **IMAGE))
+        self.assertEqual(os.listdir(self.inner), [])
+
+    def test_no_volume_is_made_in_the_folder_of_another_process(self) -> None:
+        self.assertIn("/cwd/new: ", self.result("true", self.neighbour() + "/new:/srv", user="nobody", **IMAGE))
+        self.assertEqual(os.listdir(self.inner), [])
+
+    def test_no_home_is_read_from_the_folder_of_another_process(self) -> None:
+        self.image(link("etc/passwd", self.neighbour() + "/passwd"))
+        (self.inner / "passwd").write_text("nobody:x:65534:65534::/private:/bin/sh\n")
+        self.assertEqual(self.result("echo $HOME", user="nobody", linux_info={"share_pid_namespace": True}, **IMAGE), "/\n")
+
+    def test_no_program_is_found_through_the_open_folders_of_the_init(self) -> None:
+        self.image(Cmd=["true"], Env=["PATH=" + ":".join(f"/proc/self/fd/{number}/bin" for number in range(3, 64))])
+        self.framework.start("t", {"shell": False}, container={"type": "MESOS", **IMAGE})
+        self.assertIn("true: No such file", self.framework.end("t")[1])
+
+    def test_other_users_cannot_read_what_a_task_writes_over_its_image(self) -> None:
+        self.framework.start("t", "echo x > /srv/key; echo ready; exec sleep 1000", container={"type": "MESOS", **IMAGE})
+        self.framework.running("t")
+        self.cluster.first_line("t")
+        key, = Path(self.cluster.folder.name).glob("new/work/agents/0/slaves/*/frameworks/*/executors/t/runs/*.root/upper/srv/key")
+        ran = subprocess.run(["cat", key], user=65534, group=65534, extra_groups=[], capture_output=True, check=False)
+        self.assertEqual((ran.returncode, ran.stdout), (1, b""))
 
 
 class FewCapabilities(Case):

@@ -1,7 +1,6 @@
 #include "backends/linux/init/ending.hpp"
 
 #include <dirent.h>
-#include <fcntl.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -17,11 +16,6 @@ namespace meseta::init {
 
 namespace {
 
-std::string stat_of(int pid) {
-  const std::string path = "/proc/" + std::to_string(pid) + "/stat";
-  return rest_of(open(path.c_str(), O_RDONLY | O_CLOEXEC));
-}
-
 // Children of this process, among them processes of the task whose parents have ended.
 std::vector<pid_t> children() {
   std::vector<pid_t> found;
@@ -30,7 +24,7 @@ std::vector<pid_t> children() {
   while (const dirent* const entry = readdir(processes)) {
     const int pid = std::atoi(entry->d_name);
     if (pid <= 0) continue;
-    const std::string line = stat_of(pid);
+    const std::string line = text_of("/proc/" + std::to_string(pid) + "/stat");
     // After the name, which may hold anything: `) S 123`.
     const std::size_t name_end = line.rfind(") ");
     if (name_end != std::string::npos && std::atoi(line.c_str() + name_end + 4) == getpid()) {

@@ -15,6 +15,8 @@ class ErrorPipe {
   // Reports the error, and ends this process.
   [[noreturn]] void fail(std::string_view error) const;
 
+  [[nodiscard]] int descriptor() const { return pipe_; }
+
  private:
   int pipe_;
 };

@@ -9,7 +9,6 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
-#include <algorithm>
 #include <cerrno>
 #include <string>
 #include <utility>
@@ -29,21 +28,11 @@ namespace {
 
 using Mount = ContainerPlan::Mount;
 
-// With the rights of the caller. False: see errno.
-bool make_folders(const std::string& path) {
-  for (std::size_t end = 0; end < path.size();) {
-    end = std::min(path.find('/', end + 1), path.size());
-    if (mkdir(path.substr(0, end).c_str(), 0755) != 0 && errno != EEXIST) return false;
-  }
-  return true;
-}
-
 // For an image a missing folder is made, as by Docker.
 int open_on_host(const ContainerPlan& plan, const std::string& path, const Ids& owner) {
   const FileUser user(owner.uid, owner.gid);
   const int found = open(path.c_str(), O_PATH | O_CLOEXEC);
-  if (found >= 0 || errno != ENOENT || plan.layers.empty()) return found;
-  return make_folders(path) ? open(path.c_str(), O_PATH | O_CLOEXEC) : -1;
+  return found >= 0 || errno != ENOENT || plan.layers.empty() ? found : make_folders(path);
 }
 
 // The owner and mode for a new folder in the sandbox: those of the folder that it replaces. In an
@@ -226,7 +215,8 @@ int mount_layers(const ContainerPlan& plan, const Ids& owner, const ErrorPipe& e
   constexpr const char* kSpare = "spare";  // For the kernel.
   constexpr const char* kRoot = "merged";  // All layers together.
   const int before = open(".", O_PATH | O_CLOEXEC);
-  const bool made = mkdir(plan.scratch.c_str(), 0755) == 0 && chdir(plan.scratch.c_str()) == 0;
+  // Closed to the users of the host: it has the task's files, and set-uid programs of the image.
+  const bool made = mkdir(plan.scratch.c_str(), 0700) == 0 && chdir(plan.scratch.c_str()) == 0;
   errors.check(before >= 0 && made, plan.scratch);
   for (const char* const folder : {kUpper, kSpare, kRoot}) {
     errors.check(mkdir(folder, 0755) == 0, folder);
@@ -274,7 +264,8 @@ void enter_working_folder(const ContainerPlan& plan, const Ids& owner, const Err
   }
   errors.check(owner.same || setgroups(owner.groups.size(), owner.groups.data()) == 0, "groups");
   const FileUser user(owner.uid, owner.gid);
-  errors.check(make_folders(folder) && chdir(folder.c_str()) == 0, folder);
+  const Descriptor found(make_folders(folder));
+  errors.check(found.get() >= 0 && fchdir(found.get()) == 0, folder);
 }
 
 }  // namespace meseta::init

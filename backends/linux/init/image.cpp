@@ -1,6 +1,7 @@
 #include "backends/linux/init/image.hpp"
 
 #include <fcntl.h>
+#include <linux/openat2.h>
 #include <sys/prctl.h>
 #include <sys/stat.h>
 #include <sys/utsname.h>
@@ -20,6 +21,7 @@
 #include "backends/linux/init/cgroup_view.hpp"
 #include "backends/linux/init/duty.hpp"
 #include "backends/linux/init/file_user.hpp"
+#include "backends/linux/init/mount_calls.hpp"
 #include "backends/linux/init/program.hpp"
 #include "backends/linux/os/descriptor.hpp"
 
@@ -52,7 +54,8 @@ std::string home_of(uid_t user, const Ids& owner) {
   const FileUser rights(owner.uid, owner.gid);
   struct stat about {};
   if (stat("/etc/passwd", &about) != 0 || !S_ISREG(about.st_mode)) return "/";
-  const Descriptor file(open("/etc/passwd", O_RDONLY | O_NONBLOCK | O_NOCTTY | O_CLOEXEC));
+  const Descriptor file(open_beneath(AT_FDCWD, "/etc/passwd", O_RDONLY | O_NONBLOCK | O_NOCTTY,
+                                     RESOLVE_NO_MAGICLINKS));
   std::string text(static_cast<std::size_t>(std::min(about.st_size, kBytesMax)), '\n');
   if (read(file.get(), text.data(), text.size()) < 0) return "/";
   for (const std::string_view line : parts_of(text, '\n')) {

@@ -14,6 +14,7 @@
 
 #include "backends/linux/init/file_user.hpp"
 #include "backends/linux/init/mount_calls.hpp"
+#include "backends/linux/init/program.hpp"
 #include "backends/linux/os/descriptor.hpp"
 
 namespace meseta::init {
@@ -48,6 +49,18 @@ int make_beneath(int folder, const std::string& path, bool is_folder, mode_t mod
     const std::string name = path.substr(begin, end - begin);
     at = Descriptor(make_entry(at.get(), name, end < path.size() || is_folder, mode, 0));
     begin = end + 1;
+  }
+  return at.release();
+}
+
+int make_folders(const std::string& path) {
+  Descriptor at(open("/", O_PATH | O_CLOEXEC));
+  for (const std::string_view part : parts_of(path, '/')) {
+    if (part.empty() || at.get() < 0) continue;
+    const std::string name(part);
+    if (mkdirat(at.get(), name.c_str(), 0755) != 0 && errno != EEXIST) return -1;
+    at = Descriptor(
+        open_beneath(at.get(), name.c_str(), O_PATH | O_DIRECTORY, RESOLVE_NO_MAGICLINKS));
   }
   return at.release();
 }

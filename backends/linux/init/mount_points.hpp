@@ -14,6 +14,10 @@ namespace meseta::init {
 // `path` below `folder`. Follows no link.
 [[nodiscard]] int make_beneath(int folder, const std::string& path, bool is_folder, mode_t mode);
 
+// Follows links, but not those of /proc to the files of a process. This process can use them
+// whatever its FileUser is, and they lead out of a container or into another.
+[[nodiscard]] int make_folders(const std::string& path);
+
 // The root of a container with an image. Links are followed as its programs would follow them, also
 // those that lead to nothing yet.
 class OwnRoot {

@@ -10,6 +10,7 @@
 #include <algorithm>
 #include <array>
 #include <cerrno>
+#include <climits>
 #include <cstring>
 
 #include "backends/linux/container/init_protocol.hpp"
@@ -74,6 +75,14 @@ void lower_file_limit() {
   setrlimit(RLIMIT_NOFILE, &files);
 }
 
+// execve(2) would close them only after it has followed the program's path, which can lead through
+// /proc/self/fd. Among them are folders of the host.
+void close_files_except(const ErrorPipe& errors) {
+  const auto kept = static_cast<unsigned>(errors.descriptor());
+  if (kept > STDERR_FILENO + 1) close_range(STDERR_FILENO + 1, kept - 1, 0);
+  close_range(kept + 1, UINT_MAX, 0);
+}
+
 bool is_program(const std::string& path) {
   struct stat file {};
   return stat(path.c_str(), &file) == 0 && S_ISREG(file.st_mode) && access(path.c_str(), X_OK) == 0;
@@ -88,6 +97,7 @@ void exec_program(const ContainerPlan& plan, const Ids& owner, const std::string
   sigprocmask(SIG_SETMASK, &none, nullptr);
   // A shell ignores the last two for an agent that it starts in the background, and nohup SIGHUP.
   for (const int number : {SIGPIPE, SIGXFSZ, SIGHUP, SIGINT, SIGQUIT}) signal(number, SIG_DFL);
+  close_files_except(errors);
   lower_file_limit();
   drop_privileges(plan, owner, errors);
   const std::string here = "./" + file;
