@@ -11,9 +11,11 @@ import tarfile
 from typing import Any
 
 from images import layer
+from sizes import FULL_SIZE
 
 MEMORY = 96  # Megabytes of each container, which also has half a CPU.
 HOST = socket.gethostname()
+BOTH = ("root", "nobody")
 
 
 @dataclasses.dataclass
@@ -38,7 +40,7 @@ class Container:
     config: dict[str, Any] = dataclasses.field(default_factory=dict)
     layers: tuple[bytes, ...] = ()  # Above a shell.
     volumes: tuple[str, ...] = ()  # As for `docker run`. `{host}` is a folder with `outer/`, `inner/`, and `file` in each.
-    users: tuple[str, ...] = ("root",)
+    users: tuple[str, ...] = BOTH if FULL_SIZE else ("root",)
     command: dict[str, Any] | None = None  # A CommandInfo without `shell`.
     variables: dict[str, str] = dataclasses.field(default_factory=dict)
     terminal: bool = False
@@ -63,7 +65,6 @@ def cgroup(first: str, second: str) -> str:
     return f"cd /sys/fs/cgroup; cat {first} {second} 2>/dev/null"
 
 
-BOTH = ("root", "nobody")
 ACCOUNTS = layer(("etc/passwd", b"root:x:0:0::/admin:/bin/sh\nweb:x:1234:77::/srv/web:/bin/sh\n"
                                 b"nobody:x:65534:65534::/nonexistent:/bin/sh\n"),
                  ("etc/group", b"root:x:0:\nwheel:x:10:root\nweb:x:77:\nlog:x:88:web\nnogroup:x:65534:\n"),
@@ -209,7 +210,8 @@ def users() -> dict[str, Container]:
 def programs() -> dict[str, Container]:
     both = {"Entrypoint": ["say", "entry"], "Cmd": ["command"]}
     in_root = (layer(("say", b"#!/bin/sh\necho from $PWD\n")),)
-    traps = "trap 'echo 10; exit' 10; trap 'echo 37; exit' 37; echo ready; sleep 1000 & wait"
+    # The child says that it is ready: until it runs a program, it has the handlers of its parent and could miss the signal.
+    traps = "trap 'echo 10; exit' 10; trap 'echo 37; exit' 37; sh -c 'echo ready; exec sleep 1000' & wait"
     # The worker would end by the stop signal, whose number is lower, if it got that as well.
     server = b"#!/bin/sh\ntrap 'kill -37 $!; wait $!; echo $?; exit' 10; sh -c 'echo ready; exec sleep 1000' & wait"
     return {

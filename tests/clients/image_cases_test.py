@@ -17,10 +17,13 @@ from docker_engine import Engine, enter_own_network, need_engine
 from docker_tasks import TERMINAL, Tasks, docker, grace
 from image_cases import ACCOUNTS, MEMORY, Container, containers, link
 from images import BUSYBOX, Image, layer, shell
+from sizes import sized
 from two_computers import need
 from wrapped_cluster import WrappedCluster, unit_capabilities
 
 ISOLATION = "namespaces/pid,namespaces/ipc,filesystem/linux,cgroups/cpu,cgroups/mem,cgroups/pids"
+# The umask and the capabilities of each agent.
+AGENTS = sized([("022", "all"), ("077", "unit")], [("022", "all"), ("022", "unit"), ("077", "all"), ("077", "unit")])
 NEXT = "@next@"  # Between the outputs of two cases.
 
 
@@ -81,17 +84,17 @@ class Cases(unittest.TestCase):
     def docker_run(cls, name: str, user: str) -> str:
         container = cls.table[name]
         flags = ["--pull=never", "--network=host", f"--memory={MEMORY}m", "--cpus=0.5", f"--tty={container.terminal}",
-                 *([] if user == "root" else ["--user", user]), *("--volume=" + volume for volume in cls.volumes(container)),
+                 *([] if user == "root" else ["--user=65534:65534"]), *("--volume=" + volume for volume in cls.volumes(container)),
                  *(f"--env={key}={value}" for key, value in container.variables.items())]
         if container.command is None:
             return cls.docker("run", "--rm", *flags, "--entrypoint=/bin/sh", name, "-c", script_of(container))
         if not container.stopped:
             return cls.docker("run", "--rm", *flags, name, *container.command.get("value", "").split(),
                               *container.command.get("arguments", ()))
-        cls.docker("run", "--detach", "--name", name, *flags, name)
-        wait_until(lambda: "ready" in cls.docker("logs", name))
-        cls.docker("stop", "-t", "60", name)
-        return cls.docker("logs", name)
+        running = cls.docker("run", "--detach", *flags, name).strip()
+        wait_until(lambda: "ready" in cls.docker("logs", running))
+        cls.docker("stop", "-t", "60", running)
+        return cls.docker("logs", running)
 
     def launch(self, framework: Tasks, way: str, name: str, user: str) -> None:
         container = self.table[name]
@@ -143,17 +146,17 @@ class Cases(unittest.TestCase):
                 with self.subTest(container=name, script=case.script):
                     self.assertRegex(result, f"^({case.result})$")
 
-    def test_mesos_containerizer(self) -> None:
-        self.compare("mesos", "022")
+    def compare_agents(self, way: str) -> None:
+        for umask, capabilities in AGENTS:
+            with self.subTest(umask=umask, capabilities=capabilities):
+                self.compare(way, umask, *(unit_capabilities() if capabilities == "unit" else ()))
+            self.doCleanups()
 
-    def test_mesos_containerizer_with_a_strict_umask_and_the_capabilities_of_the_unit(self) -> None:
-        self.compare("mesos", "077", *unit_capabilities())
+    def test_mesos_containerizer(self) -> None:
+        self.compare_agents("mesos")
 
     def test_docker_containerizer(self) -> None:
-        self.compare("docker", "022")
-
-    def test_docker_containerizer_with_a_strict_umask_and_the_capabilities_of_the_unit(self) -> None:
-        self.compare("docker", "077", *unit_capabilities())
+        self.compare_agents("docker")
 
 
 class Page(unittest.TestCase):
