@@ -60,7 +60,7 @@ class CustomExecutors(ExecutorTest):
         framework.state_of("b", "TASK_RUNNING")
         framework.call("KILL", kill={"task_id": {"value": "b"}})
         self.assertEqual(framework.state_of("b", *DONE)["state"], "TASK_KILLED")
-        self.cluster.first_line("worker")
+        wait_until(lambda: "KILL" in self.cluster.output("worker").splitlines())
         self.assertEqual(self.cluster.output("worker").splitlines().count("SUBSCRIBED"), 1)
 
     def test_it_talks_with_its_framework_until_that_wants_it_ended(self):
@@ -105,9 +105,9 @@ class CustomExecutors(ExecutorTest):
         self.cluster.start()
         framework.subscribe()
         self.assertEqual(framework.state_of("a", *DONE)["state"], "TASK_FINISHED")
-        self.assertEqual(self.cluster.output("worker").splitlines().count("LAUNCH"), 1)
         framework.call("TEARDOWN")
-        wait_until(lambda: self.cluster.output("worker").splitlines()[-1] == "SHUTDOWN")
+        wait_until(lambda: self.cluster.output("worker").endswith("SHUTDOWN\n"))
+        self.assertEqual(self.cluster.output("worker").splitlines().count("LAUNCH"), 1)
 
     def test_its_program_is_fetched_with_what_it_needs(self):
         framework = self.subscribed()

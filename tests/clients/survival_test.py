@@ -43,6 +43,7 @@ class Survival(unittest.TestCase):
         for name, offer in zip(TASKS, offers):
             self.framework.launch(offer, name, COMMAND, refuse_seconds=3600)
             self.framework.state_of(name, "TASK_RUNNING")
+        wait_until(lambda: all(any(agent.output(name) for agent in self.agents) for name in TASKS))
         self.framework.disconnect()
 
     def leader(self, *hanging):
