@@ -9,7 +9,7 @@ import time
 import unittest
 
 from cluster import RESOURCES, Daemon, meseta, started
-from disk import Disk, alone, mount
+from disk import Disk, alone
 from fetching import Server, tar
 from images import BUSYBOX, Image, ImageTest, layer, missing, shell
 
@@ -25,8 +25,7 @@ class Bytes(ImageTest):
     def setUp(self) -> None:
         super().setUp()
         alone()
-        disk = started(self, Disk(100))
-        mount("-o", "remount,nr_inodes=2000", disk.folder)
+        disk = started(self, Disk(100, 2000))
         self.store, self.cache = disk.folder + "/store", pathlib.Path(disk.folder, "cache")
         self.server = started(self, Server())
         self.address = f"127.0.0.1:{self.server.server_port}"
@@ -65,12 +64,22 @@ class Bytes(ImageTest):
         self.assertEqual((told, self.layers()), ("ran\n", {"used", "newer"}))
 
     def test_cached_files_go_too_and_nothing_else(self) -> None:
-        for folder, files in ("other", [("stays", b"")]), ("0", self.files("cached", 20)):
-            (self.cache / folder).mkdir(parents=True)
-            for name, content in files:
-                (self.cache / folder / name).write_bytes(content)
+        others = [self.cache / "other/%2Fa", self.cache / "0/notes",
+                  *(pathlib.Path(self.store, "layers", name) for name in ("notes", "notes.old", "notes.new"))]
+        for path in others:
+            path.parent.mkdir(parents=True, exist_ok=True)
+            path.touch()
+        for name, content in self.files("cached", 20):
+            (self.cache / f"0/http:%2F%2Fhost%2F{name}").write_bytes(content)
         self.assertRegex(self.run_image(101), "image .*: disk nearly full")
-        self.assertEqual((self.layers(), [path.name for path in self.cache.glob("*/*")]), ({"used"}, ["stays"]))
+        self.assertEqual([path for path in others if not path.exists()], [])
+        self.assertEqual((self.layers(), os.listdir(self.cache / "0")), ({"used"}, ["notes"]))
+
+    def test_a_store_of_another_user_stays(self) -> None:
+        os.chown(self.store + "/layers", 1, 1)
+        self.server.pages["/a.tgz"] = (200, {}, tar(*self.files("new", 45), mode="w:gz"))
+        self.assertIn("cannot fetch", self.execute(command={"value": "true", "uris": [{"value": f"http://{self.address}/a.tgz"}]}))
+        self.assertEqual(self.layers(), {"used", "older", "newer"})
 
 
 class Inodes(Bytes):

@@ -36,7 +36,9 @@ class Downloads(unittest.TestCase):
 
     def begin(self, **environment: str) -> None:
         with unittest.mock.patch.dict(os.environ, environment):
-            self.cluster = started(self, Daemon("local", "--resources", "cpus:8;mem:4096", "--allocation-interval", "20ms", *self.flags))
+            # Without a headroom, layers and cached files stay on a computer whose disk is rather full.
+            self.cluster = started(self, Daemon("local", "--resources", "cpus:8;mem:4096", "--allocation-interval", "20ms",
+                                                "--gc-disk-headroom", "0", *self.flags))
         os.chmod(self.cluster.folder.name, 0o755)
         self.tasks = Tasks(self, self.cluster, checkpoint=False)
 

@@ -91,6 +91,7 @@ class Transfers(FetchTest):
         self.server.first = {path: [self.server.pages[path], (503, {}, b""), (503, {}, b"")] for path in ("/a", "/b")}
         with ThreadPoolExecutor() as pool:
             list(pool.map(lambda uri: self.refused("too slow", "--stall-seconds-max", "1", "--uri", uri), uris))
+        wait_until(lambda: len(self.server.asked) >= 8)
         self.assertEqual(sorted(self.server.asked), ["/a"] * 4 + ["/b"] * 4)
         self.assertEqual(self.files(), {})
 

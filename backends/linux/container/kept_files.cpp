@@ -2,20 +2,18 @@
 
 #include <fcntl.h>
 #include <sys/stat.h>
-#include <sys/statvfs.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <cstdio>
-#include <filesystem>
 #include <fstream>
 #include <map>
-#include <system_error>
 #include <utility>
 #include <vector>
 
 #include "backends/linux/container/layer_lock.hpp"
 #include "backends/linux/os/descriptor.hpp"
+#include "backends/linux/os/disk_room.hpp"
 #include "backends/linux/os/folder_tree.hpp"
 #include "backends/linux/os/read_file.hpp"
 
@@ -33,12 +31,21 @@ using KeptByUse = std::multimap<std::pair<std::int64_t, std::int64_t>, KeptFile>
 
 std::vector<std::string> kept_in(const std::string& folder) {
   std::vector<std::string> names;
-  std::error_code error;
-  for (std::filesystem::directory_iterator entry(folder, error); entry != end(entry);
-       entry.increment(error)) {
-    if (entry->path().filename() != "lock") names.push_back(entry->path().filename());
-  }
+  for_each_entry(folder,
+                 [&](const std::string& path) { names.push_back(path.substr(folder.size() + 1)); });
   return names;
+}
+
+bool is_sha256(std::string_view name) {
+  constexpr std::size_t kHexDigits = 64;
+  return name.size() == kHexDigits &&
+         name.find_first_not_of("0123456789abcdef") == std::string_view::npos;
+}
+
+// A pull refuses a store whose folders are links, or belong to another user.
+bool is_own_folder(const std::string& path) {
+  struct stat about {};
+  return lstat(path.c_str(), &about) == 0 && S_ISDIR(about.st_mode) && about.st_uid == geteuid();
 }
 
 void add_kept(const std::string& folder, KeptFile file, dev_t disk, KeptByUse& all) {
@@ -61,6 +68,8 @@ void add_unused_layers(const KeptFiles& kept, dev_t disk, KeptByUse& all) {
   const std::string layers = kept.layers + "/layers/";
   const std::set<std::string> used = layers_in_use(kept);
   for (const std::string& name : kept_in(layers)) {
+    const bool left = name.ends_with(".old") || name.ends_with(".new");
+    if (!is_sha256(left ? name.substr(0, name.rfind('.')) : name)) continue;
     if (name.ends_with(".old")) {
       remove_tree(layers + name);
     } else if (name.ends_with(".new")) {
@@ -73,13 +82,14 @@ void add_unused_layers(const KeptFiles& kept, dev_t disk, KeptByUse& all) {
   }
 }
 
-// The operator may have chosen a folder that has other things, too.
 void add_cached_files(const std::string& caches, dev_t disk, KeptByUse& all) {
   for (const std::string& user : kept_in(caches)) {
     const std::string cache = caches + "/" + user;
     struct stat about {};
     if (lstat(cache.c_str(), &about) != 0 || std::to_string(about.st_uid) != user) continue;
-    for (const std::string& name : kept_in(cache)) add_kept(cache, {cache, name}, disk, all);
+    for (const std::string& name : kept_in(cache)) {
+      if (is_cached_name(name)) add_kept(cache, {cache, name}, disk, all);
+    }
   }
 }
 
@@ -106,14 +116,23 @@ void forget_images_with(const std::vector<std::string>& layers, const std::strin
 
 }  // namespace
 
+bool is_cached_name(std::string_view name) {
+  constexpr std::string_view kDigest = "sha256:";
+  if (name.starts_with(kDigest)) return is_sha256(name.substr(kDigest.size()));
+  // A path, a URL, or what a killed fetcher has left.
+  return name.starts_with("%2F") || name.find(":%2F") != std::string_view::npos ||
+         name.starts_with(".meseta-fetch-");
+}
+
 void make_room(const KeptFiles& kept, int place, const std::function<bool()>& enough) {
   struct stat disk {};
   if (fstat(place, &disk) != 0 || enough()) return;
   KeptByUse all;
   // Otherwise a process would give up while another is still removing the last layer.
   const Result<Descriptor> turn =
-      kept.layers.empty() ? refuse("no store")
-                          : lock_layers(kept.layers, kRemovalLock, LayerLock::Exclusive);
+      kept.layers.empty() || !is_own_folder(kept.layers + "/layers")
+          ? refuse("no store")
+          : lock_layers(kept.layers, kRemovalLock, LayerLock::Exclusive);
   if (turn) add_unused_layers(kept, disk.st_dev, all);
   add_cached_files(kept.fetched, disk.st_dev, all);
   std::vector<std::string> removed;
@@ -133,17 +152,11 @@ void make_room(const KeptFiles& kept, int place, const std::function<bool()>& en
 
 void keep_disk_free(const KeptFiles& kept, std::int64_t free_milli,
                     const std::atomic<bool>& stopped) {
-  const auto suffices = [&](std::uint64_t free, std::uint64_t all) {
-    return static_cast<double>(free) * 1'000 >=
-           static_cast<double>(all) * static_cast<double>(free_milli);
-  };
+  const double used_max = 1 - static_cast<double>(free_milli) / 1'000;
   for (const std::string& folder : {kept.layers, kept.fetched}) {
     const Descriptor place(open(folder.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
-    make_room(kept, place.get(), [&] {
-      struct statvfs disk {};
-      return stopped || fstatvfs(place.get(), &disk) != 0 ||
-             (suffices(disk.f_bavail, disk.f_blocks) && suffices(disk.f_favail, disk.f_files));
-    });
+    make_room(kept, place.get(),
+              [&] { return stopped || DiskRoom::of(place.get()).used() <= used_max; });
   }
 }
 

@@ -9,6 +9,7 @@
 #include <functional>
 #include <set>
 #include <string>
+#include <string_view>
 
 namespace meseta {
 
@@ -17,6 +18,10 @@ struct KeptFiles {
   std::string fetched;                // The folder with a cache for each user; empty: none.
   std::set<std::string> wanted = {};  // Names of layers that stay, as if a container used them.
 };
+
+// Whether meseta-fetch gives this name to a file in a cache. The operator may have chosen a folder
+// that has other things, too.
+[[nodiscard]] bool is_cached_name(std::string_view name);
 
 // Removes those on the disk of the open file `place` until `enough` is true, or none is left.
 void make_room(const KeptFiles& kept, int place, const std::function<bool()>& enough);

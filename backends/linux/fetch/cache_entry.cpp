@@ -15,6 +15,7 @@
 #include <system_error>
 #include <utility>
 
+#include "backends/linux/container/kept_files.hpp"
 #include "backends/linux/fetch/check_room.hpp"
 #include "backends/linux/fetch/sha256.hpp"
 #include "backends/linux/fetch/shown_text.hpp"
@@ -64,8 +65,9 @@ void remove_oldest(const std::string& folder, std::int64_t bytes_max,
   std::uintmax_t bytes = 0;
   std::error_code error;
   for (const auto& entry : fs::directory_iterator(folder, error)) {
+    if (!is_cached_name(entry.path().filename().native())) continue;
     const std::uintmax_t size = entry.file_size(error);
-    if (error || entry.path().filename() == kLock) continue;  // The agent may have removed it.
+    if (error) continue;  // The agent may have removed it.
     by_use.emplace(entry.last_write_time(error), std::pair(entry.path(), size));
     bytes += size;
   }

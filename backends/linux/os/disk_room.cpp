@@ -1,14 +1,21 @@
 #include "backends/linux/os/disk_room.hpp"
 
+#include <fcntl.h>
 #include <sys/statvfs.h>
 
 #include <algorithm>
 
+#include "backends/linux/os/descriptor.hpp"
+
 namespace meseta {
 
 DiskRoom DiskRoom::of(const std::string& folder) {
+  return of(Descriptor(open(folder.c_str(), O_PATH | O_CLOEXEC)).get());
+}
+
+DiskRoom DiskRoom::of(int file) {
   struct statvfs disk {};
-  if (statvfs(folder.c_str(), &disk) != 0) return {};
+  if (fstatvfs(file, &disk) != 0) return {};
   return {.bytes = disk.f_blocks * disk.f_frsize,
           .bytes_free = disk.f_bavail * disk.f_frsize,
           .inodes = disk.f_files,

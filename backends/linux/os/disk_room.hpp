@@ -15,6 +15,8 @@ struct DiskRoom {
 
   // Of the disk with this folder. All is 0 if there is no such folder.
   [[nodiscard]] static DiskRoom of(const std::string& folder);
+  // The same for the disk with this open file.
+  [[nodiscard]] static DiskRoom of(int file);
 
   // The used part of the bytes or of the inodes, whichever is larger: 0 to 1.
   [[nodiscard]] double used() const;

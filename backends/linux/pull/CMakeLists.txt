@@ -7,7 +7,7 @@ add_executable(meseta_pull ${sources} "${linux}/container/image_reference.cpp"
                "${PROJECT_SOURCE_DIR}/text/base64.cpp"
                "${linux}/container/kept_files.cpp" "${linux}/container/plan.cpp" "${linux}/os/folder_tree.cpp" "${linux}/os/percent.cpp"
                "${linux}/fetch/curl_client.cpp" "${linux}/fetch/check_room.cpp" "${linux}/fetch/sha256.cpp" "${linux}/fetch/shown_text.cpp"
-               "${linux}/os/read_file.cpp" "${resources}/json_value.cpp"
+               "${linux}/os/disk_room.cpp" "${linux}/os/read_file.cpp" "${resources}/json_value.cpp"
                "${resources}/text_cursor.cpp")
 meseta_compile_options(meseta_pull)
 meseta_join(meseta_pull COLD ALL)  # Its time goes to libcurl, libarchive and the kernel.
