@@ -65,6 +65,9 @@ class Processes(Docker):
         self.assertEqual(self.run_task(command, docker("named", volumes=volumes)), "1\n2\n")
         self.assertEqual([path.stat().st_uid for path in (folder, folder / "files.tar")], [0, 0])
 
+    def test_root_without_capabilities_can_use_the_sandbox(self) -> None:
+        self.run_task({"value": "touch $MESOS_SANDBOX/a", "user": "nobody"}, confined(("user", "0"), effective=[]))
+
     def killed(self, command: Any, *pairs: tuple[str, str]) -> str:
         """Its output after the first line. The grace period is longer than the test waits."""
         self.name += "_"
@@ -132,6 +135,16 @@ class AgentWithoutRoot(Processes):
         made = next(pathlib.Path(self.cluster.folder.name).glob(f"**/{self.name}/runs/latest/a"))
         subprocess.run(["rm", "-r", made], user=NOBODY, check=True)
 
+    def test_it_can_remove_what_any_user_has_left(self) -> None:
+        volume = open_folder(self)
+        line = ("set -e; cd $MESOS_SANDBOX; mkdir -p a/b; touch a/b/c; chmod 700 a/b a; "
+                f"ln -s {volume} link; if [ $(id -u) = 0 ]; then mkdir in/volume/kept; chown 5 .; fi")
+        for self.name in ("busybox", "named"):
+            self.run_task(line, docker(self.name, volumes=[{"container_path": "in/volume", "host_path": str(volume), "mode": "RW"}]))
+            sandbox = next(pathlib.Path(self.cluster.folder.name).glob(f"agents/0/slaves/*/*/*/executors/{self.name}/runs/latest"))
+            subprocess.run(["rm", "-rf", sandbox.resolve()], user=NOBODY, group=NOBODY, check=True)
+        self.assertEqual([path.stat().st_uid for path in (volume, volume / "kept")], [0, 0])
+
 
 class Shells(Docker):
     killed = Processes.killed
@@ -164,19 +177,32 @@ class Rights(Docker):
         self.name = "parameter"
         self.assertEqual(self.run_task(command, confined(("volume", "./own:/own"), ("user", "7"))).split()[0], "7")
 
-    def test_all_users_of_a_group_can_use_a_shared_folder(self) -> None:
+    def launch_group(self, path: str, **lines: str) -> None:
+        """A task for each user, with this folder of the executor at /shared."""
         self.framework.until(lambda: self.framework.offered_cpus() >= 2)
         offers, small = list(self.framework.offers.values()), [scalar("cpus", 0.1), scalar("mem", 32), scalar("disk", 1)]
+        self.framework.offers.clear()
         shared = {"container_path": "/shared", "mode": "RW",
-                  "source": {"type": "SANDBOX_PATH", "sandbox_path": {"type": "PARENT", "path": "a"}}}
+                  "source": {"type": "SANDBOX_PATH", "sandbox_path": {"type": "PARENT", "path": path}}}
         tasks = [{"name": user, "task_id": {"value": user}, "agent_id": offers[0]["agent_id"], "resources": small,
-                  "command": {"value": f"touch /shared/{user}", "user": user}, "container": docker("named", volumes=[shared])}
-                 for user in ("root", "nobody")]
-        group = {"executor": {"type": "DEFAULT", "executor_id": {"value": "pod"}, "resources": small}, "task_group": {"tasks": tasks}}
-        self.framework.call("ACCEPT", accept={"offer_ids": [offer["id"] for offer in offers],
+                  "command": {"value": line, "user": user}, "container": docker("named", volumes=[shared])}
+                 for user, line in lines.items()]
+        group = {"executor": {"type": "DEFAULT", "executor_id": {"value": self.name}, "resources": small}, "task_group": {"tasks": tasks}}
+        self.framework.call("ACCEPT", accept={"offer_ids": [offer["id"] for offer in offers], "filters": {"refuse_seconds": 0},
                                               "operations": [{"type": "LAUNCH_GROUP", "launch_group": group}]})
+
+    def test_all_users_of_a_group_can_use_a_shared_folder(self) -> None:
+        self.launch_group("a/b", root="touch /shared/1", nobody="touch /shared/2")
         for user in ("root", "nobody"):
             self.assertEqual(self.framework.end(user)[0], "TASK_FINISHED", self.framework.end(user))
+
+    def test_no_shared_folder_is_made_behind_a_link(self) -> None:
+        outside = open_folder(self)
+        self.launch_group("a", nobody=f"ln -s {outside} /shared/link; sleep 1000; true")
+        wait_until(lambda: any(pathlib.Path(self.cluster.folder.name).glob(f"agents/0/slaves/*/*/*/*/{self.name}/runs/latest/a/link")))
+        self.launch_group("a/link/new", root="true")
+        self.framework.end("root")
+        self.assertEqual([path for path in outside.iterdir() if path.stat().st_mode & 0o002], [])
 
     def test_a_label_keeps_root(self) -> None:
         labels = {"labels": [{"key": "meseta.ignore_image_user", "value": "true"}]}

@@ -17,7 +17,7 @@ inline constexpr const char* kDestroyFile = ".destroy";
 
 // An ORDER is `NAME=VALUE`, and says what the request in the plan cannot say. These are the names.
 inline constexpr const char* kFolder = "folder";  // A volume's source, relative to the sandbox.
-inline constexpr const char* kSharedFolder = "shared-folder";  // One for all tasks of a group.
+inline constexpr const char* kSharedFolder = "shared-folder";  // Relative to that of a group.
 inline constexpr const char* kNeedsRoot = "needs-root";        // A field that works only for root.
 inline constexpr const char* kVersion = "version";  // `MINOR PARAMETER`: the oldest API with it.
 inline constexpr const char* kNetwork = "network";  // `NAME JSON`: a further network to join.

@@ -62,7 +62,7 @@ Result<void> add_volume(const Volume& volume, const ContainerConfig& container,
     case Volume::From::Parent:
       source =
           container.parent.empty() ? in_sandbox(source, body) : container.parent + "/" + source;
-      if (!container.parent.empty()) body.order(keeper_protocol::kSharedFolder, source);
+      if (!container.parent.empty()) body.order(keeper_protocol::kSharedFolder, volume.path);
       break;
     case Volume::From::Other:
       return refuse("volumes: expected a host_path, a sandbox_path or a docker_volume");

@@ -12,10 +12,10 @@
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
-#include <system_error>
 #include <utility>
 #include <vector>
 
+#include "backends/linux/container/init_protocol.hpp"
 #include "backends/linux/containerizers/docker/keeper/container_user.hpp"
 #include "backends/linux/containerizers/docker/keeper/image_pull.hpp"
 #include "backends/linux/containerizers/docker/keeper/parameter_files.hpp"
@@ -51,12 +51,26 @@ std::string address_of(const DockerEngine::Answer& state) {
   return {};
 }
 
-// For tasks of all users. If this fails, the engine says why.
-void make_shared_folder(const std::string& path) {
+// For tasks of all users, in the sandbox of their executor (container/sandbox.hpp). They can have
+// put links there, and no folder that is open to all may appear where those lead. If this fails,
+// the engine makes the folder or says why not.
+void make_shared_folder(const std::filesystem::path& path) {
+  constexpr int kNoLink = O_PATH | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC;
   const mode_t mask = umask(0);
-  std::error_code error;
-  std::filesystem::create_directories(path, error);
+  Descriptor folder(open("../..", kNoLink));
+  for (const std::filesystem::path& part : path.relative_path()) {
+    mkdirat(folder.get(), part.c_str(), 0777);
+    folder = Descriptor(openat(folder.get(), part.c_str(), kNoLink));
+  }
   umask(mask);
+}
+
+// Root needs no access to the sandbox while it has the engine's usual capabilities.
+bool drops_capabilities(const DockerEngine::Answer& state) {
+  const auto parsed = parse_json(state.body);
+  const JsonValue* const host = parsed ? parsed->find("HostConfig") : nullptr;
+  const JsonValue* const dropped = host == nullptr ? nullptr : host->find("CapDrop");
+  return dropped != nullptr && !dropped->items.empty();
 }
 
 void warn(const std::string& text) { std::fprintf(stderr, "WARNING: %s\n", text.c_str()); }
@@ -205,6 +219,10 @@ Result<void> Launch::create() {
   container_.id = made->value("Id");
   // It is not synced: no process survives a crash of the computer.
   std::ofstream(docker.record + keeper_protocol::kIdFile) << container_.id;
+  // Room for what is written later: the container may fill the disk at once.
+  for (const char* const file : {"", keeper_protocol::kOomFile}) {
+    std::ofstream(docker.record + file + init_protocol::kDraft) << ' ';
+  }
   show_warnings(*made);
   TRY(join_networks());
   return admit_user();
@@ -233,6 +251,7 @@ Result<void> Launch::admit_user() {
     return refuse(field + ": Docker gives them only to root, but the container has user " +
                   std::to_string(user->uid) + "; use the Mesos containerizer");
   }
+  if (user->uid == 0 && !drops_capabilities(*state)) return {};
   auto opened = open_sandbox_to(*user, owner_.uid);
   if (opened || geteuid() == 0) return opened;
   warn(opened.error().message);  // Not all file systems have access lists; not all tasks need one.

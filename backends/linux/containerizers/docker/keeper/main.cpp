@@ -19,6 +19,7 @@
 #include "backends/linux/containerizers/docker/container_processes.hpp"
 #include "backends/linux/containerizers/docker/keeper/exec.hpp"
 #include "backends/linux/containerizers/docker/keeper/launch.hpp"
+#include "backends/linux/containerizers/docker/keeper/sandbox_return.hpp"
 #include "backends/linux/containerizers/docker/keeper/watch.hpp"
 #include "backends/linux/containerizers/docker/keeper_protocol.hpp"
 #include "backends/linux/init/duty.hpp"
@@ -36,10 +37,11 @@ constexpr Duration kLastRequests = seconds(10);
 void note_oom(DockerEngine engine, const ContainerPlan::Docker& container) {
   const auto state = engine.ask("GET", "/containers/" + container.name + "/json");
   if (!state || state->value("State.OOMKilled") != "true") return;
-  std::ofstream(container.record + keeper_protocol::kOomFile) << state->value("HostConfig.Memory");
+  static_cast<void>(init::write_file(container.record + keeper_protocol::kOomFile,
+                                     state->value("HostConfig.Memory")));
 }
 
-void destroy(DockerEngine engine, const ContainerPlan::Docker& container) {
+bool destroy(DockerEngine engine, const ContainerPlan::Docker& container) {
   const auto remove = [&]() -> Result<void> {
     const auto answer = engine.remove(container.name);
     TRY(answer);
@@ -48,8 +50,9 @@ void destroy(DockerEngine engine, const ContainerPlan::Docker& container) {
     return refuse(answer->message());
   };
   std::string report;
-  static_cast<void>(take_step("destroy", remove, report));
+  const bool gone = take_step("destroy", remove, report).has_value();
   std::ofstream(container.record + keeper_protocol::kDestroyFile) << report;
+  return gone;
 }
 
 // None: it is not known how the container ended.
@@ -76,7 +79,8 @@ bool keep(const ContainerPlan& plan, char** arguments, const sigset_t& signals) 
   close(protocol::kReportPipe);
   Watch::End end{.killed = launch.ended()};
   std::optional<std::string> status;
-  if (launched) {
+  const bool ran = launched.has_value();
+  if (ran) {
     end = Watch(engine, *std::move(launched))
               .run(signals, init::AgentWatch(arguments[3]), init::Output(arguments[4]));
   } else if (!end.killed) {
@@ -88,7 +92,14 @@ bool keep(const ContainerPlan& plan, char** arguments, const sigset_t& signals) 
   if (end.code.value_or(0) != 0 && !end.killed) note_oom(engine.with(brief), plan.docker);
   // First the status: after a kill the agent does not wait long for this process.
   const bool written = status && init::write_file(folder + protocol::kStatusFile, *status);
-  if (launch.created()) destroy(engine.with(brief), plan.docker);
+  if (launch.created() && destroy(engine.with(brief), plan.docker) && ran) {
+    const auto returned =
+        return_sandbox(plan.docker, arguments[0], engine.with({.timeout = timeout}));
+    if (!returned) {
+      std::fprintf(stderr, "WARNING: cannot return the sandbox to the agent: %s\n",
+                   returned.error().message.c_str());
+    }
+  }
   return written;
 }
 
@@ -116,6 +127,9 @@ int main(char** arguments) {
 
 int main(int argc, char** argv) {
   namespace protocol = meseta::init_protocol;
+  if (argc == 2 && std::string_view(argv[1]) == meseta::docker::kReturnFolders) {
+    return meseta::docker::return_folders();
+  }
   const std::string_view first = argc > 4 ? argv[1] : "";
   if (first == protocol::kExec) {
     return meseta::docker::check(argv[2], argv[3], {argv + 4, argv + argc});

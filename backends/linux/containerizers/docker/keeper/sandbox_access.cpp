@@ -84,7 +84,7 @@ Result<void> open_tree(const std::filesystem::path& name, const init::Ids& user,
 }  // namespace
 
 Result<void> open_sandbox_to(const init::Ids& user, uid_t owner) {
-  if (user.uid == owner || user.uid == 0) return {};
+  if (user.uid == owner) return {};
   const auto opened = open_tree(".", user, owner, 0);
   if (opened) return {};
   return refuse("cannot open the sandbox to user " + std::to_string(user.uid) + ": " +

@@ -3,7 +3,10 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <cerrno>
 #include <cstdint>
+
+#include "backends/linux/init/program.hpp"
 
 namespace meseta::docker {
 
@@ -17,24 +20,28 @@ std::size_t size_in(std::string_view head) {
   return size;
 }
 
-// If the disk is full, the output is lost.
-void write_all(int file, std::string_view data) {
-  while (!data.empty()) {
-    const ssize_t size = ::write(file, data.data(), data.size());
-    if (size <= 0) return;
-    data.remove_prefix(static_cast<std::size_t>(size));
-  }
-}
-
 }  // namespace
 
+void Streams::write_to(int file, std::string_view data) {
+  const std::size_t rest = data.size() - init::write_all(file, data);
+  if (rest == 0) return tell_loss();
+  if (errno == ENOSPC || errno == EDQUOT) lost_ += rest;
+}
+
+void Streams::tell_loss() {
+  if (lost_ == 0) return;
+  const std::string line =
+      "meseta-docker: " + std::to_string(lost_) + " bytes of output were lost: the disk was full\n";
+  if (init::write_all(STDERR_FILENO, line) == line.size()) lost_ = 0;
+}
+
 void Streams::write(std::string_view part) {
-  if (terminal_) return write_all(STDOUT_FILENO, part);
+  if (terminal_) return write_to(STDOUT_FILENO, part);
   unread_.append(part);
   std::string_view left = unread_;
   while (left.size() >= kHeadBytes && left.size() - kHeadBytes >= size_in(left)) {
     const std::size_t size = size_in(left);
-    write_all(left.front() == 2 ? STDERR_FILENO : STDOUT_FILENO, left.substr(kHeadBytes, size));
+    write_to(left.front() == 2 ? STDERR_FILENO : STDOUT_FILENO, left.substr(kHeadBytes, size));
     left.remove_prefix(kHeadBytes + size);
   }
   unread_.erase(0, unread_.size() - left.size());

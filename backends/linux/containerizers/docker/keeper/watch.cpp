@@ -69,6 +69,7 @@ Watch::End Watch::run(const sigset_t& signals, init::AgentWatch agent, const ini
     if (grace_.expired() || (!forced_ && agent.expired())) kill(true);
     files.shorten();
   }
+  streams_.tell_loss();
   return end_;
 }
 
