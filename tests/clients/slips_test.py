@@ -74,12 +74,14 @@ class Slips(ServiceCase):
             self.assertIn("MESETA_MASTER is empty", told, command)
         self.meseta("kill", "web.1", "--master", self.masters)
 
-    def test_the_default_folder_is_not_that_of_another_master(self) -> None:
+    def test_another_address_of_the_master_is_only_worth_a_warning(self) -> None:
         self.use_default_folder()
-        self.meseta("scale", "web=1")
-        self.variables["MESETA_MASTER"] = f"unix://{self.folder}/staging"
-        self.assertIn("but MESETA_MASTER is", self.meseta("down", status=2))
-        self.assertEqual(self.running(), ["web.1"])
+        alias = self.masters.replace("127.0.0.1", "localhost")
+        self.variables["MESETA_MASTER"] = f"{alias},{self.masters}"
+        self.assertNotIn("warning", self.meseta("scale", "web=1"))
+        self.variables["MESETA_MASTER"] = alias
+        self.assertIn(f"use the master {self.masters}, but MESETA_MASTER is {alias}", self.meseta("scale", "web=2"))
+        self.assertEqual(self.tasks(), ["web.1", "web.2"])
 
     def test_mark_gone_does_not_choose_among_agents(self) -> None:
         twins = [started(self, Daemon("agent", "--master", self.masters, "--hostname", "twin")) for _ in range(2)]

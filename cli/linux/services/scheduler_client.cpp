@@ -181,16 +181,16 @@ bool share_a_master(const std::string& some, const std::string& others) {
          addresses.end();
 }
 
-Result<void> check_meant_cluster(const Flags& flags, const StateFolder& folder) {
+void warn_of_other_master(const Flags& flags, const StateFolder& folder) {
   const bool named =
       flags.has("state-dir") || flags.has("framework") || !variable("MESETA_STATE_DIR").empty();
   const std::string meant = variable("MESETA_MASTER");
-  if (named || meant.empty() || !parse_addresses(meant)) return {};
+  if (named || meant.empty() || !parse_addresses(meant)) return;
   const std::string used = folder.report().value_or(ServicesReport()).framework.masters;
-  if (used.empty() || share_a_master(used, meant)) return {};
-  return refuse("the services of " + folder.path() + " use the master " + used +
-                ", but MESETA_MASTER is " + meant +
-                "; name the folder that you mean with --state-dir");
+  if (used.empty() || share_a_master(used, meant)) return;
+  complain(without_controls("warning: the services of " + folder.path() + " use the master " +
+                            used + ", but MESETA_MASTER is " + meant +
+                            "; only --state-dir and --framework choose other services"));
 }
 
 Result<Duration> wait_in(const Flags& flags) {

@@ -18,8 +18,9 @@ namespace meseta::cli {
 [[nodiscard]] Result<StateFolder> state_folder_in(const Flags& flags, bool create = false);
 // Whether two lists of addresses have one in common.
 [[nodiscard]] bool share_a_master(const std::string& some, const std::string& others);
-// Refuses the default folder if MESETA_MASTER names another cluster than its services use.
-[[nodiscard]] Result<void> check_meant_cluster(const Flags& flags, const StateFolder& folder);
+// If the default folder's services use no address of MESETA_MASTER. That is no error, because a
+// cluster has many addresses: aliases, proxies and standby masters.
+void warn_of_other_master(const Flags& flags, const StateFolder& folder);
 [[nodiscard]] Result<Duration> wait_in(const Flags& flags);
 
 // Prints the answer to the request, and then each change of the services that it is about. Returns

@@ -68,7 +68,7 @@ Result<int> request_change(const Flags& flags, ChangeKind kind) {
   if (!folder->has_scheduler()) {
     return refuse("no scheduler runs in " + folder->path() + "; start it with `meseta up -d`");
   }
-  TRY(check_meant_cluster(flags, *folder));
+  warn_of_other_master(flags, *folder);
   if (change->subjects.empty() && !flags.has("yes")) TRY(confirm_removal_of_all(*folder));
   ChangeRequest asked{.change = *change};
   if (kind == ChangeKind::Restart) {
