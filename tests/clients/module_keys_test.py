@@ -64,6 +64,15 @@ class KeySets(ModuleCase):
         for wrong in (signers[0].token(), signers[1].token({"kid": "RS512"}), Signer("ES256").token(), Signer("RS256", "HS256").token()):
             self.assertIn("has no valid signature", self.why_not(wrong))
 
+    def test_a_token_cannot_choose_a_weaker_algorithm(self) -> None:
+        one = Signer("one", "RS512")
+        self.start(key_set(one.jwk(alg="RS512")))
+        self.assertEqual(self.why_not(one.token()), "")
+        for algorithm, key in (("RS256", one.key), ("none", None)):
+            one.algorithm, one.key = algorithm, key
+            for header in (None, {}):
+                self.assertIn("has no valid signature of RS512", self.why_not(one.token(header)))
+
     def test_keys_are_rotated_without_a_restart(self) -> None:
         old, new = Signer("old"), Signer("new")
         self.start(key_set(old.jwk()))
