@@ -1,5 +1,6 @@
 #include "cli/linux/services/image_choices.hpp"
 
+#include <algorithm>
 #include <cstdlib>
 #include <map>
 #include <set>
@@ -18,6 +19,8 @@ using ChosenImage = services::ChangeFacts::Image;
 using ChoiceKind = services::ImageChoice::Kind;
 
 constexpr std::size_t kLookupsAtOnceMax = 16;
+constexpr Duration kLookupTimeout = seconds(15);
+constexpr Duration kHintTimeout = seconds(1);  // For a digest that is only reported.
 
 Result<std::string> registry_in(const Flags& flags) {
   const char* const set = std::getenv("MESETA_DOCKER_REGISTRY");
@@ -39,10 +42,20 @@ std::vector<ChosenImage> images_of(const services::Change& change, const service
 
 bool has_digest(const std::string& name) { return name.find('@') != std::string::npos; }
 
-bool names_no_registry(const std::string& name) {
+// Empty: the name has none.
+std::string registry_named_by(const std::string& name) {
   const std::string none = "none.invalid";
   const auto image = parse_image_reference(name, none);
-  return image && image->registry == none;
+  return !image || image->registry == none ? "" : image->registry;
+}
+
+bool keeps_its_version(const services::Service* service, const services::Stack& stack) {
+  if (service == nullptr || service->removed || service->stage == services::Service::Stage::Stopped)
+    return false;
+  return std::any_of(stack.services.begin(), stack.services.end(), [&](const auto& spec) {
+    return spec.name == service->name && spec.task == service->target.task &&
+           spec.terms.schedule == service->terms.schedule;
+  });
 }
 
 bool pulls_only_if_missing(const Flags& flags, const services::Service* service) {
@@ -51,15 +64,28 @@ bool pulls_only_if_missing(const Flags& flags, const services::Service* service)
          !has_digest(service->target.task.image);
 }
 
+// A silent registry is awaited once, whatever the number of its images.
 std::map<std::string, Result<std::string>> digests_of(const std::set<std::string>& names,
-                                                      const std::string& registry) {
+                                                      const std::string& registry,
+                                                      Duration timeout) {
   std::map<std::string, Result<std::string>> digests;
+  std::set<std::string> silent;
+  std::set<std::string> answering;
   for (auto next = names.begin(); next != names.end();) {
     std::map<std::string, TagLookup> lookups;
     for (; next != names.end() && lookups.size() < kLookupsAtOnceMax; ++next) {
-      lookups.try_emplace(*next, *next, registry);
+      const std::string named = registry_named_by(*next);
+      if (silent.contains(named) && !answering.contains(named)) {
+        digests.emplace(*next, refuse("its registry has not answered for another image"));
+      } else {
+        lookups.try_emplace(*next, *next, registry);
+      }
     }
-    for (const auto& [name, lookup] : lookups) digests.emplace(name, lookup.finish());
+    for (const auto& [name, lookup] : lookups) {
+      const auto digest = lookup.finish(timeout);
+      (digest || lookup.age() < timeout ? answering : silent).insert(registry_named_by(name));
+      digests.emplace(name, digest);
+    }
   }
   return digests;
 }
@@ -108,20 +134,29 @@ Result<std::vector<ChosenImage>> choose_images(const Flags& flags, const StateFo
   const auto stored = folder.load();
   TRY(stored);
   std::vector<ChosenImage> images = images_of(change, stored->state);
-  std::set<std::string> tags;
+  std::set<std::string> needed;
+  std::set<std::string> hints;
   for (ChosenImage& image : images) {
-    const bool kept =
-        has_digest(image.name) || pulls_only_if_missing(flags, stored->state.find(image.service));
+    const services::Service* const service = stored->state.find(image.service);
+    const bool kept = has_digest(image.name) || pulls_only_if_missing(flags, service);
     image.choice.kind = kept ? ChoiceKind::Kept : ChoiceKind::Tag;
-    if (!kept) tags.insert(image.name);
+    if (kept) continue;
+    if (!keeps_its_version(service, change.stack)) {
+      needed.insert(image.name);
+    } else if (!service->target.image.digest.empty()) {
+      hints.insert(image.name);
+    }
   }
-  const auto digests = digests_of(tags, *registry);
+  for (const std::string& name : needed) hints.erase(name);
+  auto digests = digests_of(needed, *registry, kLookupTimeout);
+  digests.merge(digests_of(hints, *registry, kHintTimeout));
   for (ChosenImage& image : images) {
-    if (image.choice.kind != ChoiceKind::Tag) continue;
+    if (image.choice.kind != ChoiceKind::Tag || !digests.contains(image.name)) continue;
+    const services::Service* const service = stored->state.find(image.service);
     if (const Result<std::string>& digest = digests.at(image.name)) {
-      image.choice = {ChoiceKind::Digest, *digest, names_no_registry(image.name)};
-    } else {
-      warn_unresolved(image, digest.error().message, stored->state.find(image.service));
+      image.choice = {ChoiceKind::Digest, *digest, registry_named_by(image.name).empty()};
+    } else if (!keeps_its_version(service, change.stack)) {
+      warn_unresolved(image, digest.error().message, service);
     }
   }
   return images;

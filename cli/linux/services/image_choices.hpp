@@ -11,7 +11,7 @@ namespace meseta::cli {
 // The line with --pull and --docker-registry.
 [[nodiscard]] CommandLine with_image_flags(CommandLine line);
 
-// Asks the registries, and warns of each tag that it cannot resolve.
+// Asks the registries, and warns of each tag of a new version that it cannot resolve.
 [[nodiscard]] Result<std::vector<services::ChangeFacts::Image>> choose_images(
     const Flags& flags, const StateFolder& folder, const services::Change& change);
 

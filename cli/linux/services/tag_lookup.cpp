@@ -25,7 +25,6 @@ namespace meseta::cli {
 
 namespace {
 
-constexpr Duration kLookupTimeout = seconds(15);
 constexpr std::chrono::milliseconds kLookupPoll{5};
 constexpr std::size_t kLookupAnswerMax = 1'000;  // Bytes.
 
@@ -61,13 +60,13 @@ TagLookup::TagLookup(const std::string& image, const std::string& registry)
     : output_(memfd_create("digest", MFD_CLOEXEC)),
       process_(start_lookup(image, registry, output_.get())) {}
 
-Result<std::string> TagLookup::finish() const {
+Result<std::string> TagLookup::finish(Duration timeout) const {
   TRY(process_);
   for (; waitpid(*process_, nullptr, WNOHANG) == 0; std::this_thread::sleep_for(kLookupPoll)) {
-    if (started_.elapsed() < kLookupTimeout) continue;
+    if (age() < timeout) continue;
     ::kill(*process_, SIGKILL);
     waitpid(*process_, nullptr, 0);
-    return refuse("no answer within " + print_duration(kLookupTimeout.ns));
+    return refuse("no answer within " + print_duration(timeout.ns));
   }
   std::string answer(kLookupAnswerMax, '\0');
   const ssize_t size = pread(output_.get(), answer.data(), answer.size(), 0);

@@ -15,8 +15,9 @@ class TagLookup {
   // `registry`: of names without one.
   TagLookup(const std::string& image, const std::string& registry);
 
-  // Waits for the digest. It must be called once.
-  [[nodiscard]] Result<std::string> finish() const;
+  // Waits for the digest, until `timeout` after the start. It must be called once.
+  [[nodiscard]] Result<std::string> finish(Duration timeout) const;
+  [[nodiscard]] Duration age() const { return started_.elapsed(); }
 
  private:
   Descriptor output_;
