@@ -117,7 +117,7 @@ class ServiceTaskWriter {
     Docker& docker = *to.mutable_docker();
     docker.set_image(image_name());
     if (instance_.pulls) docker.set_force_pull_image(true);
-    if (task_.user == "root") {
+    if (task_.user == "root" && !instance_.image_user) {
       mesos::v1::Parameter& user = *docker.add_parameters();
       user.set_key("user");
       user.set_value("0:0");
@@ -158,7 +158,7 @@ Text service_payload(const std::string& service, const services::TaskSpec& task,
   if (writer.needs_container()) writer.write_container(*info.mutable_container());
   if (task.health.kind != CheckKind::None) writer.write_health(*info.mutable_health_check());
   writer.write_discovery(service, *info.mutable_discovery());
-  if (task.user == "root" && !task.image.empty() && !instance.docker) {
+  if (task.user == "root" && !instance.image_user && !task.image.empty() && !instance.docker) {
     mesos::v1::Label& label = *info.mutable_labels()->add_labels();
     label.set_key(kIgnoreImageUserLabel);
     label.set_value("true");

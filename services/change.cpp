@@ -18,6 +18,14 @@ std::string version_text(const Version& version) {
   return "version " + std::to_string(version.number);
 }
 
+bool inherits_user(const Service& service, const TaskSpec& task) {
+  const auto hands_down = [&](const Version& earlier) {
+    return earlier.image.keeps_earlier_user() && earlier.task.image == task.image &&
+           earlier.task.user == task.user;
+  };
+  return hands_down(service.target) || (service.stable && hands_down(*service.stable));
+}
+
 // If the tag was not resolved, a digest stays: agents that have pulled it do not know it by the
 // tag.
 ImageChoice image_for(const Service& service, const TaskSpec& task, const ChangeFacts& facts) {
@@ -25,7 +33,9 @@ ImageChoice image_for(const Service& service, const TaskSpec& task, const Change
       service.target.task.image == task.image ? service.target.image : ImageChoice();
   for (const ChangeFacts::Image& image : facts.images) {
     if (image.service != service.name || image.name != task.image) continue;
-    if (image.choice.kind != ImageChoice::Kind::Tag || present.digest.empty()) return image.choice;
+    if (image.choice.kind != ImageChoice::Kind::Tag || present.digest.empty())
+      present = image.choice;
+    present.inherited = inherits_user(service, task);
   }
   return present;
 }

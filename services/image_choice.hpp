@@ -19,6 +19,10 @@ struct ImageChoice {
   Kind kind = Kind::None;
   std::string digest;
   bool tentative = false;  // The name has no registry, and no agent has run the digest yet.
+  bool inherited = false;  // The name is that of an earlier version of the kind None.
+
+  // Its instances keep the user that they had in format 1, which owns the files in their volumes.
+  [[nodiscard]] bool keeps_earlier_user() const { return kind == Kind::None || inherited; }
 
   // The tag is known to lead to another image than `earlier` has, or may have.
   [[nodiscard]] bool supersedes(const ImageChoice& earlier) const {
@@ -27,7 +31,7 @@ struct ImageChoice {
 
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
-    visit_all(v, self.kind, self.digest, self.tentative);
+    visit_all(v, self.kind, self.digest, self.tentative, self.inherited);
   }
 };
 

@@ -44,7 +44,7 @@ bool pull_otherwise(Service& service, const Instance& ended, const std::string& 
   if (ended.digest.empty() || ended.version != service.target.number) return false;
   ImageChoice& image = service.target.image;
   if (image.tentative && is_about_a_pull(why)) {
-    image = {.kind = ImageChoice::Kind::Tag};
+    image = {.kind = ImageChoice::Kind::Tag, .inherited = image.inherited};
     service.pull_warning = "agents use the tag, as " + ended.hostname + " lacks the digest: " + why;
   }
   return image.digest.empty();

@@ -26,11 +26,12 @@ Ref<Supervision> supervision_of(const TaskSpec& task) {
   return terms == Supervision() ? nullptr : make_ref(terms);
 }
 
-// In the Mesos containerizer, a version from state of format 1 has the user of the scheduler, which
-// owns the files in its volumes.
+// In format 1, `root` meant the user of the image, and no user meant it only in Docker.
 bool runs_as_image_user(const Version& version, bool docker) {
-  return !version.task.image.empty() && version.task.user.empty() &&
-         (docker || version.image.kind != ImageChoice::Kind::None);
+  const TaskSpec& task = version.task;
+  if (task.image.empty()) return false;
+  if (!version.image.keeps_earlier_user()) return task.user.empty();
+  return task.user == "root" || (docker && task.user.empty());
 }
 
 Time send_kills(Service& service, Time now, Calls& calls) {

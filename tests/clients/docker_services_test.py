@@ -5,6 +5,7 @@ import base64
 import json
 import pathlib
 import shutil
+import socket
 import unittest
 import unittest.mock
 from typing import Any
@@ -58,16 +59,17 @@ class Images(ServiceCase):
     def push(self, build: str) -> None:
         image(build).push(self.registry.address, "web")
 
-    def said(self) -> list[str]:
+    def said(self, name: str = "web") -> list[str]:
         def lines() -> list[str]:
-            return ["".join(agent.output(task) or "" for agent in self.agents).strip() for task in self.tasks()]
+            return ["".join(agent.output(task) or "" for agent in self.agents).strip() for task in self.tasks(name)]
 
         self.until(lambda: all(lines()))
         return lines()
 
-    def as_nobody(self) -> None:
+    def as_nobody(self, meseta: str = MESETA) -> None:
         """All commands from now on, and so the scheduler, run as that user."""
-        for program in pathlib.Path(MESETA).parent.glob("meseta*"):
+        for program in pathlib.Path(meseta).parent.glob("meseta*"):
+            (self.folder / program.name).unlink(missing_ok=True)
             shutil.copy(program, self.folder)
         wrapper = self.folder / "as-nobody"
         wrapper.write_text(f'#!/bin/sh\nchmod a+rX {self.folder}/meseta* {self.folder}/services.yaml\n'
@@ -87,7 +89,7 @@ class Images(ServiceCase):
         self.assertEqual(self.said(), ["2", "2"])
         self.assertIn(digest(image("2").manifest), told)
         self.push("3")
-        self.assertIn("unchanged; its tag has another image now", self.up(web(self.name)))
+        self.until(lambda: "unchanged; its tag has another image now" in self.up(web(self.name)))
         first.kill()
         first.wait()
         self.scheduler()
@@ -101,6 +103,17 @@ class Images(ServiceCase):
         self.registry.close()
         self.assertIn("it keeps its image, which may be old", self.meseta("restart", "web"))
         self.assertEqual(self.said(), ["build 3", "build 3"])
+
+    def test_an_unchanged_service_needs_no_registry(self) -> None:
+        self.push("1")
+        self.cluster()
+        self.scheduler()
+        self.up(web("web", instances=0))
+        silent = self.enterContext(socket.create_server(("127.0.0.1", 0)))
+        self.variables["MESETA_DOCKER_REGISTRY"] = f"127.0.0.1:{silent.getsockname()[1]}"
+        told = self.up(web("web", instances=0))
+        self.assertIn("web: unchanged\n", told)
+        self.assertNotIn("warning", told)
 
     def test_agents_pull_the_tag_if_only_they_have_the_login(self) -> None:
         started(self, Registry("ann"))
@@ -147,6 +160,32 @@ class Images(ServiceCase):
         for more, uid in (({}, "1234"), ({"user": "nobody"}, "65534"), ({"user": "root"}, "0")):
             self.up(web(self.name, "$(id -u)", **more))
             self.assertEqual(self.said(), [uid, uid], more)
+
+    def test_services_of_a_released_scheduler_keep_their_users_until_their_image_changes(self) -> None:
+        def both(name: str) -> list[Json]:
+            return [web(name, "$(id -u)"), web(name, "$(id -u)", user="root") | {"name": "admin"}]
+
+        def users() -> list[list[str]]:
+            return [sorted(self.said(name)) for name in ("web", "admin")]
+
+        self.as_nobody(self.released())
+        self.push("1")
+        self.cluster()
+        older = self.scheduler()
+        self.up(*both(self.name))
+        tasks = self.tasks() + self.tasks("admin")
+        older.terminate()
+        older.wait()
+        self.as_nobody()
+        self.scheduler()
+        self.assertEqual(self.up(*both(self.name)).count(": unchanged\n"), 2)
+        self.assertEqual(self.tasks() + self.tasks("admin"), tasks)
+        self.meseta("scale", "web=0,admin=0")
+        for line in ("scale web=2,admin=2", "restart web,admin"):
+            self.meseta(*line.split())
+            self.assertEqual(users(), [["1234", "65534"], ["1234", "1234"]], line)
+        self.up(*both(self.name + ":latest"))
+        self.assertEqual(users(), [["1234", "1234"], ["0", "0"]])
 
     def test_the_user_of_an_image_needs_the_right_to_be_root(self) -> None:
         self.push("1")

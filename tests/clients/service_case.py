@@ -1,5 +1,6 @@
 """A test case with a folder for services files, and schedulers of services that end with the test."""
 
+import glob
 import json
 import math
 import os
@@ -26,7 +27,6 @@ def service(name: str = "web", command: str = "exec sleep 600", **more: Any) -> 
 
 class ServiceCase(unittest.TestCase):
     masters = ""  # Their addresses.
-    up_flags: tuple[str, ...] = ()
 
     def setUp(self) -> None:
         self.folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory(prefix="meseta-")))
@@ -58,6 +58,20 @@ class ServiceCase(unittest.TestCase):
         self.until(lambda: self.log().count(" scheduler_") > before)
         return process
 
+    def released(self) -> str:
+        """A released program that has services."""
+        programs = [os.environ["MESETA_RELEASED"]] if "MESETA_RELEASED" in os.environ else []
+        for archive in () if programs else sorted(glob.glob("../shared/released/*.tar.xz")):
+            folder = self.folder / os.path.basename(archive)
+            folder.mkdir()
+            subprocess.run(["tar", "-xf", archive, "-C", folder], check=True)
+            programs.append(str(folder / "meseta"))
+        for program in programs:
+            text = subprocess.run([program, "help", "up"], capture_output=True, text=True, check=False).stdout
+            if "--standby" in text and "--pull" not in text:
+                return program
+        raise unittest.SkipTest("needs MESETA_RELEASED (optional)")
+
     def log(self) -> str:
         log = self.folder / "log"
         return log.read_text()[-100_000:] if log.exists() else ""
@@ -74,7 +88,10 @@ class ServiceCase(unittest.TestCase):
         return str(self.folder / "services.yaml")
 
     def up(self, *services: Json, status: int = 0, wait: str = "200s", **more: Any) -> str:
-        return self.meseta("up", self.file(*services, **more), "--wait", wait, *self.up_flags, status=status)
+        """Tags are resolved only in a test that names a registry of its own."""
+        has_images = any("image" in one for one in (*services, *more.get("jobs", ())))
+        flags = ("--pull", "missing") if has_images and "MESETA_DOCKER_REGISTRY" not in self.variables else ()
+        return self.meseta("up", self.file(*services, **more), "--wait", wait, *flags, status=status)
 
     def ps(self, name: str = "web") -> Json:
         return json.loads(self.meseta("ps", name, "--json"))["services"][0]

@@ -101,7 +101,6 @@ class Guide(WithProxy):
 
 class Containers(WithProxy):
     engine: Engine
-    up_flags = ("--pull", "missing")  # No test asks the registry of Docker.
 
     @classmethod
     def setUpClass(cls) -> None:

@@ -1,9 +1,6 @@
 #!/usr/bin/env python3
 """Services of a released scheduler go on under this one. MESETA_RELEASED is as in identity_test.py."""
 
-import glob
-import os
-import subprocess
 import unittest
 import unittest.mock
 
@@ -12,20 +9,6 @@ from service_case import QUICK_MASTER, ServiceCase, service
 
 
 class Upgrade(ServiceCase):
-    def released(self) -> str:
-        """A released program that has services."""
-        programs = [os.environ["MESETA_RELEASED"]] if "MESETA_RELEASED" in os.environ else []
-        for archive in () if programs else sorted(glob.glob("../shared/released/*.tar.xz")):
-            folder = self.folder / os.path.basename(archive)
-            folder.mkdir()
-            subprocess.run(["tar", "-xf", archive, "-C", folder], check=True)
-            programs.append(str(folder / "meseta"))
-        for program in programs:
-            text = subprocess.run([program, "help", "up"], capture_output=True, text=True, check=False).stdout
-            if "--standby" in text and "--pull" not in text:
-                return program
-        raise unittest.SkipTest("needs MESETA_RELEASED (optional)")
-
     def test_state_of_format_1(self) -> None:
         older = unittest.mock.patch("service_case.MESETA", self.released())
         cluster = started(self, Cluster(*QUICK_MASTER))
