@@ -4,6 +4,7 @@
 #include <string>
 #include <utility>
 
+#include "engine/base/time.hpp"
 #include "engine/base/try.hpp"
 #include "model/reader/overrides.hpp"
 #include "model/scenario/forms.hpp"

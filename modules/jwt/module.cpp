@@ -67,7 +67,7 @@ Result<void> set(const ModuleParameter& parameter, Settings& settings) {
     check.principal_claim = value;
   } else if (name == "algorithm") {
     settings.algorithm = jwt_str_alg(value.c_str());
-    if (settings.algorithm != JWT_ALG_NONE && settings.algorithm != JWT_ALG_INVAL) return {};
+    if (settings.algorithm > JWT_ALG_NONE && settings.algorithm < JWT_ALG_TERM) return {};
     return refuse("algorithm is " + meseta::quoted(value) +
                   "; expected HS, RS or ES with 256, 384 or 512, such as RS256");
   } else if (name == "leeway_seconds") {

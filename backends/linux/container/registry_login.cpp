@@ -35,7 +35,8 @@ bool is_one_word(std::string_view text) {
 Result<RegistryLogin> find_login(std::string_view config, const std::string& registry) {
   if (config.empty()) return {};
   const auto json = parse_json(config);
-  if (!json) return refuse("Docker's configuration: " + json.error().message);
+  if (!json)
+    return refuse("Docker's configuration: invalid JSON");  // The reason can quote a secret.
   const auto text = [](const JsonValue* value) { return value == nullptr ? "" : value->text; };
   RegistryLogin login;
   const JsonValue* const helper = entry_for(registry, json->find("credHelpers"));

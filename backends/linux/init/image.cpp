@@ -10,7 +10,6 @@
 
 #include <algorithm>
 #include <array>
-#include <cctype>
 #include <cerrno>
 #include <csignal>
 #include <cstdlib>
@@ -24,6 +23,7 @@
 #include "backends/linux/init/mount_calls.hpp"
 #include "backends/linux/init/program.hpp"
 #include "backends/linux/os/descriptor.hpp"
+#include "backends/linux/os/signal_name.hpp"
 
 namespace meseta::init {
 
@@ -63,17 +63,6 @@ std::string home_of(uid_t user, const Ids& owner) {
     if (fields.size() > 5 && fields[2] == std::to_string(user)) return std::string(fields[5]);
   }
   return "/";
-}
-
-// As kill(1) has it, without `SIG`.
-bool names_signal(const std::string& name, int number) {
-  if (name == std::to_string(number)) return true;
-  if (const char* const usual = sigabbrev_np(number)) return name == usual;
-  const auto from = [](const std::string& end, const char* sign, int distance) {
-    return distance == 0 ? end : end + sign + std::to_string(distance);
-  };
-  return name == from("RTMIN", "+", number - SIGRTMIN) ||
-         name == from("RTMAX", "-", SIGRTMAX - number);
 }
 
 bool is_only_in_root(const std::string& word) {
@@ -137,16 +126,8 @@ void enter_image(const ContainerPlan& plan, const Ids& owner, const Ids& user,
 }
 
 int stop_signal_of(const ContainerPlan& plan) {
-  std::string name = plan.image.stop_signal;
-  if (name.empty()) return SIGTERM;
-  for (char& letter : name)
-    letter = static_cast<char>(std::toupper(static_cast<unsigned char>(letter)));
-  if (name.starts_with("SIG")) name.erase(0, 3);
-  if (name == "IO") return SIGIO;  // The C library calls it POLL.
-  for (int number = 1; number <= SIGRTMAX; ++number) {
-    if (names_signal(name, number)) return number;
-  }
-  return 0;
+  const std::string& name = plan.image.stop_signal;
+  return name.empty() ? SIGTERM : signal_named(name).value_or(0);
 }
 
 void enter_folder_of(const ContainerPlan& plan, const std::vector<std::string>& words,

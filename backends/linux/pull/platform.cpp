@@ -69,8 +69,8 @@ std::string to_string(const Platform& platform) {
 }
 
 const Platform& own_platform() {
-  static const Platform own = find_platform();
-  return own;
+  static const Platform kOwn = find_platform();
+  return kOwn;
 }
 
 std::optional<int> rank_of(const Platform& platform) {

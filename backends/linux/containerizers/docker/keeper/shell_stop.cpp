@@ -95,19 +95,4 @@ bool ShellStop::is_over() {
   return true;
 }
 
-int signal_number(std::string name) {
-  std::transform(name.begin(), name.end(), name.begin(),
-                 [](unsigned char letter) { return static_cast<char>(std::toupper(letter)); });
-  if (name.starts_with("SIG")) name.erase(0, 3);
-  for (int signal = 1; signal <= SIGRTMAX; ++signal) {
-    const char* const known = sigabbrev_np(signal);
-    if ((known != nullptr && name == known) || name == std::to_string(signal) ||
-        name == (signal == SIGRTMIN ? "RTMIN" : "RTMIN+" + std::to_string(signal - SIGRTMIN)) ||
-        name == (signal == SIGRTMAX ? "RTMAX" : "RTMAX-" + std::to_string(SIGRTMAX - signal))) {
-      return signal;
-    }
-  }
-  return SIGTERM;
-}
-
 }  // namespace meseta::docker

@@ -38,7 +38,4 @@ class ShellStop {
   std::optional<std::vector<int>> asked_;
 };
 
-// Of `SIGQUIT`, `QUIT`, `3` or `SIGRTMIN+3`. SIGTERM for other texts.
-[[nodiscard]] int signal_number(std::string name);
-
 }  // namespace meseta::docker

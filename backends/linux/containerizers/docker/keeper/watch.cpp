@@ -8,6 +8,7 @@
 #include <ctime>
 
 #include "backends/linux/containerizers/docker/container_processes.hpp"
+#include "backends/linux/os/signal_name.hpp"
 
 namespace meseta::docker {
 
@@ -50,7 +51,7 @@ Watch::Watch(DockerEngine& engine, Launched container)
       process_(open_process(container.pid, id_)),
       output_(std::move(container.output)),
       terminal_(container.terminal),
-      stop_signal_(signal_number(container.stop_signal)),
+      stop_signal_(signal_named(container.stop_signal).value_or(SIGTERM)),
       shell_(ProcessFamily{container.pid, id_,
                            engine.with({kSignalWait, engine.wait_limit().cancel})}),
       hidden_(process_.get() < 0) {}

@@ -9,6 +9,7 @@
 #include <cerrno>
 #include <climits>
 #include <cstring>
+#include <filesystem>
 #include <fstream>
 
 #include "backends/linux/isolators/network/cni/host_resolver.hpp"
@@ -28,7 +29,8 @@ bool is_container_hostname(const std::string& name) {
 void mount_name_file(const std::string& name, const api::Container& wants, ContainerPlan& plan) {
   const std::string target = "/etc/" + name;
   const auto covers = [&](const auto& volume) {
-    return volume.target == target || volume.target == "/etc";
+    const std::string place = std::filesystem::path(volume.target + "/").lexically_normal();
+    return place == target + "/" || place == "/etc/";
   };
   if (std::any_of(wants.volumes.begin(), wants.volumes.end(), covers)) return;
   // A mount needs a file to cover, and none is made in the host's /etc.

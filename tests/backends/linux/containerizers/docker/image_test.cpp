@@ -53,5 +53,10 @@ TEST(DockerImage, TheHelperOfARegistryCountsBeforeThatOfAll) {
   EXPECT_EQ(find_login(config, "b.example")->helper, "all");
 }
 
+TEST(DockerImage, AnInvalidConfigurationIsNotQuoted) {
+  EXPECT_EQ(find_login("sesame", "a.example").error().message,
+            "Docker's configuration: invalid JSON");
+}
+
 }  // namespace
 }  // namespace meseta::docker
