@@ -358,7 +358,7 @@ class Registries(ImageTest):
 
     def test_a_login_is_for_its_registry_only(self):
         secret = base64.b64encode(b"me:secret").decode()
-        for why, config in (("column 1", "x"), ("invalid login", {"auths": {self.address: {"auth": "a b"}}})):
+        for why, config in (("invalid JSON", "x"), ("invalid login", {"auths": {self.address: {"auth": "a b"}}})):
             self.refused(why, self.address + "/team/app:1",
                          DOCKER_AUTH_CONFIG=config if config == "x" else json.dumps(config))
         self.pulled(self.address + "/team/app:1",
