@@ -64,7 +64,9 @@ class Installed(unittest.TestCase):
                          sorted(re.findall(r"^\| `(\w+\.lua)` \|", PAGE, re.MULTILINE)))
 
     def test_the_json_of_the_other_pages_loads_the_installed_modules(self) -> None:
-        shell("openssl genpkey -algorithm RSA 2>/dev/null | openssl pkey -pubout >issuer.pem")
+        modulus = shell("openssl genpkey -algorithm RSA 2>/dev/null | openssl rsa -noout -modulus | cut -d= -f2 | "
+                        "basenc -d --base16 | basenc -w0 --base64url").rstrip("=")
+        (SCRATCH / "issuer.json").write_text(f'{{"keys": [{{"kty": "RSA", "e": "AQAB", "n": "{modulus}"}}]}}', encoding="utf-8")
         for page, listed in {"access": "meseta_jwt +authenticator", "hooks": "meseta_log_hook +hook"}.items():
             text = Path(f"docs/modules/{page}.md").read_text(encoding="utf-8").split("```json\n")[1].split("```")[0]
             (SCRATCH / "other.json").write_text(text.replace("/etc/meseta/", ""), encoding="utf-8")
