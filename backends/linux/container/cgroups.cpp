@@ -44,7 +44,7 @@ bool lists_controller(const std::string& path, const std::string& controller) {
 
 // Only the root of the computer can keep its processes. That of a cgroup namespace has a type.
 Result<void> move_to_leaf(const std::string& folder) {
-  constexpr int kRoundsMax = 100;  // Processes fork meanwhile, and those that exit cannot move.
+  constexpr int kRoundsMax = 100;  // Processes fork meanwhile, and an exiting one cannot move.
   if (access((folder + "/cgroup.type").c_str(), F_OK) != 0) return {};
   const std::string leaf = folder + "/" + CgroupHome::kLeaf;
   for (int round = 0; round < kRoundsMax; ++round) {

@@ -33,7 +33,7 @@ class TaskFolder {
   struct Needs {
     std::set<std::string> own;
     std::set<std::string> shared;  // Those of the executors of groups.
-    std::set<std::string> groups;  // Paths of those that have the sandboxes of their tasks.
+    std::set<std::string> groups;  // Paths of shared sandboxes that contain sandboxes of tasks.
 
     [[nodiscard]] bool has(const std::string& sandbox) const;
   };

@@ -15,7 +15,7 @@ namespace meseta {
 
 // Removes the networks that the agent in `work` has made and has no record of.
 void disconnect_orphans(const std::string& work);
-// The folders of those that disconnect_network() has failed to remove.
+// The folders of the networks that disconnect_network() has failed to remove.
 [[nodiscard]] std::vector<std::string> stuck_networks(const std::string& work);
 
 }  // namespace meseta

@@ -64,7 +64,7 @@ class LocalAgents {
   std::unique_ptr<HostLauncher> launcher_;
   AgentTransport transport_;
   SandboxGc sandbox_gc_;
-  std::string removal_failure_;  // The latest one that was logged.
+  std::string removal_failure_;  // Kept so that the same failure is logged once.
   AgentHealth health_;
   ExecutorEndpoint executors_;
   std::vector<std::unique_ptr<Agent>> agents_;

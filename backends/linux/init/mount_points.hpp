@@ -19,7 +19,7 @@ namespace meseta::init {
 [[nodiscard]] int make_folders(const std::string& path);
 
 // The root of a container with an image. Links are followed as its programs would follow them, also
-// those that lead to nothing yet.
+// if their target does not exist yet.
 class OwnRoot {
  public:
   OwnRoot(int folder, const Ids& owner);

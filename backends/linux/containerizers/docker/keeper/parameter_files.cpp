@@ -94,7 +94,7 @@ Result<std::string> with_parameter_files(const std::string& request, const Order
     for (const std::string& path : orders.all(parameter)) files.emplace_back(parameter, path);
   }
   if (files.empty()) return request;
-  std::reverse(files.begin(), files.end());  // Each goes before those that were added.
+  std::reverse(files.begin(), files.end());  // Each file is inserted at the front.
   auto all = parse_json(request);
   if (!all) return refuse("the description of the container: " + all.error().message);
   std::size_t bytes = 0;

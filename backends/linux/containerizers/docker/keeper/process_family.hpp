@@ -26,7 +26,7 @@ class ProcessFamily {
   // In this order. Without the permission, it lets a shell in the container send the signals, and
   // blocks meanwhile. False: that has failed, too.
   bool send(int signal, const std::vector<int>& processes);
-  // Kills all but the first, also those that are started meanwhile.
+  // Kills all processes but the first, even if they are started meanwhile.
   void kill_others();
 
  private:

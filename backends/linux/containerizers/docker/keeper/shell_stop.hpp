@@ -33,7 +33,7 @@ class ShellStop {
  private:
   ProcessFamily family_;
   int held_ = 0;        // The shell; 0: it goes on.
-  Descriptor program_;  // A pidfd of one that is left.
+  Descriptor program_;  // A pidfd of a program of the shell that still runs.
   // Without the permission to hold the shell: the programs that it had. Later ones do not count.
   std::optional<std::vector<int>> asked_;
 };
