@@ -34,7 +34,11 @@ Container::Volume volume_of(const mesos::v1::Volume& from) {
                            .read_only = from.mode() == mesos::v1::Volume::RO};
   if (!from.has_source()) {
     volume.path = from.host_path();
-    if (from.has_image() || !from.has_host_path()) {
+    if (from.has_image()) {
+      const mesos::v1::Image& image = from.image();
+      volume.from = Container::Volume::From::Image;
+      volume.path = image.has_docker() ? image.docker().name() : image.appc().name();
+    } else if (!from.has_host_path()) {
       volume.from = Container::Volume::From::Other;
     } else if (!volume.path.starts_with('/')) {
       volume.from = Container::Volume::From::Sandbox;
@@ -45,11 +49,16 @@ Container::Volume volume_of(const mesos::v1::Volume& from) {
     volume.from = Container::Volume::From::Docker;
     volume.path = from.source().docker_volume().name();
     volume.driver = from.source().docker_volume().driver();
+    for (const auto& option : from.source().docker_volume().driver_options().parameter()) {
+      volume.driver_options.emplace_back(option.key(), option.value());
+    }
   } else if (from.source().type() == Source::SANDBOX_PATH) {
     const Source::SandboxPath& source = from.source().sandbox_path();
     volume.from = source.type() == Source::SandboxPath::PARENT ? Container::Volume::From::Parent
                                                                : Container::Volume::From::Sandbox;
     volume.path = source.path();
+  } else if (from.source().type() == Source::SECRET) {
+    volume.from = Container::Volume::From::Secret;
   } else {
     volume.from = Container::Volume::From::Other;
   }

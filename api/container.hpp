@@ -35,13 +35,17 @@ struct Container {
       Sandbox,  // A path in the sandbox of the task.
       Parent,   // A path in the sandbox of the executor, which the tasks of its groups can share.
       Docker,   // A volume of the Docker engine; `path` is its name.
-      Other,    // A source that needs a plugin, an image or a secret.
+      Other,    // No source, or one that no containerizer has.
+      Secret,
+      Image,     // `path` is its name.
+      Provided,  // A path on the host that the agent has made ready. No task can ask for it.
     };
     From from = From::Host;
     std::string path;
     std::string target;  // In the container.
     bool read_only = false;
     std::string driver;  // Of a Docker volume. Empty: the engine's default.
+    std::vector<std::pair<std::string, std::string>> driver_options;
   };
   struct Limit {
     std::string name;  // As in setrlimit(2), without `RLIMIT_`.

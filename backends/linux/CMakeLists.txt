@@ -6,7 +6,7 @@ meseta_library(backends_linux DEPS netlink api model_components model_reader mod
                                    PkgConfig::libacl PkgConfig::libcap PkgConfig::libcrypt PkgConfig::libjwt PkgConfig::libseccomp OpenSSL::SSL ZLIB::ZLIB spdlog::spdlog
                COLD election/* scenario/* web/* daemon/oversubscription daemon/whitelist_watch log/log_toggle
                     daemon/agent_health daemon/network_upkeep os/signal_name pages/group_usage services/call_pacer store/log_reserve
-                    transport/registration_size
+                    transport/registration_size container/persistent_volume
                     endpoints/agent/* !endpoints/agent/*_feed endpoints/operators/*setting* endpoints/operators/obstacle_words
                     endpoints/operators/why_page services/listing_* services/master_stream services/remote_framework
                     # What each start and end of a task runs is hot.

@@ -21,8 +21,8 @@ _BELOW_PLANNING = _SIM + ["api", "backends"]
 # The rooms of larger folders, the lowest first: each may include those before it.
 _MODEL = ["traces", "workload", "scenario", "components"]
 _LINUX = [
-    "os", "reactor", "net", "store", "netlink", "container", "fetch", "pull", "isolators", "init",
-    "containerizers", "hooks", "launcher", "log", "election", "metrics", "pages", "transport", "endpoints",
+    "os", "reactor", "net", "store", "netlink", "container", "fetch", "pull", "volumes", "secrets", "devices",
+    "isolators", "init", "containerizers", "hooks", "launcher", "log", "election", "metrics", "pages", "transport", "endpoints",
     "web", "daemon", "scenario", "services",
 ]
 _PLANNING = ["report", "run", "trials", "sweep", "questions", "import", "calibrate"]

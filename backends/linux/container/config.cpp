@@ -18,13 +18,16 @@ ContainerConfig config_of(const Resources& resources) {
           .disk_bytes =
               whole_bytes(amounts.get(KnownName::Disk) - resources.persistent_volumes().disk()),
           .ports = resources.ports().list(),
-          .revocable_cpus_milli = resources.revocable().cpus().milli};
+          .revocable_cpus_milli = resources.revocable().cpus().milli,
+          .persistent = resources.simple() ? std::vector<PersistentVolume>()
+                                           : persistent_volumes_in(resources)};
 }
 
 ContainerConfig config_of(const TaskInfo& task, const api::Container& otherwise) {
   ContainerConfig config = task.resources ? config_of(*task.resources) : ContainerConfig();
   if (task.command && task.executor)
     config.executor_ports = task.executor->resources.ports().list();
+  config.role = task.role.str();
   config.wants = api::container_of(task, otherwise);
   config.labels = api::labels_of_process(task);
   if (auto command = api::command_of(task)) {

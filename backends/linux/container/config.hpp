@@ -8,6 +8,7 @@
 
 #include "api/container.hpp"
 #include "api/task_labels.hpp"
+#include "backends/linux/container/persistent_volume.hpp"
 #include "backends/linux/container/plan.hpp"
 #include "backends/linux/os/owner.hpp"
 #include "engine/event/info.hpp"
@@ -29,6 +30,9 @@ struct ContainerConfig {
   std::vector<Range> executor_ports;
   api::Container wants;
   std::int64_t revocable_cpus_milli = 0;  // A part of `cpus_milli`.
+  std::string work;                       // The agent's folder.
+  std::string role;                       // To which its resources are allocated; empty: none.
+  std::vector<PersistentVolume> persistent;
 
   // For modules: see NewContainer.
   api::Labels labels;

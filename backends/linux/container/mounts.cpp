@@ -67,6 +67,7 @@ bool is_of_members(std::string_view path) {
 
 ContainerPlan::Mount::Kind mount_kind(Volume::From from) {
   if (from == Volume::From::Host) return ContainerPlan::Mount::Kind::Host;
+  if (from == Volume::From::Provided) return ContainerPlan::Mount::Kind::Provided;
   return from == Volume::From::Parent ? ContainerPlan::Mount::Kind::Parent
                                       : ContainerPlan::Mount::Kind::Sandbox;
 }
@@ -74,7 +75,8 @@ ContainerPlan::Mount::Kind mount_kind(Volume::From from) {
 Result<void> check_volume(const Volume& volume, const ContainerConfig& container,
                           const ContainerPlan& plan) {
   const std::string name = "volume " + volume.target + ": ";
-  if (volume.from == Volume::From::Other) {
+  if (volume.from == Volume::From::Other || volume.from == Volume::From::Secret ||
+      volume.from == Volume::From::Image) {
     return refuse(name + "expected a host_path or a sandbox_path");
   }
   if (volume.from == Volume::From::Parent && container.parent.empty()) {
@@ -84,7 +86,7 @@ Result<void> check_volume(const Volume& volume, const ContainerConfig& container
     return refuse(name + volume.path + " is reserved for the sandboxes of the group's tasks");
   }
   if (!is_target(volume)) return refuse(name + "expected an absolute path below / without ..");
-  const bool host = volume.from == Volume::From::Host;
+  const bool host = volume.from == Volume::From::Host || volume.from == Volume::From::Provided;
   if (host ? volume.path != "/" && !is_absolute(volume.path) : !is_plain(volume.path)) {
     return refuse(name + "'" + volume.path + "': expected " +
                   (host ? "an absolute path" : "a path in the sandbox") + " without ..");

@@ -13,8 +13,8 @@ namespace {
 
 using Mount = ContainerPlan::Mount;
 
-constexpr std::array<std::string_view, 8> kMounts{"host",    "sandbox", "proc",   "sys",
-                                                  "devices", "memory",  "shared", "agent"};
+constexpr std::array<std::string_view, 9> kMounts{
+    "host", "sandbox", "proc", "sys", "devices", "memory", "shared", "agent", "provided"};
 
 // Lists of texts, with a line for each text.
 constexpr std::array<std::string_view, 9> kLists{

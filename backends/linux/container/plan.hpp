@@ -20,14 +20,15 @@ namespace meseta {
 struct ContainerPlan {
   struct Mount {
     enum class Kind : std::uint8_t {
-      Host,     // `source`, a path on the host that the task's user can reach.
-      Sandbox,  // `source` in the sandbox. Made with the owner and mode of `target` if missing.
-      Proc,     // /proc, of the container's processes.
-      Sys,      // /sys with the container's cgroups, always read-only.
-      Devices,  // /dev, with a few harmless devices.
-      Memory,   // An empty tmpfs for all users, of `size` bytes; 0: half of the memory.
-      Parent,   // `source` in the folder `parent`. Made for all tasks of the group if missing.
-      Agent,    // `source`, a file that the task's user need not reach. An image gets a copy.
+      Host,      // `source`, a path on the host that the task's user can reach.
+      Sandbox,   // `source` in the sandbox. Made with the owner and mode of `target` if missing.
+      Proc,      // /proc, of the container's processes.
+      Sys,       // /sys with the container's cgroups, always read-only.
+      Devices,   // /dev, with a few harmless devices.
+      Memory,    // An empty tmpfs for all users, of `size` bytes; 0: half of the memory.
+      Parent,    // `source` in the folder `parent`. Made for all tasks of the group if missing.
+      Agent,     // `source`, a file that the task's user need not reach. An image gets a copy.
+      Provided,  // `source`, a file or a folder that the agent has made ready for the container.
     };
     Kind kind = Kind::Host;
     bool read_only = false;

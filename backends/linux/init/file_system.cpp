@@ -100,7 +100,9 @@ int open_in_parent(const std::string& parent, const std::string& path, const Ids
 int open_source(const ContainerPlan& plan, const Mount& mount, const Ids& owner, int root) {
   if (mount.kind == Mount::Kind::Sandbox) return open_in_sandbox(plan, mount, root);
   if (mount.kind == Mount::Kind::Parent) return open_in_parent(plan.parent, mount.source, owner);
-  if (mount.kind == Mount::Kind::Agent) return open(mount.source.c_str(), O_PATH | O_CLOEXEC);
+  if (mount.kind == Mount::Kind::Agent || mount.kind == Mount::Kind::Provided) {
+    return open(mount.source.c_str(), O_PATH | O_CLOEXEC);
+  }
   return open_on_host(plan, mount.source, owner);
 }
 
@@ -127,6 +129,7 @@ int tree_of(const ContainerPlan& plan, const Mount& mount, const Ids& owner, int
     case Mount::Kind::Sandbox:
     case Mount::Kind::Parent:
     case Mount::Kind::Agent:
+    case Mount::Kind::Provided:
       return copy_of(plan, mount, owner, root);
     case Mount::Kind::Proc:
       return new_file_system("proc", {}, kNoPrograms);

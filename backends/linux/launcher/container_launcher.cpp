@@ -141,6 +141,7 @@ Result<TaskLaunch> ContainerLauncher::describe_launch(NodeId agent, const RunTas
                          .command = *std::move(command),
                          .variables = task_variables(place, *run.task, host.access),
                          .sandboxes = with_cache(sandboxes_, host.work)};
+  launch.container.work = host.work;
   launch.container.variables = launch.command.environment;
   if (run.checkpoint) {
     launch.survival = {.agent_lock = lock_of(host.work), .timeout = recovery_timeout_};

@@ -54,6 +54,7 @@ Result<void> add_volume(const Volume& volume, const ContainerConfig& container,
   switch (volume.from) {
     case Volume::From::Host:
     case Volume::From::Docker:
+    case Volume::From::Provided:
       break;
     case Volume::From::Sandbox:
       if (relative) return refuse("volumes: host_path and container_path cannot both be relative");
@@ -65,6 +66,8 @@ Result<void> add_volume(const Volume& volume, const ContainerConfig& container,
       if (!container.parent.empty()) body.order(keeper_protocol::kSharedFolder, volume.path);
       break;
     case Volume::From::Other:
+    case Volume::From::Secret:
+    case Volume::From::Image:
       return refuse("volumes: expected a host_path, a sandbox_path or a docker_volume");
   }
   if (source.find(':') == std::string::npos) {
