@@ -31,6 +31,8 @@
 
 namespace meseta {
 
+class SimVolumes;
+
 class World final : private ProcessControl, private Inboxes::Gate {
  public:
   using Options = WorldOptions;
@@ -131,6 +133,8 @@ class World final : private ProcessControl, private Inboxes::Gate {
   SimElection election_;
   FailoverWatch failover_;
   std::unique_ptr<Faults> faults_;
+  std::shared_ptr<SimVolumes> volumes_;  // Null, like the next, if no framework uses volumes.
+  std::unique_ptr<Checker> volume_checker_;
   std::vector<Process> processes_;  // Masters, agents, schedulers. They use bodies of the loop.
 
   Time last_ = kTimeMax;  // When the run ends; known from the start if it has a duration.

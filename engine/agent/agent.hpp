@@ -14,6 +14,7 @@
 //     launch.cpp        from RunTask to launch   operations.cpp  reservations and volumes
 //     reports.cpp       from the launcher        recovery.cpp    restarts, durable records
 //     tasks.cpp         kill, end, forget        lending.cpp     revocable resources
+//     volumes.cpp       the data of volumes      deferral.cpp    requests that wait for volumes
 #pragma once
 
 #include <cstddef>
@@ -56,6 +57,8 @@ class Agent : public Component {
   }
   [[nodiscard]] const CustomExecutors& custom_executors() const { return state_.custom_executors; }
   [[nodiscard]] const std::optional<DrainTerms>& drain() const { return state_.drain; }
+  // Null without AgentOptions::keeps_volumes.
+  [[nodiscard]] const agent::VolumeWork* volume_work() const { return state_.volumes.get(); }
 
  private:
   agent::State state_;

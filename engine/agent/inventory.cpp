@@ -63,12 +63,16 @@ Resources Inventory::free() const {
 Resources carried_over(const Resources& given, const Resources& before) {
   if (as_given(before) == given) return before;
   Resources total = given;
-  before.for_each([&](const Resource& entry) {
+  const auto carry = [&](const Resource& entry) {
     const Resources now(entry);
     const Resources then = as_given(now);
     if (now == then || !total.contains(then)) return;
     total -= then;
     total += now;
+  };
+  before.persistent_volumes().for_each(carry);
+  before.for_each([&](const Resource& entry) {
+    if (!entry.persistent_volume()) carry(entry);
   });
   return total;
 }

@@ -57,7 +57,8 @@ class Inventory {
 };
 
 // The total of an agent that is given `given` after a restart and had `before`: it keeps
-// reservations and volumes as far as it still has the resources they are made of.
+// reservations and volumes as far as it still has the resources they are made of. Volumes come
+// first.
 [[nodiscard]] Resources carried_over(const Resources& given, const Resources& before);
 
 }  // namespace meseta

@@ -24,6 +24,8 @@ struct AgentOptions {
   // Also report that a task is starting or being killed, unless a custom executor runs it. Each
   // report costs an update that the framework must acknowledge.
   bool reports_transitions = false;
+  // The backend has a VolumeStore. Otherwise persistent volumes are only accounted for.
+  bool keeps_volumes = false;
 };
 
 }  // namespace meseta

@@ -11,6 +11,7 @@
 
 #include <array>
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <vector>
 
@@ -66,6 +67,8 @@ struct Turn {
   }
 };
 
+struct VolumeWork;
+
 struct State {
   explicit State(AgentOptions chosen);
 
@@ -94,7 +97,8 @@ struct State {
   Recent<CompletedTask> completed;
   std::array<std::uint64_t, kTaskStates> ends{};  // How many tasks have completed in each state.
   StatusUpdates updates;
-  Time retry_armed = kTimeMax;  // When the Retry alarm goes off.
+  Time retry_armed = kTimeMax;          // When the Retry alarm goes off.
+  std::shared_ptr<VolumeWork> volumes;  // Null without AgentOptions::keeps_volumes.
 };
 
 }  // namespace meseta::agent

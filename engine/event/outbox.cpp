@@ -14,6 +14,7 @@ void fold(Digest& into, const Want& want) {
     case Want::Verb::Recover:
     case Want::Verb::Reap:
     case Want::Verb::Resize:
+    case Want::Verb::Volumes:
       digest.fold(to_word(want.span));
       digest.fold(want.body.kind());
       digest.fold(want.body.digest());

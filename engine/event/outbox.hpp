@@ -34,7 +34,8 @@ struct Want {
     Recover,   // task of framework (a KillTask in body) that an earlier process launched
     Reap,      // task of framework (a KillTask in body): its end is written down
     Resize,    // task of framework (a RunTask in body) to its `resources`
-    Check      // task of framework (a RunTask in body); `kind` is the CheckPurpose
+    Check,     // task of framework (a RunTask in body); `kind` is the CheckPurpose
+    Volumes    // remove `from` or make `to` (an ApplyOperation in body)
   };
 
   Verb verb = Verb::Send;
@@ -125,6 +126,10 @@ class Outbox {
              RunTask{.framework = framework,
                      .task = make_ref(TaskInfo{.name = std::move(task),
                                                .resources = make_ref(std::move(resources))})})});
+  }
+  // Removes the volumes in `from`, or makes those in `to`. Answered by OperationUpdate.
+  void change_volumes(ApplyOperation request) {
+    wants_.push_back({.verb = Want::Verb::Volumes, .body = bodies_.make(std::move(request))});
   }
   void step_down() { wants_.push_back({.verb = Want::Verb::StepDown}); }
 

@@ -109,6 +109,8 @@ std::string print(const Want& want) {
       return "recover " + print(want.body);
     case Want::Verb::Reap:
       return "reap " + print(want.body);
+    case Want::Verb::Volumes:
+      return "volumes " + print(want.body);
     case Want::Verb::Resize:
       return "resize " + print(want.body);
   }

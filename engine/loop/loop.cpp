@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "engine/base/prefetch.hpp"
+#include "engine/ports/volume_store.hpp"
 
 namespace meseta {
 
@@ -214,6 +215,9 @@ void Loop::apply(NodeId from, const Want& want) {
       const auto& kill = want.body.as<KillTask>();
       return launcher_->kill(from, kill.framework, kill.task, want.span);
     }
+    case Want::Verb::Volumes:
+      CHECK(volumes_ != nullptr);
+      return volumes_->change(from, want.body.as<ApplyOperation>());
     case Want::Verb::StepDown:
       return store_->step_down(from);
   }

@@ -24,6 +24,8 @@
 
 namespace meseta {
 
+class VolumeStore;
+
 class Loop {
  public:
   explicit Loop(Clock& clock) : clock_(clock) {}
@@ -33,6 +35,8 @@ class Loop {
 
   // Sets the ports. Must be called before the first step.
   void attach(Transport& transport, Store& store, Launcher& launcher);
+  // Only agents with AgentOptions::keeps_volumes need this port.
+  void attach_volumes(VolumeStore& volumes) { volumes_ = &volumes; }
 
   NodeId add(Component& component) { return dispatcher_.add(component); }
   // Removes a node whose process has ended. Its alarms and queued events are dropped.
@@ -122,6 +126,7 @@ class Loop {
   std::uint64_t posted_ = 0;
   Time earliest_;  // The instant of the last popped entry. New entries must not be earlier.
   std::array<std::uint64_t, kKinds> sent_{};
+  VolumeStore* volumes_ = nullptr;
 };
 
 }  // namespace meseta

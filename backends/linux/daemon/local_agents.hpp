@@ -2,7 +2,7 @@
 // their executors.
 //
 // Each agent has a folder `agents/N` in the daemon's work folder: its checkpoint, the key of its
-// executors' tokens and its sandboxes.
+// executors' tokens, its sandboxes and its volumes.
 #pragma once
 
 #include <cstdint>
@@ -49,6 +49,7 @@ class LocalAgents {
   [[nodiscard]] const std::vector<std::unique_ptr<Agent>>& agents() const { return agents_; }
   [[nodiscard]] const std::vector<NodeId>& nodes() const { return nodes_; }
   [[nodiscard]] AgentStatus status() const;
+  [[nodiscard]] LocalVolumes* volumes() { return volumes_.get(); }
 
  private:
   [[nodiscard]] Result<Ref<AgentInfo>> agent_info(std::size_t index, const DaemonInfo& info) const;
@@ -70,6 +71,7 @@ class LocalAgents {
   std::vector<std::unique_ptr<Agent>> agents_;
   std::vector<NodeId> nodes_;
   std::deque<Oversubscription> oversubscriptions_;
+  std::shared_ptr<LocalVolumes> volumes_;
 };
 
 }  // namespace meseta

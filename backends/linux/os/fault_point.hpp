@@ -22,6 +22,13 @@ inline constexpr const char* kFaultPoints[]{
     "end: folder removed",
 };
 
+// Those of a persistent volume, in the order of its life.
+inline constexpr const char* kVolumeFaultPoints[]{
+    "create: asked for",     "create: folder made",    "create: note written",
+    "destroy: asked for",    "destroy: entry removed", "destroy: data removed",
+    "destroy: note removed",
+};
+
 // Marks the place of a fault point.
 void fault_point(std::string_view name);
 

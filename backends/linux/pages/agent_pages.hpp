@@ -6,6 +6,7 @@
 //     /readyz                 whether the agent is registered
 //     /monitor/statistics     the resource usage of its containers
 //     /containers             the same, with the process of each container
+//     /volumes                its persistent volumes, and data that belong to none
 //
 // Objects that the reader may not see are left out. Only /monitor/statistics shows all containers
 // to every reader who may get the page.

@@ -33,7 +33,12 @@ struct AgentStatus {
   std::uint64_t sandboxes_pending = 0;
   Duration sandbox_age_max;
   std::string degraded;  // Why; empty if they are not.
+  std::uint64_t volumes_ready = 0;
+  std::uint64_t volumes_missing = 0;
+  std::uint64_t volumes_unknown = 0;
 };
+
+class LocalVolumes;
 
 struct DaemonInfo {
   std::string id;
@@ -54,6 +59,7 @@ struct DaemonInfo {
   std::function<Changes(NodeId, const TaskId&)> task_changes = [](auto&&...) { return Changes(); };
   // Why an agent of the master is degraded. Empty if it is not.
   std::function<std::string(NodeId)> agent_trouble = [](NodeId) { return std::string(); };
+  LocalVolumes* volumes = nullptr;  // Of the agents here.
 
   // The process of an agent, as tools address it: `slave(1)@10.0.0.1:5051`.
   [[nodiscard]] std::string agent_pid(AgentId agent, const std::string& address) const {

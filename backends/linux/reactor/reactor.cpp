@@ -58,6 +58,7 @@ struct Reactor::Asio {
       threads->join();
     }
     logins.reset();  // Stops and joins its threads.
+    removals.reset();
   }
   asio::thread_pool& threads_of(BackgroundQueue queue) {
     switch (queue) {
@@ -69,6 +70,8 @@ struct Reactor::Asio {
         return ordered;
       case BackgroundQueue::Logins:
         return logins ? *logins : logins.emplace(kThreads);
+      case BackgroundQueue::Removals:
+        return removals ? *removals : removals.emplace(kThreads);
       case BackgroundQueue::General:
         break;
     }
@@ -81,6 +84,7 @@ struct Reactor::Asio {
   asio::thread_pool general{kThreads};
   asio::thread_pool ordered{1};
   std::optional<asio::thread_pool> logins;  // Few daemons need them.
+  std::optional<asio::thread_pool> removals;
   asio::steady_timer alarm{io};
   std::int64_t turns_asked = 0;  // Since the last spin.
 };

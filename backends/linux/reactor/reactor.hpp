@@ -54,6 +54,7 @@ class Reactor {
     DiskUsage,  // One at a time, so that walks through sandboxes leave the disk to others.
     Ordered,    // One at a time, in order.
     Logins,     // Any client can fill it.
+    Removals,   // Of the data of volumes, which can take hours.
   };
   // Runs `work` in a thread of the queue, then `done` in this one.
   void run_in_background(BackgroundQueue queue, std::function<void()> work,

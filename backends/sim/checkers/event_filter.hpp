@@ -15,7 +15,7 @@ namespace meseta {
 class EventFilter {
  public:
   static constexpr std::size_t kSize =
-      2 * std::size_t{kKinds} + static_cast<std::size_t>(Want::Verb::Check) + 1;
+      2 * std::size_t{kKinds} + static_cast<std::size_t>(Want::Verb::Volumes) + 1;
 
   // heard: events of these kinds; sent: messages of these kinds; wanted: other wants of this verb.
   template <EventType... T>
