@@ -12,5 +12,6 @@ if(daemons)
   # Old clients use deprecated fields.
   target_compile_options(api_mesos_proto INTERFACE -Wno-deprecated-declarations)
   meseta_library(api DEPS engine_event services text api_mesos_proto simdjson::simdjson
-                 COLD agent_call agent_client client_task daemon_call framework_file unknown_fields master/policy_responses)
+                 COLD group_container task_limits
+                      agent_call agent_client client_task daemon_call framework_file unknown_fields master/policy_responses)
 endif()

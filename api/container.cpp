@@ -4,6 +4,7 @@
 #include <cmath>
 #include <limits>
 
+#include "api/group_container.hpp"
 #include "api/json/json.hpp"
 #include "engine/base/try.hpp"
 #include "mesos/v1/mesos.pb.h"
@@ -28,6 +29,12 @@ std::uint64_t bits_of(const mesos::v1::CapabilityInfo& from) {
   return bits;
 }
 
+Container::Volume::Propagation propagation_of(const mesos::v1::MountPropagation& from) {
+  using enum Container::Volume::Propagation;
+  if (from.mode() == mesos::v1::MountPropagation::BIDIRECTIONAL) return Both;
+  return from.mode() == mesos::v1::MountPropagation::HOST_TO_CONTAINER ? FromHost : None;
+}
+
 Container::Volume volume_of(const mesos::v1::Volume& from) {
   using Source = mesos::v1::Volume::Source;
   Container::Volume volume{.target = from.container_path(),
@@ -45,6 +52,7 @@ Container::Volume volume_of(const mesos::v1::Volume& from) {
     }
   } else if (from.source().type() == Source::HOST_PATH) {
     volume.path = from.source().host_path().path();
+    volume.propagation = propagation_of(from.source().host_path().mount_propagation());
   } else if (from.source().type() == Source::DOCKER_VOLUME) {
     volume.from = Container::Volume::From::Docker;
     volume.path = from.source().docker_volume().name();
@@ -80,6 +88,8 @@ void read_linux(const mesos::v1::LinuxInfo& from, Container& to) {
   if (from.has_bounding_capabilities()) to.bounding = bits_of(from.bounding_capabilities());
   to.share_pid_namespace = from.share_pid_namespace();
   to.share_ipc_namespace = from.ipc_mode() == mesos::v1::LinuxInfo::SHARE_PARENT;
+  to.own_pid_namespace = from.has_share_pid_namespace() && !from.share_pid_namespace();
+  to.own_ipc_namespace = from.ipc_mode() == mesos::v1::LinuxInfo::PRIVATE;
   to.shared_memory = std::uint64_t{from.shm_size()} << 20U;  // From megabytes.
   to.seccomp = from.seccomp().profile_name();
   to.seccomp_unconfined = from.seccomp().unconfined();
@@ -103,7 +113,12 @@ Container::Docker::Port mapped_port(const PortMapping& from) {
 
 void read_networks(const mesos::v1::ContainerInfo& from, Container& to) {
   for (const auto& info : from.network_infos()) {
-    if (info.name().empty()) continue;
+    if (info.name().empty()) {
+      for (const auto& port : info.port_mappings()) {
+        to.maps_ports |= port.host_port() != port.container_port();
+      }
+      continue;
+    }
     Container::Network network{.name = info.name(), .info = to_standard_json(info)};
     for (const auto& port : info.port_mappings()) network.ports.push_back(mapped_port(port));
     to.networks.push_back(std::move(network));
@@ -114,10 +129,15 @@ void read_networks(const mesos::v1::ContainerInfo& from, Container& to) {
 void read_docker(const mesos::v1::ContainerInfo& from, Container& to) {
   using Docker = mesos::v1::ContainerInfo::DockerInfo;
   const Docker& docker = from.docker();
-  to.image = docker.image();
   Container::Docker& its = to.docker;
+  if (to.type == Container::Type::Docker || to.image.empty()) {
+    to.image = docker.image();
+    to.appc = false;
+    its.force_pull = docker.force_pull_image();
+  } else if (!docker.image().empty() && docker.image() != to.image) {
+    to.impossible = "container.docker.image: differs from container.mesos.image; give one of them";
+  }
   its.privileged = docker.privileged();
-  its.force_pull = docker.force_pull_image();
   its.network = Docker::Network_Name(docker.network());
   std::transform(its.network.begin(), its.network.end(), its.network.begin(), to_lower);
   if (docker.network() == Docker::USER) {
@@ -157,9 +177,9 @@ Container container_in(const mesos::v1::ContainerInfo& from) {
     container.docker.force_pull = !image.cached();
     container.docker.config = image.docker().config().value().data();
   }
-  if (container.type == Container::Type::Docker) read_docker(from, container);
+  if (container.type == Container::Type::Docker || from.has_docker()) read_docker(from, container);
   for (const auto& volume : from.volumes()) container.volumes.push_back(volume_of(volume));
-  if (container.type == Container::Type::Docker) read_volume_driver(from, container);
+  read_volume_driver(from, container);
   for (const auto& limit : from.rlimit_info().rlimits()) {
     container.limits.push_back(limit_of(limit));
   }
@@ -175,6 +195,17 @@ Result<Container> parse_container(std::string_view json) {
   TRY(from_partial_json(json, info));
   if (!info.has_type()) return refuse("type: expected MESOS or DOCKER");
   return container_in(info);
+}
+
+Result<std::uint64_t> parse_capabilities(std::string_view json) {
+  mesos::v1::CapabilityInfo info;
+  TRY(from_partial_json(json, info));
+  // The reader drops what it does not know. Each text is the key or a name.
+  const auto texts = std::count(json.begin(), json.end(), '"') / 2;
+  const bool known = texts == info.capabilities_size() + 1 &&
+                     json.find(R"("capabilities")") != std::string_view::npos;
+  if (known) return bits_of(info);
+  return refuse(R"(expected known names without CAP_, as in {"capabilities": ["NET_RAW"]})");
 }
 
 WindowSize window_of(const mesos::v1::TTYInfo& terminal) {
@@ -193,7 +224,9 @@ Container container_of(const TaskInfo& task, const Container& defaults) {
   Container container = info.has_container() ? container_in(info.container()) : defaults;
   mesos::v1::ExecutorInfo executor;
   if (task.executor && executor.ParsePartialFromString(task.executor->payload.str())) {
-    read_networks(executor.container(), container);
+    if (executor.has_container()) {
+      inherit(container_in(executor.container()), info.has_container(), container);
+    }
   }
   for (const mesos::v1::Label& label : info.labels().labels()) {
     if (label.key() == kIgnoreImageUserLabel)

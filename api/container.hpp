@@ -44,6 +44,9 @@ struct Container {
     std::string path;
     std::string target;  // In the container.
     bool read_only = false;
+    // Of mounts that are made below `path` later.
+    enum class Propagation : std::uint8_t { None, FromHost, Both };
+    Propagation propagation = Propagation::None;
     std::string driver;  // Of a Docker volume. Empty: the engine's default.
     std::vector<std::pair<std::string, std::string>> driver_options;
   };
@@ -86,11 +89,15 @@ struct Container {
   std::optional<std::uint64_t> bounding;
   bool share_pid_namespace = false;  // With the agent.
   bool share_ipc_namespace = false;  // With the agent.
-  std::uint64_t shared_memory = 0;   // Bytes. 0: the default of the agent.
-  std::string seccomp;               // Name of a profile. Empty: the default of the agent.
+  bool own_pid_namespace = false;    // It says that it shares none.
+  bool own_ipc_namespace = false;
+  std::uint64_t shared_memory = 0;  // Bytes. 0: the default of the agent.
+  std::string seccomp;              // Name of a profile. Empty: the default of the agent.
   bool seccomp_unconfined = false;
   Docker docker;
   std::vector<Network> networks;  // For a task of a group, also those of its executor.
+  bool maps_ports = false;  // Outside of these networks, a port of the host leads to another one.
+  std::string impossible;   // Why no agent can make this container; empty: some can.
   // Limits above the requested resources, in thousandths. INT64_MAX: no limit.
   std::optional<std::int64_t> cpus_max;
   std::optional<std::int64_t> mem_max;
@@ -100,6 +107,9 @@ struct Container {
 
 // Reads a ContainerInfo in JSON. Errors name the field.
 [[nodiscard]] Result<Container> parse_container(std::string_view json);
+
+// Reads a CapabilityInfo in JSON, as for Container::capabilities.
+[[nodiscard]] Result<std::uint64_t> parse_capabilities(std::string_view json);
 
 // The container of the task. For a task that describes a process of an executor, the container of
 // the executor. `defaults` if none is described.

@@ -7,6 +7,7 @@
 #include "api/codec/numbers.hpp"
 #include "api/codec/process_io.hpp"
 #include "api/codec/supervision.hpp"
+#include "api/task_limits.hpp"
 #include "engine/base/try.hpp"
 
 namespace meseta::api {
@@ -181,6 +182,7 @@ Text user_of(const wire::TaskInfo& task, const Text& user) {
 Result<Ref<TaskInfo>> task_info(const wire::TaskInfo& task, const TaskDefaults& defaults) {
   auto taken = resources(task.resources());
   TRY(taken);
+  if (!task.limits().empty()) TRY(check_limits(task, *taken));
   if (const wire::ContainerInfo& container = task.container(); container.has_tty_info()) {
     if (container.type() != wire::ContainerInfo::MESOS || !task.has_command())
       return tl::unexpected(no_terminal());

@@ -36,7 +36,7 @@ constexpr Words kNoProviders = "there are no resource providers and no CSI; use 
 constexpr Words kNoNetCls = "there is no isolator cgroups/net_cls; network/port_mapping limits and counts traffic";
 constexpr Words kNoPerf = "there is no isolator cgroups/perf_event; /monitor/statistics has the other statistics";
 constexpr Words kAllStatistics = "network/port_mapping always reports all statistics in /monitor/statistics";
-constexpr Words kNoCapabilities = "an agent cannot set or bound the capabilities of all tasks; use linux_info in --default-container-info, or an isolator module";
+constexpr Words kCapabilityIsolator = "needs the isolator linux/capabilities";
 constexpr Words kNoSystemd = "tasks stay in the agent's service; use KillMode=process and Delegate=yes, as meseta-agent.service does";
 constexpr Words kOwnTokenKey = "each agent makes its own key in --work-dir";
 constexpr Words kNoXfs = "there is no isolator disk/xfs; use disk/du with --enforce-container-disk-quota";
@@ -130,7 +130,7 @@ constexpr MesosFlag kOfMaster[]{
 constexpr MesosFlag kOfAgent[]{
     ignored("agent_features", "all agents have the same features; frameworks choose by their capabilities"),
     ignored("agent_subsystems", "the agent stays in its own cgroup; use the accounting of systemd"),
-    not_taken("allowed_capabilities", kNoCapabilities),
+    renamed("allowed_capabilities", "effective-capabilities", kCapabilityIsolator),
     not_taken("allowed_devices", "cgroups/devices allows only its own list; leave that isolator out"),
     ignored("appc_simple_discovery_uri_prefix", kAppc),
     ignored("appc_store_dir", kAppc),
@@ -141,7 +141,7 @@ constexpr MesosFlag kOfAgent[]{
     ignored("authentication_timeout_max", kRetries),
     ignored("authentication_timeout_min", kRetries),
     applied("authorizer", "a module is asked in addition to --acls, not instead", "local"),
-    not_taken("bounding_capabilities", kNoCapabilities),
+    applied("bounding_capabilities", kCapabilityIsolator),
     ignored("cgroups_cpu_enable_pids_and_tids_count", "/monitor/statistics always has processes and threads"),
     ignored("cgroups_destroy_timeout", "the time is fixed; the log has container_failed if a cgroup stays"),
     applied("cgroups_enable_cfs"),
@@ -190,7 +190,7 @@ constexpr MesosFlag kOfAgent[]{
     ignored("docker_volume_checkpoint_dir", "there is no isolator docker/volume; Docker containers can have such volumes"),
     ignored("docker_volume_chown", "there is no isolator docker/volume; Docker containers can have such volumes", "false"),
     applied("domain_socket_location", "it serves all APIs, and only to the agent's user"),
-    not_taken("effective_capabilities", kNoCapabilities),
+    applied("effective_capabilities", kCapabilityIsolator),
     ignored("egress_flow_classifier_parent", kNoFlows),
     applied("egress_rate_limit_per_container"),
     ignored("egress_unique_flow_per_container", kNoFlows, "false"),
@@ -218,7 +218,7 @@ constexpr MesosFlag kOfAgent[]{
     not_taken("http_executor_domain_sockets", "executors get no socket in their sandbox; they use MESOS_AGENT_ENDPOINT", "false"),
     ignored("http_heartbeat_interval", "the interval is fixed; executors need no setting"),
     ignored("image_gc_config", "unused layers are removed with sandboxes; use --gc-disk-headroom"),
-    ignored("image_providers", "--isolation=filesystem/linux is enough for images"),
+    ignored("image_providers", "an agent of root runs images without a flag"),
     ignored("image_provisioner_backend", "images always use overlayfs; --docker-store-dir has their layers", "overlay"),
     ignored("ip6", kNoIpv6),
     ignored("ip6_discovery_command", kNoIpv6),

@@ -172,7 +172,11 @@ class Networks(CniTest):
         self.start(*self.flags)
         self.assertEqual(self.output("unnamed", command, {"type": "MESOS", "network_infos": [{}]}), shell(command))
         self.start()
-        self.assertEqual(self.output("ignored", command, joining("blue")), shell(command))
+        self.assertEqual(self.output("ignored", command, joining("default")), shell(command))
+
+    def test_the_folder_of_networks_is_enough(self) -> None:
+        self.start(*self.flags[1:])
+        self.assertIn("10.88.0.2/24", self.output("named", "ip address", joining("blue")))
 
     def test_other_tasks_get_port_mapping(self) -> None:
         shell("ip link add public type veth peer name outside && ip address add 10.77.0.1/24 dev public && "

@@ -262,6 +262,10 @@ class Executors(Docker):
         self.framework.kill("second")
         self.assertEqual(self.framework.end("second")[0], "TASK_KILLED")
         wait_until(lambda: self.limits() == (512, 0, 64, 192))
+        self.framework.start("third", cpus=0.5, mem=64, limits={"cpus": {"value": 1}, "mem": {"value": 256}}, **stay)
+        wait_until(lambda: self.limits() == (1024, 150_000, 128, 320))
+        self.framework.kill("third")
+        wait_until(lambda: self.limits() == (512, -1, 64, 320))
 
 
 class CommandLine(unittest.TestCase):

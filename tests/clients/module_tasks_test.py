@@ -164,13 +164,18 @@ class Containers(ModuleCase):
         wait_until(lambda: "wrapper: the agent no longer uses it, so what it made stays" in self.log())
 
     def test_a_containerizer_passes_on_what_it_cannot_run(self) -> None:
-        cluster = self.logging(*FAST, *self.modules, "--containerizers", "wrapper,mesos")
+        cluster = self.logging(*FAST, *self.modules, "--containerizers", "wrapper,mesos", "--isolation-on-request=none")
         framework = subscribed(self, cluster)
         for name, more in {"alpine": IMAGE, "none": {}}.items():
             launch(framework, name, "echo ${IMAGE:-none}", **more)
             self.assertEqual(cluster.first_line(name), name)
         status = launch(framework, "checked", "true", health_check={"type": "COMMAND", "command": {"value": "true"}}, **IMAGE)
-        self.assertIn("wrapper: a module cannot provide checks by a command; mesos: images need", status["message"])
+        self.assertIn("wrapper: a module cannot provide checks by a command; mesos: container.mesos.image: needs", status["message"])
+
+    def test_a_containerizer_after_mesos_gets_the_images(self) -> None:
+        cluster = self.logging(*FAST, *self.modules, "--containerizers", "mesos,wrapper", "--docker-registry", "127.0.0.1:1")
+        launch(subscribed(self, cluster), "t", "echo $IMAGE", **IMAGE)
+        self.assertEqual(cluster.first_line("t"), "alpine")
 
     def test_only_the_containerizer_passes_on_the_variables_of_a_task(self) -> None:
         cluster = self.logging(*self.modules, "--containerizers", "wrapper")

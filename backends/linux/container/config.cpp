@@ -1,6 +1,9 @@
 #include "backends/linux/container/config.hpp"
 
+#include <algorithm>
+
 #include "api/command.hpp"
+#include "backends/linux/container/cgroup_bounds.hpp"
 
 namespace meseta {
 
@@ -41,6 +44,12 @@ ContainerConfig config_of(const TaskInfo& task, const api::Container& otherwise)
     }
   }
   return config;
+}
+
+std::int64_t updated_memory_max(const ContainerConfig& container) {
+  constexpr std::int64_t kMegabytesMax = 1 << 30;  // The Docker engine cannot remove a limit.
+  const std::int64_t most = std::min(container.wants.mem_max.value_or(0) / 1'000, kMegabytesMax);
+  return std::max({most << 20U, container.mem_bytes, kMemoryMin});
 }
 
 void plan_network_resources(const ContainerConfig& container, ContainerPlan::Network& network) {

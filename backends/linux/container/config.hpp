@@ -23,6 +23,7 @@ struct ContainerConfig {
   std::string parent;          // Sandbox of its executor; empty: the task is in no group.
   std::optional<Owner> owner;  // Of the task; nullopt: the user of the agent.
   std::int64_t cpus_milli = 0;
+  bool had_cpus_max = false;  // In an update: a quota may have to be lifted.
   std::int64_t mem_bytes = 0;
   std::int64_t disk_bytes = 0;  // Without persistent volumes; 0: no limit.
   std::vector<Range> ports;     // Copies of a Ranges must stay in one thread.
@@ -46,6 +47,9 @@ struct ContainerConfig {
 [[nodiscard]] ContainerConfig config_of(const Resources& resources);
 // With the task's description of its container, or `otherwise` if it has none.
 [[nodiscard]] ContainerConfig config_of(const TaskInfo& task, const api::Container& otherwise);
+
+// The hard limit of its memory after an update, in bytes.
+[[nodiscard]] std::int64_t updated_memory_max(const ContainerConfig& container);
 
 // Writes the container's ports and CPUs into the plan.
 void plan_network_resources(const ContainerConfig& container, ContainerPlan::Network& network);

@@ -50,7 +50,7 @@ class Isolator {
   [[nodiscard]] virtual Result<void> clean_up(const ContainerPlan& /*plan*/) const { return {}; }
   // Makes the network follow the plan, after an update of the resources and after a recovery.
   [[nodiscard]] virtual Result<void> reconnect(const ContainerPlan& /*plan*/) const { return {}; }
-  // Changes the resources of a running container. `container` has nothing but resources.
+  // Changes the resources of a running container. `container` has only them and its limits.
   virtual void resize(const ContainerPlan& /*plan*/, const ContainerConfig& /*container*/) const {}
   // The limit that the container has exceeded. Its cgroups must still be there. `alarmed`: alarm()
   // went off, which may be before the kernel counts the event.
@@ -87,6 +87,8 @@ struct IsolationOptions {
   // Of tasks that ask for none: see isolators/capabilities.hpp.
   std::optional<std::uint64_t> capabilities;
   std::optional<std::uint64_t> bounding;
+  // Isolators for only those containers that ask for them: `all`, `none`, or their names.
+  std::string on_request = "all";
   // End containers that use more disk than they asked for. Checked at intervals.
   bool disk_enforced = false;
   Duration disk_interval = seconds(15);

@@ -130,6 +130,10 @@ Result<void> add_volumes(const ContainerConfig& container, ContainerPlan& plan) 
                       .source = volume.path,
                       .target = volume.target});
     plan.namespaces |= CLONE_NEWNS;
+    if (volume.propagation == Volume::Propagation::None) continue;
+    mounts.back().follows = true;
+    // Later mounts can have set-uid programs.
+    if (container.owner && container.owner->uid != 0) plan.no_new_privileges = true;
   }
   // In an image the sandbox stays visible below a volume such as /mnt, if it can get a folder
   // there.

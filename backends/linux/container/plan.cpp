@@ -139,6 +139,10 @@ bool read_image(std::string_view name, Words& words, ContainerPlan& plan) {
 
 void read_line(ContainerPlan& plan, Words& words) {
   const std::string_view name = words.word();
+  if (name == "follows" && !plan.mounts.empty()) {
+    plan.mounts.back().follows = words.number() != 0;
+    return;
+  }
   for (std::size_t kind = 0; kind < kMounts.size(); ++kind) {
     if (name == kMounts[kind]) {
       plan.mounts.push_back(read_mount(kind, words));
@@ -236,6 +240,7 @@ std::string to_text(const ContainerPlan& plan) {
     line(kMounts[static_cast<std::size_t>(mount.kind)],
          std::string(mount.read_only ? "ro " : "rw ") + std::to_string(mount.size) + " " +
              percent_encoded(mount.target) + " " + percent_encoded(mount.source));
+    if (mount.follows) line("follows", "1");
   }
   word("program", plan.program);
   word("parent", plan.parent);

@@ -35,6 +35,7 @@ struct ContainerPlan {
     std::string source;
     std::string target;  // In the container, or, if not absolute, in the sandbox. No `.`, no `..`.
     std::uint64_t size = 0;
+    bool follows = false;  // It gets the mounts that the host makes below `source` later.
     friend bool operator==(const Mount&, const Mount&) = default;
   };
 

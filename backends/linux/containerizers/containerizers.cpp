@@ -10,6 +10,7 @@
 #include "backends/linux/containerizers/init_containerizer.hpp"
 #include "backends/linux/containerizers/module_containerizer.hpp"
 #include "backends/linux/os/read_file.hpp"
+#include "engine/base/try.hpp"
 
 namespace meseta {
 
@@ -25,6 +26,17 @@ constexpr const char* kExpected =
 // The path of another program that is installed beside meseta-init.
 std::string beside(const std::string& init, const char* name) {
   return init.substr(0, init.rfind('/') + 1) + name;
+}
+
+Result<void> check_capabilities(std::string_view isolation, const IsolationOptions& options) {
+  if (!options.capabilities && !options.bounding) return {};
+  if (isolation.find("linux/capabilities") == std::string_view::npos) {
+    return refuse(
+        "--effective-capabilities and --bounding-capabilities need the containerizer mesos with "
+        "--isolation=linux/capabilities");
+  }
+  if (!options.bounding || (options.capabilities.value_or(0) & ~*options.bounding) == 0) return {};
+  return refuse("--effective-capabilities: expected some of --bounding-capabilities");
 }
 
 }  // namespace
@@ -48,9 +60,19 @@ Result<Containerizers::Factory> Containerizers::make(std::string_view names,
   const bool isolated = std::find(tried.begin(), tried.end(), kMesos) != tried.end();
   IsolationOptions own = options;
   if (own.logins.empty()) own.logins = docker.config;
+  TRY(check_capabilities(isolated ? isolation : "", options));
+  // A module after `mesos` is there for the tasks that --isolation cannot serve.
+  const auto is_module = [&](const auto& name) { return options.containerizers.contains(name); };
+  const bool yields =
+      std::any_of(std::find(tried.begin(), tried.end(), kMesos), tried.end(), is_module);
+  if (own.on_request == "all" && (yields || !isolated)) own.on_request = "none";
   auto mesos = Isolation::make(isolated ? isolation : "", own);
-  if (!mesos) return refuse("--isolation: " + mesos.error().message);
-  auto process = Isolation::make("", options);
+  if (!mesos) {
+    const std::string& why = mesos.error().message;
+    return refuse(why.starts_with("--isolation") ? why : "--isolation: " + why);
+  }
+  own.on_request = "none";
+  auto process = Isolation::make("", own);
   if (!process) return tl::unexpected(process.error());
   DockerOptions engine = docker;
   engine.cfs_quota = options.cfs_quota;
@@ -91,6 +113,7 @@ Result<void> Containerizers::check_programs(const std::string& names, const std:
 }
 
 Result<Containerizers::Accepted> Containerizers::prepare(const ContainerConfig& container) const {
+  if (!container.wants.impossible.empty()) return refuse(container.wants.impossible);
   std::string why;
   for (Containerizer* const each : tried_) {
     Preparation preparation = each->prepare(container);

@@ -6,6 +6,7 @@
 #include <cerrno>
 #include <chrono>
 #include <cstring>
+#include <set>
 #include <thread>
 #include <utility>
 
@@ -13,6 +14,7 @@
 #include "backends/linux/container/network_folder.hpp"
 #include "backends/linux/containerizers/container_network.hpp"
 #include "backends/linux/containerizers/known_isolators.hpp"
+#include "backends/linux/containerizers/requests.hpp"
 #include "backends/linux/isolators/network/listening_ports.hpp"
 #include "backends/linux/os/folder_tree.hpp"
 #include "backends/linux/os/read_file.hpp"
@@ -33,6 +35,12 @@ Result<void> remove_cgroup(const std::string& folder) {
   return {};
 }
 
+std::string_view take_name(std::string_view& names) {
+  const std::string_view name = names.substr(0, names.find(','));
+  names.remove_prefix(std::min(name.size() + 1, names.size()));
+  return name;
+}
+
 }  // namespace
 
 Result<std::shared_ptr<const Isolation>> Isolation::make(std::string_view names,
@@ -47,22 +55,52 @@ Result<std::shared_ptr<const Isolation>> Isolation::make(std::string_view names,
   const auto isolation = std::make_shared<Isolation>();
   isolation->networks_defined_ = !options.cni.config_folder.empty();
   while (!names.empty()) {
-    const std::size_t end = std::min(names.find(','), names.size());
-    const std::string_view name = names.substr(0, end);
-    names.remove_prefix(std::min(end + 1, names.size()));
+    const std::string_view name = take_name(names);
     if (isolation->has(name)) return refuse(std::string(name) + " is given twice");
     auto made = make_isolator(name, tools);
     TRY(made);
     isolation->isolators_.push_back({std::string(name), *std::move(made)});
   }
+  const bool plain = isolation->isolators_.empty();
+  TRY(isolation->add_on_request(tools));
   // Some need what others have planned, such as the task's capabilities.
   std::stable_sort(isolation->isolators_.begin(), isolation->isolators_.end(),
                    [](const Named& a, const Named& b) {
                      return planning_order(a.name) < planning_order(b.name);
                    });
-  if (isolation->isolators_.empty() || geteuid() != 0) return isolation;
+  if (plain || geteuid() != 0) return isolation;
   if (auto freezer = tools.cgroups.enable("freezer")) isolation->freezer_ = *std::move(freezer);
   return isolation;
+}
+
+Result<void> Isolation::add_on_request(const IsolatorTools& tools) {
+  std::string_view names = tools.options.on_request;
+  if (names == "none") return {};
+  std::set<std::string_view> known;
+  for (const ContainerRequest& request : container_requests()) known.insert(request.isolator);
+  const bool mounted = mounts();
+  const bool all = names == "all";
+  std::set<std::string_view> chosen;
+  while (!all && !names.empty()) chosen.insert(take_name(names));
+  for (const std::string_view name : all ? known : chosen) {
+    if (!known.contains(name)) {
+      std::string list;
+      for (const std::string_view each : known) list.append(list.empty() ? "" : ", ").append(each);
+      return refuse("--isolation-on-request: '" + std::string(name) +
+                    "': expected all, none, or some of " + list);
+    }
+    if (has(name) || (name == "filesystem/shared" && mounted)) continue;
+    auto made = make_isolator(name, tools);
+    if (made) {
+      isolators_.push_back({std::string(name), *std::move(made), true});
+    } else if (all) {
+      const std::string& why = made.error().message;
+      obstacles_[name] = why.substr(0, why.find(": leave it out"));
+    } else {
+      return refuse("--isolation-on-request: " + made.error().message);
+    }
+  }
+  return {};
 }
 
 std::shared_ptr<const Isolation> Isolation::of(std::string name,
@@ -77,50 +115,68 @@ bool Isolation::has(std::string_view name) const {
                      [&](const Named& each) { return each.name == name; });
 }
 
+bool Isolation::lacks(const ContainerRequest& request, const api::Container& wants) const {
+  if (!request.made_by(wants)) return false;
+  return request.isolator == "filesystem/shared" ? !mounts() : !has(request.isolator);
+}
+
+std::string Isolation::need_of(std::string_view isolator) const {
+  const auto obstacle = obstacles_.find(isolator);
+  return "needs --isolation=" + std::string(isolator) + " on this agent" +
+         (obstacle == obstacles_.end() ? "" : " (" + obstacle->second + ")");
+}
+
 // Without this, what no isolator provides would be left out silently.
 Result<void> Isolation::check(const api::Container& wants) const {
-  if (wants.type == api::Container::Type::Docker) {
-    return refuse("this agent cannot run Docker containers");
-  }
-  const bool files = has("filesystem/shared") || has("filesystem/linux");
-  const auto need = [](const std::string& what, const char* isolator) {
-    return refuse(what + " need --isolation=" + isolator + " on this agent");
-  };
-  if (!wants.volumes.empty() && !files) return need("volumes", "filesystem/shared");
-  if (!wants.image.empty() && !has("filesystem/linux")) return need("images", "filesystem/linux");
-  if (!wants.limits.empty() && !has("posix/rlimits")) return need("limits", "posix/rlimits");
-  const bool networks = networks_defined_ && !wants.networks.empty();
-  if (networks && !has("network/cni")) return need("networks", "network/cni");
-  const bool capabilities = wants.capabilities || wants.bounding;
-  if (capabilities && !has("linux/capabilities")) return need("capabilities", "linux/capabilities");
-  if (!wants.seccomp.empty() && !has("linux/seccomp")) {
-    return need("seccomp profiles", "linux/seccomp");
+  TRY(check_beyond_isolators(wants));
+  for (const ContainerRequest& request : container_requests()) {
+    // Where the operator has defined networks, any name can be one of them.
+    const bool essential =
+        request.essential || (networks_defined_ && request.isolator == "network/cni");
+    if (essential && lacks(request, wants)) {
+      return refuse(std::string(request.field) + ": " + need_of(request.isolator));
+    }
   }
   return {};
 }
 
-// The launcher itself acts as the executor of a group, which has no namespaces to share. Those of
-// the agent would show the task more than it asked for.
-Result<void> Isolation::check_group(const ContainerConfig& container) const {
+std::vector<std::string> Isolation::warnings(const ContainerConfig& container) const {
   const api::Container& wants = container.wants;
-  if (container.parent.empty()) return {};
-  if (wants.share_pid_namespace && (has("namespaces/pid") || !wants.image.empty())) {
-    return refuse("share_pid_namespace: containers of a group cannot share a PID namespace");
+  std::vector<std::string> all = warnings_beyond_isolators(wants);
+  const auto ignore = [&](const std::string& field, std::string_view isolator) {
+    all.push_back(field + " is ignored: " + need_of(isolator));
+  };
+  for (const ContainerRequest& request : container_requests()) {
+    if (!request.essential && lacks(request, wants)) ignore(request.field, request.isolator);
   }
-  if (wants.share_ipc_namespace && has("namespaces/ipc")) {
-    return refuse("ipc_mode SHARE_PARENT: containers of a group cannot share an IPC namespace");
+  constexpr std::int64_t kNone = INT64_MAX;
+  if (wants.cpus_max.value_or(kNone) != kNone && !has("cgroups/cpu"))
+    ignore("limits.cpus", "cgroups/cpu");
+  if (wants.mem_max.value_or(kNone) != kNone && !has("cgroups/mem"))
+    ignore("limits.mem", "cgroups/mem");
+  return all;
+}
+
+// Both isolators of the file system can mount volumes, and only one of them must.
+bool Isolation::plans(const Named& named, const api::Container& wants) const {
+  std::string_view name = named.name;
+  if (name == "filesystem/shared" && !wants.image.empty()) return false;
+  if (name == "filesystem/linux" && wants.image.empty()) {
+    name = "filesystem/shared";
+    if (has(name)) return false;
   }
-  return {};
+  return !named.on_request || asks_for(name, wants);
 }
 
 Result<ContainerPlan> Isolation::prepare(const ContainerConfig& container) const {
   TRY(check(container.wants));
-  TRY(check_group(container));
   ContainerPlan plan;
   for (const Named& each : isolators_) {
+    if (!plans(each, container.wants)) continue;
     if (auto prepared = each.isolator->prepare(container, plan); !prepared) {
       return refuse(each.name + ": " + prepared.error().message);
     }
+    if (each.on_request) TRY(keep_rights(each.name, container, plan));
   }
   if (freezer_) static_cast<void>(cgroup_in(*freezer_, container.id, plan));
   return plan;

@@ -1,6 +1,9 @@
 // Isolation is the list of isolators that an agent uses, in order.
+//
+// Those of --isolation plan each container. Others plan only those that ask: see requests.hpp.
 #pragma once
 
+#include <map>
 #include <memory>
 #include <optional>
 #include <string_view>
@@ -13,6 +16,8 @@
 namespace meseta {
 
 class ListeningPorts;
+struct ContainerRequest;
+struct IsolatorTools;
 
 class Isolation {
  public:
@@ -27,6 +32,10 @@ class Isolation {
 
   // Refused: no isolator provides something that the container asks for.
   [[nodiscard]] Result<void> check(const api::Container& wants) const;
+  // What the container asks for and runs without. It needs no owner and no sandbox.
+  [[nodiscard]] std::vector<std::string> warnings(const ContainerConfig& container) const;
+  // Whether containers can have volumes.
+  [[nodiscard]] bool mounts() const { return has("filesystem/shared") || has("filesystem/linux"); }
   // Refused: as check(), or an isolator refuses what the container asks for.
   [[nodiscard]] Result<ContainerPlan> prepare(const ContainerConfig& container) const;
   [[nodiscard]] std::optional<Limitation> limitation(const ContainerPlan& plan, bool alarmed) const;
@@ -46,7 +55,11 @@ class Isolation {
   [[nodiscard]] std::shared_ptr<const ListeningPorts> listening_ports() const;
 
  private:
-  [[nodiscard]] Result<void> check_group(const ContainerConfig& container) const;
+  struct Named;
+  [[nodiscard]] Result<void> add_on_request(const IsolatorTools& tools);
+  [[nodiscard]] bool plans(const Named& named, const api::Container& wants) const;
+  [[nodiscard]] bool lacks(const ContainerRequest& request, const api::Container& wants) const;
+  [[nodiscard]] std::string need_of(std::string_view isolator) const;
   [[nodiscard]] Result<void> connect_network(const ContainerPlan& plan,
                                              const std::string& task) const;
   [[nodiscard]] bool has(std::string_view name) const;
@@ -54,11 +67,14 @@ class Isolation {
   struct Named {
     std::string name;
     std::shared_ptr<const Isolator> isolator;
+    bool on_request = false;
   };
   std::vector<Named> isolators_;
   // Finds all processes of a container that has no namespace of processes.
   std::optional<Cgroups::Controller> freezer_;
-  bool networks_defined_ = false;  // An agent without CNI networks ignores the names of networks.
+  bool networks_defined_ = false;
+  // Why the agent cannot provide an isolator on request.
+  std::map<std::string_view, std::string> obstacles_;
 };
 
 // Removes what was made by the plan, in reverse order, after ending processes that are left: an

@@ -26,6 +26,7 @@
 #include "backends/linux/isolators/process_limits.hpp"
 #include "backends/linux/isolators/seccomp.hpp"
 #include "backends/linux/isolators/shared_file_system.hpp"
+#include "backends/linux/isolators/uts_namespace.hpp"
 #include "engine/base/try.hpp"
 
 namespace meseta {
@@ -120,6 +121,7 @@ struct KnownIsolator {
 constexpr KnownIsolator kIsolators[]{
     {"namespaces/pid", simply<PidNamespace>, Needs::Mounting},
     {"namespaces/ipc", simply<IpcNamespace>, Needs::Mounting},
+    {"namespaces/uts", simply<UtsNamespace>, Needs::Mounting},
     {"filesystem/shared", simply<SharedFileSystem>, Needs::Mounting},
     {"filesystem/linux", make_own_file_system, Needs::Mounting},
     {"network/cni", make_cni, Needs::Mounting},

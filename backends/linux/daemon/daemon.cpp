@@ -279,8 +279,7 @@ Result<void> Daemon::add_agents() {
   }
   // Containers of an earlier process can have networks, whatever the isolators are now.
   if (!options_.launcher && geteuid() == 0) {
-    networks_.start(std::move(folders),
-                    options_.isolation.find("network/cni") != std::string::npos);
+    networks_.start(std::move(folders), !options_.containers.cni.config_folder.empty());
   }
   return {};
 }

@@ -88,6 +88,16 @@ SandboxOptions sandboxes_of(const DaemonOptions& options) {
   return sandboxes;
 }
 
+std::vector<Ref<TaskInfo>> tasks_of_executor(const Agent& agent, FrameworkId framework,
+                                             const Text& process) {
+  std::vector<Ref<TaskInfo>> tasks;
+  for (const CustomExecutor& executor : agent.custom_executors().all()) {
+    if (executor.framework != framework || process_name(executor.info->name) != process) continue;
+    for (const CustomExecutor::Task& task : executor.tasks) tasks.push_back(task.info);
+  }
+  return tasks;
+}
+
 }  // namespace
 
 LocalAgents::LocalAgents(const DaemonServices& services, const DaemonOptions& options,
@@ -160,9 +170,11 @@ Result<std::string> LocalAgents::add(const DaemonInfo& info) {
   services_.store.insist(node);
   health_.add(node, folder);
   const std::string endpoint = info.ip + ":" + std::to_string(info.port);
-  const HostLauncher::Access access{.endpoint = endpoint,
-                                    .pid = "slave(" + std::to_string(index + 1) + ")@" + endpoint,
-                                    .tokens = *tokens};
+  const HostLauncher::Access access{
+      .endpoint = endpoint,
+      .pid = "slave(" + std::to_string(index + 1) + ")@" + endpoint,
+      .tokens = *tokens,
+      .tasks_of = std::bind_front(tasks_of_executor, std::cref(agent))};
   TRY(launcher_->join(node, folder, access));
   if (index == 0 && !options_.launcher) check_service(services_);
   transport_.set_ip(info.ip);

@@ -120,7 +120,8 @@ int copy_of(const ContainerPlan& plan, const Mount& mount, const Ids& owner, int
   const Descriptor source(open_source(plan, mount, owner, root));
   if (source.get() < 0) return -1;
   const unsigned attributes = has_devices(mount, source.get()) ? MOUNT_ATTR_NOSUID : kHarmless;
-  return copy_tree(source.get(), "", attributes | (mount.read_only ? MOUNT_ATTR_RDONLY : 0));
+  return copy_tree(source.get(), "", attributes | (mount.read_only ? MOUNT_ATTR_RDONLY : 0),
+                   mount.follows);
 }
 
 int tree_of(const ContainerPlan& plan, const Mount& mount, const Ids& owner, int root) {

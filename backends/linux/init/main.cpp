@@ -36,6 +36,7 @@
 #include "backends/linux/init/exec_in_container.hpp"
 #include "backends/linux/init/fetcher.hpp"
 #include "backends/linux/init/file_system.hpp"
+#include "backends/linux/init/hostname.hpp"
 #include "backends/linux/init/image.hpp"
 #include "backends/linux/init/membership.hpp"
 #include "backends/linux/init/network.hpp"
@@ -164,8 +165,7 @@ void add_console(Task& task) {
   task.progress.enter(Progress::Step::Execute);
   task.relay->enter();
   enter_network(task.plan, errors);  // Image and files were fetched over the host's network.
-  const std::string& name = task.plan.hostname;
-  if (!name.empty()) errors.check(sethostname(name.data(), name.size()) == 0, "hostname");
+  enter_hostname(task.folder, task.plan, errors);
   if ((task.plan.namespaces & CLONE_NEWNS) != 0) {
     add_console(task);
     enter_file_system(task.plan, task.requested_user, errors);

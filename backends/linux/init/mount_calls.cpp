@@ -43,12 +43,12 @@ bool is_folder(int file) {
   return fstatat(file, "", &status, AT_EMPTY_PATH) == 0 && S_ISDIR(status.st_mode);
 }
 
-int copy_tree(int folder, const char* path, unsigned attributes) {
+int copy_tree(int folder, const char* path, unsigned attributes, bool follows) {
   constexpr unsigned kAll = AT_EMPTY_PATH | AT_RECURSIVE;
   Descriptor tree(open_tree(folder, path, OPEN_TREE_CLONE | OPEN_TREE_CLOEXEC | kAll));
   mount_attr change{};
   change.attr_set = attributes;
-  change.propagation = MS_PRIVATE;
+  change.propagation = follows ? MS_SLAVE : MS_PRIVATE;
   if (tree.get() < 0 || mount_setattr(tree.get(), "", kAll, &change, sizeof change) != 0) return -1;
   return tree.release();
 }

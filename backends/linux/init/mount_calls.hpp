@@ -21,7 +21,8 @@ inline constexpr unsigned kNoPrograms = kHarmless | MOUNT_ATTR_NOEXEC;
 [[nodiscard]] int new_file_system(const char* type, const std::vector<std::string>& options,
                                   unsigned attributes);
 // A copy of `path` in `folder` with all mounts below it, which is not mounted yet.
-[[nodiscard]] int copy_tree(int folder, const char* path, unsigned attributes);
+[[nodiscard]] int copy_tree(int folder, const char* path, unsigned attributes,
+                            bool follows = false);
 [[nodiscard]] int attach(int tree, int target);
 // Mounts `tree` at `path` in `folder`, and closes it.
 [[nodiscard]] bool attach_at(int tree, int folder, const char* path);

@@ -33,7 +33,12 @@ CpuCgroup::Settings CpuCgroup::settings_of(const ContainerConfig& container) con
       {first ? "cpu.shares" : "cpu.weight", std::to_string(first ? shares : weight_of(shares))}};
   const std::int64_t most = container.wants.cpus_max.value_or(container.cpus_milli);
   const bool limited = quota_ || container.wants.cpus_max;
-  if (!limited || most == std::numeric_limits<std::int64_t>::max()) return settings;
+  if (!limited || most == std::numeric_limits<std::int64_t>::max()) {
+    if (container.had_cpus_max) {
+      settings.emplace_back(first ? "cpu.cfs_quota_us" : "cpu.max", first ? "-1" : "max");
+    }
+    return settings;
+  }
   const std::int64_t quota = std::max(most * (kPeriodMicros / 1'000), kQuotaMicrosMin);
   if (first) {
     settings.emplace_back("cpu.cfs_period_us", std::to_string(kPeriodMicros));

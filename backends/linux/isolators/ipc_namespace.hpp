@@ -8,6 +8,9 @@ namespace meseta {
 
 class IpcNamespace final : public Isolator {
  public:
+  // As PidNamespace::check().
+  [[nodiscard]] static Result<void> check(const ContainerConfig& container);
+
   [[nodiscard]] Result<void> prepare(const ContainerConfig& container,
                                      ContainerPlan& plan) const override;
 };

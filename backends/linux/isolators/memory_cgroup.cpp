@@ -82,12 +82,13 @@ void MemoryCgroup::resize(const ContainerPlan& plan, const ContainerConfig& cont
   const std::string folder = cgroup->folder + "/";
   const auto bytes = static_cast<std::uint64_t>(std::max(container.mem_bytes, kMemoryMin));
   const auto hard = Cgroups::read_number(folder + files.hard);  // Nullopt: no limit.
-  if (hard && *hard < bytes) {
+  const auto most = static_cast<std::uint64_t>(updated_memory_max(container));
+  if (hard && *hard < most) {
     // Memory alone cannot have a higher limit than both together.
     if (swap_limited_ && controller_.version == 1) {
-      Cgroups::write(folder + kBoth, std::to_string(bytes));
+      Cgroups::write(folder + kBoth, std::to_string(most));
     }
-    Cgroups::write(folder + files.hard, std::to_string(bytes));
+    Cgroups::write(folder + files.hard, std::to_string(most));
   }
   Cgroups::write(folder + files.soft, std::to_string(bytes));
   if (controller_.version == 2) protection_->resize(cgroup->folder, bytes);

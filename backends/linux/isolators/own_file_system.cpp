@@ -11,6 +11,7 @@
 
 #include "backends/linux/container/image_reference.hpp"
 #include "backends/linux/container/mounts.hpp"
+#include "backends/linux/isolators/pid_namespace.hpp"
 #include "backends/linux/os/read_file.hpp"
 #include "engine/base/try.hpp"
 
@@ -65,6 +66,7 @@ OwnFileSystem::OwnFileSystem(const ImageOptions& images) : images_(images) {
 Result<void> OwnFileSystem::prepare(const ContainerConfig& container, ContainerPlan& plan) const {
   const api::Container& wants = container.wants;
   if (wants.image.empty()) return shared_.prepare(container, plan);
+  TRY(PidNamespace::check(container));
   auto layers = layers_of(wants.image);
   TRY(layers);
   if (*layers) {

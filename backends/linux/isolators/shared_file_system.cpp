@@ -8,7 +8,7 @@ namespace meseta {
 Result<void> SharedFileSystem::prepare(const ContainerConfig& container,
                                        ContainerPlan& plan) const {
   if (!container.wants.image.empty()) {
-    return refuse("images need --isolation=filesystem/linux on this agent");
+    return refuse("container.mesos.image: needs --isolation=filesystem/linux on this agent");
   }
   TRY(add_volumes(container, plan));
   // A set-uid program must not trust a folder such as /etc that its caller has replaced.

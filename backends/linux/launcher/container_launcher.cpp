@@ -7,6 +7,7 @@
 
 #include "api/command.hpp"
 #include "api/framework_file.hpp"
+#include "api/task_limits.hpp"
 #include "backends/linux/containerizers/container_network.hpp"
 #include "backends/linux/hooks/task_hooks.hpp"
 #include "backends/linux/launcher/describe_containers.hpp"
@@ -310,7 +311,13 @@ void ContainerLauncher::resize(NodeId agent, FrameworkId framework, const Text& 
                                const Resources& resources) {
   const auto found = tasks_.find({agent, framework, task});
   if (found == tasks_.end() || found->second.containerizer == nullptr) return;
-  found->second.containerizer->update(found->second.container, config_of(resources));
+  ContainerConfig config = config_of(resources);
+  if (const auto& access = agents_.at(agent).access; access && access->tasks_of) {
+    api::sum_limits(access->tasks_of(framework, task), resources, config.wants);
+  }
+  found->second.had_cpus_max |= config.wants.cpus_max.has_value();
+  config.had_cpus_max = found->second.had_cpus_max;
+  found->second.containerizer->update(found->second.container, config);
 }
 
 std::optional<api::ContainerFacts> ContainerLauncher::find_container(

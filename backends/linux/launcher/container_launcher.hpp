@@ -98,6 +98,7 @@ class ContainerLauncher final : public HostLauncher {
     std::string executor;                          // Id; empty if the task was recovered.
     Time since;                                    // When the program started, or was recovered.
     bool started = false;                          // Whether its program runs.
+    bool had_cpus_max = false;
     std::optional<Limitation> eviction;
   };
 

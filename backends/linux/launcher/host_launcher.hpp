@@ -24,6 +24,8 @@ class HostLauncher : public Launcher {
     std::string endpoint;  // HOST:PORT.
     std::string pid;       // The agent as Mesos names it: `slave(1)@HOST:PORT`.
     ExecutorTokens tokens;
+    // The tasks of the custom executor whose process this is.
+    std::function<std::vector<Ref<TaskInfo>>(FrameworkId, const Text& process)> tasks_of = nullptr;
   };
 
   // The process of an agent begins, which keeps its tasks below `work`. When this returns, none is

@@ -15,6 +15,7 @@ using Options = Daemon::Options;
 
 std::string& containerizers(Options& o) { return o.containerizers; }
 std::string& isolation(Options& o) { return o.isolation; }
+std::string& on_request(Options& o) { return o.containers.on_request; }
 std::string& cgroups_root(Options& o) { return o.containers.cgroups_root; }
 std::string& images_folder(Options& o) { return o.containers.images; }
 std::string& docker_registry(Options& o) { return o.containers.registry; }
@@ -34,6 +35,21 @@ Result<void> read_default_container(const std::string& value, Options& to) {
   TRY(json);
   warn_of(*json, api::unknown_container_fields(json->text));
   return store(*json, api::parse_container(json->text), to.containers.otherwise);
+}
+
+Result<void> read_capabilities(const std::string& flag, const std::string& value,
+                               std::optional<std::uint64_t>& to) {
+  const auto json = json_of_flag(flag, value);
+  TRY(json);
+  return store(*json, api::parse_capabilities(json->text), to.emplace());
+}
+
+Result<void> read_effective(const std::string& value, Options& to) {
+  return read_capabilities("effective-capabilities", value, to.containers.capabilities);
+}
+
+Result<void> read_bounding(const std::string& value, Options& to) {
+  return read_capabilities("bounding-capabilities", value, to.containers.bounding);
 }
 
 // As in DOCKER_HOST, or the path alone.
@@ -117,9 +133,26 @@ OptionFlags container_flags() {
       text_flag(
           {.name = "isolation",
            .value = "NAME,...",
-           .help = "Isolators of the containers, such as 'namespaces/pid,cgroups/mem', or modules.",
+           .help = "Isolators of all containers, such as 'namespaces/pid,cgroups/mem', or modules.",
            .standard = "none"},
           isolation),
+      text_flag({.name = "isolation-on-request",
+                 .value = "NAME,...",
+                 .help = "Further isolators, for only those tasks that ask for an image, a volume "
+                         "or the like: their names, 'none', or 'all' that the agent can provide."},
+                on_request),
+      parsed_flag({.name = "effective-capabilities",
+                   .value = std::string(kJson),
+                   .help = "CapabilityInfo of Mesos, for tasks that ask for no capabilities. Needs "
+                           "the isolator linux/capabilities.",
+                   .standard = "those of the task's user"},
+                  read_effective, show_nothing),
+      parsed_flag({.name = "bounding-capabilities",
+                   .value = std::string(kJson),
+                   .help = "CapabilityInfo of Mesos, with all that a task can get. Needs the "
+                           "isolator linux/capabilities.",
+                   .standard = "all"},
+                  read_bounding, show_nothing),
       text_flag({.name = "cgroups-root",
                  .value = "NAME",
                  .help = "Parent cgroup of the cgroups of all containers."},

@@ -6,6 +6,7 @@
 #include <system_error>
 
 #include "backends/linux/container/cgroup_bounds.hpp"
+#include "backends/linux/containerizers/docker/namespaces.hpp"
 #include "backends/linux/containerizers/docker/networks.hpp"
 #include "backends/linux/containerizers/docker/parameters.hpp"
 #include "backends/linux/containerizers/docker/rights.hpp"
@@ -68,6 +69,7 @@ Result<DockerRequest> docker_request(const ContainerConfig& container, const api
   for (const std::string& variable : environment) body.top.add_text("Env", variable);
   set_resources(container, options, body.host);
   TRY(docker::set_rights(container, options, body));
+  TRY(docker::set_namespaces(container, body));
   TRY(docker::set_networks(container, body));
   TRY(docker::set_volumes(container, options.sandbox_folder, body));
   for (const bool memory : {true, false}) {  // `memory-swap` changes what `memory` has set.
@@ -84,8 +86,11 @@ std::string docker_update(const ContainerConfig& resources, std::int64_t limit,
   JsonObject host;
   set_resources(resources, options, host);
   host.erase("OomScoreAdj");  // It cannot be changed.
-  if (limit == 0 || std::max(resources.mem_bytes, kMemoryMin) <= limit) {
-    for (const char* const name : {"Memory", "MemorySwap"}) host.erase(name);
+  if (resources.had_cpus_max && !host.has("CpuQuota")) host.set_number("CpuQuota", -1);
+  const std::int64_t most = updated_memory_max(resources);
+  for (const char* const name : {"Memory", "MemorySwap"}) {
+    host.erase(name);
+    if (limit != 0 && resources.mem_bytes != 0 && most > limit) host.set_number(name, most);
   }
   return host.text();
 }

@@ -71,7 +71,9 @@ Result<void> add_volume(const Volume& volume, const ContainerConfig& container,
       return refuse("volumes: expected a host_path, a sandbox_path or a docker_volume");
   }
   if (source.find(':') == std::string::npos) {
-    body.host.add_text("Binds", source + ":" + target + (volume.read_only ? ":ro" : ":rw"));
+    constexpr const char* kPropagations[]{"", ",rslave", ",rshared"};
+    body.host.add_text("Binds", source + ":" + target + (volume.read_only ? ":ro" : ":rw") +
+                                    kPropagations[static_cast<int>(volume.propagation)]);
   } else {
     add_mount(source, target, volume.read_only, body.host);
   }

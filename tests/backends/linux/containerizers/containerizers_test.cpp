@@ -30,7 +30,8 @@ std::string why_refused(const std::string& names, const std::string& isolation,
 TEST(Containerizers, TheNextHasWhatOneLacks) {
   const api::Container limited{.limits = {{.name = "NOFILE", .soft = 10, .hard = 10}}};
   EXPECT_EQ(why_refused("process,mesos", "posix/rlimits", limited), "");
-  EXPECT_THAT(why_refused("process", "posix/rlimits", limited), HasSubstr("process: limits need"));
+  EXPECT_THAT(why_refused("process", "posix/rlimits", limited),
+              HasSubstr("process: container.rlimit_info"));
 }
 
 TEST(Containerizers, WhatOneForbidsTheNextDoesNotRunWithoutIsolation) {
@@ -43,6 +44,14 @@ TEST(Containerizers, WhatOneForbidsTheNextDoesNotRunWithoutIsolation) {
               HasSubstr("share_pid_namespace"));
   EXPECT_THAT(why_refused("mesos,process", "namespaces/ipc", {.share_ipc_namespace = true}),
               HasSubstr("SHARE_PARENT"));
+}
+
+TEST(Containerizers, ATaskThatAsksForNothingHasNoPlan) {
+  const auto isolation = Isolation::make("", {.seccomp_profile = "strict"});
+  ASSERT_TRUE(isolation.has_value());
+  const ContainerConfig plain{.id = "c", .sandbox = "/srv/c", .owner = Owner{.uid = 7, .gid = 7}};
+  EXPECT_TRUE((*isolation)->prepare(plain) == ContainerPlan());
+  EXPECT_TRUE((*isolation)->warnings(plain).empty());
 }
 
 TEST(Containerizers, DockerNeedsItsProgram) {

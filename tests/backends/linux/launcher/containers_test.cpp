@@ -349,9 +349,9 @@ TEST(Containers, WithAnImageReadTheirOwnLimitsAndCannotChangeThem) {
 }
 
 TEST(Containers, AreRefusedWhatNoIsolatorGives) {
-  ContainerHost plain("");
+  ContainerHost plain("", {.on_request = "none"});
   EXPECT_THAT(std::string(plain.run("true", kPrivateTmp).end.message.view()),
-              HasSubstr("volumes need --isolation=filesystem/shared"));
+              HasSubstr("container.volumes: needs --isolation=filesystem/shared"));
   EXPECT_THAT(Containerizers::make("mesos", "namespaces/moon", {}).error().message,
               HasSubstr("expected some of namespaces/pid"));
   EXPECT_FALSE(Containerizers::make("podman", "", {}).has_value());

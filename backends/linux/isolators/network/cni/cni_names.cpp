@@ -1,30 +1,21 @@
 #include "backends/linux/isolators/network/cni/cni_names.hpp"
 
-#include <sched.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #include <algorithm>
-#include <cctype>
 #include <cerrno>
-#include <climits>
 #include <cstring>
 #include <filesystem>
 #include <fstream>
 
 #include "backends/linux/isolators/network/cni/host_resolver.hpp"
+#include "backends/linux/isolators/uts_namespace.hpp"
 #include "engine/base/try.hpp"
 
 namespace meseta {
 
 namespace {
-
-bool is_container_hostname(const std::string& name) {
-  const auto allowed = [](unsigned char c) {
-    return std::isalnum(c) != 0 || c == '-' || c == '.' || c == '_';
-  };
-  return name.size() <= HOST_NAME_MAX && std::all_of(name.begin(), name.end(), allowed);
-}
 
 void mount_name_file(const std::string& name, const api::Container& wants, ContainerPlan& plan) {
   const std::string target = "/etc/" + name;
@@ -52,15 +43,7 @@ Result<void> write_for_all_users(const std::string& path, const std::string& tex
 }  // namespace
 
 Result<void> plan_names(const ContainerConfig& container, ContainerPlan& plan) {
-  const std::string& chosen = container.wants.hostname;
-  if (!is_container_hostname(chosen)) {
-    return refuse("hostname: expected at most 64 letters, digits, '-', '.' and '_'");
-  }
-  plan.hostname = chosen.empty() ? container.id : chosen;
-  plan.namespaces |= CLONE_NEWUTS | CLONE_NEWNS;
-  // A set-uid program such as sudo must not trust a hostname that its caller has chosen.
-  if (!chosen.empty() && container.owner && container.owner->uid != 0)
-    plan.no_new_privileges = true;
+  TRY(plan_hostname(container, plan));
   for (const char* const name : {"hostname", "hosts", "resolv.conf"}) {
     mount_name_file(name, container.wants, plan);
   }

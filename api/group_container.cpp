@@ -1,0 +1,100 @@
+#include "api/group_container.hpp"
+
+#include <algorithm>
+#include <filesystem>
+#include <utility>
+
+namespace meseta::api {
+
+namespace {
+
+// With one slash at its end, so that a folder is a prefix of what it holds.
+std::string as_folder(const std::string& path) {
+  return std::filesystem::path(path + "/").lexically_normal().string();
+}
+
+// Gives the task's volumes from the executor's sandbox the source of the volume that is there.
+void reach_through(const std::vector<Container::Volume>& of_executor, Container& task) {
+  using From = Container::Volume::From;
+  for (Container::Volume& volume : task.volumes) {
+    if (volume.from != From::Parent) continue;
+    const std::string path = as_folder(volume.path);
+    const Container::Volume* inner = nullptr;
+    std::size_t length = 0;
+    for (const Container::Volume& each : of_executor) {
+      const std::string target = as_folder(each.target);
+      if (target.starts_with('/') || !path.starts_with(target) || target.size() < length) continue;
+      inner = &each;
+      length = target.size();
+    }
+    if (inner == nullptr) continue;
+    Container::Volume reached = *inner;
+    if (length < path.size()) {
+      if (reached.from != From::Host && reached.from != From::Parent) {
+        task.impossible = "container.volumes.source.sandbox_path: '" + volume.path +
+                          "': expected the whole volume of the executor, '" + inner->target + "'";
+      }
+      reached.path += path.substr(length - 1, path.size() - length);
+    }
+    reached.target = volume.target;
+    reached.read_only |= volume.read_only;
+    volume = std::move(reached);
+  }
+}
+
+// Fills what `first` does not say.
+void complete(const Container& second, Container& first) {
+  if (first.image.empty() && !second.image.empty()) {
+    first.type = second.type;
+    first.image = second.image;
+    first.appc = second.appc;
+    first.docker = second.docker;
+  }
+  if (first.hostname.empty()) first.hostname = second.hostname;
+  for (const Container::Volume& volume : second.volumes) {
+    const auto same = [&](const auto& own) {
+      return as_folder(own.target) == as_folder(volume.target);
+    };
+    if (std::none_of(first.volumes.begin(), first.volumes.end(), same)) {
+      first.volumes.push_back(volume);
+    }
+  }
+  for (const Container::Limit& limit : second.limits) {
+    const auto same = [&](const auto& own) { return own.name == limit.name; };
+    if (std::none_of(first.limits.begin(), first.limits.end(), same)) first.limits.push_back(limit);
+  }
+  if (!first.capabilities && !first.bounding) first.capabilities = second.capabilities;
+  if (!first.bounding) first.bounding = second.bounding;
+  if (first.seccomp.empty() && !first.seccomp_unconfined) {
+    first.seccomp = second.seccomp;
+    first.seccomp_unconfined = second.seccomp_unconfined;
+  }
+  if (first.shared_memory == 0 && !first.share_ipc_namespace) {
+    first.shared_memory = second.shared_memory;
+  }
+  first.own_pid_namespace |= second.own_pid_namespace;
+  first.own_ipc_namespace |= second.own_ipc_namespace;
+  first.networks.insert(first.networks.end(), second.networks.begin(), second.networks.end());
+  first.maps_ports |= second.maps_ports;
+  if (!first.terminal) first.terminal = second.terminal;
+  if (first.impossible.empty()) first.impossible = second.impossible;
+}
+
+}  // namespace
+
+void inherit(const Container& executor, bool described, Container& task) {
+  using From = Container::Volume::From;
+  Container group = executor;
+  for (Container::Volume& volume : group.volumes) {
+    if (volume.from == From::Sandbox) volume.from = From::Parent;
+  }
+  reach_through(group.volumes, task);
+  std::erase_if(group.volumes, [](const auto& volume) { return !volume.target.starts_with('/'); });
+  // That an executor shares the agent's namespaces does not give them to its tasks.
+  group.share_pid_namespace = false;
+  group.share_ipc_namespace = false;
+  if (!described) std::swap(group, task);
+  complete(group, task);
+}
+
+}  // namespace meseta::api
