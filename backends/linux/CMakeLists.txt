@@ -8,6 +8,7 @@ meseta_library(backends_linux DEPS netlink api model_components model_reader mod
                     daemon/agent_health daemon/network_upkeep os/signal_name pages/group_usage services/call_pacer store/log_reserve
                     transport/registration_size container/persistent_volume
                     endpoints/agent/* !endpoints/agent/*_feed endpoints/operators/*setting* endpoints/operators/obstacle_words
+                    volumes/local_volumes volumes/volume_* pages/volumes_page
                     endpoints/operators/why_page services/listing_* services/master_stream services/remote_framework
                     # What each start and end of a task runs is hot.
                     container/container_namespace container/image_reference container/kept_files

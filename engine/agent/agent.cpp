@@ -5,13 +5,19 @@
 #include "engine/agent/dispatch.hpp"
 #include "engine/agent/launch.hpp"
 #include "engine/agent/prefetch.hpp"
+#include "engine/agent/deferral.hpp"
+#include "engine/agent/volumes.hpp"
 
 namespace meseta {
 
 Agent::Agent(Options options) : state_(std::move(options)) {}
 
 void Agent::handle(const Event& event, Time now, Outbox& out) {
-  agent::dispatch(state_, {event, now, out});
+  const agent::Turn turn{event, now, out};
+  agent::dispatch(state_, turn);
+  if (!state_.volumes) return;
+  agent::resume_deferred(state_, turn);
+  agent::begin_removals(state_, turn);
 }
 
 void Agent::prefetch(const Event& event, int step) const { agent::prefetch(state_, event, step); }

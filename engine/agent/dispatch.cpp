@@ -10,6 +10,8 @@
 #include "engine/agent/tasks.hpp"
 #include "engine/agent/updates.hpp"
 #include "engine/event/kind.hpp"
+#include "engine/agent/deferral.hpp"
+#include "engine/agent/volumes.hpp"
 
 namespace meseta::agent {
 
@@ -34,6 +36,7 @@ void dispatch_alarm(State& a, const Alarm& alarm, const Turn& turn) {
 
 // Messages of a master that has registered the agent.
 void dispatch_request(State& a, const Turn& turn) {
+  if (a.volumes && defer(a, turn)) return;
   const Event& event = turn.event;
   switch (event.kind()) {
     case kind_of<RunTask>:
@@ -102,6 +105,9 @@ void dispatch(State& a, const Turn& turn) {
       return on_task_ended(a, event.as<TaskEnded>(), turn);
     case kind_of<TaskChecked>:
       return on_task_checked(a, event.as<TaskChecked>(), turn);
+    case kind_of<OperationUpdate>:
+      if (event.session.valid() || !a.volumes) return;
+      return on_volumes_changed(a, event.as<OperationUpdate>().status, turn);
     case kind_of<AgentTotal>:
       if (!event.session.valid()) lend(a, event.as<AgentTotal>().total, turn);
       return;

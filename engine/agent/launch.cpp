@@ -6,6 +6,7 @@
 #include "engine/agent/tasks.hpp"
 #include "engine/agent/updates.hpp"
 #include "engine/base/probe.hpp"
+#include "engine/agent/volumes.hpp"
 
 namespace meseta::agent {
 
@@ -40,6 +41,15 @@ void drop(State& a, Slot slot, const LaunchError& error, const Turn& turn) {
                  .state = TaskState::Dropped,
                  .reason = error.reason},
                 turn);
+}
+
+// The inventory takes a volume for another one once it has been resized.
+LaunchError resources_error(const State& a, const Resources& needed) {
+  const LaunchError error = a.inventory.launch_error(needed);
+  if (needed.simple() || !a.volumes || error.reason != StatusReason::None) return error;
+  const Resources volumes = needed.persistent_volumes().non_shared();
+  if (volumes.empty() || !volumes_in_use(a, volumes)) return {};
+  return {StatusReason::ResourcesUnknown, "A task that has not ended yet uses the task's volume"};
 }
 
 }  // namespace
@@ -120,9 +130,9 @@ LaunchError launch_error(const State& a, FrameworkId framework, const Ref<Execut
                          bool new_executor, const Resources& needed) {
   if (a.drain) return {StatusReason::AgentDraining, "The agent is draining"};
   if (!executor || a.executors.there(framework, executor->name)) {
-    return a.inventory.launch_error(needed);
+    return resources_error(a, needed);
   }
-  if (new_executor) return a.inventory.launch_error(needed + executor->resources);
+  if (new_executor) return resources_error(a, needed + executor->resources);
   return {StatusReason::ExecutorTerminated, "The task's executor has terminated"};
 }
 

@@ -4,40 +4,87 @@
 
 #include "engine/agent/updates.hpp"
 #include "engine/resources/text_form.hpp"
+#include <algorithm>
+#include "engine/agent/volume_work.hpp"
+#include "engine/resources/volume_identity.hpp"
 
 namespace meseta::agent {
 
 namespace {
 
-void persist_resources(State& a, const Turn& turn) {
-  a.journal.drop(Journal::kResources);  // The newest record replaces all before it.
-  a.journal.save(Journal::kResources,
-                 AgentResources{a.inventory.total().non_revocable(), a.outcomes.statuses()},
-                 turn.out);
-  a.resources_storing = true;
+OperationStatus outcome_of(const State& a, const ApplyOperation& message, OperationState state) {
+  return {.framework = message.framework, .agent = a.id, .operation = message.operation,
+          .uuid = message.uuid, .state = state};
 }
 
 }  // namespace
 
-void on_apply_operation(State& a, const ApplyOperation& message, const Turn& turn) {
-  if (a.outcomes.find(message.uuid) != 0) return;  // The master repeats it on a new session.
-  OperationStatus status{.framework = message.framework,
-                         .agent = a.id,
-                         .operation = message.operation,
-                         .uuid = message.uuid};
-  Resources total = a.inventory.total();
-  if (total.contains(message.from)) {
-    total -= message.from;
-    total += message.to;
-    a.inventory.set_total(total);
-    status.state = OperationState::Finished;
-    status.converted = message.to;
-  } else {
-    status.state = OperationState::Failed;
-    status.message = Text("The agent has no " + to_string(message.from));
-  }
+void persist_resources(State& a, const Turn& turn) {
+  AgentResources record{a.inventory.total().non_revocable(), a.outcomes.statuses()};
+  if (a.volumes) a.volumes->add_to(record);
+  a.journal.drop(Journal::kResources);  // The newest record replaces all before it.
+  a.journal.save(Journal::kResources, std::move(record), turn.out);
+  a.resources_storing = true;
+}
+
+bool knows_operation(const State& a, const Uuid& uuid) {
+  if (a.outcomes.find(uuid) != 0) return true;
+  return a.volumes && std::any_of(a.volumes->removals.begin(), a.volumes->removals.end(),
+      [&](const VolumeWork::Removal& one) { return one.status.uuid == uuid && one.status.agent == a.id; });
+}
+
+Text operation_error(const State& a, const ApplyOperation& message) {
+  const Resources& total = a.inventory.total();
+  if (!total.contains(message.from)) return Text("The agent has no " + to_string(message.from));
+  if (!share_a_volume(volumes_apart(message.to, message.from), total)) return {};
+  return Text("The agent has a volume in the place of " + to_string(message.to));
+}
+
+void fail_operation(State& a, const ApplyOperation& message, const Text& why, const Turn& turn) {
+  OperationStatus status = outcome_of(a, message, OperationState::Failed);
+  status.message = why;
   a.outcomes.add(std::move(status));
   persist_resources(a, turn);
+}
+
+void on_apply_operation(State& a, const ApplyOperation& message, const Turn& turn) {
+  if (knows_operation(a, message.uuid)) return;  // The master repeats it on a new session.
+  if (const Text why = operation_error(a, message); !why.empty()) {
+    return fail_operation(a, message, why, turn);
+  }
+  a.inventory.set_total(a.inventory.total() - message.from + message.to);
+  Resources destroyed;
+  if (a.volumes) {
+    destroyed = volumes_apart(message.from, message.to);
+    a.volumes->unstored += volumes_apart(message.to, message.from);
+    a.volumes->set_aside = volumes_apart(a.volumes->set_aside, message.to);
+  }
+  if (destroyed.empty()) {
+    OperationStatus status = outcome_of(a, message, OperationState::Finished);
+    status.converted = message.to;
+    a.outcomes.add(std::move(status));
+  } else {
+    OperationStatus status = outcome_of(a, message, OperationState::Recovering);
+    status.converted = std::move(destroyed);
+    a.volumes->removals.push_back({std::move(status)});
+  }
+  persist_resources(a, turn);
+}
+
+std::vector<OperationStatus> outcomes_to_report(State& a) {
+  std::vector<OperationStatus> all = a.outcomes.statuses();
+  if (!a.volumes) return all;
+  for (OperationStatus& status : all) {
+    const bool sent = a.outcomes[a.outcomes.find(status.uuid)].stream != StatusUpdates::kNone;
+    if (!sent && a.resources_storing) status.state = OperationState::Recovering;
+  }
+  for (const VolumeWork::Removal& removal : a.volumes->removals) {
+    if (removal.status.agent == a.id) all.push_back(removal.status);
+  }
+  for (OperationStatus& status : all) {
+    if (status.state == OperationState::Recovering) status.converted = {};
+  }
+  return all;
 }
 
 void on_operation_ack(State& a, const OperationAckForward& message, const Turn& turn) {
@@ -54,9 +101,13 @@ void on_operation_ack(State& a, const OperationAckForward& message, const Turn& 
 }
 
 void recover_resources(State& a, const AgentResources& record) {
-  a.inventory.set_total(carried_over(a.options.info->resources, record.total));
+  AgentResources own = record;
+  if (a.volumes) a.volumes->recover(own, a.options.info->resources);
+  a.inventory.set_total(carried_over(a.options.info->resources, own.total));
   a.outcomes = {};
-  for (const OperationStatus& status : record.outcomes) a.outcomes.add(status);
+  for (const OperationStatus& status : own.outcomes) {
+    if (status.agent == a.id) a.outcomes.add(status);
+  }
 }
 
 void send_new_outcomes(State& a, const Turn& turn) {

@@ -12,6 +12,7 @@
 #include "engine/agent/tasks.hpp"
 #include "engine/agent/updates.hpp"
 #include "engine/base/probe.hpp"
+#include "engine/agent/volumes.hpp"
 
 namespace meseta::agent {
 
@@ -115,6 +116,7 @@ void on_stored(State& a, const Stored& report, const Turn& turn) {
       if (a.tasks[entry.task].phase == Phase::Waiting) launch_task(a, entry.task, turn);
     } else if (std::holds_alternative<AgentResources>(entry.record)) {
       a.resources_storing = false;
+      if (a.volumes) on_volumes_stored(a);
       send_new_outcomes(a, turn);
     } else if (std::holds_alternative<AgentIdentity>(entry.record)) {
       a.id_storing = false;

@@ -9,6 +9,7 @@
 #include "engine/agent/tasks.hpp"
 #include "engine/agent/updates.hpp"
 #include "engine/base/probe.hpp"
+#include "engine/agent/volume_work.hpp"
 
 namespace meseta::agent {
 
@@ -34,7 +35,7 @@ void send_registration(State& a, const Turn& turn) {
     message.tasks.push_back(std::move(running));
   }
   if (a.inventory.total() != a.options.info->resources) message.total = a.inventory.total();
-  message.outcomes = a.outcomes.statuses();
+  message.outcomes = outcomes_to_report(a);
   message.executors = a.executors.list();
   for (RegisterAgent::Hosted& hosted : message.executors) {
     hosted.owner = a.owners.find(hosted.framework);
@@ -97,6 +98,7 @@ void disconnect(State& a, const Turn& turn) {
   a.standing = Standing::Unregistered;
   a.drain.reset();
   a.held.clear();
+  if (a.volumes) a.volumes->deferred.clear();
   a.updates.pause();
   arm_retry(a, turn);
 }

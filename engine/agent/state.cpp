@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "engine/base/check.hpp"
+#include "engine/agent/volume_work.hpp"
 
 namespace meseta::agent {
 
@@ -22,6 +23,7 @@ State::State(AgentOptions chosen)
       updates({.retry = options.update_retry, .retry_max = options.update_retry_max}) {
   CHECK(options.info);
   inventory.set_total(options.info->resources);
+  if (options.keeps_volumes) volumes = std::make_shared<VolumeWork>();
 }
 
 }  // namespace meseta::agent

@@ -16,6 +16,10 @@ void acknowledge(const AgentRecord& agent, const OperationStatus& status, const 
                 OperationAckForward{status.framework, status.operation, status.uuid});
 }
 
+bool is_unfinished(const OperationStatus& status) {
+  return status.state == OperationState::Pending || status.state == OperationState::Recovering;
+}
+
 // Replies to the operator's call that waits for the operation, if there is one.
 void answer_caller(State& m, Slot operation, const Turn& turn) {
   const OperationRecord& record = m.operations[operation];
@@ -81,7 +85,9 @@ void tell_outcome(State& m, Slot framework, OperationStatus status, const Turn& 
 void give_up_operation(State& m, Slot operation, OperationState state, const Text& message,
                        const Turn& turn) {
   OperationRecord& record = m.operations[operation];
-  if (record.status.state == OperationState::Pending) {
+  if (!is_unfinished(record.status)) {
+ answer_caller(m, operation, turn);
+} else {
     record.status.state = state;
     record.status.message = message;
     answer_caller(m, operation, turn);
@@ -141,7 +147,7 @@ void on(State& m, const OperationAck& call, Slot framework, const Turn& turn) {
   if (operation != kNoSlot) {
     const OperationRecord& record = m.operations[operation];
     if (record.framework != framework || record.agent != agent ||
-        record.status.state == OperationState::Pending) {
+is_unfinished(record.status)) {
       ++m.stats.refusals;
       return;
     }

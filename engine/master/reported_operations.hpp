@@ -7,6 +7,8 @@
 //                                    longer has its resources
 //
 // The reported total counts, as the agent may have lost the latest changes.
+// So an operation that it reported as Recovering, which is not durable yet, counts as Pending the
+// next time.
 #pragma once
 
 #include <vector>

@@ -236,7 +236,8 @@ Result<void> Daemon::listen() {
        .task_changes = [this](
                            NodeId agent,
                            const TaskId& task) { return agents_.task_changes().of(agent, task); },
-       .agent_trouble = [this](NodeId agent) { return router_.trouble(agent); }});
+       .agent_trouble = [this](NodeId agent) { return router_.trouble(agent); },
+.volumes = agents_.volumes()});
   return {};
 }
 

@@ -15,6 +15,7 @@
 #include "backends/linux/store/cluster_identity.hpp"
 #include "engine/agent/checkpoint.hpp"
 #include "engine/base/try.hpp"
+#include "backends/linux/volumes/local_volumes.hpp"
 
 namespace meseta {
 
@@ -82,6 +83,17 @@ void check_service(const DaemonServices& services) {
       });
 }
 
+LocalVolumes::Listener logging_volumes(EventLog& log) {
+  const auto troubled = [&log](const SurveyedVolume& one) {
+    const PersistentVolume& volume = one.volume;
+    if (one.state == SurveyedVolume::State::Unknown) {
+      return log.write(LogLevel::Warning, "volume_unknown", {{"role", volume.role}, {"id", volume.id}, {"path", one.path}});
+    }
+    log.write(LogLevel::Error, "volume_missing", {{"role", volume.role}, {"id", volume.id}, {"path", one.path}, {"why", one.why}});
+  };
+  return {troubled, [&log](const std::string& why) { log.write(LogLevel::Error, "volume_not_changed", {{"why", why}}); }};
+}
+
 SandboxOptions sandboxes_of(const DaemonOptions& options) {
   SandboxOptions sandboxes = options.sandboxes;
   sandboxes.headroom_milli = options.sandbox_gc.headroom_milli;
@@ -121,6 +133,8 @@ LocalAgents::LocalAgents(const DaemonServices& services, const DaemonOptions& op
                   }),
       health_(services, sandbox_gc_),
       executors_(services.reactor, services.router, *launcher_, options.security.executors) {
+  volumes_ = std::make_shared<LocalVolumes>(services.reactor, options.sandbox_gc.pause, logging_volumes(services.log));
+  services.reactor.loop().attach_volumes(*volumes_);
   launcher_->on_full_disk([this](std::function<void()> done) { sandbox_gc_.run(std::move(done)); });
 }
 
@@ -162,6 +176,7 @@ Result<std::string> LocalAgents::add(const DaemonInfo& info) {
   AgentOptions chosen = options_.agent;
   chosen.info = *std::move(described);
   chosen.executor_grace = api::grace_of;
+  chosen.keeps_volumes = true;
   Loop& loop = services_.reactor.loop();
   Agent& agent = *agents_.emplace_back(std::make_unique<Agent>(std::move(chosen)));
   const NodeId node = nodes_.emplace_back(loop.add(agent));
@@ -176,6 +191,7 @@ Result<std::string> LocalAgents::add(const DaemonInfo& info) {
       .tokens = *tokens,
       .tasks_of = std::bind_front(tasks_of_executor, std::cref(agent))};
   TRY(launcher_->join(node, folder, access));
+  volumes_->join(node, agent, folder, *records);
   if (index == 0 && !options_.launcher) check_service(services_);
   transport_.set_ip(info.ip);
   executors_.add(node, *tokens);
@@ -196,6 +212,9 @@ Result<std::string> LocalAgents::add(const DaemonInfo& info) {
 AgentStatus LocalAgents::status() const {
   AgentStatus status = status_;
   status.degraded = health_.trouble();
+  status.volumes_ready = volumes_->count(SurveyedVolume::State::Ready);
+  status.volumes_missing = volumes_->count(SurveyedVolume::State::Missing);
+  status.volumes_unknown = volumes_->count(SurveyedVolume::State::Unknown);
   return status;
 }
 

@@ -10,6 +10,7 @@
 #include "backends/linux/pages/network_statistics.hpp"
 #include "backends/linux/pages/page.hpp"
 #include "engine/resources/bare.hpp"
+#include "backends/linux/pages/volumes_page.hpp"
 
 namespace meseta {
 
@@ -73,6 +74,10 @@ void write_status_metrics(const AgentStatus& status, MetricWriter& out) {
   out.add({"slave/degraded", "agent_degraded",
            "1 if the disk is full or the checkpoint cannot be written."},
           {}, std::uint64_t{status.degraded.empty() ? 0U : 1U});
+  constexpr Metric kVolumes{"slave/volumes_{state}", "agent_volumes", "Persistent volumes by their state."};
+  out.add(kVolumes, {"ready"}, status.volumes_ready);
+  out.add(kVolumes, {"missing"}, status.volumes_missing);
+  out.add(kVolumes, {"unknown"}, status.volumes_unknown);
   constexpr Metric kFetches{"containerizer/fetcher/task_fetches_{outcome}", "agent_fetches_total",
                             "Launches by the outcome of fetching their files."};
   out.add(kFetches, {"succeeded"}, status.fetches_succeeded);
@@ -126,6 +131,9 @@ std::optional<AnyPage> AgentPages::get(std::string_view path, std::size_t agent,
   if (const auto format = metric_format_of(path)) return metrics(agent, info, *format);
   if (path == "/readyz")
     return readiness(agents_[agent]->registered(), "The agent is not registered with a master");
+  if (path == "/volumes" && info.volumes != nullptr) {
+    return volumes_page(*info.volumes, agent, authorizer_.approver(reader, Action::ViewRoles));
+  }
   if (path == "/containers") return containers(agent, &reader, by_task);
   if (path == "/monitor/statistics") return containers(agent, nullptr, by_task);
   return std::nullopt;

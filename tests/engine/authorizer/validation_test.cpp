@@ -98,7 +98,7 @@ TEST(AclValidation, PathsAreThoseOfEndpoints) {
   EXPECT_EQ(why_refused(acls({{Action::GetEndpoints, any(), some({"/containers", "/flags"})}})),
             "acls.get_endpoints[0].paths.values[1]: '/flags' is not an endpoint that ACLs can "
             "name; expected one of /logging/toggle, /metrics/snapshot, /monitor/statistics, "
-            "/containers, /containerizer/debug, /files/debug");
+            "/containers, /containerizer/debug, /files/debug, /volumes");
 }
 
 TEST(AclValidation, RolesAreValidWithAndWithoutAPattern) {
