@@ -106,7 +106,7 @@ TEST(DockerRequest, RelativePathsAreInTheSandbox) {
   using From = Container::Volume::From;
   const auto volume = [](From from, const std::string& path, const std::string& target,
                          bool read_only = false) {
-    return request_of({.volumes = {{from, path, target, read_only, ""}}});
+    return request_of({.volumes = {{from, path, target, read_only}}});
   };
   EXPECT_THAT(volume(From::Host, "/a", "/b", true), HasSubstr(R"("Binds":["/a:/b:ro"])"));
   EXPECT_THAT(volume(From::Host, "/a", "b"), HasSubstr(R"(["/a:/mnt/mesos/sandbox/b:rw"])"));
