@@ -29,12 +29,37 @@ std::string short_text(const mesos::v1::CommandInfo& command) {
   return command.shell() ? "sh -c '" + line + "'" : "[" + line + "]";
 }
 
+// Of several variables with one name the last counts.
+SecretVariables secrets_in(const mesos::v1::CommandInfo& command) {
+  SecretVariables secrets;
+  for (const auto& variable : command.environment().variables()) {
+    Secret secret = variable.has_secret() ? secret_from(variable.secret()) : Secret();
+    if (secret.kind != Secret::Kind::None) {
+      if (!variable.value().empty()) secret.kind = Secret::Kind::Invalid;
+    } else if (variable.type() != mesos::v1::Environment::Variable::SECRET) {
+      secrets.erase(variable.name());
+      continue;
+    } else if (variable.has_value()) {
+      secret = {.kind = Secret::Kind::Value, .value = variable.value()};
+    }
+    secrets[variable.name()] = std::move(secret);
+  }
+  return secrets;
+}
+
 }  // namespace
 
 std::optional<Command> command_of(const TaskInfo& task) {
-  const auto known = task.command ? command_in<mesos::v1::TaskInfo>(task.payload)
-                                  : command_in<mesos::v1::ExecutorInfo>(task.payload);
-  return known ? std::optional(command_from(*known)) : std::nullopt;
+  if (!task.command) {
+    const auto known = command_in<mesos::v1::ExecutorInfo>(task.payload);
+    return known ? std::optional(command_from(*known)) : std::nullopt;
+  }
+  mesos::v1::TaskInfo info;
+  if (!info.ParsePartialFromString(task.payload.str()) || !info.has_command()) return std::nullopt;
+  Command command = command_from(info.command());
+  command.health_secrets = secrets_in(info.health_check().command());
+  command.check_secrets = secrets_in(info.check().command().command());
+  return command;
 }
 
 Command command_from(const mesos::v1::CommandInfo& from) {
@@ -52,8 +77,9 @@ Command command_from(const mesos::v1::CommandInfo& from) {
   command.by_image = !from.shell() && from.value().empty();
   if (!from.value().empty()) command.words.push_back(from.value());
   command.words.insert(command.words.end(), from.arguments().begin(), from.arguments().end());
+  command.secrets = secrets_in(from);
   for (const auto& variable : from.environment().variables()) {
-    if (variable.has_value())
+    if (variable.has_value() && !command.secrets.contains(variable.name()))
       command.environment.push_back(variable.name() + "=" + variable.value());
   }
   for (const auto& uri : from.uris()) {

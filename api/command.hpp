@@ -1,10 +1,12 @@
 // Command is the program that a task or an executor runs, read from its payload.
 #pragma once
 
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
 
+#include "api/secret.hpp"
 #include "engine/event/info.hpp"
 
 namespace mesos::v1 {
@@ -12,6 +14,8 @@ class CommandInfo;
 }
 
 namespace meseta::api {
+
+using SecretVariables = std::map<std::string, Secret>;
 
 struct Command {
   // A file to fetch before the command starts.
@@ -30,6 +34,10 @@ struct Command {
   bool by_image = false;                 // There is no value, so an image's own program runs.
   std::vector<std::string> environment;  // `NAME=value`, in the order given.
   std::vector<File> files;
+  SecretVariables secrets;  // `environment` has none of these names.
+  // Of the commands of the task's checks. They are resolved with the task's own.
+  SecretVariables health_secrets;
+  SecretVariables check_secrets;
 };
 
 [[nodiscard]] Command command_from(const mesos::v1::CommandInfo& wire);

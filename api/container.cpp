@@ -67,6 +67,7 @@ Container::Volume volume_of(const mesos::v1::Volume& from) {
     volume.path = source.path();
   } else if (from.source().type() == Source::SECRET) {
     volume.from = Container::Volume::From::Secret;
+    volume.secret = secret_from(from.source().secret());
   } else {
     volume.from = Container::Volume::From::Other;
   }
@@ -175,7 +176,7 @@ Container container_in(const mesos::v1::ContainerInfo& from) {
     container.image = image.has_docker() ? image.docker().name() : image.appc().name();
     container.appc = !image.has_docker();
     container.docker.force_pull = !image.cached();
-    container.docker.config = image.docker().config().value().data();
+    container.docker.login = secret_from(image.docker().config());
   }
   if (container.type == Container::Type::Docker || from.has_docker()) read_docker(from, container);
   for (const auto& volume : from.volumes()) container.volumes.push_back(volume_of(volume));

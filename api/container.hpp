@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "api/secret.hpp"
 #include "engine/base/result.hpp"
 #include "engine/event/info.hpp"
 
@@ -49,6 +50,7 @@ struct Container {
     Propagation propagation = Propagation::None;
     std::string driver;  // Of a Docker volume. Empty: the engine's default.
     std::vector<std::pair<std::string, std::string>> driver_options;
+    Secret secret;
   };
   struct Limit {
     std::string name;  // As in setrlimit(2), without `RLIMIT_`.
@@ -67,7 +69,7 @@ struct Container {
     std::vector<Port> ports;
     bool privileged = false;
     bool force_pull = false;  // Also for images of containers that the engine does not run.
-    std::string config;       // Docker's configuration with logins; empty: that of the agent.
+    Secret login;             // Docker's configuration with logins; none: that of the agent.
     std::vector<std::pair<std::string, std::string>> parameters;  // Flags of `docker run`.
   };
 

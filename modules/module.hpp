@@ -22,6 +22,7 @@
 #include "modules/hook.hpp"
 #include "modules/http_authenticator.hpp"
 #include "modules/oversubscription.hpp"
+#include "modules/secret_resolver.hpp"
 
 namespace meseta {
 
@@ -66,6 +67,8 @@ template <>
 inline constexpr const char* module_kind_of<QosController> = "qos_controller";
 template <>
 inline constexpr const char* module_kind_of<AnonymousModule> = "anonymous";
+template <>
+inline constexpr const char* module_kind_of<SecretResolver> = "secret_resolver";
 
 // What all descriptors begin with. The first two fields are the same in every version.
 struct ModuleHead {

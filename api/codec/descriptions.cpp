@@ -193,6 +193,10 @@ wire::ContainerInfo without_logins(wire::ContainerInfo container) {
   for (auto& volume : *container.mutable_volumes()) {
     clear(volume);
     if (volume.source().has_secret()) volume.mutable_source()->mutable_secret()->clear_value();
+    if (!volume.source().csi_volume().has_static_provisioning()) continue;
+    auto& csi = *volume.mutable_source()->mutable_csi_volume()->mutable_static_provisioning();
+    csi.clear_node_stage_secrets();
+    csi.clear_node_publish_secrets();
   }
   return container;
 }

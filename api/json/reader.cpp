@@ -87,6 +87,14 @@ std::optional<std::string> text_of(const element& value, bool base64) {
   return from_base64(text);
 }
 
+// Whether a text, or the path of a field, names a field of the type Secret. Errors are logged, so
+// they quote nothing of it.
+bool may_have_secret(std::string_view text) {
+  return text.find("secret") != text.npos ||
+         (text.find("config") != text.npos &&
+          (text.find("docker") != text.npos || text.find("data") != text.npos));
+}
+
 // The beginning of a value, for an error.
 std::string excerpt(const element& value) {
   constexpr std::size_t kSizeMax = 64;
@@ -100,7 +108,8 @@ std::string excerpt(const element& value) {
 std::string syntax_error(std::string_view text, const char* message) {
   const auto parsed = parse_json(text);
   if (parsed || parsed.error().message.find("at most") != std::string::npos) return message;
-  return parsed.error().message;
+  const std::string& why = parsed.error().message;
+  return may_have_secret(text) ? why.substr(0, why.find(':')) + ": " + message : why;
 }
 
 std::string names_of(const google::protobuf::EnumDescriptor& type) {
@@ -118,6 +127,7 @@ class Reader {
  public:
   Result<void> read_document(const element& value, Message& message) {
     if (read(value, message, JsonType::of(message))) return {};
+    if (!may_have_secret(path_) && !may_have_secret(found_)) mismatch_ += ", not " + found_;
     return refuse(path_.empty() ? mismatch_ : path_.substr(1) + ": " + mismatch_);
   }
 
@@ -130,7 +140,8 @@ class Reader {
   };
 
   bool mismatch(std::string_view expected, const element& value) {
-    mismatch_ = "expected " + std::string(expected) + ", not " + excerpt(value);
+    mismatch_ = "expected " + std::string(expected);
+    found_ = excerpt(value);
     return false;
   }
 
@@ -249,6 +260,7 @@ class Reader {
 
   std::string path_;
   std::string mismatch_;
+  std::string found_;
 };
 
 // Of a long message only those of its first incomplete part, as there can be millions.

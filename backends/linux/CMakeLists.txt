@@ -4,7 +4,7 @@ find_package(ZLIB REQUIRED)
 add_subdirectory(netlink)
 meseta_library(backends_linux DEPS netlink api model_components model_reader model_results PkgConfig::sqlite3
                                    PkgConfig::libacl PkgConfig::libcap PkgConfig::libcrypt PkgConfig::libjwt PkgConfig::libseccomp OpenSSL::SSL ZLIB::ZLIB spdlog::spdlog
-               COLD election/* scenario/* web/* daemon/oversubscription daemon/whitelist_watch log/log_toggle
+               COLD election/* scenario/* secrets/* web/* daemon/oversubscription daemon/whitelist_watch log/log_toggle
                     daemon/agent_health daemon/network_upkeep os/signal_name pages/group_usage services/call_pacer store/log_reserve
                     transport/registration_size container/persistent_volume
                     endpoints/agent/* !endpoints/agent/*_feed endpoints/operators/*setting* endpoints/operators/obstacle_words

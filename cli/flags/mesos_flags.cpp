@@ -257,7 +257,7 @@ constexpr MesosFlag kOfAgent[]{
     applied("sandbox_directory", "it applies to Docker containers"),
     applied("seccomp_config_dir"),
     applied("seccomp_profile_name"),
-    not_taken("secret_resolver", "tasks would run without their secrets; add them with a module in --hooks"),
+    applied("secret_resolver", "modules must be built for Meseta"),
     applied("strict"),
     not_taken("switch_user", "tasks always run as the user that they name; let frameworks name the agent's user", "true"),
     ignored("systemd_enable_support", kNoSystemd),

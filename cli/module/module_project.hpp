@@ -17,7 +17,7 @@ struct ProjectFile {
 [[nodiscard]] Result<std::vector<ProjectFile>> module_project(const std::string& kind,
                                                               const std::string& name);
 
-// `allocator, anonymous, ... or qos_controller`
+// `allocator, anonymous, ... or secret_resolver`
 [[nodiscard]] std::string module_kinds();
 
 }  // namespace meseta::cli

@@ -22,7 +22,7 @@ struct KnownKind {
   std::string_view name;
   std::string_view since;  // The first version with its present interface.
 };
-constexpr std::array<KnownKind, 9> kKnownKinds{{
+constexpr std::array<KnownKind, 10> kKnownKinds{{
     {module_kind_of<AllocationPolicy>, "0.1.0"},
     {module_kind_of<AuthorizationPolicy>, "0.1.0"},
     {module_kind_of<HttpAuthenticator>, "0.1.0"},
@@ -32,6 +32,7 @@ constexpr std::array<KnownKind, 9> kKnownKinds{{
     {module_kind_of<ResourceEstimator>, "0.1.0"},
     {module_kind_of<QosController>, "0.1.0"},
     {module_kind_of<AnonymousModule>, "0.1.0"},
+    {module_kind_of<SecretResolver>, "0.2.0"},
 }};
 
 // All that a module sees has the same layout in these versions and in those between them.

@@ -17,6 +17,7 @@ namespace meseta {
 [[nodiscard]] std::shared_ptr<ContainerizerModule> guarded(ModuleInstance<ContainerizerModule> one);
 [[nodiscard]] std::shared_ptr<ResourceEstimator> guarded(ModuleInstance<ResourceEstimator> one);
 [[nodiscard]] std::shared_ptr<QosController> guarded(ModuleInstance<QosController> one);
+[[nodiscard]] std::shared_ptr<SecretResolver> guarded(ModuleInstance<SecretResolver> one);
 
 // The first principal that one of them finds counts, or else the first refusal.
 [[nodiscard]] std::shared_ptr<HttpAuthenticator> guarded(

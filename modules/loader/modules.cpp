@@ -162,7 +162,7 @@ Result<void> Modules::check(const std::string& name) {
   const LoadedModule& loaded = modules_.at(name);
   if (loaded.is<AllocationPolicy>()) return check_policy(name);
   return create_once<AuthorizationPolicy, HttpAuthenticator, IsolatorModule, ContainerizerModule,
-                     Hook, ResourceEstimator, QosController>(*this, loaded);
+                     Hook, ResourceEstimator, QosController, SecretResolver>(*this, loaded);
 }
 
 Result<void> Modules::check_policy(const std::string& name) {

@@ -60,7 +60,7 @@ class Flags(ModuleCase):
         os.chmod(logins[7:], 0o600)
         page = os.path.dirname(self.write("page/index.html", "A page"))
         return {
-            **same("", "hooks resource_estimator qos_controller"),
+            **same("", "hooks resource_estimator qos_controller secret_resolver"),
             **same("true", "authenticate authenticate_agents authenticate_frameworks authenticate_http authenticate_http_frameworks "
                    "authenticate_http_readwrite authenticate_http_executors strict filter_gpu_resources docker_kill_orphans"),
             **same("0", "authenticate_http_readonly cgroups_enable_cfs cgroups_limit_swap check_agent_port_range_only "

@@ -198,6 +198,18 @@ class Evictor final : public QosController, Scripted {
   }
 };
 
+// A secret is the words of its request.
+class Safe final : public SecretResolver, Scripted {
+ public:
+  using Scripted::Scripted;
+
+  [[nodiscard]] Result<std::string> resolve(const SecretRequest& request) const override {
+    maybe_throw();
+    if (get("does") == "break") return std::string(kSecretBytesMax + 1, 'a');
+    return request.role + " " + request.name + " " + request.key + (request.as_text ? " text" : "");
+  }
+};
+
 template <class Interface, class Sample>
 Result<std::unique_ptr<Interface>> make(const ModuleParameters& parameters) {
   return std::make_unique<Sample>(parameters);
@@ -218,5 +230,6 @@ SAMPLE(keeper, IsolatorModule, KeepingIsolator);
 SAMPLE(wrapper, ContainerizerModule, Wrapper);
 SAMPLE(lender, ResourceEstimator, Lender);
 SAMPLE(evictor, QosController, Evictor);
+SAMPLE(safe, SecretResolver, Safe);
 
 }  // namespace meseta

@@ -41,6 +41,7 @@ struct ContainerConfig {
   bool by_image = false;
   std::vector<std::string> variables;  // Of the command: `NAME=value`.
   bool checks_by_command = false;      // A health check or a check of the task runs a command.
+  bool has_secrets = false;            // Modules are not shown them.
 };
 
 // The resources that a container can be limited to.

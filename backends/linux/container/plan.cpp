@@ -168,6 +168,8 @@ void read_line(ContainerPlan& plan, Words& words) {
     plan.cgroups.back().device_filter = words.text();
   } else if (name == "program") {
     plan.program = words.text();
+  } else if (name == "secrets") {
+    plan.secrets = words.text();
   } else if (name == "parent") {
     plan.parent = words.text();
   } else if (name == "terminal") {
@@ -243,6 +245,7 @@ std::string to_text(const ContainerPlan& plan) {
     if (mount.follows) line("follows", "1");
   }
   word("program", plan.program);
+  word("secrets", plan.secrets);
   word("parent", plan.parent);
   word("hostname", plan.hostname);
   word("terminal", plan.terminal);

@@ -80,6 +80,7 @@ struct ContainerPlan {
   // Command that fetches the task's files, run in the sandbox on the host; empty: no files.
   std::vector<std::string> fetch;
   std::string program;  // The file to run; empty: that which the first argument names.
+  std::string secrets;  // The folder of its SecretFiles; empty: it has none.
 
   std::uint64_t namespaces = 0;  // CLONE_NEW*.
   std::vector<Cgroup> cgroups;   // One per hierarchy.

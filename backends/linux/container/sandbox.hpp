@@ -16,6 +16,7 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 
@@ -35,6 +36,8 @@ struct SandboxPlace {
 };
 
 // Limits of what is kept for tasks.
+class SecretResolver;
+
 struct SandboxOptions {
   // Largest size of each file, in bytes: see long_output.hpp.
   std::int64_t stdout_bytes_max = std::int64_t{1} << 30;
@@ -47,6 +50,8 @@ struct SandboxOptions {
   std::string image_store;
   // Part of the disk to keep free of layers that no container uses, 0 to 1,000.
   std::int64_t headroom_milli = 100;
+  std::shared_ptr<const SecretResolver> secret_resolver;  // Null: references are refused.
+  std::string secrets_tmpfs = "/dev/shm";                 // See SecretFiles.
 };
 
 // `work`: folder of the agent that runs the task.

@@ -14,6 +14,7 @@
 #include "backends/linux/container/container_steps.hpp"
 #include "backends/linux/container/isolator.hpp"
 #include "backends/linux/container/sandbox.hpp"
+#include "backends/linux/container/secret_files.hpp"
 #include "backends/linux/container/task_folder.hpp"
 #include "backends/linux/container/usage.hpp"
 
@@ -45,6 +46,7 @@ struct ContainerLaunch {
     Duration timeout;        // The container ends when there was no agent for so long.
   };
   std::optional<Survival> survival;
+  SecretFiles secrets;
 };
 
 struct ContainerStatus {

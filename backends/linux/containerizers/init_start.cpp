@@ -22,6 +22,7 @@
 #include "backends/linux/os/fault_point.hpp"
 #include "backends/linux/os/spawn.hpp"
 #include "backends/linux/os/window_size.hpp"
+#include "backends/linux/secrets/container_secrets.hpp"
 #include "engine/base/try.hpp"
 
 namespace meseta {
@@ -102,6 +103,7 @@ Result<void> InitStart::write_plan() {
   plan.fetch =
       fetch_command(programs, launch.command.files, launch.sandboxes, launch.container.owner);
   plan.program = launch.command.program;
+  plan.secrets = launch.secrets.folder;
   if (const auto& size = launch.container.wants.terminal) {
     plan.terminal = window_size_text(size->rows, size->columns);
   }
@@ -154,6 +156,7 @@ Result<InitStart::Process> InitStart::run(const Isolation& isolation) {
   }
   launch.variables.insert(launch.variables.end(), plan.variables.begin(), plan.variables.end());
   TRY(write_plan());
+  TRY(write_secret_files(launch.secrets, launch.container.owner));
   const Result<int> locked = InitFolder(launch.folder.path()).lock();
   TRY(locked);
   Descriptor lock = moved_up(Descriptor(*locked));

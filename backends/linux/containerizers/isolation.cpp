@@ -12,6 +12,7 @@
 
 #include "backends/linux/container/kill_cgroup.hpp"
 #include "backends/linux/container/network_folder.hpp"
+#include "backends/linux/container/secret_files.hpp"
 #include "backends/linux/containerizers/container_network.hpp"
 #include "backends/linux/containerizers/known_isolators.hpp"
 #include "backends/linux/containerizers/requests.hpp"
@@ -278,6 +279,7 @@ ContainerSteps remove_container(const ContainerPlan& plan) {
     for (auto cgroup = plan.cgroups.rbegin(); cgroup != plan.cgroups.rend(); ++cgroup) {
       if (auto removed = remove_cgroup(cgroup->folder); !removed) result = removed;
     }
+    remove_secret_files(plan.secrets);
     if (!plan.scratch.empty()) remove_tree(plan.scratch);
     if (!plan.image_use.empty()) ::unlink(plan.image_use.c_str());
     return result;

@@ -20,6 +20,7 @@ const char* unseen_wish(const ContainerConfig& container) {
     return volume.from != api::Container::Volume::From::Host;
   };
   if (wants.type == api::Container::Type::Docker) return "Docker containers";
+  if (container.has_secrets) return "secrets";
   if (std::any_of(wants.volumes.begin(), wants.volumes.end(), is_other)) {
     return "volumes that are not from the host";
   }

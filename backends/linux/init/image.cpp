@@ -17,6 +17,7 @@
 #include <utility>
 
 #include "backends/linux/container/init_protocol.hpp"
+#include "backends/linux/container/secret_files.hpp"
 #include "backends/linux/init/cgroup_view.hpp"
 #include "backends/linux/init/duty.hpp"
 #include "backends/linux/init/file_user.hpp"
@@ -31,6 +32,15 @@ namespace {
 
 constexpr const char* kPath = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
+// The task's own logins replace those of the agent.
+void add_own_login(ContainerPlan& plan) {
+  const std::string login = plan.secrets.empty() ? "" : text_of(plan.secrets + "/" + kSecretLogin);
+  if (login.empty()) return;
+  const std::string name = "DOCKER_AUTH_CONFIG=";
+  std::erase_if(plan.pull_variables, [&](const auto& each) { return each.starts_with(name); });
+  plan.pull_variables.push_back(name + login);
+}
+
 // The variables of the task must not reach a program of root.
 [[noreturn]] void run_pull(ContainerPlan plan, int output) {
   prctl(PR_SET_PDEATHSIG, SIGKILL);
@@ -38,6 +48,7 @@ constexpr const char* kPath = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin
   sigemptyset(&none);
   sigprocmask(SIG_SETMASK, &none, nullptr);
   dup2(output, STDOUT_FILENO);
+  add_own_login(plan);
   execve(plan.pull.front().c_str(), pointers(plan.pull).data(),
          pointers(plan.pull_variables).data());
   ErrorPipe(STDOUT_FILENO).fail(plan.pull.front() + ": " + strerror(errno));

@@ -28,6 +28,7 @@
 
 #include "backends/linux/container/init_protocol.hpp"
 #include "backends/linux/container/plan.hpp"
+#include "backends/linux/container/secret_files.hpp"
 #include "backends/linux/init/agent_watch.hpp"
 #include "backends/linux/init/device_filter.hpp"
 #include "backends/linux/init/duty.hpp"
@@ -266,7 +267,10 @@ int main(char** arguments) {
     report(task.progress.text(why));
     return end(status_text(protocol::kUnlaunchable, why));
   }
-  return end(run_container(std::move(task)));
+  const std::string secrets = task.plan.secrets;
+  const std::string status = run_container(std::move(task));
+  remove_secret_files(secrets);
+  return end(status);
 }
 
 }  // namespace

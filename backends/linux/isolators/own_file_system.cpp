@@ -130,8 +130,7 @@ Result<void> OwnFileSystem::plan_pull(const api::Container& wants, ContainerPlan
   if (wants.docker.force_pull) plan.pull.emplace_back("--force");
   if (wants.ignores_image_user) plan.pull.emplace_back("--as-root");
   plan.pull.push_back(wants.image);
-  const std::string& own = wants.docker.config;
-  auto logins = own.empty() ? logins_of(images_.logins) : Result<std::string>(own);
+  const auto logins = logins_of(images_.logins);
   TRY(logins);
   if (!logins->empty()) plan.pull_variables.push_back("DOCKER_AUTH_CONFIG=" + *logins);
   return {};

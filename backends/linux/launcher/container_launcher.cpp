@@ -17,6 +17,7 @@
 #include "backends/linux/os/fault_point.hpp"
 #include "backends/linux/os/file_lock.hpp"
 #include "backends/linux/os/secret.hpp"
+#include "backends/linux/secrets/container_secrets.hpp"
 #include "engine/agent/custom_executor.hpp"
 #include "engine/base/try.hpp"
 
@@ -253,8 +254,11 @@ void ContainerLauncher::check(NodeId agent, const RunTask& run, CheckPurpose pur
                          reactor_.clock().now());
     reactor_.turn();
   };
-  const auto check = api::check_of(*run.task, purpose);
+  auto check = api::check_of(*run.task, purpose);
   if (!check) return answer(std::nullopt);
+  if (!check->command.secrets.empty()) {
+    add_check_secrets(task->second.folder.path(), purpose, check->command.environment);
+  }
   task->second.containerizer->check(container, *check,
                                     run.task->supervision->check(purpose).timeout, answer);
 }
@@ -347,7 +351,7 @@ std::optional<HostLauncher::StartedContainer> ContainerLauncher::find_started(
   const auto status = its.containerizer->known_status(its.container);
   if (!status || !status->pid) return std::nullopt;
   return StartedContainer{*status->pid, its.containerizer->init_program(), its.folder.path(),
-                          its.folder.sandbox()};
+                          its.folder.sandbox(), sandboxes_.secret_resolver};
 }
 
 std::string ContainerLauncher::container_of(NodeId agent, FrameworkId framework,

@@ -78,6 +78,7 @@ class HostLauncher : public Launcher {
     std::string program;  // and the path of that program.
     std::string folder;   // See TaskFolder.
     std::string sandbox;
+    std::shared_ptr<const SecretResolver> secret_resolver;  // For containers nested in it.
   };
   [[nodiscard]] virtual std::optional<StartedContainer> find_started(NodeId /*agent*/,
                                                                      const TaskId& /*task*/) const {

@@ -149,7 +149,8 @@ NamedContainers::Container NamedContainers::launch_nested(const NamedContainer& 
                           .command = api::command_of(wanted).value_or(api::Command()),
                           .user = container->other_user ? container->user : "",
                           .terminal = api::container_of(wanted).terminal,
-                          .session = container->session};
+                          .session = container->session,
+                          .role = parent.run.framework.valid() ? parent.run.task->role.str() : ""};
   const auto process = std::make_shared<Result<NestedStart::Process>>();
   reactor_.run_in_background(
       Reactor::BackgroundQueue::General, [start, process] { *process = start.run(); },

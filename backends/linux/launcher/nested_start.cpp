@@ -13,6 +13,7 @@
 #include "backends/linux/container/init_protocol.hpp"
 #include "backends/linux/os/spawn.hpp"
 #include "backends/linux/os/window_size.hpp"
+#include "backends/linux/secrets/secret_reader.hpp"
 #include "engine/base/try.hpp"
 
 namespace meseta {
@@ -60,6 +61,8 @@ Result<void> make_nested_pipe(Descriptor& reader, Descriptor& writer) {
 Result<NestedStart::Process> NestedStart::run() const {
   const auto owner = owner_of(user);
   TRY(owner);
+  std::vector<std::string> variables = command.environment;
+  TRY(SecretReader(parent.secret_resolver.get(), role).add_variables(command.secrets, variables));
   Process ours;
   Process its;
   if (session) {
@@ -88,7 +91,7 @@ Result<NestedStart::Process> NestedStart::run() const {
       terminal ? window_size_text(terminal->rows, terminal->columns) : "",
       command.program.empty() ? command.argv.front() : command.program};
   arguments.insert(arguments.end(), command.argv.begin(), command.argv.end());
-  const Result<int> pid = spawn.run(std::move(arguments), wrapped_variables(command.environment));
+  const Result<int> pid = spawn.run(std::move(arguments), wrapped_variables(variables));
   TRY(pid);
   ours.pid = *pid;
   return ours;

@@ -5,6 +5,7 @@
 #include "backends/linux/container/framework_file.hpp"
 #include "backends/linux/launcher/ended_sandboxes.hpp"
 #include "backends/linux/os/fault_point.hpp"
+#include "backends/linux/secrets/container_secrets.hpp"
 #include "engine/base/try.hpp"
 
 namespace meseta {
@@ -32,6 +33,12 @@ Result<TaskLaunch::Ready> TaskLaunch::prepare_in(const std::string& sandbox,
                                                  ContainerLaunch ready) const {
   ready.container.id = container_name(sandbox);
   ready.container.sandbox = sandbox;
+  // No master has checked the role of a standalone container.
+  auto secrets =
+      resolve_secrets(ready.sandboxes, place.framework.empty() ? "" : ready.container.role,
+                      ready.container, ready.command);
+  TRY(secrets);
+  ready.secrets = *std::move(secrets);
   if (tokens) {
     ready.variables.push_back("MESOS_EXECUTOR_AUTHENTICATION_TOKEN=" +
                               tokens->issue({place.framework, place.executor, ready.container.id}));

@@ -19,13 +19,15 @@ const std::map<std::string, std::vector<std::string>> kOtherIsolators{
     {"cgroups/all",
      {"cgroups/cpu", "cgroups/mem", "cgroups/pids", "cgroups/blkio", "cgroups/devices"}},
     {"docker/runtime", {}},
+    {"environment_secret", {}},
     {"filesystem/posix", {}},
     {"posix/cpu", {}},
     {"posix/disk", {"disk/du"}},
     {"posix/mem", {}},
     {"process", {}},
     {"volume/host_path", {}},
-    {"volume/sandbox_path", {}}};
+    {"volume/sandbox_path", {}},
+    {"volume/secret", {}}};
 
 std::string isolation_of(const std::string& list) {
   std::vector<std::string> given;

@@ -191,8 +191,8 @@ OptionFlags container_flags() {
 }  // namespace
 
 OptionFlags container_options() {
-  return in_group("Containers",
-                  joined({container_flags(), image_flags(), container_network_options()}));
+  return in_group("Containers", joined({container_flags(), image_flags(),
+                                        container_network_options(), secret_options()}));
 }
 
 }  // namespace meseta::cli

@@ -97,6 +97,7 @@ void show_other_flags(const CommandLine& line, const Flags& flags, Daemon::Optio
 [[nodiscard]] OptionFlags container_network_options();
 [[nodiscard]] OptionFlags port_mapping_options();
 [[nodiscard]] OptionFlags sandbox_options();
+[[nodiscard]] OptionFlags secret_options();
 // Also parts of the above: the flags that select modules.
 [[nodiscard]] OptionFlags daemon_module_options();
 [[nodiscard]] OptionFlags agent_module_options();

@@ -44,7 +44,8 @@ TEST(DescriptorCheck, RefusesAnotherApiAndUnknownKinds) {
             "it has the API version '2', and this program has 1; build it with Meseta 1.2.3");
   EXPECT_EQ(checked([](ModuleHead& head) { head.kind = "sorter"; }),
             "it has the unknown kind 'sorter'; expected one of allocator, authorizer, "
-            "authenticator, isolator, containerizer, hook, estimator, qos_controller, anonymous");
+            "authenticator, isolator, containerizer, hook, estimator, qos_controller, anonymous, "
+            "secret_resolver");
 }
 
 TEST(DescriptorCheck, AVersionHasThreeNumbers) {

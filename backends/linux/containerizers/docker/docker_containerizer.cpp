@@ -33,16 +33,16 @@ void DockerContainerizer::launch(ContainerLaunch launch, std::any plan, Callback
   auto its = std::any_cast<ContainerPlan>(std::move(plan));
   // The image has its own.
   std::erase_if(launch.variables, [](const auto& each) { return each.starts_with("PATH="); });
-  ContainerLaunch inside = launch;
-  inside.variables.push_back("MESOS_CONTAINER_NAME=" + its.docker.name);
+  launch.variables.push_back("MESOS_CONTAINER_NAME=" + its.docker.name);
   // As in Mesos, the agent's variables override those of the command.
-  std::swap(inside.variables, inside.command.environment);
-  const std::vector<std::string> environment = environment_of(inside, its.folder);
-  auto request = docker_request(launch.container, launch.command, environment,
+  std::swap(launch.variables, launch.command.environment);
+  // They can be secret, so they are not in the request, which is stored with the plan.
+  auto request = docker_request(launch.container, launch.command, {},
                                 {launch.folder.work(), launch.folder.path()}, options_);
   its.docker.record = launch.folder.path() + init_protocol::kDockerFile;
   std::vector<std::string>& arguments = launch.command.argv;
-  arguments = {std::to_string(options_.timeout / milliseconds(1))};
+  arguments = {std::to_string(options_.timeout / milliseconds(1)),
+               keeper_protocol::kVariables + std::string("=own")};
   if (request) {
     its.docker.request = std::move(request->body);
     arguments.insert(arguments.end(), request->orders.begin(), request->orders.end());

@@ -22,6 +22,8 @@ inline constexpr const char* kNeedsRoot = "needs-root";        // A field that w
 inline constexpr const char* kVersion = "version";  // `MINOR PARAMETER`: the oldest API with it.
 inline constexpr const char* kNetwork = "network";  // `NAME JSON`: a further network to join.
 inline constexpr const char* kRefusal = "refusal";  // Why there is no request.
+// `own`: the container gets the variables of this process, before those of the request.
+inline constexpr const char* kVariables = "variables";
 // These have the value of the parameter.
 inline constexpr const char* kEnvFile = "env-file";
 inline constexpr const char* kLabelFile = "label-file";

@@ -12,6 +12,7 @@
 #include <cstring>
 #include <vector>
 
+#include "backends/linux/container/secret_files.hpp"
 #include "backends/linux/containerizers/docker/image.hpp"
 #include "backends/linux/containerizers/docker/keeper/task_user.hpp"
 #include "backends/linux/init/error_pipe.hpp"
@@ -86,6 +87,10 @@ Result<RegistryLogin> ask_helper(const std::string& program, const std::string& 
 
 Result<RegistryLogin> login_for(const std::string& registry, const ContainerPlan& plan,
                                 const init::Ids& owner, WaitLimit wait_limit) {
+  if (!plan.secrets.empty()) {  // A task cannot name a credential helper.
+    auto own = find_login(text_at(plan.secrets + "/" + kSecretLogin), registry);
+    if (!own || !own->empty()) return own;
+  }
   for (const char* const path : {".docker/config.json", ".dockercfg"}) {
     // It can be a link to the logins of another user.
     const std::string text = TaskUser(owner, wait_limit).read(path, kTextMax).value_or("");

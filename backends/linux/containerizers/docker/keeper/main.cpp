@@ -16,6 +16,7 @@
 #include <vector>
 
 #include "backends/linux/container/init_protocol.hpp"
+#include "backends/linux/container/secret_files.hpp"
 #include "backends/linux/containerizers/docker/container_processes.hpp"
 #include "backends/linux/containerizers/docker/keeper/exec.hpp"
 #include "backends/linux/containerizers/docker/keeper/launch.hpp"
@@ -90,6 +91,7 @@ bool keep(const ContainerPlan& plan, char** arguments, const sigset_t& signals) 
   if (!end.code) kill_processes(folder);  // Even if its start got no answer, the container may run.
   // A container that succeeds did not need the process that the kernel has killed.
   if (end.code.value_or(0) != 0 && !end.killed) note_oom(engine.with(brief), plan.docker);
+  remove_secret_files(plan.secrets);
   // First the status: after a kill the agent does not wait long for this process.
   const bool written = status && init::write_file(folder + protocol::kStatusFile, *status);
   if (launch.created() && destroy(engine.with(brief), plan.docker) && ran) {

@@ -1,5 +1,7 @@
 #include "backends/linux/containerizers/docker/keeper/parameter_files.hpp"
 
+#include <unistd.h>
+
 #include <algorithm>
 #include <map>
 #include <sstream>
@@ -82,6 +84,14 @@ Result<void> add_file(std::string_view parameter, const std::string& text, JsonV
   return {};
 }
 
+void prepend_own_variables(JsonValue& request) {
+  std::vector<JsonValue> own;
+  for (char** variable = environ; *variable != nullptr; ++variable)
+    own.push_back(json_string(*variable));
+  auto& all = member_of(request, "Env", JsonKind::Array).items;
+  all.insert(all.begin(), own.begin(), own.end());
+}
+
 }  // namespace
 
 Result<std::string> with_parameter_files(const std::string& request, const Orders& orders,
@@ -93,10 +103,12 @@ Result<std::string> with_parameter_files(const std::string& request, const Order
        {keeper_protocol::kEnvFile, keeper_protocol::kLabelFile, keeper_protocol::kSeccompFile}) {
     for (const std::string& path : orders.all(parameter)) files.emplace_back(parameter, path);
   }
-  if (files.empty()) return request;
+  const bool inherits = !orders.last(keeper_protocol::kVariables).empty();
+  if (files.empty() && !inherits) return request;
   std::reverse(files.begin(), files.end());  // Each file is inserted at the front.
   auto all = parse_json(request);
   if (!all) return refuse("the description of the container: " + all.error().message);
+  if (inherits) prepend_own_variables(*all);
   std::size_t bytes = 0;
   const auto add = [&](const std::string& parameter, const std::string& path) -> Result<void> {
     const auto text = user.read(path, kBytesMax);

@@ -1,6 +1,7 @@
 // Adds the files that parameters name to a request: variables, labels and a seccomp profile.
 //
-// The agent cannot do that, because a task can fetch these files.
+// The agent cannot do that, because a task can fetch these files. The variables of the task are
+// added too, as the request in the plan must have no secrets.
 #pragma once
 
 #include <string>

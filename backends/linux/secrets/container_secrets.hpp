@@ -1,0 +1,37 @@
+// The secrets of a container are resolved once, before a containerizer sees it.
+//
+// Checks get the values of that moment too, so a store that is down or has changed makes no task
+// unhealthy. container/secret_files.hpp says where files are, and for how long.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "api/command.hpp"
+#include "backends/linux/container/config.hpp"
+#include "backends/linux/container/sandbox.hpp"
+#include "backends/linux/container/secret_files.hpp"
+
+namespace meseta {
+
+// Secret variables become variables of `command`. Secret volumes become provided ones, or links in
+// the sandbox if the agent is not root. Their files are not written yet. Can block.
+// `role`: whose references the container can use; empty: none.
+[[nodiscard]] Result<SecretFiles> resolve_secrets(const SandboxOptions& options,
+                                                  const std::string& role,
+                                                  ContainerConfig& container,
+                                                  api::Command& command);
+
+// Refused: the folder would not be in memory.
+[[nodiscard]] Result<void> write_secret_files(const SecretFiles& secrets,
+                                              const std::optional<Owner>& owner);
+
+// `task`: the path of the TaskFolder of a container that runs.
+void add_check_secrets(const std::string& task, CheckPurpose purpose,
+                       std::vector<std::string>& environment);
+
+// Refuses a folder whose files would reach a disk.
+[[nodiscard]] Result<void> check_secrets_tmpfs(const std::string& folder);
+
+}  // namespace meseta

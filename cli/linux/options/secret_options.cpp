@@ -1,0 +1,63 @@
+// The options that say where an agent gets and keeps the secrets of tasks.
+#include <filesystem>
+#include <utility>
+
+#include "backends/linux/secrets/container_secrets.hpp"
+#include "backends/linux/secrets/folder_resolver.hpp"
+#include "cli/linux/options/option_flags.hpp"
+#include "engine/base/try.hpp"
+#include "modules/loader/guards.hpp"
+#include "modules/loader/modules.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+Result<void> set_resolver(std::shared_ptr<const SecretResolver> resolver, Daemon::Options& to) {
+  if (!std::exchange(to.sandboxes.secret_resolver, std::move(resolver))) return {};
+  return refuse("--secrets-dir and --secret-resolver cannot be combined");
+}
+
+Result<void> read_secrets_folder(const std::string& folder, Daemon::Options& to) {
+  auto resolver = folder_resolver(folder);
+  TRY(resolver);
+  return set_resolver(*std::move(resolver), to);
+}
+
+Result<void> read_secret_resolver(const std::string& name, Daemon::Options& to) {
+  if (name.empty()) return {};
+  auto made = process_modules().create<SecretResolver>(name);
+  if (!made) return refuse("--secret-resolver: " + made.error().message);
+  return set_resolver(guarded(*std::move(made)), to);
+}
+
+Result<void> read_secrets_tmpfs(const std::string& folder, Daemon::Options& to) {
+  TRY(check_secrets_tmpfs(folder));
+  std::error_code error;
+  to.sandboxes.secrets_tmpfs = std::filesystem::canonical(folder, error).string();
+  return {};
+}
+
+}  // namespace
+
+OptionFlags secret_options() {
+  return {parsed_flag({.name = "secrets-dir",
+                       .value = "DIR",
+                       .help = "Folder of the secrets that tasks name, each in the file ROLE/NAME. "
+                               "It must be closed to other users.",
+                       .standard = "none"},
+                      read_secrets_folder, show_nothing),
+          parsed_flag(
+              {.name = "secret-resolver",
+               .value = "NAME",
+               .help = "Module that gets the secrets that tasks name, instead of --secrets-dir.",
+               .standard = "none"},
+              read_secret_resolver, show_nothing),
+          parsed_flag({.name = "secrets-tmpfs",
+                       .value = "DIR",
+                       .help = "Folder in memory for the secret files of running containers."},
+                      read_secrets_tmpfs,
+                      [](const Daemon::Options& o) { return o.sandboxes.secrets_tmpfs; })};
+}
+
+}  // namespace meseta::cli
