@@ -42,14 +42,14 @@ TEST(ContainerSteps, EachIsToldInItsTurnWithTheTimeItTook) {
 
 TEST(ContainerSteps, OneThatFailsIsNamedAndTheContainerIsTakenAway) {
   const auto run = [](const std::string& json) {
-    ContainerHost host("");
+    ContainerHost host("", {.on_request = "none"});
     host.launch_json({.name = Text("t")}, json);
     EXPECT_EQ(host.end().end.state, TaskState::Failed);
     return host.steps();
   };
   const auto not_prepared = run(R"({"command": {"value": "true"}, "container": {"type": "MESOS",
       "volumes": [{"container_path": "/mnt", "host_path": "x", "mode": "RW"}]}})");
-  EXPECT_THAT(failed_in(not_prepared), HasSubstr("prepare: mesos: volumes need"));
+  EXPECT_THAT(failed_in(not_prepared), HasSubstr("prepare: mesos: container.volumes: needs"));
   EXPECT_THAT(names_of(not_prepared), ElementsAre("prepare"));
   const auto not_fetched =
       run(R"({"command": {"value": "true", "uris": [{"value": "/no/such/file"}]}})");

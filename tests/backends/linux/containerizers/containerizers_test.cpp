@@ -54,6 +54,24 @@ TEST(Containerizers, ATaskThatAsksForNothingHasNoPlan) {
   EXPECT_TRUE((*isolation)->warnings(plain).empty());
 }
 
+TEST(Containerizers, WhatIsHarmlessToLeaveOutGivesAWarning) {
+  const auto isolation = Isolation::make("", {.on_request = "none"});
+  ASSERT_TRUE(isolation.has_value());
+  const std::pair<api::Container, const char*> cases[]{
+      {{.hostname = "db"}, "hostname is ignored: needs --isolation=namespaces/uts"},
+      {{.shared_memory = 1}, "shm_size is ignored: needs --isolation=namespaces/ipc"},
+      {{.docker = {.parameters = {{"volume", "/a:/var/run/docker.sock"}}}}, "parameters is"},
+      {{.networks = {{.name = "default"}}}, "name is ignored: needs --isolation=network/cni"},
+      {{.maps_ports = true}, "port_mappings is ignored"},
+      {{.cpus_max = 1}, "limits.cpus is ignored: needs --isolation=cgroups/cpu"},
+      {{.mem_max = 1}, "limits.mem is ignored: needs --isolation=cgroups/mem"}};
+  for (const auto& [wants, warning] : cases) {
+    EXPECT_TRUE((*isolation)->check(wants).has_value()) << warning;
+    EXPECT_THAT((*isolation)->warnings({.wants = wants}),
+                ::testing::ElementsAre(HasSubstr(warning)));
+  }
+}
+
 TEST(Containerizers, DockerNeedsItsProgram) {
   EXPECT_TRUE(Containerizers::check_programs("mesos,my_docker", "/nowhere/meseta-init"));
   EXPECT_THAT(
