@@ -62,9 +62,13 @@ void add_entry(List& list, const Resource& resource) {
 }
 
 // The cards of an entry after the subtraction of `taken`, where `left` is the rest of its scalar.
-void subtract_cards(Cards& cards, const Cards& taken, Quantity left) {
+// A card that the entry lacks does not cost it another one, so `left` can grow again.
+void subtract_cards(Cards& cards, const Cards& taken, Quantity& left) {
+  if (cards.empty()) return;
   cards.subtract(taken);
-  if (cards.total() > left) cards = cards.first(left);
+  if (cards.total() <= left) return;
+  if (taken.empty()) cards = cards.first(left);
+  left = cards.total();
 }
 
 void subtract_entry(List& list, const Resource& resource) {

@@ -174,6 +174,12 @@ TEST(Resources, GpusWithoutCardsAreNotContainedWhereCardsAreNamed) {
   EXPECT_EQ(left, resources("gpus:{0:1000}"));
 }
 
+TEST(Resources, AMissingCardDoesNotCostAnotherOne) {
+  Resources left = resources("gpus:{1:1000, 2:1000};gpus(eng):{3:1000}");
+  left.subtract_saturating(resources("gpus:{0:1000, 1:250};gpus(eng):{4:1000}"));
+  EXPECT_EQ(left, resources("gpus:{1:750, 2:1000};gpus(eng):{3:1000}"));
+}
+
 TEST(Resources, OfATaskAreGivenCardsThatAreFree) {
   const Resources free = resources("gpus:{0:1000, 1:400};gpus(eng):{2:1000}");
   EXPECT_EQ(*resources("cpus:1;gpus:0.4").assign_cards(free), resources("cpus:1;gpus:{1:400}"));
