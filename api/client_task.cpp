@@ -65,6 +65,7 @@ void write_client_task(const ClientTask& task, mesos::v1::TaskInfo& to) {
   }
   if (task.cpus > 0) add_scalar(to, "cpus", task.cpus);
   if (task.mem > 0) add_scalar(to, "mem", task.mem);
+  if (task.gpus > 0) add_scalar(to, "gpus", task.gpus);
 }
 
 void fill_in(mesos::v1::TaskInfo& task, const ClientTask& defaults) {

@@ -17,7 +17,8 @@ struct ClientTask {
   std::string name;
   std::string command;  // For the shell.
   double cpus = 0;
-  double mem = 0;    // Megabytes.
+  double mem = 0;  // Megabytes.
+  double gpus = 0;
   std::string user;  // Empty: the user of the framework.
   std::vector<std::pair<std::string, std::string>> environment;
   std::optional<Container> docker;  // Only its image, network, ports and volumes are used.

@@ -237,7 +237,7 @@ constexpr MesosFlag kOfAgent[]{
     ignored("network_enable_socket_statistics", kAllStatistics, "true"),
     ignored("network_enable_socket_statistics_details", kAllStatistics, "true"),
     ignored("network_enable_socket_statistics_summary", kAllStatistics, "true"),
-    not_taken("nvidia_gpu_devices", "GPUs are accounted for, but tasks would see all of them; use gpus in --resources, and leave this out"),
+    renamed("nvidia_gpu_devices", "gpu-devices", "the cards must be in a CDI file"),
     applied("oversubscribed_resources_interval"),
     ignored("perf_duration", kNoPerf),
     ignored("perf_events", kNoPerf),

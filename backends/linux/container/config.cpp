@@ -12,6 +12,14 @@ namespace {
 // Rounded up, so that a small amount does not become 0, which means no limit.
 std::int64_t whole_bytes(Quantity megabytes) { return (megabytes.milli + 999) / 1'000 << 20U; }
 
+std::vector<std::uint32_t> numbers_of_cards(const Cards& cards) {
+  std::vector<std::uint32_t> numbers;
+  for (std::uint32_t card = 0, end = cards.end(); card < end; ++card) {
+    if (cards.get(card) > 0) numbers.push_back(card);
+  }
+  return numbers;
+}
+
 }  // namespace
 
 ContainerConfig config_of(const Resources& resources) {
@@ -23,7 +31,9 @@ ContainerConfig config_of(const Resources& resources) {
           .ports = resources.ports().list(),
           .revocable_cpus_milli = resources.revocable().cpus().milli,
           .persistent = resources.simple() ? std::vector<PersistentVolume>()
-                                           : persistent_volumes_in(resources)};
+                                           : persistent_volumes_in(resources),
+          .has_gpus = resources.gpus() > Quantity{},
+          .cards = numbers_of_cards(resources.cards())};
 }
 
 ContainerConfig config_of(const TaskInfo& task, const api::Container& otherwise) {
@@ -33,6 +43,7 @@ ContainerConfig config_of(const TaskInfo& task, const api::Container& otherwise)
   config.role = task.role.str();
   config.wants = api::container_of(task, otherwise);
   config.labels = api::labels_of_process(task);
+  config.is_executor = !task.command;
   if (auto command = api::command_of(task)) {
     if (!command->program.empty()) command->argv.front() = command->program;
     config.command = std::move(command->by_image ? command->words : command->argv);

@@ -35,6 +35,10 @@ struct ContainerConfig {
   std::string role;                       // To which its resources are allocated; empty: none.
   std::vector<PersistentVolume> persistent;
 
+  bool has_gpus = false;
+  std::vector<std::uint32_t> cards;  // The numbers of those that it has, whole or in part.
+  bool is_executor = false;          // Its resources change with its tasks.
+
   // For modules: see NewContainer.
   api::Labels labels;
   std::vector<std::string> command;

@@ -25,6 +25,10 @@
 
 namespace meseta {
 
+class Gpus;
+
+inline constexpr const char* kCdiFolders = "/etc/cdi,/var/run/cdi";
+
 // Why a container has to end.
 struct Limitation {
   StatusReason reason = StatusReason::ContainerLimitation;
@@ -95,6 +99,9 @@ struct IsolationOptions {
   PortMappingOptions port_mapping;
   CniOptions cni;
   PortWatchOptions port_watch;
+  std::string cdi_folders;           // Empty: kCdiFolders.
+  std::string gpu_devices;           // Empty: all cards.
+  std::shared_ptr<const Gpus> gpus;  // Found by these two. Null: GPUs are only counted.
   // Modules that can be selected, by name.
   std::map<std::string, std::shared_ptr<const IsolatorModule>, std::less<>> isolators;
   std::map<std::string, std::shared_ptr<const ContainerizerModule>, std::less<>> containerizers;

@@ -137,6 +137,18 @@ bool read_image(std::string_view name, Words& words, ContainerPlan& plan) {
   return true;
 }
 
+// False: the line is about something else.
+bool read_gpus(std::string_view name, Words& words, ContainerPlan& plan) {
+  if (name == "gpus") {
+    plan.devices = words.text();
+  } else if (name == "gpu_group") {
+    plan.device_groups.push_back(static_cast<std::uint32_t>(words.number()));
+  } else {
+    return false;
+  }
+  return true;
+}
+
 void read_line(ContainerPlan& plan, Words& words) {
   const std::string_view name = words.word();
   if (name == "follows" && !plan.mounts.empty()) {
@@ -152,7 +164,7 @@ void read_line(ContainerPlan& plan, Words& words) {
   for (std::size_t list = 0; list < kLists.size(); ++list) {
     if (name == kLists[list]) return lists_of(plan)[list]->push_back(words.text());
   }
-  if (read_image(name, words, plan)) return;
+  if (read_image(name, words, plan) || read_gpus(name, words, plan)) return;
   if (name == "module_sandbox") {
     plan.module_sandbox = words.text();
   } else if (name == "scratch") {
@@ -258,6 +270,8 @@ std::string to_text(const ContainerPlan& plan) {
   if (plan.bounding) line("bounding", std::to_string(*plan.bounding));
   if (plan.no_new_privileges) line("no_new_privileges", "");
   word("seccomp", plan.seccomp);
+  word("gpus", plan.devices);
+  for (const std::uint32_t group : plan.device_groups) line("gpu_group", std::to_string(group));
   if (const ContainerPlan::Docker& docker = plan.docker; !docker.socket.empty()) {
     std::string words = docker.force_pull ? "pull" : "use";
     for (const std::string* const part : {&docker.socket, &docker.name, &docker.image,

@@ -96,6 +96,9 @@ struct ContainerPlan {
   bool no_new_privileges = false;
   std::string seccomp;  // A BPF program, as the kernel takes it; empty: none.
 
+  std::string devices;                       // The text of a DevicePlan; empty: none.
+  std::vector<std::uint32_t> device_groups;  // In addition to the groups of the task's user.
+
   struct Network {
     std::string folder;         // See NetworkFolder. Empty: the container has the host's network.
     bool port_mapping = false;  // That isolator connects it.

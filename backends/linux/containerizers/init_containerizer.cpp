@@ -12,6 +12,7 @@
 #include "backends/linux/container/leftover_processes.hpp"
 #include "backends/linux/containerizers/container_end.hpp"
 #include "backends/linux/containerizers/measure_containers.hpp"
+#include "backends/linux/devices/gpus.hpp"
 #include "backends/linux/isolators/network/cni/cni_networks.hpp"
 #include "backends/linux/os/fault_point.hpp"
 #include "backends/linux/os/processes.hpp"
@@ -265,6 +266,7 @@ void InitContainerizer::update(const std::string& id, const ContainerConfig& res
   if (!plan.network.ports.empty()) plan_network_resources(resources, plan.network);
   // If the disk is full, the limit of the sandbox stays as it was.
   if (plan != before) static_cast<void>(folder.write_plan(plan));
+  if (!plan.devices.empty()) update_cards(id, resources);
   reconnect(id, found->second.pid, plan);
   reactor_.run_in_background(
       Reactor::BackgroundQueue::Ordered,
@@ -285,6 +287,17 @@ void InitContainerizer::reconnect(const std::string& id, int pid, const Containe
       [this, id, pid, steps] {
         if (const Container* const its = find(id, pid)) its->callbacks.progress(*steps);
       });
+}
+
+// Not in the background: the executor gets its new task next, and another task may get the old
+// card.
+void InitContainerizer::update_cards(const std::string& id, const ContainerConfig& resources) {
+  const auto found = containers_.find(id);
+  if (found == containers_.end() || found->second.over) return;
+  const auto changed = change_cards(found->second.folder.plan(), resources.cards);
+  if (changed) return;
+  found->second.limitation = {StatusReason::ContainerUpdateFailed, changed.error().message};
+  kill(id, {});
 }
 
 void InitContainerizer::usage(const Ids& ids,

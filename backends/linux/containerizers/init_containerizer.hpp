@@ -48,6 +48,10 @@ class InitContainerizer : public Containerizer {
   void destroy_now(const TaskFolder& folder) const override;
   void forget(const std::string& id) override;
 
+ protected:
+  // Ends the container if it cannot have these cards and no others.
+  void update_cards(const std::string& id, const ContainerConfig& resources);
+
  private:
   using Found = Result<InitStart::Process>;
 

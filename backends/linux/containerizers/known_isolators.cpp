@@ -13,6 +13,7 @@
 #include "backends/linux/isolators/cpu_cgroup.hpp"
 #include "backends/linux/isolators/devices_cgroup.hpp"
 #include "backends/linux/isolators/disk_quota.hpp"
+#include "backends/linux/isolators/gpu_cards.hpp"
 #include "backends/linux/isolators/ipc_namespace.hpp"
 #include "backends/linux/isolators/memory_cgroup.hpp"
 #include "backends/linux/isolators/module_isolator.hpp"
@@ -79,6 +80,13 @@ Made make_devices(const Tools& tools) {
   return std::make_unique<DevicesCgroup>(*controller);
 }
 
+Made make_gpus(const Tools& tools) {
+  if (!tools.options.gpus) return refuse("this process has no agent with cards");
+  auto controller = tools.cgroups.enable("devices");
+  TRY(controller);
+  return std::make_unique<GpuCards>(*controller, tools.options.gpus);
+}
+
 Made make_disk_quota(const Tools& tools) {
   const IsolationOptions& options = tools.options;
   return std::make_unique<DiskQuota>(options.disk_enforced ? std::optional(options.disk_interval)
@@ -132,6 +140,8 @@ constexpr KnownIsolator kIsolators[]{
     {"cgroups/pids", make_pids},
     {"cgroups/blkio", make_blkio},
     {"cgroups/devices", make_devices},
+    {"gpu/cdi", make_gpus},
+    {"gpu/nvidia", make_gpus},
     {"disk/du", make_disk_quota, Needs::Nothing},
     {"posix/rlimits", simply<ProcessLimits>, Needs::Nothing},
     {"linux/capabilities", make_capabilities},

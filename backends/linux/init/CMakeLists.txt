@@ -1,6 +1,7 @@
 # One process of it stays with each task, so it is small and starts fast.
 file(GLOB sources CONFIGURE_DEPENDS *.cpp)
 add_executable(meseta_init ${sources} ../container/kill_cgroup.cpp ../container/plan.cpp
+               ../devices/device_filter.cpp ../devices/device_plan.cpp
                ../os/long_output.cpp ../os/percent.cpp ../os/signal_name.cpp)
 # Sanitizers cannot be linked statically.
 meseta_compile_options(meseta_init)

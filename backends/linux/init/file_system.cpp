@@ -15,6 +15,7 @@
 #include <vector>
 
 #include "backends/linux/init/cgroup_view.hpp"
+#include "backends/linux/init/device_files.hpp"
 #include "backends/linux/init/file_user.hpp"
 #include "backends/linux/init/mount_calls.hpp"
 #include "backends/linux/init/mount_points.hpp"
@@ -209,6 +210,7 @@ void mount_all(const ContainerPlan& plan, const Ids& owner, int root, const Erro
     }
     errors.check(attach(tree.get(), target.get()) == 0, mount->target);
     if (image) arrange(plan, mount->kind, tree.get(), own, errors);
+    if (image && mount->kind == Mount::Kind::Sys) add_device_files(plan, owner, root, own, errors);
   }
 }
 

@@ -58,9 +58,10 @@ void keep_only(std::uint64_t set, const ErrorPipe& errors) {
   }
 }
 
-void set_ids(const Ids& owner, const ErrorPipe& errors) {
-  if (owner.same) return;
-  errors.check(setgroups(owner.groups.size(), owner.groups.data()) == 0, "groups");
+void set_ids(const Ids& owner, std::vector<gid_t> groups, const ErrorPipe& errors) {
+  if (owner.same && groups.empty()) return;
+  groups.insert(groups.end(), owner.groups.begin(), owner.groups.end());
+  errors.check(setgroups(groups.size(), groups.data()) == 0, "groups");
   errors.check(setresgid(owner.gid, owner.gid, owner.gid) == 0, "group");
   errors.check(setresuid(owner.uid, owner.uid, owner.uid) == 0, "user");
 }
@@ -99,7 +100,7 @@ void drop_privileges(const ContainerPlan& plan, const Ids& owner, const ErrorPip
     constexpr unsigned long kNoRoot = SECBIT_KEEP_CAPS | SECBIT_NOROOT | SECBIT_NOROOT_LOCKED;
     errors.check(prctl(PR_SET_SECUREBITS, kNoRoot) == 0, "secure bits");
   }
-  set_ids(owner, errors);
+  set_ids(owner, plan.device_groups, errors);
   if (plan.capabilities) keep_only(*plan.capabilities, errors);
   // The task ends with its init. A change of user has reset this.
   prctl(PR_SET_PDEATHSIG, SIGKILL);

@@ -17,6 +17,7 @@
 #include "cli/linux/cluster/cluster.hpp"
 #include "cli/linux/cluster/docker_flags.hpp"
 #include "cli/linux/cluster/single_task.hpp"
+#include "cli/linux/options/detected_gpus.hpp"
 #include "cli/linux/options/option_flags.hpp"
 #include "cli/linux/options/security_flags.hpp"
 #include "engine/base/number_text.hpp"
@@ -47,6 +48,10 @@ const CommandLine kExecuteLine{
         {.name = "name", .value = "NAME", .help = "Name of the task.", .standard = "task"},
         {.name = "cpus", .value = "N", .help = "CPUs of the task.", .standard = "0.1"},
         {.name = "mem", .value = "MB", .help = "Memory of the task in MB.", .standard = "32"},
+        {.name = "gpus",
+         .value = "N",
+         .help = "GPUs of the task: whole cards, or a share such as 0.5.",
+         .standard = "0"},
         {.name = "env",
          .value = "NAME=VALUE",
          .help = "Environment variable of the task.",
@@ -122,6 +127,7 @@ Result<int> run_in_own_cluster(const Flags& flags, const api::DescribedTask& tas
   options.resources =
       machine_resources(options.work, 1) +
       task.resources.filter([](const Resource& one) { return one.kind == ValueKind::Ranges; });
+  TRY(add_gpus(false, options));
   auto cluster = Daemon::start(std::move(options));
   TRY(cluster);
   std::thread loop([&] { (*cluster)->run(); });
@@ -144,8 +150,8 @@ Result<double> amount_of(const Flags& flags, const std::string& name, double sta
 }
 
 Result<api::DescribedTask> described_task(const Flags& flags, const api::ClientTask& standard) {
-  for (const char* const name : {"command", "name", "cpus", "mem", "env", "user", "docker-image",
-                                 "volume", "port", "network"}) {
+  for (const char* const name : {"command", "name", "cpus", "mem", "gpus", "env", "user",
+                                 "docker-image", "volume", "port", "network"}) {
     if (flags.has(name)) {
       return refuse("--task and --" + std::string(name) + " cannot be combined");
     }
@@ -167,11 +173,14 @@ Result<api::DescribedTask> task_of(const Flags& flags) {
   TRY(cpus);
   const auto mem = amount_of(flags, "mem", 32);
   TRY(mem);
+  const auto gpus = amount_of(flags, "gpus", 0);
+  TRY(gpus);
   api::ClientTask task{.name = flags.get("name").value_or("task"),
                        .command = flags.get("command").value_or(""),
                        .cpus = *cpus,
                        .mem = *mem,
                        .user = flags.get("user").value_or("")};
+  task.gpus = *gpus;
   for (const std::string& variable : flags.all("env")) {
     const std::size_t end = variable.find('=');
     if (end == 0 || end == std::string::npos) {

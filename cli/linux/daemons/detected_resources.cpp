@@ -6,6 +6,7 @@
 
 #include "backends/linux/os/machine.hpp"
 #include "cli/flags/flag_text.hpp"
+#include "cli/linux/options/detected_gpus.hpp"
 #include "engine/base/try.hpp"
 #include "engine/resources/entry_lines.hpp"
 #include "engine/resources/json_value.hpp"
@@ -37,7 +38,8 @@ std::vector<std::string> named_resources(const std::string& text) {
 
 Result<void> add_detected(const Flags& flags, Daemon::Options& options) {
   const auto given = flags.get("resources");
-  if (options.agents == 0 || !given) return {};
+  if (options.agents == 0) return {};
+  if (!given) return add_gpus(false, options);
   const auto text = flag_text("resources", *given);
   TRY(text);
   const std::vector<std::string> listed = named_resources(unquoted(*text));
@@ -51,7 +53,8 @@ Result<void> add_detected(const Flags& flags, Daemon::Options& options) {
     detected = detected.push_reservation({.role = Text(options.default_role)});
   }
   options.resources += detected;
-  if (!options.resources.empty()) return {};
+  const bool counted = std::find(listed.begin(), listed.end(), "gpus") != listed.end();
+  if (!options.resources.empty()) return add_gpus(counted, options);
   return invalid_value("--resources", *text, "at least one resource that is not empty");
 }
 

@@ -24,6 +24,8 @@ std::string& seccomp_folder(Options& o) { return o.containers.seccomp_folder; }
 std::string& seccomp_profile(Options& o) { return o.containers.seccomp_profile; }
 Duration& docker_timeout(Options& o) { return o.docker.timeout; }
 bool& docker_kill_orphans(Options& o) { return o.docker.kill_orphans; }
+std::string& cdi_folders(Options& o) { return o.containers.cdi_folders; }
+std::string& gpu_devices(Options& o) { return o.containers.gpu_devices; }
 bool& cfs_quota(Options& o) { return o.containers.cfs_quota; }
 bool& swap_limited(Options& o) { return o.containers.swap_limited; }
 std::uint32_t& processes_max(Options& o) { return o.containers.pids_max; }
@@ -81,6 +83,23 @@ Result<void> read_sandbox_folder(const std::string& value, Options& to) {
   }
   to.docker.sandbox_folder = value;
   return {};
+}
+
+OptionFlags gpu_flags() {
+  return {
+      text_flag({.name = "gpu-devices",
+                 .value = "NAME,...",
+                 .help = "GPUs to offer and isolate, by their names in CDI files: '0,1', UUIDs, or "
+                         "'amd.com/gpu=all'. Turns on the isolator gpu/cdi.",
+                 .standard = "all, with gpu/cdi or gpu/nvidia"},
+                gpu_devices),
+      text_flag({.name = "cdi-spec-dirs",
+                 .value = "DIR,...",
+                 .help = "Folders of the CDI files that describe GPUs. A later one overrides an "
+                         "earlier one. Turns on the isolator gpu/cdi.",
+                 .standard = kCdiFolders},
+                cdi_folders),
+  };
 }
 
 // Of images and of the Docker engine.
@@ -191,7 +210,7 @@ OptionFlags container_flags() {
 }  // namespace
 
 OptionFlags container_options() {
-  return in_group("Containers", joined({container_flags(), image_flags(),
+  return in_group("Containers", joined({container_flags(), image_flags(), gpu_flags(),
                                         container_network_options(), secret_options()}));
 }
 

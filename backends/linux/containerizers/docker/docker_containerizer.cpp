@@ -53,6 +53,7 @@ void DockerContainerizer::launch(ContainerLaunch launch, std::any plan, Callback
 }
 
 void DockerContainerizer::update(const std::string& id, const ContainerConfig& resources) {
+  if (options_.gpus) update_cards(id, resources);
   worker_.update(docker_name(id), resources);
 }
 

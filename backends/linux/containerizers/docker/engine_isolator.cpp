@@ -3,6 +3,7 @@
 #include <cstdlib>
 
 #include "backends/linux/container/cgroups.hpp"
+#include "backends/linux/containerizers/docker/gpu_plan.hpp"
 #include "backends/linux/containerizers/docker/keeper_protocol.hpp"
 #include "backends/linux/isolators/blkio_cgroup.hpp"
 #include "backends/linux/isolators/cpu_cgroup.hpp"
@@ -26,6 +27,7 @@ std::string process_of(const ContainerPlan::Docker& container) {
 Result<void> EngineIsolator::prepare(const ContainerConfig& container, ContainerPlan& plan) const {
   const auto possible = docker_request(container, {}, {}, {}, options_);
   TRY(possible);
+  if (options_.gpus) TRY(docker::plan_gpus(*options_.gpus, container, plan));
   plan.docker = {.socket = options_.socket,
                  .name = docker_name(container.id),
                  .image = container.wants.image,

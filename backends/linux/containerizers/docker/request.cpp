@@ -75,6 +75,7 @@ Result<DockerRequest> docker_request(const ContainerConfig& container, const api
   for (const bool memory : {true, false}) {  // `memory-swap` changes what `memory` has set.
     for (const auto& [name, value] : wants.docker.parameters) {
       if ((name == "memory") != memory || docker::is_about_networks(name)) continue;
+      if (name == "gpus" && options.gpus) continue;  // See gpu_plan.hpp.
       TRY(docker::apply_parameter(name, value, body));
     }
   }

@@ -10,6 +10,7 @@
 //     parameters        flags of `docker run` (parameters.hpp), which override all of this
 #pragma once
 
+#include <memory>
 #include <string>
 #include <vector>
 
@@ -18,6 +19,8 @@
 #include "engine/base/time.hpp"
 
 namespace meseta {
+
+class Gpus;
 
 struct DockerOptions {
   std::string socket = "/var/run/docker.sock";
@@ -29,6 +32,7 @@ struct DockerOptions {
   // As in IsolationOptions.
   std::string seccomp_folder;
   std::string seccomp_profile;
+  std::shared_ptr<const Gpus> gpus;
   bool no_new_privileges = false;  // The agent has the isolator `linux/nnp`.
 };
 

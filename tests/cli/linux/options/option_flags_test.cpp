@@ -144,6 +144,8 @@ const std::vector<Bounds> kBounds{
      {"", "docker.sock", kTooLongSocketPath.c_str()}},
     {"docker-config", {R"({"auths": {}})"}, {"", "{", "none.json"}},
     {"docker-timeout", {"1secs", "1days"}, {"999ms", "25hrs"}},
+    {"gpu-devices", {"0,1"}, {""}},
+    {"cdi-spec-dirs", {"/a,/b"}, {""}},
     {"docker-kill-orphans", {"true", "false"}, {"yes", ""}},
     {"sandbox-directory", {"/sandbox"}, {"", "/", "sandbox", "/a:b"}},
     {"seccomp-config-dir", {"a b"}, {""}},

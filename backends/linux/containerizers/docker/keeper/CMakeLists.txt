@@ -5,7 +5,7 @@ set(engine "${PROJECT_SOURCE_DIR}/engine")
 add_executable(meseta_docker ${sources} ../container_processes.cpp ../engine.cpp ../image.cpp ../json_object.cpp
                "${linux}/net/http_call.cpp" "${linux}/os/processes.cpp" "${linux}/os/read_file.cpp"
                "${linux}/container/image_reference.cpp" "${linux}/container/registry_login.cpp"
-               "${linux}/container/kill_cgroup.cpp" "${linux}/container/plan.cpp"
+               "${linux}/container/kill_cgroup.cpp" "${linux}/container/plan.cpp" "${linux}/devices/device_plan.cpp"
                "${linux}/init/agent_watch.cpp" "${linux}/init/duty.cpp" "${linux}/init/ending.cpp"
                "${linux}/init/error_pipe.cpp" "${linux}/init/fetcher.cpp" "${linux}/init/grace.cpp" "${linux}/init/output.cpp"
                "${linux}/init/privileges.cpp" "${linux}/init/program.cpp" "${linux}/os/long_output.cpp"

@@ -17,6 +17,7 @@
 
 #include "backends/linux/container/init_protocol.hpp"
 #include "backends/linux/containerizers/docker/keeper/container_user.hpp"
+#include "backends/linux/containerizers/docker/keeper/gpu_request.hpp"
 #include "backends/linux/containerizers/docker/keeper/image_pull.hpp"
 #include "backends/linux/containerizers/docker/keeper/parameter_files.hpp"
 #include "backends/linux/containerizers/docker/keeper/sandbox_access.hpp"
@@ -196,6 +197,8 @@ Result<void> Launch::prepare() {
   for (const std::string& path : orders_.all(keeper_protocol::kSharedFolder))
     make_shared_folder(path);
   auto request = with_parameter_files(plan_.docker.request, orders_, user);
+  TRY(request);
+  request = with_gpus(*request, plan_, engine_);
   TRY(request);
   request_ = *std::move(request);
   return {};

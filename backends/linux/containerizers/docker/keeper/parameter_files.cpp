@@ -3,43 +3,18 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <map>
 #include <sstream>
 #include <utility>
 
+#include "backends/linux/containerizers/docker/keeper/json_edits.hpp"
 #include "backends/linux/containerizers/docker/keeper_protocol.hpp"
 #include "engine/base/try.hpp"
-#include "engine/resources/compact_json.hpp"
 
 namespace meseta::docker {
 
 namespace {
 
 using JsonKind = JsonValue::Kind;
-
-std::string compact(const JsonValue& value) {
-  if (value.kind == JsonKind::Null) return "null";
-  if (value.kind == JsonKind::String) return json_quoted(value.text);
-  if (value.kind == JsonKind::Array) return json_array(value.items, compact);
-  if (value.kind != JsonKind::Object) return value.text;
-  std::map<std::string, std::string> members;  // The last of each name.
-  for (std::size_t i = 0; i < value.keys.size(); ++i)
-    members[value.keys[i]] = compact(value.items[i]);
-  return json_object(members);
-}
-
-JsonValue json_string(std::string text) {
-  return {.kind = JsonKind::String, .text = std::move(text)};
-}
-
-// It is added if it is missing.
-JsonValue& member_of(JsonValue& object, const std::string& name, JsonKind kind) {
-  for (std::size_t i = 0; i < object.keys.size(); ++i) {
-    if (object.keys[i] == name) return object.items[i];
-  }
-  object.keys.push_back(name);
-  return object.items.emplace_back(JsonValue{.kind = kind});
-}
 
 // Puts the lines `NAME=value` before the items of a list or an object. Docker's client takes the
 // value of a lone name from its own environment. Here that is the task's, which is in the request.

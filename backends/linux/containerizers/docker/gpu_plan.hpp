@@ -1,0 +1,12 @@
+// plan_gpus() plans the cards of a Docker container, on an agent that isolates GPUs.
+#pragma once
+
+#include "backends/linux/container/isolator.hpp"
+
+namespace meseta::docker {
+
+// Refused: a parameter would give the container other cards than those that it was allocated.
+[[nodiscard]] Result<void> plan_gpus(const Gpus& gpus, const ContainerConfig& container,
+                                     ContainerPlan& plan);
+
+}  // namespace meseta::docker
