@@ -14,6 +14,7 @@ sys.path.insert(0, os.path.dirname(__file__))
 
 from cluster import started, wait_until
 from docker_case import Docker, start_engine
+from docker_engine import Podman, need_engine
 from docker_proxy import Proxy
 from docker_tasks import docker, parameters
 from gpu_cards import GROUP, MAJOR, PYTHON_VOLUMES, GpuTest, probe
@@ -102,8 +103,21 @@ class Engines(GpuTest):
         self.describe(hooks=[HOOK])
         self.assertEqual(self.request(), ("nvidia", ["GPU-card0", "GPU-card1"]))
         self.assertEqual(self.agent.first_line("t1"), "GPU-card0,GPU-card1")
-        self.pretend(BuildahVersion="1.28.2", ServerVersion="4.3.1")  # Podman has no such driver.
-        self.assertIn("hook /bin/true cannot be applied", self.failure(1, container=docker()))
+
+
+class InPodman(GpuTest):
+    def test_a_task_has_its_card_unless_that_needs_a_hook(self) -> None:
+        need_engine("podman")
+        engine = started(self, Podman())
+        engine.add_busybox("localhost/busybox")
+        self.describe(mounts=[self.library()])
+        self.start_cluster("--containerizers=docker", f"--docker-socket={engine.socket}")
+        # Podman's own limits need CAP_SYS_RESOURCE.
+        container = docker("localhost/busybox", parameters=parameters(
+            ("ulimit", "nofile=1024"), ("ulimit", "nproc=4096"), ("cgroup-parent", "/" + engine.cgroups), ("pull", "never")))
+        self.assertEqual(self.hold(1, probe() + " $(cat /opt/gpu/library)", container=container), "card0 control driver")
+        self.describe(hooks=[HOOK])
+        self.assertIn("hook /bin/true cannot be applied", self.failure(1, container=container))
 
 
 if __name__ == "__main__":

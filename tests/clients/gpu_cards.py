@@ -70,7 +70,7 @@ class GpuTest(unittest.TestCase):
     def start_cluster(self, *flags: str, user: str = "root") -> None:
         self.master = started(self, Daemon("master", "--allocation-interval=50ms"))
         self.agent = started(self, Daemon("agent", f"--master=127.0.0.1:{self.master.port}", *RESOURCES, f"--cdi-spec-dirs={self.cdi}",
-                                          "--container-admins=*", *self.FLAGS, *flags))
+                                          "--container-admins=*", "--executor-reregistration-timeout=5mins", *self.FLAGS, *flags))
         self.addCleanup(self.end_tasks)
         self.tasks = Tasks(self, self.master, user=user, capabilities=[{"type": "GPU_RESOURCES"}])
 

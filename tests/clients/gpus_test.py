@@ -139,10 +139,10 @@ class WithImage(GpuTest):
     def test_all_edits_are_applied(self) -> None:
         link = self.hook("open(root + '/opt/gpu/library'); os.symlink('library', root + os.environ['LINK'])", env=["LINK=/opt/gpu/link"])
         self.describe(env=["NVIDIA_VISIBLE_DEVICES=void"], mounts=[self.library()], hooks=[link], additionalGids=[0, GROUP],
-                      deviceNodes=[self.node("control", fileMode=0o20660, uid=5, gid=GROUP)])
+                      deviceNodes=[self.node("control", fileMode=0o20660, uid=5, gid=GROUP + 1)])
         self.start_with_image("nobody")
         look = probe() + " /dev/gpu/card* $NVIDIA_VISIBLE_DEVICES $(cat /opt/gpu/link; id -G; stat -c %a:%u /dev/gpu/control)"
-        seen = f"card0 card1 control /dev/gpu/card0 /dev/gpu/card1 void driver 65534 {GROUP} 660:5"
+        seen = f"card0 card1 control /dev/gpu/card0 /dev/gpu/card1 void driver 65534 {GROUP} {GROUP + 1} 660:5"
         self.assertEqual(self.hold(2, look, container=IMAGE), seen)
         self.assertEqual(self.inside("t1", look), seen)
         self.assertIn("/opt/gpu/library ro,nosuid,nodev", self.inside("t1", "cat /proc/self/mountinfo"))
@@ -213,6 +213,11 @@ class Discovery(GpuTest):
 
     def test_cards_can_be_left_out(self) -> None:
         self.assertEqual(self.all_cards("--gpu-devices=GPU-card2, 1"), ["card1 control", "card2 control"])
+
+    def test_the_flags_of_mesos_select_cards(self) -> None:
+        done = meseta("mesos-agent", "--print-config", "--ip=127.0.0.1", "--isolation=cgroups/devices,gpu/nvidia", "--nvidia_gpu_devices=0,2")
+        self.assertRegex(done.stdout, r"gpu_devices\W+0,2")
+        self.assertIn("cgroups/devices,gpu/nvidia", done.stdout)
 
     def test_a_later_folder_overrides_and_other_kinds_are_skipped(self) -> None:
         self.write([{"name": "0", "containerEdits": {"deviceNodes": [{"path": "/nowhere"}]}}])

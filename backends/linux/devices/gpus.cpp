@@ -22,9 +22,13 @@ void add_new_edits(const std::vector<Item>& items, std::vector<Item>& to) {
 // AMD's files name no groups, although only one group may use a node.
 void add_node_group(const DeviceNode& node, std::vector<std::uint32_t>& groups) {
   constexpr mode_t kForAll = S_IROTH | S_IWOTH;
+  const auto add = [&](std::uint32_t group, mode_t mode) {
+    const bool needed = (mode & kForAll) != kForAll && group != DeviceNode::kOfTask;
+    if (needed && group != 0 && !node.number.block) add_new_edits({group}, groups);
+  };
+  add(node.gid, node.mode);
   struct stat about {};
-  if (stat(node.source.c_str(), &about) != 0 || (about.st_mode & kForAll) == kForAll) return;
-  if (about.st_gid != 0 && !node.number.block) add_new_edits({about.st_gid}, groups);
+  if (stat(node.source.c_str(), &about) == 0) add(about.st_gid, about.st_mode);
 }
 
 void add_edits(const DeviceEdits& edits, DeviceEdits& to) {
