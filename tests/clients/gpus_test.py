@@ -155,7 +155,8 @@ class WithImage(GpuTest):
     def test_hooks_reach_no_files_of_the_host(self) -> None:
         self.describe(hooks=[self.hook(f"assert 'MESOS_SANDBOX' not in os.environ; os.makedirs(root + '{self.folder}/made')")])
         self.start_with_image()
-        self.hold(1, "echo", container={**IMAGE, "volumes": [{"host_path": str(self.folder), "container_path": str(self.folder), "mode": "RW"}]})
+        volume = {"host_path": str(self.folder), "container_path": str(self.folder), "mode": "RW"}
+        self.hold(1, "echo", container={**IMAGE, "volumes": [volume]})
         self.hold(1, "echo")
         self.assertFalse((self.folder / "made").exists())
 
@@ -203,7 +204,8 @@ class Discovery(GpuTest):
 
     def test_parts_of_a_card_are_cards(self) -> None:
         parts = [self.device(name, "card1", f"part{part}") for part in (0, 1) for name in (f"1:{part}", f"MIG-{part}")]
-        self.write([self.device("0", "card0"), self.device("1", "card1"), *parts, self.device("every", "card0", "card1", "card2", "control")])
+        self.write([self.device("0", "card0"), self.device("1", "card1"), *parts,
+                    self.device("every", "card0", "card1", "card2", "control")])
         self.assertEqual(self.all_cards(), ["card0", "card1 part0", "card1 part1"])
 
     def test_cards_can_share_a_node_as_those_of_amd(self) -> None:
@@ -215,7 +217,8 @@ class Discovery(GpuTest):
         self.assertEqual(self.all_cards("--gpu-devices=GPU-card2, 1"), ["card1 control", "card2 control"])
 
     def test_the_flags_of_mesos_select_cards(self) -> None:
-        done = meseta("mesos-agent", "--print-config", "--ip=127.0.0.1", "--isolation=cgroups/devices,gpu/nvidia", "--nvidia_gpu_devices=0,2")
+        done = meseta("mesos-agent", "--print-config", "--ip=127.0.0.1", "--isolation=cgroups/devices,gpu/nvidia",
+                      "--nvidia_gpu_devices=0,2")
         self.assertRegex(done.stdout, r"gpu_devices\W+0,2")
         self.assertIn("cgroups/devices,gpu/nvidia", done.stdout)
 

@@ -96,7 +96,8 @@ class Flags(ModuleCase):
         def flags(program: str) -> list[str]:
             # Daemon sets the first two, and modules cannot be combined with modules_dir.
             names = [row.name for row in rows(program) if row.fate == "applied" and row.name not in ("port", "work_dir", "modules")]
-            return [f"--{name}={values[name]}" for name in names if not name.endswith(("_capabilities", "_gpu_devices"))]  # These need root.
+            return [f"--{name}={values[name]}" for name in names
+                    if not name.endswith(("_capabilities", "_gpu_devices"))]  # These need root.
 
         master = started(self, MesosDaemon("mesos-master", *flags("mesos-master")))
         values["master"] = "file://" + self.write("master", f"master@127.0.0.1:{master.port}\n")
