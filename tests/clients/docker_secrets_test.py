@@ -3,6 +3,7 @@
 
 import json
 import os
+import subprocess
 import sys
 import unittest
 
@@ -10,7 +11,7 @@ sys.path.insert(0, os.path.dirname(__file__))
 
 import docker_case
 import secret_case
-from cluster import started
+from cluster import MESETA, started
 from docker_engine import Registry
 from docker_tasks import docker, grace
 from secret_case import WAITING, command, holders, mounted, named, new_marker
@@ -43,6 +44,13 @@ class Docker(secret_case.InEachContainerizer):
         known = json.dumps(self.engine.inspect(self.framework.container(self.name)))
         self.assertEqual([text in known for text in ("A=sesame", plain, marker)], [True, True, False])
         self.assertEqual([name for name in holders(plain, self.places()) if "checkpoint.db" not in name], [])
+
+    def test_a_file_that_the_engine_does_not_see_fails_the_launch(self) -> None:
+        task = {"command": {"value": "true"}, "container": self.container(mounted(named("password")))}
+        ran = subprocess.run(["unshare", "--mount", "sh", "-c", f'mount -t tmpfs own {self.tmpfs} && exec "$0" "$@"', MESETA, "execute",
+                              *self.flags(), "--secrets-tmpfs", self.tmpfs, "--role", "eng", "--task", json.dumps(task)],
+                             capture_output=True, text=True, timeout=120, check=False)
+        self.assertIn(f"does not exist: {self.tmpfs}/meseta-secrets-", ran.stderr)
 
     def test_pulls(self) -> None:
         address = f"127.0.0.1:{started(self, Registry('ann')).PORT}"

@@ -154,13 +154,16 @@ class InEachContainerizer(SecretCase):
 
     def test_groups(self) -> None:
         offer, = self.framework.until(lambda: self.framework.offers).values()
+        shared = {"container_path": "all", "mode": "RO", "source": {"type": "SANDBOX_PATH", "sandbox_path": {"type": "PARENT", "path": "key"}}}
         tasks = [{"name": name, "task_id": {"value": name}, "agent_id": offer["agent_id"], "resources": SMALL,
-                  "container": self.container(mounted(inline(name))), "command": command(f"echo $A/$B $(cat {FILE})", **{name: named("password")})}
+                  "container": self.container(mounted(inline(name)), shared),
+                  "command": command(f"echo $A/$B $(cat {FILE} $MESOS_SANDBOX/all)", **{name: named("password")})}
                  for name in "AB"]
-        executor = {"type": "DEFAULT", "executor_id": {"value": "pod"}, "resources": SMALL}
+        executor = {"type": "DEFAULT", "executor_id": {"value": "pod"}, "resources": SMALL,
+                    "container": {"type": "MESOS", "volumes": [mounted(inline("+"))]}}
         self.framework.call("ACCEPT", accept={"offer_ids": [offer["id"]], "operations": [
             {"type": "LAUNCH_GROUP", "launch_group": {"executor": executor, "task_group": {"tasks": tasks}}}]})
-        for name, printed in {"A": "sesame/ A\n", "B": "/sesame B\n"}.items():
+        for name, printed in {"A": "sesame/ A+\n", "B": "/sesame B+\n"}.items():
             self.assertEqual((self.framework.end(name)[0], self.agent.output(name)), ("TASK_FINISHED", printed))
 
     def test_checks(self) -> None:

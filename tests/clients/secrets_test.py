@@ -87,7 +87,7 @@ class WithoutRoot(secret_case.InEachContainerizer):
 
 class References(SecretCase):
     def test_a_text_is_read_as_editors_save_it(self) -> None:
-        for saved in (b" a\xc3\xa9 ", b" a\xc3\xa9 \r\n", b"\xef\xbb\xbf a\xc3\xa9 \n\n", " aé \r\n".encode("utf-16")):
+        for saved in (b" a\xc3\xa9 ", b" a\xc3\xa9 \r\n", b"\xef\xbb\xbf a\xc3\xa9 \n\n \t\n", " aé \r\n".encode("utf-16")):
             self.store("eng/text", saved)
             self.assertEqual(self.output(command('echo "[$A]"', A=named("text"))), "[ aé ]\n")
 
@@ -121,9 +121,11 @@ class References(SecretCase):
 
     def test_bad_secrets_are_refused(self) -> None:
         self.store("eng/db", '{"list": []}')
+        self.store("eng/empty", "\n")
         for secret, why in ((inline(b"a\0"), "zero bytes"), (inline(b"\xff"), "UTF-8"), ({}, "value or a reference"),
                             ({**named("a"), **inline("a")}, "value or a reference"), (named("db", key="a"), "no such key"),
-                            (named("db", key="list"), "expected a string")):
+                            (named("db", key="list"), "expected a string"), (named("empty"), "the file is empty"),
+                            (named("password", key="a"), "invalid at column 1")):
             self.refused(why, command("true", A=secret))
         self.refused("expected a name", command("true", **{"A=B": inline("a")}))
         self.refused("health_check: variable 'A': secret 'none'", "true", health_check=health(command("true", A=named("none"))))

@@ -82,6 +82,14 @@ std::vector<std::string> without_repetitions(std::vector<std::string> variables)
   return kept;
 }
 
+// `inside`: path of the sandbox as the task sees it.
+std::vector<std::string> environment_of(const ContainerLaunch& launch, const std::string& inside) {
+  std::vector<std::string> all = launch.variables;
+  all.insert(all.end(), {"MESOS_SANDBOX=" + inside, "MESOS_DIRECTORY=" + inside});
+  all.insert(all.end(), launch.command.environment.begin(), launch.command.environment.end());
+  return without_repetitions(std::move(all));
+}
+
 void add_download_variables(std::vector<std::string>& variables) {
   for (const char* const name : kDownloadVariables) {
     const char* const value = std::getenv(name);
@@ -141,13 +149,6 @@ std::vector<std::string> InitStart::arguments() const {
   if (plan.by_image) all.emplace_back();  // Instead of the program's name.
   all.insert(all.end(), words.begin(), words.end());
   return all;
-}
-
-std::vector<std::string> environment_of(const ContainerLaunch& launch, const std::string& inside) {
-  std::vector<std::string> all = launch.variables;
-  all.insert(all.end(), {"MESOS_SANDBOX=" + inside, "MESOS_DIRECTORY=" + inside});
-  all.insert(all.end(), launch.command.environment.begin(), launch.command.environment.end());
-  return without_repetitions(std::move(all));
 }
 
 Result<InitStart::Process> InitStart::run(const Isolation& isolation) {

@@ -10,10 +10,6 @@
 
 namespace meseta {
 
-// The variables of the task, `NAME=value`. `inside`: path of the sandbox as the task sees it.
-[[nodiscard]] std::vector<std::string> environment_of(const ContainerLaunch& launch,
-                                                      const std::string& inside);
-
 struct InitStart {
   struct Process {
     int pid = 0;      // Of the init; 0: it has ended.

@@ -58,8 +58,11 @@ Result<std::string> read_secret(const Descriptor& file) {
 // The errors of the JSON reader quote the text.
 Result<std::string> secret_at_key(const std::string& text, const std::string& key) {
   const auto all = parse_json(text);
-  if (!all || all->kind != JsonValue::Kind::Object)
-    return refuse("a key needs a file with a valid JSON object");
+  if (!all) {
+    const std::string& why = all.error().message;
+    return refuse("a key needs a file in JSON; it is invalid at " + why.substr(0, why.find(':')));
+  }
+  if (all->kind != JsonValue::Kind::Object) return refuse("a key needs a file with a JSON object");
   const JsonValue* const part = all->find(key);
   if (part == nullptr) return refuse("the file has no such key");
   if (part->kind == JsonValue::Kind::String || part->kind == JsonValue::Kind::Number ||
@@ -86,7 +89,10 @@ class FolderResolver final : public SecretResolver {
     if (!bytes || (request.key.empty() && !request.as_text)) return bytes;
     const std::string text = utf8_text(*std::move(bytes));
     if (!request.key.empty()) return secret_at_key(text, request.key);
-    return text.substr(0, text.find_last_not_of("\r\n") + 1);
+    const std::size_t last = text.find_last_not_of(" \t\r\n");
+    // A failed export leaves such a file, and a server may take it for "no password".
+    if (last == std::string::npos) return refuse("the file is empty");
+    return text.substr(0, text.find_first_of("\r\n", last));
   }
 
  private:

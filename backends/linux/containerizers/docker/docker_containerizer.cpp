@@ -37,7 +37,7 @@ void DockerContainerizer::launch(ContainerLaunch launch, std::any plan, Callback
   // As in Mesos, the agent's variables override those of the command.
   std::swap(launch.variables, launch.command.environment);
   // They can be secret, so they are not in the request, which is stored with the plan.
-  auto request = docker_request(launch.container, launch.command, {},
+  auto request = docker_request(launch.container, launch.command,
                                 {launch.folder.work(), launch.folder.path()}, options_);
   its.docker.record = launch.folder.path() + init_protocol::kDockerFile;
   std::vector<std::string>& arguments = launch.command.argv;

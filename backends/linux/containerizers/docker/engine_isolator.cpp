@@ -25,7 +25,7 @@ std::string process_of(const ContainerPlan::Docker& container) {
 }  // namespace
 
 Result<void> EngineIsolator::prepare(const ContainerConfig& container, ContainerPlan& plan) const {
-  const auto possible = docker_request(container, {}, {}, {}, options_);
+  const auto possible = docker_request(container, {}, {}, options_);
   TRY(possible);
   if (options_.gpus) TRY(docker::plan_gpus(*options_.gpus, container, plan));
   plan.docker = {.socket = options_.socket,

@@ -54,7 +54,6 @@ std::string agent_label(const std::string& work) {
 std::string docker_name(const std::string& container) { return "mesos-" + container; }
 
 Result<DockerRequest> docker_request(const ContainerConfig& container, const api::Command& command,
-                                     const std::vector<std::string>& environment,
                                      const DockerFolders& folders, const DockerOptions& options) {
   const api::Container& wants = container.wants;
   if (wants.image.empty() || wants.image.find_first_not_of(kImageLetters) != std::string::npos) {
@@ -66,7 +65,6 @@ Result<DockerRequest> docker_request(const ContainerConfig& container, const api
   body.top.put("Labels", kFolderLabel, json_quoted(container.id + " " + folders.task));
   if (command.shell) body.top.set_texts("Entrypoint", {"/bin/sh", "-c"});
   if (!command.words.empty()) body.top.set_texts("Cmd", command.words);
-  for (const std::string& variable : environment) body.top.add_text("Env", variable);
   set_resources(container, options, body.host);
   TRY(docker::set_rights(container, options, body));
   TRY(docker::set_namespaces(container, body));

@@ -54,10 +54,9 @@ struct DockerRequest {
   std::vector<std::string> orders;  // See keeper_protocol.hpp.
 };
 
-// `environment`: `NAME=value`. Refused: the task asks for something that it may not have.
+// Without the task's variables. Refused: the task asks for something that it may not have.
 [[nodiscard]] Result<DockerRequest> docker_request(const ContainerConfig& container,
                                                    const api::Command& command,
-                                                   const std::vector<std::string>& environment,
                                                    const DockerFolders& folders,
                                                    const DockerOptions& options);
 

@@ -70,7 +70,8 @@ Result<void> add_volume(const Volume& volume, const ContainerConfig& container,
     case Volume::From::Image:
       return refuse("volumes: expected a host_path, a sandbox_path or a docker_volume");
   }
-  if (source.find(':') == std::string::npos) {
+  // For a bind whose source the engine does not see, it would make an empty folder.
+  if (volume.secret.kind == api::Secret::Kind::None && source.find(':') == std::string::npos) {
     constexpr const char* kPropagations[]{"", ",rslave", ",rshared"};
     body.host.add_text("Binds", source + ":" + target + (volume.read_only ? ":ro" : ":rw") +
                                     kPropagations[static_cast<int>(volume.propagation)]);

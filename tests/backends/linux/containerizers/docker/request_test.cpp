@@ -28,7 +28,7 @@ ContainerConfig config_with(Container wants = {}) {
 // The value at `path`; for a refused container, why.
 std::string value_of(const std::string& path, const ContainerConfig& container,
                      const DockerOptions& options = {}) {
-  const auto request = docker_request(container, {}, {"A=b"}, {"/srv/agent", "/srv/t"}, options);
+  const auto request = docker_request(container, {}, {"/srv/agent", "/srv/t"}, options);
   if (!request) return request.error().message;
   const auto parsed = parse_json(request->body);
   if (!parsed) return parsed.error().message;
@@ -38,7 +38,7 @@ std::string value_of(const std::string& path, const ContainerConfig& container,
 // The whole request; for a refused container, why.
 std::string request_of(Container wants) {
   const auto request =
-      docker_request(config_with(std::move(wants)), {}, {}, {"/srv/agent", "/srv/t"}, {});
+      docker_request(config_with(std::move(wants)), {}, {"/srv/agent", "/srv/t"}, {});
   return request ? request->body : request.error().message;
 }
 
