@@ -14,7 +14,7 @@ meseta_library(backends_linux DEPS netlink api model_components model_reader mod
                     container/container_namespace container/image_reference container/kept_files
                     container/leftover_processes container/network_folder container/registry_login
                     containerizers/checks containerizers/docker/* containerizers/fetch_command containerizers/known_isolators
-                    containerizers/module_containerizer containerizers/port_watch devices/*
+                    containerizers/module_containerizer containerizers/port_watch volumes/named/* devices/*
                     isolators/* !isolators/cpu_cgroup !isolators/memory_cgroup !isolators/own_file_system
                     launcher/* !launcher/container_launcher !launcher/task_*)
 target_compile_definitions(backends_linux PRIVATE "MESETA_VERSION=\"${PROJECT_VERSION}\"")

@@ -12,6 +12,7 @@ from cluster import Cluster, started, wait_until
 from docker_case import open_folder
 from docker_engine import Podman, Registry, enter_own_network, need_engine
 from docker_tasks import Tasks, docker, grace, parameters
+from named_volume_case import named
 
 REGISTRY = f"127.0.0.1:{Registry.PORT}"
 LOGIN = {"username": "ann", "password": "secret", "serveraddress": REGISTRY}
@@ -32,10 +33,10 @@ class WithPodman(unittest.TestCase):
         self.addCleanup(wait_until, lambda: not self.engine.containers())
         self.tasks = Tasks(self, self.cluster)
 
-    def launch(self, command, image="busybox", privileged=False, **more):
+    def launch(self, command, image="busybox", privileged=False, volumes=(), **more):
         # Podman's own limits need CAP_SYS_RESOURCE.
         own = parameters(("ulimit", "nofile=1024"), ("ulimit", "nproc=4096"), ("cgroup-parent", "/" + self.engine.cgroups))
-        self.tasks.start("t", command, container=docker(f"{REGISTRY}/{image}", parameters=own, privileged=privileged), **more)
+        self.tasks.start("t", command, container=docker(f"{REGISTRY}/{image}", parameters=own, privileged=privileged, volumes=volumes), **more)
 
     def test_an_image_is_pulled_and_run(self):
         started(self, Registry("ann"))
@@ -44,6 +45,12 @@ class WithPodman(unittest.TestCase):
         self.assertEqual(self.tasks.end("t")[:2], ("TASK_FAILED", "Command exited with status 3"))
         self.assertEqual([self.cluster.output("t", name) for name in ("stdout", "stderr", "made")],
                          ["out\n", "err\n", "file\n"])
+
+    def test_a_volume_gets_its_driver_options(self) -> None:
+        folder = open_folder(self)
+        self.launch("touch /data/made", volumes=[named("bound", "/data", type="none", o="bind", device=str(folder))])
+        state, message, _ = self.tasks.end("t")
+        self.assertEqual((state, os.listdir(folder)), ("TASK_FINISHED", ["made"]), message)
 
     def test_a_task_is_checked_measured_and_killed(self):
         self.launch("trap 'echo cleaned; exit' TERM; touch /ready; while :; do sleep 0.1; done", health_check={

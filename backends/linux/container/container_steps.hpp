@@ -1,6 +1,7 @@
 // ContainerSteps are the steps in the life of a container, with their times and failures.
 //
 //     prepare    makes the sandbox, and plans the container with the isolators
+//     mount      lets a plugin mount a volume; `unmount` follows after `wait`
 //     launch     writes the plan down, connects the network, and starts the init
 //     isolate    makes cgroups and namespaces
 //     pull       pulls or unpacks the image; left out if none is needed

@@ -14,6 +14,7 @@
 
 #include "backends/linux/container/cgroup_home.hpp"
 #include "backends/linux/container/config.hpp"
+#include "backends/linux/container/named_volume_options.hpp"
 #include "backends/linux/container/network_options.hpp"
 #include "backends/linux/container/plan.hpp"
 #include "backends/linux/container/port_mapping_options.hpp"
@@ -102,6 +103,7 @@ struct IsolationOptions {
   std::string cdi_folders;           // Empty: kCdiFolders.
   std::string gpu_devices;           // Empty: all cards.
   std::shared_ptr<const Gpus> gpus;  // Found by these two. Null: GPUs are only counted.
+  NamedVolumeOptions named_volumes;
   // Modules that can be selected, by name.
   std::map<std::string, std::shared_ptr<const IsolatorModule>, std::less<>> isolators;
   std::map<std::string, std::shared_ptr<const ContainerizerModule>, std::less<>> containerizers;

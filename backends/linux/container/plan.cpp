@@ -17,9 +17,10 @@ constexpr std::array<std::string_view, 9> kMounts{
     "host", "sandbox", "proc", "sys", "devices", "memory", "shared", "agent", "provided"};
 
 // Lists of texts, with a line for each text.
-constexpr std::array<std::string_view, 9> kLists{
+constexpr std::array<std::string_view, 11> kLists{
     "layer",         "fetch",          "pull",   "pull_variable", "image_entrypoint",
-    "image_command", "image_variable", "module", "image_volume"};
+    "image_command", "image_variable", "module", "image_volume",  "local_volume",
+    "given_volume"};
 template <class Plan>
 auto lists_of(Plan& plan) {
   return std::array{&plan.layers,
@@ -30,7 +31,9 @@ auto lists_of(Plan& plan) {
                     &plan.image.command,
                     &plan.image.variables,
                     &plan.modules,
-                    &plan.image.volumes};
+                    &plan.image.volumes,
+                    &plan.local_volumes,
+                    &plan.given_volumes};
 }
 
 // The words of one line, each taken in its turn.

@@ -99,6 +99,10 @@ struct ContainerPlan {
   std::string devices;                       // The text of a DevicePlan; empty: none.
   std::vector<std::uint32_t> device_groups;  // In addition to the groups of the task's user.
 
+  // Sources of mounts: see init/named_volumes.hpp.
+  std::vector<std::string> local_volumes;
+  std::vector<std::string> given_volumes;  // Their top folders go to the program's user.
+
   struct Network {
     std::string folder;         // See NetworkFolder. Empty: the container has the host's network.
     bool port_mapping = false;  // That isolator connects it.

@@ -84,6 +84,7 @@ Result<Containerizers::Factory> Containerizers::make(std::string_view names,
              Reactor& reactor, const std::string& init) {
     auto made = std::make_shared<Containerizers>();
     made->default_container_ = options.otherwise;
+    made->named_volumes_ = options.named_volumes;
     for (std::size_t i = 0; i < isolations.size(); ++i) {
       made->all_.push_back(
           std::make_unique<InitContainerizer>(reactor, kNames[i], init, isolations[i]));

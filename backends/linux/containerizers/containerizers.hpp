@@ -51,6 +51,7 @@ class Containerizers {
   // See Containerizer::sweep(). Without the Docker engine it has nothing to do.
   [[nodiscard]] bool sweeps() const { return sweeps_; }
   void sweep(const std::string& work) const;
+  [[nodiscard]] const NamedVolumeOptions& named_volumes() const { return named_volumes_; }
   // What tasks ask for that describe no container.
   [[nodiscard]] const api::Container& default_container() const { return default_container_; }
 
@@ -59,6 +60,7 @@ class Containerizers {
 
   std::vector<std::unique_ptr<Containerizer>> all_;
   std::vector<Containerizer*> tried_;
+  NamedVolumeOptions named_volumes_;
   api::Container default_container_;
   bool sweeps_ = false;
 };

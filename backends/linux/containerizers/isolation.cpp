@@ -57,6 +57,7 @@ Result<std::shared_ptr<const Isolation>> Isolation::make(std::string_view names,
   isolation->networks_defined_ = !options.cni.config_folder.empty();
   while (!names.empty()) {
     const std::string_view name = take_name(names);
+    if (name == "docker/volume") continue;  // Named volumes need only what others need.
     if (isolation->has(name)) return refuse(std::string(name) + " is given twice");
     auto made = make_isolator(name, tools);
     TRY(made);

@@ -2,7 +2,7 @@
 file(GLOB sources CONFIGURE_DEPENDS *.cpp)
 add_executable(meseta_init ${sources} ../container/kill_cgroup.cpp ../container/plan.cpp
                ../devices/device_filter.cpp ../devices/device_plan.cpp
-               ../os/long_output.cpp ../os/percent.cpp ../os/signal_name.cpp)
+               ../os/folder_tree.cpp ../os/long_output.cpp ../os/percent.cpp ../os/signal_name.cpp)
 # Sanitizers cannot be linked statically.
 meseta_compile_options(meseta_init)
 meseta_join(meseta_init)

@@ -19,6 +19,7 @@
 #include "backends/linux/init/file_user.hpp"
 #include "backends/linux/init/mount_calls.hpp"
 #include "backends/linux/init/mount_points.hpp"
+#include "backends/linux/init/named_volumes.hpp"
 #include "backends/linux/init/root_files.hpp"
 #include "backends/linux/init/system_folders.hpp"
 #include "backends/linux/os/descriptor.hpp"
@@ -254,6 +255,7 @@ void enter_file_system(const ContainerPlan& plan, const Ids& owner, const ErrorP
   const int root =
       plan.layers.empty() ? open("/", O_PATH | O_CLOEXEC) : mount_layers(plan, owner, errors);
   errors.check(root >= 0, "/");
+  prepare_named_volumes(plan, owner, root, errors);
   mount_all(plan, owner, root, errors);
   if (plan.layers.empty()) return;
   // The old root is mounted over the new one for a moment, and then unmounted.

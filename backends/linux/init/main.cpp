@@ -40,6 +40,7 @@
 #include "backends/linux/init/hostname.hpp"
 #include "backends/linux/init/image.hpp"
 #include "backends/linux/init/membership.hpp"
+#include "backends/linux/init/named_volumes.hpp"
 #include "backends/linux/init/network.hpp"
 #include "backends/linux/init/output.hpp"
 #include "backends/linux/init/privileges.hpp"
@@ -260,6 +261,7 @@ int main(char** arguments) {
   task.plan = *std::move(plan);
   // Before the pid: the next agent looks for the cgroups as soon as it knows of this process.
   std::string why = make_cgroups(task.plan);
+  if (why.empty()) why = lock_named_volumes(task.plan);
   if (why.empty() && !write_file(folder + protocol::kPidFile, std::to_string(getpid()))) {
     why = folder + protocol::kPidFile + ": " + strerror(errno);
   }

@@ -6,11 +6,12 @@
 #include "backends/linux/containerizers/container_network.hpp"
 #include "backends/linux/containerizers/containerizers.hpp"
 #include "backends/linux/os/file_lock.hpp"
-#include "engine/base/try.hpp"
 #include "backends/linux/store/record_log.hpp"
+#include "backends/linux/volumes/named/plugin_mounts.hpp"
 #include "backends/linux/volumes/volume_note.hpp"
 #include "engine/agent/checkpoint.hpp"
 #include "engine/agent/volume_work.hpp"
+#include "engine/base/try.hpp"
 
 namespace meseta {
 
@@ -24,13 +25,15 @@ Result<bool> forget_all_but_volumes(const fs::path& agent) {
   if (std::error_code error; !fs::exists(path, error)) return false;
   const bool has_data = !VolumeNote::all(agent).empty();
   constexpr std::uint64_t kReserveBytes = 1U << 20U;  // With any, a full disk is no obstacle.
-  const auto log = RecordLog::open(path, {.strict = !has_data, .reserve_bytes = has_data ? kReserveBytes : 0});
+  const auto log =
+      RecordLog::open(path, {.strict = !has_data, .reserve_bytes = has_data ? kReserveBytes : 0});
   const auto records = log.and_then([](const auto& opened) { return opened->read(); });
   if (!records && !has_data) return false;
   TRY(records);
   Checkpoint checkpoint;
   for (const Record& record : *records) checkpoint.apply(record);
-  const AgentResources kept = agent::without_outcomes(checkpoint.resources().value_or(AgentResources{}));
+  const AgentResources kept =
+      agent::without_outcomes(checkpoint.resources().value_or(AgentResources{}));
   if (kept.total.persistent_volumes().empty() && kept.outcomes.empty()) return false;
   std::vector changes{RecordLog::encoded(AgentIdentity{}), RecordLog::encoded(kept)};
   for (const auto& [id, task] : checkpoint.tasks()) {
@@ -65,6 +68,7 @@ Result<std::size_t> clean_up_agents(const std::string& work, const IsolationOpti
       containerizers->of(task).destroy_now(task);
       ++ended;
     }
+    PluginMounts::unmount_unused(agent.path().string(), modules.named_volumes);
     disconnect_orphans(fs::absolute(agent.path(), error).string());
     const auto has_volumes = forget_all_but_volumes(agent.path());
     TRY(has_volumes);

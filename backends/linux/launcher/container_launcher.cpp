@@ -3,6 +3,7 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <csignal>
 #include <string_view>
 
 #include "api/command.hpp"
@@ -18,6 +19,7 @@
 #include "backends/linux/os/file_lock.hpp"
 #include "backends/linux/os/secret.hpp"
 #include "backends/linux/secrets/container_secrets.hpp"
+#include "backends/linux/volumes/named/plugin_mounts.hpp"
 #include "engine/agent/custom_executor.hpp"
 #include "engine/base/try.hpp"
 
@@ -26,6 +28,10 @@ namespace meseta {
 namespace {
 
 constexpr Duration kSweepInterval = minutes(1);
+
+ContainerEnd killed_early() {
+  return {.how = ContainerEnd::How::Signaled, .code = SIGKILL, .killed = true};
+}
 
 std::string lock_of(const std::string& work) { return work + "/lock"; }
 
@@ -46,7 +52,10 @@ Result<void> ContainerLauncher::join(NodeId agent, std::string work, std::option
     containerizers_->of(folder).destroy_now(folder);
   }
   disconnect_orphans(work);
-  agents_.insert_or_assign(agent, Agent{std::move(work), std::move(access), *lock, {}});
+  const auto mounts =
+      std::make_shared<PluginMounts>(reactor_, work, containerizers_->named_volumes(), observer_);
+  mounts->recover();
+  agents_.insert_or_assign(agent, Agent{std::move(work), std::move(access), *lock, {}, mounts});
   sweep(agent);
   return {};
 }
@@ -69,7 +78,8 @@ void ContainerLauncher::leave(NodeId agent) {
     if (its->first.agent != agent) continue;
     // A launch that has begun is completed, so that the next process finds the container.
     if (its->second.ready.valid()) {
-      if (auto ready = its->second.ready.get(); ready && its->second.outlives) {
+      if (auto ready = its->second.ready.get();
+          ready && its->second.outlives && ready->named.plugins.empty()) {
         begin(its->first, its->second, *std::move(ready));
       }
     }
@@ -89,7 +99,10 @@ void ContainerLauncher::leave(NodeId agent) {
       containerizers_->of(task.folder).destroy_now(task.folder);
     }
   }
-  if (const auto left = agents_.extract(agent)) close(left.mapped().lock);
+  if (const auto left = agents_.extract(agent)) {
+    PluginMounts::unmount_unused(left.mapped().work, containerizers_->named_volumes(), observer_);
+    close(left.mapped().lock);
+  }
 }
 
 void ContainerLauncher::launch(NodeId agent, const RunTask& run) {
@@ -174,11 +187,38 @@ void ContainerLauncher::prepared(const Key& key, std::uint64_t launch,
 }
 
 void ContainerLauncher::begin(const Key& key, Task& task, TaskLaunch::Ready ready) {
+  if (!ready.named.plugins.empty()) {
+    if (task.killed) return end_unlaunched(key, task, killed_early());
+    return mount_volumes(key, std::move(ready));
+  }
   task.containerizer = ready.containerizer;
   task.containerizer->launch(std::move(ready.launch), std::move(ready.plan),
                              callbacks(key, task.container));
   watch(key, task);
   if (task.killed) task.containerizer->kill(task.container, *task.killed);
+}
+
+void ContainerLauncher::mount_volumes(const Key& key, TaskLaunch::Ready ready) {
+  const auto waiting = std::make_shared<TaskLaunch::Ready>(std::move(ready));
+  const auto mounted = [this, key, waiting](const Result<PluginMounts::Folders>& folders) {
+    Task* const task = find(key, waiting->launch.container.id);
+    if (task == nullptr) return;
+    if (!folders) {
+      return end_unlaunched(
+          key, *task, {.how = ContainerEnd::How::Unlaunchable, .message = folders.error().message});
+    }
+    auto& plan = std::any_cast<ContainerPlan&>(waiting->plan);
+    std::exchange(waiting->named, {})
+        .plan_mounted(*folders, containerizers_->named_volumes(), plan);
+    begin(key, *task, std::move(*waiting));
+  };
+  agents_.at(key.agent).mounts->mount({key.framework, key.task}, waiting->launch.container.id,
+                                      waiting->named.plugins, mounted);
+}
+
+void ContainerLauncher::end_unlaunched(const Key& key, Task& task, ContainerEnd end) {
+  task.containerizer = &containerizers_->of(task.folder);
+  ended(key, std::string(task.container), std::move(end));
 }
 
 Containerizer::Callbacks ContainerLauncher::callbacks(const Key& key,
@@ -221,13 +261,24 @@ void ContainerLauncher::report_steps(const Key& key, const std::string& containe
 
 void ContainerLauncher::ended(const Key& key, const std::string& container, ContainerEnd end) {
   if (find(key, container) == nullptr) return;
-  const Task task = std::move(tasks_.extract(key).mapped());
+  Task task = std::move(tasks_.extract(key).mapped());
   if (task.eviction && end.killed) end.limitation = task.eviction;
   if (task.started) {
     const Duration ran = reactor_.clock().now() - task.since;
     report_steps(key, container, {.container = {}, .list = {{"wait", ran, end_failure(end)}}});
   }
   report_steps(key, container, end.steps);
+  PluginMounts& mounts = *agents_.at(key.agent).mounts;
+  if (!mounts.has(container)) return remove_and_report(key, task, end);
+  // The framework may attach the volume to another machine as soon as it knows of the end.
+  mounts.release(container, [this, key, end, its = std::make_shared<Task>(std::move(task))] {
+    remove_and_report(key, *its, end);
+  });
+}
+
+void ContainerLauncher::remove_and_report(const Key& key, const Task& task,
+                                          const ContainerEnd& end) {
+  const std::string& container = task.container;
   if (task.outlives) return report(key, end);
   task.containerizer->destroy(task.folder, [=, this](const ContainerSteps& steps) {
     report_steps(key, container, steps);
@@ -269,6 +320,8 @@ void ContainerLauncher::kill(NodeId agent, FrameworkId framework, const Text& ta
   if (found == tasks_.end()) return;
   Task& its = found->second;
   if (its.containerizer != nullptr) return its.containerizer->kill(its.container, grace);
+  if (agents_.at(agent).mounts->has(its.container))
+    return end_unlaunched({agent, framework, task}, its, killed_early());
   its.killed = std::min(its.killed.value_or(grace), grace);
 }
 

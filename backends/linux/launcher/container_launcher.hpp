@@ -23,6 +23,8 @@
 
 namespace meseta {
 
+class PluginMounts;
+
 class ContainerLauncher final : public HostLauncher {
  public:
   // `init`: path of meseta-init. Checkpointed tasks end when there was no agent for
@@ -85,6 +87,7 @@ class ContainerLauncher final : public HostLauncher {
     std::optional<Access> access;
     int lock = -1;  // Descriptor of the lock by which containers know that the agent is there.
     ParentSandboxes parents;
+    std::shared_ptr<PluginMounts> mounts;
   };
   struct Task {
     TaskFolder folder;
@@ -106,6 +109,10 @@ class ContainerLauncher final : public HostLauncher {
   void prepare(const Key& key, std::uint64_t number, TaskLaunch launch);
   void prepared(const Key& key, std::uint64_t launch, const ContainerSteps& steps);
   void begin(const Key& key, Task& task, TaskLaunch::Ready ready);
+  // The task has no containerizer until plugins have mounted its volumes.
+  void mount_volumes(const Key& key, TaskLaunch::Ready ready);
+  void end_unlaunched(const Key& key, Task& task, ContainerEnd end);
+  void remove_and_report(const Key& key, const Task& task, const ContainerEnd& end);
   [[nodiscard]] Containerizer::Callbacks callbacks(const Key& key, const std::string& container);
   void watch(const Key& key, const Task& task);
   void started(const Key& key, const std::string& container);

@@ -43,8 +43,14 @@ Result<TaskLaunch::Ready> TaskLaunch::prepare_in(const std::string& sandbox,
     ready.variables.push_back("MESOS_EXECUTOR_AUTHENTICATION_TOKEN=" +
                               tokens->issue({place.framework, place.executor, ready.container.id}));
   }
+  auto named = NamedVolumes::take_from(ready.container, containerizers->named_volumes());
+  TRY(named);
   auto accepted = containerizers->prepare(ready.container);
   TRY(accepted);
+  if (!named->local.empty()) {
+    TRY(named->make_local(ready.container, place.framework.empty() ? "" : ready.container.role,
+                          std::any_cast<ContainerPlan&>(accepted->plan)));
+  }
   const TaskFolder& folder = ready.folder;
   // An earlier task had the same name, and its container was not destroyed.
   if (folder.exists()) containerizers->of(folder).destroy_now(folder);
@@ -53,7 +59,8 @@ Result<TaskLaunch::Ready> TaskLaunch::prepare_in(const std::string& sandbox,
                                  .outlives = ready.survival.has_value()});
   TRY(made);
   fault_point("launch: folder made");
-  return Ready{std::move(ready), accepted->containerizer, std::move(accepted->plan)};
+  return Ready{std::move(ready), accepted->containerizer, std::move(accepted->plan),
+               *std::move(named)};
 }
 
 }  // namespace meseta

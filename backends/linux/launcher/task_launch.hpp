@@ -12,6 +12,7 @@
 #include "backends/linux/container/sandbox.hpp"
 #include "backends/linux/containerizers/containerizers.hpp"
 #include "backends/linux/net/executor_tokens.hpp"
+#include "backends/linux/volumes/named/named_volumes.hpp"
 
 namespace meseta {
 
@@ -28,6 +29,7 @@ struct TaskLaunch {
     ContainerLaunch launch;
     Containerizer* containerizer = nullptr;
     std::any plan;
+    NamedVolumes named;
   };
   [[nodiscard]] Result<Ready> prepare(ContainerSteps& steps) const;
 

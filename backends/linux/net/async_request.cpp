@@ -4,11 +4,17 @@
 #include <memory>
 #include <utility>
 
+#include "backends/linux/net/address.hpp"
 #include "backends/linux/net/client_connection.hpp"
 
 namespace meseta {
 
-void async_get(Reactor& reactor, AsyncGet request, std::function<void(Result<HttpResponse>)> done) {
+namespace {
+
+void async_ask(Reactor& reactor, const AsyncGet& request, HttpRequest message,
+               std::function<void(Result<HttpResponse>)> done) {
+  message.path = request.target;
+  message.headers.emplace_back("Connection", "close");
   const auto connection = std::make_shared<ClientConnection>(
       reactor.io(), request.caller, AnswerLimits{.body_bytes_max = request.body_bytes_max});
   // Handlers are copied, but `done` is not: the caller may count the owners of what it holds.
@@ -26,10 +32,22 @@ void async_get(Reactor& reactor, AsyncGet request, std::function<void(Result<Htt
   connection->socket()->connect(request.address, [=](const Result<void>& ready) {
     if (!ready) return finish(ready);
     connection->socket()->expires_after(request.timeout);
-    connection->ask(request.address,
-                    {.method = "GET", .path = request.target, .headers = {{"Connection", "close"}}},
-                    answered);
+    connection->ask(host_header(request.address), message, answered);
   });
+}
+
+}  // namespace
+
+void async_get(Reactor& reactor, const AsyncGet& request,
+               std::function<void(Result<HttpResponse>)> done) {
+  async_ask(reactor, request, {.method = "GET"}, std::move(done));
+}
+
+void async_post(Reactor& reactor, const AsyncGet& request, HttpHeaders headers, std::string body,
+                std::function<void(Result<HttpResponse>)> done) {
+  async_ask(reactor, request,
+            {.method = "POST", .headers = std::move(headers), .body = std::move(body)},
+            std::move(done));
 }
 
 }  // namespace meseta

@@ -1,4 +1,4 @@
-// async_get() is one GET request of a daemon to another, which never blocks the reactor.
+// An async request is one request of a daemon to a server, which never blocks the reactor.
 //
 // It follows no redirect, and uses a connection of its own.
 #pragma once
@@ -16,7 +16,7 @@
 namespace meseta {
 
 struct AsyncGet {
-  std::string address;  // HOST:PORT.
+  std::string address;  // HOST:PORT or unix://PATH.
   std::string target;   // The path and the query.
   Caller caller;
   std::size_t body_bytes_max = 0;  // Of the answer.
@@ -25,6 +25,9 @@ struct AsyncGet {
 
 // Calls `done` once, later, with the status and the body. Errors are those of the network and of
 // the limits.
-void async_get(Reactor& reactor, AsyncGet request, std::function<void(Result<HttpResponse>)> done);
+void async_get(Reactor& reactor, const AsyncGet& request,
+               std::function<void(Result<HttpResponse>)> done);
+void async_post(Reactor& reactor, const AsyncGet& request, HttpHeaders headers, std::string body,
+                std::function<void(Result<HttpResponse>)> done);
 
 }  // namespace meseta

@@ -210,8 +210,9 @@ OptionFlags container_flags() {
 }  // namespace
 
 OptionFlags container_options() {
-  return in_group("Containers", joined({container_flags(), image_flags(), gpu_flags(),
-                                        container_network_options(), secret_options()}));
+  return in_group("Containers",
+                  joined({container_flags(), image_flags(), named_volume_options(), gpu_flags(),
+                          container_network_options(), secret_options()}));
 }
 
 }  // namespace meseta::cli

@@ -94,6 +94,7 @@ void show_other_flags(const CommandLine& line, const Flags& flags, Daemon::Optio
 [[nodiscard]] OptionFlags network_options();
 [[nodiscard]] OptionFlags offer_options();
 [[nodiscard]] OptionFlags container_options();
+[[nodiscard]] OptionFlags named_volume_options();
 [[nodiscard]] OptionFlags container_network_options();
 [[nodiscard]] OptionFlags port_mapping_options();
 [[nodiscard]] OptionFlags sandbox_options();

@@ -41,6 +41,21 @@ void add_mount(const std::string& source, const std::string& target, bool read_o
   host.add("Mounts", mount.text());
 }
 
+// Binds have no options.
+void add_volume_with_options(const Volume& volume, const std::string& target, JsonObject& host) {
+  JsonObject driver;
+  driver.set_text("Name", volume.driver.empty() ? "local" : volume.driver);
+  for (const auto& [key, value] : volume.driver_options)
+    driver.put("Options", key, json_quoted(value));
+  JsonObject mount;
+  mount.set_text("Type", "volume");
+  mount.set_text("Source", volume.path);
+  mount.set_text("Target", target);
+  if (volume.read_only) mount.set("ReadOnly", "true");
+  mount.put("VolumeOptions", "DriverConfig", driver.text());
+  host.add("Mounts", mount.text());
+}
+
 Result<void> add_volume(const Volume& volume, const ContainerConfig& container,
                         const std::string& inside, DockerBody& body) {
   std::string source = volume.path;
@@ -51,6 +66,10 @@ Result<void> add_volume(const Volume& volume, const ContainerConfig& container,
   if (target.empty()) return refuse("volumes: expected a container_path");
   const bool relative = !target.starts_with('/');
   if (relative) target = inside + "/" + target;
+  if (!volume.driver_options.empty()) {
+    add_volume_with_options(volume, target, body.host);
+    return {};
+  }
   switch (volume.from) {
     case Volume::From::Host:
     case Volume::From::Docker:
@@ -139,7 +158,7 @@ Result<void> set_volumes(const ContainerConfig& container, const std::string& in
   std::string driver;
   for (const Volume& volume : container.wants.volumes) {
     TRY(add_volume(volume, container, inside, body));
-    if (volume.driver.empty()) continue;
+    if (volume.driver.empty() || !volume.driver_options.empty()) continue;
     if (!driver.empty() && driver != volume.driver) {
       return refuse("volumes: drivers '" + driver + "' and '" + volume.driver +
                     "': expected one driver for all volumes");

@@ -21,6 +21,7 @@
 #include "backends/linux/containerizers/docker/keeper/image_pull.hpp"
 #include "backends/linux/containerizers/docker/keeper/parameter_files.hpp"
 #include "backends/linux/containerizers/docker/keeper/sandbox_access.hpp"
+#include "backends/linux/containerizers/docker/keeper/volume_creation.hpp"
 #include "backends/linux/containerizers/docker/keeper_protocol.hpp"
 #include "backends/linux/init/duty.hpp"
 #include "backends/linux/init/fetcher.hpp"
@@ -196,6 +197,7 @@ Result<void> Launch::prepare() {
   for (const std::string& path : orders_.all(keeper_protocol::kFolder)) TRY(user.make_folder(path));
   for (const std::string& path : orders_.all(keeper_protocol::kSharedFolder))
     make_shared_folder(path);
+  TRY(create_volumes(plan_.docker.request, engine_));
   auto request = with_parameter_files(plan_.docker.request, orders_, user);
   TRY(request);
   request = with_gpus(*request, plan_, engine_);
