@@ -1,6 +1,6 @@
 # In the direction of dependencies.
 meseta_library(model_traces FOLDER traces DEPS text engine_event)
-meseta_library(model_workload FOLDER workload DEPS model_traces engine_allocator engine_scheduler)
+meseta_library(model_workload FOLDER workload DEPS model_traces engine_allocator engine_scheduler COLD workload/volume_churn)
 meseta_library(model_scenario FOLDER scenario DEPS model_workload services)
 meseta_library(model_results FOLDER results DEPS text engine_event)
 meseta_library(model_components FOLDER components DEPS model_scenario modules_loader engine_loop engine_master engine_agent)

@@ -10,7 +10,7 @@ name: swarm
 duration: 20m
 
 cluster:
-  - {name: big, count: 2, resources: "cpus:8;mem:8192", domain: eu/hall-a}
+  - {name: big, count: 2, resources: "cpus:8;mem:8192;disk:1024", domain: eu/hall-a}
   - {name: small, count: 3, resources: "cpus:4;mem:4096", domain: eu/hall-b}
 
 network: {latency: {min: 100us, max: 2ms}, session_breaks_per_hour: 2}
@@ -19,7 +19,7 @@ costs: {receive: 10us, inbox_per_session_max: 200}
 policy:
   masters: 3
   offer_timeout: 1m
-  roles: [web, batch]
+  roles: [web, batch, data]
   quotas: [{role: web, guarantees: "cpus:4"}]
   # The framework `intruder` may not subscribe, and `etl` may run tasks only as root.
   acls:
@@ -59,3 +59,12 @@ frameworks:
       arrivals: {within: 15m}
       duration: {min: 5s, max: 2m}
       fail: 5%
+  - name: keeper               # Creates, uses, resizes and destroys persistent volumes.
+    role: data
+    checkpoint: true
+    failover_timeout: 1h
+    policy: volume-churn
+  - name: visitor              # The same, but is soon removed, while its tasks still have volumes.
+    role: data
+    failover_timeout: 10s
+    policy: volume-churn

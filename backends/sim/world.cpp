@@ -4,8 +4,10 @@
 #include <span>
 #include <utility>
 
+#include "backends/sim/checkers/volume_checker.hpp"
 #include "backends/sim/master_totals.hpp"
 #include "engine/base/check.hpp"
+#include "model/components/volume_use.hpp"
 
 namespace meseta {
 
@@ -58,6 +60,12 @@ World::World(const Scenario& scenario, Census& census, Options options)
   } else {
     loop_.dispatcher().observe(options_.observer);
   }
+  if (keeps_volumes(scenario)) {
+    volumes_ = std::make_shared<SimVolumes>(loop_, clock_, agenda_, choices_);
+    loop_.attach_volumes(*volumes_);
+    volume_checker_ = std::make_unique<VolumeChecker>(*volumes_);
+    checkers_.add(*volume_checker_);
+  }
   launcher_.watch(&checkers_);
   cast_.on_violation([this](std::uint32_t framework, const std::string& what) {
     checkers_.violated(now(), process(Boot::Role::Scheduler, framework).node, what);
@@ -107,6 +115,7 @@ void World::begin() {
   faults_ = std::make_unique<Faults>(Faults::World{control, cast_, loop_, clock_, agenda_, network_,
                                                    store_, launcher_, election_, checkers_},
                                      scenario_, options_.start);
+  if (volumes_) volumes_->suffer(faults_->troubles());
 }
 
 Place World::place(Boot::Role role, std::uint32_t index) const {
@@ -163,6 +172,7 @@ void World::boot(Boot::Role role, std::uint32_t index) {
   }
   if (role == Boot::Role::Agent) {
     launcher_.join(booted.node, where);
+    if (volumes_) volumes_->join(booted.node, where);
     ++agents_up_;
   }
 }
@@ -195,7 +205,10 @@ void World::resume(Boot::Role role, std::span<const std::uint32_t> indices) {
   election_.links_changed();
 }
 
-void World::reformat(Boot::Role role, std::uint32_t index) { store_.reformat(place(role, index)); }
+void World::reformat(Boot::Role role, std::uint32_t index) {
+  store_.reformat(place(role, index));
+  if (volumes_) volumes_->reformat(place(role, index));
+}
 
 // What is the same however a process ended. Nothing, if it had ended before.
 void World::bury(Boot::Role role, Process& gone) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "engine/base/probe.hpp"
+#include "model/components/volume_use.hpp"
 #include "model/results/measure.hpp"
 #include "model/scenario/fault_kinds.hpp"
 #include "text/json_writer.hpp"
@@ -37,6 +38,8 @@ Verdict verdict_on(const Campaign& campaign, const TrialRequest& request) {
     if (!campaign.kinds().contains(kind)) verdict.kinds_missing.emplace_back(fault_kind(kind).name);
   }
   for (const Probe& probe : probes()) {
+    if (std::string_view(probe.name).starts_with("volumes:") && !keeps_volumes(request.scenario))
+      continue;
     ++verdict.probes_total;
     if (!campaign.probes().contains(probe.name)) verdict.probes_missing.emplace_back(probe.name);
   }

@@ -14,6 +14,7 @@
 #include "engine/event/history.hpp"
 #include "model/results/measure.hpp"
 #include "model/workload/custom_policies.hpp"
+#include "model/workload/volume_churn.hpp"
 #include "modules/loader/modules.hpp"
 #include "planning/run/crash_report.hpp"
 #include "planning/run/progress.hpp"
@@ -46,6 +47,7 @@ Result<Scenario> scenario_of(const HistoryHead& head) {
   const std::vector<std::string> known = custom_policies();
   for (const FrameworkSpec& framework : scenario.frameworks) {
     if (framework.policy.empty() || framework.runs_services()) continue;
+    if (framework.policy == VolumeChurn::kName) continue;
     if (std::count(known.begin(), known.end(), framework.policy) > 0) continue;
     return refuse("unknown framework policy '" + framework.policy +
                   "'; replay it with the program that wrote it");

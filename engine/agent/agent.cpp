@@ -2,10 +2,10 @@
 
 #include <utility>
 
+#include "engine/agent/deferral.hpp"
 #include "engine/agent/dispatch.hpp"
 #include "engine/agent/launch.hpp"
 #include "engine/agent/prefetch.hpp"
-#include "engine/agent/deferral.hpp"
 #include "engine/agent/volumes.hpp"
 
 namespace meseta {

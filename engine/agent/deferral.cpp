@@ -41,7 +41,8 @@ bool launch_waits(const State& a, const LaunchView& launch, std::span<const Defe
   const Ref<ExecutorInfo>& executor = launch.tasks.front()->executor;
   Resources needed;
   for (const Ref<TaskInfo>& task : launch.tasks) needed += *task->resources;
-  if (executor && !a.executors.there(launch.framework, executor->name)) needed += executor->resources;
+  if (executor && !a.executors.there(launch.framework, executor->name))
+    needed += executor->resources;
   if (share_a_volume(needed, a.volumes->unstored)) return true;
   const bool lacks = a.inventory.launch_error(needed).reason != StatusReason::None;
   return std::any_of(earlier.begin(), earlier.end(), [&](const Deferred& one) {
@@ -55,14 +56,16 @@ bool launch_waits(const State& a, const LaunchView& launch, std::span<const Defe
   });
 }
 
-bool operation_waits(const State& a, const ApplyOperation& operation, std::span<const Deferred> earlier) {
+bool operation_waits(const State& a, const ApplyOperation& operation,
+                     std::span<const Deferred> earlier) {
   const Resources touched = operation.from + operation.to;
   Resources left = a.inventory.total();
   for (const Deferred& one : earlier) {
     if (!one.event.body.is<ApplyOperation>()) continue;
     const auto& before = one.event.as<ApplyOperation>();
     left.subtract_saturating(before.from);
-    if (!left.contains(operation.from) || share_a_volume(touched, before.from + before.to)) return true;
+    if (!left.contains(operation.from) || share_a_volume(touched, before.from + before.to))
+      return true;
   }
   return false;
 }
@@ -77,7 +80,7 @@ bool stays_deferred(State& a, std::size_t position, const Turn& turn) {
   const Resources made = volumes_apart(operation.to, operation.from);
   if (made.empty() || !operation_error(a, operation).empty()) return false;
   if (a.volumes->changes(made) || volumes_in_use(a, made)) {
-    PROBE("agent: a new volume waits for the end of an old one");
+    PROBE("volumes: a new volume waits for the end of an old one");
     return true;
   }
   it.request = begin_creation(a, made, turn);
@@ -94,7 +97,7 @@ void admit_to_kill(State& a, const KillTask& kill, const Turn& turn) {
                        [&](const Ref<TaskInfo>& task) { return task->name == kill.task; });
   });
   if (found == all.end()) return;
-  PROBE("agent: a task is killed while it waits for its volume");
+  PROBE("volumes: a task is killed while it waits for its volume");
   const LaunchView launch = launch_in(found->event);
   for (const Ref<TaskInfo>& task : launch.tasks) {
     if (a.tasks.find(kill.framework, task->name) != kNoSlot) continue;

@@ -1,5 +1,6 @@
 #include "engine/agent/dispatch.hpp"
 
+#include "engine/agent/deferral.hpp"
 #include "engine/agent/executors.hpp"
 #include "engine/agent/launch.hpp"
 #include "engine/agent/lending.hpp"
@@ -9,9 +10,8 @@
 #include "engine/agent/reports.hpp"
 #include "engine/agent/tasks.hpp"
 #include "engine/agent/updates.hpp"
-#include "engine/event/kind.hpp"
-#include "engine/agent/deferral.hpp"
 #include "engine/agent/volumes.hpp"
+#include "engine/event/kind.hpp"
 
 namespace meseta::agent {
 

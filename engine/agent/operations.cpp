@@ -1,11 +1,11 @@
 #include "engine/agent/operations.hpp"
 
+#include <algorithm>
 #include <utility>
 
 #include "engine/agent/updates.hpp"
-#include "engine/resources/text_form.hpp"
-#include <algorithm>
 #include "engine/agent/volume_work.hpp"
+#include "engine/resources/text_form.hpp"
 #include "engine/resources/volume_identity.hpp"
 
 namespace meseta::agent {
@@ -13,8 +13,11 @@ namespace meseta::agent {
 namespace {
 
 OperationStatus outcome_of(const State& a, const ApplyOperation& message, OperationState state) {
-  return {.framework = message.framework, .agent = a.id, .operation = message.operation,
-          .uuid = message.uuid, .state = state};
+  return {.framework = message.framework,
+          .agent = a.id,
+          .operation = message.operation,
+          .uuid = message.uuid,
+          .state = state};
 }
 
 }  // namespace
@@ -30,7 +33,9 @@ void persist_resources(State& a, const Turn& turn) {
 bool knows_operation(const State& a, const Uuid& uuid) {
   if (a.outcomes.find(uuid) != 0) return true;
   return a.volumes && std::any_of(a.volumes->removals.begin(), a.volumes->removals.end(),
-      [&](const VolumeWork::Removal& one) { return one.status.uuid == uuid && one.status.agent == a.id; });
+                                  [&](const VolumeWork::Removal& one) {
+                                    return one.status.uuid == uuid && one.status.agent == a.id;
+                                  });
 }
 
 Text operation_error(const State& a, const ApplyOperation& message) {

@@ -11,8 +11,8 @@
 #include "engine/agent/registration.hpp"
 #include "engine/agent/tasks.hpp"
 #include "engine/agent/updates.hpp"
-#include "engine/base/probe.hpp"
 #include "engine/agent/volumes.hpp"
+#include "engine/base/probe.hpp"
 
 namespace meseta::agent {
 

@@ -8,8 +8,8 @@
 #include "engine/agent/operations.hpp"
 #include "engine/agent/tasks.hpp"
 #include "engine/agent/updates.hpp"
-#include "engine/base/probe.hpp"
 #include "engine/agent/volume_work.hpp"
+#include "engine/base/probe.hpp"
 
 namespace meseta::agent {
 

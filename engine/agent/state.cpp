@@ -2,8 +2,8 @@
 
 #include <utility>
 
-#include "engine/base/check.hpp"
 #include "engine/agent/volume_work.hpp"
+#include "engine/base/check.hpp"
 
 namespace meseta::agent {
 

@@ -18,7 +18,8 @@ bool is_volume_work(const OperationStatus& entry) {
 
 void VolumeWork::recover(AgentResources& record, const Resources& given) {
   Resources left = given;
-  Resources kept = record.total.filter([](const Resource& one) { return !one.persistent_volume(); });
+  Resources kept =
+      record.total.filter([](const Resource& one) { return !one.persistent_volume(); });
   const auto keep_if_it_fits = [&](const Resource& volume) {
     const Resources disk = as_given(Resources(volume));
     if (!left.contains(disk)) return set_aside.add(volume);
@@ -41,7 +42,9 @@ void VolumeWork::add_to(AgentResources& record) const {
 }
 
 bool VolumeWork::changes(const Resources& volumes) const {
-  const auto removes = [&](const Removal& one) { return share_a_volume(volumes, one.status.converted); };
+  const auto removes = [&](const Removal& one) {
+    return share_a_volume(volumes, one.status.converted);
+  };
   const auto makes = [&](const Creation& one) { return share_a_volume(volumes, one.volumes); };
   return std::any_of(removals.begin(), removals.end(), removes) ||
          std::any_of(creations.begin(), creations.end(), makes);

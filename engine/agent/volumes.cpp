@@ -12,13 +12,14 @@ namespace meseta::agent {
 
 namespace {
 
-void finish_removal(State& a, OperationStatus status, const OperationStatus& answer, const Turn& turn) {
+void finish_removal(State& a, OperationStatus status, const OperationStatus& answer,
+                    const Turn& turn) {
   const Resources volumes = std::exchange(status.converted, {});
   status.state = answer.state;
   if (answer.state == OperationState::Finished) {
     volumes.for_each([&](const Resource& volume) { status.converted.add(without_volume(volume)); });
   } else {
-    PROBE("agent: the data of a volume cannot be removed");
+    PROBE("volumes: the data of a volume cannot be removed");
     status.message = Text("The volume is destroyed, but data may be left: " + answer.message.str());
   }
   if (status.agent == a.id) a.outcomes.add(std::move(status));
@@ -69,7 +70,7 @@ void on_volumes_changed(State& a, const OperationStatus& answer, const Turn& tur
   std::erase_if(work.creations, is_answered);
   const auto create = std::find_if(work.deferred.begin(), work.deferred.end(), is_answered);
   if (create == work.deferred.end()) {
-    PROBE("agent: a session ends while a volume is made");
+    PROBE("volumes: a session ends while a volume is made");
     return;
   }
   const Event event = std::move(create->event);
@@ -77,7 +78,7 @@ void on_volumes_changed(State& a, const OperationStatus& answer, const Turn& tur
   if (answer.state == OperationState::Finished) {
     return on_apply_operation(a, event.as<ApplyOperation>(), turn);
   }
-  PROBE("agent: a volume cannot be made");
+  PROBE("volumes: a volume cannot be made");
   fail_operation(a, event.as<ApplyOperation>(), answer.message, turn);
 }
 

@@ -21,7 +21,8 @@ namespace meseta::agent {
 // Whether a task or an executor here has one of the volumes, also one that is being killed.
 [[nodiscard]] bool volumes_in_use(const State& a, const Resources& volumes);
 
-[[nodiscard]] VolumeWork::Request begin_creation(State& a, const Resources& volumes, const Turn& turn);
+[[nodiscard]] VolumeWork::Request begin_creation(State& a, const Resources& volumes,
+                                                 const Turn& turn);
 // Begins those that are durable, and whose volumes nothing uses.
 void begin_removals(State& a, const Turn& turn);
 // The answer of the VolumeStore.

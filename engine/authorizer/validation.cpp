@@ -14,9 +14,10 @@ namespace meseta {
 namespace {
 
 // The valid values of `get_endpoints`.
-constexpr std::string_view kEndpoints[] = {"/logging/toggle",      "/metrics/snapshot",
-                                           "/monitor/statistics",  "/containers",
-                                           "/containerizer/debug", "/files/debug", "/volumes"};
+constexpr std::string_view kEndpoints[] = {
+    "/logging/toggle", "/metrics/snapshot",    "/monitor/statistics",
+    "/containers",     "/containerizer/debug", "/files/debug",
+    "/volumes"};
 
 std::string too_many(std::size_t count, std::string_view what, std::size_t count_max) {
   return std::to_string(count) + " " + std::string(what) + " are too many; at most " +

@@ -86,8 +86,8 @@ void give_up_operation(State& m, Slot operation, OperationState state, const Tex
                        const Turn& turn) {
   OperationRecord& record = m.operations[operation];
   if (!is_unfinished(record.status)) {
- answer_caller(m, operation, turn);
-} else {
+    answer_caller(m, operation, turn);
+  } else {
     record.status.state = state;
     record.status.message = message;
     answer_caller(m, operation, turn);
@@ -146,8 +146,7 @@ void on(State& m, const OperationAck& call, Slot framework, const Turn& turn) {
   const Slot operation = m.operations.find(call.uuid);
   if (operation != kNoSlot) {
     const OperationRecord& record = m.operations[operation];
-    if (record.framework != framework || record.agent != agent ||
-is_unfinished(record.status)) {
+    if (record.framework != framework || record.agent != agent || is_unfinished(record.status)) {
       ++m.stats.refusals;
       return;
     }

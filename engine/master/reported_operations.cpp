@@ -13,7 +13,8 @@ void add_reported_operation(State& m, Slot agent, const OperationStatus& status)
   const Slot operation = m.operations.find(status.uuid);
   if (operation != kNoSlot) {
     OperationRecord& known = m.operations[operation];
-    const bool news = known.status.state == OperationState::Pending || status.state != OperationState::Recovering;
+    const bool news =
+        known.status.state == OperationState::Pending || status.state != OperationState::Recovering;
     if (known.agent == agent && news) known.status = status;
     return;
   }
@@ -48,21 +49,23 @@ void drop_lost_operation(State& m, Slot operation, const Turn& turn) {
 
 ReportedOperations compare_operations(State& m, Slot agent, const RegisterAgent& message,
                                       const Turn& turn) {
-  for_each<&OperationRecord::of_agent>(m.operations, m.agents[agent].operations, [&](Slot operation) {
-    OperationState& state = m.operations[operation].status.state;
-    if (state == OperationState::Recovering) state = OperationState::Pending;
-  });
-  for (const OperationStatus& status : message.outcomes) add_reported_operation(m, agent, status);
-  ReportedOperations reported{.total = total_of(message), .lost = {}};
   for_each<&OperationRecord::of_agent>(
       m.operations, m.agents[agent].operations, [&](Slot operation) {
-        const OperationRecord& record = m.operations[operation];
-        if (record.status.state != OperationState::Pending) return;
-if (!can_be_repeated(record, reported.total)) return drop_lost_operation(m, operation, turn);
-        reported.total -= record.from;
-        reported.total += record.to;
-        reported.lost.push_back(operation);
+        OperationState& state = m.operations[operation].status.state;
+        if (state == OperationState::Recovering) state = OperationState::Pending;
       });
+  for (const OperationStatus& status : message.outcomes) add_reported_operation(m, agent, status);
+  ReportedOperations reported{.total = total_of(message), .lost = {}};
+  for_each<&OperationRecord::of_agent>(m.operations, m.agents[agent].operations,
+                                       [&](Slot operation) {
+                                         const OperationRecord& record = m.operations[operation];
+                                         if (record.status.state != OperationState::Pending) return;
+                                         if (!can_be_repeated(record, reported.total))
+                                           return drop_lost_operation(m, operation, turn);
+                                         reported.total -= record.from;
+                                         reported.total += record.to;
+                                         reported.lost.push_back(operation);
+                                       });
   return reported;
 }
 

@@ -4,6 +4,7 @@
 
 #include "engine/base/check.hpp"
 #include "model/components/unwrap.hpp"
+#include "model/components/volume_use.hpp"
 #include "model/workload/load_follower.hpp"
 #include "modules/loader/modules.hpp"
 #include "services/policy.hpp"
@@ -179,7 +180,8 @@ ProcessComponent ScenarioComponents::create(Boot::Role role, std::uint32_t index
       break;
     }
     case Boot::Role::Agent: {
-      auto agent = std::make_unique<Agent>(Agent::Options{.info = agents_[index]});
+      auto agent = std::make_unique<Agent>(
+          Agent::Options{.info = agents_[index], .keeps_volumes = keeps_volumes(scenario_)});
       made.agent = agent.get();
       made.component = std::move(agent);
       break;

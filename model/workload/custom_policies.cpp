@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "engine/base/check.hpp"
+#include "model/workload/volume_churn.hpp"
 
 namespace meseta {
 
@@ -47,7 +48,9 @@ std::vector<std::string> custom_policies() {
 
 CustomPolicy make_policy_with(const std::string& name, Parameters& parameters) {
   const auto known = policies_by_name().find(name);
-  return known == policies_by_name().end() ? CustomPolicy() : known->second(parameters);
+  if (known != policies_by_name().end()) return known->second(parameters);
+  if (name == VolumeChurn::kName) return std::make_unique<VolumeChurn>(parameters);
+  return {};
 }
 
 std::unique_ptr<SchedulerPolicy> make_custom_policy(const std::string& name) {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "engine/resources/bare.hpp"
 #include "engine/resources/text_form.hpp"
 
 namespace meseta {
@@ -10,6 +11,11 @@ namespace {
 
 std::string name_of_run(const LaunchWatch::Run& run) {
   return "task " + run.task.name.str() + " of framework " + to_string(run.framework);
+}
+
+// Operations make reservations and volumes of what the computer has.
+Resources part_of_computer(const Resources& wanted, const Resources& total) {
+  return wanted.simple() || total.contains(wanted) ? wanted : as_given(wanted.non_shared());
 }
 
 std::string excess_text(const LaunchWatch::Run& run, const Resources& free,
@@ -43,7 +49,7 @@ void CapacityChecker::launched(const Run& run, Time now) {
     return violated(now, run.agent,
                     "capacity: " + name_of_run(run) + " runs on a machine without an agent");
   }
-  const Resources& wanted = *run.task.resources;
+  const Resources wanted = part_of_computer(*run.task.resources, computer->info->resources);
   if (computer->free.contains(wanted)) return computer->free.subtract(wanted.non_shared());
   violated(now, run.agent, excess_text(run, computer->free, computer->info->resources));
   computer->excess.push_back({{run.framework, run.task.name}, wanted});
@@ -54,7 +60,8 @@ void CapacityChecker::gone(const Run& run, Time) {
   if (computer == nullptr) return;
   std::vector<Excess>& excess = computer->excess;
   // A shared volume stays free.
-  const Resources taken = run.task.resources->non_shared();
+  const Resources taken =
+      part_of_computer(*run.task.resources, computer->info->resources).non_shared();
   if (excess.empty()) return computer->free.add(taken);
   const TaskId task{run.framework, run.task.name};
   const auto found = std::find_if(excess.begin(), excess.end(),

@@ -1,0 +1,66 @@
+#include "backends/sim/sim_volumes.hpp"
+
+#include <algorithm>
+
+namespace meseta {
+
+namespace {
+
+constexpr Site kVolumeIsHuge{"volumes.huge"};
+constexpr Site kVolumeTakes{"volumes.takes"};
+constexpr Site kVolumeFails{"volumes.fails"};
+
+}  // namespace
+
+std::string SimVolumes::folder_of(const Resource& volume) {
+  return std::string(volume.role()) + "/" + volume.disk->persistence_id.str();
+}
+
+void SimVolumes::join(NodeId agent, Place place) {
+  const bool foreign = troubles_->at(place, Trouble::OtherCluster);
+  agents_[agent] = {place, foreign ? 0 : disks_.try_emplace(place, agent.value + 1).first->second};
+}
+
+void SimVolumes::reformat(Place place) {
+  if (!troubles_->at(place, Trouble::OtherCluster)) disks_.erase(place);
+}
+
+void SimVolumes::change(NodeId agent, const ApplyOperation& request) {
+  const Place place = agents_.at(agent).place;
+  const std::uint64_t number = ++numbers_;
+  const bool huge =
+      request.to.empty() && choices_.below(3, kVolumeIsHuge, place.value, number) == 0;
+  const Duration half = choices_.between(milliseconds(1), huge ? seconds(30) : milliseconds(5),
+                                         kVolumeTakes, place.value, number);
+  const Time done = std::max(clock_.now() + half, troubles_->until(place, Trouble::HungDisk));
+  if (done == kTimeMax) return;
+  requests_[number] = {agent, request,
+                       done + half + Duration{troubles_->size(place, Trouble::SlowDisk)}};
+  agenda_.add(doer_, done, number);
+}
+
+void SimVolumes::due(std::uint64_t what, std::uint32_t, Time) {
+  const Request request = requests_.extract(what).mapped();
+  if (!loop_.alive(request.agent)) return;
+  const Text error = carry_out(request, what);
+  const OperationState state = error.empty() ? OperationState::Finished : OperationState::Failed;
+  loop_.post(request.agent,
+             OperationUpdate{{.uuid = request.wanted.uuid, .state = state, .message = error}},
+             request.answered);
+}
+
+Text SimVolumes::carry_out(const Request& request, std::uint64_t number) {
+  const auto [place, disk] = agents_.at(request.agent);
+  const auto odds = static_cast<std::uint32_t>(troubles_->size(place, Trouble::FailingDisk));
+  if (choices_.happens(odds, kVolumeFails, place.value, number)) return Text("Input/output error");
+  for (const Resource& volume : request.wanted.from.list()) folders_[disk].erase(folder_of(volume));
+  for (const Resource& volume : request.wanted.to.list()) {
+    if (troubles_->at(place, Trouble::FullDisk)) return Text("No space left on device");
+    Folder& folder = folders_[disk][folder_of(volume)];
+    if (folder.written) return Text("There are data in its place");
+    folder.made_for = volume.disk->container_path;
+  }
+  return {};
+}
+
+}  // namespace meseta

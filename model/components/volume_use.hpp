@@ -1,0 +1,17 @@
+// keeps_volumes() is whether the simulated agents of a scenario have the data of volumes. In other
+// scenarios they only account for volumes, as their recorded histories expect.
+#pragma once
+
+#include <algorithm>
+
+#include "model/scenario/scenario.hpp"
+#include "model/workload/volume_churn.hpp"
+
+namespace meseta {
+
+[[nodiscard]] inline bool keeps_volumes(const Scenario& scenario) {
+  return std::any_of(scenario.frameworks.begin(), scenario.frameworks.end(),
+                     [](const FrameworkSpec& one) { return one.policy == VolumeChurn::kName; });
+}
+
+}  // namespace meseta
