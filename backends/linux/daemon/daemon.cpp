@@ -237,7 +237,7 @@ Result<void> Daemon::listen() {
                            NodeId agent,
                            const TaskId& task) { return agents_.task_changes().of(agent, task); },
        .agent_trouble = [this](NodeId agent) { return router_.trouble(agent); },
-.volumes = agents_.volumes()});
+       .volumes = agents_.volumes()});
   return {};
 }
 

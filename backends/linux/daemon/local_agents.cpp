@@ -13,9 +13,9 @@
 #include "backends/linux/os/folder_tree.hpp"
 #include "backends/linux/os/read_file.hpp"
 #include "backends/linux/store/cluster_identity.hpp"
+#include "backends/linux/volumes/local_volumes.hpp"
 #include "engine/agent/checkpoint.hpp"
 #include "engine/base/try.hpp"
-#include "backends/linux/volumes/local_volumes.hpp"
 
 namespace meseta {
 
@@ -87,11 +87,15 @@ LocalVolumes::Listener logging_volumes(EventLog& log) {
   const auto troubled = [&log](const SurveyedVolume& one) {
     const PersistentVolume& volume = one.volume;
     if (one.state == SurveyedVolume::State::Unknown) {
-      return log.write(LogLevel::Warning, "volume_unknown", {{"role", volume.role}, {"id", volume.id}, {"path", one.path}});
+      return log.write(LogLevel::Warning, "volume_unknown",
+                       {{"role", volume.role}, {"id", volume.id}, {"path", one.path}});
     }
-    log.write(LogLevel::Error, "volume_missing", {{"role", volume.role}, {"id", volume.id}, {"path", one.path}, {"why", one.why}});
+    log.write(LogLevel::Error, "volume_missing",
+              {{"role", volume.role}, {"id", volume.id}, {"path", one.path}, {"why", one.why}});
   };
-  return {troubled, [&log](const std::string& why) { log.write(LogLevel::Error, "volume_not_changed", {{"why", why}}); }};
+  return {troubled, [&log](const std::string& why) {
+            log.write(LogLevel::Error, "volume_not_changed", {{"why", why}});
+          }};
 }
 
 SandboxOptions sandboxes_of(const DaemonOptions& options) {
@@ -133,7 +137,8 @@ LocalAgents::LocalAgents(const DaemonServices& services, const DaemonOptions& op
                   }),
       health_(services, sandbox_gc_),
       executors_(services.reactor, services.router, *launcher_, options.security.executors) {
-  volumes_ = std::make_shared<LocalVolumes>(services.reactor, options.sandbox_gc.pause, logging_volumes(services.log));
+  volumes_ = std::make_shared<LocalVolumes>(services.reactor, options.sandbox_gc.pause,
+                                            logging_volumes(services.log));
   services.reactor.loop().attach_volumes(*volumes_);
   launcher_->on_full_disk([this](std::function<void()> done) { sandbox_gc_.run(std::move(done)); });
 }

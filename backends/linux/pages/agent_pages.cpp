@@ -9,8 +9,8 @@
 #include "backends/linux/pages/metrics_page.hpp"
 #include "backends/linux/pages/network_statistics.hpp"
 #include "backends/linux/pages/page.hpp"
-#include "engine/resources/bare.hpp"
 #include "backends/linux/pages/volumes_page.hpp"
+#include "engine/resources/bare.hpp"
 
 namespace meseta {
 
@@ -74,7 +74,8 @@ void write_status_metrics(const AgentStatus& status, MetricWriter& out) {
   out.add({"slave/degraded", "agent_degraded",
            "1 if the disk is full or the checkpoint cannot be written."},
           {}, std::uint64_t{status.degraded.empty() ? 0U : 1U});
-  constexpr Metric kVolumes{"slave/volumes_{state}", "agent_volumes", "Persistent volumes by their state."};
+  constexpr Metric kVolumes{"slave/volumes_{state}", "agent_volumes",
+                            "Persistent volumes by their state."};
   out.add(kVolumes, {"ready"}, status.volumes_ready);
   out.add(kVolumes, {"missing"}, status.volumes_missing);
   out.add(kVolumes, {"unknown"}, status.volumes_unknown);

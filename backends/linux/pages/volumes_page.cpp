@@ -44,7 +44,9 @@ PendingPage volumes_page(const LocalVolumes& volumes, std::size_t agent, Approve
     // Launches do not wait for this queue. The approver is freed in the reactor's thread.
     volumes.reactor().run_in_background(
         Reactor::BackgroundQueue::DiskUsage,
-        [body, survey = volumes.survey_of(agent), roles = reader.get()] { *body = measured_volumes(survey, *roles); },
+        [body, survey = volumes.survey_of(agent), roles = reader.get()] {
+          *body = measured_volumes(survey, *roles);
+        },
         [body, done, reader] { done([body] { return json_response(std::move(*body)); }); });
   };
 }

@@ -11,6 +11,7 @@
 namespace meseta {
 
 // It has the volumes of the roles that `roles` permits.
-[[nodiscard]] PendingPage volumes_page(const LocalVolumes& volumes, std::size_t agent, Approver roles);
+[[nodiscard]] PendingPage volumes_page(const LocalVolumes& volumes, std::size_t agent,
+                                       Approver roles);
 
 }  // namespace meseta

@@ -65,7 +65,9 @@ void PendingUpdates::subscribed(NodeId master, FrameworkId id) {
   });
   for (const auto& [name, operation] : framework.operations) {
     const OperationStatus& status = master_.operation_table()[operation].status;
-    if (status.state != OperationState::Pending) backlog.updates.push_back(status.uuid);
+    if (status.state == OperationState::Pending || status.state == OperationState::Recovering)
+      continue;
+    backlog.updates.push_back(status.uuid);
   }
   send_later(std::move(backlog), {});  // The master's answer goes first.
 }

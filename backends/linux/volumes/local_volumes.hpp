@@ -29,7 +29,8 @@ class LocalVolumes final : public VolumeStore {
   ~LocalVolumes() override { *stopped_ = true; }
 
   // Adds an agent that will boot with these records, and recovers the data of their volumes.
-  void join(NodeId node, const Agent& agent, const std::string& work, const std::vector<Record>& records);
+  void join(NodeId node, const Agent& agent, const std::string& work,
+            const std::vector<Record>& records);
   void change(NodeId agent, const ApplyOperation& request) override;
 
   // `agent` counts in the order of join().

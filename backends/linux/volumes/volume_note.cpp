@@ -27,7 +27,8 @@ std::optional<VolumeNote> read_volume_note(const std::string& work, const Persis
   std::istringstream lines(read_file(note_folder(work, named) + "/note").value_or(""));
   VolumeNote note{named, ""};
   std::string source;
-  for (std::string* const line : {&source, &note.volume.root, &note.identity}) std::getline(lines, *line);
+  for (std::string* const line : {&source, &note.volume.root, &note.identity})
+    std::getline(lines, *line);
   const auto* const found = std::find(kNotedSources.begin(), kNotedSources.end(), source);
   if (found == kNotedSources.end()) return std::nullopt;
   note.volume.source = static_cast<DiskSource>(found - kNotedSources.begin());
@@ -39,7 +40,8 @@ std::optional<VolumeNote> read_volume_note(const std::string& work, const Persis
 
 std::optional<VolumeNote> VolumeNote::of(const std::string& work, const PersistentVolume& volume) {
   auto note = read_volume_note(work, volume);
-  if (note && (note->volume.source != volume.source || note->volume.root != volume.root)) note.reset();
+  if (note && (note->volume.source != volume.source || note->volume.root != volume.root))
+    note.reset();
   return note;
 }
 
@@ -56,7 +58,8 @@ Result<void> VolumeNote::write(const std::string& work) const {
   TRY(make_durable_folder(work + "/volume_notes", 0700));
   TRY(make_durable_folder(folder, 0700));
   const std::string source(kNotedSources.at(static_cast<std::size_t>(volume.source)));
-  const auto written = write_durably(folder + "/note", source + "\n" + percent_encoded(volume.root, "/") + "\n" + identity + "\n");
+  const auto written = write_durably(
+      folder + "/note", source + "\n" + percent_encoded(volume.root, "/") + "\n" + identity + "\n");
   if (!written) return refuse(folder + "/note: " + written.error().message);
   return {};
 }

@@ -2,7 +2,8 @@
 // which disk: `WORK/volume_notes/ROLE/ID/note`.
 //
 // It tells a folder that is lost from one that was never made. It is not in the volume, whose files
-// all belong to tasks. Its lines are the type of the disk, its percent-encoded root, and `identity`.
+// all belong to tasks. Its lines are the type of the disk, its percent-encoded root, and
+// `identity`.
 #pragma once
 
 #include <optional>
@@ -20,7 +21,8 @@ struct VolumeNote {
   std::string identity;     // One word that tells a Mount disk from others.
 
   // None if there is no note of this volume on this disk.
-  [[nodiscard]] static std::optional<VolumeNote> of(const std::string& work, const PersistentVolume& volume);
+  [[nodiscard]] static std::optional<VolumeNote> of(const std::string& work,
+                                                    const PersistentVolume& volume);
   [[nodiscard]] static std::vector<VolumeNote> all(const std::string& work);
 
   [[nodiscard]] Result<void> write(const std::string& work) const;

@@ -11,15 +11,18 @@ std::vector<SurveyedVolume> VolumeSurvey::run() const {
   std::vector<SurveyedVolume> found;
   for (const PersistentVolume& volume : offered) {
     const auto ready = check_volume_is_ready(work, volume);
-    found.push_back({volume, volume.folder(work), ready ? State::Ready : State::Missing, ready ? "" : ready.error().message});
+    found.push_back({volume, volume.folder(work), ready ? State::Ready : State::Missing,
+                     ready ? "" : ready.error().message});
   }
   for (const PersistentVolume& volume : set_aside) {
-    found.push_back({volume, volume.folder(work), State::Missing, "the volume does not fit the disk in --resources"});
+    found.push_back({volume, volume.folder(work), State::Missing,
+                     "the volume does not fit the disk in --resources"});
   }
   std::set<std::string> seen = claimed;
   const auto look_at = [&](const PersistentVolume& place) {
     const std::string path = place.folder(work);
-    if (seen.insert(path).second && holds_data(path)) found.push_back({place, path, State::Unknown, ""});
+    if (seen.insert(path).second && holds_data(path))
+      found.push_back({place, path, State::Unknown, ""});
   };
   const auto look_on = [&](PersistentVolume place) {
     if (place.source == DiskSource::Mount) return look_at(place);
