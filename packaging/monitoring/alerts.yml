@@ -41,6 +41,14 @@ groups:
           summary: "{{ $labels.instance }} cannot start tasks"
           description: "Its disk is full or broken. `meseta agents` says which."
 
+      - alert: MesetaVolumesNotReady
+        expr: meseta_agent_volumes{state!="ready"} > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has {{ $labels.state }} persistent volumes"
+          description: "The agent's page /volumes says which."
+
       - alert: MesetaAgentsUnreachable
         expr: increase(meseta_master_agent_removals_total{reason="unhealthy"}[15m]) > 0
         labels: {severity: warning}

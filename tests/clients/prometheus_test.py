@@ -28,6 +28,7 @@ TROUBLE = {
     "SeveralLeaders": {'meseta_master_elected{instance="b"}': "1+0x60"},
     "LeaderChangesOften": {"meseta_master_elected": "1 0 " * 30 + "1"},
     "ProcessDown": {'up{job="meseta-agent"}': "0+0x60"},
+    "VolumesNotReady": {'meseta_agent_volumes{state="missing"}': "1+0x60"},
     "AgentDegraded": {"meseta_agent_degraded": "1+0x60"},
     "AgentsUnreachable": {'meseta_master_agent_removals_total{reason="unhealthy"}': "0+1x60"},
     "AgentNotRegistered": {"meseta_agent_registered": "0+0x60"},
