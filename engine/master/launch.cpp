@@ -12,6 +12,7 @@
 #include "engine/master/authorization.hpp"
 #include "engine/master/demands.hpp"
 #include "engine/master/executors.hpp"
+#include "engine/master/offered_volumes.hpp"
 #include "engine/master/tasks.hpp"
 #include "engine/master/updates.hpp"
 #include "engine/master/validation.hpp"
@@ -156,7 +157,11 @@ void launch(State& m, Bundle& bundle, const Ref<TaskInfo>& wanted, const Turn& t
       !allowed) {
     return turn_down_for(StatusReason::TaskUnauthorized, allowed.error().message);
   }
-  auto task = checked(m, bundle, wanted);
+  const bool plain = !wanted->executor && (!wanted->resources || wanted->resources->simple());
+  auto task =
+      plain ? checked(m, bundle, wanted)
+            : checked(m, bundle,
+                      with_offered_volumes(wanted, m.allocator->total(m.agents[bundle.agent].id)));
   if (!task) return turn_down_for(StatusReason::TaskInvalid, task.error().message);
   const bool new_executor = start(m, bundle, (*task)->executor);
   const FrameworkRecord& framework = m.frameworks[bundle.framework];
@@ -241,8 +246,12 @@ void launch(State& m, Bundle& bundle, const Text& id, const Operation::Launch& o
   }
 }
 
-void launch(State& m, Bundle& bundle, const Text& id, const Operation::LaunchGroup& group,
+void launch(State& m, Bundle& bundle, const Text& id, const Operation::LaunchGroup& asked,
             const Turn& turn) {
+  const Resources& total = m.allocator->total(m.agents[bundle.agent].id);
+  Operation::LaunchGroup group = asked;
+  group.executor = with_offered_volumes(group.executor, total);
+  for (Ref<TaskInfo>& task : group.tasks) task = with_offered_volumes(task, total);
   const auto turn_down_for = [&](StatusReason reason, std::string_view why) {
     turn_down(m, bundle.framework, group, reason, why, turn);
   };
