@@ -8,6 +8,7 @@
 #include "api/codec/process_io.hpp"
 #include "api/codec/supervision.hpp"
 #include "api/task_limits.hpp"
+#include "api/volume_uses.hpp"
 #include "engine/base/try.hpp"
 
 namespace meseta::api {
@@ -97,6 +98,7 @@ Operation::Launch launch(const wire::Offer::Operation::Launch& from, const TaskD
 Operation::LaunchGroup launch_group(const wire::Offer::Operation::LaunchGroup& from,
                                     const TaskDefaults& defaults) {
   auto executor = executor_info(from.executor());
+  if (auto valid = check_group_volumes(from); !valid) executor = tl::unexpected(valid.error());
   Operation::LaunchGroup group{.executor = executor.value_or(nullptr), .tasks = {}};
   for (const wire::TaskInfo& task : from.task_group().tasks()) {
     auto info = executor ? task_info(task, defaults) : tl::unexpected(executor.error());

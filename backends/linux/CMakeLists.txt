@@ -6,7 +6,7 @@ meseta_library(backends_linux DEPS netlink api model_components model_reader mod
                                    PkgConfig::libacl PkgConfig::libcap PkgConfig::libcrypt PkgConfig::libjwt PkgConfig::libseccomp OpenSSL::SSL ZLIB::ZLIB spdlog::spdlog
                COLD election/* scenario/* secrets/* web/* daemon/oversubscription daemon/whitelist_watch log/log_toggle
                     daemon/agent_health daemon/network_upkeep os/signal_name pages/group_usage services/call_pacer store/log_reserve
-                    transport/registration_size container/persistent_volume
+                    transport/registration_size container/persistent_volume volumes/*
                     endpoints/agent/* !endpoints/agent/*_feed endpoints/operators/*setting* endpoints/operators/obstacle_words
                     volumes/local_volumes volumes/volume_* pages/volumes_page
                     endpoints/operators/why_page services/listing_* services/master_stream services/remote_framework
@@ -17,6 +17,15 @@ meseta_library(backends_linux DEPS netlink api model_components model_reader mod
                     containerizers/module_containerizer containerizers/port_watch volumes/named/* devices/*
                     isolators/* !isolators/cpu_cgroup !isolators/memory_cgroup !isolators/own_file_system
                     launcher/* !launcher/container_launcher !launcher/task_*)
+# The agent and the keepers of Docker make persistent volumes ready as meseta-init does.
+set(volume_sources mount_calls.cpp mount_points.cpp persistent_volumes.cpp volume_owner.cpp)
+list(TRANSFORM volume_sources PREPEND "${CMAKE_CURRENT_SOURCE_DIR}/init/")
+add_library(volume_setup OBJECT ${volume_sources})
+meseta_compile_options(volume_setup)
+meseta_join(volume_setup COLD ALL)
+target_compile_features(volume_setup PRIVATE cxx_std_20)
+target_include_directories(volume_setup PRIVATE "${PROJECT_SOURCE_DIR}")
+target_sources(backends_linux PRIVATE $<TARGET_OBJECTS:volume_setup>)
 target_compile_definitions(backends_linux PRIVATE "MESETA_VERSION=\"${PROJECT_VERSION}\"")
 target_include_directories(backends_linux SYSTEM PRIVATE "${MUSTACHE_INCLUDE_DIR}")
 if(MESETA_WITH_WEB)

@@ -40,6 +40,10 @@ ContainerConfig config_of(const TaskInfo& task, const api::Container& otherwise)
   ContainerConfig config = task.resources ? config_of(*task.resources) : ContainerConfig();
   if (task.command && task.executor)
     config.executor_ports = task.executor->resources.ports().list();
+  if (!config.persistent.empty() || (task.executor && !task.executor->resources.simple())) {
+    config.persistent = persistent_volumes_of_container(task);
+  }
+  config.of_executor = !task.command;
   config.role = task.role.str();
   config.wants = api::container_of(task, otherwise);
   config.labels = api::labels_of_process(task);

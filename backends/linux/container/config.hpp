@@ -34,6 +34,8 @@ struct ContainerConfig {
   std::string work;                       // The agent's folder.
   std::string role;                       // To which its resources are allocated; empty: none.
   std::vector<PersistentVolume> persistent;
+  std::vector<PlannedVolume> places;  // Of these: see volumes/volume_places.hpp.
+  bool of_executor = false;           // A custom one, whose tasks can bring more volumes.
 
   bool has_gpus = false;
   std::vector<std::uint32_t> cards;  // The numbers of those that it has, whole or in part.

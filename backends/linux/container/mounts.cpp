@@ -18,51 +18,19 @@ using Volume = api::Container::Volume;
 constexpr std::size_t kPathMax = 4096;
 constexpr std::size_t kVolumesMax = 256;
 
-// Without `.`, and without slashes that are repeated or at the end.
-std::string tidied(std::string_view path) {
-  std::string tidy = path.starts_with('/') ? "/" : "";
-  while (!path.empty()) {
-    const std::string_view name = path.substr(0, path.find('/'));
-    path.remove_prefix(std::min(name.size() + 1, path.size()));
-    if (name.empty() || name == ".") continue;
-    tidy.append(tidy.empty() || tidy == "/" ? "" : "/").append(name);
-  }
-  return tidy;
-}
-
-// Names separated by single slashes, without `.` and `..`.
-bool is_plain(std::string_view path) {
-  if (path.empty() || path.ends_with('/') || path.size() > kPathMax ||
-      path.find('\0') != std::string_view::npos) {
-    return false;
-  }
-  while (!path.empty()) {
-    const std::size_t end = std::min(path.find('/'), path.size());
-    const std::string_view name = path.substr(0, end);
-    if (name.empty() || name == "." || name == "..") return false;
-    path.remove_prefix(std::min(end + 1, path.size()));
-  }
-  return true;
-}
-
 bool is_absolute(std::string_view path) {
-  return path.starts_with('/') && is_plain(path.substr(1));
-}
-
-// `/a` holds `/a/b` and itself, but not `/ab`.
-bool holds(std::string_view folder, std::string_view path) {
-  return path.starts_with(folder) && (path.size() == folder.size() || path[folder.size()] == '/');
+  return path.starts_with('/') && is_plain_path(path.substr(1));
 }
 
 // A folder of the sandbox can only be mounted at an absolute path.
 bool is_target(const Volume& volume) {
   return is_absolute(volume.target) ||
-         (volume.from != Volume::From::Sandbox && is_plain(volume.target));
+         (volume.from != Volume::From::Sandbox && is_plain_path(volume.target));
 }
 
 // See sandbox.hpp.
 bool is_of_members(std::string_view path) {
-  return holds(kMemberSandboxes, path) || holds(kMemberLinks, path);
+  return path_holds(kMemberSandboxes, path) || path_holds(kMemberLinks, path);
 }
 
 ContainerPlan::Mount::Kind mount_kind(Volume::From from) {
@@ -87,12 +55,12 @@ Result<void> check_volume(const Volume& volume, const ContainerConfig& container
   }
   if (!is_target(volume)) return refuse(name + "expected an absolute path below / without ..");
   const bool host = volume.from == Volume::From::Host || volume.from == Volume::From::Provided;
-  if (host ? volume.path != "/" && !is_absolute(volume.path) : !is_plain(volume.path)) {
+  if (host ? volume.path != "/" && !is_absolute(volume.path) : !is_plain_path(volume.path)) {
     return refuse(name + "'" + volume.path + "': expected " +
                   (host ? "an absolute path" : "a path in the sandbox") + " without ..");
   }
   const bool own_root = !plan.layers.empty() || !plan.pull.empty();
-  if (!own_root && holds(volume.target, container.sandbox)) {
+  if (!own_root && path_holds(volume.target, container.sandbox)) {
     return refuse(name + "it would hide the sandbox, " + container.sandbox);
   }
   return {};
@@ -106,6 +74,35 @@ auto order_of(const ContainerPlan::Mount& mount) {
 
 }  // namespace
 
+std::string tidy_path(std::string_view path) {
+  std::string tidy = path.starts_with('/') ? "/" : "";
+  while (!path.empty()) {
+    const std::string_view name = path.substr(0, path.find('/'));
+    path.remove_prefix(std::min(name.size() + 1, path.size()));
+    if (name.empty() || name == ".") continue;
+    tidy.append(tidy.empty() || tidy == "/" ? "" : "/").append(name);
+  }
+  return tidy;
+}
+
+bool is_plain_path(std::string_view path) {
+  if (path.empty() || path.ends_with('/') || path.size() > kPathMax ||
+      path.find('\0') != std::string_view::npos) {
+    return false;
+  }
+  while (!path.empty()) {
+    const std::size_t end = std::min(path.find('/'), path.size());
+    const std::string_view name = path.substr(0, end);
+    if (name.empty() || name == "." || name == "..") return false;
+    path.remove_prefix(std::min(end + 1, path.size()));
+  }
+  return true;
+}
+
+bool path_holds(std::string_view folder, std::string_view path) {
+  return path.starts_with(folder) && (path.size() == folder.size() || path[folder.size()] == '/');
+}
+
 void mount_once(ContainerPlan::Mount mount, ContainerPlan& plan) {
   const bool there = std::any_of(plan.mounts.begin(), plan.mounts.end(),
                                  [&](const auto& other) { return other.target == mount.target; });
@@ -117,8 +114,8 @@ Result<void> add_volumes(const ContainerConfig& container, ContainerPlan& plan) 
   if (volumes.size() > kVolumesMax) return refuse("expected at most 256 volumes");
   std::vector<ContainerPlan::Mount> mounts;
   for (Volume volume : volumes) {
-    volume.path = tidied(volume.path);
-    volume.target = tidied(volume.target);
+    volume.path = tidy_path(volume.path);
+    volume.target = tidy_path(volume.target);
     TRY(check_volume(volume, container, plan));
     const auto same = [&](const auto& other) { return other.target == volume.target; };
     if (std::any_of(mounts.begin(), mounts.end(), same)) {
@@ -138,7 +135,7 @@ Result<void> add_volumes(const ContainerConfig& container, ContainerPlan& plan) 
   // In an image the sandbox stays visible below a volume such as /mnt, if it can get a folder
   // there.
   const auto hides = [&](const auto& mount) {
-    return !mount.read_only && mount.target != plan.folder && holds(mount.target, plan.folder);
+    return !mount.read_only && mount.target != plan.folder && path_holds(mount.target, plan.folder);
   };
   if (std::any_of(mounts.begin(), mounts.end(), hides)) {
     mounts.insert(

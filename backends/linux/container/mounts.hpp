@@ -1,11 +1,21 @@
 // Mounts that several isolators add to a plan.
 #pragma once
 
+#include <string>
+#include <string_view>
+
 #include "backends/linux/container/config.hpp"
 #include "backends/linux/container/plan.hpp"
 #include "engine/base/result.hpp"
 
 namespace meseta {
+
+// Without `.`, and without slashes that are repeated or at the end.
+[[nodiscard]] std::string tidy_path(std::string_view path);
+// Names separated by single slashes, without `.` and `..`.
+[[nodiscard]] bool is_plain_path(std::string_view path);
+// `/a` holds `/a/b` and itself, but not `/ab`.
+[[nodiscard]] bool path_holds(std::string_view folder, std::string_view path);
 
 // Does nothing if the plan has a mount for the same target.
 void mount_once(ContainerPlan::Mount mount, ContainerPlan& plan);

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "engine/event/info.hpp"
 #include "engine/resources/resources.hpp"
 
 namespace meseta {
@@ -18,6 +19,14 @@ struct PersistentVolume {
   std::string target;  // Its `container_path`.
   std::int64_t bytes = 0;
   bool shared = false;
+  bool read_only = false;
+  // In whose resources a container has it.
+  enum class Holder : std::uint8_t {
+    Container,
+    Group,  // The executor of the container's group.
+    Task,   // A task of the custom executor that runs in the container.
+  };
+  Holder holder = Holder::Container;
 
   // Where Mesos has its data. `work`: the agent's folder.
   //
@@ -28,5 +37,10 @@ struct PersistentVolume {
 };
 
 [[nodiscard]] std::vector<PersistentVolume> persistent_volumes_in(const Resources& resources);
+// These have the paths and modes that are asked for, which only the payloads know.
+[[nodiscard]] std::vector<PersistentVolume> persistent_volumes_of_task(const TaskInfo& task);
+// `process`: a task with a command, or the process of a custom executor.
+[[nodiscard]] std::vector<PersistentVolume> persistent_volumes_of_container(
+    const TaskInfo& process);
 
 }  // namespace meseta

@@ -99,6 +99,27 @@ std::string network_text(const ContainerPlan::Network& network) {
   return text;
 }
 
+PlannedVolume read_volume(Words& words) {
+  PlannedVolume to;
+  for (std::string* const text :
+       {&to.role, &to.id, &to.folder, &to.inner, &to.target, &to.disk_root})
+    *text = words.text();
+  for (bool* const flag : {&to.whole_disk, &to.read_only, &to.shared}) *flag = words.number() != 0;
+  to.bytes = words.number();
+  to.state = static_cast<PlannedVolume::State>(words.number());
+  return to;
+}
+
+std::string volume_words(const PlannedVolume& its) {
+  std::string words;
+  for (const std::string& text :
+       {its.role, its.id, its.folder, its.inner, its.target, its.disk_root}) {
+    words += percent_encoded(text) + " ";
+  }
+  for (const bool flag : {its.whole_disk, its.read_only, its.shared}) words += flag ? "1 " : "0 ";
+  return words + std::to_string(its.bytes) + " " + std::to_string(static_cast<int>(its.state));
+}
+
 // False: the line is about something else.
 bool read_cni(std::string_view name, Words& words, ContainerPlan::Cni& cni) {
   if (name == "cni") {
@@ -168,6 +189,7 @@ void read_line(ContainerPlan& plan, Words& words) {
     if (name == kLists[list]) return lists_of(plan)[list]->push_back(words.text());
   }
   if (read_image(name, words, plan) || read_gpus(name, words, plan)) return;
+  if (name == "persistent") return plan.volumes.push_back(read_volume(words));
   if (name == "module_sandbox") {
     plan.module_sandbox = words.text();
   } else if (name == "scratch") {
@@ -259,6 +281,7 @@ std::string to_text(const ContainerPlan& plan) {
              percent_encoded(mount.target) + " " + percent_encoded(mount.source));
     if (mount.follows) line("follows", "1");
   }
+  for (const PlannedVolume& volume : plan.volumes) line("persistent", volume_words(volume));
   word("program", plan.program);
   word("secrets", plan.secrets);
   word("parent", plan.parent);

@@ -15,6 +15,8 @@
 #include <utility>
 #include <vector>
 
+#include "backends/linux/container/planned_volume.hpp"
+
 namespace meseta {
 
 struct ContainerPlan {
@@ -139,6 +141,8 @@ struct ContainerPlan {
     friend bool operator==(const Docker&, const Docker&) = default;
   };
   Docker docker;
+
+  std::vector<PlannedVolume> volumes;  // The persistent ones.
 
   // What the agent checks while the task runs.
   std::uint64_t inspection_ms = 0;  // Interval between two checks; 0: no checks.

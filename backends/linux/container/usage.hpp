@@ -4,8 +4,10 @@
 
 #include <cstdint>
 #include <optional>
+#include <vector>
 
 #include "backends/linux/container/network_usage.hpp"
+#include "backends/linux/container/planned_volume.hpp"
 
 namespace meseta {
 
@@ -40,6 +42,11 @@ struct ContainerUsage {
   Number blkio_reads;
   Number blkio_writes;
   Result<NetworkUsage> network = refuse("not measured");  // visit_fields() leaves it out.
+  struct Volume {
+    PlannedVolume volume;
+    std::uint64_t used_bytes = 0;
+  };
+  std::vector<Volume> volumes;  // The persistent ones. visit_fields() leaves them out, too.
 
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {

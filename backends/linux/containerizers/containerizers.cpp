@@ -9,6 +9,7 @@
 #include "backends/linux/containerizers/docker/docker_containerizer.hpp"
 #include "backends/linux/containerizers/init_containerizer.hpp"
 #include "backends/linux/containerizers/module_containerizer.hpp"
+#include "backends/linux/isolators/disk_quota.hpp"
 #include "backends/linux/os/read_file.hpp"
 #include "engine/base/try.hpp"
 
@@ -75,6 +76,10 @@ Result<Containerizers::Factory> Containerizers::make(std::string_view names,
   auto process = Isolation::make("", own);
   if (!process) return tl::unexpected(process.error());
   DockerOptions engine = docker;
+  if (("," + std::string(isolation) + ",").find(",disk/du,") != std::string::npos) {
+    engine.volume_quota = std::make_shared<DiskQuota>(
+        options.disk_enforced ? std::optional(options.disk_interval) : std::nullopt);
+  }
   engine.cfs_quota = options.cfs_quota;
   engine.seccomp_folder = options.seccomp_folder;
   engine.seccomp_profile = options.seccomp_profile;

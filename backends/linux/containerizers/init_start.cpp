@@ -23,6 +23,7 @@
 #include "backends/linux/os/spawn.hpp"
 #include "backends/linux/os/window_size.hpp"
 #include "backends/linux/secrets/container_secrets.hpp"
+#include "backends/linux/volumes/volume_places.hpp"
 #include "engine/base/try.hpp"
 
 namespace meseta {
@@ -112,6 +113,7 @@ Result<void> InitStart::write_plan() {
       fetch_command(programs, launch.command.files, launch.sandboxes, launch.container.owner);
   plan.program = launch.command.program;
   plan.secrets = launch.secrets.folder;
+  if (!launch.container.persistent.empty()) plan_persistent_volumes(launch.container, plan);
   if (const auto& size = launch.container.wants.terminal) {
     plan.terminal = window_size_text(size->rows, size->columns);
   }

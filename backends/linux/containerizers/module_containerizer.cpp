@@ -21,6 +21,7 @@ const char* unseen_wish(const ContainerConfig& container) {
   };
   if (wants.type == api::Container::Type::Docker) return "Docker containers";
   if (container.has_secrets) return "secrets";
+  if (!container.places.empty()) return "persistent volumes";
   if (std::any_of(wants.volumes.begin(), wants.volumes.end(), is_other)) {
     return "volumes that are not from the host";
   }

@@ -9,6 +9,7 @@
 #include "api/codec/ids.hpp"
 #include "api/record_io.hpp"
 #include "backends/linux/net/media_types.hpp"
+#include "backends/linux/os/secret.hpp"
 
 namespace meseta {
 
@@ -16,16 +17,27 @@ namespace {
 
 // Some executors exit at an unknown event, so it should come after most have ended.
 constexpr Duration kHeartbeat = minutes(30);
+// Marks the uuid of an update that is sent in the name of an executor, which expects no answer.
+constexpr std::uint64_t kOwnUpdate = 0x9d1c'52e7'40b3'f6a8;
 
 }  // namespace
 
 // The stream of an executor, and its session.
 class ExecutorEndpoint::Subscription final : public RemoteSession {
  public:
-  Subscription(std::shared_ptr<HttpStream> stream, Caller caller, api::Encoding encoding)
-      : stream_(std::move(stream)), caller_(std::move(caller)), encoding_(encoding) {}
+  Subscription(ExecutorEndpoint& endpoint, std::shared_ptr<HttpStream> stream, Caller caller,
+               api::Encoding encoding)
+      : endpoint_(endpoint),
+        stream_(std::move(stream)),
+        caller_(std::move(caller)),
+        encoding_(encoding) {}
 
   void send(const Body& message) override {
+    if (message.is<ExecutorAcknowledged>() &&
+        message.as<ExecutorAcknowledged>().said.high == kOwnUpdate)
+      return;
+    if (message.is<LaunchTasks>() && !endpoint_.admit(message.as<LaunchTasks>(), caller_, session))
+      return;
     write(api::write_executor_event(message, encoding_, caller_.claims.container));
   }
   void closed() override { stream_->close(); }
@@ -42,18 +54,40 @@ class ExecutorEndpoint::Subscription final : public RemoteSession {
     if (!event.empty()) stream_->write(api::with_size_line(event));
   }
 
+  ExecutorEndpoint& endpoint_;
   std::shared_ptr<HttpStream> stream_;
   Caller caller_;
   api::Encoding encoding_;
 };
 
-ExecutorEndpoint::ExecutorEndpoint(Reactor& reactor, SessionRouter& router,
-                                   const HostLauncher& launcher, bool tokens_required)
+ExecutorEndpoint::ExecutorEndpoint(Reactor& reactor, SessionRouter& router, HostLauncher& launcher,
+                                   bool tokens_required)
     : reactor_(reactor), router_(router), launcher_(launcher), tokens_required_(tokens_required) {
   reactor_.after(kHeartbeat, [this] { send_heartbeats(); });
 }
 
 ExecutorEndpoint::~ExecutorEndpoint() = default;
+
+bool ExecutorEndpoint::admit(const LaunchTasks& launch, const Caller& caller, SessionId session) {
+  Result<void> added;
+  for (const Ref<TaskInfo>& task : launch.tasks) {
+    if (!added || task->resources->simple()) continue;
+    added =
+        launcher_.add_volumes_of(caller.agent, api::framework_id(caller.claims.framework), *task);
+  }
+  if (added) return true;
+  for (const Ref<TaskInfo>& task : launch.tasks) {
+    const Uuid said{.high = kOwnUpdate, .low = Text(new_secret()).hash()};
+    ExecutorUpdate failed{.task = task->name,
+                          .timestamp = reactor_.clock().now(),
+                          .state = TaskState::Failed,
+                          .reason = StatusReason::ContainerUpdateFailed,
+                          .message = Text(added.error().message),
+                          .details = make_ref(StatusDetails{.said = said})};
+    router_.deliver(session, reactor_.loop().dispatcher().bodies().make(std::move(failed)));
+  }
+  return false;
+}
 
 void ExecutorEndpoint::send_heartbeats() {
   for (const auto& [number, subscription] : subscriptions_) subscription->send_heartbeat();
@@ -138,7 +172,7 @@ void ExecutorEndpoint::subscribe(SubscribeExecutor call, const Caller& caller,
       exchange->stream({.headers = {{"Content-Type", std::string(media_type(encoding))}}});
   const std::uint64_t number = ++subscribed_;
   Subscription& subscription =
-      *(subscriptions_[number] = std::make_unique<Subscription>(stream, caller, encoding));
+      *(subscriptions_[number] = std::make_unique<Subscription>(*this, stream, caller, encoding));
   const SessionId session = subscription.session = router_.accept(subscription, caller.agent);
   stream->on_closed([this, number, session] {
     router_.end_session(session);

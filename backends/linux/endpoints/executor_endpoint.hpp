@@ -20,7 +20,7 @@ namespace meseta {
 class ExecutorEndpoint {
  public:
   // The launcher runs the executors, and must outlive the endpoint.
-  ExecutorEndpoint(Reactor& reactor, SessionRouter& router, const HostLauncher& launcher,
+  ExecutorEndpoint(Reactor& reactor, SessionRouter& router, HostLauncher& launcher,
                    bool tokens_required);
   ~ExecutorEndpoint();
   ExecutorEndpoint(const ExecutorEndpoint&) = delete;
@@ -57,10 +57,12 @@ class ExecutorEndpoint {
                  const std::shared_ptr<HttpExchange>& exchange);
   [[nodiscard]] HttpResponse handle_call(api::ExecutorCall call, const Caller& caller);
   void send_heartbeats();
+  // Gives the executor the volumes of these tasks. False: that has failed, and so do the tasks.
+  [[nodiscard]] bool admit(const LaunchTasks& launch, const Caller& caller, SessionId session);
 
   Reactor& reactor_;
   SessionRouter& router_;
-  const HostLauncher& launcher_;
+  HostLauncher& launcher_;
   bool tokens_required_;
   std::map<NodeId, ExecutorTokens> agents_;
   // In the order of subscription.

@@ -20,6 +20,7 @@
 #include "backends/linux/init/mount_calls.hpp"
 #include "backends/linux/init/mount_points.hpp"
 #include "backends/linux/init/named_volumes.hpp"
+#include "backends/linux/init/persistent_volumes.hpp"
 #include "backends/linux/init/root_files.hpp"
 #include "backends/linux/init/system_folders.hpp"
 #include "backends/linux/os/descriptor.hpp"
@@ -102,6 +103,10 @@ int open_in_parent(const std::string& parent, const std::string& path, const Ids
 int open_source(const ContainerPlan& plan, const Mount& mount, const Ids& owner, int root) {
   if (mount.kind == Mount::Kind::Sandbox) return open_in_sandbox(plan, mount, root);
   if (mount.kind == Mount::Kind::Parent) return open_in_parent(plan.parent, mount.source, owner);
+  for (const PlannedVolume& volume : plan.volumes) {
+    if (mount.kind == Mount::Kind::Provided && mount.source == volume.source())
+      return open_volume(volume);
+  }
   if (mount.kind == Mount::Kind::Agent || mount.kind == Mount::Kind::Provided) {
     return open(mount.source.c_str(), O_PATH | O_CLOEXEC);
   }

@@ -43,6 +43,7 @@
 #include "backends/linux/init/named_volumes.hpp"
 #include "backends/linux/init/network.hpp"
 #include "backends/linux/init/output.hpp"
+#include "backends/linux/init/persistent_volumes.hpp"
 #include "backends/linux/init/privileges.hpp"
 #include "backends/linux/init/program.hpp"
 #include "backends/linux/init/progress.hpp"
@@ -165,6 +166,10 @@ void add_console(Task& task) {
   task.progress.enter(Progress::Step::Fetch);
   fetch(task, cgroups, errors);
   task.progress.enter(Progress::Step::Execute);
+  for (const PlannedVolume& volume : task.plan.volumes) {
+    const std::string why = prepare_volume(task.plan, volume, task.user, AT_FDCWD);
+    if (!why.empty()) errors.fail(why);
+  }
   task.relay->enter();
   enter_network(task.plan, errors);  // Image and files were fetched over the host's network.
   enter_hostname(task.folder, task.plan, errors);

@@ -14,7 +14,6 @@
 
 #include "backends/linux/init/file_user.hpp"
 #include "backends/linux/init/mount_calls.hpp"
-#include "backends/linux/init/program.hpp"
 #include "backends/linux/os/descriptor.hpp"
 
 namespace meseta::init {
@@ -55,9 +54,10 @@ int make_beneath(int folder, const std::string& path, bool is_folder, mode_t mod
 
 int make_folders(const std::string& path) {
   Descriptor at(open("/", O_PATH | O_CLOEXEC));
-  for (const std::string_view part : parts_of(path, '/')) {
-    if (part.empty() || at.get() < 0) continue;
-    const std::string name(part);
+  for (std::size_t begin = 0; begin < path.size() && at.get() >= 0;) {
+    const std::string name = path.substr(begin, path.find('/', begin) - begin);
+    begin += name.size() + 1;
+    if (name.empty()) continue;
     if (mkdirat(at.get(), name.c_str(), 0755) != 0 && errno != EEXIST) return -1;
     at = Descriptor(
         open_beneath(at.get(), name.c_str(), O_PATH | O_DIRECTORY, RESOLVE_NO_MAGICLINKS));

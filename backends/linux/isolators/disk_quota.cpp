@@ -2,6 +2,7 @@
 
 #include <sys/stat.h>
 
+#include <algorithm>
 #include <set>
 
 #include "backends/linux/os/folder_tree.hpp"
@@ -23,7 +24,23 @@ std::uint64_t used_by(const ContainerPlan& plan) {
   return disk_use({folders.begin(), folders.end()});
 }
 
+// A volume can have several places.
+std::vector<PlannedVolume> distinct_volumes(const ContainerPlan& plan) {
+  std::vector<PlannedVolume> volumes;
+  std::set<std::string> seen;
+  for (const PlannedVolume& volume : plan.volumes) {
+    if (seen.insert(volume.folder).second) volumes.push_back(volume);
+  }
+  return volumes;
+}
+
 std::string kilobytes(std::uint64_t bytes) { return std::to_string(bytes >> 10U) + "KB"; }
+
+Limitation over_quota(std::uint64_t used, std::uint64_t quota, const std::string& of) {
+  return {.reason = StatusReason::ContainerLimitationDisk,
+          .message =
+              "Disk usage (" + kilobytes(used) + ") exceeds quota (" + kilobytes(quota) + ")" + of};
+}
 
 }  // namespace
 
@@ -40,8 +57,8 @@ std::uint64_t disk_use(const std::vector<std::string>& folders) {
 }
 
 Result<void> DiskQuota::prepare(const ContainerConfig& container, ContainerPlan& plan) const {
-  if (container.disk_bytes == 0) return {};
-  plan.disk_folder = container.sandbox;
+  if (container.disk_bytes == 0 && container.places.empty() && !container.of_executor) return {};
+  if (container.disk_bytes > 0) plan.disk_folder = container.sandbox;
   plan.disk_max = static_cast<std::uint64_t>(container.disk_bytes);
   if (interval_) plan.inspection_ms = static_cast<std::uint64_t>(*interval_ / milliseconds(1));
   return {};
@@ -49,15 +66,28 @@ Result<void> DiskQuota::prepare(const ContainerConfig& container, ContainerPlan&
 
 std::optional<Limitation> DiskQuota::inspect(const ContainerPlan& plan) const {
   // A module may have asked for the inspection.
-  if (plan.disk_folder.empty() || !interval_) return std::nullopt;
+  if (!interval_) return std::nullopt;
+  for (const PlannedVolume& volume : distinct_volumes(plan)) {
+    const auto writes = [&](const auto& place) {
+      return place.folder == volume.folder && !place.read_only;
+    };
+    // A MOUNT disk is limited by its file system.
+    if (volume.whole_disk || std::none_of(plan.volumes.begin(), plan.volumes.end(), writes))
+      continue;
+    const std::uint64_t used = disk_use({volume.folder});
+    if (used > volume.bytes)
+      return over_quota(used, volume.bytes, " of persistent volume '" + volume.id + "'");
+  }
+  if (plan.disk_folder.empty()) return std::nullopt;
   const std::uint64_t used = used_by(plan);
   if (used <= plan.disk_max) return std::nullopt;
-  return Limitation{.reason = StatusReason::ContainerLimitationDisk,
-                    .message = "Disk usage (" + kilobytes(used) + ") exceeds quota (" +
-                               kilobytes(plan.disk_max) + ")"};
+  return over_quota(used, plan.disk_max, "");
 }
 
 void DiskQuota::measure(const ContainerPlan& plan, ContainerUsage& usage) const {
+  for (const PlannedVolume& volume : distinct_volumes(plan)) {
+    usage.volumes.push_back({volume, disk_use({volume.folder})});
+  }
   if (plan.disk_folder.empty()) return;
   usage.disk_limit_bytes = plan.disk_max;
   usage.disk_used_bytes = used_by(plan);

@@ -3,7 +3,7 @@
 //
 // The usage is checked at intervals, so for a while a container can have more. What it writes over
 // its image counts, too. Folders that the tasks of a group share count for each of them; volumes of
-// the host do not count.
+// the host do not count. Each persistent volume has its own size as its limit.
 #pragma once
 
 #include <cstdint>

@@ -12,6 +12,7 @@
 #include "backends/linux/containerizers/container_network.hpp"
 #include "backends/linux/hooks/task_hooks.hpp"
 #include "backends/linux/launcher/describe_containers.hpp"
+#include "backends/linux/launcher/executor_volumes.hpp"
 #include "backends/linux/launcher/task_report.hpp"
 #include "backends/linux/launcher/task_variables.hpp"
 #include "backends/linux/os/disk_room.hpp"
@@ -120,7 +121,8 @@ void ContainerLauncher::launch(NodeId agent, const RunTask& run) {
             .launch = number,
             .container = container.id,
             .parent = container_name(container.parent),
-            .executor = launch->place.executor};
+            .executor = launch->place.executor,
+            .may_have_volumes = !container.persistent.empty()};
   tasks_.insert_or_assign(key, std::move(task));
   if (make_room_ && DiskRoom::of(launch->place.work).full()) {
     return make_room_([this, key, number, later = *std::move(launch)]() mutable {
@@ -375,6 +377,21 @@ void ContainerLauncher::resize(NodeId agent, FrameworkId framework, const Text& 
   found->second.had_cpus_max |= config.wants.cpus_max.has_value();
   config.had_cpus_max = found->second.had_cpus_max;
   found->second.containerizer->update(found->second.container, config);
+  Task& its = found->second;
+  if (!its.may_have_volumes) return;
+  if (const auto kept = ExecutorVolumes(its.folder).keep_only(config.persistent); !kept) {
+    its.eviction = {StatusReason::ContainerUpdateFailed, kept.error().message};
+    its.containerizer->kill(its.container, {});
+  }
+}
+
+Result<void> ContainerLauncher::add_volumes_of(NodeId agent, FrameworkId framework,
+                                               const TaskInfo& task) {
+  if (task.resources->simple() || task.resources->persistent_volumes().empty()) return {};
+  const auto found = tasks_.find({agent, framework, process_name(task.executor->name)});
+  if (found == tasks_.end() || found->second.eviction) return refuse("the executor has ended");
+  found->second.may_have_volumes = true;
+  return ExecutorVolumes(found->second.folder).add_those_of(task);
 }
 
 std::optional<api::ContainerFacts> ContainerLauncher::find_container(

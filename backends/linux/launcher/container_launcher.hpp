@@ -59,6 +59,8 @@ class ContainerLauncher final : public HostLauncher {
   void reap(NodeId agent, FrameworkId framework, const Text& task) override;
   void resize(NodeId agent, FrameworkId framework, const Text& task,
               const Resources& resources) override;
+  [[nodiscard]] Result<void> add_volumes_of(NodeId agent, FrameworkId framework,
+                                            const TaskInfo& task) override;
   [[nodiscard]] std::string container_of(NodeId agent, FrameworkId framework,
                                          const Text& executor) const override;
   [[nodiscard]] std::map<std::string, std::string> networks(NodeId agent) const override;
@@ -103,6 +105,7 @@ class ContainerLauncher final : public HostLauncher {
     bool started = false;                          // Whether its program runs.
     bool had_cpus_max = false;
     std::optional<Limitation> eviction;
+    bool may_have_volumes = true;  // Persistent ones.
   };
 
   [[nodiscard]] Result<TaskLaunch> describe_launch(NodeId agent, const RunTask& run) const;

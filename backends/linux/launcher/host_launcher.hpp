@@ -42,6 +42,13 @@ class HostLauncher : public Launcher {
     return {};
   }
 
+  // Gives the custom executor of the task its persistent volumes, until a resize leaves them out.
+  // Refused: the task must not reach the executor.
+  [[nodiscard]] virtual Result<void> add_volumes_of(NodeId /*agent*/, FrameworkId /*framework*/,
+                                                    const TaskInfo& /*task*/) {
+    return {};
+  }
+
   struct RunningContainer {
     std::string id;
     ContainerStatus status;

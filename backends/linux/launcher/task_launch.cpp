@@ -6,6 +6,7 @@
 #include "backends/linux/launcher/ended_sandboxes.hpp"
 #include "backends/linux/os/fault_point.hpp"
 #include "backends/linux/secrets/container_secrets.hpp"
+#include "backends/linux/volumes/volume_places.hpp"
 #include "engine/base/try.hpp"
 
 namespace meseta {
@@ -39,6 +40,7 @@ Result<TaskLaunch::Ready> TaskLaunch::prepare_in(const std::string& sandbox,
                       ready.container, ready.command);
   TRY(secrets);
   ready.secrets = *std::move(secrets);
+  if (!ready.container.persistent.empty()) TRY(place_persistent_volumes(ready.container));
   if (tokens) {
     ready.variables.push_back("MESOS_EXECUTOR_AUTHENTICATION_TOKEN=" +
                               tokens->issue({place.framework, place.executor, ready.container.id}));

@@ -29,6 +29,12 @@ inline constexpr const char* kVolumeFaultPoints[]{
     "destroy: note removed",
 };
 
+// Those of a persistent volume that a running executor gets and loses.
+inline constexpr const char* kMountFaultPoints[]{
+    "mount: noted",   "mount: prepared",   "mount: attached", "mount: done",
+    "unmount: noted", "unmount: detached", "unmount: done",
+};
+
 // Marks the place of a fault point.
 void fault_point(std::string_view name);
 

@@ -11,6 +11,8 @@
 #include "backends/linux/container/sandbox.hpp"
 #include "backends/linux/pages/network_statistics.hpp"
 #include "backends/linux/pages/page.hpp"
+#include "engine/resources/compact_json.hpp"
+#include "engine/resources/json_value.hpp"
 
 namespace meseta {
 
@@ -45,12 +47,38 @@ struct UsageWriter {
   }
 };
 
+// As in Mesos, the entry without `persistence` is that of the sandbox.
+void write_disk_statistics(const ContainerUsage& usage, JsonWriter& json) {
+  json.key("disk_statistics").open_array();
+  if (usage.disk_used_bytes) {
+    json.open_object();
+    UsageWriter{json}("limit_bytes", usage.disk_limit_bytes);
+    json.key("used_bytes").number(*usage.disk_used_bytes);
+    json.close();
+  }
+  for (const auto& [volume, used] : usage.volumes) {
+    json.open_object();
+    if (!volume.disk_root.empty()) {
+      json.key("source").raw(
+          json_object({{"type", json_quoted(volume.whole_disk ? "MOUNT" : "PATH")},
+                       {volume.whole_disk ? "mount" : "path",
+                        json_object({{"root", json_quoted(volume.disk_root)}})}}));
+    }
+    json.key("persistence").raw(json_object({{"id", json_quoted(volume.id)}}));
+    json.key("limit_bytes").number(volume.bytes);
+    json.key("used_bytes").number(used);
+    json.close();
+  }
+  json.close();
+}
+
 }  // namespace
 
 void write_usage(const ContainerUsage& usage, Time now, JsonWriter& json) {
   json.open_object();
   write_time("timestamp", now, json);
   ContainerUsage::visit_fields(usage, UsageWriter{json});
+  if (!usage.volumes.empty()) write_disk_statistics(usage, json);
   if (usage.network) write_network_statistics(*usage.network, json);
   json.close();
 }

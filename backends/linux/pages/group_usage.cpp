@@ -1,5 +1,6 @@
 #include "backends/linux/pages/group_usage.hpp"
 
+#include <algorithm>
 #include <utility>
 
 namespace meseta {
@@ -40,6 +41,12 @@ void add_usage_gauges(const ContainerUsage& from, ContainerUsage& to) {
                    &U::mem_anon_bytes, &U::mem_file_bytes, &U::mem_cache_bytes,
                    &U::mem_mapped_file_bytes, &U::mem_swap_bytes, &U::mem_unevictable_bytes,
                    &U::processes, &U::threads, &U::disk_limit_bytes, &U::disk_used_bytes);
+  for (const U::Volume& its : from.volumes) {
+    const auto same = [&](const U::Volume& other) {
+      return other.volume.folder == its.volume.folder;
+    };
+    if (std::none_of(to.volumes.begin(), to.volumes.end(), same)) to.volumes.push_back(its);
+  }
   if (!from.network || !to.network) return;
   to.network->tcp_active += from.network->tcp_active;
   to.network->tcp_time_wait += from.network->tcp_time_wait;

@@ -9,6 +9,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cerrno>
 #include <charconv>
 #include <climits>
 #include <filesystem>
@@ -20,8 +21,11 @@
 
 #include "api/codec/ids.hpp"
 #include "backends/linux/container/framework_file.hpp"
+#include "backends/linux/container/init_folder.hpp"
+#include "backends/linux/container/mounts.hpp"
 #include "backends/linux/container/sandbox.hpp"
 #include "backends/linux/container/sandbox_list.hpp"
+#include "backends/linux/container/task_folder.hpp"
 #include "backends/linux/log/log_file.hpp"
 #include "backends/linux/os/access_list.hpp"
 #include "backends/linux/os/descriptor.hpp"
@@ -178,13 +182,52 @@ std::set<unsigned> users_of(const fs::path& folder, int sandbox, const std::stri
   return there ? std::set{about.st_uid} : std::set<unsigned>();
 }
 
-Found open_sandbox(const fs::path& folder, const std::string& file) {
+// On the host, a persistent volume is an empty folder or a link in the sandbox. This is quicker to
+// see than the plan of the container is found.
+bool may_be_in_volume(int sandbox, const std::string& file) {
+  fs::path way;
+  bool empty = false;
+  for (const fs::path& name : fs::path(file)) {
+    const Descriptor next = open_beneath(sandbox, way /= name, O_PATH | O_DIRECTORY);
+    if (next.get() < 0) return empty || errno == ELOOP;
+    std::error_code error;
+    empty = fs::is_empty("/proc/self/fd/" + std::to_string(next.get()), error);
+  }
+  return empty;
+}
+
+// None: the path leads into no persistent volume of a container that runs.
+std::optional<Descriptor> open_in_volume(const std::string& work, const std::string& run,
+                                         const std::string& file) {
+  for (const TaskFolder& task : TaskFolder::leftovers(work, true)) {
+    const std::string sandbox = task.sandbox();
+    const std::string group = executor_sandbox(sandbox);
+    const InitFolder folder(task.path());
+    if (container_name(group.empty() ? sandbox : group) != run || folder.status()) continue;
+    const std::string above = group.empty() ? "" : sandbox.substr(group.size() + 1) + "/";
+    for (const PlannedVolume& volume : folder.plan().volumes) {
+      const std::string place = above + volume.target;
+      if (!volume.in_sandbox() || !path_holds(place, file)) continue;
+      const Descriptor whole(
+          open(volume.folder.c_str(), O_PATH | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC));
+      return open_beneath(whole.get(), "./" + volume.inner + file.substr(place.size()),
+                          O_RDONLY | O_NONBLOCK);
+    }
+  }
+  return std::nullopt;
+}
+
+Found open_sandbox(const std::string& work, const fs::path& folder, const std::string& file) {
   const Descriptor sandbox(open(folder.c_str(), O_PATH | O_DIRECTORY | O_CLOEXEC | O_NOFOLLOW));
   if (sandbox.get() < 0) return {};
   // Normalized once, so that the owner is checked for the same file that is opened.
   const std::string path = with_member(sandbox.get(), fs::path(file).lexically_normal().string());
   std::set<unsigned> users = users_of(folder, sandbox.get(), path);
   if (users.empty()) return {};
+  if (may_be_in_volume(sandbox.get(), path)) {
+    auto found = open_in_volume(work, folder.filename(), path);
+    if (found) return {*std::move(found), std::move(users), {}};
+  }
   return {open_beneath(sandbox.get(), path, O_RDONLY | O_NONBLOCK), std::move(users), {}};
 }
 
@@ -197,7 +240,7 @@ Found open_in(const std::string& work, const Place& place) {
     fs::path run = place.run;
     if (run == "latest") run = fs::read_symlink(runs / run, error);
     if (error || run.has_parent_path()) continue;
-    Found found = open_sandbox(runs / run, place.file);
+    Found found = open_sandbox(work, runs / run, place.file);
     if (found.file.get() >= 0) return found;
   }
   return {};

@@ -93,7 +93,7 @@ class VolumeData {
     const VolumeNote note{volume_, *identity};
     TRY(note.write(work_));
     fault_point("create: note written");
-    if (to_adopt() && unlink((folder_ + kAdoptionFile).c_str()) != 0) {
+    if (to_adopt() && ::unlink((folder_ + kAdoptionFile).c_str()) != 0) {
       return refuse(folder_ + kAdoptionFile + ": " + strerror(errno));
     }
     return sync_entries_of(folder_);

@@ -39,7 +39,13 @@ Result<void> EngineIsolator::prepare(const ContainerConfig& container, Container
     if (value != nullptr) plan.pull_variables.push_back(std::string(name) + "=" + value);
   }
   plan.folder = options_.sandbox_folder;
-  return {};
+  if (!options_.volume_quota) return {};
+  return options_.volume_quota->prepare(
+      {.places = container.places, .of_executor = container.of_executor}, plan);
+}
+
+std::optional<Limitation> EngineIsolator::inspect(const ContainerPlan& plan) const {
+  return options_.volume_quota ? options_.volume_quota->inspect(plan) : std::nullopt;
 }
 
 std::optional<Limitation> EngineIsolator::limitation(const ContainerPlan& plan,
@@ -55,6 +61,7 @@ std::optional<Limitation> EngineIsolator::limitation(const ContainerPlan& plan,
 
 // The engine's own statistics take longer, and have less.
 void EngineIsolator::measure(const ContainerPlan& plan, ContainerUsage& usage) const {
+  if (options_.volume_quota) options_.volume_quota->measure(plan, usage);
   const std::string process = process_of(plan.docker);
   const Cgroups cgroups(read_file("/proc/self/mountinfo").value_or(""), "");
   const std::string memberships = read_file("/proc/" + process + "/cgroup").value_or("");

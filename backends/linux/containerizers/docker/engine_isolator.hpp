@@ -17,6 +17,7 @@ class EngineIsolator final : public Isolator {
                                      ContainerPlan& plan) const override;
   [[nodiscard]] std::optional<Limitation> limitation(const ContainerPlan& plan,
                                                      bool alarmed) const override;
+  [[nodiscard]] std::optional<Limitation> inspect(const ContainerPlan& plan) const override;
   void measure(const ContainerPlan& plan, ContainerUsage& usage) const override;
 
  private:

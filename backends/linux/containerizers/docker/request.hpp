@@ -16,6 +16,7 @@
 
 #include "api/command.hpp"
 #include "backends/linux/container/config.hpp"
+#include "backends/linux/container/isolator.hpp"
 #include "engine/base/time.hpp"
 
 namespace meseta {
@@ -29,6 +30,7 @@ struct DockerOptions {
   std::string sandbox_folder = "/mnt/mesos/sandbox";  // The sandbox as containers see it.
   bool cfs_quota = false;         // Limit containers to their `cpus`, even if processors are idle.
   Duration timeout = minutes(2);  // For each answer of the engine.
+  std::shared_ptr<const Isolator> volume_quota;  // `disk/du`, if the agent has it.
   // As in IsolationOptions.
   std::string seccomp_folder;
   std::string seccomp_profile;

@@ -60,9 +60,8 @@ Result<void> add_volume(const Volume& volume, const ContainerConfig& container,
                         const std::string& inside, DockerBody& body) {
   std::string source = volume.path;
   std::string target = volume.target;
-  for (const std::string& path : {source, target}) {
-    TRY(check_path(path));
-  }
+  if (volume.from != Volume::From::Provided) TRY(check_path(source));
+  TRY(check_path(target));
   if (target.empty()) return refuse("volumes: expected a container_path");
   const bool relative = !target.starts_with('/');
   if (relative) target = inside + "/" + target;

@@ -8,6 +8,7 @@ add_executable(meseta_docker ${sources} ../container_processes.cpp ../engine.cpp
                "${linux}/container/kill_cgroup.cpp" "${linux}/container/plan.cpp" "${linux}/devices/device_plan.cpp"
                "${linux}/init/agent_watch.cpp" "${linux}/init/duty.cpp" "${linux}/init/ending.cpp"
                "${linux}/init/error_pipe.cpp" "${linux}/init/fetcher.cpp" "${linux}/init/grace.cpp" "${linux}/init/output.cpp"
+               ${volume_sources}
                "${linux}/init/privileges.cpp" "${linux}/init/program.cpp" "${linux}/os/long_output.cpp"
                "${linux}/os/folder_tree.cpp" "${linux}/os/percent.cpp" "${linux}/os/signal_name.cpp" "${engine}/resources/json_value.cpp"
                "${engine}/resources/text_cursor.cpp" "${PROJECT_SOURCE_DIR}/text/base64.cpp")

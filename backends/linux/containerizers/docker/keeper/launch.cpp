@@ -25,6 +25,7 @@
 #include "backends/linux/containerizers/docker/keeper_protocol.hpp"
 #include "backends/linux/init/duty.hpp"
 #include "backends/linux/init/fetcher.hpp"
+#include "backends/linux/init/persistent_volumes.hpp"
 #include "backends/linux/init/program.hpp"
 #include "backends/linux/os/percent.hpp"
 #include "engine/base/try.hpp"
@@ -73,6 +74,22 @@ bool drops_capabilities(const DockerEngine::Answer& state) {
   const JsonValue* const host = parsed ? parsed->find("HostConfig") : nullptr;
   const JsonValue* const dropped = host == nullptr ? nullptr : host->find("CapDrop");
   return dropped != nullptr && !dropped->items.empty();
+}
+
+// Only the sources in container.volumes lead into a persistent volume, not those of parameters.
+Result<void> prepare_volumes(const ContainerPlan& plan, const Orders& orders,
+                             const init::Ids& user) {
+  for (const PlannedVolume& volume : plan.volumes) {
+    for (const std::string& path : orders.all(keeper_protocol::kFolder)) {
+      const std::string source = std::filesystem::path(path + "/").lexically_normal();
+      if (!source.starts_with(volume.target + "/")) continue;
+      return refuse(
+          volume.error("a parameter has it as its source; expected that in container.volumes"));
+    }
+    const std::string why = init::prepare_volume(plan, volume, user, AT_FDCWD);
+    if (!why.empty()) return refuse(why);
+  }
+  return {};
 }
 
 void warn(const std::string& text) { std::fprintf(stderr, "WARNING: %s\n", text.c_str()); }
@@ -198,6 +215,8 @@ Result<void> Launch::prepare() {
   for (const std::string& path : orders_.all(keeper_protocol::kSharedFolder))
     make_shared_folder(path);
   TRY(create_volumes(plan_.docker.request, engine_));
+  // The engine may look at the sources before it tells the container's user.
+  TRY(prepare_volumes(plan_, orders_, {.uid = 0}));
   auto request = with_parameter_files(plan_.docker.request, orders_, user);
   TRY(request);
   request = with_gpus(*request, plan_, engine_);
@@ -256,6 +275,7 @@ Result<void> Launch::admit_user() {
     return refuse(field + ": Docker gives them only to root, but the container has user " +
                   std::to_string(user->uid) + "; use the Mesos containerizer");
   }
+  TRY(prepare_volumes(plan_, orders_, *user));
   if (user->uid == 0 && !drops_capabilities(*state)) return {};
   auto opened = open_sandbox_to(*user, owner_.uid);
   if (opened || geteuid() == 0) return opened;

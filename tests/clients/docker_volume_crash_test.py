@@ -1,0 +1,129 @@
+#!/usr/bin/env python3
+"""PostgreSQL keeps its rows on a persistent volume, whichever step of mount and unmount its agent is killed at."""
+
+import contextlib
+import os
+import re
+import signal
+import unittest
+from pathlib import Path
+
+import docker_case
+from cluster import wait_until
+from docker_tasks import docker
+from fault_points import arm
+from volume_tasks import VolumeCase, bind
+
+TREE = Path(os.environ.get("DEBIAN_TREE", "build/debian/servers")).absolute()
+POINTS = re.findall(r'"(\w+: [a-z ]+)"', Path("backends/linux/os/fault_point.hpp").read_text(encoding="utf-8"))
+SETTINGS = "export PATH=$(echo /usr/lib/postgresql/*/bin):/bin PGDATA=/srv LC_ALL=C; "
+# For an executor, which has the programs of this computer, and the tree at /opt.
+FROM_OPT = ("chmod 711 .; export PGDATA=$PWD/data LC_ALL=C; postgres() { setpriv --reuid 65534 /opt/usr/lib/*/ld-linux*"
+            ' --library-path /opt/usr/lib/*-linux-gnu /opt/usr/lib/postgresql/*/bin/postgres "$@"; }; ')
+CREATE = SETTINGS + "initdb -N -A trust -U u > /dev/null; echo 'create table t (step text)' | postgres --single -F postgres > log 2>&1"
+
+
+def setUpModule() -> None:
+    if not TREE.is_dir():
+        raise unittest.SkipTest(f"needs {TREE}: run tools/debian_servers.sh, or set DEBIAN_TREE")
+    docker_case.start_engine()
+
+
+def insertion(row: str, then: str = "true", settings: str = SETTINGS) -> str:
+    """Commits the row, and prints all."""
+    return (f"{settings} rm -f $PGDATA/postmaster.pid; (echo \"insert into t values ('{row}')\"; echo 'table t'; {then}) |"
+            " postgres --single -F -B 128 -c dynamic_shared_memory_type=mmap postgres")
+
+
+def rows_in(output: str | None) -> list[str]:
+    return re.findall(r'step = "(.*?)"', output or "")
+
+
+class Mesos(VolumeCase):
+    USER = "nobody"
+
+    def flags(self) -> tuple[str, ...]:
+        return ("--isolation", "filesystem/linux", "--images-dir", str(TREE.parent), "--containerizers", "docker,mesos",
+                "--docker-socket", docker_case.Docker.engine.socket)
+
+    def container(self, *volumes: dict) -> dict:
+        return {**super().container(bind("data", "/srv")), "mesos": {"image": {"type": "APPC", "appc": {"name": TREE.name}}}}
+
+    def executor_container(self) -> dict:
+        return super().container(bind(TREE, "/opt", "RO"))
+
+    def setUp(self) -> None:
+        self.start()
+        self.volume = self.create("rows", 200)
+        self.assertEqual(self.result(CREATE, self.volume), "")
+
+    def replace_agent(self) -> None:
+        self.assertEqual(self.agent.process.wait(timeout=60), -signal.SIGKILL)
+        self.agent.stop()
+        self.assertNotIn(self.work.name, Path("/proc/self/mountinfo").read_text(encoding="utf-8"))
+        self.restart()
+        self.forget_old_offers()
+
+    def is_mounted_anywhere(self) -> bool:
+        for table in Path("/proc").glob("[0-9]*"):
+            with contextlib.suppress(OSError):
+                if re.search(rf"{self.work.name}\S*/volumes/", (table / "mountinfo").read_text(errors="replace")):
+                    return True
+        return False
+
+    def test_a_task_keeps_its_rows(self) -> None:
+        rows = []
+        for point in (point for point in POINTS if point.startswith(("launch", "start", "end"))):
+            wait_until(lambda: not list(self.work.glob("agents/*/meta/*/*")))
+            if not point.startswith("end"):
+                arm(self.agent, point)
+            name = self.launch(insertion(point, "sleep 600"), self.volume)
+            if not point.startswith("end"):
+                self.replace_agent()
+            if not point.startswith("launch"):
+                rows.append(point)
+                self.framework.running(name)
+                wait_until(lambda name=name: rows_in(self.agent.output(name)) == rows)
+                self.assertTrue(self.is_mounted_anywhere())
+                if point.startswith("end"):
+                    arm(self.agent, point)
+                self.framework.kill(name, kill_policy={"grace_period": {"nanoseconds": 0}})
+            if point.startswith("end"):
+                self.replace_agent()
+            self.framework.end(name)
+            wait_until(lambda: not self.is_mounted_anywhere())
+        self.assertEqual(rows_in(self.result(insertion("last"), self.volume)), [*rows, "last"])
+
+    def test_an_executor_keeps_its_rows_and_loses_the_mount(self) -> None:
+        executor = self.executor()
+        executor["command"]["user"] = "root"
+
+        def insert(row: str) -> str:
+            return self.launch(insertion(row, settings=FROM_OPT), self.volume, executor=executor)
+
+        rows = ["first"]
+        self.assertIn('step = "first"', self.outcome(insert("first")))
+        self.framework.running(self.launch("# stay", executor=executor))  # An executor that loses all tasks is shut down.
+        for point in (point for point in POINTS if point.startswith(("mount", "unmount"))):
+            self.assertEqual(self.result("ls", executor=executor), "stderr\nstdout\n")
+            arm(self.agent, point)
+            name = insert(point)
+            self.replace_agent()
+            reached = point.startswith("unmount")
+            rows += [point] * reached
+            self.assertEqual(self.framework.end(name)[0], "TASK_FINISHED" if reached else "TASK_LOST", point)
+            self.assertFalse(self.is_mounted_anywhere(), point)
+        self.assertEqual(rows_in(self.outcome(insert("last"))), [*rows, "last"])
+
+
+class Docker(Mesos):
+    def container(self, *volumes: dict) -> dict:
+        return docker("host", volumes=[bind("data", "/srv"), *(bind(TREE / path, "/" + path, "RO") for path in ("usr", "etc/passwd"))])
+
+    def executor_container(self) -> dict:
+        own = [bind(path, path, "RO") for path in ("/usr", "/etc/passwd", self.host)]
+        return docker("host", volumes=[bind(TREE, "/opt", "RO"), *own])
+
+
+if __name__ == "__main__":
+    unittest.main()
