@@ -34,7 +34,8 @@ class Docker(secret_case.InEachContainerizer):
         self.engine.add_busybox("web", ("ENV PATH=/bin", "USER 1234"))
         changing = "echo web:x:1234:1::/:/bin/sh > /etc/passwd; su web -c 'id -u; cat /run/secrets/a'"
         for image, line in {"web": "id -u; cat /run/secrets/a", "busybox": changing}.items():
-            self.assertEqual(self.output(line, container=docker(image, volumes=[mounted(named("password"), "/run/secrets/a")])), "1234\nsesame\n")
+            self.assertEqual(self.output(line, container=docker(image, volumes=[mounted(named("password"), "/run/secrets/a")])),
+                             "1234\nsesame\n")
 
     def test_the_engine_knows_variables_but_no_files(self) -> None:
         self.store("eng/marker", marker := new_marker())

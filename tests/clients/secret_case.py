@@ -44,7 +44,8 @@ def mounted(secret: Json, path: str = "key", mode: str = "RO") -> Json:
 
 
 def health(its: Json) -> Json:
-    return {"type": "COMMAND", "command": its, "delay_seconds": 0, "interval_seconds": 0.2, "grace_period_seconds": 0, "timeout_seconds": 60}
+    return {"type": "COMMAND", "command": its, "delay_seconds": 0, "interval_seconds": 0.2,
+            "grace_period_seconds": 0, "timeout_seconds": 60}
 
 
 def new_marker() -> str:
@@ -120,7 +121,8 @@ class SecretCase(unittest.TestCase):
             found |= {f"{kind} {name}": client.call(name).body for name in READS}
         for root in (self.master.folder.name, self.work, self.logs):
             for path in (Path(folder, name) for folder, _, names in os.walk(root) for name in names):
-                found[f"download of {path}"] = MasterClient(self.agent).send("GET", f"/files/download?path={urllib.parse.quote(str(path))}").body
+                route = f"/files/download?path={urllib.parse.quote(str(path))}"
+                found[route] = MasterClient(self.agent).send("GET", route).body
                 if path.is_file() and not path.is_symlink():
                     with contextlib.suppress(FileNotFoundError):
                         found[str(path)] = path.read_bytes()
@@ -130,7 +132,7 @@ class SecretCase(unittest.TestCase):
             with contextlib.suppress(OSError):
                 found["command lines"] += Path(f"/proc/{process}/cmdline").read_bytes()
                 for children in Path(f"/proc/{process}/task").glob("*/children"):
-                    family += children.read_text(encoding="ascii").split()  # pylint: disable=modified-iterating-list
+                    family += children.read_text(encoding="ascii").split()
         return found
 
 
@@ -154,7 +156,8 @@ class InEachContainerizer(SecretCase):
 
     def test_groups(self) -> None:
         offer, = self.framework.until(lambda: self.framework.offers).values()
-        shared = {"container_path": "all", "mode": "RO", "source": {"type": "SANDBOX_PATH", "sandbox_path": {"type": "PARENT", "path": "key"}}}
+        shared = {"container_path": "all", "mode": "RO",
+                  "source": {"type": "SANDBOX_PATH", "sandbox_path": {"type": "PARENT", "path": "key"}}}
         tasks = [{"name": name, "task_id": {"value": name}, "agent_id": offer["agent_id"], "resources": SMALL,
                   "container": self.container(mounted(inline(name)), shared),
                   "command": command(f"echo $A/$B $(cat {FILE} $MESOS_SANDBOX/all)", **{name: named("password")})}
@@ -188,7 +191,8 @@ class InEachContainerizer(SecretCase):
 
     def test_nested_containers(self) -> None:
         self.launch(command(WAITING, A=inline("a")), mounted(inline("file")))
-        _, output = self.api.session(self.container_id(), f"echo $A $B $(cat {FILE})", environment=command("", B=named("password"))["environment"])
+        _, output = self.api.session(self.container_id(), f"echo $A $B $(cat {FILE})",
+                                     environment=command("", B=named("password"))["environment"])
         self.assertEqual(output.all()[0], b"a sesame file\n")
 
     def end_without_agent(self, signal_to_init: int) -> None:
@@ -228,7 +232,8 @@ class InEachContainerizer(SecretCase):
         places = self.places()
         places["events"] = json.dumps([events.until("TASK_ADDED") for _ in range(3)] + events.until("TASK_UPDATED")).encode()
         places["first event"] = json.dumps(Subscription(self, MasterClient(self.master)).next("SUBSCRIBED")).encode()
-        self.assertLess({"master/state", "agent/state", "master GET_STATE", "agent GET_TASKS", "events", "first event"}, holders(shown, places))
+        self.assertLess({"master/state", "agent/state", "master GET_STATE", "agent GET_TASKS", "events", "first event"},
+                        holders(shown, places))
         self.assertIn(b"/meta/", places["command lines"])
         self.framework.kill(self.name, kill_policy={"grace_period": {"nanoseconds": 0}})
         self.framework.end(self.name)

@@ -52,7 +52,8 @@ class Mesos(secret_case.InEachContainerizer):
         self.store("eng/registry", config)
 
         def pulled(**login: object) -> dict[str, object]:
-            return {"type": "MESOS", "mesos": {"image": {"type": "DOCKER", "cached": False, "docker": {"name": registry.address + "/app", **login}}}}
+            return {"type": "MESOS",
+                    "mesos": {"image": {"type": "DOCKER", "cached": False, "docker": {"name": registry.address + "/app", **login}}}}
 
         self.refused("access denied", "true", container=pulled())
         self.refused("image.docker.config: secret 'none'", "true", container=pulled(config=named("none")))
@@ -97,7 +98,8 @@ class References(SecretCase):
         for link, to in {"eng/out": "../sales/own", "eng/far": self.secrets / "sales/own", "eng/in": "password", "alias": "sales"}.items():
             (self.secrets / link).symlink_to(to)
         os.mkfifo(self.secrets / "eng/pipe")
-        for name, why in {"own": "secret 'own' of role 'eng': not in --secrets-dir", "web/own": "without '/'", "../sales/own": "without '/'",
+        for name, why in {"own": "secret 'own' of role 'eng': not in --secrets-dir", "web/own": "without '/'",
+                          "../sales/own": "without '/'",
                           "..": "begin with '.'", "out": "behind a link", "far": "behind a link", "pipe": "regular file",
                           "password\0": "control characters", "": "name is empty", "a" * 1025: "at most 1024"}.items():
             self.refused(why, command("true", A=named(name)))
@@ -145,7 +147,8 @@ class References(SecretCase):
 
     def test_the_last_variable_of_a_name_counts(self) -> None:
         its = command("echo $A $B", A=inline("secret"), B=named("none"))
-        its["environment"]["variables"] = [{"name": "A", "value": "plain"}, *its["environment"]["variables"], {"name": "B", "value": "plain"}]
+        its["environment"]["variables"] = [{"name": "A", "value": "plain"}, *its["environment"]["variables"],
+                                           {"name": "B", "value": "plain"}]
         self.assertEqual(self.output(its), "secret plain\n")
 
     def test_errors_quote_no_value(self) -> None:
@@ -154,8 +157,10 @@ class References(SecretCase):
             call = call_of("LAUNCH_CONTAINER", container_id=new_id(), command=command("true", A={})).replace(b"{}", secret.encode())
             answer = MasterClient(self.agent).send("POST", "/api/v1", call)
             self.assertEqual((answer.status, holders(marker, {"answer": answer.body})), (400, set()))
-        disk = {"volume_id": "a", "volume_capability": {"access_mode": {"mode": "SINGLE_NODE_WRITER"}}, "node_stage_secrets": {"a": inline(marker)}}
-        self.refused("volume", "true", {**mounted({}), "source": {"type": "CSI_VOLUME", "csi_volume": {"plugin_name": "a", "static_provisioning": disk}}})
+        disk = {"volume_id": "a", "volume_capability": {"access_mode": {"mode": "SINGLE_NODE_WRITER"}},
+                "node_stage_secrets": {"a": inline(marker)}}
+        self.refused("volume", "true",
+                     {**mounted({}), "source": {"type": "CSI_VOLUME", "csi_volume": {"plugin_name": "a", "static_provisioning": disk}}})
         self.assertEqual([name for name in holders(marker, self.places()) if "checkpoint.db" not in name], [])
 
 
