@@ -64,7 +64,7 @@ class Flags(ModuleCase):
             **same("true", "authenticate authenticate_agents authenticate_frameworks authenticate_http authenticate_http_frameworks "
                    "authenticate_http_readwrite authenticate_http_executors strict filter_gpu_resources docker_kill_orphans"),
             **same("0", "authenticate_http_readonly cgroups_enable_cfs cgroups_limit_swap check_agent_port_range_only "
-                   "enforce_container_disk_quota enforce_container_ports"),
+                   "enforce_container_disk_quota enforce_container_ports docker_volume_chown"),
             **same("15secs", "agent_ping_timeout allocation_interval container_disk_watch_interval container_ports_watch_interval "
                    "executor_reregistration_timeout executor_shutdown_grace_period oversubscribed_resources_interval "
                    "qos_correction_interval_min registration_backoff_factor"),

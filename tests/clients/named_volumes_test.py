@@ -11,6 +11,7 @@ import unittest
 sys.path.insert(0, os.path.dirname(__file__))
 
 import images
+from agent_api import AgentApi
 from cluster import meseta, wait_until
 from executor_test import encoded, executor
 from framework import scalar
@@ -46,6 +47,8 @@ class Local(VolumeTest):
         self.launch("member", "echo member >> /srv/a && grep member own/a", {**group, "container": having(named("db", "/srv"))},
                     container=having(named("db", "own")))
         self.update("member", "TASK_FINISHED")
+        api = AgentApi(self, self.agent.port)
+        self.assertEqual(api.wait(api.launch(None, "grep member data/a", container=container)), 0)
         nested = meseta("exec", f"--master=127.0.0.1:{self.master.port}", self.running(named("db")), "--", "cat", "data/a")
         self.assertEqual(nested.stdout, "executor\nmember\n", nested.stderr)
 
@@ -110,6 +113,14 @@ class WithImage(VolumeTest):
                          ["1234:77:775", "0:0:600", "2:1000", "symbolic", "link"])
         self.assertEqual(self.output("cat /db/hard; stat -c %u /new", named("db", "/db"), named("new", "/new"), image="app"),
                          ["image-changed", "1234"])
+
+    def test_a_task_of_airflow_keeps_its_logs(self) -> None:
+        volumes = [named(f"airflow{each}", f"/home/airflow/airflow/{each}/", "local") for each in ("dags", "logs")]
+        container = {**having(*volumes), "docker": {"image": "app", "network": "HOST"},
+                     "tty_info": {"window_size": {"rows": 80, "columns": 80}}}
+        self.launch("dag", "id -u > /home/airflow/airflow/logs/a", container=container)
+        self.update("dag", "TASK_FINISHED")
+        self.assertEqual(self.output("cat data/a", named("airflowlogs")), ["1234"])
 
     def test_another_user_gets_what_it_can_read(self) -> None:
         self.assertEqual(self.output("touch /db/sub/a /db/b && ls /db", named("db", "/db"), image="app", user="nobody"),
