@@ -115,10 +115,10 @@ class WithImage(VolumeTest):
                          ["image-changed", "1234"])
 
     def test_a_task_of_airflow_keeps_its_logs(self) -> None:
-        volumes = [named(f"airflow{each}", f"/home/airflow/airflow/{each}/", "local") for each in ("dags", "logs")]
+        volumes = [named(f"airflow{each}", f"/opt/airflow/{each}/", "local") for each in ("dags", "logs")]
         container = {**having(*volumes), "docker": {"image": "app", "network": "HOST"},
                      "tty_info": {"window_size": {"rows": 80, "columns": 80}}}
-        self.launch("dag", "id -u > /home/airflow/airflow/logs/a", container=container)
+        self.launch("dag", "id -u > /opt/airflow/logs/a", container=container)
         self.update("dag", "TASK_FINISHED")
         self.assertEqual(self.output("cat data/a", named("airflowlogs")), ["1234"])
 
