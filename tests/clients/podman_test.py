@@ -36,7 +36,8 @@ class WithPodman(unittest.TestCase):
     def launch(self, command, image="busybox", privileged=False, volumes=(), **more):
         # Podman's own limits need CAP_SYS_RESOURCE.
         own = parameters(("ulimit", "nofile=1024"), ("ulimit", "nproc=4096"), ("cgroup-parent", "/" + self.engine.cgroups))
-        self.tasks.start("t", command, container=docker(f"{REGISTRY}/{image}", parameters=own, privileged=privileged, volumes=volumes), **more)
+        self.tasks.start("t", command, container=docker(f"{REGISTRY}/{image}", parameters=own, privileged=privileged, volumes=volumes),
+                         **more)
 
     def test_an_image_is_pulled_and_run(self):
         started(self, Registry("ann"))
