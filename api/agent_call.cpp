@@ -6,6 +6,7 @@
 #include "api/codec/message.hpp"
 #include "api/codec/process_io.hpp"
 #include "api/codec/tasks.hpp"
+#include "api/fields/unmet_fields.hpp"
 #include "engine/base/try.hpp"
 #include "mesos/v1/master/master.pb.h"
 
@@ -33,20 +34,14 @@ Result<AgentCall> container_call(AgentCallType type, const Part& part) {
   });
 }
 
-// The first field that asks for more than a process in the parent's container. Empty: none does.
-std::string beyond_nested(const mesos::v1::TaskInfo& task) {
-  const mesos::v1::ContainerInfo& container = task.container();
-  mesos::v1::LinuxInfo wishes = container.linux_info();
-  if (wishes.share_cgroups()) wishes.clear_share_cgroups();
-  if (wishes.share_pid_namespace()) wishes.clear_share_pid_namespace();
-  if (container.has_docker() || container.mesos().has_image()) return "image";
-  if (!container.volumes().empty()) return "volumes";
-  if (!container.network_infos().empty()) return "network_infos";
-  if (container.has_hostname()) return "hostname";
-  if (wishes.ByteSizeLong() > 0) return "linux_info";
-  if (container.has_rlimit_info()) return "rlimit_info";
-  if (!task.limits().empty()) return "limits";
-  return task.command().uris().empty() ? "" : "uris";
+// Refuses what asks for more than a process in the parent's container.
+Result<void> check_nested(const mesos::v1::TaskInfo& task) {
+  ToAgent::LaunchContainer launch;
+  *launch.mutable_command() = task.command();
+  *launch.mutable_container() = task.container();
+  *launch.mutable_limits() = task.limits();
+  return fields::UnmetFields(fields::Subject::NestedContainer, launch.SerializePartialAsString())
+      .check();
 }
 
 template <class Part>
@@ -77,10 +72,8 @@ Result<AgentCall> launch_call(AgentCallType type, const Part& part) {
   if (!call->launch->resources->persistent_volumes().empty()) {
     return refuse("resources: only tasks can use persistent volumes");
   }
-  if (const std::string field = beyond_nested(task); nested && !field.empty()) {
-    call->unsupported =
-        "A nested container runs in the container of its parent, and cannot have its own " + field;
-  }
+  if (!nested) return call;
+  if (const auto met = check_nested(task); !met) call->unsupported = met.error().message;
   return call;
 }
 

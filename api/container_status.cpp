@@ -20,6 +20,17 @@ mesos::v1::NetworkInfo network_info_of(const NetworkStatus& network) {
   return info;
 }
 
+// The message of a status can be its executor's, which frameworks may parse.
+void label_warning(const std::string& warning, mesos::v1::TaskStatus& status) {
+  constexpr const char* kKey = "meseta.warning";
+  for (const mesos::v1::Label& label : status.labels().labels()) {
+    if (label.key() == kKey) return;
+  }
+  mesos::v1::Label& label = *status.mutable_labels()->add_labels();
+  label.set_key(kKey);
+  label.set_value(warning);
+}
+
 }  // namespace
 
 std::string network_json(const NetworkStatus& network) {
@@ -30,6 +41,7 @@ Text with_container(const Text& known, const ContainerFacts& facts) {
   mesos::v1::TaskStatus status;
   static_cast<void>(status.ParsePartialFromString(known.str()));
   if (!status.has_executor_id()) status.mutable_executor_id()->set_value(facts.executor);
+  if (!facts.warning.empty()) label_warning(facts.warning, status);
   auto& container = *status.mutable_container_status();
   if (!container.has_container_id()) {
     container.mutable_container_id()->set_value(facts.container);

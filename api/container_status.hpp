@@ -20,6 +20,9 @@ struct NetworkStatus {
 // The NetworkInfo with the addresses, as JSON.
 [[nodiscard]] std::string network_json(const NetworkStatus& network);
 
+// Begins the message of a status that has ContainerFacts::warning.
+inline constexpr const char* kWarningPrefix = "Warning: ";
+
 struct ContainerFacts {
   std::string executor;   // Id of the executor. A command is its own executor.
   std::string container;  // Id of the container.
@@ -27,6 +30,7 @@ struct ContainerFacts {
   std::optional<std::uint32_t> pid;
   std::string ip;                       // Address of the container, or empty.
   std::vector<NetworkStatus> networks;  // If there are any, they are reported instead of `ip`.
+  std::string warning;  // About the fields that the container runs without, or empty.
 };
 
 // Adds what is missing to `known`, see StatusDetails. Custom executors may have set some of it.

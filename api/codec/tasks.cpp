@@ -7,6 +7,7 @@
 #include "api/codec/numbers.hpp"
 #include "api/codec/process_io.hpp"
 #include "api/codec/supervision.hpp"
+#include "api/fields/unmet_fields.hpp"
 #include "api/task_limits.hpp"
 #include "api/volume_uses.hpp"
 #include "engine/base/try.hpp"
@@ -33,6 +34,16 @@ Text role_of(const Repeated<wire::Resource>& resources, const Text& standard) {
   return standard;
 }
 
+// The agent's launcher does not see the tasks of custom executors, so disks are checked here.
+Result<Resources> requested(const Repeated<wire::Resource>& from) {
+  for (const wire::Resource& resource : from) {
+    if (!resource.has_disk()) continue;
+    const fields::UnmetFields unmet(fields::Subject::Resource, resource.SerializePartialAsString());
+    if (auto met = unmet.check(); !met) return refuse("resources." + met.error().message);
+  }
+  return resources(from);
+}
+
 Refusal no_terminal() {
   return {"container.tty_info: only a command in a container of type MESOS can have a terminal"};
 }
@@ -57,7 +68,7 @@ Result<void> check_command(const wire::CommandInfo& command) {
 }
 
 Result<Ref<ExecutorInfo>> executor_info(const wire::ExecutorInfo& executor) {
-  auto taken = resources(executor.resources());
+  auto taken = requested(executor.resources());
   if (!taken) return refuse_part("executor", taken.error());
   if (executor.container().has_tty_info()) return refuse_part("executor", no_terminal());
   const bool custom = executor.type() != wire::ExecutorInfo::DEFAULT;
@@ -147,6 +158,10 @@ Result<Operation::Content> shrink(const wire::Offer::Operation::ShrinkVolume& fr
 
 Result<Operation::Content> content(const wire::Offer::Operation& from,
                                    const TaskDefaults& defaults) {
+  if (from.type() != wire::Offer::Operation::LAUNCH &&
+      from.type() != wire::Offer::Operation::LAUNCH_GROUP) {
+    TRY(fields::UnmetFields(fields::Subject::Operation, from.SerializePartialAsString()).check());
+  }
   switch (from.type()) {
     case wire::Offer::Operation::LAUNCH:
       return launch(from.launch(), defaults);
@@ -182,7 +197,7 @@ Text user_of(const wire::TaskInfo& task, const Text& user) {
 }  // namespace
 
 Result<Ref<TaskInfo>> task_info(const wire::TaskInfo& task, const TaskDefaults& defaults) {
-  auto taken = resources(task.resources());
+  auto taken = requested(task.resources());
   TRY(taken);
   if (!task.limits().empty()) TRY(check_limits(task, *taken));
   if (const wire::ContainerInfo& container = task.container(); container.has_tty_info()) {

@@ -170,7 +170,8 @@ class Containers(ModuleCase):
             launch(framework, name, "echo ${IMAGE:-none}", **more)
             self.assertEqual(cluster.first_line(name), name)
         status = launch(framework, "checked", "true", health_check={"type": "COMMAND", "command": {"value": "true"}}, **IMAGE)
-        self.assertIn("wrapper: a module cannot provide checks by a command; mesos: container.mesos.image: needs", status["message"])
+        self.assertIn("wrapper: health_check.command.value: needs --containerizers=mesos; mesos: container.mesos.image: needs",
+                      status["message"])
 
     def test_a_containerizer_after_mesos_gets_the_images(self) -> None:
         cluster = self.logging(*FAST, *self.modules, "--containerizers", "mesos,wrapper", "--docker-registry", "127.0.0.1:1")

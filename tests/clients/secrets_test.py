@@ -189,7 +189,7 @@ class Flags(ModuleCase):
 
     def test_a_containerizer_module_gets_none(self) -> None:
         ran = execute({"command": command("true", A=inline("a"))}, "--containerizers", "wrapper", *loading(wrapper={}))
-        self.assertIn("a module cannot provide secrets", ran.stderr)
+        self.assertIn("command.environment.variables.type: needs --containerizers=mesos", ran.stderr)
 
     def test_the_history_of_services_has_none(self) -> None:
         marker, history = new_marker(), self.folder / "history"

@@ -166,6 +166,10 @@ class Wrapper final : public Keeper<ContainerizerModule> {
                   *std::move(made)};
     for (const auto& [name, value] : container.environment)
       launch.command.emplace_back("GIVEN_").append(name).append("=").append(value);
+    std::string& volumes = launch.command.emplace_back("VOLUMES=");
+    for (const ContainerMount& volume : container.volumes) {
+      volumes += volume.source + ":" + volume.target + (volume.read_only ? ":ro " : ":rw ");
+    }
     launch.command.insert(launch.command.end(), container.command.begin(), container.command.end());
     return launch;
   }

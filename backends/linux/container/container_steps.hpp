@@ -2,6 +2,7 @@
 //
 //     prepare    makes the sandbox, and plans the container with the isolators
 //     mount      lets a plugin mount a volume; `unmount` follows after `wait`
+//     fields     only as a failure: the container runs without a field that it has
 //     launch     writes the plan down, connects the network, and starts the init
 //     isolate    makes cgroups and namespaces
 //     pull       pulls or unpacks the image; left out if none is needed

@@ -40,6 +40,34 @@ Result<void> check_capabilities(std::string_view isolation, const IsolationOptio
   return refuse("--effective-capabilities: expected some of --bounding-capabilities");
 }
 
+api::fields::Column column_of(const Containerizer& containerizer) {
+  using enum api::fields::Column;
+  const std::string_view name = containerizer.name();
+  if (name == kMesos) return Mesos;
+  if (name == kDocker) return Docker;
+  return name == "process" ? Process : Module;
+}
+
+// If not, it says so itself, and the other fields do not matter.
+bool runs_type(const Containerizer& containerizer, const api::Container& wants) {
+  return (containerizer.name() == kDocker) == (wants.type == api::Container::Type::Docker);
+}
+
+Preparation prepare_by(const Containerizer& containerizer, const ContainerConfig& container,
+                       const api::fields::UnmetFields& fields) {
+  const api::fields::Column column = column_of(containerizer);
+  if (const auto met = fields.check(column); !met && runs_type(containerizer, container.wants)) {
+    return {.answer = Preparation::Answer::PassedOn, .why = met.error().message};
+  }
+  Preparation preparation = containerizer.prepare(container);
+  // That flag alone would not help.
+  if (column == api::fields::Column::Process &&
+      preparation.why.find("--isolation") != std::string::npos) {
+    preparation.why += ", and --containerizers=mesos";
+  }
+  return preparation;
+}
+
 }  // namespace
 
 Result<Containerizers::Factory> Containerizers::make(std::string_view names,
@@ -88,6 +116,9 @@ Result<Containerizers::Factory> Containerizers::make(std::string_view names,
   return [tried, isolations = std::array{*std::move(mesos), *std::move(process)}, options, engine](
              Reactor& reactor, const std::string& init) {
     auto made = std::make_shared<Containerizers>();
+    made->isolates_gpus_ = engine.gpus != nullptr;
+    made->of_mesos_ = isolations[0];
+    made->of_process_ = isolations[1];
     made->default_container_ = options.otherwise;
     made->named_volumes_ = options.named_volumes;
     for (std::size_t i = 0; i < isolations.size(); ++i) {
@@ -118,11 +149,13 @@ Result<void> Containerizers::check_programs(const std::string& names, const std:
                 ", which is missing; build Meseta with -DMESETA_DOCKER=ON");
 }
 
-Result<Containerizers::Accepted> Containerizers::prepare(const ContainerConfig& container) const {
+Result<Containerizers::Accepted> Containerizers::prepare(
+    const ContainerConfig& container, const api::fields::UnmetFields& fields) const {
+  TRY(fields.check());
   if (!container.wants.impossible.empty()) return refuse(container.wants.impossible);
   std::string why;
   for (Containerizer* const each : tried_) {
-    Preparation preparation = each->prepare(container);
+    Preparation preparation = prepare_by(*each, container, fields);
     if (preparation.answer == Preparation::Answer::Accepted) {
       return Accepted{each, std::move(preparation.plan)};
     }
@@ -130,6 +163,35 @@ Result<Containerizers::Accepted> Containerizers::prepare(const ContainerConfig& 
     if (preparation.answer == Preparation::Answer::Refused) break;
   }
   return refuse(why);
+}
+
+const Containerizer* Containerizers::foresee(const ContainerConfig& container,
+                                             const api::fields::UnmetFields& fields) const {
+  using api::fields::Column;
+  const Containerizer* module = nullptr;
+  const Containerizer* linking = nullptr;  // Some volumes become links when there is a sandbox.
+  for (const Containerizer* const each : tried_) {
+    const Column column = column_of(*each);
+    if (!runs_type(*each, container.wants) || !fields.check(column)) continue;
+    if (linking == nullptr && !container.wants.volumes.empty()) linking = each;
+    if (column == Column::Mesos && !of_mesos_->check(container.wants)) continue;
+    if (column == Column::Process && !of_process_->check(container.wants)) continue;
+    if (column != Column::Module) return module == nullptr ? each : nullptr;
+    module = each;  // All modules have the same warnings.
+  }
+  return module == nullptr ? linking : module;
+}
+
+std::vector<std::string> Containerizers::warnings(const Containerizer& chosen,
+                                                  const ContainerConfig& container,
+                                                  const api::fields::UnmetFields& fields) const {
+  std::vector<std::string> all = fields.warnings(column_of(chosen));
+  if (container.has_gpus && !isolates_gpus_) {
+    all.emplace_back("resources: gpus are only counted: cards of its own need --isolation=gpu/cdi");
+  }
+  if (chosen.name() != kMesos) return all;
+  for (std::string& text : of_mesos_->warnings(container)) all.push_back(std::move(text));
+  return all;
 }
 
 void Containerizers::sweep(const std::string& work) const {

@@ -18,6 +18,7 @@
 #include <string_view>
 #include <vector>
 
+#include "api/fields/unmet_fields.hpp"
 #include "backends/linux/containerizers/containerizer.hpp"
 #include "backends/linux/containerizers/docker/request.hpp"
 #include "backends/linux/containerizers/isolation.hpp"
@@ -45,7 +46,15 @@ class Containerizers {
     std::any plan;
   };
   // Refused: says why each containerizer did not take it. Any thread may call it.
-  [[nodiscard]] Result<Accepted> prepare(const ContainerConfig& container) const;
+  [[nodiscard]] Result<Accepted> prepare(const ContainerConfig& container,
+                                         const api::fields::UnmetFields& fields = {}) const;
+  // The one that prepare() will choose, if it chooses any. Null: that is up to a module.
+  [[nodiscard]] const Containerizer* foresee(const ContainerConfig& container,
+                                             const api::fields::UnmetFields& fields) const;
+  // About what the container asks for and `chosen` ignores. It needs no sandbox.
+  [[nodiscard]] std::vector<std::string> warnings(const Containerizer& chosen,
+                                                  const ContainerConfig& container,
+                                                  const api::fields::UnmetFields& fields) const;
   // The one that runs the container of that folder.
   [[nodiscard]] Containerizer& of(const TaskFolder& folder) const;
   // See Containerizer::sweep(). Without the Docker engine it has nothing to do.
@@ -61,7 +70,10 @@ class Containerizers {
   std::vector<std::unique_ptr<Containerizer>> all_;
   std::vector<Containerizer*> tried_;
   NamedVolumeOptions named_volumes_;
+  std::shared_ptr<const Isolation> of_mesos_;
+  std::shared_ptr<const Isolation> of_process_;
   api::Container default_container_;
+  bool isolates_gpus_ = false;
   bool sweeps_ = false;
 };
 

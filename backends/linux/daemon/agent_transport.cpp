@@ -14,6 +14,7 @@ void AgentTransport::send(NodeId from, SessionId session, Body message) {
     const std::string executor = status.details ? api::executor_in(status.details->known) : "";
     status.details =
         completed({from, {status.framework, status.task}}, status.state, status.details, executor);
+    add_warning(from, status);
     changes_.note(from, status);
     message = bodies_.make(Update{std::move(status)});
   } else if (message.is<RegisterAgent>()) {
@@ -46,6 +47,15 @@ Ref<StatusDetails> AgentTransport::completed(const Key& task, TaskState state,
   all.known = api::with_container(all.known, found->second.facts);
   if (is_terminal(state) && !std::exchange(found->second.ended, true)) forget_later(task);
   return make_ref(std::move(all));
+}
+
+// Also to TASK_RUNNING, because many frameworks show nothing of TASK_STARTING.
+void AgentTransport::add_warning(NodeId agent, StatusUpdate& status) const {
+  const bool begins = status.state == TaskState::Starting || status.state == TaskState::Running;
+  if (!begins || status.reason != StatusReason::None || !status.message.empty()) return;
+  const auto known = tasks_.find({agent, {status.framework, status.task}});
+  if (known == tasks_.end() || known->second.facts.warning.empty()) return;
+  status.message = Text(api::kWarningPrefix + known->second.facts.warning);
 }
 
 void AgentTransport::forget_later(const Key& task) {

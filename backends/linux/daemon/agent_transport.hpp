@@ -53,6 +53,7 @@ class AgentTransport final : public Transport {
   [[nodiscard]] Ref<StatusDetails> completed(const Key& task, TaskState state,
                                              const Ref<StatusDetails>& details,
                                              const std::string& executor);
+  void add_warning(NodeId agent, StatusUpdate& status) const;
   void forget_later(const Key& task);
 
   Transport& next_;

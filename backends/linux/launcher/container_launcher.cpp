@@ -123,6 +123,10 @@ void ContainerLauncher::launch(NodeId agent, const RunTask& run) {
             .parent = container_name(container.parent),
             .executor = launch->place.executor,
             .may_have_volumes = !container.persistent.empty()};
+  // TASK_STARTING is sent before the container is prepared.
+  if (const Containerizer* const likely = containerizers_->foresee(container, launch->fields)) {
+    task.warnings = containerizers_->warnings(*likely, container, launch->fields);
+  }
   tasks_.insert_or_assign(key, std::move(task));
   if (make_room_ && DiskRoom::of(launch->place.work).full()) {
     return make_room_([this, key, number, later = *std::move(launch)]() mutable {
@@ -174,7 +178,8 @@ Result<TaskLaunch> ContainerLauncher::describe_launch(NodeId agent, const RunTas
                     .framework = run.owner ? api::write_framework(*run.owner) : "",
                     .containerizers = containerizers_,
                     .launch = std::move(launch),
-                    .tokens = std::move(tokens)};
+                    .tokens = std::move(tokens),
+                    .fields = api::fields::UnmetFields(*run.task)};
 }
 
 void ContainerLauncher::prepared(const Key& key, std::uint64_t launch,
@@ -194,6 +199,10 @@ void ContainerLauncher::begin(const Key& key, Task& task, TaskLaunch::Ready read
     return mount_volumes(key, std::move(ready));
   }
   task.containerizer = ready.containerizer;
+  task.warnings = std::move(ready.warnings);
+  for (const std::string& warning : task.warnings) {
+    report_steps(key, task.container, {.container = {}, .list = {{"fields", {}, warning}}});
+  }
   task.containerizer->launch(std::move(ready.launch), std::move(ready.plan),
                              callbacks(key, task.container));
   watch(key, task);
@@ -262,7 +271,12 @@ void ContainerLauncher::report_steps(const Key& key, const std::string& containe
 }
 
 void ContainerLauncher::ended(const Key& key, const std::string& container, ContainerEnd end) {
-  if (find(key, container) == nullptr) return;
+  const Task* const known = find(key, container);
+  if (known == nullptr) return;
+  if (known->outlives && !known->warnings.empty()) {
+    if (auto facts = find_container(key.agent, {key.framework, key.task}, {}))
+      warned_[key] = *std::move(facts);
+  }
   Task task = std::move(tasks_.extract(key).mapped());
   if (task.eviction && end.killed) end.limitation = task.eviction;
   if (task.started) {
@@ -356,6 +370,7 @@ void ContainerLauncher::recover(NodeId agent, FrameworkId framework, const Text&
 void ContainerLauncher::reap(NodeId agent, FrameworkId framework, const Text& task) {
   const Key key{agent, framework, task};
   Agent& host = agents_.at(agent);
+  warned_.erase(key);
   host.parents.reaped({framework, task});
   const TaskFolder folder(host.work, framework, task);
   if (!folder.exists()) return;
@@ -400,10 +415,16 @@ std::optional<api::ContainerFacts> ContainerLauncher::find_container(
   if (found == tasks_.end() && !executor.empty()) {
     found = tasks_.find({agent, task.framework, process_name(Text(executor))});
   }
-  if (found == tasks_.end()) return std::nullopt;
+  if (found == tasks_.end()) {
+    const auto over = warned_.find({agent, task.framework, task.name});
+    return over == warned_.end() ? std::nullopt : std::optional(over->second);
+  }
   const Task& its = found->second;
   api::ContainerFacts facts{
       .executor = its.executor, .container = its.container, .parent = its.parent};
+  for (const std::string& warning : its.warnings) {
+    facts.warning.append(facts.warning.empty() ? "" : "; ").append(warning);
+  }
   if (its.containerizer == nullptr) return facts;
   if (const auto status = its.containerizer->known_status(its.container)) {
     if (status->pid) facts.pid = static_cast<std::uint32_t>(*status->pid);

@@ -105,7 +105,8 @@ class ContainerLauncher final : public HostLauncher {
     bool started = false;                          // Whether its program runs.
     bool had_cpus_max = false;
     std::optional<Limitation> eviction;
-    bool may_have_volumes = true;  // Persistent ones.
+    bool may_have_volumes = true;       // Persistent ones.
+    std::vector<std::string> warnings;  // About ignored fields; none if the task was recovered.
   };
 
   [[nodiscard]] Result<TaskLaunch> describe_launch(NodeId agent, const RunTask& run) const;
@@ -136,6 +137,9 @@ class ContainerLauncher final : public HostLauncher {
   MakeRoom make_room_;
   std::map<NodeId, Agent> agents_;
   std::map<Key, Task> tasks_;
+  // Checkpointed tasks with a warning, from their end until they are reaped. A short task can end
+  // before its first status is durable and sent.
+  std::map<Key, api::ContainerFacts> warned_;
   std::uint64_t launches_ = 0;
 };
 

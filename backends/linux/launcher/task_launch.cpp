@@ -47,7 +47,7 @@ Result<TaskLaunch::Ready> TaskLaunch::prepare_in(const std::string& sandbox,
   }
   auto named = NamedVolumes::take_from(ready.container, containerizers->named_volumes());
   TRY(named);
-  auto accepted = containerizers->prepare(ready.container);
+  auto accepted = containerizers->prepare(ready.container, fields);
   TRY(accepted);
   if (!named->local.empty()) {
     TRY(named->make_local(ready.container, place.framework.empty() ? "" : ready.container.role,
@@ -61,8 +61,9 @@ Result<TaskLaunch::Ready> TaskLaunch::prepare_in(const std::string& sandbox,
                                  .outlives = ready.survival.has_value()});
   TRY(made);
   fault_point("launch: folder made");
+  auto warnings = containerizers->warnings(*accepted->containerizer, ready.container, fields);
   return Ready{std::move(ready), accepted->containerizer, std::move(accepted->plan),
-               *std::move(named)};
+               *std::move(named), std::move(warnings)};
 }
 
 }  // namespace meseta

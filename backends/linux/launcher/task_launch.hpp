@@ -24,12 +24,14 @@ struct TaskLaunch {
   std::shared_ptr<const Containerizers> containerizers;
   ContainerLaunch launch;                // Without what is only known when there is a sandbox.
   std::optional<ExecutorTokens> tokens;  // To give an executor its token; none: it is a command.
+  api::fields::UnmetFields fields;
 
   struct Ready {
     ContainerLaunch launch;
     Containerizer* containerizer = nullptr;
     std::any plan;
     NamedVolumes named;
+    std::vector<std::string> warnings;
   };
   [[nodiscard]] Result<Ready> prepare(ContainerSteps& steps) const;
 

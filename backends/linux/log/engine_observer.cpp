@@ -27,7 +27,13 @@ void EngineObserver::container_step(const ContainerEvent& event) {
   if (!failed && !log_.writes(LogLevel::Debug)) return;
   const std::string framework = to_string(event.task.framework);
   const std::string took = std::to_string(step.took / microseconds(1));
-  if (failed) {
+  if (step.name == "fields") {
+    log_.write(LogLevel::Warning, "field_ignored",
+               {{"framework", framework},
+                {"task", event.task.name.str()},
+                {"container", event.container},
+                {"why", step.failure}});
+  } else if (failed) {
     log_.write(LogLevel::Warning, "container_failed",
                {{"framework", framework},
                 {"task", event.task.name.str()},

@@ -5,6 +5,7 @@
 #include <cstdio>
 #include <cstring>
 
+#include "api/container_status.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/linux/cluster/task_output.hpp"
 #include "engine/base/try.hpp"
@@ -121,6 +122,8 @@ void SingleTask::update(const StatusUpdate& status, Time now, Calls& calls) {
     return calls.wake(now + kExitStatusWait);
   }
   if (status.state == TaskState::Running && !follower_.joinable()) {
+    if (status.message.view().starts_with(api::kWarningPrefix))
+      complain(without_controls(status.message.str()));
     follower_ = std::thread(&SingleTask::follow, this, masters_->copy(), framework_.id(),
                             framework_.agent_id(status.agent));
   }

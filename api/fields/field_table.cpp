@@ -1,0 +1,419 @@
+#include "api/fields/field_table.hpp"
+
+namespace meseta::api::fields {
+
+namespace {
+
+using Cells = std::array<Cell, kColumns>;  // mesos, docker, process, a module
+using Why = std::string_view;
+
+constexpr Cell kApplied{Outcome::Applied};
+constexpr Cell kPassed{Outcome::Passed};
+constexpr Cell kNoEffect{Outcome::NoEffect};
+constexpr Cell kDepends{Outcome::Depends};
+constexpr Cell refused(Why why) { return {Outcome::Refused, why}; }
+constexpr Cell warned(Why why) { return {Outcome::Warned, why}; }
+constexpr Cells all(Cell cell) { return {cell, cell, cell, cell}; }
+constexpr Row see(std::string_view path, Subject parts) { return {path, {}, {}, parts}; }
+
+constexpr Why kNeedsMesos = "needs --containerizers=mesos";
+constexpr Why kNeedsDocker = "needs --containerizers=docker and the type DOCKER";
+constexpr Why kNeedsTypeMesos = "needs --containerizers=mesos and the type MESOS";
+constexpr Cell kLacks = refused(kNeedsMesos);
+constexpr Cell kSkips = warned(kNeedsMesos);
+
+constexpr Cells kAlways = all(kApplied);
+constexpr Cells kNever = all(kNoEffect);
+constexpr Cells kHandedOn = all(kPassed);
+constexpr Cells kShownToModules{kApplied, kApplied, kApplied, kPassed};
+constexpr Cells kNotByModules{kApplied, kApplied, kApplied, kLacks};
+constexpr Cells kContainedOrRefused{kApplied, kApplied, kLacks, kLacks};
+constexpr Cells kContainedOrWarned{kApplied, kApplied, kSkips, kSkips};
+constexpr Cells kMounted{kApplied, kApplied, kLacks, kPassed};
+constexpr Cells kDockerOrWarned{warned(kNeedsDocker), kApplied, warned(kNeedsDocker),
+                                warned(kNeedsDocker)};
+constexpr Cells kDockerOrRefused{refused(kNeedsDocker), kApplied, refused(kNeedsDocker),
+                                 refused(kNeedsDocker)};
+constexpr Cells kMostlyDocker{kDepends, kApplied, refused(kNeedsDocker), refused(kNeedsDocker)};
+constexpr Cells kOfAnyVolume{kApplied, kApplied, kDepends, kPassed};
+constexpr Cell kForPlugins{Outcome::Warned, "needs a network with a name", "network_infos.name",
+                           Outcome::Passed};
+constexpr Cells kForCniPlugins{kForPlugins, warned(kNeedsTypeMesos), kSkips, kSkips};
+
+constexpr std::string_view kShown = "shown in the state";
+
+constexpr auto kTask = std::to_array<Row>({
+    {"name", kNever, kShown},
+    {"task_id", kAlways},
+    {"agent_id", kAlways, "must be that of the offers"},
+    see("resources", Subject::Resource),
+    {"limits", kContainedOrWarned, "`mesos` needs `cgroups/cpu` and `cgroups/mem`, or it warns"},
+    see("command", Subject::Command),
+    see("executor", Subject::CustomExecutor),
+    see("container", Subject::Container),
+    see("health_check", Subject::HealthCheck),
+    see("check", Subject::Check),
+    {"kill_policy", kAlways},
+    {"max_completion_time", kAlways},
+    {"data", kNever, "only a custom executor reads it"},
+    {"labels", kNever,
+     "shown in the state and to modules. `meseta.ignore_image_user` has [an "
+     "effect](../containers/images.md)"},
+    {"discovery", kNever, kShown},
+});
+
+constexpr Cell without_shell(Outcome outcome) {
+  return {Outcome::Warned, "needs shell=false", "shell=false", outcome};
+}
+
+constexpr auto kCommand = std::to_array<Row>({
+    {"value", kShownToModules},
+    {"shell", kShownToModules},
+    {"shell=false", kShownToModules},
+    {"arguments",
+     {without_shell(Outcome::Applied), kApplied, without_shell(Outcome::Applied),
+      without_shell(Outcome::Passed)}},
+    {"user", kAlways, "another user than the agent's needs root"},
+    see("environment.variables", Subject::Variable),
+    {"uris.value", kAlways},
+    {"uris.executable", kAlways},
+    {"uris.extract", kAlways},
+    {"uris.cache", kAlways},
+    {"uris.output_file", kAlways},
+});
+
+constexpr auto kVariable = std::to_array<Row>({
+    {"name", kShownToModules},
+    {"value", kShownToModules},
+    {"type", kNotByModules},
+    see("secret", Subject::Secret),
+});
+
+constexpr auto kSecret = std::to_array<Row>({
+    {"type", kNotByModules},
+    {"value", kNotByModules},
+    {"reference.name", kNotByModules, "needs `--secrets-dir` or a module"},
+    {"reference.key", kNotByModules},
+});
+
+constexpr auto kContainer = std::to_array<Row>({
+    {"type", kAlways, "`docker` runs the type DOCKER, the others the type MESOS"},
+    see("volumes", Subject::Volume),
+    see("mesos.image", Subject::Image),
+    {"hostname", kContainedOrWarned, "Docker refuses it in the host's network"},
+    {"docker.image", kMounted, "with the type MESOS, `mesos.image` must be unset or the same"},
+    {"docker.force_pull_image", kContainedOrWarned},
+    {"docker.volume_driver", kContainedOrRefused},
+    {"docker.network", {kNoEffect, kApplied, kNoEffect, kNoEffect}},
+    {"docker.network=BRIDGE", kDockerOrRefused},
+    {"docker.network=NONE", kDockerOrRefused},
+    {"docker.network=USER", kMostlyDocker, "`mesos` refuses it unless `network_infos` has a name"},
+    {"docker.port_mappings.{host_port,container_port,protocol}", kDockerOrWarned},
+    {"docker.privileged", kDockerOrWarned},
+    {"docker.parameters.{key,value}", kMostlyDocker,
+     "`mesos` warns of a `volume` for Docker's socket, and refuses the others"},
+    {"network_infos.name",
+     {kApplied,
+      {Outcome::Warned, "Docker needs the network USER", "docker.network=USER", Outcome::Applied},
+      kSkips,
+      kLacks},
+     "`process`, and `mesos` without `network/cni`, warn of `default` and `host`, and refuse other "
+     "names"},
+    {"network_infos.port_mappings.{host_port,container_port,protocol}", kContainedOrWarned,
+     "`mesos` needs a `name`, or it warns"},
+    {"network_infos.ip_addresses", kForCniPlugins, "Docker has the parameter `ip`"},
+    {"network_infos.groups", kForCniPlugins},
+    {"network_infos.labels", {kPassed, kNoEffect, kNoEffect, kNoEffect}},
+    {"linux_info.capability_info", kContainedOrRefused},
+    {"linux_info.effective_capabilities", kContainedOrRefused},
+    {"linux_info.bounding_capabilities", kContainedOrRefused},
+    {"linux_info.seccomp.profile_name", kContainedOrRefused, "needs `--seccomp-config-dir`"},
+    {"linux_info.seccomp.unconfined", {kApplied, kApplied, kNoEffect, kSkips}},
+    {"linux_info.share_pid_namespace", {kApplied, kApplied, kNoEffect, kSkips}},
+    {"linux_info.share_pid_namespace=false", kContainedOrRefused},
+    {"linux_info.ipc_mode", {kApplied, kApplied, kNoEffect, kSkips}},
+    {"linux_info.ipc_mode=PRIVATE", kContainedOrRefused},
+    {"linux_info.shm_size", kContainedOrWarned},
+    {"linux_info.share_cgroups", kNever},
+    {"linux_info.share_cgroups=true", all(warned("containers never share their cgroups"))},
+    {"rlimit_info.rlimits.{type,soft,hard}", kContainedOrRefused},
+    {"tty_info", {kApplied, refused(kNeedsTypeMesos), kApplied, kApplied}, "refused for executors"},
+    {"tty_info.window_size.{rows,columns}",
+     {kApplied, refused(kNeedsTypeMesos), kApplied, kApplied}},
+});
+
+constexpr auto kVolume = std::to_array<Row>({
+    {"container_path", kOfAnyVolume, "see the source"},
+    {"mode", kOfAnyVolume, "see the source"},
+    {"host_path", kMounted, "a relative one is in the sandbox, which modules refuse"},
+    {"image",
+     all(refused("a volume cannot come from an image; fetch its files with command.uris"))},
+    {"source.type", kOfAnyVolume, "see the source"},
+    {"source.host_path.path", kMounted},
+    {"source.host_path.mount_propagation", kContainedOrRefused},
+    {"source.host_path.mount_propagation.mode=BIDIRECTIONAL", kDockerOrRefused},
+    {"source.sandbox_path.{type,path}",
+     {kApplied, kApplied, kDepends, kLacks},
+     "`process` refuses all but a persistent volume of the group's executor"},
+    {"source.docker_volume.name", kContainedOrRefused},
+    {"source.docker_volume.driver", kContainedOrRefused},
+    {"source.docker_volume.driver_options", {kPassed, kPassed, kLacks, kLacks}},
+    {"source.secret",
+     {kApplied, kApplied, kDepends, kLacks},
+     "`process` refuses it if the agent runs as root",
+     Subject::Secret},
+    {"source.csi_volume", all(refused("there are no CSI plugins; use a docker_volume"))},
+});
+
+constexpr Cell kOtherImage = warned("Docker runs docker.image");
+
+constexpr auto kImage = std::to_array<Row>({
+    {"type", kNever, "`docker` or `appc` decides"},
+    {"docker.name",
+     {kApplied,
+      {Outcome::Warned, kOtherImage.why, "docker.config", Outcome::NoEffect},
+      kLacks,
+      kPassed}},
+    {"docker.config", kContainedOrWarned, {}, Subject::Secret},
+    {"docker.credential", all(warned("logins are in docker.config or --docker-config"))},
+    {"appc.name", {kApplied, kOtherImage, kLacks, kPassed}, "`mesos` needs it in `--images-dir`"},
+    {"appc.id",
+     all(refused("the id of an Appc image cannot be verified; use a Docker image with a digest"))},
+    {"appc.labels", all(warned("an Appc image is found by its name"))},
+    {"cached", {kApplied, kOtherImage, kSkips, kSkips}},
+});
+
+constexpr auto kHealthCheck = std::to_array<Row>({
+    {"type", kAlways},
+    {"type=COMMAND", kNotByModules},
+    see("command", Subject::CheckCommand),
+    {"http.port", kAlways},
+    {"http.path", kAlways},
+    {"http.scheme", kAlways},
+    {"http.protocol", kAlways, "a Docker container with its own address is asked there"},
+    {"http.statuses", all(warned("200 to 399 are healthy"))},
+    {"tcp.port", kAlways},
+    {"tcp.protocol", kAlways},
+    {"delay_seconds", kAlways},
+    {"interval_seconds", kAlways},
+    {"timeout_seconds", kAlways},
+    {"grace_period_seconds", kAlways},
+    {"consecutive_failures", kAlways},
+});
+
+constexpr auto kCheck = std::to_array<Row>({
+    {"type", kAlways},
+    {"type=COMMAND", kNotByModules},
+    see("command.command", Subject::CheckCommand),
+    {"http.port", kAlways},
+    {"http.path", kAlways},
+    {"tcp.port", kAlways},
+    {"delay_seconds", kAlways},
+    {"interval_seconds", kAlways},
+    {"timeout_seconds", kAlways},
+});
+
+constexpr auto kCheckCommand = std::to_array<Row>({
+    {"value", kNotByModules},
+    {"shell", kNotByModules},
+    {"arguments", kNotByModules, "no effect with the shell"},
+    {"environment.variables.{name,value}", kNotByModules},
+    {"environment.variables.type", kNotByModules},
+    {"environment.variables.secret", kNotByModules, {}, Subject::Secret},
+    {"user", all(warned("a check has the user of its task"))},
+    {"uris", all(warned("a check has the files of its task"))},
+});
+
+constexpr std::string_view kOwnFramework = "it belongs to the framework that launches it";
+
+constexpr auto kCustomExecutor = std::to_array<Row>({
+    {"type", kAlways},
+    {"executor_id", kAlways},
+    {"framework_id", kNever, kOwnFramework},
+    see("resources", Subject::Resource),
+    see("command", Subject::Command),
+    see("container", Subject::Container),
+    {"shutdown_grace_period", kAlways},
+    {"data", kHandedOn},
+    {"name", kHandedOn},
+    {"source", kHandedOn},
+    {"labels", kHandedOn},
+    {"discovery", kHandedOn},
+});
+
+constexpr auto kCustomTask = std::to_array<Row>({
+    {"name", kHandedOn},
+    {"task_id", kAlways},
+    {"agent_id", kAlways},
+    see("resources", Subject::Resource),
+    {"limits",
+     {kApplied, kApplied, kPassed, kPassed},
+     "the container of the executor gets their sum"},
+    see("executor", Subject::CustomExecutor),
+    {"command", kHandedOn, "only a task of a group can have one"},
+    {"container", kHandedOn, "the task runs in the container of the executor"},
+    {"health_check", kHandedOn},
+    {"check", kHandedOn},
+    {"kill_policy", kHandedOn},
+    {"max_completion_time", kHandedOn},
+    {"data", kHandedOn},
+    {"labels", kHandedOn},
+    {"discovery", kHandedOn},
+});
+
+constexpr auto kDefaultExecutor = std::to_array<Row>({
+    {"type", kAlways},
+    {"executor_id", kAlways},
+    {"framework_id", kNever, kOwnFramework},
+    see("resources", Subject::Resource),
+    {"command", all(warned("only an executor of the type CUSTOM has a process"))},
+    {"container", {}, "its tasks inherit it", Subject::Container},
+    {"shutdown_grace_period", all(warned("each task has its kill_policy"))},
+    {"data", kNever},
+    {"name", kNever, kShown},
+    {"source", kNever, kShown},
+    {"labels", kNever, kShown},
+    {"discovery", kNever},
+});
+
+constexpr Cells kOfParent = all(refused("a nested container has that of its parent"));
+
+constexpr auto kNestedContainer = std::to_array<Row>({
+    {"container_id.{value,parent}", kAlways},
+    {"resources", kNever, "it uses those of its parent"},
+    {"limits", kOfParent},
+    {"command.value", kAlways},
+    {"command.shell", kAlways},
+    {"command.arguments", kAlways, "no effect with the shell"},
+    {"command.user", kAlways},
+    {"command.environment.variables.{name,value}", kAlways},
+    {"command.environment.variables.type", kAlways},
+    {"command.environment.variables.secret", kAlways, {}, Subject::Secret},
+    {"command.uris", kOfParent},
+    {"container.type", kNever},
+    {"container.tty_info.window_size.{rows,columns}", kAlways},
+    {"container.docker", kOfParent},
+    {"container.mesos.image", kOfParent},
+    {"container.volumes", kOfParent},
+    {"container.hostname", kOfParent},
+    {"container.network_infos", kOfParent},
+    {"container.rlimit_info", kOfParent},
+    {"container.linux_info.capability_info", kOfParent},
+    {"container.linux_info.effective_capabilities", kOfParent},
+    {"container.linux_info.bounding_capabilities", kOfParent},
+    {"container.linux_info.seccomp", kOfParent},
+    {"container.linux_info.shm_size", kOfParent},
+    {"container.linux_info.ipc_mode", kNever},
+    {"container.linux_info.ipc_mode=PRIVATE", kOfParent},
+    {"container.linux_info.share_pid_namespace", kNever},
+    {"container.linux_info.share_pid_namespace=false", kOfParent},
+    {"container.linux_info.share_cgroups", kNever},
+    {"container.linux_info.share_cgroups=false", kOfParent},
+});
+
+constexpr std::string_view kAsOffered = "must be as in the offer";
+constexpr Cells kOnItsDisk =
+    all(refused("a persistent volume is a folder of its disk; use container.volumes"));
+
+constexpr auto kResource = std::to_array<Row>({
+    {"name", kAlways,
+     "[isolators](../containers/isolation.md) enforce the amounts; `gpus` without theirs get a "
+     "warning"},
+    {"type", kAlways},
+    {"scalar", kAlways},
+    {"ranges.range.{begin,end}", kAlways},
+    {"set", kAlways},
+    {"allocation_info", kAlways, kAsOffered},
+    {"role", kAlways, "only without `reservations`"},
+    {"reservation.principal", kAlways},
+    {"reservation.labels", kAlways},
+    {"reservation.role", kNever, "only `reservations` has one"},
+    {"reservation.type", kNever, "it is DYNAMIC"},
+    {"reservations.type", kAlways},
+    {"reservations.role", kAlways},
+    {"reservations.principal", kAlways},
+    {"reservations.labels", kAlways},
+    {"revocable", kAlways, kAsOffered},
+    {"provider_id", kAlways, kAsOffered},
+    {"shared", kAlways},
+    {"disk.persistence.id", kNotByModules},
+    {"disk.persistence.principal", kAlways},
+    {"disk.volume.container_path", kNotByModules},
+    {"disk.volume.mode", kNotByModules, "RO needs root"},
+    {"disk.volume.host_path", kOnItsDisk},
+    {"disk.volume.image", kOnItsDisk},
+    {"disk.volume.source", kOnItsDisk},
+    {"disk.source.type", kAlways, kAsOffered},
+    {"disk.source.path", kAlways, kAsOffered},
+    {"disk.source.mount", kAlways, kAsOffered},
+    {"disk.source.id", kAlways, kAsOffered},
+    {"disk.source.profile", kAlways, kAsOffered},
+    {"disk.source.vendor", kAlways, kAsOffered},
+    {"disk.source.metadata", kAlways, kAsOffered},
+});
+
+constexpr Cells kNeedsProviders =
+    all(refused("there are no resource providers; name disks in --resources"));
+
+constexpr auto kOperation = std::to_array<Row>({
+    {"type", kAlways},
+    {"id", kAlways, "refused for launches"},
+    see("launch.task_infos", Subject::Task),
+    {"launch_group.executor", {}, "or a [custom one](#custom-executor)", Subject::DefaultExecutor},
+    see("launch_group.task_group.tasks", Subject::Task),
+    {"reserve.resources", kAlways, {}, Subject::Resource},
+    {"reserve.source", kAlways, {}, Subject::Resource},
+    {"unreserve.resources", kAlways, {}, Subject::Resource},
+    {"create.volumes", kAlways, {}, Subject::Resource},
+    {"create.volumes.disk.volume.mode=RO",
+     all(refused("a new volume is RW; a task can ask for RO"))},
+    {"destroy.volumes", kAlways, {}, Subject::Resource},
+    {"grow_volume.volume", kAlways, {}, Subject::Resource},
+    {"grow_volume.addition", kAlways, {}, Subject::Resource},
+    {"shrink_volume.volume", kAlways, {}, Subject::Resource},
+    {"shrink_volume.subtract", kAlways},
+    {"create_disk", kNeedsProviders},
+    {"destroy_disk", kNeedsProviders},
+});
+
+constexpr auto kFramework = std::to_array<Row>({
+    {"id", kAlways},
+    {"name", kNever, kShown},
+    {"user", kAlways},
+    {"principal", kAlways},
+    {"role", kAlways},
+    {"roles", kAlways},
+    {"failover_timeout", kAlways},
+    {"checkpoint", kAlways},
+    {"capabilities", kAlways},
+    {"offer_filters", kAlways},
+    {"hostname", kNever, kShown},
+    {"webui_url", kNever, kShown},
+    {"labels", kNever, kShown},
+});
+
+constexpr auto kSections = std::to_array<Section>({
+    {Subject::Task, "Task", "TaskInfo", kTask},
+    {Subject::Command, "Command", "CommandInfo", kCommand},
+    {Subject::Variable, "Variable", "Environment.Variable", kVariable},
+    {Subject::Secret, "Secret", "Secret", kSecret},
+    {Subject::Container, "Container", "ContainerInfo", kContainer},
+    {Subject::Volume, "Volume", "Volume", kVolume},
+    {Subject::Image, "Image", "Image", kImage},
+    {Subject::HealthCheck, "Health check", "HealthCheck", kHealthCheck},
+    {Subject::Check, "Check", "CheckInfo", kCheck},
+    {Subject::CheckCommand, "Command of a check", "CommandInfo", kCheckCommand},
+    {Subject::CustomExecutor, "Custom executor", "ExecutorInfo", kCustomExecutor},
+    {Subject::CustomTask, "Task of a custom executor", "TaskInfo", kCustomTask},
+    {Subject::DefaultExecutor, "Default executor", "ExecutorInfo", kDefaultExecutor},
+    {Subject::NestedContainer, "Nested container", "agent.Call.LaunchContainer", kNestedContainer},
+    {Subject::Resource, "Resource", "Resource", kResource},
+    {Subject::Operation, "Operation", "Offer.Operation", kOperation},
+    {Subject::Framework, "Framework", "FrameworkInfo", kFramework},
+});
+
+}  // namespace
+
+std::span<const Section> sections() { return kSections; }
+
+}  // namespace meseta::api::fields
