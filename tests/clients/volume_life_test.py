@@ -229,6 +229,10 @@ class OnDisksThatFail(VolumeLife):
             self.restart()
             self.assertEqual(self.states(), {"data": "missing"})
             self.await_report("missing", 1)
+            framework = self.accept(self.launch(volume, "touch data/new"))
+            status = framework.state_of("t", "TASK_FAILED", "TASK_FINISHED")
+            framework.call("TEARDOWN")
+            self.assertIn("no disk is mounted" if kind == "MOUNT" else "No such file", status.get("message", ""))
             if kind == "PATH":
                 self.assertIn("mount the disk", self.refusal("CREATE_VOLUMES", volume_on(space(4, kind, disk.folder), "second")))
             self.assertEqual(os.listdir(disk.folder), [])

@@ -16,6 +16,7 @@
 #include "backends/linux/container/mounts.hpp"
 #include "backends/linux/os/access_list.hpp"
 #include "backends/linux/os/descriptor.hpp"
+#include "backends/linux/volumes/volume_store.hpp"
 #include "engine/base/try.hpp"
 
 namespace meseta {
@@ -116,6 +117,7 @@ Result<PlannedVolume> place_of_volume(const PersistentVolume& volume, const std:
   if (error) return refuse(place.error("its folder " + folder + ": " + error.message()));
   if (place.whole_disk && volume.root.empty())
     return refuse(place.error("its MOUNT disk has no root"));
+  TRY(check_volume_is_ready(work, volume));
   TRY(check_place_paths(place));
   return place;
 }
