@@ -180,10 +180,7 @@ void read_line(ContainerPlan& plan, Words& words) {
     return;
   }
   for (std::size_t kind = 0; kind < kMounts.size(); ++kind) {
-    if (name == kMounts[kind]) {
-      plan.mounts.push_back(read_mount(kind, words));
-      return;
-    }
+    if (name == kMounts[kind]) return plan.mounts.push_back(read_mount(kind, words));
   }
   for (std::size_t list = 0; list < kLists.size(); ++list) {
     if (name == kLists[list]) return lists_of(plan)[list]->push_back(words.text());
