@@ -245,7 +245,7 @@ class Plugins(CniTest):
         self.network("chain", self.plugin("a", ADD="""echo '{"ips": [{"address": "fd00::2/64"}]}'; exit"""),
                      {**self.plugin("b"), "args": {"own": [1.5, None, True]}})
         self.start(*self.flags)
-        container = joining("chain", groups=["web"], ip_addresses=[{"ip_address": "10.0.0.9"}],
+        container = joining("chain", groups=["web"], ip_addresses=[{"protocol": "IPv4", "ip_address": "10.0.0.9"}],
                             labels={"labels": [{"key": "app", "value": 'a"b'}]})
         self.output("task", "true", container)
         self.assertEqual(self.calls(), ["ADD a", "ADD b", "DEL b", "DEL a"])
