@@ -1,5 +1,7 @@
 #include "api/client_task.hpp"
 
+#include <algorithm>
+
 #include "api/codec/message.hpp"
 #include "api/codec/resources.hpp"
 #include "api/json/json.hpp"
@@ -16,7 +18,7 @@ void add_scalar(mesos::v1::TaskInfo& task, const char* name, double amount) {
   resource.mutable_scalar()->set_value(amount);
 }
 
-void write_container(const Container& container, mesos::v1::TaskInfo& task) {
+void write_docker(const Container& container, mesos::v1::TaskInfo& task) {
   using Docker = mesos::v1::ContainerInfo::DockerInfo;
   auto& to = *task.mutable_container();
   to.set_type(mesos::v1::ContainerInfo::DOCKER);
@@ -40,19 +42,58 @@ void write_container(const Container& container, mesos::v1::TaskInfo& task) {
     range.set_begin(port.host);
     range.set_end(port.host);
   }
-  for (const Container::Volume& volume : container.volumes) {
-    auto& mount = *to.add_volumes();
-    mount.set_host_path(volume.path);
-    mount.set_container_path(volume.target);
-    mount.set_mode(volume.read_only ? mesos::v1::Volume::RO : mesos::v1::Volume::RW);
+}
+
+void refer_to_secret(const std::string& name, mesos::v1::Secret& secret) {
+  secret.set_type(mesos::v1::Secret::REFERENCE);
+  secret.mutable_reference()->set_name(name);
+}
+
+void write_client_volume(const Container::Volume& volume, mesos::v1::Volume& to) {
+  to.set_container_path(volume.target);
+  to.set_mode(volume.read_only ? mesos::v1::Volume::RO : mesos::v1::Volume::RW);
+  if (volume.from == Container::Volume::From::Secret) {
+    to.mutable_source()->set_type(mesos::v1::Volume::Source::SECRET);
+    refer_to_secret(volume.path, *to.mutable_source()->mutable_secret());
+  } else if (!volume.path.empty()) {
+    to.set_host_path(volume.path);
   }
+}
+
+void write_container(const Container& container, mesos::v1::TaskInfo& task) {
+  auto& to = *task.mutable_container();
+  to.set_type(mesos::v1::ContainerInfo::MESOS);
+  if (container.type == Container::Type::Docker) {
+    write_docker(container, task);
+  } else if (!container.image.empty()) {
+    auto& image = *to.mutable_mesos()->mutable_image();
+    image.set_type(mesos::v1::Image::DOCKER);
+    image.mutable_docker()->set_name(container.image);
+  }
+  for (const Container::Volume& volume : container.volumes)
+    write_client_volume(volume, *to.add_volumes());
+}
+
+// A persistent volume lies in the sandbox. A second volume shows it at an absolute path.
+void write_persistent(const ClientTask::Persistent& persistent, mesos::v1::TaskInfo& task) {
+  const auto& [volume, target, read_only] = persistent;
+  const std::string inside = target.starts_with('/') ? volume.disk->container_path.str() : target;
+  write(Resources(volume), ResourceForm(), *task.mutable_resources());
+  write_client_volume({.target = inside, .read_only = read_only},
+                      *task.mutable_resources()->rbegin()->mutable_disk()->mutable_volume());
+  if (inside == target) return;
+  if (!task.has_container()) write_container({}, task);
+  write_client_volume({.path = inside, .target = target, .read_only = read_only},
+                      *task.mutable_container()->add_volumes());
 }
 
 void write_client_task(const ClientTask& task, mesos::v1::TaskInfo& to) {
   to.set_name(task.name);
   to.mutable_task_id()->set_value(task.name);
-  if (task.docker) write_container(*task.docker, to);
-  if (task.docker && task.command.empty()) {
+  to.mutable_agent_id()->set_value(task.agent);
+  if (task.container) write_container(*task.container, to);
+  for (const ClientTask::Persistent& volume : task.persistent) write_persistent(volume, to);
+  if (task.container && !task.container->image.empty() && task.command.empty()) {
     to.mutable_command()->set_shell(false);  // The image has a command.
   } else {
     to.mutable_command()->set_value(task.command);
@@ -62,6 +103,12 @@ void write_client_task(const ClientTask& task, mesos::v1::TaskInfo& to) {
     auto& variable = *to.mutable_command()->mutable_environment()->add_variables();
     variable.set_name(name);
     variable.set_value(value);
+  }
+  for (const auto& [name, secret] : task.secrets) {
+    auto& variable = *to.mutable_command()->mutable_environment()->add_variables();
+    variable.set_name(name);
+    variable.set_type(mesos::v1::Environment::Variable::SECRET);
+    refer_to_secret(secret, *variable.mutable_secret());
   }
   if (task.cpus > 0) add_scalar(to, "cpus", task.cpus);
   if (task.mem > 0) add_scalar(to, "mem", task.mem);
@@ -107,25 +154,34 @@ Result<DescribedTask> described(const mesos::v1::TaskInfo& task) {
 
 std::optional<std::string> DescribedTask::info_for(const Resources& offered) const {
   if (offered.contains(resources)) return info;
-  if (!amounts) return std::nullopt;
+  const Resources volumes = resources.persistent_volumes();
+  if (!amounts || !offered.contains(volumes)) return std::nullopt;
+  const Quantities rest = (resources - volumes).quantities();
   const auto usable = [](const Resource& one) {
     return one.kind == ValueKind::Scalar && one.divisible() && !one.revocable;
   };
-  const Resources share = offered.filter(usable).shrink_to(resources.quantities());
-  if (!share.contains(resources.quantities())) return std::nullopt;
+  const Resources share = offered.filter(usable).shrink_to(rest);
+  if (!share.contains(rest)) return std::nullopt;
   mesos::v1::TaskInfo task;
   static_cast<void>(task.ParseFromString(info));
-  task.clear_resources();
-  write(share, ResourceForm(), *task.mutable_resources());
+  auto& list = *task.mutable_resources();
+  const auto is_amount = [](const mesos::v1::Resource& one) {
+    return !one.disk().has_persistence();
+  };
+  list.erase(std::remove_if(list.begin(), list.end(), is_amount), list.end());
+  write(share, ResourceForm(), list);
   return task.SerializeAsString();
 }
 
 Result<DescribedTask> describe(const ClientTask& task) {
   mesos::v1::TaskInfo info;
   write_client_task(task, info);
-  info.mutable_agent_id()->set_value("");
   auto made = described(info);
-  if (made) made->amounts = true;
+  TRY(made);
+  made->amounts = true;
+  // Offers have the container_path with which a volume was created.
+  made->resources -= made->resources.persistent_volumes();
+  for (const ClientTask::Persistent& each : task.persistent) made->resources.add(each.volume);
   return made;
 }
 

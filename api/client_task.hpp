@@ -18,10 +18,20 @@ struct ClientTask {
   std::string command;  // For the shell.
   double cpus = 0;
   double mem = 0;  // Megabytes.
-  double gpus = 0;
   std::string user;  // Empty: the user of the framework.
   std::vector<std::pair<std::string, std::string>> environment;
-  std::optional<Container> docker;  // Only its image, network, ports and volumes are used.
+  // Only its type, image, network, ports and volumes are used. The `path` of a secret is its name.
+  std::optional<Container> container;
+  double gpus = 0;
+  std::vector<std::pair<std::string, std::string>> secrets;  // Variables, and names of secrets.
+
+  struct Persistent {
+    Resource volume;
+    std::string target;  // In the sandbox, or absolute.
+    bool read_only = false;
+  };
+  std::vector<Persistent> persistent;
+  std::string agent;  // The only one on which it may run. Empty: any agent.
 };
 
 // A task with any fields that the API has.

@@ -208,6 +208,7 @@ class FrameworkCodec::Writer {
           {Capability::PARTITION_AWARE, info.partition_aware},
           {Capability::GPU_RESOURCES, info.capabilities.gpu_resources},
           {Capability::REVOCABLE_RESOURCES, info.capabilities.revocable_resources},
+          {Capability::SHARED_RESOURCES, info.capabilities.shared_resources},
           {Capability::REGION_AWARE, info.capabilities.region_aware}}) {
       if (has) to.add_capabilities()->set_type(capability);
     }

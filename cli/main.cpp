@@ -25,7 +25,8 @@ int main(int argc, char** argv) {
   }
   for (const std::vector<cli::Command>& group :
        {cli::service_change_commands(), cli::quota_commands(), cli::weights_commands(),
-        cli::reservation_commands(), cli::drain_commands(), cli::maintenance_commands(),
+        cli::reservation_commands(), std::vector{cli::volumes_command()},
+        cli::volume_change_commands(), cli::drain_commands(), cli::maintenance_commands(),
         cli::access_commands(), cli::scenario_commands(),
         std::vector{cli::teardown_command(), cli::top_command(), cli::events_command(),
                     cli::why_command()}}) {

@@ -15,7 +15,7 @@
 #include "cli/flags/json_flag.hpp"
 #include "cli/flags/module_flags.hpp"
 #include "cli/linux/cluster/cluster.hpp"
-#include "cli/linux/cluster/docker_flags.hpp"
+#include "cli/linux/cluster/container_flags.hpp"
 #include "cli/linux/cluster/single_task.hpp"
 #include "cli/linux/options/detected_gpus.hpp"
 #include "cli/linux/options/option_flags.hpp"
@@ -24,6 +24,7 @@
 #include "engine/base/try.hpp"
 #include "engine/resources/json_value.hpp"
 #include "engine/resources/quantity.hpp"
+#include "text/screen.hpp"
 
 namespace meseta::cli {
 
@@ -56,6 +57,24 @@ const CommandLine kExecuteLine{
          .value = "NAME=VALUE",
          .help = "Environment variable of the task.",
          .repeatable = true},
+        {.name = "secret",
+         .value = "VARIABLE=SECRET",
+         .help =
+             "Environment variable with a secret of the role, which the agent finds by its name.",
+         .repeatable = true},
+        {.name = "secret-file",
+         .value = "SECRET:PATH",
+         .help = "File with such a secret.",
+         .repeatable = true},
+        {.name = "persistent-volume",
+         .value = "NAME:PATH[:ro]",
+         .help = "Persistent volume of the role, and its path in the sandbox or in the container. "
+                 "The task runs on its agent.",
+         .repeatable = true},
+        {.name = "agent",
+         .value = "AGENT",
+         .help = "Id or hostname of the agent to run on.",
+         .standard = "any"},
         {.name = "user",
          .value = "NAME",
          .help = "User that the task runs as.",
@@ -63,9 +82,12 @@ const CommandLine kExecuteLine{
         {.name = "docker-image",
          .value = "NAME",
          .help = "Docker image to run the task in. Without --command it runs what the image says."},
+        {.name = "image",
+         .value = "NAME",
+         .help = "Image to run the task in, without a Docker engine."},
         {.name = "volume",
          .value = "HOST:CONTAINER[:ro]",
-         .help = "Folder of the agent that the Docker container sees.",
+         .help = "Folder of the agent that the container sees.",
          .repeatable = true},
         {.name = "port",
          .value = "HOST:CONTAINER",
@@ -106,6 +128,7 @@ Result<int> run_task(Result<MasterQuery> masters, const api::DescribedTask& task
   TRY(masters);
   options.framework.capabilities.gpu_resources = task.resources.gpus() > Quantity{};
   options.framework.capabilities.revocable_resources = !task.resources.revocable().empty();
+  options.framework.capabilities.shared_resources = !task.resources.shared().empty();
   return SingleTask(*std::move(masters), task, std::move(options)).run([] {
     const sigset_t signals = termination_signals();
     constexpr timespec kNoWait{};
@@ -150,8 +173,9 @@ Result<double> amount_of(const Flags& flags, const std::string& name, double sta
 }
 
 Result<api::DescribedTask> described_task(const Flags& flags, const api::ClientTask& standard) {
-  for (const char* const name : {"command", "name", "cpus", "mem", "gpus", "env", "user",
-                                 "docker-image", "volume", "port", "network"}) {
+  for (const char* const name :
+       {"command", "name", "cpus", "mem", "env", "user", "docker-image", "volume", "port",
+        "network", "image", "gpus", "secret", "secret-file", "persistent-volume", "agent"}) {
     if (flags.has(name)) {
       return refuse("--task and --" + std::string(name) + " cannot be combined");
     }
@@ -179,8 +203,8 @@ Result<api::DescribedTask> task_of(const Flags& flags) {
                        .command = flags.get("command").value_or(""),
                        .cpus = *cpus,
                        .mem = *mem,
-                       .user = flags.get("user").value_or("")};
-  task.gpus = *gpus;
+                       .user = flags.get("user").value_or(""),
+                       .gpus = *gpus};
   for (const std::string& variable : flags.all("env")) {
     const std::size_t end = variable.find('=');
     if (end == 0 || end == std::string::npos) {
@@ -189,11 +213,12 @@ Result<api::DescribedTask> task_of(const Flags& flags) {
     task.environment.emplace_back(variable.substr(0, end), variable.substr(end + 1));
   }
   if (flags.has("task")) return described_task(flags, task);
-  auto docker = docker_of(flags);
-  TRY(docker);
-  task.docker = *std::move(docker);
-  if (flags.has("command") || task.docker) return api::describe(task);
-  return refuse("missing --command or --task; expected for example --command 'echo hello'");
+  TRY(read_container_flags(flags, task));
+  if (!flags.has("command") && !flags.has("docker-image") && !flags.has("image")) {
+    return refuse("missing --command or --task; expected for example --command 'echo hello'");
+  }
+  TRY(read_place_flags(flags, task));
+  return api::describe(task);
 }
 
 // The options of containers are for a cluster of its own: other agents have theirs.
@@ -251,7 +276,7 @@ void warn_of_unused(const Flags& flags) {
 
 int execute(const Flags& flags) {
   const auto task = task_of(flags);
-  if (!task) return bad_input(task.error().message);
+  if (!task) return bad_input(without_controls(task.error().message));
   const auto options = task_options_of(flags);
   if (!options) return bad_input(options.error().message);
   const auto master = flags.get("master");

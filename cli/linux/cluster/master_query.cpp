@@ -221,11 +221,15 @@ Result<HttpClient> MasterQuery::agent(const std::string& id) {
   const std::vector<Json> agents = list_in(*page, "slaves");
   if (agents.empty())
     return refuse("the agent " + id + " of this task is not connected to the master");
-  const std::string pid = text_in(agents.front(), "pid");  // `slave(1)@IP:PORT`
+  return agent_in(agents.front());
+}
+
+Result<HttpClient> MasterQuery::agent_in(Json entry) {
+  const std::string pid = text_in(entry, "pid");  // `slave(1)@IP:PORT`
   agent_path_ = "/" + pid.substr(0, pid.find('@'));
   std::string address = pid.substr(pid.find('@') + 1);
   // An agent that listens on all addresses is found by its hostname.
-  if (address.starts_with("0.0.0.0:")) address.replace(0, 7, text_in(agents.front(), "hostname"));
+  if (address.starts_with("0.0.0.0:")) address.replace(0, 7, text_in(entry, "hostname"));
   return HttpClient::of(address, caller_, {.answer = timeout_});
 }
 

@@ -68,6 +68,8 @@ class MasterQuery {
 
   // A client for the agent with this id.
   [[nodiscard]] Result<HttpClient> agent(const std::string& id);
+  // The same for an agent in the page /slaves.
+  [[nodiscard]] Result<HttpClient> agent_in(Json entry);
   // Where the agent of the latest such call has its own pages, as in `/slave(1)`.
   [[nodiscard]] const std::string& agent_path() const { return agent_path_; }
   // That of --credential, or empty.

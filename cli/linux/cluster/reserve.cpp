@@ -1,25 +1,13 @@
 // `meseta reserve`, `unreserve` and `reservations`: resources of an agent that only one role gets.
+#include "cli/linux/cluster/agent_resources.hpp"
 #include "cli/linux/cluster/cluster.hpp"
-#include "cli/linux/cluster/known_agent.hpp"
 #include "cli/linux/cluster/master_command.hpp"
 #include "engine/base/try.hpp"
-#include "engine/resources/compact_json.hpp"
-#include "engine/resources/json_form.hpp"
 #include "engine/resources/text_form.hpp"
 
 namespace meseta::cli {
 
 namespace {
-
-Result<Resources> reserved_on(Json agent) {
-  Resources all;
-  for (const auto& [role, list] : members_in(agent, "reserved_resources_full")) {
-    const auto some = parse_resources_json(simdjson::minify(list));
-    if (!some) return refuse("invalid reservation in /slaves: " + some.error().message);
-    all += *some;
-  }
-  return all;
-}
 
 bool is_dynamic(const Resource& resource) {
   return resource.reservations->back().type == ReservationType::Dynamic;
@@ -51,12 +39,8 @@ struct ReservationRequest {
 };
 
 Result<ReservationRequest> reservation_request(MasterQuery& master, const Flags& flags) {
-  const auto role = flags.get("role");
-  if (!role) return refuse("missing role; expected --role ROLE");
-  if (*role == kEverybody) return invalid_value("--role", *role, "another role than the default");
-  if (const auto valid = validate_role(*role); !valid) {
-    return refuse(quoted_value("--role", *role) + ": " + valid.error().message);
-  }
+  const auto role = reserving_role(flags);
+  TRY(role);
   const std::string text = flags.get("resources").value_or("");
   const auto amounts = parse_resources(text);
   if (!amounts) return refuse(quoted_value("--resources", text) + ": " + amounts.error().message);
@@ -66,10 +50,6 @@ Result<ReservationRequest> reservation_request(MasterQuery& master, const Flags&
   const auto agent = find_agent(master, flags.argument());
   TRY(agent);
   return ReservationRequest{*role, *amounts, *agent};
-}
-
-std::string reservation_json(const KnownAgent& agent, const Resources& resources) {
-  return json_object({{"agent_id", agent.id_json()}, {"resources", to_json(resources)}});
 }
 
 Result<std::string> reserve(MasterQuery& master, const Flags& flags) {

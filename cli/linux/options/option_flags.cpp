@@ -38,16 +38,6 @@ std::string mesos_text(Duration span) {
   return span.ns == 0 ? "0secs" : exact_text(without_sign(span.ns), kUnits);
 }
 
-std::optional<std::uint64_t> parse_bytes(const std::string& text, std::uint64_t max) {
-  const std::size_t end = std::min(text.find_first_not_of("0123456789"), text.size());
-  const auto number = parse_number("", text.substr(0, end));
-  const std::string name = end == text.size() ? "B" : text.substr(end);
-  for (const auto& [size, unit] : kByteUnits) {
-    if (number && name == unit && *number <= max / size) return *number * size;
-  }
-  return std::nullopt;
-}
-
 std::string range_text(Span span) { return brief(span.min) + " to " + brief(span.max); }
 
 std::string show_optional(const std::optional<Duration>& span) {
@@ -110,6 +100,16 @@ OptionFlag count_flag(std::string name, std::string help, Field<std::uint32_t> f
                       .range = std::to_string(range.min) + " to " + std::to_string(range.max)},
                      read,
                      [field](Daemon::Options options) { return std::to_string(field(options)); });
+}
+
+std::optional<std::uint64_t> parse_bytes(const std::string& text, std::uint64_t max) {
+  const std::size_t end = std::min(text.find_first_not_of("0123456789"), text.size());
+  const auto number = parse_number("", text.substr(0, end));
+  const std::string name = end == text.size() ? "B" : text.substr(end);
+  for (const auto& [size, unit] : kByteUnits) {
+    if (number && name == unit && *number <= max / size) return *number * size;
+  }
+  return std::nullopt;
 }
 
 OptionFlag bytes_flag(std::string name, std::string help, Field<std::int64_t> field, Range range) {

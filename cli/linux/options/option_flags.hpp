@@ -105,4 +105,7 @@ void show_other_flags(const CommandLine& line, const Flags& flags, Daemon::Optio
 // Creates the modules that `isolation` and `containerizers` name.
 [[nodiscard]] Result<void> add_container_modules(Daemon::Options& options);
 
+// `32MB`, or a number of bytes. None: another text, or more than `max`.
+[[nodiscard]] std::optional<std::uint64_t> parse_bytes(const std::string& text, std::uint64_t max);
+
 }  // namespace meseta::cli

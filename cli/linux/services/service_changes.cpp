@@ -1,8 +1,5 @@
 // `meseta scale`, `restart`, `rollback` and `down`: changes of services that run.
-#include <unistd.h>
-
 #include <algorithm>
-#include <iostream>
 
 #include "cli/flags/exit_status.hpp"
 #include "cli/linux/cluster/master_command.hpp"
@@ -44,17 +41,15 @@ Result<services::Change> change_in(const std::string& argument, ChangeKind kind)
   return change;
 }
 
-// Asks only where a person sees the question and can answer it.
 Result<void> confirm_removal_of_all(const StateFolder& folder) {
-  if (tcgetpgrp(STDIN_FILENO) != getpgrp() || isatty(STDERR_FILENO) == 0) return {};
+  if (!can_ask()) return {};
   const auto report = folder.report();
   TRY(report);
   if (report->services.empty()) return {};
-  std::cerr << "Remove all services and jobs (" << report->services.size() << ") of the cluster at "
-            << without_controls(report->framework.masters) << "? [y/N] ";
-  std::string answer;
-  std::getline(std::cin, answer);
-  if (same_name(answer, "y") || same_name(answer, "yes")) return {};
+  const std::string question = "Remove all services and jobs (" +
+                               std::to_string(report->services.size()) + ") of the cluster at " +
+                               report->framework.masters + "?";
+  if (agrees(question)) return {};
   return refuse("nothing was removed");
 }
 
