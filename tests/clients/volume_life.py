@@ -56,7 +56,7 @@ class VolumeLife(unittest.TestCase):
 
     def folder(self, volume: Json) -> Path:
         source = volume["disk"].get("source")
-        root = Path(source[source["type"].lower()]["root"]) if source else self.work
+        root = Path(source[source["type"].lower()]["root"]) if source else Path(self.agent.folder.name)
         return root if source and "mount" in source else root / "volumes/roles/eng db" / volume["disk"]["persistence"]["id"]
 
     def call(self, name: str, **arguments: Json) -> Answer:

@@ -113,7 +113,7 @@ class VolumeCase(unittest.TestCase):
 
     def folder(self, volume: dict) -> Path:
         kind = volume["disk"].get("source", {}).get("type", "").lower()
-        root = self.host / kind if kind else next(self.work.glob("agents/*"))
+        root = self.host / kind if kind else self.work
         return root if kind == "mount" else root / "volumes/roles/db one" / volume["disk"]["persistence"]["id"]
 
     def task(self, line: str, *resources: dict, volumes: tuple[dict, ...] = (), executor: dict | None = None, **command: Any) -> dict:

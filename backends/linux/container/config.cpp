@@ -43,7 +43,6 @@ ContainerConfig config_of(const TaskInfo& task, const api::Container& otherwise)
   if (!config.persistent.empty() || (task.executor && !task.executor->resources.simple())) {
     config.persistent = persistent_volumes_of_container(task);
   }
-  config.of_executor = !task.command;
   config.role = task.role.str();
   config.wants = api::container_of(task, otherwise);
   config.labels = api::labels_of_process(task);

@@ -35,11 +35,10 @@ struct ContainerConfig {
   std::string role;                       // To which its resources are allocated; empty: none.
   std::vector<PersistentVolume> persistent;
   std::vector<PlannedVolume> places;  // Of these: see volumes/volume_places.hpp.
-  bool of_executor = false;           // A custom one, whose tasks can bring more volumes.
 
   bool has_gpus = false;
   std::vector<std::uint32_t> cards;  // The numbers of those that it has, whole or in part.
-  bool is_executor = false;          // Its resources change with its tasks.
+  bool is_executor = false;          // A custom one. Its resources change with its tasks.
 
   // For modules: see NewContainer.
   api::Labels labels;

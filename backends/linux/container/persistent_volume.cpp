@@ -36,7 +36,10 @@ std::vector<PersistentVolume> volumes_as_asked(const Resources& resources, const
 }  // namespace
 
 std::string PersistentVolume::folder(const std::string& work) const {
-  std::string disk = root.starts_with('/') ? root : work + (root.empty() ? "" : "/") + root;
+  constexpr std::string_view kFirstAgent = "/agents/0";
+  const std::string home =
+      work.substr(0, work.size() - (work.ends_with(kFirstAgent) ? kFirstAgent.size() : 0));
+  std::string disk = root.starts_with('/') ? root : home + (root.empty() ? "" : "/") + root;
   if (source == DiskSource::Mount) return disk;
   std::string name = role;
   std::replace(name.begin(), name.end(), '/', ' ');

@@ -15,7 +15,7 @@ struct PersistentVolume {
   std::string role;  // For which it is reserved.
   std::string id;
   DiskSource source = DiskSource::Root;
-  std::string root;    // Of a Path or Mount disk. A relative one is below the agent's folder.
+  std::string root;    // Of a Path or Mount disk. A relative one is below WORK.
   std::string target;  // Its `container_path`.
   std::int64_t bytes = 0;
   bool shared = false;
@@ -28,7 +28,8 @@ struct PersistentVolume {
   };
   Holder holder = Holder::Container;
 
-  // Where Mesos has its data. `work`: the agent's folder.
+  // Where Mesos has its data. `work` is the agent's folder. WORK is --work-dir for the first agent
+  // of a process, and `work` for the others.
   //
   //     root disk   WORK/volumes/roles/ROLE/ID, with a space for each slash of the role
   //     PATH        ROOT/volumes/roles/ROLE/ID

@@ -41,7 +41,7 @@ Result<void> EngineIsolator::prepare(const ContainerConfig& container, Container
   plan.folder = options_.sandbox_folder;
   if (!options_.volume_quota) return {};
   return options_.volume_quota->prepare(
-      {.places = container.places, .of_executor = container.of_executor}, plan);
+      {.places = container.places, .is_executor = container.is_executor}, plan);
 }
 
 std::optional<Limitation> EngineIsolator::inspect(const ContainerPlan& plan) const {
