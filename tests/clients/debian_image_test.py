@@ -90,13 +90,13 @@ def recipes() -> dict[str, tuple[bytes, dict[str, Any]]]:
             "java", "-XshowSettings:properties", "-Xlog:gc+init,gc+heap+exit", "sun.rmi.registry.RegistryImpl"]})}
 
 
-def save_images(path: str) -> None:
+def save_images(path: str, named: dict[str, tuple[bytes, dict[str, Any]]]) -> None:
     """One archive as `docker save` writes it, in which the images share the layer of Debian."""
     with tempfile.NamedTemporaryFile() as base, tarfile.open(path, "w") as archive:
         subprocess.run(["tar", "-cf", base.name, "--numeric-owner", *(f"--exclude={part}" for part in UNUSED), "-C", TREE, "."], check=True)
         debian = "sha256:" + hashlib.file_digest(base, "sha256").hexdigest()
         files, images = {}, []
-        for name, (own, config) in recipes().items():
+        for name, (own, config) in named.items():
             files[f"{name}.tar"] = own
             files[f"{name}.json"] = json.dumps({
                 "architecture": ARCHITECTURE, "os": "linux", "config": {"Entrypoint": ["/start"], "Env": [f"PATH={PATH}"], **config},
@@ -165,7 +165,7 @@ class Servers(unittest.TestCase):
         enter_own_network()
         cls.engine = cls.enterClassContext(contextlib.closing(Engine()))
         images = cls.enterClassContext(tempfile.TemporaryDirectory(prefix="meseta-"))
-        save_images(images + "/servers.tar")
+        save_images(images + "/servers.tar", recipes())
         cls.engine.client("load", "--input", images + "/servers.tar").check_returncode()
         cls.cluster = cls.enterClassContext(contextlib.closing(Cluster(
             "--containerizers", "docker,mesos", "--docker-socket", cls.engine.socket, "--allocation-interval", "50ms",

@@ -39,14 +39,14 @@ def pattern(expected):
     return re.escape(expected).replace(re.escape("..."), ".*")
 
 
-def check_page(test, page, folder, commands, adapted, patience=60):
-    """Runs at least so many commands of the page in a folder, after its text was adapted to the test."""
+def check_page(test, page, folder, commands, adapted, patience=60, prefix=()):
+    """Runs at least so many commands of the page in a folder, after its text was adapted to the test. `prefix` runs the shell."""
     with open(page, encoding="utf-8") as file:
         told = steps(adapted(file.read()))
     test.assertGreaterEqual(len(told), commands)
     script = "".join(f"{command}\necho; echo '{MARK}'\n" for command, _ in told)
     path = f"{os.path.dirname(os.path.abspath(MESETA))}:{os.environ['PATH']}"
-    with subprocess.Popen(["bash", "-c", script], cwd=folder, text=True, stdout=subprocess.PIPE, stderr=subprocess.PIPE,
+    with subprocess.Popen([*prefix, "bash", "-c", script], cwd=folder, text=True, stdout=subprocess.PIPE, stderr=subprocess.PIPE,
                           env={**os.environ, "PATH": path}, start_new_session=True) as shell:
         try:
             out, errors = shell.communicate(timeout=patience)
@@ -75,6 +75,9 @@ class Docs(unittest.TestCase):
 
     def test_commands_in_containers(self):
         self.check("docs/operators/agent_api.md", commands=10)
+
+    def test_persistent_volumes(self) -> None:
+        self.check("docs/containers/volumes.md", commands=7)
 
     def test_a_daemon_at_a_socket_file(self):
         self.check("docs/operators/security.md", commands=19)
