@@ -17,7 +17,7 @@ struct ClientTask {
   std::string name;
   std::string command;  // For the shell.
   double cpus = 0;
-  double mem = 0;  // Megabytes.
+  double mem = 0;    // Megabytes.
   std::string user;  // Empty: the user of the framework.
   std::vector<std::pair<std::string, std::string>> environment;
   // Only its type, image, network, ports and volumes are used. The `path` of a secret is its name.
