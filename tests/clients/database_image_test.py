@@ -116,7 +116,8 @@ class Image(CommandTest):
         self.disk = PoweredDisk(self)
 
     def start_database(self, flag: str) -> "subprocess.Popen[bytes]":
-        line = re.findall(r"^    meseta (execute .*?)\n\n", Path("docs/start/database.md").read_text(encoding="utf-8"), re.DOTALL | re.MULTILINE)[0]
+        page = Path("docs/start/database.md").read_text(encoding="utf-8")
+        line = re.findall(r"^    meseta (execute .*?)\n\n", page, re.DOTALL | re.MULTILINE)[0]
         words = shlex.split(line.replace("\\\n", "").replace("--image postgres:17", flag + " servers:postgres"))
         wait_until(lambda: " unused " in meseta("volumes", "--master", self.masters).stdout, PATIENCE)
         client = subprocess.Popen([MESETA, *words, "--master", self.masters])

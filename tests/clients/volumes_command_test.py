@@ -94,16 +94,17 @@ class Volumes(CommandTest):
         self.addCleanup(os.close, terminal)
         for typed, left in ((b"\n", [["large"], ["small"]]), (b"y\n", [["large"]])):
             os.write(keyboard, typed)
-            subprocess.call(["setsid", "--ctty", "--wait", MESETA, "volumes", "destroy", "db", "--agent", "small", "--master", self.masters],
-                            stdin=terminal, stdout=terminal, stderr=terminal, timeout=60)
+            subprocess.call(["setsid", "--ctty", "--wait", MESETA, "volumes", "destroy", "db", "--agent", "small",
+                             "--master", self.masters], stdin=terminal, stdout=terminal, stderr=terminal, timeout=60)
             self.assertEqual(self.volumes("hostname"), left)
 
     def test_bad_input_changes_nothing(self) -> None:
-        for error, name, size in (("whole number of MB", "db", "10"), ("whole number of MB", "db", "513TB"), ("not a file name", "..", "1MB"),
-                                  ("the most is 1GB on large", "db", "512TB"), ("colon", "a:b", "1MB")):
+        for error, name, size in (("whole number of MB", "db", "10"), ("whole number of MB", "db", "513TB"),
+                                  ("not a file name", "..", "1MB"), ("the most is 1GB on large", "db", "512TB"), ("colon", "a:b", "1MB")):
             self.fails(error, "volumes", "create", name, "--role", "shop", "--size", size)
         self.fails("missing role", "volumes", "create", "db", "--size", "1MB")
-        self.fails("unknown volume 'db' of the role shop", "execute", "--role", "shop", "--persistent-volume", "db:data", "--command", "true")
+        self.fails("unknown volume 'db' of the role shop",
+                   "execute", "--role", "shop", "--persistent-volume", "db:data", "--command", "true")
         self.fails("needs --role", "execute", "--persistent-volume", "db:data", "--command", "true")
         self.assertEqual(self.rows("reservations"), [])
 
