@@ -29,7 +29,8 @@ tl::unexpected<Refusal> refuse_part(const std::string& part, const Refusal& refu
 // The role of the offer that the task uses.
 Text role_of(const Repeated<wire::Resource>& resources, const Text& standard) {
   for (const wire::Resource& resource : resources) {
-    if (resource.allocation_info().has_role()) return Text(resource.allocation_info().role());
+    const std::string& role = resource.allocation_info().role();
+    if (!role.empty()) return Text(role);
   }
   return standard;
 }

@@ -81,6 +81,9 @@ class Local(VolumeTest):
         self.addCleanup(self.framework.disconnect)
         self.offers = []
         self.refused("belongs to another role; choose another name, or add 'other'", named("db"), user="nobody")
+        self.launch("roleless", command={"value": "true", "user": "nobody"}, container=having(named("db")),
+                    resources=[{**scalar("cpus", 0.1), "allocation_info": {"role": ""}}])
+        self.assertIn("add 'other'", self.update("roleless", "TASK_FAILED")["message"])
         self.output("ls data/a", named("db"))
         (self.volumes / "local/db/roles").write_text("\ufeffother\r\n*\r\n")
         self.output("ls data/a", named("db"), user="nobody")
