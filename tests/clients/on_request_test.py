@@ -91,6 +91,19 @@ class OnRequest(Case):
         self.assertEqual(self.cluster.output("t"), subprocess.check_output(script, shell=True, text=True))
         self.assertEqual([len(list(Path(self.cluster.folder.name).rglob(name))) for name in ("pid", "plan")], [1, 0])
 
+    def test_the_init_reads_no_volume_in_place_of_proc(self) -> None:
+        self.start()
+        (self.host / "pipes").mkdir()
+        os.mkfifo(self.host / "pipes/stat")
+        pipes = "mkdir /proc/$$ && busybox mkfifo /proc/$$/cmdline /proc/$$/stat"
+        for name, first, its in ("whole", pipes, volume("own", "/proc")), ("part", "true", volume(self.host / "pipes", "/proc/1")):
+            self.framework.start(name, {"value": f"chmod 755 /proc; {first} && echo ready; exec sleep 600", "user": "nobody"},
+                                 container={"type": "MESOS", "volumes": [its], **IMAGE})
+            self.framework.running(name)
+            self.assertEqual(self.cluster.first_line(name), "ready")
+            self.framework.kill(name, kill_policy={"grace_period": {"nanoseconds": 600 * 10**9}})
+            self.assertEqual(self.framework.end(name)[0], "TASK_KILLED")
+
     def test_the_operator_can_turn_them_off(self) -> None:
         self.start("--isolation-on-request=filesystem/shared")
         self.assertEqual(self.result("cat data/note", volumes=[volume(self.host, "data")]), "host\n")

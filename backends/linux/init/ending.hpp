@@ -3,11 +3,15 @@
 
 #include <sys/types.h>
 
+#include <string>
 #include <vector>
 
 #include "backends/linux/container/plan.hpp"
 
 namespace meseta::init {
+
+// A file of /proc/PID. Empty if an image or a volume has put another file in its place.
+std::string text_of_process(pid_t process, const char* name);
 
 // Asks the children of this process to end that are not in the group. Processes of the task whose
 // parents have ended are children of this process.

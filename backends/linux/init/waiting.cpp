@@ -20,15 +20,14 @@ namespace {
 
 // `sh -c`, or a script without a trap for the signal.
 bool is_plain_shell(pid_t process, int signal) {
-  const std::string folder = "/proc/" + std::to_string(process);
-  const std::string line = text_of(folder + "/cmdline");
+  const std::string line = text_of_process(process, "cmdline");
   const std::vector<std::string_view> words = parts_of(line, '\0');
   if (words.empty()) return false;
   const std::string_view name = words[0].substr(words[0].rfind('/') + 1);
   if (name != "sh" && name != "ash" && name != "dash" && name != "bash") return false;
   if (words.size() > 1 && words[1] == "-c") return true;
   constexpr std::string_view kCaught = "\nSigCgt:";
-  const std::string status = text_of(folder + "/status");
+  const std::string status = text_of_process(process, "status");
   const std::size_t place = status.find(kCaught);
   if (place == std::string::npos) return true;
   return (std::strtoull(&status[place + kCaught.size()], nullptr, 16) >> (signal - 1) & 1U) == 0;
