@@ -138,6 +138,26 @@ class Mounted(Anywhere, Executors):
         self.assertEqual(self.result("cat /srv/data/a", used_as(volume, "up/data"), volumes=(bind("up", "/srv"),)), "a\n")
         self.assertEqual(self.outcome(*self.group([volume], self.task("cat /srv/a", volumes=(of_parent("data", "/srv"),)))), "a\n")
 
+    def test_a_later_group_gets_no_plain_folder_for_the_volume_of_a_task(self) -> None:
+        self.start()
+        pod, own, late = used_as(self.create("pod"), "common"), used_as(self.create("own"), "up/data"), self.create("late")
+        first, = self.group([pod], self.task(STAY, own, volumes=(of_parent("common", "a"), of_parent("plain", "b"))), name="pod")
+        self.framework.running(first)
+
+        def later(source: str, *resources: dict) -> str:
+            task = self.task("true", *resources, volumes=(of_parent(source, "c"),))
+            return self.outcome(*self.group([pod], task, name="pod", runs=True))
+
+        for restarted in (False, True):
+            if restarted:
+                self.agent.stop()
+                self.restart()
+                self.forget_old_offers()
+            for source in ("up/data", "./up/data/in", "up"):
+                self.assertRegex(later(source), f"TASK_FAILED: .*volume 'own' .*belongs to task '{first}'")
+            self.assertRegex(later("a", used_as(late, "plain")), f"TASK_FAILED: .*volume 'late' .*task '{first}' names it")
+            self.assertEqual([later("a"), later("common"), later("up/data", used_as(late, "up/data"))], [""] * 3)
+
     def test_read_only_holds_for_root_at_each_place(self) -> None:
         self.start()
         volume = self.create()

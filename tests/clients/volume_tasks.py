@@ -144,9 +144,10 @@ class VolumeCase(unittest.TestCase):
         self.framework.kill(name)
         self.framework.end(name)
 
-    def group(self, resources: list[dict], *tasks: dict) -> list[str]:
-        self.offered(*resources)
-        executor = {"type": "DEFAULT", "executor_id": {"value": f"pod{self.count}"}, "framework_id": self.framework.info["id"],
+    def group(self, resources: list[dict], *tasks: dict, name: str = "", runs: bool = False) -> list[str]:
+        if not runs:
+            self.offered(*resources)
+        executor = {"type": "DEFAULT", "executor_id": {"value": name or f"pod{self.count}"}, "framework_id": self.framework.info["id"],
                     "resources": [scalar("cpus", 0.1), scalar("mem", 32), *resources]}
         self.accept("launch_group", executor=executor, task_group={"tasks": tasks})
         return [task["name"] for task in tasks]

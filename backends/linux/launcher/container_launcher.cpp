@@ -114,7 +114,15 @@ void ContainerLauncher::launch(NodeId agent, const RunTask& run) {
   }
   ContainerConfig& container = launch->launch.container;
   container.id = new_secret();
-  container.parent = agents_.at(agent).parents.enter(run, launch->place);
+  ParentSandboxes& parents = agents_.at(agent).parents;
+  container.parent = parents.enter(run, launch->place);
+  if (!container.parent.empty()) {
+    const auto claimed = parents.claim({key.framework, key.task}, MemberPaths::of(container));
+    if (!claimed) {
+      return report(key,
+                    {.how = ContainerEnd::How::Unlaunchable, .message = claimed.error().message});
+    }
+  }
   const std::uint64_t number = ++launches_;
   Task task{.folder = launch->launch.folder,
             .outlives = run.checkpoint,
@@ -356,7 +364,10 @@ void ContainerLauncher::recover(NodeId agent, FrameworkId framework, const Text&
   Agent& host = agents_.at(agent);
   const TaskFolder folder(host.work, framework, task);
   if (!folder.exists()) return report(key, {.how = ContainerEnd::How::NotFound});
-  host.parents.recover({framework, task}, executor_sandbox(folder.sandbox()));
+  if (const std::string parent = executor_sandbox(folder.sandbox()); !parent.empty()) {
+    host.parents.recover({framework, task}, parent,
+                         MemberPaths::of(InitFolder(folder.path()).plan(), parent));
+  }
   Task known{.folder = folder,
              .outlives = true,
              .containerizer = &containerizers_->of(folder),

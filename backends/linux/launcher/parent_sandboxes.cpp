@@ -2,6 +2,9 @@
 
 #include <algorithm>
 #include <string_view>
+#include <utility>
+
+#include "engine/base/try.hpp"
 
 namespace meseta {
 
@@ -15,17 +18,30 @@ std::string ParentSandboxes::enter(const RunTask& run, const SandboxPlace& place
   const auto other = std::find_if(
       first, last, [&](const auto& entry) { return entry.second.path.starts_with(runs); });
   if (other != last) path = other->second.path;
-  all_.insert_or_assign(TaskId{run.framework, run.task->name}, Entry{path, run.checkpoint});
+  all_.insert_or_assign(TaskId{run.framework, run.task->name}, Entry{path, run.checkpoint, {}});
   return path;
 }
 
-void ParentSandboxes::recover(const TaskId& task, const std::string& path) {
-  if (!path.empty()) all_.insert_or_assign(task, Entry{path, true});
+Result<void> ParentSandboxes::claim(const TaskId& task, MemberPaths paths) {
+  if (paths.empty()) return {};
+  Entry& its = all_.at(task);
+  for (const auto& [id, other] : all_) {
+    if (paths.volumes.empty() && other.paths.volumes.empty()) continue;
+    if (other.path == its.path) TRY(paths.check_beside(other.paths, id.name.str()));
+  }
+  its.paths = std::move(paths);
+  return {};
+}
+
+void ParentSandboxes::recover(const TaskId& task, const std::string& path, MemberPaths paths) {
+  if (!path.empty()) all_.insert_or_assign(task, Entry{path, true, std::move(paths)});
 }
 
 void ParentSandboxes::ended(const TaskId& task) {
   const auto its = all_.find(task);
-  if (its != all_.end() && !its->second.outlives) all_.erase(its);
+  if (its == all_.end()) return;
+  its->second.paths = {};
+  if (!its->second.outlives) all_.erase(its);
 }
 
 }  // namespace meseta

@@ -11,6 +11,7 @@
 #include <string>
 
 #include "backends/linux/container/sandbox.hpp"
+#include "backends/linux/volumes/member_paths.hpp"
 #include "engine/base/id.hpp"
 #include "engine/event/messages.hpp"
 
@@ -21,8 +22,10 @@ class ParentSandboxes {
  public:
   // Path of the executor's sandbox, which may not exist yet. Empty: the task is in no group.
   [[nodiscard]] std::string enter(const RunTask& run, const SandboxPlace& place);
+  // After enter(). Refused: they conflict with those of a task of its executor that has not ended.
+  [[nodiscard]] Result<void> claim(const TaskId& task, MemberPaths paths);
   // An earlier process launched the task. `path`: as returned then.
-  void recover(const TaskId& task, const std::string& path);
+  void recover(const TaskId& task, const std::string& path, MemberPaths paths = {});
   void ended(const TaskId& task);
   void reaped(const TaskId& task) { all_.erase(task); }
 
@@ -30,6 +33,7 @@ class ParentSandboxes {
   struct Entry {
     std::string path;
     bool outlives = false;
+    MemberPaths paths;
   };
   std::map<TaskId, Entry> all_;
 };
