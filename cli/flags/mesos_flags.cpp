@@ -187,7 +187,7 @@ constexpr MesosFlag kOfAgent[]{
     applied("docker_socket"),
     ignored("docker_stop_timeout", "use kill_policy of the task"),
     applied("docker_store_dir"),
-    ignored("docker_volume_checkpoint_dir", "the mounts of volume plugins are recorded in --work_dir"),
+    ignored("docker_volume_checkpoint_dir", "the mounts of volume plugins are recorded in --work-dir"),
     applied("docker_volume_chown"),
     applied("domain_socket_location", "it serves all APIs, and only to the agent's user"),
     applied("effective_capabilities", kCapabilityIsolator),

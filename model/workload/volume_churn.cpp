@@ -59,7 +59,7 @@ Resource VolumeChurn::change(Resource volume, const Offer& offer, Accept& call) 
   const std::uint64_t what = below(6);
   if (what < 2) {
     call.operations.push_back({new_name(), Operation::Destroy{Resources(volume)}});
-    const Resource disk = without_volume(volume);
+    Resource disk = without_volume(volume);
     if (what == 0) return create(disk, volume.disk->persistence_id, call);
     call.operations.push_back({{}, Operation::Unreserve{Resources(disk)}});
     return disk;

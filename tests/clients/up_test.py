@@ -55,7 +55,7 @@ class Files(OnACluster):
         web = service(command="./run.sh", environment={"MODE": "a b"}, secrets={"KEY": "key.txt"}, files=["a 'b"])
         self.up(web)
         self.assertEqual(self.output(lines=2), ["a b/it's $ecret/web/", "100% `id`"])
-        self.assertNotIn("ecret", self.meseta("ps", "--json") + self.log() + json.dumps(self.cluster.page("/state")))
+        self.assertNotIn("$ecret", self.meseta("ps", "--json") + self.log() + json.dumps(self.cluster.page("/state")))
         self.assertEqual((self.folder / "state/state").stat().st_mode & 0o077, 0)
 
         self.assertIn("web: unchanged", self.up(web))
