@@ -178,11 +178,18 @@ class Networks(CniTest):
         self.start(*self.flags[1:])
         self.assertIn("10.88.0.2/24", self.output("named", "ip address", joining("blue")))
 
-    def test_other_tasks_get_port_mapping(self) -> None:
+    def start_with_port_mapping(self, others: str) -> None:
         shell("ip link add public type veth peer name outside && ip address add 10.77.0.1/24 dev public && "
               "ip link set public up && ip link set outside up && ip route add default via 10.77.0.2")
         # Below the ports of the daemons, as a container gets all traffic to its ports.
-        self.start("--isolation=network/port_mapping,network/cni", *self.flags[1:], more=";ephemeral_ports:[4096-8191]")
+        self.start("--isolation=network/port_mapping" + others, *self.flags[1:], more=";ephemeral_ports:[4096-8191]")
+
+    def test_only_the_operator_lets_a_task_leave_port_mapping(self) -> None:
+        self.start_with_port_mapping("")
+        self.assertIn("needs --isolation=network/cni", self.failure(joining("blue")))
+
+    def test_other_tasks_get_port_mapping(self) -> None:
+        self.start_with_port_mapping(",network/cni")
         self.assertIn("10.88.0.2/24", self.output("named", "ip address", joining("blue")))
         mapped = self.output("unnamed", "ip address", joining())
         self.assertIn("10.77.0.1/24", mapped)

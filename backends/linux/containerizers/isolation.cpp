@@ -92,6 +92,8 @@ Result<void> Isolation::add_on_request(const IsolatorTools& tools) {
                     "': expected all, none, or some of " + list);
     }
     if (has(name) || (name == "filesystem/shared" && mounted)) continue;
+    // In a CNI network a task would escape the limits on its traffic.
+    if (all && name == "network/cni" && has("network/port_mapping")) continue;
     auto made = make_isolator(name, tools);
     if (made) {
       isolators_.push_back({std::string(name), *std::move(made), true});
