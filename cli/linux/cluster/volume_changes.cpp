@@ -126,7 +126,7 @@ Result<std::string> create_volume(MasterQuery& master, const Flags& flags) {
   TRY(role);
   const auto size = volume_size(flags);
   TRY(size);
-  const std::string id = flags.argument();
+  const std::string& id = flags.argument();
   TRY(validate_disk({.persistence_id = Text(id), .container_path = Text(id)}));
   if (id.find(':') != std::string::npos)
     return refuse("'" + id + "': expected a name without a colon");
