@@ -36,7 +36,7 @@ struct Container {
       Sandbox,  // A path in the sandbox of the task.
       Parent,   // A path in the sandbox of the executor, which the tasks of its groups can share.
       Docker,   // A volume of the Docker engine; `path` is its name.
-      Other,    // No source, or one that no containerizer has.
+      Other,    // A missing or unsupported source.
       Secret,
       Image,     // `path` is its name.
       Provided,  // A path on the host that the agent has made ready. No task can ask for it.

@@ -37,7 +37,7 @@ struct ContainerConfig {
   std::vector<PlannedVolume> places;  // Of these: see volumes/volume_places.hpp.
 
   bool has_gpus = false;
-  std::vector<std::uint32_t> cards;  // The numbers of those that it has, whole or in part.
+  std::vector<std::uint32_t> cards;  // The numbers of its GPUs, whole or shared.
   bool is_executor = false;          // A custom one. Its resources change with its tasks.
 
   // For modules: see NewContainer.

@@ -48,7 +48,7 @@ class Containerizers {
   // Refused: says why each containerizer did not take it. Any thread may call it.
   [[nodiscard]] Result<Accepted> prepare(const ContainerConfig& container,
                                          const api::fields::UnmetFields& fields = {}) const;
-  // The one that prepare() will choose, if it chooses any. Null: that is up to a module.
+  // The containerizer that prepare() will choose, if any. Null: a module decides.
   [[nodiscard]] const Containerizer* foresee(const ContainerConfig& container,
                                              const api::fields::UnmetFields& fields) const;
   // About what the container asks for and `chosen` ignores. It needs no sandbox.

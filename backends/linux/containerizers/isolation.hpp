@@ -1,6 +1,6 @@
 // Isolation is the list of isolators that an agent uses, in order.
 //
-// Those of --isolation plan each container. Others plan only those that ask: see requests.hpp.
+// The isolators of --isolation plan each container, the others only on request (requests.hpp).
 #pragma once
 
 #include <map>

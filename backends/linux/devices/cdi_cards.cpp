@@ -89,7 +89,7 @@ Result<CdiDevices> cdi_devices_in(const std::string& folder, const CdiSearch& se
   return devices;
 }
 
-// Drivers get some numbers anew at each boot. With an old one a task would get another device.
+// Some device numbers change at each boot. An old number would give a task another device.
 Result<void> number_nodes(const std::string& file, DeviceEdits& edits,
                           std::set<DeviceNumber>& numbers) {
   for (DeviceNode& node : edits.nodes) {

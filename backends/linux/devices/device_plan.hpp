@@ -71,7 +71,7 @@ struct DevicePlan {
     std::uint32_t number = 0;  // As in Cards.
     std::string name;          // Such as `nvidia.com/gpu=0`.
     std::string file;
-    std::vector<DeviceNode> nodes;  // Also those that it shares with other cards.
+    std::vector<DeviceNode> nodes;  // Including the nodes shared with other cards.
   };
 
   DeviceEdits edits;

@@ -15,7 +15,7 @@ namespace meseta::init {
                                                                std::size_t count_max = SIZE_MAX);
 
 // Copies into the empty folder `to`, durably. For root the files keep their owners; another
-// `reader` gets those that it can read. No other process may change either folder. False: see
+// `reader` gets the files it can read. No other process may change either folder. False: see
 // errno.
 [[nodiscard]] bool copy_folder(int from, int to, const Ids& reader);
 

@@ -5,7 +5,7 @@
 
 namespace meseta::docker {
 
-// Refused: a parameter would give the container other cards than those that it was allocated.
+// Refused: a parameter would give the container cards that it was not allocated.
 [[nodiscard]] Result<void> plan_gpus(const Gpus& gpus, const ContainerConfig& container,
                                      ContainerPlan& plan);
 
