@@ -13,15 +13,16 @@ namespace meseta {
 // Only a test that fails waits so long.
 inline constexpr Duration kWaitMax = seconds(60);
 
-// Runs the reactor until `holds()`. False: it did not come to that.
+// Runs the reactor until `holds()` is true once, which it need not stay. False: it never was.
 template <class Holds>
 [[nodiscard]] bool eventually(Reactor& reactor, const Holds& holds, Duration most = kWaitMax) {
   const Time deadline = reactor.clock().now() + most;
   constexpr int kRoundsMin = 20;  // Also if this process had no processor until the deadline.
-  for (int i = 0; !holds() && (i < kRoundsMin || reactor.clock().now() < deadline); ++i) {
+  for (int i = 0; !holds(); ++i) {
+    if (i >= kRoundsMin && reactor.clock().now() >= deadline) return false;
     reactor.run_for(milliseconds(2));
   }
-  return holds();
+  return true;
 }
 
 inline void run_until_stopped(Reactor& reactor) {
