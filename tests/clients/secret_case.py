@@ -62,6 +62,7 @@ class SecretCase(unittest.TestCase):
 
     CONTAINER: Json = {"type": "MESOS"}
     USER = ""
+    ROLES: Json = {"role": "eng"}
 
     def flags(self) -> tuple[str, ...]:
         return "--secrets-dir", str(self.secrets)
@@ -79,7 +80,7 @@ class SecretCase(unittest.TestCase):
         self.work.chmod(0o755)
         self.before_framework()
         self.addCleanup(wait_until, lambda: not os.listdir(self.tmpfs) and not self.agent.page("/containers"))
-        self.framework = Tasks(self, self.master, role="eng", user=self.USER)
+        self.framework = Tasks(self, self.master, user=self.USER, **self.ROLES)
         self.api = AgentApi(self, self.agent.port)
         self.name = "task"
 

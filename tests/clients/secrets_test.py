@@ -41,6 +41,12 @@ class Mesos(secret_case.InEachContainerizer):
         self.assertEqual(self.output(own, mounted(named("password"), mode="RW")), "sesame\nmore\n")
         self.assertEqual((self.secrets / "eng/password").read_bytes(), b"sesame\n")
 
+    def test_a_mount_namespace_hides_the_folder_from_root(self) -> None:
+        line = f"cat key; ls -A {self.secrets} && ! touch {self.secrets}/new"
+        self.assertEqual(self.output(line, mounted(named("password"))), "sesame\n")
+        asked = {"host_path": str(self.secrets), "container_path": "all", "mode": "RO"}
+        self.assertEqual(self.output("ls all", asked), "eng\n")
+
     def test_pulls(self) -> None:
         if reason := missing("docker-registry"):
             self.skipTest(reason)

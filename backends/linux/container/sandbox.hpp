@@ -35,9 +35,9 @@ struct SandboxPlace {
   std::string executor;
 };
 
-// Limits of what is kept for tasks.
 class SecretResolver;
 
+// Limits of what is kept for tasks.
 struct SandboxOptions {
   // Largest size of each file, in bytes: see long_output.hpp.
   std::int64_t stdout_bytes_max = std::int64_t{1} << 30;
@@ -52,6 +52,7 @@ struct SandboxOptions {
   std::int64_t headroom_milli = 100;
   std::shared_ptr<const SecretResolver> secret_resolver;  // Null: references are refused.
   std::string secrets_tmpfs = "/dev/shm";                 // See SecretFiles.
+  std::string secrets_folder;  // That of `secret_resolver`; empty: it has none.
 };
 
 // `work`: folder of the agent that runs the task.

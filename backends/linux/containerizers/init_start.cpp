@@ -114,6 +114,7 @@ Result<void> InitStart::write_plan() {
   plan.program = launch.command.program;
   plan.secrets = launch.secrets.folder;
   if (!launch.container.persistent.empty()) plan_persistent_volumes(launch.container, plan);
+  hide_secrets_folder(launch.sandboxes.secrets_folder, launch.container, plan);
   if (const auto& size = launch.container.wants.terminal) {
     plan.terminal = window_size_text(size->rows, size->columns);
   }

@@ -71,9 +71,8 @@ ExecutorEndpoint::~ExecutorEndpoint() = default;
 bool ExecutorEndpoint::admit(const LaunchTasks& launch, const Caller& caller, SessionId session) {
   Result<void> added;
   for (const Ref<TaskInfo>& task : launch.tasks) {
-    if (!added || task->resources->simple()) continue;
-    added =
-        launcher_.add_volumes_of(caller.agent, api::framework_id(caller.claims.framework), *task);
+    if (!added) break;
+    added = launcher_.admit(caller.agent, api::framework_id(caller.claims.framework), *task);
   }
   if (added) return true;
   for (const Ref<TaskInfo>& task : launch.tasks) {

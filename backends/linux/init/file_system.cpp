@@ -146,6 +146,7 @@ int tree_of(const ContainerPlan& plan, const Mount& mount, const Ids& owner, int
     case Mount::Kind::Devices:
       return new_file_system("tmpfs", {"size", "64m", "mode", "755"}, kNoPrograms);
     case Mount::Kind::Memory:
+      if (mount.read_only) return new_file_system("tmpfs", {}, kHarmless | MOUNT_ATTR_RDONLY);
       return mount.size == 0
                  ? new_file_system("tmpfs", {"mode", "1777"}, kHarmless)
                  : new_file_system("tmpfs", {"size", std::to_string(mount.size), "mode", "1777"},

@@ -20,6 +20,7 @@
 #include "backends/linux/os/file_lock.hpp"
 #include "backends/linux/os/secret.hpp"
 #include "backends/linux/secrets/container_secrets.hpp"
+#include "backends/linux/secrets/executor_secrets.hpp"
 #include "backends/linux/volumes/named/plugin_mounts.hpp"
 #include "engine/agent/custom_executor.hpp"
 #include "engine/base/try.hpp"
@@ -116,8 +117,12 @@ void ContainerLauncher::launch(NodeId agent, const RunTask& run) {
   container.id = new_secret();
   ParentSandboxes& parents = agents_.at(agent).parents;
   container.parent = parents.enter(run, launch->place);
-  if (!container.parent.empty()) {
-    const auto claimed = parents.claim({key.framework, key.task}, MemberPaths::of(container));
+  if (run.task->executor) {
+    Result<void> claimed;
+    if (!container.parent.empty()) {
+      claimed = parents.claim({key.framework, key.task}, MemberPaths::of(container));
+    }
+    if (claimed) claimed = join_executor(key, *launch);
     if (!claimed) {
       return report(key,
                     {.how = ContainerEnd::How::Unlaunchable, .message = claimed.error().message});
@@ -130,7 +135,8 @@ void ContainerLauncher::launch(NodeId agent, const RunTask& run) {
             .container = container.id,
             .parent = container_name(container.parent),
             .executor = launch->place.executor,
-            .may_have_volumes = !container.persistent.empty()};
+            .may_have_volumes = !container.persistent.empty(),
+            .secrets = launch->secrets};
   // TASK_STARTING is sent before the container is prepared.
   if (const Containerizer* const likely = containerizers_->foresee(container, launch->fields)) {
     task.warnings = containerizers_->warnings(*likely, container, launch->fields);
@@ -142,6 +148,20 @@ void ContainerLauncher::launch(NodeId agent, const RunTask& run) {
     });
   }
   prepare(key, number, *std::move(launch));
+}
+
+Result<void> ContainerLauncher::join_executor(const Key& key, TaskLaunch& launch) {
+  const ContainerConfig& container = launch.launch.container;
+  auto& store = launch.launch.sandboxes.secret_resolver;
+  auto& secrets = container.parent.empty()
+                      ? launch.secrets
+                      : agents_.at(key.agent).parents.secrets({key.framework, key.task});
+  if (store) {
+    if (!secrets) secrets = std::make_shared<ExecutorSecrets>(store, container.role);
+    store = secrets;
+  }
+  launch.secrets = secrets;
+  return secrets ? secrets->admit(container.role) : Result<void>();
 }
 
 void ContainerLauncher::prepare(const Key& key, std::uint64_t number, TaskLaunch launch) {
@@ -373,6 +393,13 @@ void ContainerLauncher::recover(NodeId agent, FrameworkId framework, const Text&
              .containerizer = &containerizers_->of(folder),
              .container = folder.container(),
              .parent = container_name(executor_sandbox(folder.sandbox()))};
+  // Also without a store: the earlier process can have had one.
+  if (!known.parent.empty() || task.view().starts_with(process_name(Text()).view())) {
+    auto& secrets = known.parent.empty() ? known.secrets : host.parents.secrets({framework, task});
+    if (!secrets) secrets = std::make_shared<ExecutorSecrets>(sandboxes_.secret_resolver, "");
+    secrets->recover(folder);
+    known.secrets = secrets;
+  }
   const Task& its = tasks_.insert_or_assign(key, std::move(known)).first->second;
   its.containerizer->recover(folder, callbacks(key, its.container));
   watch(key, its);
@@ -411,10 +438,12 @@ void ContainerLauncher::resize(NodeId agent, FrameworkId framework, const Text& 
   }
 }
 
-Result<void> ContainerLauncher::add_volumes_of(NodeId agent, FrameworkId framework,
-                                               const TaskInfo& task) {
-  if (task.resources->simple() || task.resources->persistent_volumes().empty()) return {};
+Result<void> ContainerLauncher::admit(NodeId agent, FrameworkId framework, const TaskInfo& task) {
   const auto found = tasks_.find({agent, framework, process_name(task.executor->name)});
+  if (found != tasks_.end() && found->second.secrets) {
+    TRY(found->second.secrets->admit(task.role.str()));
+  }
+  if (task.resources->simple() || task.resources->persistent_volumes().empty()) return {};
   if (found == tasks_.end() || found->second.eviction) return refuse("the executor has ended");
   found->second.may_have_volumes = true;
   return ExecutorVolumes(found->second.folder).add_those_of(task);
@@ -452,8 +481,11 @@ std::optional<HostLauncher::StartedContainer> ContainerLauncher::find_started(
   const Task& its = found->second;
   const auto status = its.containerizer->known_status(its.container);
   if (!status || !status->pid) return std::nullopt;
-  return StartedContainer{*status->pid, its.containerizer->init_program(), its.folder.path(),
-                          its.folder.sandbox(), sandboxes_.secret_resolver};
+  auto store = sandboxes_.secret_resolver;
+  if (store && its.secrets) store = its.secrets;
+  return StartedContainer{*status->pid,      its.containerizer->init_program(),
+                          its.folder.path(), its.folder.sandbox(),
+                          std::move(store),  its.secrets ? its.secrets->role() : ""};
 }
 
 std::string ContainerLauncher::container_of(NodeId agent, FrameworkId framework,

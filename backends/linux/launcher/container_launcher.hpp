@@ -59,8 +59,8 @@ class ContainerLauncher final : public HostLauncher {
   void reap(NodeId agent, FrameworkId framework, const Text& task) override;
   void resize(NodeId agent, FrameworkId framework, const Text& task,
               const Resources& resources) override;
-  [[nodiscard]] Result<void> add_volumes_of(NodeId agent, FrameworkId framework,
-                                            const TaskInfo& task) override;
+  [[nodiscard]] Result<void> admit(NodeId agent, FrameworkId framework,
+                                   const TaskInfo& task) override;
   [[nodiscard]] std::string container_of(NodeId agent, FrameworkId framework,
                                          const Text& executor) const override;
   [[nodiscard]] std::map<std::string, std::string> networks(NodeId agent) const override;
@@ -107,9 +107,12 @@ class ContainerLauncher final : public HostLauncher {
     std::optional<Limitation> eviction;
     bool may_have_volumes = true;       // Persistent ones.
     std::vector<std::string> warnings;  // About ignored fields; none if the task was recovered.
+    std::shared_ptr<ExecutorSecrets> secrets;  // As in TaskLaunch.
   };
 
   [[nodiscard]] Result<TaskLaunch> describe_launch(NodeId agent, const RunTask& run) const;
+  // Sets `launch.secrets`. Refused: the executor has secrets of another role.
+  [[nodiscard]] Result<void> join_executor(const Key& key, TaskLaunch& launch);
   void prepare(const Key& key, std::uint64_t number, TaskLaunch launch);
   void prepared(const Key& key, std::uint64_t launch, const ContainerSteps& steps);
   void begin(const Key& key, Task& task, TaskLaunch::Ready ready);

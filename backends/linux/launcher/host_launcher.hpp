@@ -42,10 +42,11 @@ class HostLauncher : public Launcher {
     return {};
   }
 
-  // Gives the custom executor of the task its persistent volumes, until a resize leaves them out.
-  // Refused: the task must not reach the executor.
-  [[nodiscard]] virtual Result<void> add_volumes_of(NodeId /*agent*/, FrameworkId /*framework*/,
-                                                    const TaskInfo& /*task*/) {
+  // Checks the task's role against the secrets of its custom executor, and gives that the task's
+  // persistent volumes, until a resize leaves them out. Refused: the task must not reach the
+  // executor.
+  [[nodiscard]] virtual Result<void> admit(NodeId /*agent*/, FrameworkId /*framework*/,
+                                           const TaskInfo& /*task*/) {
     return {};
   }
 
@@ -86,6 +87,7 @@ class HostLauncher : public Launcher {
     std::string folder;   // See TaskFolder.
     std::string sandbox;
     std::shared_ptr<const SecretResolver> secret_resolver;  // For containers nested in it.
+    std::string executor_role;  // See ExecutorSecrets. Empty: no executor, or unknown.
   };
   [[nodiscard]] virtual std::optional<StartedContainer> find_started(NodeId /*agent*/,
                                                                      const TaskId& /*task*/) const {

@@ -36,6 +36,12 @@ void adopt_nested(Reactor& reactor, NestedStart::Process process, NamedContainer
   if (to.has_terminal()) fcntl(to.window.get(), F_SETFL, O_NONBLOCK);
 }
 
+// The role in the `run` of a custom executor changes with its tasks.
+std::string role_of_nested(const NamedContainer& parent) {
+  if (!parent.run.framework.valid()) return "";
+  return parent.run.task->command ? parent.run.task->role.str() : parent.host.executor_role;
+}
+
 void tell_launched(NamedContainer& container) {
   if (container.launched) std::exchange(container.launched, nullptr)();
 }
@@ -150,7 +156,7 @@ NamedContainers::Container NamedContainers::launch_nested(const NamedContainer& 
                           .user = container->other_user ? container->user : "",
                           .terminal = api::container_of(wanted).terminal,
                           .session = container->session,
-                          .role = parent.run.framework.valid() ? parent.run.task->role.str() : ""};
+                          .role = role_of_nested(parent)};
   const auto process = std::make_shared<Result<NestedStart::Process>>();
   reactor_.run_in_background(
       Reactor::BackgroundQueue::General, [start, process] { *process = start.run(); },

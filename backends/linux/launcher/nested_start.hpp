@@ -29,7 +29,7 @@ struct NestedStart {
   std::string user;  // Empty: as the parent.
   std::optional<api::WindowSize> terminal;
   bool session = false;
-  std::string role;  // Whose secrets it can name. Empty: its parent has no framework.
+  std::string role;  // Whose secrets it can name. Empty: none.
 
   [[nodiscard]] Result<Process> run() const;
 };

@@ -18,7 +18,9 @@ std::string ParentSandboxes::enter(const RunTask& run, const SandboxPlace& place
   const auto other = std::find_if(
       first, last, [&](const auto& entry) { return entry.second.path.starts_with(runs); });
   if (other != last) path = other->second.path;
-  all_.insert_or_assign(TaskId{run.framework, run.task->name}, Entry{path, run.checkpoint, {}});
+  all_.insert_or_assign(
+      TaskId{run.framework, run.task->name},
+      Entry{path, run.checkpoint, {}, other != last ? other->second.secrets : nullptr});
   return path;
 }
 
@@ -34,7 +36,11 @@ Result<void> ParentSandboxes::claim(const TaskId& task, MemberPaths paths) {
 }
 
 void ParentSandboxes::recover(const TaskId& task, const std::string& path, MemberPaths paths) {
-  if (!path.empty()) all_.insert_or_assign(task, Entry{path, true, std::move(paths)});
+  if (path.empty()) return;
+  const auto other = std::find_if(all_.begin(), all_.end(),
+                                  [&](const auto& entry) { return entry.second.path == path; });
+  all_.insert_or_assign(task, Entry{path, true, std::move(paths),
+                                    other != all_.end() ? other->second.secrets : nullptr});
 }
 
 void ParentSandboxes::ended(const TaskId& task) {

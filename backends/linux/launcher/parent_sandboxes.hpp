@@ -8,6 +8,7 @@
 #pragma once
 
 #include <map>
+#include <memory>
 #include <string>
 
 #include "backends/linux/container/sandbox.hpp"
@@ -16,6 +17,8 @@
 #include "engine/event/messages.hpp"
 
 namespace meseta {
+
+class ExecutorSecrets;
 
 // Of one agent.
 class ParentSandboxes {
@@ -26,6 +29,10 @@ class ParentSandboxes {
   [[nodiscard]] Result<void> claim(const TaskId& task, MemberPaths paths);
   // An earlier process launched the task. `path`: as returned then.
   void recover(const TaskId& task, const std::string& path, MemberPaths paths = {});
+  // After enter() or recover(). Later tasks of the executor get what its first one has put here.
+  [[nodiscard]] std::shared_ptr<ExecutorSecrets>& secrets(const TaskId& task) {
+    return all_.at(task).secrets;
+  }
   void ended(const TaskId& task);
   void reaped(const TaskId& task) { all_.erase(task); }
 
@@ -34,6 +41,7 @@ class ParentSandboxes {
     std::string path;
     bool outlives = false;
     MemberPaths paths;
+    std::shared_ptr<ExecutorSecrets> secrets;
   };
   std::map<TaskId, Entry> all_;
 };

@@ -6,6 +6,7 @@
 #include "backends/linux/launcher/ended_sandboxes.hpp"
 #include "backends/linux/os/fault_point.hpp"
 #include "backends/linux/secrets/container_secrets.hpp"
+#include "backends/linux/secrets/executor_secrets.hpp"
 #include "backends/linux/volumes/volume_places.hpp"
 #include "engine/base/try.hpp"
 
@@ -35,11 +36,10 @@ Result<TaskLaunch::Ready> TaskLaunch::prepare_in(const std::string& sandbox,
   ready.container.id = container_name(sandbox);
   ready.container.sandbox = sandbox;
   // No master has checked the role of a standalone container.
-  auto secrets =
-      resolve_secrets(ready.sandboxes, place.framework.empty() ? "" : ready.container.role,
-                      ready.container, ready.command);
-  TRY(secrets);
-  ready.secrets = *std::move(secrets);
+  auto files = resolve_secrets(ready.sandboxes, place.framework.empty() ? "" : ready.container.role,
+                               ready.container, ready.command);
+  TRY(files);
+  ready.secrets = *std::move(files);
   if (!ready.container.persistent.empty()) TRY(place_persistent_volumes(ready.container));
   if (tokens) {
     ready.variables.push_back("MESOS_EXECUTOR_AUTHENTICATION_TOKEN=" +
@@ -60,6 +60,11 @@ Result<TaskLaunch::Ready> TaskLaunch::prepare_in(const std::string& sandbox,
                                  .containerizer = std::string(accepted->containerizer->name()),
                                  .outlives = ready.survival.has_value()});
   TRY(made);
+  if (const auto kept = secrets && ready.survival ? secrets->keep_in(folder) : Result<void>();
+      !kept) {
+    folder.remove();
+    return refuse(kept.error().message);
+  }
   fault_point("launch: folder made");
   auto warnings = containerizers->warnings(*accepted->containerizer, ready.container, fields);
   return Ready{std::move(ready), accepted->containerizer, std::move(accepted->plan),

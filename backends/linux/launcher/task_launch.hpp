@@ -16,6 +16,8 @@
 
 namespace meseta {
 
+class ExecutorSecrets;
+
 struct TaskLaunch {
   SandboxPlace place;
   std::string task;       // Its name.
@@ -25,6 +27,7 @@ struct TaskLaunch {
   ContainerLaunch launch;                // Without what is only known when there is a sandbox.
   std::optional<ExecutorTokens> tokens;  // To give an executor its token; none: it is a command.
   api::fields::UnmetFields fields;
+  std::shared_ptr<ExecutorSecrets> secrets;  // Null: no executor, or no store of secrets.
 
   struct Ready {
     ContainerLaunch launch;

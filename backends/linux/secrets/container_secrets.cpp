@@ -1,6 +1,7 @@
 #include "backends/linux/secrets/container_secrets.hpp"
 
 #include <linux/magic.h>
+#include <sched.h>
 #include <sys/stat.h>
 #include <sys/vfs.h>
 
@@ -123,6 +124,21 @@ Result<SecretFiles> resolve_secrets(const SandboxOptions& options, const std::st
   std::erase_if(container.wants.volumes, is_secret);
   container.has_secrets = command.environment.size() > plain || !planner.planned.files.empty();
   return std::move(planner.planned);
+}
+
+void hide_secrets_folder(const std::string& folder, const ContainerConfig& container,
+                         ContainerPlan& plan) {
+  if (folder.empty() || (plan.namespaces & CLONE_NEWNS) == 0) return;
+  if (!plan.layers.empty() || !plan.pull.empty() || !plan.docker.socket.empty()) return;
+  if (container.owner && container.owner->uid != 0) return;
+  std::error_code error;
+  const std::string real = std::filesystem::canonical(folder, error).string();
+  if (error ||
+      std::filesystem::canonical(container.sandbox, error).native().starts_with(real + "/"))
+    return;
+  plan.mounts.insert(
+      plan.mounts.begin(),
+      {.kind = ContainerPlan::Mount::Kind::Memory, .read_only = true, .target = real});
 }
 
 Result<void> check_secrets_tmpfs(const std::string& folder) {

@@ -10,6 +10,7 @@
 
 #include "api/command.hpp"
 #include "backends/linux/container/config.hpp"
+#include "backends/linux/container/plan.hpp"
 #include "backends/linux/container/sandbox.hpp"
 #include "backends/linux/container/secret_files.hpp"
 
@@ -30,6 +31,11 @@ namespace meseta {
 // `task`: the path of the TaskFolder of a container that runs.
 void add_check_secrets(const std::string& task, CheckPurpose purpose,
                        std::vector<std::string>& environment);
+
+// Covers `folder` with an empty one, if a task of root would see it in a mount namespace of its
+// own.
+void hide_secrets_folder(const std::string& folder, const ContainerConfig& container,
+                         ContainerPlan& plan);
 
 // Refuses a folder whose files would reach a disk.
 [[nodiscard]] Result<void> check_secrets_tmpfs(const std::string& folder);

@@ -29,10 +29,13 @@ Result<std::string> SecretReader::resolve(const api::Secret& reference, bool as_
     return refuse("secret.reference: expected a name and a key of at most " +
                   std::to_string(kSecretNameBytesMax) + " bytes, without control characters");
   }
-  if (role_.empty())
-    return refuse("secret.reference: a standalone container has no role; expected a value");
   if (resolver_ == nullptr)
     return refuse("secret.reference needs --secrets-dir or --secret-resolver on this agent");
+  if (role_.empty()) {
+    return refuse(
+        "secret.reference: the container has no role, as it is standalone or its executor began "
+        "before the agent had a store of secrets; expected a value");
+  }
   auto value = resolver_->resolve(
       {.role = role_, .name = reference.name, .key = reference.key, .as_text = as_text});
   if (value) return value;

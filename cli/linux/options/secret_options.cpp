@@ -21,6 +21,7 @@ Result<void> set_resolver(std::shared_ptr<const SecretResolver> resolver, Daemon
 Result<void> read_secrets_folder(const std::string& folder, Daemon::Options& to) {
   auto resolver = folder_resolver(folder);
   TRY(resolver);
+  to.sandboxes.secrets_folder = folder;
   return set_resolver(*std::move(resolver), to);
 }
 
