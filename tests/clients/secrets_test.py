@@ -14,7 +14,7 @@ sys.path.insert(0, os.path.dirname(__file__))
 import docs_test
 import secret_case
 from agent_api import SMALL, call_of, new_id
-from cluster import MESETA, meseta, started
+from cluster import MESETA, Daemon, meseta, started
 from framework import basic
 from images import BUSYBOX, SECRET, DockerRegistry, Image, missing, shell
 from master_client import MasterClient
@@ -156,6 +156,15 @@ class References(SecretCase):
         its["environment"]["variables"] = [{"name": "A", "value": "plain"}, *its["environment"]["variables"],
                                            {"name": "B", "value": "plain"}]
         self.assertEqual(self.output(its), "secret plain\n")
+
+    def test_pages_show_no_value_of_the_default_container(self) -> None:
+        marker = new_marker()
+        image = {"type": "DOCKER", "docker": {"name": "app", "config": inline(marker)}}
+        for container in (self.container(mounted(inline(marker))), {"type": "MESOS", "mesos": {"image": image}}):
+            client = MasterClient(started(self, Daemon("local", "--default-container-info", json.dumps(container))))
+            pages = {route: client.send("GET", route).body for route in ("/flags", "/state")}
+            self.assertIn(b"default_container_info", pages["/flags"])
+            self.assertEqual(holders(marker, pages), set())
 
     def test_errors_quote_no_value(self) -> None:
         marker = new_marker()[:12]

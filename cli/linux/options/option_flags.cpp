@@ -189,7 +189,12 @@ Result<void> read_options(const Flags& flags, const OptionFlags& table, Daemon::
     if (given) {
       TRY(option.read(*given, to));
     }
-    to.flags[name_in_mesos(name)] = given ? *given : option.show(to);
+    std::string shown = given ? *given : option.show(to);
+    // The keys of a secret volume or a credential, and of the login for an image.
+    for (const char* const key : {"\"secret\"", "\"config\""}) {
+      if (option.flag.value == kJson && shown.find(key) != std::string::npos) shown.clear();
+    }
+    to.flags[name_in_mesos(name)] = std::move(shown);
   }
   return {};
 }
