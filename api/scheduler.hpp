@@ -44,7 +44,7 @@ struct SchedulerCall {
                ShutdownExecutor, MessageToExecutor, RequestOffers>
       content;
   EventFormat format;  // Of a Subscribe. The encoding is not set: it follows from `Accept`.
-  std::vector<OperationStatus> refused;     // Of an Accept: its invalid operations that have an id.
+  std::vector<OperationStatus> refused;     // Of an Accept: its invalid operations.
   std::vector<std::string> foreign_agents;  // The texts of the stand-ins in `content`.
 };
 

@@ -248,9 +248,12 @@ Result<ReadOperations> read_operations(const Repeated<wire::Offer::Operation>& f
     auto read = content(operation, defaults);
     if (read) {
       operations.valid.push_back({.id = id, .content = *std::move(read)});
-    } else if (!id.empty()) {
-      operations.refused.push_back(
-          {.operation = id, .state = OperationState::Error, .message = Text(read.error().message)});
+    } else {
+      const std::string type =
+          id.empty() ? wire::Offer::Operation::Type_Name(operation.type()) + ": " : "";
+      operations.refused.push_back({.operation = id,
+                                    .state = OperationState::Error,
+                                    .message = Text(type + read.error().message)});
     }
   }
   return operations;

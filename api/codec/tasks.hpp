@@ -20,7 +20,7 @@ namespace meseta::api {
 // refused only if the type of an operation is unknown.
 struct ReadOperations {
   std::vector<Operation> valid;
-  std::vector<OperationStatus> refused;  // The other operations, as far as they have an id.
+  std::vector<OperationStatus> refused;  // The others. Without an id, the message has the type.
 };
 [[nodiscard]] Result<ReadOperations> read_operations(
     const Repeated<mesos::v1::Offer::Operation>& wire, const TaskDefaults& defaults);

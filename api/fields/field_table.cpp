@@ -312,6 +312,7 @@ constexpr auto kNestedContainer = std::to_array<Row>({
 });
 
 constexpr std::string_view kAsOffered = "must be as in the offer";
+constexpr std::string_view kSelects = "only selects among the agent's `--resources`";
 constexpr Cells kOnItsDisk =
     all(refused("a persistent volume is a folder of its disk; use container.volumes"));
 
@@ -333,8 +334,8 @@ constexpr auto kResource = std::to_array<Row>({
     {"reservations.role", kAlways},
     {"reservations.principal", kAlways},
     {"reservations.labels", kAlways},
-    {"revocable", kAlways, kAsOffered},
-    {"provider_id", kAlways, kAsOffered},
+    {"revocable", kAlways, "must be as in the offer; a QoS controller can evict the task"},
+    {"provider_id", kAlways, kSelects},
     {"shared", kAlways},
     {"disk.persistence.id", kNotByModules},
     {"disk.persistence.principal", kAlways},
@@ -343,13 +344,14 @@ constexpr auto kResource = std::to_array<Row>({
     {"disk.volume.host_path", kOnItsDisk},
     {"disk.volume.image", kOnItsDisk},
     {"disk.volume.source", kOnItsDisk},
-    {"disk.source.type", kAlways, kAsOffered},
+    {"disk.source.type", kAlways,
+     "must be as in the offer; only a persistent volume lies on that disk"},
     {"disk.source.path", kAlways, kAsOffered},
     {"disk.source.mount", kAlways, kAsOffered},
-    {"disk.source.id", kAlways, kAsOffered},
-    {"disk.source.profile", kAlways, kAsOffered},
-    {"disk.source.vendor", kAlways, kAsOffered},
-    {"disk.source.metadata", kAlways, kAsOffered},
+    {"disk.source.id", kAlways, kSelects},
+    {"disk.source.profile", kAlways, kSelects},
+    {"disk.source.vendor", kAlways, kSelects},
+    {"disk.source.metadata", kAlways, kSelects},
 });
 
 constexpr Cells kNeedsProviders =
@@ -385,7 +387,15 @@ constexpr auto kFramework = std::to_array<Row>({
     {"roles", kAlways},
     {"failover_timeout", kAlways},
     {"checkpoint", kAlways},
-    {"capabilities", kAlways},
+    {"capabilities.type", kAlways, "an unknown one is skipped"},
+    {"capabilities.type=MULTI_ROLE", kAlways},
+    {"capabilities.type=RESERVATION_REFINEMENT", kAlways},
+    {"capabilities.type=REVOCABLE_RESOURCES", kAlways},
+    {"capabilities.type=SHARED_RESOURCES", kAlways},
+    {"capabilities.type=GPU_RESOURCES", kAlways},
+    {"capabilities.type=REGION_AWARE", kAlways},
+    {"capabilities.type=PARTITION_AWARE", kAlways},
+    {"capabilities.type=TASK_KILLING_STATE", kAlways},
     {"offer_filters", kAlways},
     {"hostname", kNever, kShown},
     {"webui_url", kNever, kShown},

@@ -1,8 +1,10 @@
 #include "engine/master/apply_operation.hpp"
 
+#include <array>
 #include <string>
 #include <utility>
 
+#include "engine/event/operation_messages.hpp"
 #include "engine/master/authorization.hpp"
 #include "engine/master/conversion.hpp"
 #include "engine/master/offers.hpp"
@@ -15,6 +17,10 @@
 namespace meseta::master {
 
 namespace {
+
+constexpr std::array kOperationTypes{"LAUNCH", "LAUNCH_GROUP", "RESERVE",     "UNRESERVE",
+                                     "CREATE", "DESTROY",      "GROW_VOLUME", "SHRINK_VOLUME"};
+static_assert(kOperationTypes.size() == std::variant_size_v<Operation::Content>);
 
 OperationCaller converter_of(const FrameworkRecord& framework, std::uint16_t role) {
   return {.role = framework.roles[role],
@@ -90,14 +96,17 @@ void apply_operation(State& m, Bundle& bundle, const Operation& operation, const
 void drop_operation(State& m, Slot framework, AgentId agent, const Operation& operation,
                     std::string_view why, const Turn& turn) {
   ++m.stats.refusals;
-  if (operation.id.empty()) return;
-  tell_outcome(m, framework,
-               {.framework = m.frameworks[framework].id,
-                .agent = agent,
-                .operation = operation.id,
-                .state = OperationState::Error,
-                .message = Text(why)},
-               turn);
+  OperationStatus status{.framework = m.frameworks[framework].id,
+                         .agent = agent,
+                         .operation = operation.id,
+                         .state = OperationState::Error,
+                         .message = Text(why)};
+  if (!operation.id.empty()) return tell_outcome(m, framework, status, turn);
+  if (!m.keeps_news) return;
+  // The framework expects no answer. On no session the status reaches only observers.
+  status.message =
+      Text(std::string(kOperationTypes[operation.content.index()]) + ": " + std::string(why));
+  turn.out.send(SessionId{}, OperationUpdateForward{std::move(status)});
 }
 
 }  // namespace meseta::master

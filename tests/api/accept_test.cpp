@@ -110,12 +110,13 @@ TEST(Accepts, AnInvalidOperationDoesNotAffectTheOthers) {
   const auto& accept = std::get<Accept>(call->content);
   ASSERT_THAT(accept.operations, SizeIs(1));
   EXPECT_EQ(accept.operations[0].id, Text("c"));
-  ASSERT_THAT(call->refused, SizeIs(2));
+  ASSERT_THAT(call->refused, SizeIs(3));
   EXPECT_EQ(call->refused[0].operation, Text("a"));
   EXPECT_EQ(call->refused[0].state, OperationState::Error);
   EXPECT_EQ(call->refused[0].message,
             Text("resource 'cpus': expected 0 to 4503599627370.496, not -1"));
-  EXPECT_EQ(call->refused[1].message, Text("CREATE_DISK is not supported"));
+  EXPECT_THAT(call->refused[1].message.str(), testing::StartsWith("UNRESERVE: resource 'cpus'"));
+  EXPECT_EQ(call->refused[2].message, Text("CREATE_DISK is not supported"));
 }
 
 TEST(Accepts, AnOperationOfUnknownTypeIsRefusedWithTheCall) {

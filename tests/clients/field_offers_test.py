@@ -113,5 +113,25 @@ class Disks(FieldCase):
         self.words(resources=[self.path_disk()])
 
 
+class Twins(FieldCase):
+    """The agent's disks differ in one field each."""
+
+    DISKS = [{**scalar("disk", 10), "disk": {"source": {"type": "RAW", **source}}, **more} for source, more in (
+        ({}, {}), ({"id": "a"}, {}), ({"profile": "a"}, {}), ({"vendor": "a"}, {}), ({"metadata": labels(a="b")}, {}),
+        ({}, {"provider_id": {"value": "p"}}))]
+
+    @classmethod
+    def resources(cls) -> str:
+        return json.dumps([scalar("cpus", 4), *cls.DISKS])
+
+    def test_a_task_takes_the_disk_that_it_names(self) -> None:
+        left = [{**each, "role": "*"} for each in self.DISKS]
+        while left:
+            self.framework.until(lambda: self.framework.offers)
+            offer, = self.framework.offers.values()
+            self.assertCountEqual([each for each in offer["resources"] if each["name"] == "disk"], left)
+            self.framework.running(self.start("exec sleep 600", resources=[*SMALL, left.pop()]))
+
+
 if __name__ == "__main__":
     unittest.main()

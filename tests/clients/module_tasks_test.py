@@ -234,6 +234,13 @@ class Oversubscription(ModuleCase):
         self.assertEqual([task["id"] for task in master.page("/tasks")["tasks"] if task["state"] == "TASK_RUNNING"], ["owner"])
         self.assertIn("is no container with revocable resources", self.log())
 
+    def test_only_a_framework_with_the_capability_is_offered_what_is_lent(self) -> None:
+        cluster = self.logging(*self.flags)
+        self.await_lent(cluster, 3)
+        for join, lent in ((lambda: subscribed(self, cluster), []), (lambda: self.borrower(cluster), [3])):
+            resources = join().next("OFFERS")["offers"]["offers"][0]["resources"]
+            self.assertEqual([one["scalar"]["value"] for one in resources if "revocable" in one], lent)
+
     def test_a_borrower_outlives_a_restart_and_an_estimator_that_fails(self) -> None:
         cluster = self.logging(*self.flags)
         self.await_lent(cluster, 3)

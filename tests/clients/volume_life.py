@@ -31,8 +31,9 @@ def resources_with(*disks: Json) -> str:
 
 
 class VolumeLife(unittest.TestCase):
-    def start(self, *disks: Json, flags: tuple[str, ...] = (), program: str = MESETA, work: str | None = None) -> None:
-        self.master = Program(self, "master", "--allocation-interval", "10ms")
+    def start(self, *disks: Json, flags: tuple[str, ...] = (), program: str = MESETA, work: str | None = None,
+              master: str = MESETA) -> None:
+        self.master = Program(self, "master", "--allocation-interval", "10ms", program=master)
         self.agent = Program(self, "agent", "--master", f"127.0.0.1:{self.master.port}", "--registration-backoff-factor", "10ms",
                              "--resources", resources_with(space(100), *disks), *flags, program=program, disk=work)
         self.client = MasterClient(self.master)

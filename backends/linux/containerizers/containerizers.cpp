@@ -6,6 +6,7 @@
 #include <array>
 #include <utility>
 
+#include "api/fields/default_container.hpp"
 #include "backends/linux/containerizers/docker/docker_containerizer.hpp"
 #include "backends/linux/containerizers/init_containerizer.hpp"
 #include "backends/linux/containerizers/module_containerizer.hpp"
@@ -41,11 +42,7 @@ Result<void> check_capabilities(std::string_view isolation, const IsolationOptio
 }
 
 api::fields::Column column_of(const Containerizer& containerizer) {
-  using enum api::fields::Column;
-  const std::string_view name = containerizer.name();
-  if (name == kMesos) return Mesos;
-  if (name == kDocker) return Docker;
-  return name == "process" ? Process : Module;
+  return api::fields::column_named(containerizer.name());
 }
 
 // If not, it says so itself, and the other fields do not matter.

@@ -71,6 +71,7 @@ struct DaemonOptions {
 
   LogLevel log_level = LogLevel::Off;
   std::map<std::string, std::string> flags;  // Shown on the page /flags.
+  std::string default_container_json;        // Of `containers.otherwise`; empty: none.
 };
 
 }  // namespace meseta

@@ -4,9 +4,11 @@
 #include <utility>
 #include <variant>
 
+#include "api/fields/older_agents.hpp"
 #include "api/record_io.hpp"
 #include "api/status_executor.hpp"
 #include "backends/linux/hooks/task_hooks.hpp"
+#include "backends/linux/log/refused_operations.hpp"
 #include "backends/linux/net/media_types.hpp"
 #include "backends/linux/os/owner.hpp"
 #include "backends/linux/os/secret.hpp"
@@ -127,12 +129,15 @@ class SchedulerEndpoint::Subscription final : public RemoteSession {
   std::optional<Update> update_;  // Until the master has replied.
 };
 
-SchedulerEndpoint::SchedulerEndpoint(Reactor& reactor, SessionRouter& router, const Master& master,
-                                     NodeId node, api::MasterAddress address, Login login,
+SchedulerEndpoint::SchedulerEndpoint(Reactor& reactor, SessionRouter& router, EventLog& log,
+                                     const AgentEndpoint& agents, const Master& master, NodeId node,
+                                     api::MasterAddress address, Login login,
                                      Duration heartbeat_interval,
                                      std::function<std::uint32_t(AgentId)> agent_number, Hook* hook)
     : reactor_(reactor),
       router_(router),
+      log_(log),
+      agents_(agents),
       master_(master),
       node_(node),
       address_(std::move(address)),
@@ -294,9 +299,12 @@ HttpResponse SchedulerEndpoint::handle_call(api::SchedulerCall call, Subscriptio
     const auto valid = master::validate_request(request->demand, info, master_.options());
     if (!valid) return refused(400, "request.demand." + valid.error().message);
   }
-  if (auto* const accept = std::get_if<Accept>(&call.content);
-      accept != nullptr && hook_ != nullptr) {
-    decorate_tasks(*hook_, call.framework, caller.shared_info(), *accept);
+  if (auto* const accept = std::get_if<Accept>(&call.content)) {
+    if (hook_ != nullptr) decorate_tasks(*hook_, call.framework, caller.shared_info(), *accept);
+    if (agents_.has_older()) {
+      api::fields::refuse_for_older_agents([this](AgentId id) { return agents_.is_older(id); },
+                                           accept->operations);
+    }
   }
   for (const std::string& agent : call.foreign_agents) caller.foreign_agents.add(agent);
   // A placeholder for the agent must not keep a task alive.
@@ -304,9 +312,14 @@ HttpResponse SchedulerEndpoint::handle_call(api::SchedulerCall call, Subscriptio
       kill != nullptr && !call.foreign_agents.empty() && find_task(call.framework, kill->task)) {
     kill->agent = {};
   }
+  RefusedOperations unanswered(log_, master_);
   for (OperationStatus& status : call.refused) {
     status.framework = call.framework;
-    caller.send(body(OperationUpdateForward{std::move(status)}));
+    if (status.operation.empty()) {
+      unanswered.log(status);
+    } else {
+      caller.send(body(OperationUpdateForward{std::move(status)}));
+    }
   }
   std::visit(
       [&]<class Content>(Content& content) {

@@ -20,6 +20,7 @@
 #include "backends/linux/net/http_exchange.hpp"
 #include "backends/linux/net/login.hpp"
 #include "backends/linux/reactor/reactor.hpp"
+#include "backends/linux/transport/agent_endpoint.hpp"
 #include "backends/linux/transport/session_router.hpp"
 #include "engine/master/master.hpp"
 #include "modules/hook.hpp"
@@ -28,8 +29,9 @@ namespace meseta {
 
 class SchedulerEndpoint {
  public:
-  // The master, which is `node`, and the hook must outlive it. `agent_number`: see DaemonInfo.
-  SchedulerEndpoint(Reactor& reactor, SessionRouter& router, const Master& master, NodeId node,
+  // The master is `node`. What it refers to must outlive it. `agent_number`: see DaemonInfo.
+  SchedulerEndpoint(Reactor& reactor, SessionRouter& router, EventLog& log,
+                    const AgentEndpoint& agents, const Master& master, NodeId node,
                     api::MasterAddress address, Login login, Duration heartbeat_interval,
                     std::function<std::uint32_t(AgentId)> agent_number = {}, Hook* hook = nullptr);
   ~SchedulerEndpoint();
@@ -68,6 +70,8 @@ class SchedulerEndpoint {
 
   Reactor& reactor_;
   SessionRouter& router_;
+  EventLog& log_;
+  const AgentEndpoint& agents_;
   const Master& master_;
   NodeId node_;
   api::MasterAddress address_;

@@ -2,12 +2,19 @@
 
 #include <variant>
 
+#include "backends/linux/log/refused_operations.hpp"
+
 namespace meseta {
 
 void EngineObserver::handled(const Handled& what, std::span<const Want> wants) {
   if (log_.level() == LogLevel::Off) return;
   log_event(what.event);
+  RefusedOperations unanswered(log_, master_);
   for (const Want& want : wants) {
+    if (want.verb == Want::Verb::Send && want.body.is<OperationUpdateForward>()) {
+      const OperationStatus& status = want.body.as<OperationUpdateForward>().status;
+      if (!want.session.valid()) unanswered.log(status);
+    }
     if (want.verb == Want::Verb::Send) log_message(want.session, want.body);
     if (want.verb == Want::Verb::Close) peers_.erase(want.session);
     if (want.verb == Want::Verb::Persist) log_record(*want.record);
@@ -65,6 +72,14 @@ void EngineObserver::log_event(const Event& event) {
                         {{"agent", to_string(event.as<AgentRegistered>().agent)}});
     case kind_of<AgentRefused>:
       return log_refusal(event.as<AgentRefused>());
+    case kind_of<OperationUpdate>: {
+      const OperationStatus& status = event.as<OperationUpdate>().status;
+      // An operator's operation has no framework, and its call is answered.
+      if (!status.operation.empty() || !status.framework.valid()) return;
+      if (status.state == OperationState::Finished || status.state == OperationState::Pending)
+        return;
+      return RefusedOperations(log_, master_).log(status);
+    }
     case kind_of<TaskEnded>: {
       if (!log_.writes(LogLevel::Debug)) return;
       const auto& end = event.as<TaskEnded>();

@@ -112,10 +112,16 @@ void AgentEndpoint::handle(const HttpRequest& request,
   if (agents_.size() >= agents_max_) forget_others();
   std::shared_ptr<RemoteAgent>& agent = agents_[process];
   if (!agent) agent = std::make_shared<RemoteAgent>(reactor_, router_, log_);
+  if (request.parameter("fields").empty()) older_.insert(agent->node());
   exchange->upgrade([this, agent, principal = Text(identity->value_or("")),
                      encoding = *encoding](std::shared_ptr<FrameStream> stream) {
     agent->connect(std::move(stream), master_, node_, principal, encoding);
   });
+}
+
+bool AgentEndpoint::is_older(AgentId agent) const {
+  const Slot slot = master_.agents().find(agent);
+  return slot != kNoSlot && older_.contains(master_.agents()[slot].node);
 }
 
 void AgentEndpoint::forget_others() {
@@ -123,6 +129,7 @@ void AgentEndpoint::forget_others() {
     const auto& [process, agent] = known;
     // An agent that was not told its id yet is recognized by its node alone.
     if (agent.use_count() > 1 || master_.agents().by_node.contains(agent->node())) return false;
+    older_.erase(agent->node());
     router_.remove_peer(agent->node());
     return true;
   });

@@ -8,6 +8,7 @@
 #include <cstddef>
 #include <map>
 #include <memory>
+#include <set>
 #include <string>
 
 #include "backends/linux/log/event_log.hpp"
@@ -31,6 +32,11 @@ class AgentEndpoint {
 
   void handle(const HttpRequest& request, const std::shared_ptr<HttpExchange>& exchange);
 
+  // Whether it is an agent of 0.1.0, which ignores fields that it cannot apply. The encoding does
+  // not tell. Later ones add `fields=1` to their request, which older masters skip.
+  [[nodiscard]] bool is_older(AgentId agent) const;
+  [[nodiscard]] bool has_older() const { return !older_.empty(); }
+
  private:
   class RemoteAgent;
 
@@ -43,6 +49,7 @@ class AgentEndpoint {
   NodeId node_;
   Login login_;
   std::map<std::string, std::shared_ptr<RemoteAgent>> agents_;  // By the name of the process.
+  std::set<NodeId> older_;
   std::size_t agents_max_ = kOthersMax;  // Above it, processes that are not agents are forgotten.
 };
 

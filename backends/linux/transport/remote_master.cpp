@@ -46,7 +46,7 @@ void RemoteMaster::try_next(Search search) {
   }
   const std::string address = search.addresses.front();
   search.addresses.pop_front();
-  const std::string path = "/peer?process=" + process_ + "&version=" + peer_version();
+  const std::string path = "/peer?process=" + process_ + "&version=" + peer_version() + "&fields=1";
   meseta::dial(reactor_, address, caller_, path,
                [this, address, search](Result<std::shared_ptr<FrameStream>> stream,
                                        const std::string& redirect) mutable {

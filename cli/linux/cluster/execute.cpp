@@ -142,6 +142,7 @@ Result<int> run_in_own_cluster(const Flags& flags, const api::DescribedTask& tas
   Daemon::Options options{.init = path_of_init(), .port = 0, .disk_reserve_bytes = 0};
   TRY(read_options(flags, container_options(), options));
   TRY(add_container_modules(options));
+  if (!task.docker) TRY(check_default_container(options));
   if (task.docker && !flags.has("containerizers")) options.containerizers = "docker";
   umask(022);  // As in `meseta local`.
   const auto work = TemporaryFolder::make();

@@ -143,6 +143,7 @@ Result<Daemon::Options> options_of(const Flags& flags, const Kind& kind, const C
   options.master = flags.get("master").value_or("");
   TRY(read_options(flags, kind.table, options));
   TRY(add_container_modules(options));
+  TRY(check_default_container(options));
   options.policy.authorization_policy = process_modules().authorizer();
   TRY(read_security(flags, options));
   TRY(open_log_in(flags, line));

@@ -1,6 +1,7 @@
 // The options of containers. They have the names of Mesos where they mean the same.
 #include <filesystem>
 
+#include "api/fields/default_container.hpp"
 #include "api/unknown_fields.hpp"
 #include "backends/linux/net/socket_file.hpp"
 #include "cli/flags/json_flag.hpp"
@@ -36,6 +37,7 @@ Result<void> read_default_container(const std::string& value, Options& to) {
   const auto json = json_of_flag("default-container-info", value);
   TRY(json);
   warn_of(*json, api::unknown_container_fields(json->text));
+  to.default_container_json = json->text;
   return store(*json, api::parse_container(json->text), to.containers.otherwise);
 }
 
@@ -208,6 +210,15 @@ OptionFlags container_flags() {
 }
 
 }  // namespace
+
+Result<void> check_default_container(const Daemon::Options& options) {
+  if (options.default_container_json.empty()) return {};
+  const JsonOfFlag json{.text = options.default_container_json, .flag = "--default-container-info"};
+  const auto warnings = api::fields::check_default_container(json.text, options.containerizers);
+  if (!warnings) return refuse(json.describe(warnings.error().message));
+  warn_of(json, *warnings);
+  return {};
+}
 
 OptionFlags container_options() {
   return in_group("Containers",

@@ -102,6 +102,8 @@ void show_other_flags(const CommandLine& line, const Flags& flags, Daemon::Optio
 // Also parts of the above: the flags that select modules.
 [[nodiscard]] OptionFlags daemon_module_options();
 [[nodiscard]] OptionFlags agent_module_options();
+// Refuses or warns of the fields of --default-container-info that `containerizers` do not apply.
+[[nodiscard]] Result<void> check_default_container(const Daemon::Options& options);
 // Creates the modules that `isolation` and `containerizers` name.
 [[nodiscard]] Result<void> add_container_modules(Daemon::Options& options);
 
