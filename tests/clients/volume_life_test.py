@@ -32,10 +32,18 @@ class OnEachDisk(VolumeLife):
             self.folder(volume).chmod(0o500)
         self.change("DESTROY_VOLUMES", volumes=self.volumes)
         self.assertEqual([self.folder(volume).exists() for volume in self.volumes], [False, False, True])
-        self.assertEqual(self.folder(self.volumes[2]).stat().st_mode & 0o777, 0o755)
+        self.assertEqual(self.folder(self.volumes[2]).stat().st_mode & 0o777, 0o700)
         self.assertEqual(self.states(), {})
         self.assertTrue((outside / "file").exists())
         self.assert_kept(*(self.filled(disk, name) for name, disk in self.disks.items()))
+
+    def test_destroy_reports_data_behind_a_link(self) -> None:
+        volume, moved = self.volumes[0], self.plain_disk() / "moved"
+        shutil.move(self.folder(volume), moved)
+        self.folder(volume).symlink_to(moved)
+        self.assertIn(f"is a link to {moved}", self.refusal("DESTROY_VOLUMES", volume))
+        self.assertEqual((self.states()["root"], (moved / "rows").read_text()), ("unknown", "kept"))
+        self.assertIn("belong to no known volume", self.refusal("CREATE_VOLUMES", volume))
 
     def test_a_task_on_a_volume_that_its_accept_replaces_finds_it_empty(self) -> None:
         for volume in self.volumes:
@@ -255,6 +263,21 @@ class OnDisksThatFail(VolumeLife):
         self.addCleanup(subprocess.run, ["umount", "--lazy", disk.folder], check=True)
         self.assertIn("is not the disk on which the volume was created", self.refusal("DESTROY_VOLUMES", volume))
         self.assertEqual(os.listdir(other), ["theirs"])
+
+    def test_destroy_leaves_a_disk_as_create_has_found_it(self) -> None:
+        top = Path(self.disk(Ext4Disk(8, 64)).folder)
+        found = top / "lost+found"
+        self.start(space(8, "MOUNT", top))
+        for mode in (0o755, 0o710):
+            top.chmod(mode)
+            volume = self.filled(space(8, "MOUNT", top))
+            (found / "#12").mkdir()
+            for folder in (top, found):
+                os.chown(folder, 1, 1)
+                folder.chmod(0o777)
+            self.change("DESTROY_VOLUMES", volumes=[volume])
+            self.assertEqual(list(top.rglob("*")), [found])
+            self.assertEqual([(one.stat().st_uid, one.stat().st_mode & 0o777) for one in (top, found)], [(0, mode), (0, 0o700)])
 
     def test_errors_of_a_disk_are_named(self) -> None:
         disk = self.disk(Disk())

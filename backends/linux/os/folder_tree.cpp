@@ -175,6 +175,8 @@ int remove_tree(const std::string& root, const std::function<bool(const struct s
     }
   };
   const auto left = [&](int folder, const char* name) {
+    struct stat about {};
+    if (keeps && fstatat(folder, name, &about, AT_SYMLINK_NOFOLLOW) == 0 && keeps(about)) return;
     removal.remove(folder, name, AT_REMOVEDIR);
   };
   constexpr int kStackedMountsMax = 16;

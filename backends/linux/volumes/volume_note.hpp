@@ -2,8 +2,8 @@
 // which disk: `WORK/volume_notes/ROLE/ID/note`.
 //
 // It tells a folder that is lost from one that was never made. It is not in the volume, whose files
-// all belong to tasks. Its lines are the type of the disk, its percent-encoded root, and
-// `identity`.
+// all belong to tasks. Its lines are the type of the disk, its percent-encoded root, `identity`,
+// and `mode` as a decimal number.
 #pragma once
 
 #include <optional>
@@ -19,6 +19,7 @@ namespace meseta {
 struct VolumeNote {
   PersistentVolume volume;  // Only its role, id, source and root.
   std::string identity;     // One word that tells a Mount disk from others.
+  unsigned mode = 0755;     // That a Mount disk gets back when the volume is destroyed.
 
   // None if there is no note of this volume on this disk.
   [[nodiscard]] static std::optional<VolumeNote> of(const std::string& work,

@@ -25,6 +25,7 @@ namespace meseta {
 namespace {
 
 constexpr const char* kAdoptionFile = "/.meseta-adopt";
+constexpr const char* kLostAndFound = "/lost+found";
 
 std::string mount_point_mark(const std::string& work, const PersistentVolume& disk) {
   return work + "/mount_points/" + encoded_file_name(disk.root);
@@ -90,7 +91,9 @@ class VolumeData {
     fault_point("create: folder made");
     const auto identity = identify();
     TRY(identity);
-    const VolumeNote note{volume_, *identity};
+    VolumeNote note{volume_, *identity};
+    if (struct stat about{}; stat(folder_.c_str(), &about) == 0)
+      note.mode &= about.st_mode | S_IRWXU;
     TRY(note.write(work_));
     fault_point("create: note written");
     if (to_adopt() && ::unlink((folder_ + kAdoptionFile).c_str()) != 0) {
@@ -103,8 +106,9 @@ class VolumeData {
     if (!check_names()) return {};  // It never had a folder.
     const auto note = VolumeNote::of(work_, volume_);
     Result<void> done = check_ready();
-    if (done) {
-      TRY(remove_data(stopped));
+    if (done) done = check_no_link_to_data();
+    if (done && note) {
+      TRY(remove_data(note->mode, stopped));
     } else if (!holds_data(folder_)) {
       const bool has_disk = !is_mount() && access(all_of_disk().c_str(), F_OK) == 0;
       if (has_disk || !note) done = {};
@@ -157,25 +161,48 @@ class VolumeData {
            std::to_string(about.stx_btime.tv_nsec);
   }
 
-  [[nodiscard]] Result<void> remove_data(const std::atomic<bool>& stopped) const {
-    if (is_mount()) reset_rights();
+  // The inode of the folder in which fsck(8) needs room, or 0. A task's user may own it by now.
+  [[nodiscard]] ino_t lost_and_found() const {
+    struct statx about {};
+    const bool stays = statx(AT_FDCWD, (folder_ + kLostAndFound).c_str(), AT_SYMLINK_NOFOLLOW,
+                             STATX_BASIC_STATS, &about) == 0 &&
+                       S_ISDIR(about.stx_mode) && (about.stx_uid == 0 || geteuid() == 0) &&
+                       (about.stx_attributes & STATX_ATTR_MOUNT_ROOT) == 0;
+    return stays ? about.stx_ino : 0;
+  }
+
+  [[nodiscard]] Result<void> remove_data(mode_t mode, const std::atomic<bool>& stopped) const {
+    if (is_mount()) reset_rights(folder_, 0700);  // Closed for as long as it has the old data.
+    const ino_t kept = is_mount() ? lost_and_found() : 0;
     bool begun = false;
-    // The top folder of a disk stays, as `.` cannot be removed.
-    const int error = remove_tree(is_mount() ? folder_ + "/." : folder_, [&](const struct stat&) {
+    const auto keeps = [&](const struct stat& about) {
+      if (S_ISDIR(about.st_mode)) return about.st_ino == kept;
       if (std::exchange(begun, true)) fault_point("destroy: entry removed");
       return stopped.load();
-    });
+    };
+    // The top folder of a disk stays, as `.` cannot be removed.
+    const int error = remove_tree(is_mount() ? folder_ + "/." : folder_, keeps);
+    if (kept != 0) reset_rights(folder_ + kLostAndFound, 0700);
     if (holds_data(folder_))
       return refuse(folder_ + ": " + strerror(error == 0 ? ENOTEMPTY : error));
+    if (is_mount()) reset_rights(folder_, mode);
     return sync_entries_of(is_mount() ? folder_ : all_of_role());
   }
 
+  // The link can lead anywhere, so the data stay. With the link they are reported as unknown.
+  [[nodiscard]] Result<void> check_no_link_to_data() const {
+    std::error_code no_link;
+    const std::string target = std::filesystem::read_symlink(folder_, no_link);
+    if (is_mount() || no_link || !holds_data(folder_)) return {};
+    return refuse(folder_ + " is a link to " + target + "; remove the data and the link yourself");
+  }
+
   // As far as the agent's user may.
-  void reset_rights() const {
+  static void reset_rights(const std::string& folder, mode_t mode) {
     for (const char* const list : {"system.posix_acl_access", "system.posix_acl_default"}) {
-      removexattr(folder_.c_str(), list);
+      removexattr(folder.c_str(), list);
     }
-    if (chown(folder_.c_str(), geteuid(), getegid()) == 0) chmod(folder_.c_str(), 0755);
+    if (chown(folder.c_str(), geteuid(), getegid()) == 0) chmod(folder.c_str(), mode);
   }
 
   const std::string& work_;
