@@ -6,6 +6,7 @@
 #include "api/codec/resources.hpp"
 #include "api/json/json.hpp"
 #include "engine/base/try.hpp"
+#include "engine/resources/volume_identity.hpp"
 
 namespace meseta::api {
 
@@ -150,13 +151,30 @@ Result<DescribedTask> described(const mesos::v1::TaskInfo& task) {
       .has_executor = task.has_executor()};
 }
 
+// Offers have the container_path with which a volume was created. A task may choose another.
+Resources with_paths_of_offer(const Resources& wanted, const Resources& offered) {
+  Resources needed;
+  const std::vector<Resource> volumes = offered.persistent_volumes().list();
+  for (Resource entry : wanted.list()) {
+    for (const Resource& volume : volumes) {
+      if (!same_place(entry, volume)) continue;
+      Disk disk = *entry.disk;
+      disk.container_path = volume.disk->container_path;
+      entry.disk = make_ref(std::move(disk));
+    }
+    needed.add(entry);
+  }
+  return needed;
+}
+
 }  // namespace
 
 std::optional<std::string> DescribedTask::info_for(const Resources& offered) const {
-  if (offered.contains(resources)) return info;
-  const Resources volumes = resources.persistent_volumes();
+  const Resources needed = with_paths_of_offer(resources, offered);
+  if (offered.contains(needed)) return info;
+  const Resources volumes = needed.persistent_volumes();
   if (!amounts || !offered.contains(volumes)) return std::nullopt;
-  const Quantities rest = (resources - volumes).quantities();
+  const Quantities rest = (needed - volumes).quantities();
   const auto usable = [](const Resource& one) {
     return one.kind == ValueKind::Scalar && one.divisible() && !one.revocable;
   };
@@ -179,9 +197,6 @@ Result<DescribedTask> describe(const ClientTask& task) {
   auto made = described(info);
   TRY(made);
   made->amounts = true;
-  // Offers have the container_path with which a volume was created.
-  made->resources -= made->resources.persistent_volumes();
-  for (const ClientTask::Persistent& each : task.persistent) made->resources.add(each.volume);
   return made;
 }
 

@@ -15,6 +15,7 @@ sys.path.insert(0, os.path.dirname(__file__))
 
 from cluster import MESETA, Daemon, meseta, started, wait_until
 from command_case import CommandTest
+from framework import scalar
 
 
 class Volumes(CommandTest):
@@ -115,6 +116,25 @@ class Volumes(CommandTest):
         wait_until(lambda: self.volumes("id", "state", "path") == [["old", "unknown", str(stray)]])
         self.fails("unknown volume", "volumes", "destroy", "old", "--yes")
         self.assertEqual((stray / "rows").read_text(), "kept")
+
+    def test_a_volume_that_only_its_agent_knows_is_not_made_again(self) -> None:
+        self.create("db", "50MB", "--agent", "small")
+        self.small.stop()
+        self.small.command[self.small.command.index("--resources") + 1] = "cpus:1;mem:256;disk:10"
+        self.small.start()
+        wait_until(lambda: self.small.page("/state")["registered"])
+        self.fails("on small, but is missing: .*--resources", "volumes", "create", "db", "--role", "shop", "--size", "50MB")
+        Path(self.small.folder.name, "volumes/roles/shop/old/rows").mkdir(parents=True)
+        self.fails("small has data of a volume old", "volumes", "create", "old", "--role", "shop", "--size", "50MB")
+        self.create("old", "50MB", "--agent", "large")
+
+    def test_a_task_in_json_chooses_its_own_path(self) -> None:
+        self.create("db", "10MB")
+        self.run_with("db:data", "echo kept > data/rows")
+        volume, = (one for agent in self.master.page("/slaves")["slaves"] for one in agent["reserved_resources_full"].get("shop", []))
+        volume["disk"]["volume"]["container_path"] = "other"
+        task = {"command": {"value": "cat other/rows"}, "resources": [scalar("cpus", 0.1), scalar("mem", 32), volume]}
+        self.assertEqual(self.ok("execute", "--master", self.masters, "--role", "shop", "--task", json.dumps(task)), "kept\n")
 
     def test_a_volume_whose_agent_is_away_is_not_made_again(self) -> None:
         self.create("db", "10MB")

@@ -5,6 +5,7 @@
 #include "cli/linux/cluster/agent_resources.hpp"
 #include "cli/linux/cluster/cluster.hpp"
 #include "cli/linux/cluster/master_command.hpp"
+#include "cli/linux/cluster/volumes.hpp"
 #include "cli/linux/options/option_flags.hpp"
 #include "engine/base/try.hpp"
 #include "engine/resources/bare.hpp"
@@ -154,6 +155,7 @@ Result<std::string> create_volume(MasterQuery& master, const Flags& flags) {
   KnownVolume volume{place->first, disk};
   volume.resource.disk = make_ref(std::move(about));
   volume.resource.shared = flags.has("shared");
+  TRY(check_name_on_disks(master, agents->present, volume));
   const DiskCalls calls{master, volume.agent};
   const auto create = [&] {
     return calls.change("CREATE_VOLUMES", {{"volumes", to_json(Resources(volume.resource))}});

@@ -1,4 +1,6 @@
 // `meseta volumes`: the persistent volumes that the master knows, and what agents have on disk.
+#include "cli/linux/cluster/volumes.hpp"
+
 #include <algorithm>
 #include <atomic>
 #include <map>
@@ -26,6 +28,7 @@ struct ListedVolume {
   std::optional<std::int64_t> size_bytes;
   std::optional<std::int64_t> used_bytes;
   std::string path;
+  std::string why;  // It is missing.
 };
 
 struct VolumeName {
@@ -81,8 +84,16 @@ Result<void> add_from_disk(const KnownAgent& agent, const Result<HttpResponse>& 
     if (volume.state.empty()) volume.state = "changing";  // Since the master has answered.
     if (state != "missing") volume.used_bytes = integer_in(entry, "used_bytes");
     volume.path = path;
+    volume.why = text_in(entry, "why");
   }
   return {};
+}
+
+void add_or_warn(const KnownAgent& agent, const Result<HttpResponse>& answer, VolumeList& list) {
+  if (const auto added = add_from_disk(agent, answer, list); !added) {
+    complain(without_controls("warning: cannot see the disks of " + agent.hostname + ": " +
+                              added.error().message));
+  }
 }
 
 std::string volumes_json(const VolumeList& list) {
@@ -134,10 +145,7 @@ Result<std::string> list_volumes(MasterQuery& master, const Flags& flags) {
           .shared = volume.resource.shared,
           .size_bytes = (volume.resource.scalar.milli + 999) / 1'000 << 20U};
     }
-    if (const auto added = add_from_disk(agent, answers[i], list); !added) {
-      complain(without_controls("warning: cannot see the disks of " + agent.hostname + ": " +
-                                added.error().message));
-    }
+    add_or_warn(agent, answers[i], list);
   }
   if (agents->away > 0) complain("warning: " + agents->away_text());
   if (const auto role = flags.get("role")) {
@@ -147,6 +155,26 @@ Result<std::string> list_volumes(MasterQuery& master, const Flags& flags) {
 }
 
 }  // namespace
+
+Result<void> check_name_on_disks(MasterQuery& master, const std::vector<KnownAgent>& agents,
+                                 const KnownVolume& wanted) {
+  const auto answers = ask_for_volumes(master, agents);
+  VolumeList list;
+  for (std::size_t i = 0; i < answers.size(); ++i) add_or_warn(agents[i], answers[i], list);
+  for (const auto& [name, volume] : list) {
+    if (name.id != wanted.id() || name.role != wanted.resource.role()) continue;
+    const std::string title = "volume " + name.id + " of the role " + name.role;
+    if (volume.state == "missing") {
+      return refuse(without_controls("the " + title + " exists already on " + name.hostname +
+                                     ", but is missing: " + volume.why));
+    }
+    if (volume.state == "unknown" && name.agent != wanted.agent.id) {
+      return refuse(without_controls(name.hostname + " has data of a " + title + " in " +
+                                     volume.path + "; choose the agent with --agent"));
+    }
+  }
+  return {};
+}
 
 Command volumes_command() {
   return command_of<list_volumes>(
