@@ -1,9 +1,11 @@
 #!/usr/bin/env python3
-"""PostgreSQL keeps its rows on a persistent volume, whichever step of mount and unmount its agent is killed at."""
+"""PostgreSQL keeps its rows on a persistent volume, whichever step of create, mount, unmount and destroy its agent is killed at."""
 
 import contextlib
+import itertools
 import os
 import re
+import shutil
 import signal
 import unittest
 from pathlib import Path
@@ -92,6 +94,36 @@ class Mesos(VolumeCase):
                 self.replace_agent()
             self.framework.end(name)
             wait_until(lambda: not self.is_mounted_anywhere())
+        self.assertEqual(rows_in(self.result(insertion("last"), self.volume)), [*rows, "last"])
+
+    def test_rows_stay_while_volumes_are_created_and_destroyed(self) -> None:
+        def crash_in(point: str, volume: dict) -> None:
+            arm(self.agent, point)
+            self.accept(point.split(":")[0], volumes=[volume])
+            self.replace_agent()
+
+        other = {**self.volume, "disk": {**self.volume["disk"], "persistence": {"id": "other"}}}
+        seed = shutil.copytree(self.folder(self.volume), self.host / "seed")  # Faster than initdb.
+        creations = itertools.cycle(point for point in POINTS if point.startswith("create"))
+        rows = []
+        for point in (point for point in POINTS if point.startswith("destroy")):
+            rows.append(point)
+            neighbour = self.launch(insertion(point, "sleep 600"), self.volume)
+            wait_until(lambda name=neighbour: rows_in(self.agent.output(name)) == rows)
+            self.offered()
+            crash_in(next(creations), other)
+            self.assertEqual(self.result("ls -A /srv", other, user="root"), "")
+            shutil.copytree(seed, self.folder(other), dirs_exist_ok=True)
+            self.result(insertion("new"), other)
+            self.agent.process.kill()
+            self.replace_agent()
+            self.assertEqual(rows_in(self.result(insertion("again"), other)), ["new", "again"])
+            self.offered(other)
+            crash_in(point, other)
+            wait_until(lambda: not self.folder(other).exists())
+            self.framework.kill(neighbour, kill_policy={"grace_period": {"nanoseconds": 0}})
+            self.assertEqual(self.framework.end(neighbour)[0], "TASK_KILLED")
+        self.assertGreaterEqual(len(rows), 4)
         self.assertEqual(rows_in(self.result(insertion("last"), self.volume)), [*rows, "last"])
 
     def test_an_executor_keeps_its_rows_and_loses_the_mount(self) -> None:
