@@ -83,7 +83,7 @@ void VolumeChecker::check_removal(NodeId agent, const Resources& removed, Time n
 }
 
 EventFilter VolumeChecker::watched() const {
-  return EventFilter::sent<Accept, OperationUpdate, RegisterAgent>() |
+  return EventFilter::sent<Accept, ApplyOperation, OperationUpdate, RegisterAgent>() |
          EventFilter::wanted(Want::Verb::Volumes);
 }
 
@@ -96,10 +96,15 @@ void VolumeChecker::handled(const Handled& what, std::span<const Want> wants, Ti
     if (body.is<OperationUpdate>())
       acknowledge(what.target, body.as<OperationUpdate>().status, now);
     if (body.is<RegisterAgent>()) check_registration(what.target, body.as<RegisterAgent>(), now);
+    if (body.is<ApplyOperation>() && names_in(body.as<ApplyOperation>().to).empty()) {
+      for (const Name& name : names_in(body.as<ApplyOperation>().from)) {
+        if (unwanted_.contains(name)) given_up_.insert(name);
+      }
+    }
     if (!body.is<Accept>()) continue;
     for (const Operation& operation : body.as<Accept>().operations) {
       const auto* const destroy = std::get_if<Operation::Destroy>(&operation.content);
-      if (destroy != nullptr) given_up_.merge(names_in(destroy->volumes));
+      if (destroy != nullptr) unwanted_.merge(names_in(destroy->volumes));
     }
   }
 }

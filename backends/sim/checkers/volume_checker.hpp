@@ -1,9 +1,8 @@
 // VolumeChecker is the check that persistent volumes keep their data.
 //
 //   1. A volume is acknowledged when its agent reports it as the result of an operation, or
-//   launches
-//      a task on it. From then on it has its data, and is in each registration of its agent, until
-//      a framework asks to destroy it or a fault erases its disk.
+//      launches a task on it. From then on it has its data, and is in each registration of its
+//      agent, until a master passes on a framework's DESTROY or a fault erases its disk.
 //   2. A task gets the data that were made for its volume, and they stay while it runs.
 //   3. No two tasks have a volume at the same time, unless it is shared.
 //
@@ -42,7 +41,8 @@ class VolumeChecker final : public Checker {
 
   SimVolumes& volumes_;
   std::map<SimVolumes::DiskId, std::set<Name>> acknowledged_;
-  std::set<Name> given_up_;  // A framework has asked to destroy them.
+  std::set<Name> unwanted_;  // A framework has asked to destroy them. That can be refused or lost.
+  std::set<Name> given_up_;  // A master has passed it on.
   std::map<std::pair<Place, std::string>, std::uint32_t> users_;  // By folder.
 };
 
