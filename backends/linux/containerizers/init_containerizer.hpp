@@ -49,7 +49,7 @@ class InitContainerizer : public Containerizer {
   void forget(const std::string& id) override;
 
  protected:
-  // Ends the container if it cannot have these cards and no others.
+  // Ends the container if it would keep other cards than these.
   void update_cards(const std::string& id, const ContainerConfig& resources);
 
  private:

@@ -12,6 +12,11 @@ namespace meseta {
 
 namespace {
 
+constexpr const char* kDamagedDevicePlan = "gpus: the plan of the container is damaged";
+constexpr const char* kFixedCards =
+    ", but Docker cannot change the cards of a running executor; use an executor for each task, or "
+    "the Mesos containerizer";
+
 template <class Item>
 void add_new_edits(const std::vector<Item>& items, std::vector<Item>& to) {
   for (const Item& item : items) {
@@ -133,33 +138,45 @@ Result<DevicePlan> Gpus::plan(const ContainerConfig& container, Reach reach) con
   return plan;
 }
 
-Result<DeviceRules> rules_with(const DevicePlan& plan, const std::vector<std::uint32_t>& cards) {
+DeviceRules rules_with(const DevicePlan& plan, const std::vector<std::uint32_t>& cards) {
   DeviceRules rules = plan.rules;
-  for (const std::uint32_t number : cards) {
-    const auto card = std::find_if(plan.cards.begin(), plan.cards.end(),
-                                   [&](const auto& each) { return each.number == number; });
-    if (card == plan.cards.end()) {
-      return refuse("gpus: the agent had no card " + std::to_string(number) +
-                    " when the executor started");
-    }
-    add_new_edits(card->nodes, rules.granted);
+  for (const DevicePlan::Card& card : plan.cards) {
+    if (std::count(cards.begin(), cards.end(), card.number) > 0)
+      add_new_edits(card.nodes, rules.granted);
   }
   return rules;
+}
+
+Result<void> check_cards(const ContainerPlan& plan, const std::vector<std::uint32_t>& cards) {
+  if (plan.devices.empty()) return {};
+  const auto devices = parse_device_plan(plan.devices);
+  if (!devices) return refuse(kDamagedDevicePlan);
+  for (const std::uint32_t number : cards) {
+    const auto its = [&](const DevicePlan::Card& card) { return card.number == number; };
+    if (std::any_of(devices->cards.begin(), devices->cards.end(), its)) continue;
+    return refuse(
+        "gpus: the task was allocated card " + std::to_string(number) +
+        (devices->cgroup.empty()
+             ? kFixedCards
+             : ", which was missing or unusable when the executor started; use a new executor"));
+  }
+  return {};
 }
 
 Result<void> change_cards(const ContainerPlan& plan, const std::vector<std::uint32_t>& cards) {
   if (plan.devices.empty()) return {};
   const auto devices = parse_device_plan(plan.devices);
-  if (!devices) return refuse("gpus: the plan of the container is damaged");
-  const auto rules = rules_with(*devices, cards);
-  if (devices->cgroup.empty()) {
-    if (rules && cards.size() == devices->cards.size()) return {};
-    return refuse(
-        "gpus: the executor's tasks now have other cards, but Docker cannot change those of a "
-        "container; use an executor for each task, or the Mesos containerizer");
+  if (!devices) return refuse(kDamagedDevicePlan);
+  if (!devices->cgroup.empty()) {
+    return change_device_rules(rules_with(*devices, cards),
+                               static_cast<int>(devices->cgroup_version), devices->cgroup);
   }
-  TRY(rules);
-  return change_device_rules(*rules, static_cast<int>(devices->cgroup_version), devices->cgroup);
+  for (const DevicePlan::Card& card : devices->cards) {
+    if (std::count(cards.begin(), cards.end(), card.number) > 0) continue;
+    return refuse("gpus: the executor's last task with card " + std::to_string(card.number) +
+                  " has ended" + kFixedCards);
+  }
+  return {};
 }
 
 }  // namespace meseta

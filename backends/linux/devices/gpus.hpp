@@ -40,11 +40,16 @@ class Gpus {
   std::set<DeviceNumber> guarded_;
 };
 
-// The rules for the container while it has these cards. Refused: the plan lacks one.
-[[nodiscard]] Result<DeviceRules> rules_with(const DevicePlan& plan,
-                                             const std::vector<std::uint32_t>& cards);
+// The rules for the container while it has these cards, as far as they are in its plan.
+[[nodiscard]] DeviceRules rules_with(const DevicePlan& plan,
+                                     const std::vector<std::uint32_t>& cards);
 
-// Gives a running container these cards and no others. Refused: it has to end.
+// Refused: a running container cannot get one of these cards.
+[[nodiscard]] Result<void> check_cards(const ContainerPlan& plan,
+                                       const std::vector<std::uint32_t>& cards);
+
+// Gives a running container those of these cards that it can get, and no others. Refused: it has
+// to end.
 [[nodiscard]] Result<void> change_cards(const ContainerPlan& plan,
                                         const std::vector<std::uint32_t>& cards);
 

@@ -57,7 +57,7 @@ class ExecutorEndpoint {
                  const std::shared_ptr<HttpExchange>& exchange);
   [[nodiscard]] HttpResponse handle_call(api::ExecutorCall call, const Caller& caller);
   void send_heartbeats();
-  // Gives the executor the volumes of these tasks. False: that has failed, and so do the tasks.
+  // False: the executor cannot have the volumes or the cards of these tasks, so they fail.
   [[nodiscard]] bool admit(const LaunchTasks& launch, const Caller& caller, SessionId session);
 
   Reactor& reactor_;

@@ -20,9 +20,8 @@ Result<void> GpuCards::prepare(const ContainerConfig& container, ContainerPlan& 
   }
   ContainerPlan::Cgroup& cgroup = cgroup_in(controller_, container.id, plan);
   devices->rules.others_closed = has_device_rules(cgroup);
-  const auto rules = rules_with(*devices, container.cards);
-  TRY(rules);
-  plan_device_rules(*rules, controller_.version, cgroup);
+  const DeviceRules rules = rules_with(*devices, container.cards);
+  plan_device_rules(rules, controller_.version, cgroup);
   if (devices->cards.empty() && !container.is_executor) return {};
   plan.variables.insert(plan.variables.end(), edits.variables.begin(), edits.variables.end());
   plan.device_groups = edits.groups;

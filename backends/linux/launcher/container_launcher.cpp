@@ -10,6 +10,7 @@
 #include "api/framework_file.hpp"
 #include "api/task_limits.hpp"
 #include "backends/linux/containerizers/container_network.hpp"
+#include "backends/linux/devices/gpus.hpp"
 #include "backends/linux/hooks/task_hooks.hpp"
 #include "backends/linux/launcher/describe_containers.hpp"
 #include "backends/linux/launcher/executor_volumes.hpp"
@@ -443,8 +444,13 @@ Result<void> ContainerLauncher::admit(NodeId agent, FrameworkId framework, const
   if (found != tasks_.end() && found->second.secrets) {
     TRY(found->second.secrets->admit(task.role.str()));
   }
-  if (task.resources->simple() || task.resources->persistent_volumes().empty()) return {};
+  if (task.resources->simple() && task.resources->cards().empty()) return {};
+  const std::vector<std::uint32_t> cards = config_of(*task.resources).cards;
+  const bool has_volumes = !task.resources->persistent_volumes().empty();
+  if (cards.empty() && !has_volumes) return {};
   if (found == tasks_.end() || found->second.eviction) return refuse("the executor has ended");
+  if (!cards.empty()) TRY(check_cards(InitFolder(found->second.folder.path()).plan(), cards));
+  if (!has_volumes) return {};
   found->second.may_have_volumes = true;
   return ExecutorVolumes(found->second.folder).add_those_of(task);
 }

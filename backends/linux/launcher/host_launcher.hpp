@@ -42,8 +42,8 @@ class HostLauncher : public Launcher {
     return {};
   }
 
-  // Checks the task's role against the secrets of its custom executor, and gives that the task's
-  // persistent volumes, until a resize leaves them out. Refused: the task must not reach the
+  // Checks the task's role and cards against those of its custom executor, and gives that the
+  // task's persistent volumes, until a resize leaves them out. Refused: the task must not reach the
   // executor.
   [[nodiscard]] virtual Result<void> admit(NodeId /*agent*/, FrameworkId /*framework*/,
                                            const TaskInfo& /*task*/) {
