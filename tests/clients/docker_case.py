@@ -20,11 +20,11 @@ def open_folder(test: unittest.TestCase) -> pathlib.Path:
     return folder
 
 
-def start_engine():
+def start_engine(*flags: str) -> None:
     """For all tests of a module."""
     need_engine()
     enter_own_network()
-    engine = Docker.engine = Engine()
+    engine = Docker.engine = Engine(*flags)
     unittest.addModuleCleanup(engine.close)
     engine.add_busybox()
     engine.add_busybox("talker", ("ENV PATH=/bin", 'ENTRYPOINT ["/bin/echo", "said"]', 'CMD ["nothing"]'))

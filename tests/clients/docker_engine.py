@@ -52,7 +52,8 @@ class Connection(http.client.HTTPConnection):
 
 
 class Engine:
-    def __init__(self):
+    def __init__(self, *flags):
+        self.flags = flags
         self.folder = tempfile.mkdtemp(prefix="meseta-docker-")
         self.socket = os.path.join(self.folder, "socket")
         self.cgroups = os.path.basename(self.folder)
@@ -66,7 +67,7 @@ class Engine:
         self.serve(["dockerd", "--host", "unix://" + self.socket, "--data-root", self.folder + "/data",
                     "--exec-root", self.folder + "/exec", "--pidfile", self.folder + "/pid",
                     "--exec-opt", "native.cgroupdriver=cgroupfs", "--cgroup-parent", "/" + self.cgroups,
-                    f"--live-restore={live_restore}", "--shutdown-timeout", "2"])
+                    f"--live-restore={live_restore}", "--shutdown-timeout", "2", *self.flags])
 
     def serve(self, command, **variables):
         with open(os.path.join(self.folder, "log"), "ab") as log:

@@ -27,7 +27,7 @@ def setUpModule() -> None:
     folder = unittest.enterModuleContext(tempfile.TemporaryDirectory(prefix="meseta-"))
     pathlib.Path(folder, "nvidia-container-runtime-hook").symlink_to("/bin/true")
     with unittest.mock.patch.dict(os.environ, PATH=f"{folder}:{os.environ['PATH']}"):
-        start_engine()
+        start_engine("--bridge=none", "--iptables=false")  # tools/cgroup2.sh loads no modules for them.
     Docker.engine.add_busybox("cuda", ("ENV PATH=/bin", "ENV NVIDIA_VISIBLE_DEVICES=all"))
 
 
@@ -38,6 +38,7 @@ class InDocker(GpuTest):
         self.start_cluster("--containerizers=docker", f"--docker-socket={Docker.engine.socket}")
 
     def test_each_task_has_its_cards_and_no_others(self) -> None:
+        """`./dev test --cgroup2` also runs this."""
         self.describe(env=["DRIVER=7"], mounts=[self.library()], additionalGids=[GROUP])
         every = [{"host_path": str(self.nodes), "container_path": "/nodes", "mode": "RW"}]
         look = probe() + " $NVIDIA_VISIBLE_DEVICES $DRIVER $(cat /opt/gpu/library; id -G)"
@@ -61,11 +62,19 @@ class InDocker(GpuTest):
         others = parameters(("device", self.node("part0")["hostPath"] + ":/dev/gpu/part0"), ("device-cgroup-rule", f"c {MAJOR}:11 r"))
         self.assertEqual(self.hold(0, probe(), container=docker(parameters=others)), "part0")
 
-    def test_an_executor_ends_when_its_cards_would_change(self) -> None:
-        container = docker("host", volumes=PYTHON_VOLUMES)
+    def test_a_task_with_another_card_fails_and_its_executor_goes_on(self) -> None:
+        every = {"host_path": str(self.nodes), "container_path": str(self.nodes), "mode": "RW"}
+        container = docker("host", volumes=[*PYTHON_VOLUMES, every])
         for gpus in (0.5, 0, 0.5):
             self.assertEqual(self.message(self.in_executor(gpus, probe(), container=container)), "card0 control")
-        self.assertIn("Docker cannot change", self.tasks.end(self.in_executor(1, probe(), container=container))[1])
+        state, message, _ = self.tasks.end(self.in_executor(1, probe(), container=container))
+        self.assertEqual(state, "TASK_FAILED")
+        self.assertEqual(self.message(self.in_executor(0, probe(self.nodes), container=container)), "card0 control")
+        self.assertIn("allocated card 1, but Docker cannot change", message)
+        for task in ("t1", "t3"):
+            self.tasks.kill(task)
+            self.assertEqual(self.tasks.end(task)[0], "TASK_KILLED")
+        self.assertIn("last task with card 0 has ended", self.tasks.end("t2")[1])
 
     def test_an_executor_does_not_keep_the_card_of_an_ended_task(self) -> None:
         task = self.in_executor(1, probe(), container=docker("host", volumes=PYTHON_VOLUMES))

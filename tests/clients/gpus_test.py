@@ -104,6 +104,15 @@ class Allocation(GpuTest):
         self.assertEqual(self.hold(1, probe(self.nodes)), "card2 control")
         self.assertEqual(self.inside("t2", probe(self.nodes)), "card1 control")
 
+    def test_a_task_with_a_card_newer_than_its_executor_fails_alone(self) -> None:
+        self.describe(("card0",))
+        self.start_cluster()
+        self.tasks.running(self.in_executor(1, "echo first"))
+        self.restart_with("card0", "card1")
+        self.assertIn("allocated card 1, which was missing", self.tasks.end(self.in_executor(1, "true"))[1])
+        self.tasks.kill("t1")
+        self.assertEqual(self.tasks.end("t1")[0], "TASK_KILLED")
+
     def test_files_can_change_while_the_agent_runs(self) -> None:
         self.start_cluster()
         self.describe(("card2", "card0"), env=["DRIVER=new"])
