@@ -148,11 +148,13 @@ class Mounted(Anywhere, Executors):
             task = self.task("true", *resources, volumes=(of_parent(source, "c"),))
             return self.outcome(*self.group([pod], task, name="pod", runs=True))
 
+        self.assertEqual(later("ended", used_as(late, "ended")), "")
         for restarted in (False, True):
             if restarted:
                 self.agent.stop()
                 self.restart()
                 self.forget_old_offers()
+            self.assertRegex(later("ended"), "TASK_FAILED: .*volume 'late' .*its task has ended")
             for source in ("up/data", "./up/data/in", "up"):
                 self.assertRegex(later(source), f"TASK_FAILED: .*volume 'own' .*belongs to task '{first}'")
             self.assertRegex(later("a", used_as(late, "plain")), f"TASK_FAILED: .*volume 'late' .*task '{first}' names it")

@@ -18,9 +18,12 @@ std::string ParentSandboxes::enter(const RunTask& run, const SandboxPlace& place
   const auto other = std::find_if(
       first, last, [&](const auto& entry) { return entry.second.path.starts_with(runs); });
   if (other != last) path = other->second.path;
-  all_.insert_or_assign(
-      TaskId{run.framework, run.task->name},
-      Entry{path, run.checkpoint, {}, other != last ? other->second.secrets : nullptr});
+  all_.insert_or_assign(TaskId{run.framework, run.task->name},
+                        Entry{path,
+                              run.checkpoint,
+                              {},
+                              other != last ? other->second.secrets : nullptr,
+                              other != last ? other->second.earlier : nullptr});
   return path;
 }
 
@@ -31,6 +34,14 @@ Result<void> ParentSandboxes::claim(const TaskId& task, MemberPaths paths) {
     if (paths.volumes.empty() && other.paths.volumes.empty()) continue;
     if (other.path == its.path) TRY(paths.check_beside(other.paths, id.name.str()));
   }
+  if (its.earlier) TRY(paths.check_after(*its.earlier));
+  if (!paths.volumes.empty()) {
+    if (!its.earlier) its.earlier = std::make_shared<MemberPaths>();
+    its.earlier->add_volumes_of(paths);
+    for (auto& [id, other] : all_) {
+      if (other.path == its.path) other.earlier = its.earlier;
+    }
+  }
   its.paths = std::move(paths);
   return {};
 }
@@ -40,7 +51,8 @@ void ParentSandboxes::recover(const TaskId& task, const std::string& path, Membe
   const auto other = std::find_if(all_.begin(), all_.end(),
                                   [&](const auto& entry) { return entry.second.path == path; });
   all_.insert_or_assign(task, Entry{path, true, std::move(paths),
-                                    other != all_.end() ? other->second.secrets : nullptr});
+                                    other != all_.end() ? other->second.secrets : nullptr,
+                                    std::make_shared<MemberPaths>(MemberPaths::noted_in(path))});
 }
 
 void ParentSandboxes::ended(const TaskId& task) {

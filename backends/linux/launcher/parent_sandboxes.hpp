@@ -25,7 +25,7 @@ class ParentSandboxes {
  public:
   // Path of the executor's sandbox, which may not exist yet. Empty: the task is in no group.
   [[nodiscard]] std::string enter(const RunTask& run, const SandboxPlace& place);
-  // After enter(). Refused: they conflict with those of a task of its executor that has not ended.
+  // After enter(). Refused: they conflict with those of another task of its executor.
   [[nodiscard]] Result<void> claim(const TaskId& task, MemberPaths paths);
   // An earlier process launched the task. `path`: as returned then.
   void recover(const TaskId& task, const std::string& path, MemberPaths paths = {});
@@ -42,6 +42,7 @@ class ParentSandboxes {
     bool outlives = false;
     MemberPaths paths;
     std::shared_ptr<ExecutorSecrets> secrets;
+    std::shared_ptr<MemberPaths> earlier;  // The volumes that tasks of its executor have had.
   };
   std::map<TaskId, Entry> all_;
 };

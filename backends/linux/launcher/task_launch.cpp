@@ -7,6 +7,7 @@
 #include "backends/linux/os/fault_point.hpp"
 #include "backends/linux/secrets/container_secrets.hpp"
 #include "backends/linux/secrets/executor_secrets.hpp"
+#include "backends/linux/volumes/member_paths.hpp"
 #include "backends/linux/volumes/volume_places.hpp"
 #include "engine/base/try.hpp"
 
@@ -40,7 +41,11 @@ Result<TaskLaunch::Ready> TaskLaunch::prepare_in(const std::string& sandbox,
                                ready.container, ready.command);
   TRY(files);
   ready.secrets = *std::move(files);
-  if (!ready.container.persistent.empty()) TRY(place_persistent_volumes(ready.container));
+  if (!ready.container.persistent.empty()) {
+    TRY(place_persistent_volumes(ready.container));
+    const std::string& parent = ready.container.parent;
+    if (!parent.empty()) TRY(MemberPaths::of(ready.container).note_in(parent));
+  }
   if (tokens) {
     ready.variables.push_back("MESOS_EXECUTOR_AUTHENTICATION_TOKEN=" +
                               tokens->issue({place.framework, place.executor, ready.container.id}));

@@ -1,9 +1,13 @@
 #include "backends/linux/volumes/member_paths.hpp"
 
 #include <algorithm>
+#include <filesystem>
+#include <system_error>
 
 #include "backends/linux/container/mounts.hpp"
 #include "backends/linux/container/sandbox.hpp"
+#include "backends/linux/os/file_name.hpp"
+#include "backends/linux/os/folder_tree.hpp"
 
 namespace meseta {
 
@@ -23,6 +27,11 @@ const PersistentVolume* volume_missed_by(const MemberPaths& user, const MemberPa
     }
   }
   return nullptr;
+}
+
+// Each note is a link with the text ID/PATH, as a crash leaves a link whole or not at all.
+std::string notes_of_members(const std::string& parent) {
+  return parent + "/" + kMemberLinks + "/.volumes";
 }
 
 }  // namespace
@@ -81,6 +90,48 @@ Result<void> MemberPaths::check_beside(MemberPaths other, const std::string& nam
                    "task '" + name + "' names it by a sandbox_path, and has a plain folder");
   }
   return {};
+}
+
+Result<void> MemberPaths::check_after(const MemberPaths& earlier) const {
+  const PersistentVolume* const volume = volume_missed_by(*this, earlier);
+  if (volume == nullptr) return {};
+  return refuse("persistent volume '" + volume->id + "' at '" + volume->target +
+                "': a sandbox_path in container.volumes names it, but its task has ended; "
+                "expected it in the resources of this task");
+}
+
+void MemberPaths::add_volumes_of(const MemberPaths& task) {
+  for (const PersistentVolume& volume : task.volumes) {
+    if (volume.holder == PersistentVolume::Holder::Group) continue;
+    const auto is_there = [&](const auto& one) { return one.target == volume.target; };
+    if (std::none_of(volumes.begin(), volumes.end(), is_there)) volumes.push_back(volume);
+  }
+}
+
+Result<void> MemberPaths::note_in(const std::string& parent) const {
+  const std::string notes = notes_of_members(parent);
+  for (const PersistentVolume& volume : volumes) {
+    if (volume.holder == PersistentVolume::Holder::Group) continue;
+    std::error_code error;
+    std::filesystem::create_directory(notes, error);
+    if (!error) {
+      std::filesystem::create_symlink(volume.id + "/" + volume.target,
+                                      notes + "/" + encoded_file_name(volume.target), error);
+    }
+    if (error && error != std::errc::file_exists) return refuse(notes + ": " + error.message());
+  }
+  return {};
+}
+
+MemberPaths MemberPaths::noted_in(const std::string& parent) {
+  MemberPaths paths;
+  for_each_entry(notes_of_members(parent), [&](const std::string& note) {
+    std::error_code error;
+    const std::string text = std::filesystem::read_symlink(note, error);
+    if (const std::size_t slash = text.find('/'); slash != std::string::npos)
+      paths.volumes.push_back({.id = text.substr(0, slash), .target = text.substr(slash + 1)});
+  });
+  return paths;
 }
 
 }  // namespace meseta

@@ -25,6 +25,14 @@ struct MemberPaths {
   [[nodiscard]] bool empty() const { return volumes.empty() && sources.empty(); }
   // Refuses this new task if it or `other`, which is named `name`, names a volume of the other.
   [[nodiscard]] Result<void> check_beside(MemberPaths other, const std::string& name) const;
+  // Refuses this new task if it names a volume of `earlier`.
+  [[nodiscard]] Result<void> check_after(const MemberPaths& earlier) const;
+  // Adds the volumes of a task, one for each path.
+  void add_volumes_of(const MemberPaths& task);
+
+  // Notes the volumes of this task in its executor's sandbox, for the agent's next process.
+  [[nodiscard]] Result<void> note_in(const std::string& parent) const;
+  [[nodiscard]] static MemberPaths noted_in(const std::string& parent);
 };
 
 }  // namespace meseta
