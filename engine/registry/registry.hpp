@@ -45,6 +45,8 @@ class Registry {
   explicit Registry(Options options) : options_(options) {}
 
   void apply(const Record& record);
+  // Records that give an empty registry the same facts. Their number depends on these alone.
+  [[nodiscard]] std::vector<Record> records() const;
 
   // Null if it is unknown. Valid until the next apply().
   [[nodiscard]] const Agent* agent(AgentId id) const;
@@ -109,5 +111,9 @@ class Registry {
   std::optional<RateLimits> rate_limits_;
   MaintenancePlan maintenance_;
 };
+
+// The records() of the registry that these records give.
+[[nodiscard]] std::vector<Record> compacted_registry(const std::vector<Record>& records,
+                                                     Registry::Options options);
 
 }  // namespace meseta
