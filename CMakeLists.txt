@@ -34,6 +34,8 @@ meseta_part(LINUX "Linux backend" FOR linux PACKAGES
   "libsqlite3-dev PKG_CONFIG sqlite3 sqlite3"
   "libssl-dev CMAKE OpenSSL 3")
 meseta_part(DOCKER "Docker containerizer" NEEDS LINUX)
+meseta_part(ZOOKEEPER "Masters on ZooKeeper" NEEDS LINUX PACKAGES "libzookeeper-mt-dev LIBRARY ZOOKEEPER_LIBRARY zookeeper_mt")
+meseta_part(ETCD "Masters on etcd" NEEDS LINUX)
 meseta_part(WEB "Web page" NEEDS LINUX PACKAGES "libjs-dygraphs DATA DYGRAPHS_DIR javascript/dygraphs/dygraph.min.js")
 # The build of Lua for C++ raises errors as exceptions, so destructors run.
 meseta_part(LUA "Lua module" PACKAGES "liblua5.4-dev PKG_CONFIG lua lua5.4-c++")

@@ -41,6 +41,7 @@ endfunction()
 #   PKG_CONFIG NAME module       defines the target PkgConfig::NAME; the module may end in >=N or <N
 #   CMAKE NAME [version]         defines the targets of find_package(NAME)
 #   HEADER NAME file             sets NAME to the folder for the include path
+#   LIBRARY NAME name            sets NAME to the file to link
 #   DATA NAME file               sets NAME to the folder, such as /usr/share, below which the file is
 function(meseta_find out package how name)
   meseta_forget_removed(${name})
@@ -68,8 +69,11 @@ function(meseta_find out package how name)
       find_path(${name} ${ARGN})
     endif()
     set(found ${${name}})
+  elseif(how STREQUAL "LIBRARY")
+    find_library(${name} ${ARGN})
+    set(found ${${name}})
   else()
-    message(FATAL_ERROR "meseta_part: '${how}': expected PKG_CONFIG, CMAKE, HEADER or DATA")
+    message(FATAL_ERROR "meseta_part: '${how}': expected PKG_CONFIG, CMAKE, HEADER, LIBRARY or DATA")
   endif()
   if(found OR unfit)
     set(package "")

@@ -78,6 +78,12 @@ if(TARGET backends_linux_test)
   target_compile_definitions(backends_linux_test PRIVATE "MESETA_INIT=\"$<TARGET_FILE:meseta_init>\"")
   get_property(helpers GLOBAL PROPERTY meseta_helpers)
   add_dependencies(backends_linux_test ${helpers})
+
+  # These need servers, so clients.store_contract runs them.
+  file(GLOB sources CONFIGURE_DEPENDS stores/*.cpp)
+  add_executable(stores_test ${sources})
+  meseta_compile_as_tests(stores_test)
+  meseta_link(stores_test PRIVATE backends_linux ${support} GTest::gtest_main)
 endif()
 
 # Tests of more than one folder.

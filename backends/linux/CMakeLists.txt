@@ -2,9 +2,21 @@
 find_package(ZLIB REQUIRED)
 
 add_subdirectory(netlink)
+set(stores "")
+set(not_built "")
+foreach(store zookeeper etcd)
+  string(TOUPPER MESETA_WITH_${store} built)
+  if(${built})
+    list(APPEND stores ${built})
+  else()
+    list(APPEND not_built "${store}/.*")
+  endif()
+endforeach()
 meseta_library(backends_linux DEPS netlink api model_components model_reader model_results PkgConfig::sqlite3
                                    PkgConfig::libacl PkgConfig::libcap PkgConfig::libcrypt PkgConfig::libjwt PkgConfig::libseccomp OpenSSL::SSL ZLIB::ZLIB spdlog::spdlog
-               COLD election/* scenario/* secrets/* web/* daemon/oversubscription daemon/whitelist_watch log/log_toggle
+               EXCEPT ${not_built}
+               COLD coordination/* daemon/master_store store/*_registry store/registry_head store/store_guard
+                    election/* scenario/* secrets/* web/* daemon/oversubscription daemon/whitelist_watch log/log_toggle
                     daemon/agent_health daemon/network_upkeep os/signal_name pages/group_usage services/call_pacer store/log_reserve
                     transport/registration_size container/persistent_volume volumes/*
                     endpoints/agent/* !endpoints/agent/*_feed endpoints/operators/*setting* endpoints/operators/obstacle_words
@@ -26,7 +38,10 @@ meseta_join(volume_setup COLD ALL)
 target_compile_features(volume_setup PRIVATE cxx_std_20)
 target_include_directories(volume_setup PRIVATE "${PROJECT_SOURCE_DIR}")
 target_sources(backends_linux PRIVATE $<TARGET_OBJECTS:volume_setup>)
-target_compile_definitions(backends_linux PRIVATE "MESETA_VERSION=\"${PROJECT_VERSION}\"")
+target_compile_definitions(backends_linux PRIVATE "MESETA_VERSION=\"${PROJECT_VERSION}\"" ${stores})
+if(MESETA_WITH_ZOOKEEPER)
+  target_link_libraries(backends_linux PRIVATE "${ZOOKEEPER_LIBRARY}")
+endif()
 target_include_directories(backends_linux SYSTEM PRIVATE "${MUSTACHE_INCLUDE_DIR}")
 if(MESETA_WITH_WEB)
   meseta_embed(backends_linux embedded_web_files "${PROJECT_SOURCE_DIR}/web"

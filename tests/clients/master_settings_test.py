@@ -70,7 +70,8 @@ class Settings(unittest.TestCase):
         saved.write_bytes(text)
         master.command += ["--acls", json.dumps({"permissive": False})]
         master.start()
-        self.assertEqual((api.page("/acls"), saved.exists()), ({"permissive": False}, False))
+        self.assertEqual(api.page("/acls"), {"permissive": False})
+        wait_until(lambda: not saved.exists())
 
     def test_an_edited_whitelist_replaces_the_saved_one(self) -> None:
         file = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()), "whitelist")

@@ -21,7 +21,7 @@ _BELOW_PLANNING = _SIM + ["api", "backends"]
 # The rooms of larger folders, the lowest first: each may include those before it.
 _MODEL = ["traces", "workload", "scenario", "components"]
 _LINUX = [
-    "os", "reactor", "net", "store", "netlink", "container", "fetch", "pull", "volumes", "secrets", "devices",
+    "os", "reactor", "net", "coordination", "store", "netlink", "container", "fetch", "pull", "volumes", "secrets", "devices",
     "isolators", "init", "containerizers", "hooks", "launcher", "log", "election", "metrics", "pages", "transport", "endpoints",
     "web", "daemon", "scenario", "services",
 ]
@@ -87,6 +87,7 @@ CONFINED: dict[str, tuple[list[str], str]] = {
     "netlink": (["backends/linux/netlink"], "a header of backends/linux/netlink"),
     "backends/linux/netlink/libnl.hpp": (["backends/linux/netlink"], "another header of that folder"),
     **{header: (["modules/lua"], "engine/allocator/allocation_policy.hpp") for header in ("lua.hpp", "lua.h", "lauxlib.h", "lualib.h")},
+    "zookeeper": (["backends/linux/coordination"], "backends/linux/coordination/coordinator.hpp"),
     "kainjow": (["backends/linux/services"], "backends/linux/services/listing_text.hpp"),
     "spdlog": (["backends/linux/log"], "backends/linux/log/event_log.hpp"),
 }

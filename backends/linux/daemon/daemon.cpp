@@ -8,7 +8,6 @@
 #include <system_error>
 #include <utility>
 
-#include "backends/linux/election/folder_election.hpp"
 #include "backends/linux/launcher/cgroup_delegation.hpp"
 #include "backends/linux/log/request_log.hpp"
 #include "backends/linux/net/address.hpp"
@@ -165,6 +164,10 @@ Daemon::Daemon(Options options, const Containerizers::Factory& containerizers)
   });
 }
 
+Daemon::~Daemon() {
+  if (master_store_) master_store_->leave();
+}
+
 Result<std::unique_ptr<Daemon>> Daemon::start(Options options) {
   raise_file_limit();  // Each task and each client needs some.
   set_mapped_ports(options);
@@ -198,11 +201,9 @@ Result<void> Daemon::lock_folder() {
   // Tasks start in other folders, where a relative path would not work.
   options_.work = std::filesystem::absolute(options_.work, error).string();
   if (options_.master.empty()) {
-    auto election =
-        FolderElection::enter(reactor_, log_, options_.work,
-                              {.standby = options_.standby, .timeout = options_.leader_timeout});
-    TRY(election);
-    election_ = *std::move(election);
+    auto store = MasterStore::open(reactor_, log_, options_);
+    TRY(store);
+    master_store_ = *std::move(store);
     return {};
   }
   auto lock = lock_work(options_.work);
@@ -244,11 +245,11 @@ Result<void> Daemon::listen() {
 Result<void> Daemon::add_master() {
   Observer& observer = pages_.agent_observer(pending_updates_);
   reactor_.loop().dispatcher().observe(&observer);
-  if (election_) {
+  if (master_store_) {
     reactor_.loop().dispatcher().observe(&pages_.add_master(observer));
     local_master_ =
         std::make_unique<LocalMaster>(DaemonServices{reactor_, router_, store_, log_}, options_,
-                                      master_, *election_, pages_, daemon_calls_);
+                                      master_, *master_store_, pages_, daemon_calls_);
     master_node_ = local_master_->node();
     return {};
   }

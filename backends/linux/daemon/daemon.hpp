@@ -37,6 +37,7 @@ class Daemon {
 
   // An error if the folder, its contents or the address cannot be used.
   [[nodiscard]] static Result<std::unique_ptr<Daemon>> start(Options options);
+  ~Daemon();
   Daemon(const Daemon&) = delete;
   Daemon& operator=(const Daemon&) = delete;
 
@@ -73,10 +74,10 @@ class Daemon {
   Options options_;
   // One of these two holds the lock of the folder, so they outlive all that writes there.
   FileLock lock_;
-  std::unique_ptr<Election> election_;  // If the master is local.
+  std::unique_ptr<MasterStore> master_store_;  // If the master is local.
   Reactor reactor_;
   SessionRouter router_{reactor_.loop(), reactor_.clock()};
-  SqliteStore store_{reactor_};
+  BatchingStore store_{reactor_};
   EventLog log_{options_.log_level};
   Master master_;  // Not part of the loop if the master is remote.
   EngineObserver engine_observer_{log_, master_};

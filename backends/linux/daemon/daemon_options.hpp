@@ -9,6 +9,7 @@
 
 #include "backends/linux/container/sandbox.hpp"
 #include "backends/linux/containerizers/containerizers.hpp"
+#include "backends/linux/coordination/coordinator.hpp"
 #include "backends/linux/daemon/oversubscription.hpp"
 #include "backends/linux/daemon/whitelist_watch.hpp"
 #include "backends/linux/launcher/host_launcher.hpp"
@@ -34,12 +35,13 @@ struct DaemonOptions {
 
   std::string master;    // Addresses of the remote masters; empty: the master is here.
   bool standby = false;  // The master here waits while another leads in the same folder.
-  Duration leader_timeout = seconds(10);        // With `standby`: a leader that hangs is replaced.
-  std::string cluster;                          // The name of the cluster, for the master here.
-  ClusterId cluster_id;                         // Unknown: the stored one, or a new one.
-  std::string webui_dir;                        // Files of the web page; empty: the embedded ones.
-  Duration heartbeat_interval = seconds(15);    // On the streams of frameworks and operators.
-  Duration event_stream_timeout = seconds(30);  // For an operator that does not read its events.
+  Duration leader_timeout = seconds(10);  // With `standby`: a leader that hangs is replaced.
+  StoreAccess store;                      // Without servers: election and registry are in `work`.
+  std::string cluster;                    // The name of the cluster, for the master here.
+  ClusterId cluster_id;                   // Unknown: the stored one, or a new one.
+  std::string webui_dir;                  // Files of the web page; empty: the embedded ones.
+  Duration heartbeat_interval = seconds(15);      // On the streams of frameworks and operators.
+  Duration event_stream_timeout = seconds(30);    // For an operator that does not read its events.
   Duration master_silence_timeout = seconds(30);  // Then agents leave a remote master.
   // Ends an upgrade: with `standby` the registry else keeps the format of an earlier release.
   bool upgrade_registry = false;

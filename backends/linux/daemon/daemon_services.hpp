@@ -3,7 +3,7 @@
 
 #include "backends/linux/log/event_log.hpp"
 #include "backends/linux/reactor/reactor.hpp"
-#include "backends/linux/store/sqlite_store.hpp"
+#include "backends/linux/store/batching_store.hpp"
 #include "backends/linux/transport/session_router.hpp"
 
 namespace meseta {
@@ -11,7 +11,7 @@ namespace meseta {
 struct DaemonServices {
   Reactor& reactor;
   SessionRouter& router;
-  SqliteStore& store;
+  BatchingStore& store;
   EventLog& log;
 };
 

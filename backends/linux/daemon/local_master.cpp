@@ -7,7 +7,6 @@
 
 #include "backends/linux/net/redirect.hpp"
 #include "backends/linux/store/cluster_identity.hpp"
-#include "backends/linux/store/registry_file.hpp"
 #include "engine/base/try.hpp"
 
 namespace meseta {
@@ -27,12 +26,13 @@ api::MasterAddress api_address(const DaemonInfo& info) {
 }  // namespace
 
 LocalMaster::LocalMaster(const DaemonServices& services, const DaemonOptions& options,
-                         Master& master, Election& election, DaemonPages& pages,
+                         Master& master, MasterStore& store, DaemonPages& pages,
                          DaemonCalls& daemon_calls)
     : services_(services),
       options_(options),
       master_(master),
-      election_(election),
+      store_(store),
+      election_(store.enter(api_address(pages.info()))),
       address_(pages.info().hostname + ":" + std::to_string(pages.info().port)),
       node_(services.reactor.loop().add(master)),
       schedulers_(services.reactor, services.router, services.log, agents_, master, node_,
@@ -41,7 +41,8 @@ LocalMaster::LocalMaster(const DaemonServices& services, const DaemonOptions& op
                   options.heartbeat_interval, pages.info().agent_number, options.hook.get()),
       changes_(services.reactor, services.router, services.log, master, node_),
       settings_(services.reactor, master, node_, changes_,
-                {.folder = options.work, .acl_admins = options.security.acl_admins}),
+                {.folder = options.store.url.servers.empty() ? options.work : "",
+                 .acl_admins = options.security.acl_admins}),
       operators_({services.reactor, master, changes_, settings_, daemon_calls,
                   Login{"mesos-master-readwrite", options.security.writers}},
                  {master, pages.chronicle(), pages.info(), api_address(pages.info()),
@@ -75,55 +76,39 @@ MasterStatus LocalMaster::status() const {
 
 Result<void> LocalMaster::run(std::function<void(Epoch)> elected) {
   elected_ = std::move(elected);
-  return election_.run(address_,
-                       {.elected = [this](std::uint32_t replaced) { return lead(replaced); },
-                        .deposed = [this] { step_down(); },
-                        .leader_is = [this](const std::string& address) { leader_ = address; }});
+  return election_.run(
+      address_, {.elected = [this] { return lead(); },
+                 .deposed = [this] { step_down(); },
+                 .leader_is = [this](const std::string& address) { leader_ = address; },
+                 .prepare = [this](const Election::Mandate& mandate) { return prepare(mandate); }});
 }
 
-Result<Election::Tenure> LocalMaster::lead(std::uint32_t replaced) {
-  const Time begun = services_.reactor.clock().now();
-  const auto file = registry_file(options_.work, replaced);
-  TRY(file);
-  TRY(settings_.recover());
-  const std::string& path = *file;
-  const bool convert = !options_.standby || options_.upgrade_registry;
-  auto registry = RecordLog::open(
-      path, {.alone = options_.standby,
-             .convert = convert,
-             .reserve_bytes = static_cast<std::uint64_t>(options_.disk_reserve_bytes)});
-  TRY(registry);
-  auto records = (*registry)->read();
-  if (!records) return refuse(path + ": " + records.error().message);
+std::function<void()> LocalMaster::prepare(const Election::Mandate& mandate) {
+  claim_ =
+      std::make_shared<Claim>(Claim{store_.registry(mandate), services_.reactor.clock().now()});
+  return [claim = claim_, folder = options_.work, wanted = options_.cluster_id] {
+    claim->content = claim->registry->claim({wanted, read_identity(folder), claim->begun});
+  };
+}
+
+Result<Election::Tenure> LocalMaster::lead() {
+  auto [registry, begun, content] = std::move(*std::exchange(claim_, nullptr));
+  TRY(content);
+  TRY(settings_.recover(registry, content->entries));
   const Time now = services_.reactor.clock().now();
   registry_read_ = now - begun;
-  const auto identity =
-      begin_epoch(options_.work, **registry, records->empty(), options_.cluster_id, now);
-  TRY(identity);
   // A master of an earlier release can still take over, and would not know ids with a cluster.
-  const bool plain_ids = (*registry)->encoding() < kClusterIdsEncoding;
+  const bool plain_ids = content->encoding < kClusterIdsEncoding;
   if (plain_ids) {
     services_.log.write(LogLevel::Warning, "registry_of_earlier_release",
-                        {{"file", path}, {"upgrade_with", "--upgrade-registry"}});
+                        {{"file", registry->path()}, {"upgrade_with", "--upgrade-registry"}});
   }
-  // In the background, so that agents and frameworks do not wait for the disk once more.
-  const auto written = std::make_shared<Result<void>>();
-  services_.reactor.run_in_background(
-      Reactor::BackgroundQueue::General,
-      [written, folder = options_.work, known = *identity] {
-        *written = write_identity(folder, known);
-      },
-      [this, written] {
-        if (*written) return;
-        services_.log.write(
-            LogLevel::Error, "records_not_stored",
-            {{"file", options_.work + "/cluster"}, {"why", written->error().message}});
-      });
-  const Epoch epoch = identity->epoch;
-  services_.store.join(node_, *std::move(registry));
+  store_.claimed(*content);
+  const auto [cluster, epoch] = content->identity;
+  services_.store.join(node_, registry);
   services_.store.elect(node_, epoch, [this] { return election_.holds(); });
-  services_.reactor.loop().post(node_, Elected{epoch, *std::move(records), identity->id, plain_ids},
-                                now);
+  services_.reactor.loop().post(
+      node_, Elected{epoch, std::move(content->records), cluster, plain_ids}, now);
   settings_.send_whitelist();
   elected_(epoch);
   // A master of an earlier release knows only the first registry and no leases.
@@ -135,12 +120,13 @@ void LocalMaster::step_down() {
   services_.reactor.loop().post(node_, Deposed{}, {});
   services_.reactor.turn();
   services_.store.leave(node_);
+  claim_.reset();
 }
 
 bool LocalMaster::redirect(const HttpRequest& request,
                            const std::shared_ptr<HttpExchange>& exchange) const {
   if (master_.leading() || is_own_page(request.path)) return false;
-  exchange->answer(redirect_to_leader(request, leader_));
+  exchange->answer(redirect_to_leader(request, leader_, election_.obstacle()));
   return true;
 }
 

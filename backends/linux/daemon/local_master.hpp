@@ -13,6 +13,7 @@
 
 #include "backends/linux/daemon/daemon_options.hpp"
 #include "backends/linux/daemon/daemon_services.hpp"
+#include "backends/linux/daemon/master_store.hpp"
 #include "backends/linux/daemon/whitelist_watch.hpp"
 #include "backends/linux/election/election.hpp"
 #include "backends/linux/endpoints/operators/operator_endpoint.hpp"
@@ -28,7 +29,7 @@ class LocalMaster {
  public:
   // All arguments must outlive it.
   LocalMaster(const DaemonServices& services, const DaemonOptions& options, Master& master,
-              Election& election, DaemonPages& pages, DaemonCalls& daemon_calls);
+              MasterStore& store, DaemonPages& pages, DaemonCalls& daemon_calls);
 
   [[nodiscard]] NodeId node() const { return node_; }
   [[nodiscard]] MasterStatus status() const;
@@ -47,14 +48,23 @@ class LocalMaster {
                               const std::shared_ptr<HttpExchange>& exchange) const;
 
  private:
-  [[nodiscard]] Result<Election::Tenure> lead(std::uint32_t replaced);
+  struct Claim {
+    std::shared_ptr<RegistryStore> registry;
+    Time begun;
+    Result<RegistryContent> content;
+  };
+
+  [[nodiscard]] std::function<void()> prepare(const Election::Mandate& mandate);
+  [[nodiscard]] Result<Election::Tenure> lead();
   void step_down();
 
   DaemonServices services_;
   const DaemonOptions& options_;
   Master& master_;
+  MasterStore& store_;
   Election& election_;
-  std::string address_;  // HOST:PORT, where clients are redirected to.
+  std::shared_ptr<Claim> claim_;  // Between prepare() and lead().
+  std::string address_;           // HOST:PORT, where clients are redirected to.
   NodeId node_;
   SchedulerEndpoint schedulers_;
   OperatorSession changes_;

@@ -1,6 +1,6 @@
 // Election decides which master of a cluster is the leader.
 //
-//     run --> leader_is --> elected --> deposed --> leader_is --> ...
+//     run --> leader_is --> prepare --> elected --> deposed --> leader_is --> ...
 //
 // These calls become the engine's events of leadership. Epochs come from the registry, not from
 // here.
@@ -20,15 +20,27 @@ class Election {
  public:
   enum class Tenure : std::uint8_t { Lease, UntilItEnds };
 
+  // What a master needs to claim the registry.
+  struct Mandate {
+    // In a folder: the number of leaders so far that were replaced while they hung. Each may still
+    // have files open.
+    std::uint32_t replaced = 0;
+    std::string seat;  // In ZooKeeper and etcd.
+  };
+
   struct Callbacks {
-    // This master is the leader from now on. After an error another one can be elected. `replaced`
-    // is the number of leaders so far that were replaced while they hung: each may still have files
-    // open. The result says how long this master leads.
-    std::function<Result<Tenure>(std::uint32_t replaced)> elected;
+    // This master is the leader from now on. After an error another one can be elected. The result
+    // says how long this master leads.
+    std::function<Result<Tenure>()> elected;
     // This master is no longer the leader. After this call it must not write.
     std::function<void()> deposed;
     // Another master, at HOST:PORT, is the leader; empty: the leader is unknown.
     std::function<void(const std::string& address)> leader_is;
+    // It is this master's turn. Returns work that can take long, such as to load the registry, for
+    // any thread. Then `elected` or `deposed` follows.
+    std::function<std::function<void()>(const Mandate&)> prepare = [](const Mandate&) {
+      return [] {};
+    };
   };
 
   Election() = default;
@@ -44,6 +56,8 @@ class Election {
   // False if this master may have been replaced, as its lease has ended. The leader asks after each
   // write to the registry, before it tells anyone of that.
   [[nodiscard]] virtual bool holds() const = 0;
+  // Why this master neither leads nor knows a leader, if that is so. Empty: no reason is known.
+  [[nodiscard]] virtual std::string obstacle() const = 0;
 };
 
 }  // namespace meseta

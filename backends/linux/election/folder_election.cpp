@@ -83,7 +83,10 @@ Result<std::unique_ptr<FolderElection>> FolderElection::enter(Reactor& reactor, 
 Result<void> FolderElection::run(std::string address, Callbacks callbacks) {
   address_ = std::move(address);
   callbacks_ = std::move(callbacks);
-  if (lock_ && lease_clock() >= leads_from_) return lead();
+  if (lock_ && lease_clock() >= leads_from_) {
+    callbacks_.prepare({.replaced = number_})();
+    return lead();
+  }
   set_leader(read_leader(folder_));
   check_after(kStandbyInterval);
   return {};
@@ -97,6 +100,10 @@ void FolderElection::resign() {
 
 // Another master can lead from now on. Without standby there is none, and this one leads again.
 void FolderElection::release() {
+  if (preparation_ == Preparation::Done) {
+    preparation_ = Preparation::None;
+    callbacks_.deposed();
+  }
   ends_at_.reset();
   if (options_.standby) lock_ = nullptr;
   check_after(kResignedPause);
@@ -112,8 +119,22 @@ void FolderElection::check_after(Duration span) {
 // In the background, since a remote file system can be slow.
 void FolderElection::check() {
   if (!lock_) return look_again(std::nullopt);
-  if (!leads_ && lease_clock() >= leads_from_) return try_to_lead();
+  if (preparation_ == Preparation::Done) return try_to_lead();
+  if (!leads_ && preparation_ == Preparation::None && lease_clock() >= leads_from_)
+    return prepare();
   renew();
+}
+
+// The lease is renewed meanwhile, and only one thread at a time may write it.
+void FolderElection::prepare() {
+  preparation_ = Preparation::Running;
+  check_after(std::min(kLeaderInterval, options_.timeout / kRenewals));
+  reactor_.run_in_background(Reactor::BackgroundQueue::Store,
+                             callbacks_.prepare({.replaced = number_}), [this, lock = lock_] {
+                               preparation_ = lock == lock_ ? Preparation::Done : Preparation::None;
+                               if (lock != lock_) return callbacks_.deposed();
+                               if (!renewing_) check_after({});
+                             });
 }
 
 void FolderElection::look_again(std::optional<std::uint32_t> number) {
@@ -165,6 +186,7 @@ void FolderElection::take(Sight sight) {
 
 void FolderElection::renew() {
   if (lease_) ++lease_->renewals;
+  renewing_ = true;
   auto renewal = std::make_shared<Renewal>();
   reactor_.run_in_background(
       Reactor::BackgroundQueue::General,
@@ -175,6 +197,7 @@ void FolderElection::renew() {
         renewal->leader = read_leader(folder);
       },
       [this, renewal, check = checks_] {
+        renewing_ = false;
         if (check == checks_) renewed(*renewal);
       });
 }
@@ -199,7 +222,8 @@ void FolderElection::set_leader(const std::string& leader) {
 Result<void> FolderElection::lead() {
   TRY(write_leader(folder_, address_));
   set_leader("");
-  const Result<Tenure> led = callbacks_.elected(number_);
+  preparation_ = Preparation::None;
+  const Result<Tenure> led = callbacks_.elected();
   TRY(led);
   if (auto begun = begin_lease(*led); !begun) {
     callbacks_.deposed();

@@ -37,6 +37,7 @@ class FolderElection final : public Election {
   [[nodiscard]] Result<void> run(std::string address, Callbacks callbacks) override;
   void resign() override;
   [[nodiscard]] bool holds() const override { return !ends_at_ || lease_clock() < *ends_at_; }
+  [[nodiscard]] std::string obstacle() const override { return latest_error_; }
 
  private:
   // What a standby master has found in the folder.
@@ -50,6 +51,7 @@ class FolderElection final : public Election {
     std::string leader;
   };
   struct Renewal;
+  enum class Preparation : std::uint8_t { None, Running, Done };
 
   FolderElection(Reactor& reactor, EventLog& log, std::string folder, Options options)
       : reactor_(reactor), log_(log), folder_(std::move(folder)), options_(options) {}
@@ -67,6 +69,7 @@ class FolderElection final : public Election {
   void set_leader(const std::string& leader);
   [[nodiscard]] Result<void> lead();
   [[nodiscard]] Result<void> begin_lease(Tenure tenure);
+  void prepare();
   void try_to_lead();
   void release();
 
@@ -83,6 +86,8 @@ class FolderElection final : public Election {
   Time leads_from_;              // An earlier leader may have a lease until then.
   std::optional<Time> ends_at_;  // When the lease of this master ends.
   bool leads_ = false;
+  Preparation preparation_ = Preparation::None;
+  bool renewing_ = false;
 
   std::string leader_;        // Another master; empty: unknown.
   Time changed_at_;           // When its lease was last seen to change.

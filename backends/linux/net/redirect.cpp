@@ -25,11 +25,13 @@ bool is_own_page(std::string_view path) {
                      [&](std::string_view page) { return path.starts_with(page); });
 }
 
-HttpResponse redirect_to_leader(const HttpRequest& request, const std::string& leader) {
-  HttpResponse response =
-      refused(leader.empty() ? 503 : 307, leader.empty() ? "No master is the leader at the moment"
-                                                         : "This master is not the leader");
-  if (leader.empty()) return response;
+HttpResponse redirect_to_leader(const HttpRequest& request, const std::string& leader,
+                                const std::string& why_none) {
+  if (leader.empty()) {
+    return refused(
+        503, "No master is the leader at the moment" + (why_none.empty() ? "" : ": " + why_none));
+  }
+  HttpResponse response = refused(307, "This master is not the leader");
   std::string place = "//" + leader;
   // Text that is not a path would change the host.
   if (request.path.starts_with('/') && !without_master(request.path).starts_with("/redirect")) {

@@ -18,7 +18,7 @@ namespace meseta {
 [[nodiscard]] bool is_own_page(std::string_view path);
 
 // `leader`: HOST:PORT; empty: unknown.
-[[nodiscard]] HttpResponse redirect_to_leader(const HttpRequest& request,
-                                              const std::string& leader);
+[[nodiscard]] HttpResponse redirect_to_leader(const HttpRequest& request, const std::string& leader,
+                                              const std::string& why_none = "");
 
 }  // namespace meseta

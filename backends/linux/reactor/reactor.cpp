@@ -161,6 +161,8 @@ void Reactor::run_in_background(BackgroundQueue queue, std::function<void()> wor
              });
 }
 
+void Reactor::post(std::function<void()> work) { asio::post(asio_->io, std::move(work)); }
+
 void Reactor::after(Duration span, std::function<void()> work) {
   auto timer = std::make_shared<asio::steady_timer>(asio_->io, chrono(span));
   timer->async_wait([timer, work = std::move(work)](const boost::system::error_code&) { work(); });

@@ -60,6 +60,8 @@ class Reactor {
   void run_in_background(BackgroundQueue queue, std::function<void()> work,
                          std::function<void()> done);
 
+  // Calls `work` in the reactor's thread. Any thread may call it.
+  void post(std::function<void()> work);
   // Calls `work` once, after `span`.
   void after(Duration span, std::function<void()> work);
   // Calls `exited` once, when the process has ended; at once if it does not exist.

@@ -80,7 +80,7 @@ Result<void> ServicesScheduler::run() {
   reactor_.after_turns([this] { after_turn(); });
   reactor_.when_signaled([this] { end({}); });
   TRY(election_->run(machine_hostname() + ":" + std::to_string(getpid()),
-                     {.elected = [this](std::uint32_t) { return lead(); },
+                     {.elected = [this] { return lead(); },
                       .deposed = [this] { resign(); },
                       .leader_is = [](const std::string&) {}}));
   if (!tenure_) log_.write(LogLevel::Info, "scheduler_waits", {{"folder", folder_.path()}});

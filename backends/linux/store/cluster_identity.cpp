@@ -50,17 +50,15 @@ Result<ClusterId> found_cluster(const std::string& folder, ClusterId wanted) {
   return identity.id;
 }
 
-Result<ClusterIdentity> begin_epoch(const std::string& folder, RecordLog& registry, bool empty,
-                                    ClusterId wanted, Time now) {
-  const ClusterIdentity known = read_identity(folder);
-  const auto stored = registry.cluster();
-  if (!stored) return refuse(registry.path() + ": " + stored.error().message);
-  if (wanted.valid() && stored->valid() && *stored != wanted && !empty) {
-    return refuse("--cluster-id: '" + to_string(wanted) + "': the registry in " + registry.path() +
-                  " belongs to the cluster " + to_string(*stored));
+Result<ClusterIdentity> next_identity(const ClusterIdentity& stored, bool empty,
+                                      const Claimant& claimant, const std::string& place) {
+  const auto& [wanted, known, now] = claimant;
+  if (wanted.valid() && stored.id.valid() && stored.id != wanted && !empty) {
+    return refuse("--cluster-id: '" + to_string(wanted) + "': the registry in " + place +
+                  " belongs to the cluster " + to_string(stored.id));
   }
   ClusterIdentity identity;
-  for (const ClusterId id : {wanted, *stored, known.id}) {
+  for (const ClusterId id : {wanted, stored.id, known.id}) {
     if (!identity.id.valid()) identity.id = id;
   }
   if (!identity.id.valid()) identity.id = random_cluster();
@@ -68,14 +66,7 @@ Result<ClusterIdentity> begin_epoch(const std::string& folder, RecordLog& regist
   const std::int64_t time = now.ns / seconds(1).ns;
   const bool plausible = time > 0 && time < kEpochMax.value;
   const Epoch by_clock{plausible ? static_cast<std::uint32_t>(time) : 0};
-  const auto epoch = registry.raise_epoch(std::max(by_clock, Epoch{known.epoch.value + 1}));
-  if (!epoch) return refuse(registry.path() + ": " + epoch.error().message);
-  identity.epoch = *epoch;
-  if (*stored != identity.id) {
-    if (auto done = registry.set_cluster(identity.id); !done) {
-      return refuse(registry.path() + ": " + done.error().message);
-    }
-  }
+  identity.epoch = std::max(by_clock, Epoch{std::max(stored.epoch, known.epoch).value + 1});
   return identity;
 }
 

@@ -8,8 +8,8 @@
 
 #include <string>
 
-#include "backends/linux/store/record_log.hpp"
 #include "engine/base/id.hpp"
+#include "engine/base/result.hpp"
 #include "engine/base/time.hpp"
 
 namespace meseta {
@@ -28,9 +28,17 @@ struct ClusterIdentity {
 // `wanted` is what the operator has set, or unknown.
 [[nodiscard]] Result<ClusterId> found_cluster(const std::string& folder, ClusterId wanted);
 
-// Begins an epoch: the next one, or the Unix time in seconds if that is larger. An error if the
-// registry is not empty and has another id than `wanted`. The caller writes the identity.
-[[nodiscard]] Result<ClusterIdentity> begin_epoch(const std::string& folder, RecordLog& registry,
-                                                  bool empty, ClusterId wanted, Time now);
+// A master that begins to lead.
+struct Claimant {
+  ClusterId wanted;
+  ClusterIdentity known;  // From its work folder.
+  Time now;
+};
+
+// The epoch is the next one, or the Unix time in seconds if that is larger. An error if the
+// registry at `place` is not empty and has another id than the wanted one.
+[[nodiscard]] Result<ClusterIdentity> next_identity(const ClusterIdentity& stored, bool empty,
+                                                    const Claimant& claimant,
+                                                    const std::string& place);
 
 }  // namespace meseta

@@ -226,14 +226,12 @@ Result<std::vector<Record>> RecordLog::read(std::uint32_t encoding) const {
   int status = SQLITE_OK;
   std::size_t number = 0;
   while ((status = sqlite3_step(reading.get())) == SQLITE_ROW) {
-    Decoder decoder(encoding);
-    decoder.feed({static_cast<const char*>(sqlite3_column_blob(reading.get(), 0)),
-                  static_cast<std::size_t>(sqlite3_column_bytes(reading.get(), 0))});
-    Record record;
-    decoder.decode(record);
+    auto record = decoded({static_cast<const char*>(sqlite3_column_blob(reading.get(), 0)),
+                           static_cast<std::size_t>(sqlite3_column_bytes(reading.get(), 0))},
+                          encoding);
     ++number;
-    if (decoder.done()) {
-      records.push_back(std::move(record));
+    if (record) {
+      records.push_back(*std::move(record));
     } else if (options_.strict) {
       return refuse("record " + std::to_string(number) + " is damaged");
     }
@@ -248,6 +246,15 @@ std::string RecordLog::encoded(const Record& record, std::uint32_t encoding) {
   bytes.reserve(kUsualBytes);
   Encoder(bytes, encoding).encode(record);
   return bytes;
+}
+
+std::optional<Record> RecordLog::decoded(std::string_view bytes, std::uint32_t encoding) {
+  Decoder decoder(encoding);
+  decoder.feed(bytes);
+  Record record;
+  decoder.decode(record);
+  if (!decoder.done()) return std::nullopt;
+  return record;
 }
 
 Result<void> RecordLog::insert(std::span<const std::string> records) {

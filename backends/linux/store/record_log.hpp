@@ -20,6 +20,7 @@
 #include <vector>
 
 #include "backends/linux/store/log_reserve.hpp"
+#include "backends/linux/store/record_sink.hpp"
 #include "engine/base/id.hpp"
 #include "engine/base/result.hpp"
 #include "engine/event/records.hpp"
@@ -45,13 +46,13 @@ struct RecordLogOptions {
   std::vector<Record> (*compact)(const std::vector<Ref<Record>>&) = nullptr;
 };
 
-class RecordLog {
+class RecordLog final : public RecordSink {
  public:
   // Creates the file if necessary. An error if it is not a database of Meseta, was written by a
   // later version, or cannot be written.
   [[nodiscard]] static Result<std::unique_ptr<RecordLog>> open(const std::string& path,
                                                                RecordLogOptions options = {});
-  ~RecordLog();
+  ~RecordLog() override;
   RecordLog(const RecordLog&) = delete;
   RecordLog& operator=(const RecordLog&) = delete;
 
@@ -59,18 +60,21 @@ class RecordLog {
   [[nodiscard]] Result<std::vector<Record>> read() const;
   // The same after `compact` of the options.
   [[nodiscard]] Result<std::vector<Record>> read_compacted();
-  // Appends all of them or none. They are encoded before, so that only bytes pass between threads.
-  [[nodiscard]] Result<void> append(std::span<const std::string> records, Epoch epoch = {});
+  [[nodiscard]] Result<void> append(std::span<const std::string> records,
+                                    Epoch epoch = {}) override;
   [[nodiscard]] static std::string encoded(const Record& record,
                                            std::uint32_t encoding = kEncoding);
-  [[nodiscard]] std::uint32_t encoding() const { return encoding_; }  // Of its records.
+  // None: the bytes are damaged.
+  [[nodiscard]] static std::optional<Record> decoded(std::string_view bytes,
+                                                     std::uint32_t encoding);
+  [[nodiscard]] std::uint32_t encoding() const override { return encoding_; }
 
   // Begins the next epoch, or a later one, and returns it.
   [[nodiscard]] Result<Epoch> raise_epoch(Epoch at_least = {});
   // Unknown if none was set.
   [[nodiscard]] Result<ClusterId> cluster() const;
   [[nodiscard]] Result<void> set_cluster(ClusterId cluster);
-  [[nodiscard]] const std::string& path() const { return path_; }
+  [[nodiscard]] const std::string& path() const override { return path_; }
   [[nodiscard]] bool replaced() const { return replaced_; }  // The file was damaged.
   // How often this file was opened before.
   [[nodiscard]] std::uint32_t openings() const { return openings_; }

@@ -78,7 +78,7 @@ const Kind& local_kind() {
 }
 
 const Kind& master_kind() {
-  static const Kind kKind{joined({daemon_options(), master_options()}),
+  static const Kind kKind{joined({daemon_options(), master_options(), store_options()}),
                           {.work = "meseta-master", .agents = 0, .log_level = LogLevel::Info}};
   return kKind;
 }

@@ -189,7 +189,7 @@ Result<void> read_options(const Flags& flags, const OptionFlags& table, Daemon::
     if (given) {
       TRY(option.read(*given, to));
     }
-    std::string shown = given ? *given : option.show(to);
+    std::string shown = given && !option.has_secret ? *given : option.show(to);
     // The keys of a secret volume or a credential, and of the login for an image.
     for (const char* const key : {"\"secret\"", "\"config\""}) {
       if (option.flag.value == kJson && shown.find(key) != std::string::npos) shown.clear();

@@ -23,6 +23,7 @@ struct OptionFlag {
   std::function<Result<void>(const std::string& value, Daemon::Options& to)> read;
   // The option as a value of the flag. Empty: it cannot be shown, or is not set.
   std::function<std::string(Daemon::Options options)> show;
+  bool has_secret = false;  // The page /flags has what `show` says, not what was given.
 };
 using OptionFlags = std::vector<OptionFlag>;
 
@@ -89,6 +90,8 @@ void show_other_flags(const CommandLine& line, const Flags& flags, Daemon::Optio
 [[nodiscard]] OptionFlags daemon_options();
 [[nodiscard]] OptionFlags master_options();
 [[nodiscard]] OptionFlags agent_options();
+// Of `meseta master` alone.
+[[nodiscard]] OptionFlags store_options();
 // Parts of the above: the address of a daemon, the offers of a master, and an agent's containers
 // and sandboxes.
 [[nodiscard]] OptionFlags network_options();

@@ -12,7 +12,7 @@
 #include "api/client_task.hpp"
 #include "api/command.hpp"
 #include "backends/linux/launcher/container_launcher.hpp"
-#include "backends/linux/store/sqlite_store.hpp"
+#include "backends/linux/store/batching_store.hpp"
 #include "backends/linux/transport/session_router.hpp"
 #include "tests/backends/linux/waiting.hpp"
 #include "tests/contracts/recorder.hpp"
@@ -137,7 +137,7 @@ class LinuxBench {
   std::map<NodeId, std::shared_ptr<RecordLog>> logs_;
   std::shared_ptr<RecordLog> registry_ = *RecordLog::open(root_ + "/registry.db");
   SessionRouter transport_{reactor_.loop(), reactor_.clock()};
-  SqliteStore store_{reactor_};
+  BatchingStore store_{reactor_};
   ContainerLauncher launcher_{reactor_, MESETA_INIT};
 };
 

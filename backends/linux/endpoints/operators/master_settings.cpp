@@ -10,8 +10,14 @@ namespace meseta {
 namespace {
 
 // To go on with the flag could bring back permissions that an operator has revoked.
-tl::unexpected<Refusal> damaged_setting(const SavedSetting& setting, const Refusal& why) {
-  return refuse(setting.path + ": " + why.message + "; remove the file to use the flag instead");
+tl::unexpected<Refusal> damaged_setting(const std::string& folder, const SavedSetting& setting,
+                                        const Refusal& why) {
+  if (folder.empty()) {
+    return refuse("the saved " + setting.name + ": " + why.message +
+                  "; change the flag to use it instead");
+  }
+  return refuse(folder + "/" + setting.name + ".saved: " + why.message +
+                "; remove the file to use the flag instead");
 }
 
 }  // namespace
@@ -26,27 +32,49 @@ MasterSettings::MasterSettings(Reactor& reactor, Master& master, NodeId node,
       configured_acls_(master.options().acls),
       configured_whitelist_(master.options().allocator.whitelist) {}
 
-SavedSetting MasterSettings::saved_acls() const {
-  return {options_.folder + "/acls.saved", acls_json(configured_acls_)};
-}
+SavedSetting MasterSettings::saved_acls() const { return {"acls", acls_json(configured_acls_)}; }
 
 SavedSetting MasterSettings::saved_whitelist() const {
-  return {options_.folder + "/whitelist.saved", whitelist_json(configured_whitelist_)};
+  return {"whitelist", whitelist_json(configured_whitelist_)};
 }
 
 Result<void> MasterSettings::set_acls(const std::string& json) {
   return parse_acls_json(json).and_then([&](const Acls& acls) { return master_.set_acls(acls); });
 }
 
-Result<void> MasterSettings::recover() {
-  const auto acls = saved_acls().load().and_then([&](const std::optional<std::string>& json) {
-    return json ? set_acls(*json) : master_.set_acls(configured_acls_);
-  });
-  if (!acls) return damaged_setting(saved_acls(), acls.error());
-  auto whitelist = saved_whitelist().load().and_then([&](const std::optional<std::string>& json) {
-    return json ? parse_whitelist_json(*json) : Result<Whitelist>(configured_whitelist_);
-  });
-  if (!whitelist) return damaged_setting(saved_whitelist(), whitelist.error());
+// A value for another flag is removed.
+Result<std::optional<std::string>> MasterSettings::load(const SavedSetting& setting,
+                                                        const RegistryEntries& entries) {
+  auto value = setting.value_in(entries);
+  if (value && !*value && entries.contains(setting.name)) store({setting.name});
+  return value;
+}
+
+void MasterSettings::store(EntryChange change, std::function<void(const Result<void>&)> done) {
+  const auto stored = std::make_shared<Result<void>>(refuse("this master no longer leads"));
+  reactor_.run_in_background(
+      Reactor::BackgroundQueue::Ordered,
+      [stored, known = registry_, change = std::move(change)] {
+        if (const auto registry = known.lock()) *stored = registry->put({&change, 1});
+      },
+      [stored, done = std::move(done)] {
+        if (done) done(*stored);
+      });
+}
+
+Result<void> MasterSettings::recover(const std::shared_ptr<RegistryStore>& registry,
+                                     const RegistryEntries& entries) {
+  registry_ = registry;
+  const auto acls =
+      load(saved_acls(), entries).and_then([&](const std::optional<std::string>& json) {
+        return json ? set_acls(*json) : master_.set_acls(configured_acls_);
+      });
+  if (!acls) return damaged_setting(options_.folder, saved_acls(), acls.error());
+  auto whitelist =
+      load(saved_whitelist(), entries).and_then([&](const std::optional<std::string>& json) {
+        return json ? parse_whitelist_json(*json) : Result<Whitelist>(configured_whitelist_);
+      });
+  if (!whitelist) return damaged_setting(options_.folder, saved_whitelist(), whitelist.error());
   whitelist_ = *std::move(whitelist);
   return {};
 }
@@ -60,10 +88,7 @@ void MasterSettings::send_whitelist() {
 void MasterSettings::configure_whitelist(const std::vector<Text>& hostnames) {
   whitelist_ = configured_whitelist_ = hostnames;
   send_whitelist();
-  if (!master_.leading()) return;
-  reactor_.run_in_background(
-      Reactor::BackgroundQueue::Ordered, [setting = saved_whitelist()] { setting.remove(); },
-      [] {});
+  if (master_.leading()) store({saved_whitelist().name});
 }
 
 bool MasterSettings::is_admin(const Subject& client) const {
@@ -115,15 +140,12 @@ void MasterSettings::put(std::string_view path, const std::string& json, const S
 
 void MasterSettings::save(const SavedSetting& setting, const std::string& value,
                           const OperatorSession::Answer& answer) {
-  const auto saved = std::make_shared<Result<void>>();
-  reactor_.run_in_background(
-      Reactor::BackgroundQueue::Ordered, [saved, setting, value] { *saved = setting.save(value); },
-      [this, saved, answer] {
-        if (!master_.leading()) return answer(refused(503, "This master is no longer the leader"));
-        if (*saved) return answer({});
-        answer(refused(500, "The change holds only until the next election, as it was not saved: " +
-                                saved->error().message));
-      });
+  store(setting.with(value), [this, answer](const Result<void>& saved) {
+    if (!master_.leading()) return answer(refused(503, "This master is no longer the leader"));
+    if (saved) return answer({});
+    answer(refused(500, "The change holds only until the next election, as it was not saved: " +
+                            saved.error().message));
+  });
 }
 
 }  // namespace meseta

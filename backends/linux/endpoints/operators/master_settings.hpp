@@ -2,8 +2,8 @@
 //
 //     GET, PUT /acls  /rate-limits  /whitelist
 //
-// Rate limits are a fact of the registry. The other two are saved in the folder that all masters
-// share (saved_setting.hpp), so they survive a failover, too.
+// Rate limits are a record of the registry, and the other two are entries of it
+// (saved_setting.hpp).
 //
 // A client that can replace the ACLs can do everything. So no ACL grants that, but only a list of
 // principals in the master's options, which no call can change.
@@ -23,7 +23,7 @@ namespace meseta {
 class MasterSettings {
  public:
   struct Options {
-    std::string folder;
+    std::string folder;  // Of the registry. Empty: it is in no folder.
     std::set<std::string> acl_admins;
   };
 
@@ -33,7 +33,8 @@ class MasterSettings {
 
   // Reads what earlier leaders have saved. Call it before the master is told of its election, and
   // send_whitelist() after that.
-  [[nodiscard]] Result<void> recover();
+  [[nodiscard]] Result<void> recover(const std::shared_ptr<RegistryStore>& registry,
+                                     const RegistryEntries& entries);
   void send_whitelist();
   // The file of the flag --whitelist has changed.
   void configure_whitelist(const std::vector<Text>& hostnames);
@@ -48,6 +49,9 @@ class MasterSettings {
   [[nodiscard]] SavedSetting saved_acls() const;
   [[nodiscard]] SavedSetting saved_whitelist() const;
   [[nodiscard]] Result<void> set_acls(const std::string& json);
+  [[nodiscard]] Result<std::optional<std::string>> load(const SavedSetting& setting,
+                                                        const RegistryEntries& entries);
+  void store(EntryChange change, std::function<void(const Result<void>&)> done = nullptr);
   void save(const SavedSetting& setting, const std::string& value,
             const OperatorSession::Answer& answer);
 
@@ -56,6 +60,7 @@ class MasterSettings {
   NodeId node_;
   OperatorSession& session_;
   Options options_;
+  std::weak_ptr<RegistryStore> registry_;  // A standby must not keep it open.
   Acls configured_acls_;
   Whitelist configured_whitelist_;
   Whitelist whitelist_;

@@ -1,33 +1,16 @@
 #include "backends/linux/endpoints/operators/saved_setting.hpp"
 
-#include <filesystem>
-#include <system_error>
-
-#include "backends/linux/os/durable_file.hpp"
-#include "backends/linux/os/read_file.hpp"
-
 namespace meseta {
 
-Result<void> SavedSetting::save(const std::string& value) const {
-  return write_durably(path, configured + "\n" + value);
-}
-
-Result<std::optional<std::string>> SavedSetting::load() const {
-  std::error_code error;
-  if (!std::filesystem::exists(path, error) && !error) return std::nullopt;
-  const std::optional<std::string> text = read_file(path);
-  if (!text) return refuse("cannot be read");
-  const std::size_t end = text->find('\n');
-  if (end == std::string::npos || end + 1 == text->size())
+Result<std::optional<std::string>> SavedSetting::value_in(const RegistryEntries& entries) const {
+  const auto entry = entries.find(name);
+  if (entry == entries.end()) return std::nullopt;
+  const std::string& text = entry->second;
+  const std::size_t end = text.find('\n');
+  if (end == std::string::npos || end + 1 == text.size())
     return refuse("the saved value is missing");
-  if (text->substr(0, end) == configured) return text->substr(end + 1);
-  remove();
+  if (text.substr(0, end) == configured) return text.substr(end + 1);
   return std::nullopt;
-}
-
-void SavedSetting::remove() const {
-  std::error_code ignored;  // The next load() tries again.
-  std::filesystem::remove(path, ignored);
 }
 
 }  // namespace meseta

@@ -36,14 +36,18 @@ class FolderElectionTest : public testing::Test {
   void run(Candidate& candidate, const std::string& address, bool stand_by, Reactor& reactor) {
     candidate.election = *enter(stand_by, reactor);
     ASSERT_TRUE(candidate.election->run(
-        address, {.elected = [&candidate](std::uint32_t replaced) -> Result<Election::Tenure> {
+        address, {.elected = [&candidate]() -> Result<Election::Tenure> {
                     if (!candidate.able) return refuse("not able");
                     candidate.leads = true;
-                    candidate.replaced = replaced;
                     return candidate.tenure;
                   },
                   .deposed = [&candidate] { candidate.leads = false; },
-                  .leader_is = [&candidate](const auto& leader) { candidate.leader = leader; }}));
+                  .leader_is = [&candidate](const auto& leader) { candidate.leader = leader; },
+                  .prepare =
+                      [&candidate](const Election::Mandate& mandate) {
+                        candidate.replaced = mandate.replaced;
+                        return [] {};
+                      }}));
   }
 
   void wait_until(const bool& happened, Duration most = kTakeoverMax) {

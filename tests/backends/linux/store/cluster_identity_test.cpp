@@ -5,6 +5,7 @@
 
 #include <filesystem>
 
+#include "backends/linux/store/folder_registry.hpp"
 #include "tests/backends/linux/temp_folder.hpp"
 
 namespace meseta {
@@ -16,13 +17,12 @@ constexpr Time kNow{seconds(1'000'000'000).ns};
 
 class ClusterIdentityTest : public testing::Test {
  protected:
-  Result<ClusterIdentity> begin(Time now, ClusterId wanted = {}, bool empty = false) {
-    const auto registry = *RecordLog::open(folder_.path("registry.db"));
-    auto begun = begin_epoch(folder_.path(), *registry, empty, wanted, now);
-    if (begun) {
-      EXPECT_TRUE(write_identity(folder_.path(), *begun).has_value());
-    }
-    return begun;
+  Result<ClusterIdentity> begin(Time now, ClusterId wanted = {}) {
+    const auto claimed = FolderRegistry({.folder = folder_.path()})
+                             .claim({wanted, read_identity(folder_.path()), now});
+    if (!claimed) return refuse(claimed.error().message);
+    EXPECT_TRUE(write_identity(folder_.path(), claimed->identity).has_value());
+    return claimed->identity;
   }
   void lose(const char* file) { std::filesystem::remove(folder_.path(file)); }
 
@@ -52,10 +52,10 @@ TEST_F(ClusterIdentityTest, AnEpochIsNeverUsedTwice) {
 TEST_F(ClusterIdentityTest, OnlyAnEmptyRegistryTakesAnotherId) {
   const ClusterId mine = begin(kNow)->id;
   const ClusterId other{mine.value == 7 ? 8U : 7U};
-  EXPECT_THAT(begin(kNow, other).error().message,
+  EXPECT_THAT(next_identity({mine}, false, {other}, "").error().message,
               HasSubstr("belongs to the cluster " + to_string(mine)));
-  EXPECT_EQ(begin(kNow, mine)->id, mine);
-  EXPECT_EQ(begin(kNow, other, true)->id, other);
+  EXPECT_EQ(next_identity({mine}, false, {mine}, "")->id, mine);
+  EXPECT_EQ(begin(kNow, other)->id, other);
   EXPECT_EQ(begin(kNow)->id, other);
 }
 

@@ -14,7 +14,7 @@ namespace {
 
 OptionFlags all() {
   OptionFlags all = daemon_options();
-  for (const OptionFlags& more : {master_options(), agent_options()}) {
+  for (const OptionFlags& more : {master_options(), store_options(), agent_options()}) {
     all.insert(all.end(), more.begin(), more.end());
   }
   return all;
@@ -75,6 +75,10 @@ const std::vector<Bounds> kBounds{
     {"filter-gpu-resources", {"true", "false"}, {"yes", ""}},
     {"webui-dir", {"web"}, {"none", "docs"}},
     {"whitelist", {"*"}, {"none"}},
+    {"store",
+     {"zk://a:1/b", "etcd://a:1,b:2/c/d"},
+     {"a:1", "zk://a:1", "zk://a/b", "zk://a:1/b/..", "zk://u:p/q@a:1/b"}},
+    {"session-timeout", {"1secs", "10mins"}, {"999ms", "11mins"}},
     {"leader-timeout", {"1secs", "1days"}, {"999ms", "25hrs"}},
     {"heartbeat-interval", {"100ms", "15secs"}, {"99ms", "16secs"}},
     {"event-stream-timeout", {"1secs", "1hrs"}, {"999ms", "61mins"}},

@@ -1,4 +1,4 @@
-// SqliteStore is the store of a daemon: a RecordLog per node, written in the background.
+// BatchingStore is the store of a daemon: a RecordSink per node, written in the background.
 //
 // Records that a node persists during a sync become the next transaction. So a hundred updates cost
 // one sync, and no node waits for the disk of another.
@@ -17,17 +17,17 @@
 
 namespace meseta {
 
-class SqliteStore final : public Store {
+class BatchingStore final : public Store {
  public:
-  explicit SqliteStore(Reactor& reactor);
+  explicit BatchingStore(Reactor& reactor);
 
   // The node writes to this log from now on. Several masters can share one.
-  void join(NodeId node, std::shared_ptr<RecordLog> log);
+  void join(NodeId node, std::shared_ptr<RecordSink> log);
   // No write of the node fails from now on: it is repeated each second, and later records wait.
   void insist(NodeId node) { nodes_.at(node).insists = true; }
   // Why the records of such a node wait. Empty if they do not.
   [[nodiscard]] const std::string& obstacle(NodeId node) const { return nodes_.at(node).obstacle; }
-  // Waits for the present write. Later records of the node are refused.
+  // Abandons the present write, or waits for it. Later records of the node are refused.
   void leave(NodeId node);
   // The master writes in this epoch from now on. What it has written counts only if it is still the
   // leader after that, so `is_still_leader` is asked then. Null: nobody can replace it.
@@ -42,12 +42,13 @@ class SqliteStore final : public Store {
 
  private:
   struct Node {
-    std::shared_ptr<RecordLog> log;
+    std::shared_ptr<RecordSink> log;
     Epoch epoch;
     std::function<bool()> is_still_leader;  // Null for other nodes.
     std::vector<std::string> records;       // Of the next transaction.
     std::vector<std::uint64_t> tickets;     // One for each of these records.
     std::future<Result<void>> writing;      // The present transaction. Not valid if there is none.
+    std::uint64_t transaction = 0;          // Its number.
     bool insists = false;
     std::string obstacle;
   };
@@ -66,6 +67,7 @@ class SqliteStore final : public Store {
   std::function<void(NodeId)> resigned_ = [](NodeId) {};
   Failed failed_ = [](const std::string&, const std::string&) {};
   std::map<NodeId, Node> nodes_;
+  std::uint64_t transactions_ = 0;
   std::vector<NodeId> waiting_;  // Nodes with records to write, in order.
 };
 

@@ -1,4 +1,4 @@
-#include "backends/linux/store/sqlite_store.hpp"
+#include "backends/linux/store/batching_store.hpp"
 
 #include <gtest/gtest.h>
 
@@ -9,10 +9,10 @@
 namespace meseta {
 namespace {
 
-TEST(SqliteStore, RefusesRecordsOfARemovedNode) {
+TEST(BatchingStore, RefusesRecordsOfARemovedNode) {
   const TempFolder folder;
   Reactor reactor;
-  SqliteStore store(reactor);
+  BatchingStore store(reactor);
   contracts::Recorder master;
   const NodeId node = reactor.loop().add(master);
   store.join(node, *RecordLog::open(folder.path("db")));
@@ -23,10 +23,10 @@ TEST(SqliteStore, RefusesRecordsOfARemovedNode) {
   EXPECT_EQ(master.all<StoreFailed>().front().event.as<StoreFailed>().ticket, 7U);
 }
 
-TEST(SqliteStore, DoesNotReportWhatAMasterHasWrittenAfterItsLease) {
+TEST(BatchingStore, DoesNotReportWhatAMasterHasWrittenAfterItsLease) {
   const TempFolder folder;
   Reactor reactor;
-  SqliteStore store(reactor);
+  BatchingStore store(reactor);
   contracts::Recorder master;
   const NodeId node = reactor.loop().add(master);
   bool holds = true;

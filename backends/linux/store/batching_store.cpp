@@ -1,26 +1,27 @@
-#include "backends/linux/store/sqlite_store.hpp"
+#include "backends/linux/store/batching_store.hpp"
 
 #include <utility>
 
 namespace meseta {
 
-SqliteStore::SqliteStore(Reactor& reactor) : reactor_(reactor) {
+BatchingStore::BatchingStore(Reactor& reactor) : reactor_(reactor) {
   reactor.after_turns([this] { write_all(); });
 }
 
-void SqliteStore::join(NodeId node, std::shared_ptr<RecordLog> log) {
+void BatchingStore::join(NodeId node, std::shared_ptr<RecordSink> log) {
   nodes_[node] = {.log = std::move(log)};
 }
 
-void SqliteStore::leave(NodeId node) {
+void BatchingStore::leave(NodeId node) {
   if (const auto found = nodes_.find(node); found != nodes_.end()) {
-    if (found->second.writing.valid()) found->second.writing.wait();
+    const Node& leaving = found->second;
+    if (!leaving.log->abandon() && leaving.writing.valid()) leaving.writing.wait();
     nodes_.erase(found);
   }
   std::erase(waiting_, node);
 }
 
-void SqliteStore::persist(NodeId from, std::uint64_t ticket, Ref<Record> record) {
+void BatchingStore::persist(NodeId from, std::uint64_t ticket, Ref<Record> record) {
   const auto found = nodes_.find(from);
   if (found == nodes_.end()) return report(from, {ticket}, false);
   Node& node = found->second;
@@ -30,35 +31,38 @@ void SqliteStore::persist(NodeId from, std::uint64_t ticket, Ref<Record> record)
   reactor_.turn();
 }
 
-void SqliteStore::write_all() {
+void BatchingStore::write_all() {
   for (const NodeId id : std::exchange(waiting_, {})) {
     Node& node = nodes_.at(id);
     if (!node.writing.valid() && node.obstacle.empty()) write(id, node);
   }
 }
 
-void SqliteStore::write(NodeId id, Node& node) {
+void BatchingStore::write(NodeId id, Node& node) {
   begin(id, node,
         std::make_shared<Transaction>(
             Transaction{std::exchange(node.records, {}), std::exchange(node.tickets, {})}));
 }
 
-void SqliteStore::begin(NodeId id, Node& node,
-                        const std::shared_ptr<const Transaction>& transaction) {
+void BatchingStore::begin(NodeId id, Node& node,
+                          const std::shared_ptr<const Transaction>& transaction) {
   auto append = std::make_shared<std::packaged_task<Result<void>()>>(
       [log = node.log, epoch = node.epoch, transaction] {
         return log->append(transaction->records, epoch);
       });
   node.writing = append->get_future();
+  node.transaction = ++transactions_;
   reactor_.run_in_background(
       Reactor::BackgroundQueue::Store, [append] { (*append)(); },
-      [this, id, transaction] { written(id, transaction); });
+      [this, id, transaction, number = node.transaction] {
+        // The node may have left, and joined again.
+        const auto its = nodes_.find(id);
+        if (its != nodes_.end() && its->second.transaction == number) written(id, transaction);
+      });
 }
 
-void SqliteStore::written(NodeId id, const std::shared_ptr<const Transaction>& transaction) {
-  const auto found = nodes_.find(id);
-  if (found == nodes_.end()) return;
-  Node& node = found->second;
+void BatchingStore::written(NodeId id, const std::shared_ptr<const Transaction>& transaction) {
+  Node& node = nodes_.at(id);
   Result<void> stored = node.writing.get();
   if (stored && node.is_still_leader && !node.is_still_leader()) {
     stored = refuse("another master may lead by now");
@@ -83,7 +87,7 @@ void SqliteStore::written(NodeId id, const std::shared_ptr<const Transaction>& t
   reactor_.turn();
 }
 
-void SqliteStore::report(NodeId id, const std::vector<std::uint64_t>& tickets, bool stored) {
+void BatchingStore::report(NodeId id, const std::vector<std::uint64_t>& tickets, bool stored) {
   const Time now = reactor_.clock().now();
   for (const std::uint64_t ticket : tickets) {
     if (stored) {
@@ -95,7 +99,7 @@ void SqliteStore::report(NodeId id, const std::vector<std::uint64_t>& tickets, b
 }
 
 // Nothing waits for records of the previous epoch.
-void SqliteStore::elect(NodeId master, Epoch epoch, std::function<bool()> is_still_leader) {
+void BatchingStore::elect(NodeId master, Epoch epoch, std::function<bool()> is_still_leader) {
   Node& node = nodes_.at(master);
   node.epoch = epoch;
   node.is_still_leader = std::move(is_still_leader);

@@ -1,0 +1,183 @@
+#include "backends/linux/coordination/zookeeper/zookeeper_session.hpp"
+
+#define THREADED  // Declares the blocking calls.
+#include <zookeeper/zookeeper.h>
+
+#include <algorithm>
+#include <array>
+#include <future>
+#include <utility>
+
+namespace meseta {
+
+namespace {
+
+constexpr int kNameLookupIntervalMs = 10'000;
+constexpr std::chrono::nanoseconds kConnectionWaitMin = std::chrono::seconds(1);
+
+std::chrono::nanoseconds connection_wait(std::chrono::nanoseconds session_timeout) {
+  return std::max(session_timeout / 4, kConnectionWaitMin);
+}
+
+std::string zookeeper_error(int code) {
+  if (code == ZNOAUTH) return "access is denied; expected the USER:PASSWORD of the first master";
+  return zerror(code);
+}
+
+const ACL_vector* acl_of_node(bool has_login, bool for_all_readers) {
+  static std::array<ACL, 2> rights{
+      {{ZOO_PERM_READ, ZOO_ANYONE_ID_UNSAFE}, {ZOO_PERM_ALL, ZOO_AUTH_IDS}}};
+  static const ACL_vector kReadable{2, rights.data()};
+  if (!has_login) return &ZOO_OPEN_ACL_UNSAFE;
+  return for_all_readers ? &kReadable : &ZOO_CREATOR_ALL_ACL;
+}
+
+using PromisedNode = std::promise<Result<ZooKeeperSession::Node>>;
+
+void node_was_read(int code, const char* bytes, int size, const Stat* stat, const void* promised) {
+  const std::unique_ptr<PromisedNode> node(static_cast<PromisedNode*>(const_cast<void*>(promised)));
+  if (code == ZNONODE) return node->set_value({});
+  if (code != ZOK) return node->set_value(refuse(zookeeper_error(code)));
+  node->set_value(ZooKeeperSession::Node{.exists = true,
+                                         .bytes = size > 0 ? std::string(bytes, size) : "",
+                                         .version = stat->version,
+                                         .created_by = stat->czxid});
+}
+
+Coordinator::Outcome::Kind outcome_of_code(int code) {
+  using Kind = Coordinator::Outcome::Kind;
+  if (code == ZOK) return Kind::Done;
+  if (code == ZBADVERSION || code == ZNONODE || code == ZNODEEXISTS) return Kind::Conflict;
+  constexpr int kQuotaExceeded = -125;
+  const bool refused =
+      code == ZNOAUTH || code == ZINVALIDACL || code == ZBADARGUMENTS || code == kQuotaExceeded;
+  return refused ? Kind::Refused : Kind::Unknown;
+}
+
+}  // namespace
+
+// The client can begin with a server that hangs. The next session tries them in another order.
+ZooKeeperSession::ZooKeeperSession(const StoreAccess& access, std::function<void()> changed)
+    : has_login_(!access.url.user.empty()),
+      timeout_(access.session_timeout.ns),
+      changed_(std::move(changed)),
+      ends_at_(Instant::clock::now() + connection_wait(timeout_)) {}
+
+Result<std::shared_ptr<ZooKeeperSession>> ZooKeeperSession::open(const StoreAccess& access,
+                                                                 std::function<void()> changed) {
+  std::shared_ptr<ZooKeeperSession> session(new ZooKeeperSession(access, std::move(changed)));
+  session->handle_ = zookeeper_init2(access.url.server_list().c_str(), on_event,
+                                     static_cast<int>(access.session_timeout / milliseconds(1)),
+                                     nullptr, session.get(), 0, [](const char*) {});
+  if (session->handle_ == nullptr) return refuse("the name of a server cannot be resolved");
+  zoo_set_servers_resolution_delay(session->handle_, kNameLookupIntervalMs);
+  if (session->has_login_) {
+    const std::string login = access.url.user + ":" + access.url.password;
+    zoo_add_auth(session->handle_, "digest", login.data(), static_cast<int>(login.size()), nullptr,
+                 nullptr);
+  }
+  return session;
+}
+
+ZooKeeperSession::~ZooKeeperSession() {
+  if (handle_ != nullptr) zookeeper_close(handle_);
+}
+
+void ZooKeeperSession::on_event(_zhandle* handle, int type, int state, const char* /*path*/,
+                                void* session) {
+  auto& self = *static_cast<ZooKeeperSession*>(session);
+  if (type == ZOO_SESSION_EVENT) {
+    const std::lock_guard lock(self.mutex_);
+    if (std::exchange(self.connected_, state == ZOO_CONNECTED_STATE)) {
+      self.ends_at_ = Instant::clock::now() + std::chrono::milliseconds(zoo_recv_timeout(handle));
+    }
+    if (state == ZOO_EXPIRED_SESSION_STATE || state == ZOO_AUTH_FAILED_STATE) self.ends_at_ = {};
+    self.state_changed_.notify_all();
+  }
+  if (self.changed_) self.changed_();
+}
+
+Result<void> ZooKeeperSession::await_connection() {
+  std::unique_lock lock(mutex_);
+  state_changed_.wait_for(lock, connection_wait(timeout_),
+                          [this] { return connected_ || ends_at_ == Instant(); });
+  if (connected_) return {};
+  return refuse(ends_at_ == Instant() ? "the session has expired" : "no server answers");
+}
+
+bool ZooKeeperSession::ended() const {
+  const std::lock_guard lock(mutex_);
+  return !connected_ && Instant::clock::now() >= ends_at_;
+}
+
+Duration ZooKeeperSession::granted_timeout() const {
+  return milliseconds(zoo_recv_timeout(handle_));
+}
+
+Result<std::vector<std::string>> ZooKeeperSession::children(const std::string& path, bool watched) {
+  String_vector found{};
+  const int code = zoo_get_children(handle_, path.c_str(), watched && changed_ ? 1 : 0, &found);
+  if (code != ZOK && code != ZNONODE) return refuse(zookeeper_error(code));
+  std::vector<std::string> names(found.data, found.data + found.count);
+  deallocate_String_vector(&found);
+  return names;
+}
+
+// All requests are sent before the first answer is awaited.
+Result<std::vector<ZooKeeperSession::Node>> ZooKeeperSession::nodes(
+    const std::string& folder, std::span<const std::string> names) {
+  const std::string prefix = folder + "/";
+  std::vector<std::future<Result<Node>>> answers;
+  for (const std::string& name : names) {
+    auto* const promised = new PromisedNode;
+    answers.push_back(promised->get_future());
+    const int code = zoo_aget(handle_, (prefix + name).c_str(), 0, node_was_read, promised);
+    if (code != ZOK) node_was_read(code, nullptr, 0, nullptr, promised);
+  }
+  std::vector<Node> nodes;
+  for (auto& answer : answers) {
+    if (answer.wait_for(timeout_) != std::future_status::ready) return refuse("no server answers");
+    Result<Node> node = answer.get();
+    if (!node) return refuse(node.error().message);
+    nodes.push_back(*std::move(node));
+  }
+  return nodes;
+}
+
+void ZooKeeperSession::catch_up(const std::string& path) {
+  zoo_async(
+      handle_, path.c_str(), [](int, const char*, const void*) {}, nullptr);
+}
+
+Coordinator::Outcome ZooKeeperSession::apply(const std::vector<Step>& steps) {
+  std::vector<zoo_op_t> operations;
+  Stat stat{};
+  for (const Step& step : steps) {
+    zoo_op_t* const operation = &operations.emplace_back();
+    const char* const path = step.path.c_str();
+    const char* const bytes = step.bytes.empty() ? "" : step.bytes.data();
+    const auto size = static_cast<int>(step.bytes.size());
+    switch (step.kind) {
+      case Step::Kind::Create:
+        zoo_create_op_init(
+            operation, path, bytes, size, acl_of_node(has_login_, step.for_all_readers),
+            (step.ephemeral ? ZOO_EPHEMERAL : 0) | (step.numbered ? ZOO_SEQUENCE : 0), nullptr, 0);
+        break;
+      case Step::Kind::Set:
+        zoo_set_op_init(operation, path, bytes, size, step.version, &stat);
+        break;
+      case Step::Kind::Remove:
+        zoo_delete_op_init(operation, path, step.version);
+        break;
+      case Step::Kind::Check:
+        zoo_check_op_init(operation, path, step.version);
+        break;
+    }
+  }
+  std::vector<zoo_op_result_t> results(steps.size());
+  const int code =
+      zoo_multi(handle_, static_cast<int>(steps.size()), operations.data(), results.data());
+  return {.kind = outcome_of_code(code), .version = stat.version, .why = zookeeper_error(code)};
+}
+
+}  // namespace meseta

@@ -1,0 +1,81 @@
+// ZooKeeperSession is one session of ZooKeeper's C client. Its ephemeral nodes end with it.
+//
+// Calls block until a server answers, or the client gives that server up. It is thread-safe.
+#pragma once
+
+#include <chrono>
+#include <condition_variable>
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <mutex>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "backends/linux/coordination/coordinator.hpp"
+
+struct _zhandle;  // NOLINT(bugprone-reserved-identifier): the library's name.
+
+namespace meseta {
+
+class ZooKeeperSession {
+ public:
+  struct Node {
+    bool exists = false;
+    std::string bytes;
+    std::int32_t version = 0;
+    std::int64_t created_by = 0;  // The number of a transaction.
+  };
+  struct Step {
+    enum class Kind : std::uint8_t { Create, Set, Remove, Check };
+    Kind kind = Kind::Check;
+    std::string path;
+    std::string_view bytes;
+    std::int32_t version = -1;  // -1 matches any.
+    bool ephemeral = false;
+    bool numbered = false;
+    bool for_all_readers = false;  // Otherwise only for the login, if there is one.
+  };
+
+  [[nodiscard]] static Result<std::shared_ptr<ZooKeeperSession>> open(
+      const StoreAccess& access, std::function<void()> changed);
+  ~ZooKeeperSession();
+  ZooKeeperSession(const ZooKeeperSession&) = delete;
+  ZooKeeperSession& operator=(const ZooKeeperSession&) = delete;
+
+  [[nodiscard]] Result<void> await_connection();
+  // Only a server says that a session has expired, and one that has lost its data does not even
+  // that. So a session also ends when it has had no server for its timeout.
+  [[nodiscard]] bool ended() const;
+  [[nodiscard]] Duration granted_timeout() const;
+
+  // A missing node has no children. `watched`: `changed` is called when the list changes.
+  [[nodiscard]] Result<std::vector<std::string>> children(const std::string& path,
+                                                          bool watched = false);
+  [[nodiscard]] Result<std::vector<Node>> nodes(const std::string& folder,
+                                                std::span<const std::string> names);
+  // Lets the server catch up with its leader before it answers the next call.
+  void catch_up(const std::string& path);
+  // One transaction. The version is that of the node of the last step.
+  [[nodiscard]] Coordinator::Outcome apply(const std::vector<Step>& steps);
+
+ private:
+  using Instant = std::chrono::steady_clock::time_point;
+
+  ZooKeeperSession(const StoreAccess& access, std::function<void()> changed);
+  static void on_event(_zhandle* handle, int type, int state, const char* path, void* session);
+
+  const bool has_login_;
+  const std::chrono::nanoseconds timeout_;
+  const std::function<void()> changed_;
+  _zhandle* handle_ = nullptr;
+
+  mutable std::mutex mutex_;
+  std::condition_variable state_changed_;
+  bool connected_ = false;
+  Instant ends_at_;  // If it is not connected.
+};
+
+}  // namespace meseta

@@ -1,0 +1,49 @@
+// RegistryStore is the registry of a cluster for one leader: in a folder, in ZooKeeper or in etcd.
+//
+//     claim --> append, put ... --> another master claims --> each write fails
+//
+// Besides the engine's records it has entries: texts by name, such as the saved ACLs.
+//
+// Each implementation must obey these rules:
+//   1. A claim returns all that was confirmed before, and an epoch above all earlier ones.
+//   2. After a claim no write of an earlier claim is confirmed.
+//   3. A write of any size is applied whole or not at all.
+//   4. Its size depends on what it holds, not on how often that has changed.
+//
+// Calls block. After the claim it is thread-safe.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "backends/linux/store/cluster_identity.hpp"
+#include "backends/linux/store/record_sink.hpp"
+#include "engine/event/records.hpp"
+
+namespace meseta {
+
+using RegistryEntries = std::map<std::string, std::string>;
+
+struct RegistryContent {
+  ClusterIdentity identity;
+  std::uint32_t encoding = kEncoding;
+  std::vector<Record> records;
+  RegistryEntries entries;
+};
+
+struct EntryChange {
+  std::string name;
+  std::optional<std::string> value;  // None removes the entry.
+};
+
+class RegistryStore : public RecordSink {
+ public:
+  [[nodiscard]] virtual Result<RegistryContent> claim(const Claimant& claimant) = 0;
+  [[nodiscard]] virtual Result<void> put(std::span<const EntryChange> changes) = 0;
+};
+
+}  // namespace meseta

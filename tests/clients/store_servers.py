@@ -1,0 +1,115 @@
+"""Real servers of ZooKeeper and etcd for tests, each with its own folder and ports."""
+
+import contextlib
+import os
+import pathlib
+import secrets
+import shutil
+import signal
+import socket
+import subprocess
+import tempfile
+import unittest
+import urllib.request
+
+from cluster import free_port
+from waiting import wait_until
+
+ZOOKEEPER_JARS = ("/usr/share/java/zookeeper.jar", "/usr/share/java/slf4j-nop.jar")
+JAVA = ("java", "-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData", "-cp", ":".join(ZOOKEEPER_JARS))
+
+
+def need_package(found: object, package: str) -> None:
+    if not found:
+        assert not os.environ.get("REQUIRE_LINUX"), f"the package {package} is missing"
+        raise unittest.SkipTest(f"needs the package {package}")
+
+
+class StoreServer:
+    """One server on the loopback. It can be stopped and started again."""
+
+    scheme = ""
+
+    def __init__(self, *settings: str) -> None:
+        self.settings = settings
+        self.folder = pathlib.Path(tempfile.mkdtemp(prefix="meseta-store-"))
+        self.port = free_port()
+        self.peer_port = free_port()
+        self.start()
+
+    def command(self) -> list[str]:
+        raise NotImplementedError
+
+    def serves(self) -> bool:
+        raise NotImplementedError
+
+    def start(self) -> None:
+        log = self.folder / "log"
+        with log.open("ab") as file:
+            self.process = subprocess.Popen(self.command(), stdin=subprocess.DEVNULL, stdout=file, stderr=file)
+
+        def ready() -> bool:
+            assert self.process.poll() is None, log.read_text()
+            with contextlib.suppress(OSError):
+                return self.serves()
+            return False
+
+        wait_until(ready)
+
+    def stop(self) -> None:
+        self.process.send_signal(signal.SIGKILL)
+        self.process.wait()
+
+    def wipe(self) -> None:
+        self.stop()
+        shutil.rmtree(self.folder / "data")
+        self.start()
+
+    def close(self) -> None:
+        self.stop()
+        shutil.rmtree(self.folder)
+
+    def new_url(self, login: str = "") -> str:
+        """With a path that nobody has used."""
+        return f"{self.scheme}://{login and login + '@'}127.0.0.1:{self.port}/test/c{secrets.token_hex(4)}"
+
+
+class ZooKeeper(StoreServer):
+    """The settings are lines of zoo.cfg."""
+
+    scheme = "zk"
+
+    def __init__(self, *settings: str) -> None:
+        need_package(os.path.exists(ZOOKEEPER_JARS[0]), "zookeeper")
+        super().__init__(*settings)
+
+    def command(self) -> list[str]:
+        lines = ("tickTime=200", "maxSessionTimeout=600000", f"dataDir={self.folder}/data", "clientPortAddress=127.0.0.1",
+                 f"clientPort={self.port}", "admin.enableServer=false", "preAllocSize=1024", *self.settings)
+        (self.folder / "zoo.cfg").write_text("\n".join(lines) + "\n")
+        return [*JAVA, "org.apache.zookeeper.server.quorum.QuorumPeerMain", f"{self.folder}/zoo.cfg"]
+
+    def serves(self) -> bool:
+        with socket.create_connection(("127.0.0.1", self.port), timeout=1) as connection, connection.makefile("rb") as answer:
+            connection.sendall(b"srvr")
+            return b"Mode:" in answer.read()
+
+
+class Etcd(StoreServer):
+    """The settings are flags."""
+
+    scheme = "etcd"
+
+    def __init__(self, *settings: str) -> None:
+        need_package(shutil.which("etcd"), "etcd-server")
+        super().__init__(*settings)
+
+    def command(self) -> list[str]:
+        client, peer = f"http://127.0.0.1:{self.port}", f"http://127.0.0.1:{self.peer_port}"
+        return ["etcd", "--name", "one", "--data-dir", f"{self.folder}/data", "--listen-client-urls", client,
+                "--advertise-client-urls", client, "--listen-peer-urls", peer, "--initial-advertise-peer-urls", peer,
+                "--initial-cluster", f"one={peer}", "--heartbeat-interval", "40", "--election-timeout", "200", *self.settings]
+
+    def serves(self) -> bool:
+        with urllib.request.urlopen(f"http://127.0.0.1:{self.port}/health", timeout=5) as answer:
+            return b"true" in answer.read()

@@ -1,0 +1,63 @@
+// StoreFixture is an empty place for a registry: below the URL in STORE_URL, or else a folder.
+//
+// tests/clients/store_contract_test.py starts the servers, and runs these tests with each store.
+#pragma once
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <cstdlib>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "backends/linux/os/secret.hpp"
+#include "backends/linux/store/folder_registry.hpp"
+#include "backends/linux/store/remote_registry.hpp"
+#include "tests/backends/linux/temp_folder.hpp"
+
+namespace meseta {
+
+class StoreFixture : public testing::Test {
+ protected:
+  StoreFixture() {
+    if (const char* const url = std::getenv("STORE_URL")) {
+      access_.url = parse_store_url(std::string(url) + "/" + new_secret()).value();
+    }
+  }
+
+  [[nodiscard]] std::shared_ptr<Coordinator> client() const {
+    return Coordinator::of(access_).value();
+  }
+
+  // As another process would open it.
+  [[nodiscard]] std::shared_ptr<RegistryStore> registry() const {
+    if (access_.url.servers.empty()) {
+      return std::make_shared<FolderRegistry>(FolderRegistry::Options{.folder = folder_.path()});
+    }
+    return std::make_shared<RemoteRegistry>(client(), RemoteRegistry::Options{});
+  }
+
+  // One record, which gives a role a weight.
+  static std::vector<std::string> weight(const std::string& role, std::int64_t milli) {
+    return {RecordLog::encoded(WeightsUpdated{{{Text(role), milli}}})};
+  }
+
+  using Weights = std::map<std::string, std::int64_t>;
+  static Weights weights_in(const Result<RegistryContent>& content) {
+    if (!content) return {{content.error().message, 0}};
+    Weights weights;
+    for (const Record& record : content->records) {
+      for (const RoleWeight& one : std::get<WeightsUpdated>(record).weights) {
+        weights[one.role.str()] = one.weight_milli;
+      }
+    }
+    return weights;
+  }
+
+ private:
+  TempFolder folder_;
+  StoreAccess access_{.session_timeout = seconds(60)};
+};
+
+}  // namespace meseta
