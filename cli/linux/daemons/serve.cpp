@@ -19,6 +19,7 @@
 #include "cli/linux/daemons/module_failures.hpp"
 #include "cli/linux/options/option_flags.hpp"
 #include "cli/linux/options/security_flags.hpp"
+#include "cli/linux/options/store_flags.hpp"
 #include "engine/base/try.hpp"
 #include "engine/resources/text_form.hpp"
 #include "modules/loader/modules.hpp"
@@ -108,7 +109,7 @@ const CommandLine& local_line() {
 }
 
 const CommandLine& master_line() {
-  static const CommandLine kLine = with_master_security(with_options(
+  static const CommandLine kLine = with_store_flags(with_master_security(with_options(
       with_authorizer_flag(
           {.command = "master",
            .summary = "Run a master.",
@@ -118,21 +119,23 @@ const CommandLine& master_line() {
            .flags = {kConfig, kStandby, log_dir_flag()},
            .configurable = true},
           "Modules"),
-      master_kind().table, master_kind().options));
+      master_kind().table, master_kind().options)));
   return kLine;
 }
 
 const CommandLine& agent_line() {
-  static const CommandLine kLine = with_container_access(with_agent_security(with_options(
-      with_authorizer_flag(
-          {.command = "agent",
-           .summary = "Run an agent, which runs tasks on this machine.",
-           .about = "Ctrl-C stops the agent. Checkpointed tasks keep running, and an agent that is "
-                    "started again with the same --work-dir recovers them.",
-           .flags = {kConfig, kMaster, kRecover, log_dir_flag()},
-           .configurable = true},
-          "Modules"),
-      agent_kind().table, agent_kind().options)));
+  static const CommandLine kLine =
+      with_store_flags(with_container_access(with_agent_security(with_options(
+          with_authorizer_flag(
+              {.command = "agent",
+               .summary = "Run an agent, which runs tasks on this machine.",
+               .about =
+                   "Ctrl-C stops the agent. Checkpointed tasks keep running, and an agent that is "
+                   "started again with the same --work-dir recovers them.",
+               .flags = {kConfig, kMaster, kRecover, log_dir_flag()},
+               .configurable = true},
+              "Modules"),
+          agent_kind().table, agent_kind().options))));
   return kLine;
 }
 
@@ -146,6 +149,9 @@ Result<Daemon::Options> options_of(const Flags& flags, const Kind& kind, const C
   TRY(check_default_container(options));
   options.policy.authorization_policy = process_modules().authorizer();
   TRY(read_security(flags, options));
+  const auto access = store_access(flags, options.store.url);
+  TRY(access);
+  options.store.tls = access->tls;
   TRY(open_log_in(flags, line));
   show_other_flags(line, flags, options);
   return options;

@@ -8,6 +8,7 @@
 
 #include "cli/flags/exit_status.hpp"
 #include "cli/flags/json_flag.hpp"
+#include "cli/linux/options/store_flags.hpp"
 #include "engine/base/try.hpp"
 
 namespace meseta::cli {
@@ -171,7 +172,7 @@ CommandLine with_client_security(CommandLine line) {
                         .value = "FILE",
                         .help = "YAML file that sets --master, --credential and the TLS flags.",
                         .standard = "none"});
-  return with(std::move(line), {{credential_flag()}, tls_flags()});
+  return with_store_flags(with(std::move(line), {{credential_flag()}, tls_flags()}));
 }
 
 CommandLine with_agent_security(CommandLine line) {
