@@ -92,9 +92,7 @@ Result<void> add_variables(const CommandLine& line, Flags& flags) {
       TRY(flags.add(*flag, value, variable.variable));
       continue;
     }
-    // Only masters that can be standbys take part in an election.
-    if (!line.configurable || (variable.name == "zk" && line.find("standby") == nullptr)) continue;
-    if (protects_cluster(variable.name)) {
+    if (line.configurable && protects_cluster(variable.name)) {
       return refuse(variable.variable + ": " + mesos_advice(variable.name));
     }
   }

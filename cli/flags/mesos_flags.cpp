@@ -24,10 +24,9 @@ constexpr MesosFlag not_taken(Words name, Words why, Words usual = {}) {
 
 // One line for each flag.
 // clang-format off
-constexpr Words kAdvertising = "a daemon cannot name another address than its own; use --hostname with a name that clients can reach";
-constexpr Words kZooKeeper = "there is no ZooKeeper; masters use --standby with a shared --work-dir, and agents --master HOST:PORT,...";
+constexpr Words kOwnElection = "modules cannot elect or find the leader; use --store of the masters, and its URL in --master";
 constexpr Words kBasicOnly = "agents and frameworks use HTTP authentication, not SASL; use --credentials or --http-authenticators";
-constexpr Words kRegistry = "the registry is a SQLite file in --work-dir";
+constexpr Words kRegistry = "the registry is in the store of --zk, or else a SQLite file in --work-dir";
 constexpr Words kOnePolicy = "one policy orders both roles and frameworks";
 constexpr Words kRetries = "authentication is part of the registration; use --registration-backoff-factor";
 constexpr Words kAppc = "appc images are not pulled; unpack them into --images-dir";
@@ -46,8 +45,8 @@ constexpr Words kFoundCgroups = "cgroups are found where they are mounted; use -
 
 constexpr MesosFlag kCommon[]{
     applied("acls"),
-    not_taken("advertise_ip", kAdvertising),
-    not_taken("advertise_port", kAdvertising),
+    applied("advertise_ip"),
+    applied("advertise_port"),
     applied("authenticate_http_readonly"),
     applied("authenticate_http_readwrite"),
     applied("domain"),
@@ -63,14 +62,13 @@ constexpr MesosFlag kCommon[]{
     applied("log_dir"),
     ignored("logbufsecs", "each line is written at once; use --logging-level to write less", "0"),
     applied("logging_level"),
-    not_taken("master_detector", kZooKeeper),
+    not_taken("master_detector", kOwnElection),
     ignored("memory_profiling", "there is no /memory-profiler; use a profiler such as heaptrack", "false"),
     applied("modules", "modules must be built for Meseta"),
     applied("modules_dir", "modules must be built for Meseta"),
     applied("port"),
     ignored("quiet", "use --logging-level error", "false"),
     applied("work_dir", "the files of Mesos in it are neither read nor changed"),
-    ignored("zk_session_timeout", "there is no ZooKeeper; use --leader-timeout of the masters"),
 };
 
 constexpr MesosFlag kOfMaster[]{
@@ -94,7 +92,7 @@ constexpr MesosFlag kOfMaster[]{
     renamed("framework_sorter", "allocation-policy", kOnePolicy),
     renamed("http_framework_authenticators", "http-authenticators", "they apply to all clients", "basic"),
     ignored("log_auto_initialize", kRegistry),
-    not_taken("master_contender", kZooKeeper),
+    not_taken("master_contender", kOwnElection),
     applied("max_agent_ping_timeouts"),
     applied("max_completed_frameworks"),
     applied("max_completed_tasks_per_framework"),
@@ -106,7 +104,7 @@ constexpr MesosFlag kOfMaster[]{
     applied("offer_constraints_re2_max_program_size"),
     applied("offer_timeout"),
     ignored("publish_per_framework_metrics", "/metrics/snapshot always has them", "true"),
-    not_taken("quorum", "there is no replicated log, and several masters would lead; use --standby and a --work-dir that the masters share", "1"),
+    applied("quorum", "it needs --zk, and has no effect: ZooKeeper replicates the registry", "1"),
     applied("rate_limits"),
     applied("recovery_agent_removal_limit"),
     ignored("registry", kRegistry),
@@ -114,7 +112,7 @@ constexpr MesosFlag kOfMaster[]{
     ignored("registry_gc_interval", "old agents are forgotten by number; use --registry-max-agent-count"),
     ignored("registry_max_agent_age", "old agents are forgotten by number; use --registry-max-agent-count"),
     applied("registry_max_agent_count"),
-    ignored("registry_store_timeout", "a leader whose disk hangs is replaced after --leader-timeout"),
+    ignored("registry_store_timeout", "a leader that cannot write is replaced; see --session-timeout and --leader-timeout"),
     ignored("registry_strict", "agents of another cluster are always refused; see --cluster-id"),
     not_taken("require_agent_domain", "agents without a domain would be admitted; start all agents with --domain, and leave this out", "false"),
     renamed("role_sorter", "allocation-policy", kOnePolicy),
@@ -124,7 +122,8 @@ constexpr MesosFlag kOfMaster[]{
     applied("webui_dir"),
     applied("weights"),
     applied("whitelist", {}, "*"),
-    not_taken("zk", "election with ZooKeeper is not supported, and several masters would lead; use --standby and a --work-dir that the masters share, or start mesos-master with --quorum=1"),
+    applied("zk", "another name of --store; a single master that has a registry in --work-dir keeps that"),
+    applied("zk_session_timeout", "another name of --session-timeout"),
 };
 
 constexpr MesosFlag kOfAgent[]{
@@ -227,7 +226,7 @@ constexpr MesosFlag kOfAgent[]{
     ignored("launcher", "meseta-init starts all containers; use --isolation"),
     ignored("launcher_dir", "meseta-init and the other programs are beside meseta"),
     ignored("lo_name", "the loopback device is always lo; see --eth0-name", "lo"),
-    applied("master", "zk:// is refused; list all masters instead"),
+    applied("master"),
     ignored("max_completed_executors_per_framework", "the number is fixed; the master has --max-completed-tasks-per-framework"),
     applied("network_cni_config_dir"),
     ignored("network_cni_metrics", "/monitor/statistics always has them", "true"),
@@ -265,6 +264,7 @@ constexpr MesosFlag kOfAgent[]{
     ignored("volume_gid_range", "volumes of the type PARENT can be used by all tasks of a group; no range is needed"),
     ignored("xfs_kill_containers", kNoXfs, "false"),
     ignored("xfs_project_range", kNoXfs),
+    ignored("zk_session_timeout", "an agent has no node in ZooKeeper; use --master-silence-timeout"),
 };
 // clang-format on
 

@@ -59,7 +59,7 @@ std::string mesos_advice(const std::string& name) {
   return {};
 }
 
-bool protects_cluster(const std::string& name) { return name == "zk" || name == "firewall-rules"; }
+bool protects_cluster(const std::string& name) { return name == "firewall-rules"; }
 
 bool is_set_by_mesos(const std::string& name) {
   return std::find(kOfTasks.begin(), kOfTasks.end(), name) != kOfTasks.end();

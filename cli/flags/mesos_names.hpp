@@ -12,7 +12,7 @@ namespace meseta::cli {
 // What to do instead of this flag of Mesos. Empty: it is none, or Meseta has it, too.
 [[nodiscard]] std::string mesos_advice(const std::string& name);
 
-// Whether several masters would lead, or clients could do more, if this flag were ignored.
+// Whether clients could do more if this flag were ignored.
 [[nodiscard]] bool protects_cluster(const std::string& name);
 
 // Whether Mesos sets this variable, written like a flag, for tasks and frameworks.

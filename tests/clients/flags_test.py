@@ -96,9 +96,6 @@ class Flags(unittest.TestCase):
             file.flush()
             old = {"MESOS_CREDENTIALS": file.name, "MESOS_AUTHENTICATE": "true", "MESOS_AUTHENTICATE_SLAVES": "true",
                    "MESOS_QUORUM": "2"}
-            ran = meseta("master", "--port", "0", MESOS_ZK="zk://zk-1.example:2181/mesos", **old)
-            self.assertEqual(ran.returncode, 2)
-            self.assertIn("MESOS_ZK: election with ZooKeeper is not supported", ran.stderr)
             with unittest.mock.patch.dict(os.environ, old):
                 cluster = started(self, Cluster())
         self.assertIn("Authentication is required", run_task(cluster, "t", "echo hello").stderr)

@@ -41,7 +41,7 @@ class Flags(ModuleCase):
         for program in ("mesos-master", "mesos-agent"):
             for fate, status, form in (("warning", 0, "meseta: warning: --{}: ignored: {}"), ("refused", 2, "meseta: --{}: {}")):
                 listed = [row for row in rows(program) if row.fate == fate]
-                self.assertGreater(len(listed), 8)
+                self.assertGreater(len(listed), 5)
                 ran = meseta(program, "--ip=127.0.0.1", "--print-config", *(f"--{row.name}=x" for row in listed))
                 self.assertEqual((ran.returncode, ran.stderr.splitlines()), (status, [form.format(row.name, row.words) for row in listed]))
             ran = meseta(program, "--ip=127.0.0.1", "--print-config", *(f"--{row.name}={row.usual}" for row in rows(program) if row.usual))
@@ -95,8 +95,9 @@ class Flags(ModuleCase):
         values = self.values()
 
         def flags(program: str) -> list[str]:
-            # Daemon sets the first two, and modules cannot be combined with modules_dir.
-            names = [row.name for row in rows(program) if row.fate == "applied" and row.name not in ("port", "work_dir", "modules")]
+            # Daemon sets the first two, and modules cannot be combined with modules_dir. The others have tests of their own.
+            left_out = ("port", "work_dir", "modules", "advertise_ip", "advertise_port", "quorum", "zk", "zk_session_timeout")
+            names = [row.name for row in rows(program) if row.fate == "applied" and row.name not in left_out]
             return [f"--{name}={values[name]}" for name in names
                     if not name.endswith(("_capabilities", "_gpu_devices"))]  # These need root.
 
@@ -118,11 +119,10 @@ class Flags(ModuleCase):
         self.refused("--agent_ping_timeout: it is given more than once", "mesos-master",
                      "--slave_ping_timeout=1secs", "--agent_ping_timeout=1secs")
 
-    def test_zookeeper_is_refused_unless_the_master_is_the_only_one(self) -> None:
-        for quorum in ((), ("--quorum=2",)):
-            self.refused("--zk: election with ZooKeeper is not supported", "mesos-master", "--zk=zk://zk.example/mesos", *quorum)
-        ran = meseta("mesos-master", "--zk=zk://zk.example/mesos", "--print-config", MESOS_QUORUM="1")
-        self.assertIn("warning: --zk: ignored: nothing is written to ZooKeeper", ran.stderr)
+    def test_the_url_of_zookeeper_is_passed_on(self) -> None:
+        url = "zk://ops:master@zk.example:2181/mesos"
+        self.assertEqual(self.config("mesos-master", f"--zk={url}", "--quorum=2")["store"], url)
+        self.assertEqual(self.config("mesos-agent", "--master=file://" + self.write("zk", url + "\n"))["master"], url)
 
     def test_it_listens_like_mesos_and_says_so(self) -> None:
         self.assertEqual(self.config("mesos-master"), {"ip": "0.0.0.0", "insecure": True})
@@ -150,9 +150,11 @@ class Flags(ModuleCase):
             self.write("mesos-master/" + name, text)
         wrapper = ("mesos-init-wrapper", "master", f"--etc={self.folder}")
         self.assertEqual(self.config(*wrapper, "--weights=b=3"), {"hostname": "one", "cluster": "two", "ip": "127.0.0.1", "port": "1",
-                                                                  "work_dir": "/two", "weights": "b=3", "filter_gpu_resources": False})
+                                                                  "work_dir": "/two", "weights": "b=3", "filter_gpu_resources": False,
+                                                                  "store": "zk://zk.example:2181/mesos"})
+        self.write("mesos/zk", "")
         self.write("mesos-master/quorum", "2")
-        self.refused(f"{self.folder}/mesos-master/quorum: --quorum: there is no replicated log", *wrapper)
+        self.refused(f"{self.folder}/mesos-master/quorum: --quorum: it needs --zk", *wrapper)
         self.write("default/mesos-master", "ZK=`cat /no/zk`")
         self.refused(f"{self.folder}/default/mesos-master: it has failed in bash", *wrapper)
 
@@ -168,7 +170,7 @@ class Flags(ModuleCase):
 
     def test_the_commands_of_the_page_work(self) -> None:
         master, agent = str(free_port()), str(free_port())
-        check_page(self, "docs/mesos/migrating.md", self.folder, 12,
+        check_page(self, "docs/mesos/migrating.md", self.folder, 11,
                    lambda text: re.sub(r"(127.0.0.1:|=)5050", rf"\g<1>{master}", text).replace("=5051", f"={agent}"))
 
 

@@ -28,9 +28,23 @@ MasterOptions policy_of(const DaemonOptions& options) {
   return policy;
 }
 
+std::string advertised_ip(const DaemonOptions& options) {
+  return options.advertise_ip.empty() ? reachable_ip(options.ip) : options.advertise_ip;
+}
+
+std::uint16_t advertised_port(const DaemonOptions& options) {
+  return options.advertise_port == 0 ? options.port : options.advertise_port;
+}
+
+std::string agent_name(const DaemonOptions& options) {
+  if (!options.hostname.empty()) return options.hostname;
+  return options.advertise_ip.empty() ? machine_hostname() : options.advertise_ip;
+}
+
 // Frameworks connect to this name, so it must resolve.
 std::string master_name(const DaemonOptions& options) {
   if (!options.hostname.empty()) return options.hostname;
+  if (!options.advertise_ip.empty()) return options.advertise_ip;
   return options.ip == "0.0.0.0" ? machine_hostname() : options.ip;
 }
 
@@ -85,6 +99,9 @@ KnownSites sites_of(const DaemonOptions& options, std::uint16_t port) {
   if (options.ip == "0.0.0.0") sites.hosts.emplace_back("localhost");
   // The web interface of Mesos asks the agents, and its master by that master's own name.
   const std::string scheme = tls ? "https" : "http";
+  for (const std::string& name : {master_name(options), advertised_ip(options)}) {
+    sites.add_daemon(scheme, name, std::to_string(advertised_port(options)));
+  }
   for (const std::string& name : sites.hosts) sites.add_daemon(scheme, name, std::to_string(port));
   for (const auto& master : parse_addresses(options.master).value_or(std::vector<std::string>())) {
     const std::size_t colon = master.rfind(':');
@@ -215,30 +232,31 @@ Result<void> Daemon::lock_folder() {
 Result<void> Daemon::listen() {
   const auto port = http_.listen(options_.ip, options_.port, options_.security.caller.tls);
   TRY(port);
+  options_.port = *port;
   sites_ = sites_of(options_, *port);
   if (!options_.socket_file.empty()) {
     TRY(http_.listen_at(options_.socket_file));
   }
   log_.write(LogLevel::Info, "started",
              {{"ip", options_.ip}, {"port", std::to_string(*port)}, {"work_dir", options_.work}});
-  pages_.set_info(
-      {.id = new_secret(),
-       .hostname = master_name(options_),
-       .ip = reachable_ip(options_.ip),
-       .port = *port,
-       .agent_hostname = options_.hostname.empty() ? machine_hostname() : options_.hostname,
-       .cluster = options_.cluster,
-       .master = options_.master,
-       .flags = options_.flags,
-       .domain = options_.domain.str(),
-       .agent_number = [this](AgentId id) { return agents_.number_of(id); },
-       .master_status = [this] { return local_master_->status(); },
-       .agent_status = [this] { return agents_.status(); },
-       .task_changes = [this](
-                           NodeId agent,
-                           const TaskId& task) { return agents_.task_changes().of(agent, task); },
-       .agent_trouble = [this](NodeId agent) { return router_.trouble(agent); },
-       .volumes = agents_.volumes()});
+  pages_.set_info({.id = new_secret(),
+                   .hostname = master_name(options_),
+                   .ip = advertised_ip(options_),
+                   .port = advertised_port(options_),
+                   .agent_hostname = agent_name(options_),
+                   .cluster = options_.cluster,
+                   .master = options_.master,
+                   .flags = options_.flags,
+                   .domain = options_.domain.str(),
+                   .agent_number = [this](AgentId id) { return agents_.number_of(id); },
+                   .master_status = [this] { return local_master_->status(); },
+                   .agent_status = [this] { return agents_.status(); },
+                   .task_changes =
+                       [this](NodeId agent, const TaskId& task) {
+                         return agents_.task_changes().of(agent, task);
+                       },
+                   .agent_trouble = [this](NodeId agent) { return router_.trouble(agent); },
+                   .volumes = agents_.volumes()});
   return {};
 }
 

@@ -45,7 +45,7 @@ class Daemon {
   void stop();            // Thread-safe.
   void stop_on_signal();  // SIGINT or SIGTERM call stop().
 
-  [[nodiscard]] std::uint16_t port() const { return pages_.info().port; }
+  [[nodiscard]] std::uint16_t port() const { return options_.port; }  // On which it listens.
   [[nodiscard]] const Resources& resources() const { return options_.resources; }
 
   // For other parts of this process.

@@ -74,6 +74,10 @@ struct DaemonOptions {
   LogLevel log_level = LogLevel::Off;
   std::map<std::string, std::string> flags;  // Shown on the page /flags.
   std::string default_container_json;        // Of `containers.otherwise`; empty: none.
+
+  // Where others reach this daemon, if something forwards their connections.
+  std::string advertise_ip;          // Empty: at `ip`.
+  std::uint16_t advertise_port = 0;  // 0: at `port`.
 };
 
 }  // namespace meseta

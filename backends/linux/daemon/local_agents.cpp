@@ -11,6 +11,7 @@
 #include "backends/linux/launcher/container_launcher.hpp"
 #include "backends/linux/launcher/service_unit.hpp"
 #include "backends/linux/os/folder_tree.hpp"
+#include "backends/linux/os/machine.hpp"
 #include "backends/linux/os/read_file.hpp"
 #include "backends/linux/store/cluster_identity.hpp"
 #include "backends/linux/volumes/local_volumes.hpp"
@@ -189,7 +190,8 @@ Result<std::string> LocalAgents::add(const DaemonInfo& info) {
   services_.store.join(node, *std::move(log));
   services_.store.insist(node);
   health_.add(node, folder);
-  const std::string endpoint = info.ip + ":" + std::to_string(info.port);
+  // An advertised address need not be reachable from this machine.
+  const std::string endpoint = reachable_ip(options_.ip) + ":" + std::to_string(options_.port);
   const HostLauncher::Access access{
       .endpoint = endpoint,
       .pid = "slave(" + std::to_string(index + 1) + ")@" + endpoint,

@@ -217,6 +217,8 @@ int master(const Flags& flags) {
   auto options = options_of(flags, master_kind(), master_line());
   if (!options) return refused_flag(flags, options.error());
   options->standby = flags.has("standby");
+  if (const auto fits = check_store_choice(flags, *options); !fits)
+    return refused_flag(flags, fits.error());
   return serve(flags, "master", *std::move(options));
 }
 

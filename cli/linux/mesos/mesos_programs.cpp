@@ -7,6 +7,7 @@
 #include "cli/flags/exit_status.hpp"
 #include "cli/flags/flag_sources.hpp"
 #include "cli/flags/module_flags.hpp"
+#include "cli/linux/mesos/mesos_store.hpp"
 #include "cli/linux/mesos/mesos_translation.hpp"
 #include "engine/base/try.hpp"
 #include "engine/resources/json_value.hpp"
@@ -89,6 +90,7 @@ Result<Flags> flags_of_mesos(MesosDaemon daemon, const Command& command, const C
     if (added) added = flags.add(*line.find(name), value, place);
   }
   if (added) added = add_sources(line, flags);
+  if (added) added = choose_mesos_store(line, translation->zk_of_only_master, flags);
   if (added) added = add_mesos_defaults(daemon, line, flags);
   TRY(added);
   for (const std::string& warning : unknown_variables(line, {other.line})) {

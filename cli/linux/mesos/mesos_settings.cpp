@@ -111,7 +111,11 @@ Result<std::string> output_of_script(const std::string& script, const std::strin
 Result<void> read_mesos_arguments(std::span<const std::string> arguments, MesosSettings& to) {
   for (const std::string& argument : arguments) {
     if (!argument.starts_with("--") || argument.size() == 2) {
-      return refuse("unexpected argument '" + argument + "'; expected --NAME=VALUE, as for Mesos");
+      // A URL can have a password.
+      const std::size_t login = argument.rfind('@');
+      const std::string shown =
+          login == std::string::npos ? argument : "..." + argument.substr(login);
+      return refuse("unexpected argument '" + shown + "'; expected --NAME=VALUE, as for Mesos");
     }
     const std::size_t sign = argument.find('=');
     if (sign == std::string::npos) {

@@ -5,6 +5,7 @@
 #include <map>
 #include <utility>
 
+#include "backends/linux/coordination/store_url.hpp"
 #include "cli/flags/flag_text.hpp"
 #include "engine/base/try.hpp"
 
@@ -46,11 +47,7 @@ std::string isolation_of(const std::string& list) {
 
 Result<std::string> masters_of(const std::string& value) {
   auto text = flag_text("master", value);
-  if (!text) return text;
-  // The URL can have a password, so it is not repeated.
-  if (text->starts_with("zk://")) {
-    return refuse("masters cannot be found by ZooKeeper; list them, as in HOST:5050,HOST:5050");
-  }
+  if (!text || is_store_url(*text)) return text;
   boost::erase_first(*text, "master@");
   return text->find(':') == std::string::npos ? *text + ":5050" : *text;
 }
@@ -111,9 +108,8 @@ class Translator {
     if (flag == nullptr) return set(setting);
     if (is_usual(*flag, setting.value)) return {};
     if (flag->name == "zk" && only_master_) {
-      return warn(
-          setting,
-          "nothing is written to ZooKeeper; give agents and frameworks this master's address");
+      if (!setting.value.empty()) made_.zk_of_only_master = setting;
+      return {};
     }
     if (flag->fate == MesosFlag::Fate::Refused) return refuse(std::string(flag->words));
     if (flag->fate == MesosFlag::Fate::Ignored) return warn(setting, flag->words);
@@ -145,8 +141,10 @@ class Translator {
     } else if (is_bool) {  // These flags require authentication.
       if (setting.value != "false") *other = std::move(setting);
     } else if (other->value != setting.value) {
-      return refuse("it sets --" + flag->name + ", which another flag sets to '" + other->value +
-                    "'; give one of them");
+      // A URL can have a password.
+      const std::string shown = flag->name == "store" ? "another URL" : "'" + other->value + "'";
+      return refuse("it sets --" + flag->name + ", which another flag sets to " + shown +
+                    "; give one of them");
     }
     return {};
   }

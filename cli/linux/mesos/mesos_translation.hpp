@@ -1,6 +1,7 @@
 // MesosTranslation is the flags of Meseta that stand for the settings of a daemon of Mesos.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -12,6 +13,8 @@ namespace meseta::cli {
 struct MesosTranslation {
   MesosSettings flags;  // With the names of Meseta, each once.
   std::vector<std::string> warnings;
+  // With --quorum=1. It is not among `flags`, as the work folder decides whether it counts.
+  std::optional<MesosSetting> zk_of_only_master;
 };
 
 // Flags that only Meseta has pass as they are. The error has a line for each setting that is

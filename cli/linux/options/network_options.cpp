@@ -29,6 +29,26 @@ Result<void> read_ip(const std::string& text, Daemon::Options& to) {
   return {};
 }
 
+Result<void> read_advertised_ip(const std::string& text, Daemon::Options& to) {
+  in_addr address{};
+  if (inet_pton(AF_INET, text.c_str(), &address) != 1 || address.s_addr == INADDR_ANY) {
+    return invalid_value("--advertise-ip", text, "an IPv4 address that others can connect to");
+  }
+  to.advertise_ip = text;
+  return {};
+}
+
+Result<void> read_advertised_port(const std::string& text, Daemon::Options& to) {
+  const auto port = parse_number("--advertise-port", text, 1, UINT16_MAX);
+  TRY(port);
+  to.advertise_port = static_cast<std::uint16_t>(*port);
+  return {};
+}
+
+std::string show_advertised_port(const Daemon::Options& options) {
+  return options.advertise_port == 0 ? "" : std::to_string(options.advertise_port);
+}
+
 Result<void> read_hostname(const std::string& text, Daemon::Options& to) {
   const bool good = std::none_of(text.begin(), text.end(),
                                  [](char c) { return c <= ' ' || c == '\x7f' || c == '/'; });
@@ -65,6 +85,18 @@ OptionFlags network_options() {
                       read_port, [](const Daemon::Options& o) { return std::to_string(o.port); }),
           parsed_flag({.name = "ip", .value = "ADDRESS", .help = "IPv4 address to listen on."},
                       read_ip, [](const Daemon::Options& o) { return o.ip; }),
+          parsed_flag({.name = "advertise-ip",
+                       .value = "ADDRESS",
+                       .help = "IPv4 address at which others reach this daemon, behind NAT or a "
+                               "proxy. It is also the default of --hostname.",
+                       .standard = "that of --ip"},
+                      read_advertised_ip, [](const Daemon::Options& o) { return o.advertise_ip; }),
+          parsed_flag({.name = "advertise-port",
+                       .value = "N",
+                       .help = "Port at which others reach this daemon, behind NAT or a proxy.",
+                       .range = "1 to 65535",
+                       .standard = "that of --port"},
+                      read_advertised_port, show_advertised_port),
           parsed_flag({.name = "hostname",
                        .value = "NAME",
                        .help = "Name under which clients and other daemons reach this daemon.",

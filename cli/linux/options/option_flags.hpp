@@ -92,6 +92,8 @@ void show_other_flags(const CommandLine& line, const Flags& flags, Daemon::Optio
 [[nodiscard]] OptionFlags agent_options();
 // Of `meseta master` alone.
 [[nodiscard]] OptionFlags store_options();
+// Refuses or warns of flags that are for another kind of store than that of `options`.
+[[nodiscard]] Result<void> check_store_choice(const Flags& flags, const Daemon::Options& options);
 // Parts of the above: the address of a daemon, the offers of a master, and an agent's containers
 // and sandboxes.
 [[nodiscard]] OptionFlags network_options();

@@ -115,15 +115,6 @@ TEST(FlagSources, UnknownVariablesAreToldWithTheMostSimilarName) {
                                      "MESETA_WORK_DIR?"));
 }
 
-TEST(FlagSources, AMasterRefusesToLeadWithoutItsElection) {
-  const Variable zookeeper("MESOS_ZK", "zk://127.0.0.1:2181/mesos");
-  auto flags = *parse_flags(line_of_mesos(), {});
-  const auto added = add_sources(line_of_mesos(), flags);
-  ASSERT_FALSE(added);
-  EXPECT_THAT(added.error().message, ::testing::StartsWith("MESOS_ZK: election with ZooKeeper"));
-  EXPECT_TRUE(parse({}));
-}
-
 // A rule that is ignored would leave the cluster open.
 TEST(FlagSources, WhatProtectsTheClusterIsNotIgnored) {
   {
@@ -131,11 +122,8 @@ TEST(FlagSources, WhatProtectsTheClusterIsNotIgnored) {
     EXPECT_THAT(parse({}).error().message,
                 ::testing::StartsWith("MESOS_FIREWALL_RULES: rules for"));
   }
-  for (const std::vector<std::string>& zk :
-       {std::vector<std::string>{"--zk", "zk://127.0.0.1:2181/mesos"}, {"--zk=zk://127.0.0.1"}}) {
-    EXPECT_THAT(parse(zk).error().message,
-                ::testing::StartsWith("--zk: election with ZooKeeper is not supported"));
-  }
+  EXPECT_THAT(parse({"--firewall_rules={}"}).error().message,
+              ::testing::StartsWith("--firewall_rules: rules for"));
   const Scratch scratch;
   EXPECT_THAT(error(scratch, "firewall_rules: {}"),
               ::testing::StartsWith(":1:1: firewall_rules: rules for endpoints"));

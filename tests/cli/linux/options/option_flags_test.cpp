@@ -43,6 +43,8 @@ const std::string kTooLongSocketPath = kLongestSocketPath + "a";
 const std::vector<Bounds> kBounds{
     {"port", {"0", "65535"}, {"65536", "-1", "", "x"}},
     {"ip", {"0.0.0.0", "127.0.0.2"}, {"localhost", "1.2.3", "::1"}},
+    {"advertise-ip", {"10.0.0.1"}, {"0.0.0.0", "localhost", ""}},
+    {"advertise-port", {"1", "65535"}, {"0", "65536", ""}},
     {"hostname", {"rack-1.example"}, {"", "a b", "a/b"}},
     {"domain-socket-location",
      {"/a b", kLongestSocketPath.c_str()},
@@ -79,6 +81,7 @@ const std::vector<Bounds> kBounds{
      {"zk://a:1/b", "etcd://a:1,b:2/c/d"},
      {"a:1", "zk://a:1", "zk://a/b", "zk://a:1/b/..", "zk://u:p/q@a:1/b"}},
     {"session-timeout", {"1secs", "10mins"}, {"999ms", "11mins"}},
+    {"quorum", {"1", "100"}, {"0", "101", ""}},
     {"leader-timeout", {"1secs", "1days"}, {"999ms", "25hrs"}},
     {"heartbeat-interval", {"100ms", "15secs"}, {"99ms", "16secs"}},
     {"event-stream-timeout", {"1secs", "1hrs"}, {"999ms", "61mins"}},

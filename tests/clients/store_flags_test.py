@@ -1,0 +1,66 @@
+"""The flags of Mesos that choose ZooKeeper, and flags that do not fit the chosen store."""
+
+import os
+import unittest
+import unittest.mock
+
+from cluster import Daemon, meseta, started
+from migrating_test import MesosDaemon
+from module_case import ModuleCase
+from store_case import StoreCase, leader_of
+from store_servers import ZooKeeper
+
+
+def store_of(master: Daemon) -> str:
+    return str(leader_of(master).page("/flags")["flags"]["store"])
+
+
+class StoreFlags(StoreCase, ModuleCase):
+    kind = ZooKeeper
+
+    def setUp(self) -> None:
+        StoreCase.setUp(self)
+        ModuleCase.setUp(self)
+
+    def test_both_programs_take_the_flags_and_variables_of_mesos(self) -> None:
+        for program, daemon in (("master", Daemon), ("mesos-master", MesosDaemon)):
+            for quorum in "12":
+                settings = {"ip": "127.0.0.1", "zk": "file://" + self.write("zk", f" {self.url}\r\n"), "quorum": quorum,
+                            "zk_session_timeout": "40secs", "logging_level": "ERROR"}
+                for flags, variables in (([f"--{name}={value}" for name, value in settings.items()], {}),
+                                         ([], {f"MESOS_{name.upper()}": value for name, value in settings.items()})):
+                    with unittest.mock.patch.dict(os.environ, variables):
+                        master = started(self, daemon(program, *flags))
+                    self.assertEqual(store_of(master), self.url)
+                    self.assertEqual(master.page("/flags")["flags"]["session_timeout"], "40secs")
+                    master.stop()
+
+    def test_the_only_master_keeps_the_registry_in_its_folder(self) -> None:
+        earlier = started(self, Daemon("master"))
+        earlier.stop()
+        flags = ("mesos-master", "--ip=127.0.0.1", f"--zk={self.url}", "--quorum=1", "--logging_level=ERROR")
+        self.assertRegex(meseta(*flags, "--print-config", MESETA_WORK_DIR=earlier.folder.name).stderr,
+                         "warning: --zk: ignored: .*meseta registry copy")
+        master = started(self, MesosDaemon(*flags, beside=earlier))
+        self.assertEqual(store_of(master), "")
+
+    def test_flags_of_another_store_are_named(self) -> None:
+        master = ("master", "--port", "0", "--work-dir", str(self.folder / "work"))
+        self.refused("--standby: it is for masters that share a folder", *master, "--zk", self.url, "--standby")
+        self.refused("--quorum: it needs --store", *master, "--quorum", "2")
+        self.logging("--store", self.url, "--leader-timeout", "5s", kind="master")
+        with unittest.mock.patch.dict(os.environ, MESOS_QUORUM="2"):
+            self.logging("--session-timeout", "5s", kind="master")
+        self.assertRegex(self.log(), "(?s)--leader-timeout: ignored.*--session-timeout: ignored.*MESOS_QUORUM: --quorum: ignored")
+
+    def test_errors_have_no_password(self) -> None:
+        url = self.server.new_url("ops:sesame")
+        for arguments in (("mesos-master", "--zk", url), ("mesos-master", f"--zk={url}", f"--store={url}2"),
+                          ("master", "--zk", url + "/.."), ("master", "--zk", url, "--store", url), ("master", f"--zc={url}")):
+            ran = meseta(*arguments)
+            self.assertEqual(ran.returncode, 2)
+            self.assertNotIn("sesame", ran.stderr)
+
+
+if __name__ == "__main__":
+    unittest.main()
