@@ -155,7 +155,7 @@ Daemon::Daemon(Options options, const Containerizers::Factory& containerizers)
       master_(policy_of(options_)),
       agents_({reactor_, router_, store_, log_}, options_, containerizers,
               [this](const ContainerEvent& event) { engine_observer_.container_step(event); }),
-      authenticator_(reactor_, options_.security.credentials),
+      authenticator_(reactor_, options_.security.credentials, options_.security.credentials_file),
       readers_{options_.master.empty() ? "mesos-master-readonly" : "mesos-agent-readonly",
                options_.security.readers},
       pages_(reactor_, log_,
@@ -256,7 +256,8 @@ Result<void> Daemon::listen() {
                          return agents_.task_changes().of(agent, task);
                        },
                    .agent_trouble = [this](NodeId agent) { return router_.trouble(agent); },
-                   .volumes = agents_.volumes()});
+                   .volumes = agents_.volumes(),
+                   .security_metrics = [this](MetricWriter& out) { security_watch_.write(out); }});
   return {};
 }
 

@@ -17,6 +17,7 @@
 #include "backends/linux/daemon/local_agents.hpp"
 #include "backends/linux/daemon/local_master.hpp"
 #include "backends/linux/daemon/network_upkeep.hpp"
+#include "backends/linux/daemon/security_watch.hpp"
 #include "backends/linux/endpoints/agent/agent_api.hpp"
 #include "backends/linux/endpoints/daemon_calls.hpp"
 #include "backends/linux/hooks/lost_agent_hook.hpp"
@@ -79,6 +80,7 @@ class Daemon {
   SessionRouter router_{reactor_.loop(), reactor_.clock()};
   BatchingStore store_{reactor_};
   EventLog log_{options_.log_level};
+  SecurityWatch security_watch_{reactor_, log_, options_.security, options_.store.tls};
   Master master_;  // Not part of the loop if the master is remote.
   EngineObserver engine_observer_{log_, master_};
   LostAgentHook lost_agents_{options_.hook.get(), master_, engine_observer_};

@@ -71,7 +71,8 @@ LocalMaster::LocalMaster(const DaemonServices& services, const DaemonOptions& op
 MasterStatus LocalMaster::status() const {
   return {.knows_leader = master_.leading() || !leader_.empty(),
           .registry_read = registry_read_,
-          .subscribers = operators_.subscribers()};
+          .subscribers = operators_.subscribers(),
+          .reaches_store = election_.reaches_store()};
 }
 
 Result<void> LocalMaster::run(std::function<void(Epoch)> elected) {

@@ -56,6 +56,8 @@ class Election {
   // False if this master may have been replaced, as its lease has ended. The leader asks after each
   // write to the registry, before it tells anyone of that.
   [[nodiscard]] virtual bool holds() const = 0;
+  // False while this master cannot use ZooKeeper or etcd.
+  [[nodiscard]] virtual bool reaches_store() const { return true; }
   // Why this master neither leads nor knows a leader, if that is so. Empty: no reason is known.
   [[nodiscard]] virtual std::string obstacle() const = 0;
 };

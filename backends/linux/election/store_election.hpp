@@ -32,6 +32,7 @@ class StoreElection final : public Election {
   [[nodiscard]] Result<void> run(std::string address, Callbacks callbacks) override;
   void resign() override;
   [[nodiscard]] bool holds() const override;
+  [[nodiscard]] bool reaches_store() const override { return trouble_.empty(); }
   [[nodiscard]] std::string obstacle() const override;
 
  private:

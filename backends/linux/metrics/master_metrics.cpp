@@ -171,6 +171,13 @@ void MasterMetrics::write(MetricWriter& out) const {
   const std::uint64_t elected = master.leading() ? 1 : 0;
   out.add({"master/elected", "master_elected", "1 if this master is the leader, else 0."}, {},
           elected);
+  out.add({"master/leader_known", "master_leader_known",
+           "1 if this master leads or knows the leader, else 0."},
+          {}, std::uint64_t{knows_leader ? 1U : 0U});
+  out.add({"master/store_available", "master_store_available",
+           "0 while this master cannot use ZooKeeper or etcd, else 1."},
+          {}, std::uint64_t{reaches_store ? 1U : 0U});
+  security(out);
   const CommonMetrics common = common_metrics_of_master(*this);
   common.write(out);
   write_peer_metrics(master, out);

@@ -4,6 +4,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 
 #include "backends/linux/metrics/master_counters.hpp"
 
@@ -17,6 +18,9 @@ struct MasterMetrics {
   std::uint64_t subscribers = 0;        // Of the operator API's events.
   std::uint64_t pages_shared = 0;       // Requests that got the answer to an earlier one.
   std::uint64_t tasks_unreachable = 0;  // The master itself does not keep them.
+  bool knows_leader = false;
+  bool reaches_store = true;
+  std::function<void(MetricWriter&)> security = [](MetricWriter&) {};
 
   void write(MetricWriter& out) const;
 };

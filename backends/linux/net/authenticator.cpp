@@ -16,8 +16,10 @@ HttpResponse too_many_logins() {
   return busy;
 }
 
-Authenticator::Authenticator(Reactor& reactor, Credentials credentials)
+Authenticator::Authenticator(Reactor& reactor, Credentials credentials,
+                             std::shared_ptr<Reloadable<Credentials>> file)
     : reactor_(reactor),
+      file_(std::move(file)),
       credentials_(std::make_shared<const Credentials>(std::move(credentials))),
       key_(new_secret()) {}
 
@@ -30,7 +32,14 @@ std::string Authenticator::digest_of(const Credential& credential) const {
   return {digest.begin(), digest.begin() + size};
 }
 
+void Authenticator::follow_file() {
+  if (!file_) return;
+  const auto before = std::exchange(credentials_, file_->get());
+  if (before != credentials_) known_.clear();
+}
+
 void Authenticator::identify(const HttpRequest& request, Identified identified) {
+  follow_file();
   if (credentials_->empty()) return identified(std::nullopt);
   const auto credential = basic_credential(request.credentials("Basic"));
   if (!credential) return identified(std::nullopt);
@@ -58,7 +67,11 @@ void Authenticator::verify_next() {
       [credentials = credentials_, credential = attempts_.at(digest).credential, valid] {
         *valid = credentials->matches(credential);
       },
-      [this, digest, valid] { verified(digest, *valid); });
+      [this, digest, valid, used = credentials_] {
+        follow_file();
+        if (used != credentials_) return verify_next();
+        verified(digest, *valid);
+      });
 }
 
 void Authenticator::verified(const std::string& digest, bool valid) {

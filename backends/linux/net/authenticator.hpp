@@ -2,7 +2,8 @@
 //
 // Verifying a hashed secret takes milliseconds. So it is done in the background, one at a time, and
 // the result is remembered: a client that sends its credential with each request pays once. The
-// same credential in several requests is verified once for all of them.
+// same credential in several requests is verified once for all of them. When the credentials are
+// reloaded, all results are forgotten.
 #pragma once
 
 #include <cstddef>
@@ -16,6 +17,7 @@
 
 #include "backends/linux/net/credentials.hpp"
 #include "backends/linux/net/http_message.hpp"
+#include "backends/linux/net/reloadable.hpp"
 #include "backends/linux/reactor/reactor.hpp"
 
 namespace meseta {
@@ -32,8 +34,9 @@ class Authenticator {
   using Identity = tl::expected<std::optional<std::string>, HttpResponse>;
   using Identified = std::function<void(const Identity&)>;
 
-  // It must outlive the run of the reactor.
-  Authenticator(Reactor& reactor, Credentials credentials);
+  // It must outlive the run of the reactor. A `file` takes the place of `credentials`.
+  Authenticator(Reactor& reactor, Credentials credentials,
+                std::shared_ptr<Reloadable<Credentials>> file = nullptr);
 
   // Calls `identified` once, now or later.
   void identify(const HttpRequest& request, Identified identified);
@@ -45,10 +48,12 @@ class Authenticator {
   };
 
   [[nodiscard]] std::string digest_of(const Credential& credential) const;
+  void follow_file();
   void verify_next();
   void verified(const std::string& digest, bool valid);
 
   Reactor& reactor_;
+  std::shared_ptr<Reloadable<Credentials>> file_;
   std::shared_ptr<const Credentials> credentials_;
   std::string key_;                           // Of the digests, so that they reveal no secret.
   std::map<std::string, std::string> known_;  // By principal: the digest of its valid credential.

@@ -11,6 +11,12 @@ namespace meseta {
 struct Caller {
   std::string authorization;       // The Authorization header; empty: not authenticated.
   std::shared_ptr<const Tls> tls;  // Null: plain connections.
+  // Takes the place of `authorization` if the credential is in a file.
+  std::shared_ptr<Reloadable<std::string>> credential_file;
+
+  [[nodiscard]] std::string header() const {
+    return credential_file ? *credential_file->get() : authorization;
+  }
 };
 
 }  // namespace meseta

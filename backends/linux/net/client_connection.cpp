@@ -27,7 +27,7 @@ struct ClientConnection::Answer {
 ClientConnection::ClientConnection(boost::asio::io_context& io, const Caller& caller,
                                    AnswerLimits limits)
     : socket_(std::make_shared<Socket>(Socket::Native(io), caller.tls)),
-      authorization_(caller.authorization),
+      caller_(caller),
       answer_(std::make_unique<Answer>()) {
   answer_->parser.header_limit(limits.head_bytes_max);
   answer_->parser.body_limit(limits.body_bytes_max);
@@ -40,7 +40,8 @@ void ClientConnection::send(const std::string& host, const HttpRequest& request,
   std::string text = request.method + " " + request.path;
   if (!request.query.empty()) text += "?" + request.query;
   text += " HTTP/1.1\r\nHost: " + host + "\r\n";
-  if (!authorization_.empty()) text += "Authorization: " + authorization_ + "\r\n";
+  const std::string authorization = caller_.header();
+  if (!authorization.empty()) text += "Authorization: " + authorization + "\r\n";
   for (const auto& [name, value] : request.headers) text += name + ": " + value + "\r\n";
   if (chunked) return write(text + "Transfer-Encoding: chunked\r\n\r\n", std::move(done));
   if (!request.body.empty() || request.method == "POST" || request.method == "PUT") {

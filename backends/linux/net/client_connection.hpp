@@ -53,7 +53,7 @@ class ClientConnection : public std::enable_shared_from_this<ClientConnection> {
   [[nodiscard]] Socket::Done as_result(Done done);
 
   std::shared_ptr<Socket> socket_;
-  std::string authorization_;
+  Caller caller_;
   std::string unsent_;
   std::unique_ptr<Answer> answer_;
   std::string body_;

@@ -33,6 +33,8 @@ struct Security {
 
   std::shared_ptr<const HttpAuthenticator> authenticator;  // Of modules, or null.
   KnownSites sites;  // Those of the flags. A daemon adds its own.
+  // Takes the place of `credentials` if they are in a file.
+  std::shared_ptr<Reloadable<Credentials>> credentials_file;
 
   [[nodiscard]] bool can_authenticate() const { return !credentials.empty() || authenticator; }
 };

@@ -43,10 +43,12 @@ struct Socket::TlsStream : ssl::stream<Native&> {
 Socket::Socket(Native socket, std::shared_ptr<const Tls> tls)
     : socket_(std::move(socket)),
       tls_(std::move(tls)),
-      tls_stream_(tls_ ? std::make_unique<TlsStream>(socket_, tls_->context()) : nullptr),
+      tls_stream_(tls_ ? std::make_unique<TlsStream>(socket_, *tls_->context()) : nullptr),
       resolver_(socket_.get_executor()),
       shutdown_timer_(socket_.get_executor()),
-      deadline_timer_(socket_.get_executor()) {}
+      deadline_timer_(socket_.get_executor()) {
+  if (tls_ && tls_->options().certificate.empty()) SSL_certs_clear(tls_stream_->native_handle());
+}
 
 Socket::~Socket() = default;
 

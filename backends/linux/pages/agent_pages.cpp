@@ -165,6 +165,7 @@ AnyPage AgentPages::metrics(std::size_t agent, const DaemonInfo& info, MetricFor
   const auto out = std::make_shared<MetricWriter>(format);
   metrics_->write(*agents_[agent], nodes_[agent], clock_.now() - since_, *out);
   write_status_metrics(info.agent_status(), *out);
+  info.security_metrics(*out);
   const auto networks = launcher_.networks(nodes_[agent]);
   const DiskPage finish = [out, networks] {
     write_network_metrics(networks, *out);

@@ -17,6 +17,7 @@ struct MasterStatus {
   bool knows_leader = false;      // It is the leader, or can redirect clients to the leader.
   Duration registry_read;         // How long it took at the latest election.
   std::uint64_t subscribers = 0;  // Of the operator API's events.
+  bool reaches_store = true;      // ZooKeeper or etcd.
 };
 
 // What the engine does not know of the agents in a process.
@@ -39,6 +40,7 @@ struct AgentStatus {
 };
 
 class LocalVolumes;
+class MetricWriter;
 
 struct DaemonInfo {
   std::string id;
@@ -60,6 +62,7 @@ struct DaemonInfo {
   // Why an agent of the master is degraded. Empty if it is not.
   std::function<std::string(NodeId)> agent_trouble = [](NodeId) { return std::string(); };
   LocalVolumes* volumes = nullptr;  // Of the agents here.
+  std::function<void(MetricWriter&)> security_metrics = [](MetricWriter&) {};
 
   // The process of an agent, as tools address it: `slave(1)@10.0.0.1:5051`.
   [[nodiscard]] std::string agent_pid(AgentId agent, const std::string& address) const {

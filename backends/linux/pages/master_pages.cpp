@@ -44,7 +44,10 @@ std::optional<HttpResponse> MasterPages::get(std::string_view path, const HttpRe
                          .registry_read = status.registry_read,
                          .subscribers = status.subscribers,
                          .pages_shared = shared_.joined(),
-                         .tasks_unreachable = chronicle_.removed().in_state_unreachable()},
+                         .tasks_unreachable = chronicle_.removed().in_state_unreachable(),
+                         .knows_leader = status.knows_leader,
+                         .reaches_store = status.reaches_store,
+                         .security = info_.security_metrics},
                         chronicle_.removed(), *format, reader, clock_);
   }
   if (path == "/readyz")

@@ -11,6 +11,7 @@
 #include <string>
 #include <vector>
 
+#include "backends/linux/daemon/security_watch.hpp"
 #include "backends/linux/election/election.hpp"
 #include "backends/linux/log/event_log.hpp"
 #include "backends/linux/services/listing_writer.hpp"
@@ -31,6 +32,7 @@ class ServicesScheduler {
     bool standby = false;  // It goes on when there are no services.
     Duration lease;
     std::string own_request;  // If it is refused, the scheduler ends.
+    Caller caller;            // Of `masters`.
   };
 
   ServicesScheduler(StateFolder folder, Options options);
@@ -74,6 +76,7 @@ class ServicesScheduler {
   Options options_;
   Reactor reactor_;
   EventLog log_{LogLevel::Info};
+  SecurityWatch security_watch_{reactor_, log_, {.caller = options_.caller}, nullptr};
   RemoteFramework framework_;
   Descriptor membership_;
   std::unique_ptr<Election> election_;

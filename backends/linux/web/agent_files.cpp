@@ -22,10 +22,9 @@ constexpr Duration kDownloadTimeout = minutes(2);
 
 // An agent may admit all clients with a certificate. So the master shows its own only for readers
 // that have shown one.
-Result<std::shared_ptr<const Tls>> tls_for_readers(const std::shared_ptr<const Tls>& tls) {
+std::shared_ptr<const Tls> tls_for_readers(const std::shared_ptr<const Tls>& tls) {
   if (!tls || tls->options().require_client) return tls;
-  return Tls::load(
-      {.authorities = tls->options().authorities, .verify_server = tls->options().verify_server});
+  return tls->without_certificate();
 }
 
 std::string file_query(const HttpRequest& request) {
@@ -123,28 +122,26 @@ void AgentFiles::handle(const HttpRequest& request, const Subject& reader,
 
 void AgentFiles::relay(const std::string& address, const HttpRequest& request,
                        const std::shared_ptr<HttpExchange>& exchange) {
-  if (!tls_) return exchange->answer(refused(500, tls_.error().message));
   const bool download = request.path == kDownloadPage;
   const std::shared_ptr<int>& places = download ? downloads_ : reads_;
   if (static_cast<std::size_t>(places.use_count()) > (download ? kDownloadsMax : kReadsMax)) {
     return exchange->answer(refused(503, "Too many requests for files of agents; try again later"));
   }
-  async_get(
-      reactor_,
-      {.address = address,
-       .target = request.path + "?" + request.query,
-       .caller = {.authorization = std::string(request.header("Authorization")), .tls = *tls_},
-       .body_bytes_max = download ? SandboxFiles::kDownloadMax : kListingBytesMax,
-       .timeout = download ? kDownloadTimeout : kListingTimeout},
-      [address, request, exchange, place = places](Result<HttpResponse> answer) {
-        if (!answer) {
-          return exchange->answer(refused(
-              502, "Cannot read from the agent " + address + ": " + answer.error().message));
-        }
-        exchange->answer(inert(answer->status == 200
-                                   ? agent_content(request, std::move(answer->body), place)
-                                   : agent_refusal(request, *answer)));
-      });
+  async_get(reactor_,
+            {.address = address,
+             .target = request.path + "?" + request.query,
+             .caller = {.authorization = std::string(request.header("Authorization")), .tls = tls_},
+             .body_bytes_max = download ? SandboxFiles::kDownloadMax : kListingBytesMax,
+             .timeout = download ? kDownloadTimeout : kListingTimeout},
+            [address, request, exchange, place = places](Result<HttpResponse> answer) {
+              if (!answer) {
+                return exchange->answer(refused(
+                    502, "Cannot read from the agent " + address + ": " + answer.error().message));
+              }
+              exchange->answer(inert(answer->status == 200
+                                         ? agent_content(request, std::move(answer->body), place)
+                                         : agent_refusal(request, *answer)));
+            });
 }
 
 }  // namespace meseta

@@ -42,7 +42,7 @@ class AgentFiles {
   Reactor& reactor_;
   const Master& master_;
   DaemonPages& pages_;
-  Result<std::shared_ptr<const Tls>> tls_;
+  std::shared_ptr<const Tls> tls_;
   // Each request holds a copy of one of these, so their use counts are the numbers of requests.
   std::shared_ptr<int> reads_ = std::make_shared<int>();
   std::shared_ptr<int> downloads_ = std::make_shared<int>();

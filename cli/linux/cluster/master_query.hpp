@@ -72,6 +72,7 @@ class MasterQuery {
   [[nodiscard]] Result<HttpClient> agent_in(Json entry);
   // Where the agent of the latest such call has its own pages, as in `/slave(1)`.
   [[nodiscard]] const std::string& agent_path() const { return agent_path_; }
+  [[nodiscard]] const Caller& caller() const { return caller_; }
   // That of --credential, or empty.
   [[nodiscard]] std::string principal() const;
   [[nodiscard]] const std::vector<Candidate>& masters() const { return masters_; }

@@ -141,6 +141,7 @@ const CommandLine& agent_line() {
 
 // The options that the flags set, for all three subcommands.
 Result<Daemon::Options> options_of(const Flags& flags, const Kind& kind, const CommandLine& line) {
+  reload_on_sighup();
   Daemon::Options options = kind.options;
   options.init = path_of_init();
   options.master = flags.get("master").value_or("");

@@ -165,6 +165,24 @@ void warn_of_readers(const Flags& flags, const std::string& name) {
            ": other users can read the secrets; run `chmod o= " + path + "`");
 }
 
+// Reads the flag into `to`, if it was given. If it names a file, `file` can read that again.
+template <class T>
+Result<void> read_secrets(const Flags& flags, const std::string& name,
+                          Result<T> (*parse)(std::string_view), T& to,
+                          std::shared_ptr<Reloadable<T>>& file) {
+  TRY(read_json_flag(flags, name, parse, to));
+  warn_of_readers(flags, name);
+  const std::string path = file_of_json_flag(flags.get(name).value_or(""));
+  if (path.empty()) return {};
+  file = std::make_shared<Reloadable<T>>(to, std::vector{path},
+                                         [flags, name, parse](const T&) -> Result<T> {
+                                           T read;
+                                           TRY(read_json_flag(flags, name, parse, read));
+                                           return read;
+                                         });
+  return {};
+}
+
 }  // namespace
 
 CommandLine with_client_security(CommandLine line) {
@@ -215,8 +233,8 @@ CommandLine with_master_security(CommandLine line) {
 
 Result<Caller> caller_of(const Flags& flags) {
   Caller caller;
-  TRY(read_json_flag(flags, "credential", authorization_of, caller.authorization));
-  warn_of_readers(flags, "credential");
+  TRY(read_secrets(flags, "credential", authorization_of, caller.authorization,
+                   caller.credential_file));
   if (!flags.has("ssl-enabled")) {
     // --ssl-enabled=false is for one command, so the other flags may stay in the file. But whoever
     // requires certificates of clients must not go without TLS by mistake.
@@ -244,14 +262,18 @@ Result<Caller> caller_of(const Flags& flags) {
                         .require_client = flags.has("ssl-require-client-cert")});
   if (!tls) return refuse("--ssl-enabled: " + tls.error().message);
   caller.tls = *std::move(tls);
+  if (const auto validity = caller.tls->validity(); validity && !validity->fault().empty()) {
+    complain("warning: --ssl-cert-file: " + caller.tls->options().certificate + ": " +
+             validity->fault());
+  }
   return caller;
 }
 
 Result<void> read_security(const Flags& flags, Daemon::Options& options) {
   Security& security = options.security;
   for (const char* const name : {"credentials", "http-credentials"}) {
-    TRY(read_json_flag(flags, name, Credentials::parse, security.credentials));
-    warn_of_readers(flags, name);
+    TRY(read_secrets(flags, name, Credentials::parse, security.credentials,
+                     security.credentials_file));
   }
   security.frameworks = flags.has("authenticate-frameworks");
   security.agents = flags.has("authenticate-agents");

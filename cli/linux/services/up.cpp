@@ -79,7 +79,8 @@ Result<ServicesScheduler::Options> scheduler_options(Flags flags, const StateFol
                                      .user = own_user(),
                                      .principal = query->principal(),
                                      .standby = flags.has("standby"),
-                                     .lease = *lease};
+                                     .lease = *lease,
+                                     .caller = query->caller()};
   for (const auto& [address, client] : query->masters()) {
     options.addresses += (options.addresses.empty() ? "" : ",") + address;
     options.masters.push_back(client);
@@ -90,6 +91,7 @@ Result<ServicesScheduler::Options> scheduler_options(Flags flags, const StateFol
 
 // Threads may still wait for a master, so the process ends without destroying what they use.
 [[noreturn]] void be_scheduler(const StateFolder& folder, ServicesScheduler::Options options) {
+  reload_on_sighup();
   ServicesScheduler scheduler(folder, std::move(options));
   const auto ran = scheduler.run();
   const int status = ran ? Met : bad_input(without_controls(ran.error().message));
