@@ -23,11 +23,13 @@ while [ $# -gt 1 ]; do
 done
 case $object in *_cold_[0-9]*.cpp.o) ;; *) exit 0 ;; esac
 
-"$nm" --no-sort --portability "$object" >"$object.symbols"
+# Only this format tells a thread-local variable from a function: name|value|class|type.
+"$nm" --no-sort --format=sysv "$object" >"$object.symbols"
 if [ -f "$header.names" ]; then set -- "$header.names"; else set --; fi
 # C5 and D5 name the groups of constructors and destructors. The linker keeps one group of each name.
-awk 'FILENAME ~ /[.]names$/ { of_header[$1]; next }
-     $1 ~ /^_Z/ && ($2 == "W" || $1 in of_header || ($2 ~ /[nNr]/ && $1 ~ /[CD]5/)) { print $1, $1 ".unoptimised" }' \
+awk -F ' *[|] *| ' '
+     FILENAME ~ /[.]names$/ { of_header[$1]; next }
+     $1 ~ /^_Z/ && $4 != "TLS" && ($3 == "W" || $1 in of_header || ($3 ~ /[nNr]/ && $1 ~ /[CD]5/)) { print $1, $1 ".unoptimised" }' \
   "$@" "$object.symbols" >"$object.renamed"
 "$objcopy" "--redefine-syms=$object.renamed" "$object"
 case $source in *.pch) cp "$object.renamed" "$source.names" ;; esac
