@@ -3,6 +3,7 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <boost/algorithm/string/join.hpp>
 #include <cctype>
 #include <filesystem>
 #include <system_error>
@@ -89,7 +90,7 @@ bool decided_by_acls(const DaemonOptions& options) {
   return options.master.empty() && !options.policy.authorization_policy;
 }
 
-KnownSites sites_of(const DaemonOptions& options, std::uint16_t port) {
+KnownSites sites_of(const DaemonOptions& options, std::uint16_t port, const std::string& masters) {
   KnownSites sites = options.security.sites;
   // Other machines use names that are unknown here. With TLS a browser checks the name itself.
   const bool tls = options.security.caller.tls != nullptr;
@@ -103,7 +104,7 @@ KnownSites sites_of(const DaemonOptions& options, std::uint16_t port) {
     sites.add_daemon(scheme, name, std::to_string(advertised_port(options)));
   }
   for (const std::string& name : sites.hosts) sites.add_daemon(scheme, name, std::to_string(port));
-  for (const auto& master : parse_addresses(options.master).value_or(std::vector<std::string>())) {
+  for (const auto& master : parse_addresses(masters).value_or(std::vector<std::string>())) {
     const std::size_t colon = master.rfind(':');
     if (is_address(master))
       sites.add_daemon(scheme, master.substr(0, colon), master.substr(colon + 1));
@@ -206,7 +207,7 @@ Result<void> Daemon::begin() {
   TRY(add_agents());
   TRY(add_frameworks());
   if (local_master_) return local_master_->run([this](Epoch epoch) { announce_leader(epoch); });
-  announce_leader(Epoch{1});  // The epochs of a remote master do not matter here.
+  announce_leader(RemoteMaster::kEpoch);
   return {};
 }
 
@@ -233,7 +234,7 @@ Result<void> Daemon::listen() {
   const auto port = http_.listen(options_.ip, options_.port, options_.security.caller.tls);
   TRY(port);
   options_.port = *port;
-  sites_ = sites_of(options_, *port);
+  sites_ = sites_of(options_, *port, options_.master);
   if (!options_.socket_file.empty()) {
     TRY(http_.listen_at(options_.socket_file));
   }
@@ -272,13 +273,20 @@ Result<void> Daemon::add_master() {
     master_node_ = local_master_->node();
     return {};
   }
-  auto addresses = parse_addresses(options_.master);
+  const bool by_store = is_store_url(options_.master);
+  auto addresses = by_store ? std::vector<std::string>() : parse_addresses(options_.master);
   TRY(addresses);
   remote_master_ =
       std::make_unique<RemoteMaster>(reactor_, router_, log_, *std::move(addresses),
                                      options_.security.caller, options_.master_silence_timeout);
   master_node_ = remote_master_->node();
-  return {};
+  if (!by_store) return {};
+  return remote_master_->follow(options_.store, [this](const std::vector<std::string>& masters) {
+    DaemonInfo info = pages_.info();
+    info.master = boost::join(masters, ",");
+    sites_ = sites_of(options_, port(), info.master);
+    pages_.set_info(std::move(info));
+  });
 }
 
 Result<void> Daemon::add_agents() {

@@ -172,25 +172,35 @@ std::shared_ptr<FrameStream> make_frame_stream(std::shared_ptr<Socket> socket) {
   return std::make_shared<FrameSocket>(std::move(socket));
 }
 
-void dial(Reactor& reactor, const std::string& address, const Caller& caller,
-          const std::string& path, Dialed dialed) {
+std::function<void()> dial(Reactor& reactor, const std::string& address, const Caller& caller,
+                           const std::string& path, Dialed dialed) {
   const auto connection = std::make_shared<ClientConnection>(reactor.io(), caller, kUpgradeLimits);
-  const auto answered = [connection, dialed = std::move(dialed)](const Result<void>& head) {
+  const auto wanted = std::make_shared<bool>(true);
+  const Dialed tell = [wanted, dialed = std::move(dialed)](auto stream,
+                                                           const std::string& redirect) {
+    if (*wanted) dialed(std::move(stream), redirect);
+  };
+  const auto answered = [connection, tell](const Result<void>& head) {
     if (!head) {
       connection->socket()->close();
-      return dialed(tl::unexpected(head.error()), {});
+      return tell(tl::unexpected(head.error()), {});
     }
-    if (connection->head().status != 101) return report_refusal(connection, dialed);
+    if (connection->head().status != 101) return report_refusal(connection, tell);
     // The server sends nothing after the head before it has received a frame.
     connection->socket()->expires_never();
-    dialed(make_frame_stream(connection->socket()), {});
+    tell(make_frame_stream(connection->socket()), {});
   };
   connection->socket()->connect(address, [=](const Result<void>& ready) {
+    if (!*wanted) return connection->socket()->cut();
     if (!ready) return answered(ready);
     const HttpHeaders upgrade{{"Connection", "Upgrade"}, {"Upgrade", "meseta"}};
     connection->ask(host_header(address), {.method = "GET", .path = path, .headers = upgrade},
                     answered);
   });
+  return [wanted, socket = connection->socket()] {
+    *wanted = false;
+    socket->cut();
+  };
 }
 
 }  // namespace meseta

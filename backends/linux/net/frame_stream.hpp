@@ -53,8 +53,9 @@ class Socket;
 using Dialed =
     std::function<void(Result<std::shared_ptr<FrameStream>> stream, const std::string& redirect)>;
 
-// Requests `path` at `address` (address.hpp), and calls `dialed` later.
-void dial(Reactor& reactor, const std::string& address, const Caller& caller,
-          const std::string& path, Dialed dialed);
+// Requests `path` at `address` (address.hpp), and calls `dialed` later. Until then the result gives
+// the request up, and `dialed` is not called.
+std::function<void()> dial(Reactor& reactor, const std::string& address, const Caller& caller,
+                           const std::string& path, Dialed dialed);
 
 }  // namespace meseta

@@ -4,6 +4,7 @@
 #include <string>
 #include <utility>
 
+#include "backends/linux/coordination/store_url.hpp"
 #include "backends/linux/pages/agent_state_page.hpp"
 #include "backends/linux/pages/container_page.hpp"
 #include "backends/linux/pages/metrics_page.hpp"
@@ -26,8 +27,10 @@ void write_agent(const Agent& agent, std::size_t index, const DaemonInfo& info, 
   if (!info.master.empty()) json.key("master").text(info.master);
   // Any master will do for tools, as a standby redirects them.
   const std::string master = info.master.substr(0, info.master.find(','));
-  json.key("master_hostname")
-      .text(master.empty() ? info.hostname : master.substr(0, master.rfind(':')));
+  if (!is_store_url(master)) {  // Else the store has listed none yet.
+    json.key("master_hostname")
+        .text(master.empty() ? info.hostname : master.substr(0, master.rfind(':')));
+  }
   write_agent_capabilities(json);
   if (agent.drain()) write_drain_config(*agent.drain(), json.key("drain_config"));
   json.key("resource_providers").raw("[]");

@@ -92,6 +92,7 @@ AgentEndpoint::~AgentEndpoint() = default;
 
 void AgentEndpoint::handle(const HttpRequest& request,
                            const std::shared_ptr<HttpExchange>& exchange) {
+  if (!request.parameter("probe").empty()) return exchange->answer({.status = 204});
   const std::string process = request.parameter("process");
   if (request.header("Upgrade") != "meseta" || process.empty()) {
     return exchange->answer(

@@ -1,5 +1,6 @@
 #include "backends/linux/transport/peer_session.hpp"
 
+#include <algorithm>
 #include <utility>
 
 #include "engine/event/history.hpp"
@@ -17,6 +18,7 @@ constexpr std::size_t kTroubleBytesMax = 200;
 constexpr std::uint32_t kPreviousRelease = 7;
 
 constexpr std::uint32_t kUnansweredMax = 3;
+constexpr Duration kAnswerPatience = seconds(1);
 constexpr std::size_t kRepeatedBytesMax = 1U << 20U;
 
 }  // namespace
@@ -63,6 +65,12 @@ void PeerSession::expect_answers(Duration next) {
     return end();
   }
   ping();
+  if (remote_.late) {
+    reactor_.after(std::min(kAnswerPatience, ping_interval() / 2), [self = weak_from_this()] {
+      const auto session = self.lock();
+      if (session && session->self_ && session->unanswered_ > 0) session->remote_.late();
+    });
+  }
   reactor_.after(next, [self = weak_from_this()] {
     if (const auto session = self.lock()) session->expect_answers(session->ping_interval());
   });
@@ -123,6 +131,7 @@ void PeerSession::receive(std::string_view frame) {
 void PeerSession::end() {
   if (!self_) return;
   router_.end_session(session_);
+  if (remote_.lost) remote_.lost();
   reactor_.turn();
   reactor_.after({}, [self = std::exchange(self_, nullptr)] {});
 }

@@ -43,6 +43,9 @@ class PeerSession final : public RemoteSession, public std::enable_shared_from_t
     // Called with each frame. False: the component no longer takes messages, so the session ends.
     std::function<bool()> accepts_frame;
     Duration silence_max = FrameStream::kSilenceMax;  // Of a master.
+    // Called when a master is late with the answer to a ping, and when the session is lost.
+    std::function<void()> late = {};
+    std::function<void()> lost = {};
   };
 
   PeerSession(Reactor& reactor, SessionRouter& router, EventLog& log,

@@ -9,7 +9,6 @@
 
 #include "backends/linux/daemon/daemon.hpp"
 #include "backends/linux/launcher/agent_cleanup.hpp"
-#include "backends/linux/net/address.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/flags/init_path.hpp"
 #include "cli/flags/json_flag.hpp"
@@ -17,6 +16,7 @@
 #include "cli/linux/daemons/detected_resources.hpp"
 #include "cli/linux/daemons/log_folder.hpp"
 #include "cli/linux/daemons/module_failures.hpp"
+#include "cli/linux/options/master_flag.hpp"
 #include "cli/linux/options/option_flags.hpp"
 #include "cli/linux/options/security_flags.hpp"
 #include "cli/linux/options/store_flags.hpp"
@@ -46,9 +46,7 @@ const Flag kAgents{
     .group = "General"};
 const Flag kMaster{.name = "master",
                    .value = "HOST:PORT,...",
-                   .help =
-                       "Master addresses. Required. With several masters one address is enough "
-                       "to find the leader, but more are safer.",
+                   .help = std::string(kMasterFlagHelp) + " Required.",
                    .group = "General"};
 const Flag kRecover{.name = "recover",
                     .value = "HOW",
@@ -144,7 +142,12 @@ Result<Daemon::Options> options_of(const Flags& flags, const Kind& kind, const C
   reload_on_sighup();
   Daemon::Options options = kind.options;
   options.init = path_of_init();
-  options.master = flags.get("master").value_or("");
+  if (const std::string given = flags.get("master").value_or(""); !given.empty()) {
+    const auto masters = parse_master_flag(given);
+    TRY(masters);
+    options.flags["master"] = options.master = masters->shown;
+    options.store.url = masters->store;
+  }
   TRY(read_options(flags, kind.table, options));
   TRY(add_container_modules(options));
   TRY(check_default_container(options));
@@ -239,9 +242,6 @@ int agent(const Flags& flags) {
   }
   if (options->master.empty()) {
     return bad_input("missing --master; expected HOST:PORT, such as --master 127.0.0.1:5050");
-  }
-  if (const auto masters = parse_addresses(options->master); !masters) {
-    return refused_flag(flags, {"--master: " + masters.error().message});
   }
   return serve(flags, "agent", *std::move(options));
 }

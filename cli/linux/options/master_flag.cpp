@@ -1,0 +1,26 @@
+#include "cli/linux/options/master_flag.hpp"
+
+#include "backends/linux/net/address.hpp"
+#include "cli/flags/flag_text.hpp"
+#include "engine/base/try.hpp"
+
+namespace meseta::cli {
+
+Result<MasterFlag> parse_master_flag(const std::string& value) {
+  const auto text = flag_text("master", value);
+  TRY(text);
+  if (is_store_url(*text)) {
+    const auto url = parse_store_url(*text);
+    if (!url) return refuse("--master: " + url.error().message);
+    return MasterFlag{.store = *url, .shown = url->shown()};
+  }
+  const auto addresses = parse_addresses(*text);
+  if (addresses) return MasterFlag{.addresses = *addresses, .shown = *text};
+  // It may be a mistyped URL, or a wrong file.
+  if (text->find('@') != std::string::npos || value.starts_with("file://")) {
+    return refuse("--master: expected HOST:PORT,..., or one URL that begins with zk:// or etcd://");
+  }
+  return refuse("--master: " + addresses.error().message);
+}
+
+}  // namespace meseta::cli
