@@ -76,7 +76,8 @@ std::string plain_path(std::string_view path) {
 
 // Pages that need no authentication.
 bool is_open_page(std::string_view path) {
-  return path == "/health" || path == "/healthz" || path == "/readyz" || path == "/version";
+  return path == "/health" || path == "/healthz" || path == "/readyz" || path == "/leaderz" ||
+         path == "/version";
 }
 
 // To change the cluster must not be easier than to launch a task.

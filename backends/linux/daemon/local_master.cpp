@@ -5,6 +5,7 @@
 #include <memory>
 #include <utility>
 
+#include "backends/linux/election/master_candidate.hpp"
 #include "backends/linux/net/redirect.hpp"
 #include "backends/linux/store/cluster_identity.hpp"
 #include "engine/base/try.hpp"
@@ -23,6 +24,16 @@ api::MasterAddress api_address(const DaemonInfo& info) {
           .domain = info.domain};
 }
 
+MasterCandidate::Options candidate_options(const DaemonOptions& options,
+                                           const std::string& address) {
+  const bool remote = !options.store.url.servers.empty();
+  return {.address = address,
+          .alone = !remote && !options.standby,
+          .remote_store = remote,
+          .timeout = remote ? options.store.session_timeout : options.leader_timeout,
+          .tls = options.security.caller.tls};
+}
+
 }  // namespace
 
 LocalMaster::LocalMaster(const DaemonServices& services, const DaemonOptions& options,
@@ -34,6 +45,9 @@ LocalMaster::LocalMaster(const DaemonServices& services, const DaemonOptions& op
       store_(store),
       election_(store.enter(api_address(pages.info()))),
       address_(pages.info().hostname + ":" + std::to_string(pages.info().port)),
+      candidate_(std::make_unique<MasterCandidate>(
+          services.reactor, services.log, master, election_, candidate_options(options, address_))),
+      readers_(daemon_calls.logins().readers),
       node_(services.reactor.loop().add(master)),
       schedulers_(services.reactor, services.router, services.log, agents_, master, node_,
                   api_address(pages.info()),
@@ -42,7 +56,9 @@ LocalMaster::LocalMaster(const DaemonServices& services, const DaemonOptions& op
       changes_(services.reactor, services.router, services.log, master, node_),
       settings_(services.reactor, master, node_, changes_,
                 {.folder = options.store.url.servers.empty() ? options.work : "",
-                 .acl_admins = options.security.acl_admins}),
+                 .acl_admins = options.security.acl_admins,
+                 .run_write = [writes = candidate_->writes()](
+                                  const auto& write) { return writes->watch(write); }}),
       operators_({services.reactor, master, changes_, settings_, daemon_calls,
                   Login{"mesos-master-readwrite", options.security.writers}},
                  {master, pages.chronicle(), pages.info(), api_address(pages.info()),
@@ -68,8 +84,11 @@ LocalMaster::LocalMaster(const DaemonServices& services, const DaemonOptions& op
           .known = options.policy.allocator.whitelist.value_or(std::vector<Text>())});
 }
 
+LocalMaster::~LocalMaster() = default;
+
 MasterStatus LocalMaster::status() const {
-  return {.knows_leader = master_.leading() || !leader_.empty(),
+  return {.why_no_leader = candidate_->why_no_leader(),
+          .knows_leader = !candidate_->leader().empty(),
           .registry_read = registry_read_,
           .subscribers = operators_.subscribers(),
           .reaches_store = election_.reaches_store()};
@@ -78,23 +97,30 @@ MasterStatus LocalMaster::status() const {
 Result<void> LocalMaster::run(std::function<void(Epoch)> elected) {
   elected_ = std::move(elected);
   return election_.run(
-      address_, {.elected = [this] { return lead(); },
-                 .deposed = [this] { step_down(); },
-                 .leader_is = [this](const std::string& address) { leader_ = address; },
-                 .prepare = [this](const Election::Mandate& mandate) { return prepare(mandate); }});
+      address_,
+      {.elected =
+           [this] {
+             auto led = lead();
+             if (!led) candidate_->writes()->failed(led.error().message);
+             return led;
+           },
+       .deposed = [this] { step_down(); },
+       .leader_is = [this](const std::string& address) { candidate_->set_leader(address); },
+       .prepare = [this](const Election::Mandate& mandate) { return prepare(mandate); }});
 }
 
 std::function<void()> LocalMaster::prepare(const Election::Mandate& mandate) {
-  claim_ =
-      std::make_shared<Claim>(Claim{store_.registry(mandate), services_.reactor.clock().now()});
+  claim_ = std::make_shared<Claim>(
+      Claim{store_.registry(mandate), mandate.lock, services_.reactor.clock().now()});
   return [claim = claim_, folder = options_.work, wanted = options_.cluster_id] {
     claim->content = claim->registry->claim({wanted, read_identity(folder), claim->begun});
   };
 }
 
 Result<Election::Tenure> LocalMaster::lead() {
-  auto [registry, begun, content] = std::move(*std::exchange(claim_, nullptr));
+  auto [registry, lock, begun, content] = std::move(*std::exchange(claim_, nullptr));
   TRY(content);
+  const auto watched = candidate_->writes()->claimed(registry, lock);
   TRY(settings_.recover(registry, content->entries));
   const Time now = services_.reactor.clock().now();
   registry_read_ = now - begun;
@@ -106,28 +132,37 @@ Result<Election::Tenure> LocalMaster::lead() {
   }
   store_.claimed(*content);
   const auto [cluster, epoch] = content->identity;
-  services_.store.join(node_, registry);
+  services_.store.join(node_, candidate_->alone() ? registry : watched);
   services_.store.elect(node_, epoch, [this] { return election_.holds(); });
   services_.reactor.loop().post(
       node_, Elected{epoch, std::move(content->records), cluster, plain_ids}, now);
+  deposed_ = false;
   settings_.send_whitelist();
   elected_(epoch);
   // A master of an earlier release knows only the first registry and no leases.
   return plain_ids ? Election::Tenure::UntilItEnds : Election::Tenure::Lease;
 }
 
-// Before all other events, as another master may lead already.
+// Before all other events, as another master may lead already. But not before its election,
+// if that is still in the queue.
 void LocalMaster::step_down() {
-  services_.reactor.loop().post(node_, Deposed{}, {});
+  services_.reactor.loop().post(node_, Deposed{},
+                                master_.leading() ? Time{} : services_.reactor.clock().now());
   services_.reactor.turn();
   services_.store.leave(node_);
   claim_.reset();
+  deposed_ = true;
 }
 
 bool LocalMaster::redirect(const HttpRequest& request,
-                           const std::shared_ptr<HttpExchange>& exchange) const {
+                           const std::shared_ptr<HttpExchange>& exchange) {
+  if (!election_.holds()) election_.resign();
+  // The request may have waited while this process hung, and come before the next turn.
+  for (bool due = true; due && deposed_ && master_.leading();)
+    due = services_.reactor.loop().step();
   if (master_.leading() || is_own_page(request.path)) return false;
-  exchange->answer(redirect_to_leader(request, leader_, election_.obstacle()));
+  if (agents_.is_from_agent(request)) candidate_->knock(request.parameter("process"));
+  exchange->answer(redirect_to_leader(request, candidate_->other(), candidate_->why_no_leader()));
   return true;
 }
 
@@ -139,6 +174,12 @@ bool LocalMaster::handle(std::string_view path, const HttpRequest& request,
                          const std::shared_ptr<HttpExchange>& exchange) {
   if (path == "/api/v1/scheduler") return schedulers_.handle(request, exchange), true;
   if (path == "/peer") return agents_.handle(request, exchange), true;
+  if (path == "/masters") {
+    const Login::Identity reader = readers_.authenticate(request);
+    return exchange->answer(reader ? with_callback(candidate_->page(), ScriptCallback(request))
+                                   : reader.error()),
+           true;
+  }
   return web_.handle(request, exchange) || operators_.handle(path, request, exchange);
 }
 

@@ -25,11 +25,14 @@
 
 namespace meseta {
 
+class MasterCandidate;
+
 class LocalMaster {
  public:
   // All arguments must outlive it.
   LocalMaster(const DaemonServices& services, const DaemonOptions& options, Master& master,
               MasterStore& store, DaemonPages& pages, DaemonCalls& daemon_calls);
+  ~LocalMaster();
 
   [[nodiscard]] NodeId node() const { return node_; }
   [[nodiscard]] MasterStatus status() const;
@@ -45,11 +48,12 @@ class LocalMaster {
                             const std::shared_ptr<HttpExchange>& exchange);
   // Redirects requests that only the leader can answer. False if this master can answer it.
   [[nodiscard]] bool redirect(const HttpRequest& request,
-                              const std::shared_ptr<HttpExchange>& exchange) const;
+                              const std::shared_ptr<HttpExchange>& exchange);
 
  private:
   struct Claim {
     std::shared_ptr<RegistryStore> registry;
+    std::weak_ptr<const void> lock;
     Time begun;
     Result<RegistryContent> content;
   };
@@ -65,6 +69,8 @@ class LocalMaster {
   Election& election_;
   std::shared_ptr<Claim> claim_;  // Between prepare() and lead().
   std::string address_;           // HOST:PORT, where clients are redirected to.
+  std::unique_ptr<MasterCandidate> candidate_;
+  Login readers_;
   NodeId node_;
   SchedulerEndpoint schedulers_;
   OperatorSession changes_;
@@ -75,7 +81,7 @@ class LocalMaster {
   std::unique_ptr<WhitelistWatch> whitelist_;  // Null if the whitelist never changes.
   std::function<void(Epoch)> elected_;
   Duration registry_read_;
-  std::string leader_;  // HOST:PORT of another master that leads; else empty.
+  bool deposed_ = false;  // The engine may not know it yet.
 };
 
 }  // namespace meseta

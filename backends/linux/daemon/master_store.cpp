@@ -73,7 +73,8 @@ class MasterInStore final : public MasterStore {
         StoreElection::Options{
             .place = place_,
             .info = api::master_info(master),
-            .objection = [this](const Coordinator::Head& head) { return guard_.admit(head); }});
+            .objection = [this](const Coordinator::Head& head) { return guard_.admit(head); },
+            .tls = options_.security.caller.tls});
   }
 
   std::shared_ptr<RegistryStore> registry(const Election::Mandate& mandate) override {

@@ -10,8 +10,11 @@
 
 #include <cstdint>
 #include <functional>
+#include <memory>
 #include <string>
+#include <vector>
 
+#include "backends/linux/election/candidate_report.hpp"
 #include "engine/base/result.hpp"
 
 namespace meseta {
@@ -26,6 +29,8 @@ class Election {
     // have files open.
     std::uint32_t replaced = 0;
     std::string seat;  // In ZooKeeper and etcd.
+    std::weak_ptr<const void>
+        lock;  // In a folder. While it exists, no other master opens the same files.
   };
 
   struct Callbacks {
@@ -41,6 +46,8 @@ class Election {
     std::function<std::function<void()>(const Mandate&)> prepare = [](const Mandate&) {
       return [] {};
     };
+    // Whether it lets another master go first, although it is its turn.
+    std::function<bool()> defers = [] { return false; };
   };
 
   Election() = default;
@@ -60,6 +67,10 @@ class Election {
   [[nodiscard]] virtual bool reaches_store() const { return true; }
   // Why this master neither leads nor knows a leader, if that is so. Empty: no reason is known.
   [[nodiscard]] virtual std::string obstacle() const = 0;
+
+  // The others see it within a second. It can be called before run().
+  virtual void report(const CandidateReport& own) = 0;
+  [[nodiscard]] virtual std::vector<CandidateReport> others() const = 0;
 };
 
 }  // namespace meseta

@@ -18,8 +18,9 @@ namespace {
 
 constexpr Duration kStandbyInterval = milliseconds(200);
 constexpr Duration kLeaderInterval = seconds(1);
-constexpr Duration kResignedPause = seconds(1);  // So that another master can take over.
-constexpr std::int64_t kRenewals = 5;            // Within the timeout.
+constexpr Duration kResignedPause = seconds(1);    // So that another master can take over.
+constexpr std::int64_t kRenewals = 5;              // Within the timeout.
+constexpr Duration kPreparationMin = seconds(30);  // Is allowed however short the timeout is.
 
 // Other text than an address may be half written, or come from another program.
 std::string read_leader(const std::string& folder) {
@@ -61,6 +62,7 @@ Result<FolderElection::Sight> FolderElection::look(const std::string& folder, st
   TRY(lock);
   sight.lock = *std::move(lock);
   if (number > 0) sight.earlier = read_lease(leader_lock_path(folder, number - 1));
+  if (sight.lock || (sight.lease && !sight.lease->leads)) sight.leader.clear();
   sight.to = lease_clock();
   return sight;
 }
@@ -76,6 +78,7 @@ Result<std::unique_ptr<FolderElection>> FolderElection::enter(Reactor& reactor, 
   }
   std::unique_ptr<FolderElection> election(
       new FolderElection(reactor, log, std::move(folder), options));
+  election->first_seen_ = sight->leader;
   if (sight->lock) election->take(*std::move(sight));
   return election;
 }
@@ -84,12 +87,25 @@ Result<void> FolderElection::run(std::string address, Callbacks callbacks) {
   address_ = std::move(address);
   callbacks_ = std::move(callbacks);
   if (lock_ && lease_clock() >= leads_from_) {
-    callbacks_.prepare({.replaced = number_})();
+    TRY(write_leader(folder_, address_));
+    callbacks_.prepare({.replaced = number_, .lock = lock_})();
     return lead();
   }
-  set_leader(read_leader(folder_));
+  set_leader(first_seen_);
   check_after(kStandbyInterval);
   return {};
+}
+
+void FolderElection::report(const CandidateReport& own) {
+  if (options_.standby) roster_.report(own);
+}
+
+std::string FolderElection::obstacle() const {
+  if (!trouble_.empty()) return trouble_;
+  if (!latest_error_.empty()) return latest_error_;
+  if (preparation_ != Preparation::None) return "this master is loading the registry";
+  const bool waits = lock_ && lease_clock() < leads_from_;
+  return waits ? "the leader hangs, and this master waits for the end of its lease" : "";
 }
 
 void FolderElection::resign() {
@@ -122,15 +138,26 @@ void FolderElection::check() {
   if (preparation_ == Preparation::Done) return try_to_lead();
   if (!leads_ && preparation_ == Preparation::None && lease_clock() >= leads_from_)
     return prepare();
+  // Without renewals another master replaces this one.
+  if (preparation_ == Preparation::Running && lease_clock() > prepared_by_) return;
   renew();
 }
 
 // The lease is renewed meanwhile, and only one thread at a time may write it.
 void FolderElection::prepare() {
   preparation_ = Preparation::Running;
+  prepared_by_ = lease_clock() + std::max(options_.timeout, kPreparationMin);
+  if (lease_) lease_->leads = true;  // The earlier lease has ended, so no successor waits for it.
+  const auto announced = std::make_shared<Result<void>>();
+  auto work = [announced, folder = folder_, address = address_,
+               load = callbacks_.prepare({.replaced = number_, .lock = lock_})] {
+    *announced = write_leader(folder, address);
+    if (*announced) load();
+  };
   check_after(std::min(kLeaderInterval, options_.timeout / kRenewals));
-  reactor_.run_in_background(Reactor::BackgroundQueue::Store,
-                             callbacks_.prepare({.replaced = number_}), [this, lock = lock_] {
+  reactor_.run_in_background(Reactor::BackgroundQueue::Store, std::move(work),
+                             [this, announced, lock = lock_] {
+                               announced_ = *announced;
                                preparation_ = lock == lock_ ? Preparation::Done : Preparation::None;
                                if (lock != lock_) return callbacks_.deposed();
                                if (!renewing_) check_after({});
@@ -143,7 +170,8 @@ void FolderElection::look_again(std::optional<std::uint32_t> number) {
       Reactor::BackgroundQueue::General,
       [sight, folder = folder_, number] {
         const std::uint32_t wanted = number ? *number : latest_leader_lock(folder);
-        if (auto found = look(folder, wanted, false)) *sight = *std::move(found);
+        auto found = look(folder, wanted, false);
+        *sight = found ? *std::move(found) : Sight{.trouble = found.error().message};
       },
       [this, sight, check = checks_] {
         if (check == checks_) seen(std::move(*sight));
@@ -151,13 +179,17 @@ void FolderElection::look_again(std::optional<std::uint32_t> number) {
 }
 
 void FolderElection::seen(Sight sight) {
+  trouble_ = sight.trouble;
+  const bool vacant = sight.lock || hangs(sight);
+  set_leader(vacant ? "" : sight.leader);
+  if (!vacant || preparation_ != Preparation::None || callbacks_.defers()) {
+    return check_after(kStandbyInterval);
+  }
   if (sight.lock) {
     take(std::move(sight));
     return check();
   }
-  set_leader(sight.leader);
-  if (!hangs(sight)) return check_after(kStandbyInterval);
-  log_.write(LogLevel::Warning, "leader_hangs", {{"leader", leader_}});
+  log_.write(LogLevel::Warning, "leader_hangs", {{"leader", sight.leader}});
   look_again(sight.number + 1);
 }
 
@@ -207,6 +239,7 @@ void FolderElection::renewed(const Renewal& renewal) {
   const bool other_leads = leads_ && !renewal.leader.empty() && renewal.leader != address_;
   if (renewal.replaced || other_leads || !holds()) return leads_ ? resign() : release();
   if (ends_at_ && renewal.written) ends_at_ = renewal.begun + options_.timeout;
+  if (preparation_ == Preparation::Done) return try_to_lead();
   check_after(std::min(kLeaderInterval, options_.timeout / kRenewals));
 }
 
@@ -220,8 +253,7 @@ void FolderElection::set_leader(const std::string& leader) {
 }
 
 Result<void> FolderElection::lead() {
-  TRY(write_leader(folder_, address_));
-  set_leader("");
+  TRY(announced_);
   preparation_ = Preparation::None;
   const Result<Tenure> led = callbacks_.elected();
   TRY(led);

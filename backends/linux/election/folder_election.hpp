@@ -2,6 +2,7 @@
 //
 //     daemon.lock    held by the leader; the kernel releases it when the process ends
 //     leader         the leader's address, for the standby masters
+//     candidates/    see folder_roster.hpp
 //
 // The folder can be local, or on a shared file system that supports locks. Standby masters poll the
 // lock: waiting for a remote lock in the kernel can take half a minute longer than it is held.
@@ -14,6 +15,7 @@
 #include <utility>
 
 #include "backends/linux/election/election.hpp"
+#include "backends/linux/election/folder_roster.hpp"
 #include "backends/linux/election/leader_lock.hpp"
 #include "backends/linux/log/event_log.hpp"
 #include "backends/linux/reactor/reactor.hpp"
@@ -37,7 +39,9 @@ class FolderElection final : public Election {
   [[nodiscard]] Result<void> run(std::string address, Callbacks callbacks) override;
   void resign() override;
   [[nodiscard]] bool holds() const override { return !ends_at_ || lease_clock() < *ends_at_; }
-  [[nodiscard]] std::string obstacle() const override { return latest_error_; }
+  [[nodiscard]] std::string obstacle() const override;
+  void report(const CandidateReport& own) override;
+  [[nodiscard]] std::vector<CandidateReport> others() const override { return roster_.others(); }
 
  private:
   // What a standby master has found in the folder.
@@ -48,7 +52,8 @@ class FolderElection final : public Election {
     FileLock lock;             // Null if another process holds it.
     std::optional<Lease> lease;
     std::optional<Lease> earlier;  // Of the lock before.
-    std::string leader;
+    std::string leader;            // Empty unless the holder of the lock can lead already.
+    std::string trouble;
   };
   struct Renewal;
   enum class Preparation : std::uint8_t { None, Running, Done };
@@ -77,6 +82,7 @@ class FolderElection final : public Election {
   EventLog& log_;
   std::string folder_;
   Options options_;
+  FolderRoster roster_{reactor_, folder_, options_.timeout};
   std::string address_;
   Callbacks callbacks_;
 
@@ -87,10 +93,14 @@ class FolderElection final : public Election {
   std::optional<Time> ends_at_;  // When the lease of this master ends.
   bool leads_ = false;
   Preparation preparation_ = Preparation::None;
+  Time prepared_by_;        // Later the preparation counts as hanging.
+  Result<void> announced_;  // Whether its address was written.
   bool renewing_ = false;
 
   std::string leader_;        // Another master; empty: unknown.
   Time changed_at_;           // When its lease was last seen to change.
+  std::string first_seen_;    // The leader, before run().
+  std::string trouble_;       // With the folder.
   std::string latest_error_;  // Why this master could not lead.
   std::uint64_t checks_ = 0;
 };

@@ -61,7 +61,9 @@ std::optional<SeatKeeper::Sight> SeatKeeper::take() {
 
 void SeatKeeper::set_report(std::string report) {
   const std::lock_guard lock(desk_->mutex);
+  if (desk_->report == report) return;
   desk_->report = std::move(report);
+  desk_->ring();
 }
 
 void SeatKeeper::give_up(const std::string& token) {

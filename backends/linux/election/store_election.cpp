@@ -29,14 +29,31 @@ void StoreElection::take_sight() {
     if (sight->seats) {
       seats_ = *std::move(sight->seats);
       valid_until_ = sight->valid_until;
+      read_reports();
     }
     set_trouble(sight->trouble);
-    act();
   }
-  if (seats_.empty() || lease_clock() < valid_until_) return;
-  seats_.clear();
-  if (trouble_.empty()) set_trouble("no answer within the session timeout");
+  if (!seats_.empty() && lease_clock() >= valid_until_) {
+    seats_.clear();
+    first_.clear();
+    for (CandidateReport& other : others_) other.current = false;
+    if (trouble_.empty()) set_trouble("no answer within the session timeout");
+  }
   act();
+}
+
+// Of two seats with one address, the earlier is that of a process that has ended.
+void StoreElection::read_reports() {
+  const bool known = !seats_.empty() && !seats_.front().token.empty();
+  first_ = known ? api::address_in_master_info(seats_.front().info) : "";
+  others_.clear();
+  for (const Coordinator::Seat& seat : seats_) {
+    auto report = parse_candidate_report(seat.report);
+    if (!report || report->address == address_) continue;
+    report->leads = report->leads && &seat == &seats_.front();
+    std::erase_if(others_, [&](const auto& other) { return other.address == report->address; });
+    others_.push_back(*std::move(report));
+  }
 }
 
 bool StoreElection::is_first() const {
@@ -50,14 +67,18 @@ bool StoreElection::holds() const {
 
 void StoreElection::act() {
   if (!holds()) resign();
-  const bool known = !seats_.empty() && !seats_.front().token.empty();
-  set_leader(known ? api::address_in_master_info(seats_.front().info) : "");
-  if (role_ == Role::Standby && is_first() && token_ != used_token_) prepare();
+  // A seat with its own address can also be that of its process before.
+  const std::string other = first_ == address_ || !is_address(first_) ? "" : first_;
+  probe_.follow(other);
+  set_leader(probe_.has_ended() ? "" : other);
+  if (role_ != Role::Standby || !is_first() || token_ == used_token_) return;
+  used_token_ = token_;
+  if (callbacks_.defers()) return keeper_.give_up(token_);
+  prepare();
 }
 
 void StoreElection::prepare() {
   role_ = Role::Preparing;
-  used_token_ = token_;
   reactor_.run_in_background(Reactor::BackgroundQueue::Store, callbacks_.prepare({.seat = token_}),
                              [this] { prepared(); });
 }
@@ -81,9 +102,7 @@ void StoreElection::resign() {
   keeper_.give_up(used_token_);
 }
 
-// A seat with its own address can also be that of its process before.
-void StoreElection::set_leader(const std::string& leader) {
-  const std::string other = leader == address_ || !is_address(leader) ? "" : leader;
+void StoreElection::set_leader(const std::string& other) {
   if (std::exchange(leader_, other) == other) return;
   if (!other.empty()) log_.write(LogLevel::Info, "standing_by", {{"leader", other}});
   callbacks_.leader_is(other);
@@ -100,6 +119,11 @@ void StoreElection::set_trouble(const std::string& trouble) {
 
 std::string StoreElection::obstacle() const {
   if (!trouble_.empty()) return options_.place + ": " + trouble_;
+  const bool was_own = first_ == address_ && !seats_.empty() && seats_.front().token != token_ &&
+                       seats_.front().token != used_token_;
+  if (probe_.has_ended() || was_own) {
+    return "the master at " + first_ + " has ended, and its session has not timed out yet";
+  }
   if (!latest_error_.empty()) return latest_error_;
   return role_ == Role::Preparing ? "this master is loading the registry" : "";
 }

@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "backends/linux/election/election.hpp"
+#include "backends/linux/election/leader_probe.hpp"
 #include "backends/linux/election/seat_keeper.hpp"
 #include "backends/linux/log/event_log.hpp"
 #include "backends/linux/reactor/reactor.hpp"
@@ -24,6 +25,7 @@ class StoreElection final : public Election {
     std::string place;  // For messages.
     api::MasterInfoBytes info;
     SeatKeeper::Objection objection;
+    std::shared_ptr<const Tls> tls;  // For the other masters.
   };
 
   StoreElection(Reactor& reactor, EventLog& log, SeatKeeper& keeper, Options options)
@@ -34,29 +36,35 @@ class StoreElection final : public Election {
   [[nodiscard]] bool holds() const override;
   [[nodiscard]] bool reaches_store() const override { return trouble_.empty(); }
   [[nodiscard]] std::string obstacle() const override;
+  void report(const CandidateReport& own) override { keeper_.set_report(to_string(own)); }
+  [[nodiscard]] std::vector<CandidateReport> others() const override { return others_; }
 
  private:
   enum class Role : std::uint8_t { Standby, Preparing, Leader };
 
   void watch_lease();
   void take_sight();
+  void read_reports();
   void act();
   [[nodiscard]] bool is_first() const;
   void prepare();
   void prepared();
-  void set_leader(const std::string& leader);
+  void set_leader(const std::string& other);
   void set_trouble(const std::string& trouble);
 
   Reactor& reactor_;
   EventLog& log_;
   SeatKeeper& keeper_;
   Options options_;
+  LeaderProbe probe_{reactor_, options_.tls};
   std::string address_;
   Callbacks callbacks_;
 
   Role role_ = Role::Standby;
   std::string token_;       // Of its present seat,
-  std::string used_token_;  // and of the latest with which it was elected.
+  std::string used_token_;  // and of the latest with which it has had its turn.
+  std::string first_;       // The address of the first seat.
+  std::vector<CandidateReport> others_;
   std::vector<Coordinator::Seat> seats_;
   Time valid_until_;          // Of the seats.
   std::string leader_;        // Another master; empty: unknown.

@@ -7,9 +7,9 @@ namespace meseta {
 
 namespace {
 
-constexpr std::array<std::string_view, 9> kOwnPages{"/health",  "/version", "/flags",
-                                                    "/metrics", "/readyz",  "/logging/toggle",
-                                                    "/files/",  "/slave(",  "/api/v1/executor"};
+constexpr std::array<std::string_view, 11> kOwnPages{
+    "/health",  "/version",        "/flags",  "/metrics", "/readyz",         "/leaderz",
+    "/masters", "/logging/toggle", "/files/", "/slave(",  "/api/v1/executor"};
 
 std::string_view without_master(std::string_view path) {
   constexpr std::string_view kMaster = "/master/";
@@ -25,12 +25,13 @@ bool is_own_page(std::string_view path) {
                      [&](std::string_view page) { return path.starts_with(page); });
 }
 
+std::string no_leader_text(const std::string& why) {
+  return "No master is the leader at the moment" + (why.empty() ? "" : ": " + why);
+}
+
 HttpResponse redirect_to_leader(const HttpRequest& request, const std::string& leader,
                                 const std::string& why_none) {
-  if (leader.empty()) {
-    return refused(
-        503, "No master is the leader at the moment" + (why_none.empty() ? "" : ": " + why_none));
-  }
+  if (leader.empty()) return refused(503, no_leader_text(why_none));
   HttpResponse response = refused(307, "This master is not the leader");
   std::string place = "//" + leader;
   // Text that is not a path would change the host.

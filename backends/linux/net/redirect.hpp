@@ -2,7 +2,7 @@
 //
 //     any path of the leader       307 to the same path there; 503 if no leader is known
 //     /health  /version  /flags    answered by every master itself, as are /metrics/snapshot,
-//                                  /logging/toggle and /files/...
+//                                  /readyz, /leaderz, /masters, /logging/toggle and /files/...
 //
 // The Location has no scheme, so the client keeps the one that it has used.
 #pragma once
@@ -16,6 +16,8 @@ namespace meseta {
 
 // Whether every master answers this path itself. Paths of agents are among them.
 [[nodiscard]] bool is_own_page(std::string_view path);
+
+[[nodiscard]] std::string no_leader_text(const std::string& why);
 
 // `leader`: HOST:PORT; empty: unknown.
 [[nodiscard]] HttpResponse redirect_to_leader(const HttpRequest& request, const std::string& leader,

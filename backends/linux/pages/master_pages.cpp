@@ -4,6 +4,7 @@
 #include <array>
 
 #include "api/version.hpp"
+#include "backends/linux/net/redirect.hpp"
 #include "backends/linux/os/percent.hpp"
 #include "backends/linux/pages/metrics_page.hpp"
 #include "backends/linux/pages/walks.hpp"
@@ -50,8 +51,11 @@ std::optional<HttpResponse> MasterPages::get(std::string_view path, const HttpRe
                          .security = info_.security_metrics},
                         chronicle_.removed(), *format, reader, clock_);
   }
-  if (path == "/readyz")
-    return readiness(info_.master_status().knows_leader, "No master is the leader at the moment");
+  if (path == "/readyz" || path == "/leaderz") {
+    const MasterStatus status = info_.master_status();
+    if (!status.knows_leader) return readiness(false, no_leader_text(status.why_no_leader));
+    return readiness(path == "/readyz" || master_.leading(), "This master is not the leader");
+  }
   if (path == "/redirect") {
     if (!master_.leading()) return refused(503, "This master is not the leader");
     const std::string place = "//" + info_.hostname + ":" + std::to_string(info_.port);

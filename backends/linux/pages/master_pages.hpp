@@ -9,6 +9,7 @@
 //     /metrics/snapshot   counters and gauges, with the names of Mesos
 //     /metrics            the same for Prometheus
 //     /readyz             whether it is the leader or knows the leader
+//     /leaderz            whether it is the leader
 //     /redirect           redirects to the leading master
 //
 // Pages and fields have the names that the tools of Mesos read. Objects that the reader may not see

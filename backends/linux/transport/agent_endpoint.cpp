@@ -120,6 +120,11 @@ void AgentEndpoint::handle(const HttpRequest& request,
   });
 }
 
+bool AgentEndpoint::is_from_agent(const HttpRequest& request) const {
+  return request.path == "/peer" && !request.parameter("process").empty() &&
+         encoding_of_peer(request.parameter("version")) && login_.authenticate(request);
+}
+
 bool AgentEndpoint::is_older(AgentId agent) const {
   const Slot slot = master_.agents().find(agent);
   return slot != kNoSlot && older_.contains(master_.agents()[slot].node);

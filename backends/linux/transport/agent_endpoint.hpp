@@ -31,6 +31,8 @@ class AgentEndpoint {
   ~AgentEndpoint();
 
   void handle(const HttpRequest& request, const std::shared_ptr<HttpExchange>& exchange);
+  // Whether the request is for /peer, by an agent that this master would accept as the leader.
+  [[nodiscard]] bool is_from_agent(const HttpRequest& request) const;
 
   // Whether it is an agent of 0.1.0, which ignores fields that it cannot apply. The encoding does
   // not tell. Later ones add `fields=1` to their request, which older masters skip.

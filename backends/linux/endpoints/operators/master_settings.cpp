@@ -54,8 +54,10 @@ void MasterSettings::store(EntryChange change, std::function<void(const Result<v
   const auto stored = std::make_shared<Result<void>>(refuse("this master no longer leads"));
   reactor_.run_in_background(
       Reactor::BackgroundQueue::Ordered,
-      [stored, known = registry_, change = std::move(change)] {
-        if (const auto registry = known.lock()) *stored = registry->put({&change, 1});
+      [stored, run = options_.run_write, known = registry_, change = std::move(change)] {
+        if (const auto registry = known.lock()) {
+          *stored = run([&] { return registry->put({&change, 1}); });
+        }
       },
       [stored, done = std::move(done)] {
         if (done) done(*stored);

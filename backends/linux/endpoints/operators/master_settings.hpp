@@ -25,6 +25,9 @@ class MasterSettings {
   struct Options {
     std::string folder;  // Of the registry. Empty: it is in no folder.
     std::set<std::string> acl_admins;
+    // Runs a write to the registry, in any thread.
+    std::function<Result<void>(const std::function<Result<void>()>&)> run_write =
+        [](const auto& write) { return write(); };
   };
 
   // All references must outlive it. It must outlive the run of the reactor.

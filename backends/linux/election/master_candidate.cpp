@@ -1,0 +1,79 @@
+#include "backends/linux/election/master_candidate.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "backends/linux/election/leader_lock.hpp"
+#include "backends/linux/election/masters_page.hpp"
+
+namespace meseta {
+
+namespace {
+
+constexpr Duration kReviewInterval = milliseconds(100);
+constexpr Duration kKnockLifeMin = milliseconds(1'500);  // Agents knock each second.
+constexpr Duration kKnockLifeMax = seconds(6);
+
+}  // namespace
+
+MasterCandidate::MasterCandidate(Reactor& reactor, EventLog& log, const Master& master,
+                                 Election& election, Options options)
+    : reactor_(reactor),
+      log_(log),
+      master_(master),
+      election_(election),
+      options_(std::move(options)),
+      writes_(std::make_shared<WriteWatch>(options_.timeout)) {
+  if (!alone()) review();
+}
+
+void MasterCandidate::knock(const std::string& process) {
+  if (!alone()) knocks_.add(process, lease_clock());
+}
+
+CandidateReport MasterCandidate::own() const {
+  const bool leads = master_.leading();
+  const std::string trouble = writes_->trouble();
+  return {
+      .address = options_.address,
+      .version = MESETA_VERSION,
+      .leads = leads,
+      .can_write = trouble.empty(),
+      .certificate_ended = options_.tls && options_.tls->has_ended(),
+      .reached = leads ? 0 : agents_asking_,
+      .obstacle = leads || !other_.empty() || !trouble.empty() ? trouble : election_.obstacle()};
+}
+
+void MasterCandidate::review() {
+  reactor_.after(kReviewInterval, [this] { review(); });
+  if (!election_.holds()) election_.resign();
+  agents_asking_ = knocks_.count_since(
+      lease_clock() - std::clamp(options_.timeout / 2, kKnockLifeMin, kKnockLifeMax));
+  election_.report(own());
+}
+
+std::string MasterCandidate::leader() const {
+  if (master_.leading()) return options_.address;
+  for (const CandidateReport& report : election_.others()) {
+    if (report.address == other_ && report.current && !report.leads) return "";
+  }
+  return other_;
+}
+
+std::string MasterCandidate::why_no_leader() const {
+  if (!leader().empty()) return "";
+  if (std::string own = election_.obstacle(); !own.empty() && other_.empty()) return own;
+  for (const CandidateReport& report : election_.others()) {
+    if (report.current && !report.obstacle.empty()) return report.address + ": " + report.obstacle;
+  }
+  const std::string trouble = writes_->trouble();
+  return trouble.empty() ? "the masters are electing one" : trouble;
+}
+
+HttpResponse MasterCandidate::page() const {
+  std::vector<CandidateReport> masters = election_.others();
+  masters.push_back(own());
+  return masters_page(std::move(masters), leader(), why_no_leader());
+}
+
+}  // namespace meseta

@@ -1,0 +1,16 @@
+// The page /masters is the list of all masters, as one of them knows it.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "backends/linux/election/candidate_report.hpp"
+#include "backends/linux/net/http_message.hpp"
+
+namespace meseta {
+
+// `leader`: its address, or empty.
+[[nodiscard]] HttpResponse masters_page(std::vector<CandidateReport> masters,
+                                        const std::string& leader, const std::string& why_none);
+
+}  // namespace meseta
