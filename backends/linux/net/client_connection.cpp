@@ -18,6 +18,12 @@ using boost::system::error_code;
 struct ClientConnection::Answer {
   static constexpr std::size_t kReadBytes = 64U << 10U;
 
+  explicit Answer(AnswerLimits given) : limits(given) {
+    parser.header_limit(limits.head_bytes_max);
+    parser.body_limit(limits.body_bytes_max);
+  }
+
+  AnswerLimits limits;
   // The parser does not limit the lines between chunks, so the buffer does.
   boost::beast::flat_buffer buffer{2 * kReadBytes};
   http::response_parser<http::buffer_body> parser;
@@ -28,10 +34,7 @@ ClientConnection::ClientConnection(boost::asio::io_context& io, const Caller& ca
                                    AnswerLimits limits)
     : socket_(std::make_shared<Socket>(Socket::Native(io), caller.tls)),
       caller_(caller),
-      answer_(std::make_unique<Answer>()) {
-  answer_->parser.header_limit(limits.head_bytes_max);
-  answer_->parser.body_limit(limits.body_bytes_max);
-}
+      answer_(std::make_unique<Answer>(limits)) {}
 
 ClientConnection::~ClientConnection() = default;
 
@@ -119,5 +122,12 @@ std::optional<std::string> ClientConnection::redirection() const {
 }
 
 bool ClientConnection::whole() const { return answer_->parser.is_done(); }
+
+bool ClientConnection::reuse() {
+  if (!whole() || !answer_->parser.keep_alive() || answer_->buffer.size() != 0) return false;
+  answer_ = std::make_unique<Answer>(answer_->limits);
+  body_.clear();
+  return true;
+}
 
 }  // namespace meseta

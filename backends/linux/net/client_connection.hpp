@@ -45,6 +45,9 @@ class ClientConnection : public std::enable_shared_from_this<ClientConnection> {
   [[nodiscard]] std::optional<std::string> redirection() const;
   [[nodiscard]] std::string& body() { return body_; }  // The caller can remove what it has used.
   [[nodiscard]] bool whole() const;
+  // Forgets a whole answer, so that send() can follow. False: the connection takes no more
+  // requests.
+  [[nodiscard]] bool reuse();
 
  private:
   struct Answer;

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "backends/linux/coordination/etcd/etcd_gateway.hpp"
+#include "backends/linux/coordination/etcd/etcd_watch.hpp"
 #include "engine/base/try.hpp"
 #include "engine/resources/compact_json.hpp"
 #include "text/base64.hpp"
@@ -32,6 +33,11 @@ std::int64_t etcd_number(EtcdJson json) {
   return number;
 }
 
+bool etcd_flag(EtcdJson json) {
+  bool flag = false;
+  return json.get(flag) == simdjson::SUCCESS && flag;
+}
+
 std::string etcd_bytes(std::string_view bytes) { return '"' + to_base64(bytes) + '"'; }
 
 std::string etcd_put(const std::string& key, std::string_view value, std::int64_t lease = 0) {
@@ -50,13 +56,15 @@ std::string etcd_comparison(const std::string& key, const char* result, std::int
 
 class EtcdCoordinator final : public Coordinator {
  public:
-  explicit EtcdCoordinator(const StoreAccess& access)
+  EtcdCoordinator(const StoreAccess& access, std::function<void()> changed)
       : gateway_(access),
         timeout_(access.session_timeout),
         masters_(access.url.path + "/masters/"),
         reports_(access.url.path + "/meseta/reports/"),
         parts_(access.url.path + "/meseta/parts/"),
-        head_(access.url.path + "/meseta/head") {}
+        head_(access.url.path + "/meseta/head") {
+    if (changed) watch_.emplace(access.tls, std::move(changed));
+  }
 
   Result<Head> head() override {
     const auto keys = range(head_, "");
@@ -65,7 +73,7 @@ class EtcdCoordinator final : public Coordinator {
   }
 
   Result<std::vector<std::string>> part_names() override {
-    const auto keys = range(parts_, end_of(parts_), true);
+    const auto keys = range(parts_, end_of(parts_), Reading::Names);
     TRY(keys);
     std::vector<std::string> names;
     for (const Key& key : *keys) names.push_back(key.name);
@@ -76,7 +84,8 @@ class EtcdCoordinator final : public Coordinator {
     std::string bytes;
     while (!names.empty()) {
       const std::size_t count = std::min(names.size(), kEtcdPartsAtOnce);
-      const auto keys = range(parts_ + names.front(), parts_ + names[count - 1] + '\0');
+      const auto keys =
+          range(parts_ + names.front(), parts_ + names[count - 1] + '\0', Reading::Parts);
       TRY(keys);
       if (keys->size() != count) return std::nullopt;
       for (const Key& key : *keys) bytes += key.value;
@@ -98,18 +107,15 @@ class EtcdCoordinator final : public Coordinator {
       steps.push_back(json_object(
           {{"request_delete_range", json_object({{"key", etcd_bytes(parts_ + name)}})}}));
     }
-    const auto answer = gateway_.ask_once(
-        "kv/txn", json_object({{"compare", json_array(fence)}, {"success", json_array(steps)}}));
-    if (!answer) {
-      return {.kind = answer.error().unknown ? Outcome::Kind::Unknown : Outcome::Kind::Refused,
-              .why = answer.error().message};
-    }
+    const auto answer = gateway_.send(
+        "kv/txn", json_object({{"compare", json_array(fence)}, {"success", json_array(steps)}}),
+        EtcdGateway::Repeat::Never);
+    if (!answer) return outcome_of(answer.error(), change);
     simdjson::dom::parser parser;
     const EtcdJson json = parser.parse(*answer);
     const std::int64_t revision = etcd_number(json["header"]["revision"]);
     if (revision == 0) return {.why = "the answer is not one of etcd"};
-    bool succeeded = false;
-    if (json["succeeded"].get(succeeded) != simdjson::SUCCESS) succeeded = false;
+    const bool succeeded = etcd_flag(json["succeeded"]);
     return {.kind = succeeded ? Outcome::Kind::Done : Outcome::Kind::Conflict, .version = revision};
   }
 
@@ -122,8 +128,8 @@ class EtcdCoordinator final : public Coordinator {
     lease_ = etcd_number(json["ID"]);
     if (lease_ == 0) return refuse("the answer is not one of etcd");
     token_ = token;
-    report_.clear();
-    TRY(put_leased(masters_ + token, info.json));
+    report_ = "";
+    TRY(put_leased(masters_ + token, info.json, 0));
     return seconds(etcd_number(json["TTL"]));
   }
 
@@ -136,8 +142,11 @@ class EtcdCoordinator final : public Coordinator {
     if (etcd_number(result["ID"]) != lease_) return refuse("the lease was not renewed");
     if (etcd_number(result["TTL"]) <= 0) return false;
     if (report == report_) return true;  // etcd keeps each version of a key.
-    TRY(put_leased(reports_ + token_, report));
-    report_ = report;
+    report_.reset();
+    const auto stored =
+        put_leased(reports_ + token_, report, etcd_number(result["header"]["revision"]));
+    TRY(stored);
+    if (*stored) report_ = report;
     return true;
   }
 
@@ -170,6 +179,7 @@ class EtcdCoordinator final : public Coordinator {
   }
 
  private:
+  enum class Reading : std::uint8_t { Values, Names, Parts, Watched };
   struct Key {
     std::string name;  // Without its folder.
     std::string value;
@@ -186,22 +196,55 @@ class EtcdCoordinator final : public Coordinator {
     return json_object({{"ID", std::to_string(lease_)}});
   }
 
-  Result<std::string> put_leased(const std::string& key, const std::string& value) {
-    return gateway_.ask("kv/txn",
-                        json_object({{"success", json_array({etcd_put(key, value, lease_)})}}));
+  Outcome outcome_of(const EtcdFailure& failure, const Change& change) {
+    using Kind = EtcdFailure::Kind;
+    // Only an unknown outcome is tried again, and the next token may be valid.
+    if (failure.kind == Kind::Unavailable || failure.kind == Kind::NeedsLogin) {
+      return {.why = failure.message};
+    }
+    if (failure.kind == Kind::Full) {
+      const auto stored = head();
+      if (!stored) return {.why = failure.message};
+      if (stored->version != change.head.version) {
+        if (!stored->version || stored->text != change.head.text) return {.why = failure.message};
+        return {.kind = Outcome::Kind::Done, .version = *stored->version};
+      }
+    }
+    return {.kind = Outcome::Kind::Refused, .why = failure.message};
+  }
+
+  // False: the key has changed after that revision. So a copy of the request that a server has held
+  // back replaces no later value.
+  Result<bool> put_leased(const std::string& key, const std::string& value, std::int64_t revision) {
+    const auto answer = gateway_.ask(
+        "kv/txn",
+        json_object({{"compare", json_array({etcd_comparison(key, "LESS", revision + 1)})},
+                     {"success", json_array({etcd_put(key, value, lease_)})}}));
+    TRY(answer);
+    simdjson::dom::parser parser;
+    return etcd_flag(parser.parse(*answer)["succeeded"]);
   }
 
   Result<std::vector<Key>> range(const std::string& first, const std::string& end,
-                                 bool names_only = false) {
+                                 Reading reading = Reading::Values) {
+    using Repeat = EtcdGateway::Repeat;
     const auto answer =
-        gateway_.ask("kv/range", json_object({{"key", etcd_bytes(first)},
-                                              {"range_end", etcd_bytes(end)},
-                                              {"keys_only", names_only ? "true" : "false"}}));
+        gateway_.ask("kv/range",
+                     json_object({{"key", etcd_bytes(first)},
+                                  {"range_end", etcd_bytes(end)},
+                                  {"keys_only", reading == Reading::Names ? "true" : "false"}}),
+                     reading == Reading::Parts ? Repeat::OnFailure : Repeat::OnDelay);
     TRY(answer);
     simdjson::dom::parser parser;
     const EtcdJson json = parser.parse(*answer);
-    if (etcd_number(json["header"]["revision"]) == 0)
-      return refuse("the answer is not one of etcd");
+    const std::int64_t revision = etcd_number(json["header"]["revision"]);
+    if (revision == 0) return refuse("the answer is not one of etcd");
+    if (reading == Reading::Watched && watch_) {
+      const std::string watched = json_object({{"key", etcd_bytes(first)},
+                                               {"range_end", etcd_bytes(end)},
+                                               {"start_revision", std::to_string(revision + 1)}});
+      watch_->set(gateway_.route(), json_object({{"create_request", watched}}));
+    }
     std::vector<Key> keys;
     simdjson::dom::array found;
     if (json["kvs"].get(found) != simdjson::SUCCESS) return keys;
@@ -216,7 +259,7 @@ class EtcdCoordinator final : public Coordinator {
   }
 
   Result<std::vector<Key>> masters() {
-    auto keys = range(masters_, end_of(masters_));
+    auto keys = range(masters_, end_of(masters_), Reading::Watched);
     TRY(keys);
     std::sort(keys->begin(), keys->end(),
               [](const Key& a, const Key& b) { return a.created < b.created; });
@@ -231,14 +274,15 @@ class EtcdCoordinator final : public Coordinator {
   const std::string head_;
   std::int64_t lease_ = 0;  // 0: it has no seat.
   std::string token_;
-  std::string report_;  // As it is stored.
+  std::optional<std::string> report_;  // As it is stored; none: not known.
+  std::optional<EtcdWatch> watch_;
 };
 
 }  // namespace
 
 std::shared_ptr<Coordinator> etcd_coordinator(const StoreAccess& access,
-                                              std::function<void()> /*changed*/) {
-  return std::make_shared<EtcdCoordinator>(access);
+                                              std::function<void()> changed) {
+  return std::make_shared<EtcdCoordinator>(access, std::move(changed));
 }
 
 }  // namespace meseta

@@ -2,72 +2,113 @@
 
 #include <algorithm>
 
-#include "backends/linux/net/http_client.hpp"
 #include "engine/resources/compact_json.hpp"
 
 namespace meseta {
 
 namespace {
 
-std::string member_of_answer(const std::string& answer, std::string_view key) {
-  const auto json = parse_json(answer);
-  const JsonValue* const member = json ? json->find(key) : nullptr;
-  return member == nullptr ? "" : member->text;
+constexpr Duration kEtcdSilenceMax = seconds(10);  // etcd itself gives up after 7 s.
+constexpr Duration kEtcdHeadStartMax = milliseconds(250);
+// To check a password costs the server a tenth of a second.
+constexpr auto kPauseAfterRefusedLogin = std::chrono::seconds(2);
+// A store that was restored from a backup does not answer calls with a token of a later time.
+constexpr std::uint32_t kFailuresWithTokenMax = 3;
+constexpr int kLoginsInCallMax = 2;
+
+bool failed_as(const EtcdAnswer& answer, EtcdFailure::Kind kind) {
+  return !answer && answer.error().kind == kind;
 }
 
 }  // namespace
 
-EtcdGateway::Answer EtcdGateway::post(std::size_t server, const std::string& call,
-                                      const std::string& request, const std::string& token) {
-  const std::string& address = access_.url.servers[server];
-  const Duration timeout = std::max(access_.session_timeout / 4, seconds(1));
-  auto response =
-      HttpClient::of(address, {token, access_.tls}, {.answer = timeout})
-          .and_then([&](const HttpClient& client) {
-            return client.ask({.method = "POST", .path = "/v3/" + call, .body = request});
-          });
-  if (response && response->status == 200) return std::move(response->body);
-  Failure failure;
-  const std::lock_guard lock(mutex_);
-  if (response) {
-    const unsigned status = response->status;
-    failure = {.message = address + ": status " + std::to_string(status) + " " +
-                          member_of_answer(response->body, "message"),
-               .unknown = status >= 500 || status == 401 || status == 408};
-    if (status == 401) token_.clear();
-  } else {
-    failure.message = response.error().message;
+EtcdAnswer EtcdGateway::post(const HttpRequest& request, Repeat repeat) {
+  EtcdConnections::Plan plan{
+      .silence_max = std::clamp(access_.session_timeout / 4, seconds(1), kEtcdSilenceMax)};
+  if (repeat == Repeat::OnFailure) plan.head_start = plan.silence_max;
+  if (repeat == Repeat::OnDelay) {
+    plan.head_start = std::min(access_.session_timeout / 20, kEtcdHeadStartMax);
   }
-  if (failure.unknown && server_ == server) server_ = (server + 1) % access_.url.servers.size();
-  return tl::unexpected(failure);
-}
-
-EtcdGateway::Answer EtcdGateway::ask_once(const std::string& call, const std::string& request) {
   std::unique_lock lock(mutex_);
-  const std::size_t server = server_;
-  std::string token = token_;
+  plan.first = server_;
+  if (unused_.empty()) unused_.push_back(std::make_unique<EtcdConnections>(access_));
+  auto connections = std::move(unused_.back());
+  unused_.pop_back();
   lock.unlock();
-  if (token.empty() && !access_.url.user.empty()) {
-    Answer login = post(server, "auth/authenticate",
-                        json_object({{"name", json_quoted(access_.url.user)},
-                                     {"password", json_quoted(access_.url.password)}}),
-                        "");
-    if (!login) return login;
-    token = member_of_answer(*login, "token");
-    const std::lock_guard again(mutex_);
-    token_ = token;
-  }
-  return post(server, call, request, token);
+  EtcdConnections::Reply reply = connections->ask(request, plan);
+  lock.lock();
+  unused_.push_back(std::move(connections));
+  if (server_ == plan.first) server_ = reply.server;
+  failures_ = failed_as(reply.answer, EtcdFailure::Kind::Unavailable) ? failures_ + 1 : 0;
+  if (failures_ >= kFailuresWithTokenMax) login_.reset();
+  return std::move(reply.answer);
 }
 
-Result<std::string> EtcdGateway::ask(const std::string& call, const std::string& request) {
-  for (std::size_t tried = 1;; ++tried) {
-    Answer answer = ask_once(call, request);
-    if (answer) return *std::move(answer);
-    if (!answer.error().unknown || tried >= access_.url.servers.size()) {
-      return refuse(answer.error().message);
-    }
+EtcdAnswer EtcdGateway::log_in() {
+  const std::string login = json_object(
+      {{"name", json_quoted(access_.url.user)}, {"password", json_quoted(access_.url.password)}});
+  EtcdAnswer answer = post(etcd_request("auth/authenticate", login, ""), Repeat::OnDelay);
+  if (failed_as(answer, EtcdFailure::Kind::HasNoLogins)) return "";
+  if (!answer) return answer;
+  const auto json = parse_json(*answer);
+  const JsonValue* const token = json ? json->find("token") : nullptr;
+  const auto fits_header = [](char c) { return ' ' < c && c <= '~'; };
+  if (token == nullptr || !std::all_of(token->text.begin(), token->text.end(), fits_header)) {
+    return no_etcd_answer("the answer to the login has no valid token");
   }
+  return token->text;
+}
+
+EtcdAnswer EtcdGateway::token() {
+  if (access_.url.user.empty()) return "";
+  std::unique_lock lock(mutex_);
+  const bool recent = std::chrono::steady_clock::now() < login_at_ + kPauseAfterRefusedLogin;
+  if (login_ && (login_->has_value() || recent)) return *login_;
+  lock.unlock();
+  EtcdAnswer login = log_in();
+  if (!login && login.error().kind != EtcdFailure::Kind::Refused) return login;
+  lock.lock();
+  login_ = login;
+  login_at_ = std::chrono::steady_clock::now();
+  return login;
+}
+
+EtcdFailure EtcdGateway::with_advice(EtcdFailure failure) const {
+  if (failure.kind == EtcdFailure::Kind::NeedsLogin && access_.url.user.empty()) {
+    return {EtcdFailure::Kind::Refused, "etcd requires a login; add USER:PASSWORD@ to the URL"};
+  }
+  if (failure.kind == EtcdFailure::Kind::Denied) {
+    failure.message += "; masters read and write the prefix " + access_.url.path +
+                       "/, and their clients read " + access_.url.path + "/masters/";
+  }
+  return failure;
+}
+
+EtcdAnswer EtcdGateway::send(const std::string& call, const std::string& request, Repeat repeat) {
+  for (int logins = 0;; ++logins) {
+    EtcdAnswer used = token();
+    if (!used) return used;
+    EtcdAnswer answer = post(etcd_request(call, request, *used), repeat);
+    if (answer) return answer;
+    const EtcdFailure failure = with_advice(answer.error());
+    if (failure.kind != EtcdFailure::Kind::NeedsLogin || logins == kLoginsInCallMax) {
+      return tl::unexpected(failure);
+    }
+    const std::lock_guard lock(mutex_);
+    if (login_ && login_->has_value() && **login_ == *used) login_.reset();
+  }
+}
+
+Result<std::string> EtcdGateway::ask(const std::string& call, const std::string& request,
+                                     Repeat repeat) {
+  EtcdAnswer answer = send(call, request, repeat);
+  if (!answer) return refuse(answer.error().message);
+  return *std::move(answer);
+}
+
+EtcdGateway::Route EtcdGateway::route() {
+  const std::lock_guard lock(mutex_);
+  return {access_.url.servers[server_], login_ ? login_->value_or("") : ""};
 }
 
 }  // namespace meseta
