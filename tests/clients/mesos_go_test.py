@@ -19,18 +19,22 @@ from master_client import with_task
 GOPATH = "/usr/share/gocode"
 
 
+def go_program(test: unittest.TestCase, source: str) -> str:
+    if not shutil.which("go") or not os.path.isdir(GOPATH + "/src/github.com/mesos/mesos-go"):
+        raise (RuntimeError if "REQUIRE_LINUX" in os.environ else unittest.SkipTest)(
+            "needs golang-go and golang-github-mesos-mesos-go-dev")
+    client = test.enterContext(tempfile.TemporaryDirectory()) + "/client"
+    build = os.path.dirname(os.path.abspath(MESETA))
+    cache = build + "/go-cache" if os.access(build, os.W_OK) else client + "-cache"
+    # Without optimisation and debug information its generated code compiles in a fraction of the time.
+    subprocess.run(["go", "build", "-gcflags=github.com/...=-N -l -dwarf=false", "-ldflags=-s -w", "-o", client, source],
+                   check=True, env={"GOCACHE": cache, "GOGC": "400", **os.environ, "GOPATH": GOPATH, "GO111MODULE": "off"})
+    return client
+
+
 class MesosGo(unittest.TestCase):
     def test_all_its_calls(self) -> None:
-        if not shutil.which("go") or not os.path.isdir(GOPATH + "/src/github.com/mesos/mesos-go"):
-            raise (RuntimeError if "REQUIRE_LINUX" in os.environ else unittest.SkipTest)(
-                "needs golang-go and golang-github-mesos-mesos-go-dev")
-        client = self.enterContext(tempfile.TemporaryDirectory()) + "/client"
-        build = os.path.dirname(os.path.abspath(MESETA))
-        cache = build + "/go-cache" if os.access(build, os.W_OK) else client + "-cache"
-        # Without optimisation and debug information its generated code compiles in a fraction of the time.
-        subprocess.run(["go", "build", "-gcflags=github.com/...=-N -l -dwarf=false", "-ldflags=-s -w", "-o", client,
-                        "tests/clients/mesos_go_operator.go"],
-                       check=True, env={"GOCACHE": cache, "GOGC": "400", **os.environ, "GOPATH": GOPATH, "GO111MODULE": "off"})
+        client = go_program(self, "tests/clients/mesos_go_operator.go")
         cluster = started(self, Cluster("--hostname", "localhost"))
         with_task(self, cluster, id={"value": "f"})
         cluster.first_line("web")

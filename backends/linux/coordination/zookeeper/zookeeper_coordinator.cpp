@@ -76,20 +76,16 @@ class ZooKeeperCoordinator final : public Coordinator {
     const auto session = connected();
     TRY(session);
     TRY(make_folders(**session));
-    const auto for_clients = [&](std::string_view label, const std::string& bytes) {
-      return Session::Step{.kind = Kind::Create,
-                           .path = access_.url.path + "/" + std::string(label),
-                           .bytes = bytes,
-                           .ephemeral = true,
-                           .numbered = true,
-                           .for_all_readers = true};
-    };
+    const Session::Step for_clients{.kind = Kind::Create,
+                                    .path = access_.url.path + "/" + std::string(kJsonInfoLabel),
+                                    .bytes = info.json,
+                                    .ephemeral = true,
+                                    .numbered = true,
+                                    .for_all_readers = true};
     seated_in_ = *session;
     report_path_ = own_ + "/reports/" + token;
-    const Outcome outcome =
-        (*session)->apply({for_clients("info_", info.protobuf),
-                           for_clients(kJsonInfoLabel, info.json),
-                           {.kind = Kind::Create, .path = report_path_, .ephemeral = true}});
+    const Outcome outcome = (*session)->apply(
+        {for_clients, {.kind = Kind::Create, .path = report_path_, .ephemeral = true}});
     if (outcome.kind != Outcome::Kind::Done) return refuse(outcome.why);
     return (*session)->granted_timeout();
   }
@@ -133,9 +129,8 @@ class ZooKeeperCoordinator final : public Coordinator {
       const Session::Node& node = (*nodes)[i];
       if (!node.exists) continue;
       Seat seat = ours[node.created_by];
-      const bool is_json = (*names)[i].starts_with(kJsonInfoLabel);
-      if (is_json) seat.info = node.bytes;
-      if (is_json || seat.token.empty()) seats.push_back(std::move(seat));
+      if ((*names)[i].starts_with(kJsonInfoLabel)) seat.info = node.bytes;
+      seats.push_back(std::move(seat));
     }
     return seats;
   }
@@ -160,15 +155,20 @@ class ZooKeeperCoordinator final : public Coordinator {
   using Session = ZooKeeperSession;
   using Kind = Session::Step::Kind;
 
+  // The session that has not ended, or else `successor`. No session is closed under the lock.
+  std::shared_ptr<Session> living_session(std::shared_ptr<Session> successor = nullptr) {
+    const std::lock_guard lock(mutex_);
+    if (!session_ || session_->ended()) session_.swap(successor);
+    return session_;
+  }
+
   Result<std::shared_ptr<Session>> connected() {
-    std::unique_lock lock(mutex_);
-    if (!session_ || session_->ended()) {
-      auto opened = Session::open(access_, changed_);
+    std::shared_ptr<Session> session = living_session();
+    if (!session) {
+      const auto opened = Session::open(access_, changed_);
       TRY(opened);
-      session_ = *std::move(opened);
+      session = living_session(*opened);
     }
-    std::shared_ptr<Session> session = session_;
-    lock.unlock();
     TRY(session->await_connection());
     return session;
   }

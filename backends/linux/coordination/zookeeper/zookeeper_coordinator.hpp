@@ -1,13 +1,15 @@
 // The coordinator of ZooKeeper is a Coordinator whose seats are the nodes of masters of Mesos.
 //
-//     PATH/info_0000000041         MasterInfo as protobuf, for clients of Mesos before 0.23
-//     PATH/json.info_0000000042    the same as JSON
+//     PATH/json.info_0000000042    MasterInfo as JSON
 //     PATH/meseta/reports/TOKEN    the report of that master
 //     PATH/meseta/head
 //     PATH/meseta/parts/NAME
 //
-// One transaction creates the three nodes of a seat, and its number tells that they belong
-// together. With a login all can read the first two, and only the login can read the others.
+// One transaction creates the two nodes of a seat, and its number tells that they belong together.
+// With a login all can read the first, and only the login can read the others.
+//
+// pymesos reads the child of PATH whose name sorts first. So no other name may sort before these,
+// not even the `info_` of Mesos before 0.24.
 #pragma once
 
 #include <functional>

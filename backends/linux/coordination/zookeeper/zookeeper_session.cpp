@@ -6,21 +6,38 @@
 #include <algorithm>
 #include <array>
 #include <future>
+#include <random>
 #include <utility>
+
+#include "engine/base/try.hpp"
 
 namespace meseta {
 
 namespace {
 
-constexpr int kNameLookupIntervalMs = 10'000;
+constexpr int kLookUpOnlyToConnect = -1;  // A name server that hangs would hold up all calls.
+constexpr int kSkipsInTimeout = 20;       // The client goes through its list 60 times.
+constexpr std::chrono::nanoseconds kHeadStartMax = std::chrono::milliseconds(500);
+constexpr std::chrono::nanoseconds kAttemptPoll = std::chrono::milliseconds(10);
 constexpr std::chrono::nanoseconds kConnectionWaitMin = std::chrono::seconds(1);
 
 std::chrono::nanoseconds connection_wait(std::chrono::nanoseconds session_timeout) {
   return std::max(session_timeout / 4, kConnectionWaitMin);
 }
 
+// After a failure the client takes the next server but one. In a list of even length it would miss
+// half of them, and could retry the others without a pause.
+std::string servers_from(StoreUrl url, std::size_t first) {
+  auto& servers = url.servers;
+  std::rotate(servers.begin(), servers.begin() + static_cast<std::ptrdiff_t>(first), servers.end());
+  if (servers.size() % 2 == 0) servers.push_back(servers.front());
+  return url.server_list();
+}
+
 std::string zookeeper_error(int code) {
-  if (code == ZNOAUTH) return "access is denied; expected the USER:PASSWORD of the first master";
+  if (code == ZNOAUTH) {
+    return "access is denied; expected the USER:PASSWORD with which the path was created";
+  }
   return zerror(code);
 }
 
@@ -56,27 +73,54 @@ Coordinator::Outcome::Kind outcome_of_code(int code) {
 
 }  // namespace
 
-// The client can begin with a server that hangs. The next session tries them in another order.
 ZooKeeperSession::ZooKeeperSession(const StoreAccess& access, std::function<void()> changed)
     : has_login_(!access.url.user.empty()),
       timeout_(access.session_timeout.ns),
-      changed_(std::move(changed)),
-      ends_at_(Instant::clock::now() + connection_wait(timeout_)) {}
+      changed_(std::move(changed)) {}
 
-Result<std::shared_ptr<ZooKeeperSession>> ZooKeeperSession::open(const StoreAccess& access,
-                                                                 std::function<void()> changed) {
-  std::shared_ptr<ZooKeeperSession> session(new ZooKeeperSession(access, std::move(changed)));
-  session->handle_ = zookeeper_init2(access.url.server_list().c_str(), on_event,
-                                     static_cast<int>(access.session_timeout / milliseconds(1)),
-                                     nullptr, session.get(), 0, [](const char*) {});
-  if (session->handle_ == nullptr) return refuse("the name of a server cannot be resolved");
-  zoo_set_servers_resolution_delay(session->handle_, kNameLookupIntervalMs);
-  if (session->has_login_) {
-    const std::string login = access.url.user + ":" + access.url.password;
-    zoo_add_auth(session->handle_, "digest", login.data(), static_cast<int>(login.size()), nullptr,
-                 nullptr);
+// The client waits two thirds of the timeout for a server that hangs. So after a head start
+// another client begins with the next server, and the first to connect is kept.
+Result<std::shared_ptr<ZooKeeperSession>> ZooKeeperSession::open(
+    const StoreAccess& access, const std::function<void()>& changed) {
+  const std::size_t count = access.url.servers.size();
+  const std::size_t first = std::random_device()() % count;
+  const auto wait = connection_wait(std::chrono::nanoseconds(access.session_timeout.ns));
+  const auto head_start = std::min(kHeadStartMax, wait / static_cast<int>(count));
+  std::vector<std::shared_ptr<ZooKeeperSession>> attempts;
+  Instant next_at;
+  for (Instant end = Instant::max(); Instant::clock::now() < end;) {
+    if (attempts.size() < count && Instant::clock::now() >= next_at) {
+      attempts.emplace_back(new ZooKeeperSession(access, changed));
+      TRY(attempts.back()->begin(access.url, (first + attempts.size()) % count));
+      next_at = Instant::clock::now() + head_start;
+      end = std::min(end, Instant::clock::now() + wait);
+    }
+    for (const auto& attempt : attempts) {
+      if (attempt->connects_within(kAttemptPoll)) return attempt;
+    }
   }
-  return session;
+  return refuse("no server answers");
+}
+
+Result<void> ZooKeeperSession::begin(const StoreUrl& url, std::size_t first_server) {
+  // The addresses of a single name are shuffled instead. The setting is one for the process.
+  static std::once_flag once;
+  std::call_once(once, zoo_deterministic_conn_order, url.servers.size() > 1 ? 1 : 0);
+  handle_ = zookeeper_init2(servers_from(url, first_server).c_str(), on_event,
+                            static_cast<int>(timeout_ / std::chrono::milliseconds(1)), nullptr,
+                            this, 0, [](const char*) {});
+  if (handle_ == nullptr) return refuse("no name of a server can be resolved");
+  zoo_set_servers_resolution_delay(handle_, kLookUpOnlyToConnect);
+  if (has_login_) {
+    const std::string login = url.user + ":" + url.password;
+    zoo_add_auth(handle_, "digest", login.data(), static_cast<int>(login.size()), nullptr, nullptr);
+  }
+  return {};
+}
+
+bool ZooKeeperSession::connects_within(std::chrono::nanoseconds time) {
+  std::unique_lock lock(mutex_);
+  return state_changed_.wait_for(lock, time, [this] { return connected_; });
 }
 
 ZooKeeperSession::~ZooKeeperSession() {
@@ -90,6 +134,7 @@ void ZooKeeperSession::on_event(_zhandle* handle, int type, int state, const cha
     const std::lock_guard lock(self.mutex_);
     if (std::exchange(self.connected_, state == ZOO_CONNECTED_STATE)) {
       self.ends_at_ = Instant::clock::now() + std::chrono::milliseconds(zoo_recv_timeout(handle));
+      self.next_skip_at_ = Instant::clock::now() + self.timeout_ / kSkipsInTimeout;
     }
     if (state == ZOO_EXPIRED_SESSION_STATE || state == ZOO_AUTH_FAILED_STATE) self.ends_at_ = {};
     self.state_changed_.notify_all();
@@ -97,10 +142,21 @@ void ZooKeeperSession::on_event(_zhandle* handle, int type, int state, const cha
   if (self.changed_) self.changed_();
 }
 
+// A name can have no address or two, so the client's list can still be of even length. Skipping
+// one now and then lets it reach the other half.
 Result<void> ZooKeeperSession::await_connection() {
+  const Instant end = Instant::clock::now() + connection_wait(timeout_);
+  const auto decided = [this] { return connected_ || ends_at_ == Instant(); };
   std::unique_lock lock(mutex_);
-  state_changed_.wait_for(lock, connection_wait(timeout_),
-                          [this] { return connected_ || ends_at_ == Instant(); });
+  while (!state_changed_.wait_until(lock, Instant(std::min(end, next_skip_at_)), decided)) {
+    const Instant now = Instant::clock::now();
+    if (now >= end) break;
+    if (now < next_skip_at_) continue;
+    next_skip_at_ = now + timeout_ / kSkipsInTimeout;
+    lock.unlock();
+    zoo_cycle_next_server(handle_);
+    lock.lock();
+  }
   if (connected_) return {};
   return refuse(ends_at_ == Instant() ? "the session has expired" : "no server answers");
 }

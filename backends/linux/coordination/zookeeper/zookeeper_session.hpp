@@ -39,8 +39,9 @@ class ZooKeeperSession {
     bool for_all_readers = false;  // Otherwise only for the login, if there is one.
   };
 
+  // Waits until a server has granted it.
   [[nodiscard]] static Result<std::shared_ptr<ZooKeeperSession>> open(
-      const StoreAccess& access, std::function<void()> changed);
+      const StoreAccess& access, const std::function<void()>& changed);
   ~ZooKeeperSession();
   ZooKeeperSession(const ZooKeeperSession&) = delete;
   ZooKeeperSession& operator=(const ZooKeeperSession&) = delete;
@@ -65,6 +66,8 @@ class ZooKeeperSession {
   using Instant = std::chrono::steady_clock::time_point;
 
   ZooKeeperSession(const StoreAccess& access, std::function<void()> changed);
+  [[nodiscard]] Result<void> begin(const StoreUrl& url, std::size_t first_server);
+  [[nodiscard]] bool connects_within(std::chrono::nanoseconds time);
   static void on_event(_zhandle* handle, int type, int state, const char* path, void* session);
 
   const bool has_login_;
@@ -75,7 +78,8 @@ class ZooKeeperSession {
   mutable std::mutex mutex_;
   std::condition_variable state_changed_;
   bool connected_ = false;
-  Instant ends_at_;  // If it is not connected.
+  Instant ends_at_ = Instant::max();  // If it is not connected.
+  Instant next_skip_at_;              // See await_connection().
 };
 
 }  // namespace meseta
