@@ -179,7 +179,7 @@ void complete_registration(State& m, Slot slot, const RegisterAgent& message, co
   agent.accounted = true;
   schedule_agent(m, slot);
   if (!agent.watched) {
-    turn.out.watch(agent.node, m.options.agent_ping_interval, m.options.agent_pings_missed_max);
+    turn.out.watch(agent.node, m.options.agent_ping_interval, pings_until_silent(m.options));
   }
   agent.watched = true;
   turn.out.send(agent.session, AgentRegistered{agent.id, m.cluster});

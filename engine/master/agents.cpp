@@ -116,6 +116,7 @@ void enter(State& m, Slot slot, AgentState state) {
   m.agents_in_transition -= was_in_transition;
   m.agents_awaited += state == AgentState::Awaited;
   m.agents_awaited -= was_awaited;
+  count_reached(m, slot);
 }
 
 void disconnect_agent(State& m, Slot slot, const Turn& turn) {

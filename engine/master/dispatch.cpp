@@ -55,6 +55,8 @@ void on(State& m, const Alarm& alarm, const Turn& turn) {
       return election_overdue(m, turn);
     case AlarmKind::Agent:
       return agent_overdue(m, AgentId::from_word(alarm.owner), turn);
+    case AlarmKind::Doubt:
+      return doubt_due(m, AgentId::from_word(alarm.owner), turn);
     case AlarmKind::Framework:
       return framework_overdue(m, FrameworkId::from_word(alarm.owner), turn);
     case AlarmKind::Recovery:

@@ -17,7 +17,25 @@ void give_up(State& m, Slot slot, Time since, const Turn& turn) {
   if (!m.lost.limiter) return give_up_agent(m, slot, since, turn);
   agent.lost = ++m.lost.numbers;
   m.lost.queue.emplace(agent.lost, LostAgents::Lost{agent.id, since});
+  count_reached(m, slot);
   if (m.lost.queue.size() == 1) removal_due(m, turn);
+}
+
+// A single master would give the agent up at `due`. This one looks at the other agents at `look`.
+void doubt(State& m, Slot slot, Time since, Time due, Time look, const Turn& turn) {
+  if (m.options.handover_grace == Duration{}) return give_up(m, slot, since, turn);
+  const AgentRecord& agent = m.agents[slot];
+  if (agent.state == AgentState::Condemned || agent.lost != 0) return;
+  const Time until = due + m.options.handover_grace;
+  const auto earlier = m.lost.doubts.find(agent.id);
+  if (earlier != m.lost.doubts.end() && earlier->second.until <= until) return;
+  m.lost.doubts[agent.id] = {since, until};
+  count_reached(m, slot);
+  turn.arm(AlarmKind::Doubt, agent.id.word(), std::min(look, until));
+}
+
+void doubt_overdue(State& m, Slot slot, const Turn& turn) {
+  doubt(m, slot, turn.now - m.options.agent_reregister_timeout, turn.now, turn.now, turn);
 }
 
 bool too_many_missing(const State& m, std::size_t missing) {
@@ -32,9 +50,29 @@ bool too_many_missing(const State& m, std::size_t missing) {
 
 }  // namespace
 
+std::uint32_t agents_known(const State& m) {
+  return static_cast<std::uint32_t>(m.registry.agents().size() - m.registry.unreachable().size());
+}
+
+void count_reached(State& m, Slot slot) {
+  AgentRecord& agent = m.agents[slot];
+  m.lost.reached -= agent.reached;
+  agent.reached =
+      agent.state == AgentState::Registered && agent.lost == 0 && !m.lost.doubts.contains(agent.id);
+  m.lost.reached += agent.reached;
+}
+
+std::uint32_t pings_until_silent(const MasterOptions& options) {
+  const bool early = options.handover_grace > Duration{} && options.agent_pings_missed_max > 1;
+  return options.agent_pings_missed_max - (early ? 1 : 0);
+}
+
 void on(State& m, const PeerSilent& report, const Turn& turn) {
   const Slot* const found = m.agents.by_node.find(report.peer);
-  if (found != nullptr && m.agents[*found].watched) give_up(m, *found, report.since, turn);
+  if (found == nullptr || !m.agents[*found].watched) return;
+  const Time next_ping = turn.now + m.options.agent_ping_interval;
+  const bool early = pings_until_silent(m.options) < m.options.agent_pings_missed_max;
+  doubt(m, *found, report.since, early ? next_ping : turn.now, next_ping, turn);
 }
 
 void on(State& m, const PeerBack& report, const Turn& turn) {
@@ -49,7 +87,7 @@ void agent_overdue(State& m, AgentId id, const Turn& turn) {
   const Slot slot = m.agents.find(id);
   if (slot == kNoSlot) return;
   m.agents[slot].armed = false;
-  give_up(m, slot, turn.now - m.options.agent_reregister_timeout, turn);
+  doubt_overdue(m, slot, turn);
 }
 
 void election_overdue(State& m, const Turn& turn) {
@@ -64,14 +102,24 @@ void election_overdue(State& m, const Turn& turn) {
     ++m.stats.recoveries_given_up;
     return resign(m, turn);
   }
-  const Time since = turn.now - m.options.agent_reregister_timeout;
-  for (const Slot slot : missing) give_up(m, slot, since, turn);
+  for (const Slot slot : missing) doubt_overdue(m, slot, turn);
 }
 
 void stop_awaiting(State& m, const Turn& turn) {
   if (!m.election_armed || m.agents_awaited > 0) return;
   m.election_armed = false;
   turn.disarm(AlarmKind::Election, 0);
+}
+
+void doubt_due(State& m, AgentId id, const Turn& turn) {
+  const auto found = m.lost.doubts.find(id);
+  if (found == m.lost.doubts.end()) return;
+  const auto [since, until] = found->second;
+  if (turn.now < until && 2 * m.lost.reached < agents_known(m)) {
+    return turn.arm(AlarmKind::Doubt, id.word(), until);
+  }
+  m.lost.doubts.erase(found);
+  give_up(m, m.agents.find(id), since, turn);
 }
 
 void removal_due(State& m, const Turn& turn) {
@@ -88,6 +136,9 @@ void removal_due(State& m, const Turn& turn) {
 
 void spare(State& m, Slot slot, const Turn& turn) {
   const std::uint32_t lost = std::exchange(m.agents[slot].lost, 0);
+  const AgentId id = m.agents[slot].id;
+  if (m.lost.doubts.erase(id) > 0) turn.disarm(AlarmKind::Doubt, id.word());
+  count_reached(m, slot);
   if (lost == 0) return;
   m.lost.queue.erase(lost);
   if (m.lost.queue.empty()) turn.disarm(AlarmKind::LostAgent, 0);

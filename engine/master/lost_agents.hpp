@@ -6,12 +6,22 @@
 //
 // `agent_removal_interval` is the time between two removals, for all three cases together. If too
 // many agents are missing after an election, none is removed and the master resigns.
+//
+// With `handover_grace` an agent is in doubt before it enters the queue, and stays so for that time
+// if most agents are lost. Agents are pinged at different instants, so doubt begins one ping early:
+// when the first agent is due, the master knows of all that fell silent together with it.
 #pragma once
 
 #include "engine/event/reports.hpp"
 #include "engine/master/state.hpp"
 
 namespace meseta::master {
+
+[[nodiscard]] std::uint32_t agents_known(const State& m);
+// Updates LostAgents::reached after a change of the agent.
+void count_reached(State& m, Slot agent);
+// The number of missed pings at which the master wants PeerSilent.
+[[nodiscard]] std::uint32_t pings_until_silent(const MasterOptions& options);
 
 void on(State& m, const PeerSilent& report, const Turn& turn);
 void on(State& m, const PeerBack& report, const Turn& turn);
@@ -23,9 +33,11 @@ void election_overdue(State& m, const Turn& turn);
 // Cancels that timeout if all agents have reregistered.
 void stop_awaiting(State& m, const Turn& turn);
 
+// Called when the alarm of an agent in doubt fires.
+void doubt_due(State& m, AgentId id, const Turn& turn);
 // Called when the next agent in the queue is to be marked unreachable.
 void removal_due(State& m, const Turn& turn);
-// Removes the agent from the queue.
+// Removes the agent from the queue, and ends any doubt.
 void spare(State& m, Slot agent, const Turn& turn);
 
 }  // namespace meseta::master

@@ -4,6 +4,7 @@
 
 #include "engine/base/check.hpp"
 #include "engine/master/dispatch.hpp"
+#include "engine/master/lost_agents.hpp"
 #include "engine/master/prefetch.hpp"
 
 namespace meseta {
@@ -21,6 +22,7 @@ MasterOptions checked(MasterOptions options) {
   CHECK(options.quota_recovery_timeout >= Duration{});
   CHECK(options.quota_recovery_timeout <= days(365));
   CHECK(options.failover_timeout_max >= Duration{});
+  CHECK(options.handover_grace >= Duration{});
   return options;
 }
 
@@ -39,6 +41,8 @@ Result<void> Master::set_acls(Acls acls) {
   if (done) state_.options.acls = std::move(acls);
   return done;
 }
+
+std::uint32_t Master::agents_known() const { return master::agents_known(state_); }
 
 bool Master::holds_back(SessionId session, Time now) const {
   const master::Peer* const peer = state_.sessions.find(session);

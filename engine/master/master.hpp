@@ -64,6 +64,9 @@ class Master : public Component {
   [[nodiscard]] std::uint32_t agents_awaited() const { return state_.agents_awaited; }
   // The number of agents that wait for their turn to be marked unreachable.
   [[nodiscard]] std::size_t agents_lost() const { return state_.lost.queue.size(); }
+  // The agents that the registry has as reachable, and those that are connected and answer pings.
+  [[nodiscard]] std::uint32_t agents_known() const;
+  [[nodiscard]] std::uint32_t agents_reached() const { return state_.lost.reached; }
   [[nodiscard]] std::size_t offers() const { return state_.offers.size(); }
   [[nodiscard]] std::size_t inverse_offers() const { return state_.inverse_offers.size(); }
   [[nodiscard]] std::size_t tasks() const { return state_.tasks.size(); }

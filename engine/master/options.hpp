@@ -85,6 +85,10 @@ struct MasterOptions {
 
   // The descriptions of all tasks and executors of an agent, which it sends to each new master.
   std::uint64_t described_bytes_per_agent_max = 128U << 20U;
+
+  // While most agents are lost, each is marked unreachable this much later, so that a standby can
+  // take over first (handover.hpp). The session timeout, or 0 for a single master.
+  Duration handover_grace = {};
 };
 
 }  // namespace meseta

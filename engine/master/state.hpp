@@ -50,6 +50,7 @@ enum class AlarmKind : std::uint32_t {
   Recovery,   // The pause for quota recovery times out.
   Calls,      // The next queued call is due.
   LostAgent,  // The next lost agent is to be marked unreachable.
+  Doubt,      // An agent in doubt may be lost now. The owner is its id.
   Removal [[deprecated("use LostAgent")]] = LostAgent
 };
 
@@ -102,7 +103,6 @@ struct State {
   bool leading = false;
   Epoch epoch;                // The epoch of this master's latest election.
   std::uint64_t tickets = 0;  // The number of records that this process has written.
-
   Authorizer authorizer;
 
   // Everything below is reset by an election.

@@ -56,6 +56,7 @@ struct AgentRecord {
   List operations;                    // Linked by OperationRecord::of_agent.
   Unavailability unavailability;      // The planned downtime, if it is `accounted`.
   std::uint64_t described_bytes = 0;  // Of its tasks and executors.
+  bool reached = false;               // It counts in LostAgents::reached.
 
   // Whether the state of its tasks is unknown but will be known soon, so none should be reported.
   [[nodiscard]] bool in_transition() const {

@@ -20,6 +20,13 @@ struct LostAgents {
   std::optional<RateLimiter> limiter;   // If absent, there is no delay between two agents.
   std::map<std::uint32_t, Lost> queue;  // By AgentRecord::lost.
   std::uint32_t numbers = 0;            // The last number used in the queue.
+
+  struct Doubt {
+    Time since;
+    Time until;  // Then it enters the queue, even if most agents are lost.
+  };
+  std::map<AgentId, Doubt> doubts;  // Only with MasterOptions::handover_grace.
+  std::uint32_t reached = 0;  // The registered agents that are neither in doubt nor in the queue.
 };
 
 }  // namespace meseta

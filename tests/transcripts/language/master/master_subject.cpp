@@ -148,6 +148,8 @@ std::string MasterSubject::alarm(std::uint32_t kind, std::uint64_t owner) {
       return "election";
     case master::AlarmKind::Agent:
       return "agent " + names_.of(AgentId::from_word(owner));
+    case master::AlarmKind::Doubt:
+      return "doubt " + names_.of(AgentId::from_word(owner));
     case master::AlarmKind::Framework:
       return "framework " + names_.of(FrameworkId::from_word(owner));
     case master::AlarmKind::LostAgent:
