@@ -72,6 +72,8 @@ function(meseta_install_programs)
   if(TARGET cli_linux)
     list(APPEND scripts System)
     install(FILES packaging/systemd/users.conf DESTINATION lib/sysusers.d RENAME meseta.conf ${ARGN})
+    # The manual has them too, but small systems leave all documentation out.
+    install(DIRECTORY packaging/monitoring DESTINATION "${CMAKE_INSTALL_DATADIR}/meseta" ${ARGN})
   endif()
   # These files depend on the prefix, which is known only when they are installed (cmake --install --prefix).
   # They are written in a folder for each destination, so that installations can run at the same time.

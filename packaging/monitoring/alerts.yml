@@ -16,14 +16,54 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "Several masters are leaders"
-          description: "Check that all masters use the same work folder."
+          description: "Check that all masters use the same --store, or the same work folder."
 
       - alert: MesetaLeaderChangesOften
         expr: sum(changes(meseta_master_elected[15m])) > 4
         labels: {severity: warning}
         annotations:
           summary: "The leader changes often"
-          description: "Check the file system of the work folder."
+          description: "Check ZooKeeper or etcd, or the file system of the work folder."
+
+      - alert: MesetaLeaderUnknown
+        expr: meseta_master_leader_known == 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} knows no leader"
+          description: "It cannot redirect clients. Its page /readyz says why."
+
+      - alert: MesetaStoreUnavailable
+        expr: meseta_master_store_available == 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} cannot use ZooKeeper or etcd"
+          description: "It cannot lead. Look for store_unavailable in its log."
+
+      # In its last 14 days, or in the last quarter of a shorter life.
+      - alert: MesetaCertificateExpiresSoon
+        expr: 0 < meseta_certificate_end_timestamp_seconds - time() < clamp_max((meseta_certificate_end_timestamp_seconds - meseta_certificate_start_timestamp_seconds) / 4, 14 * 86400)
+        labels: {severity: warning}
+        annotations:
+          summary: "The certificate ({{ $labels.files }}) of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}"
+          description: "Replace its files. The process reads them by itself."
+
+      # Prometheus cannot connect to such a process, so the rule uses the last value that it got.
+      - alert: MesetaCertificateExpired
+        expr: last_over_time(meseta_certificate_end_timestamp_seconds[1d]) <= time() and on (job, instance) up
+        labels: {severity: critical}
+        annotations:
+          summary: "The certificate ({{ $labels.files }}) of {{ $labels.instance }} has expired"
+          description: "New connections fail. Replace its files."
+
+      - alert: MesetaReloadFailed
+        expr: meseta_reload_failed == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} cannot use its new files ({{ $labels.files }})"
+          description: "The former ones are in force, and a restart can fail. Look for reload_failed in its log."
 
       - alert: MesetaProcessDown
         expr: up{job=~"meseta-(master|agent)"} == 0
@@ -117,4 +157,4 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Writes of the registry take more than half a second"
-          description: "Check the disk of the work folder."
+          description: "Check ZooKeeper or etcd, or the disk of the work folder."

@@ -19,14 +19,25 @@ sys.path.insert(0, os.path.dirname(__file__))
 import tools
 from busy_cluster import ODD, BusyCluster, get
 from cluster import Daemon, free_port, started, wait_until
+from renewal_case import RenewalCase, curl, tls_flags
 from two_computers import need
 
 MONITORING = pathlib.Path("packaging/monitoring")
+SECURITY_METRIC = re.compile(r"meseta_((?:certificate|reload)\w+)")
+START, END = "meseta_certificate_start_timestamp_seconds", "meseta_certificate_end_timestamp_seconds"
 # For each alert the series with which it fires within an hour: a first value, and what is added each minute.
 TROUBLE = {
     "NoLeader": {"meseta_master_elected": "0+0x60"},
     "SeveralLeaders": {'meseta_master_elected{instance="b"}': "1+0x60"},
     "LeaderChangesOften": {"meseta_master_elected": "1 0 " * 30 + "1"},
+    "LeaderUnknown": {"meseta_master_leader_known": "0+0x60"},
+    "StoreUnavailable": {"meseta_master_store_available": "0+0x60"},
+    "CertificateExpiresSoon": {START: "-8000000+0x60", END: "1000000+0x60",
+                               START + '{instance="short-lived"}': "0+0x60", END + '{instance="short-lived"}': "86400+0x60",
+                               START + '{instance="long-lived"}': "-30000000+0x60", END + '{instance="long-lived"}': "1300000+0x60"},
+    "CertificateExpired": {END: "600+0x10 stale", "up": "1+0x10 0+0x50", END + '{instance="removed"}': "600+0x5 stale",
+                           END + '{files="renewed"}': "600+0x20 9000000+0x40"},
+    "ReloadFailed": {"meseta_reload_failed": "1+0x60"},
     "ProcessDown": {'up{job="meseta-agent"}': "0+0x60"},
     "AgentDegraded": {"meseta_agent_degraded": "1+0x60"},
     "VolumesNotReady": {'meseta_agent_volumes{state="missing"}': "1+0x60"},
@@ -91,8 +102,9 @@ class Monitoring(unittest.TestCase):
         panels = json.loads((MONITORING / "dashboard.json").read_text())["panels"]
         targets = [target for panel in panels for target in panel["targets"]]
         queries = [target["expr"].replace("$__rate_interval", "5m") for target in targets]
-        # Without its condition each rule has a result.
-        queries += [re.sub(r"^absent| (==|>) [\d.]+$", "", rule["query"]) for rule in prometheus.rules()]
+        # Without its condition each rule has a result. This cluster has no certificates.
+        queries += [re.sub(r"^absent| (==|>) [\d.]+$", "", rule["query"]) for rule in prometheus.rules()
+                    if not SECURITY_METRIC.search(rule["query"])]
         for query in queries:
             with self.subTest(query):  # traffic_test.py has containers with networks.
                 wait_until(lambda query=query: prometheus.query(query) or "container_network_bytes_total" in query, 10)
@@ -126,6 +138,17 @@ class Monitoring(unittest.TestCase):
         with tempfile.NamedTemporaryFile("w") as file:
             print(json.dumps({"rule_files": [str(rules)], "tests": tests}), file=file, flush=True)
             promtool("test", "rules", file.name)
+
+
+class Certificates(RenewalCase):
+    def test_a_daemon_with_tls_has_the_metrics_of_rules_and_manual(self) -> None:
+        master = self.daemon("master", *tls_flags(self.authority.issue("node")))
+        page = curl(master, "/metrics", "--cacert", str(self.authority.file))
+        promtool("check", "metrics", page=page.encode())
+        names = set(SECURITY_METRIC.findall(page))
+        self.assertLessEqual(set(SECURITY_METRIC.findall((MONITORING / "alerts.yml").read_text())), names)
+        manual = pathlib.Path("docs/operators/metrics.md").read_text(encoding="utf-8")
+        self.assertEqual([name for name in names if f"`{name}`" not in manual], [])
 
 
 if __name__ == "__main__":

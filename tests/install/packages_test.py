@@ -18,7 +18,7 @@ from commands import make_packages, require_program, run
 BUILD = Path(sys.argv[1]).resolve()
 # Where each package has files below /usr, except those about the package itself.
 FOLDERS = {"meseta": r"bin|lib/(systemd/system|sysusers.d|meseta/mesos)|"
-                     r"share/(man/man1|bash-completion/completions|zsh/vendor-completions|doc/meseta/.+|meseta/scenarios(/\w+)?)",
+                     r"share/(man/man1|bash-completion/completions|zsh/vendor-completions|doc/meseta/.+|meseta/monitoring|meseta/scenarios(/\w+)?)",
            "meseta-modules": r"lib/meseta/modules|share/meseta/policies",
            "meseta-dev": r"include/meseta/.*|lib/meseta|lib/cmake/meseta"}
 SETTINGS = {"etc/meseta/master.yaml", "etc/meseta/agent.yaml", "etc/meseta/up.yaml", "etc/logrotate.d/meseta"}
@@ -77,6 +77,9 @@ class Packages(unittest.TestCase):
         for name, folders in FOLDERS.items():
             others = {file for file in files(self.scratch / name) if not re.fullmatch(f"usr/({folders})/[^/]+", file)}
             self.assertEqual(others, about(name) | (SETTINGS | FIRST_PAGES if name == "meseta" else set()))
+
+    def test_the_alert_rules_are_not_only_in_the_manual(self) -> None:
+        self.assertIn("usr/share/meseta/monitoring/alerts.yml", files(self.scratch / "meseta"))
 
     def test_dpkg_keeps_edits_of_each_file_in_etc(self) -> None:
         self.assertEqual(set(run("dpkg-deb", "--info", self.packages["meseta"], "conffiles").split()), {f"/{file}" for file in SETTINGS})

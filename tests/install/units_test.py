@@ -8,7 +8,9 @@ Installs the program into the folder SCRATCH.
 
 import configparser
 import os
+import shlex
 import shutil
+import signal
 import subprocess
 import sys
 import unittest
@@ -39,6 +41,13 @@ class Units(unittest.TestCase):
             program, command, *_ = self.service(name)["ExecStart"].split()
             self.assertEqual((program, command), (f"{self.prefix}/bin/meseta", name))
             self.assertTrue(os.access(program, os.X_OK))
+
+    def test_a_reload_sends_sighup_to_the_main_process(self) -> None:
+        for name in ("master", "agent", "up"):
+            with subprocess.Popen(["env", "--default-signal=HUP", "sh", "-c", "echo; exec sleep 60"], stdout=subprocess.PIPE) as main:
+                assert main.stdout and main.stdout.readline()
+                subprocess.run(shlex.split(self.service(name)["ExecReload"].replace("${MAINPID}", str(main.pid))), check=True)
+            self.assertEqual(main.returncode, -signal.SIGHUP)
 
     def test_the_settings_of_a_private_installation_are_in_its_folder(self):
         self.assertEqual(sorted(os.listdir(f"{self.prefix}/etc/meseta")), ["agent.yaml", "master.yaml", "up.yaml"])
