@@ -26,6 +26,8 @@ constexpr std::size_t kOtherBodyMax = 64U << 10U;  // Bytes. Only calls of the v
 MasterOptions policy_of(const DaemonOptions& options) {
   MasterOptions policy = options.policy;
   policy.text_matchers = std::make_shared<Re2Matchers>(options.regexes);
+  if (options.standby) policy.handover_grace = options.leader_timeout;
+  if (!options.store.url.servers.empty()) policy.handover_grace = options.store.session_timeout;
   return policy;
 }
 

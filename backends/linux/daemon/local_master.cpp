@@ -106,7 +106,8 @@ Result<void> LocalMaster::run(std::function<void(Epoch)> elected) {
            },
        .deposed = [this] { step_down(); },
        .leader_is = [this](const std::string& address) { candidate_->set_leader(address); },
-       .prepare = [this](const Election::Mandate& mandate) { return prepare(mandate); }});
+       .prepare = [this](const Election::Mandate& mandate) { return prepare(mandate); },
+       .defers = [this] { return candidate_->defers(); }});
 }
 
 std::function<void()> LocalMaster::prepare(const Election::Mandate& mandate) {

@@ -1,9 +1,10 @@
 // AgentKnocks is how a standby knows which agents it reaches: those that ask it for the leader.
 //
 // Agents make the connections, so no other direction matters. They ask each second while no leader
-// answers them, and not at other times.
+// answers them. One that asks only for a moment has found its leader, and does not count.
 #pragma once
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <functional>
@@ -19,16 +20,27 @@ class AgentKnocks {
   static constexpr std::size_t kAgentsMax = 200'000;
 
   void add(const std::string& process, Time now) {
-    if (latest_.size() < kAgentsMax) latest_[std::hash<std::string>()(process)] = now;
+    if (knocks_.size() == kAgentsMax) return;
+    knocks_.try_emplace(std::hash<std::string>()(process), Knocks{.first = now})
+        .first->second.latest = now;
   }
   // Forgets the others.
   [[nodiscard]] std::uint32_t count_since(Time since) {
-    std::erase_if(latest_, [&](const auto& knock) { return knock.second < since; });
-    return static_cast<std::uint32_t>(latest_.size());
+    std::erase_if(knocks_, [&](const auto& agent) { return agent.second.latest < since; });
+    return static_cast<std::uint32_t>(
+        std::count_if(knocks_.begin(), knocks_.end(), [](const auto& agent) {
+          return agent.second.latest - agent.second.first >= milliseconds(500);
+        }));
   }
 
  private:
-  std::map<std::size_t, Time> latest_;  // By a hash, as the caller chooses the length of the name.
+  struct Knocks {
+    Time first;
+    Time latest;
+  };
+
+  std::map<std::size_t, Knocks>
+      knocks_;  // By a hash, as the caller chooses the length of the name.
 };
 
 }  // namespace meseta

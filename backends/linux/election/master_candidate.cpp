@@ -13,6 +13,13 @@ namespace {
 constexpr Duration kReviewInterval = milliseconds(100);
 constexpr Duration kKnockLifeMin = milliseconds(1'500);  // Agents knock each second.
 constexpr Duration kKnockLifeMax = seconds(6);
+constexpr std::int64_t kDeferredTimeoutsMax = 4;
+
+MasterFitness fitness_in(const CandidateReport& report) {
+  return {.can_write = report.can_write,
+          .certificate_ended = report.certificate_ended,
+          .agents = report.reached};
+}
 
 }  // namespace
 
@@ -49,7 +56,40 @@ void MasterCandidate::review() {
   if (!election_.holds()) election_.resign();
   agents_asking_ = knocks_.count_since(
       lease_clock() - std::clamp(options_.timeout / 2, kKnockLifeMin, kKnockLifeMax));
-  election_.report(own());
+  const CandidateReport report = own();
+  election_.report(report);
+  if (!leader().empty()) defers_since_.reset();
+  if (report.leads) consider_handover(report);
+}
+
+std::vector<MasterFitness> MasterCandidate::standbys() const {
+  std::vector<MasterFitness> found;
+  for (const CandidateReport& report : election_.others()) {
+    if (report.current && !report.leads) found.push_back(fitness_in(report));
+  }
+  return found;
+}
+
+void MasterCandidate::consider_handover(const CandidateReport& own) {
+  const Time now = lease_clock();
+  if (std::exchange(epoch_, master_.epoch()) != master_.epoch()) handover_.elected(now);
+  MasterFitness fitness = fitness_in(own);
+  fitness.agents = master_.agents_reached();
+  auto reason = handover_.decide(fitness, master_.agents_known(), standbys(), now);
+  // There no write follows a failed one before the next claim, so even a lone master begins anew.
+  if (options_.remote_store && writes_->has_failed()) reason = Handover::Reason::CannotWrite;
+  if (!reason) return;
+  const std::string why =
+      std::string(describe(*reason)) + (own.can_write ? "" : ": " + own.obstacle);
+  log_.write(LogLevel::Warning, "handing_over", {{"why", why}});
+  election_.resign();
+}
+
+// Not for ever, as the other one may never get to lead.
+bool MasterCandidate::defers() {
+  if (!Handover::defers(fitness_in(own()), standbys())) return false;
+  if (!defers_since_) defers_since_ = lease_clock();
+  return lease_clock() - *defers_since_ < options_.timeout * kDeferredTimeoutsMax;
 }
 
 std::string MasterCandidate::leader() const {

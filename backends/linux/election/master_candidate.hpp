@@ -3,7 +3,9 @@
 #pragma once
 
 #include <memory>
+#include <optional>
 #include <string>
+#include <vector>
 
 #include "backends/linux/election/agent_knocks.hpp"
 #include "backends/linux/election/election.hpp"
@@ -12,6 +14,7 @@
 #include "backends/linux/net/http_message.hpp"
 #include "backends/linux/net/tls.hpp"
 #include "backends/linux/reactor/reactor.hpp"
+#include "engine/master/handover.hpp"
 #include "engine/master/master.hpp"
 
 namespace meseta {
@@ -44,14 +47,19 @@ class MasterCandidate {
 
  private:
   void review();
+  void consider_handover(const CandidateReport& own);
+  [[nodiscard]] std::vector<MasterFitness> standbys() const;
   [[nodiscard]] CandidateReport own() const;
 
   Reactor& reactor_;
-  [[maybe_unused]] EventLog& log_;
+  EventLog& log_;
   const Master& master_;
   Election& election_;
   Options options_;
   std::shared_ptr<WriteWatch> writes_;
+  Handover handover_{options_.timeout};
+  Epoch epoch_;  // The latest of which handover_ knows.
+  std::optional<Time> defers_since_;
   AgentKnocks knocks_;
   std::uint32_t agents_asking_ = 0;
   std::string other_;

@@ -77,6 +77,11 @@ void WriteWatch::failed(const std::string& why) {
   doubt_ = std::min(doubt_ * kDoubtGrowth, timeout_ * kDoubtTimeoutsMax);
 }
 
+bool WriteWatch::has_failed() const {
+  const std::lock_guard guard(mutex_);
+  return lease_clock() < doubted_until_;
+}
+
 std::string WriteWatch::trouble() const {
   const std::lock_guard guard(mutex_);
   const Time now = lease_clock();

@@ -27,6 +27,7 @@ class WriteWatch : public std::enable_shared_from_this<WriteWatch> {
   [[nodiscard]] Result<void> watch(const std::function<Result<void>()>& write);
   void failed(const std::string& why);
 
+  [[nodiscard]] bool has_failed() const;      // Lately, and after the latest claim.
   [[nodiscard]] std::string trouble() const;  // Empty: it can write.
 
  private:
