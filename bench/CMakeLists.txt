@@ -13,6 +13,12 @@ get_property(libraries GLOBAL PROPERTY meseta_libraries)
 list(REMOVE_ITEM libraries cli)
 meseta_benches(EXCEPT allocator ${left_out} DEPS ${libraries})
 
+if(TARGET tiny_daemon AND MESETA_WITH_ZOOKEEPER AND MESETA_WITH_ETCD)
+  add_test(NAME bench.stores COMMAND python3 bench/stores.py --tiny --load $<TARGET_FILE:tiny_daemon> WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
+  set_tests_properties(bench.stores PROPERTIES LABELS bench TIMEOUT 300 PROCESSORS 2 SKIP_REGULAR_EXPRESSION "^skipped: "
+                       ENVIRONMENT "MESETA=$<TARGET_FILE:meseta>")
+endif()
+
 meseta_find(missing libssl-dev CMAKE OpenSSL 3)
 if(missing)
   message(STATUS "Benchmark of the allocator: not built (missing ${missing})")

@@ -27,6 +27,10 @@
 // Launches tasks through the master at this port of 127.0.0.1, on remote agents without processes.
 // It prints a line when the agents have registered, and one at the end. See bench/saturation.py.
 //
+//     daemon --fill PLACE [--agents N]
+//
+// Admits agents to the registry in a store or a work folder. See bench/stores.py.
+//
 //     daemon --tiny      all with small numbers
 #include <sched.h>
 
@@ -45,6 +49,7 @@
 #include "backends/linux/os/machine.hpp"
 #include "bench/daemon/child.hpp"
 #include "bench/daemon/far_agents.hpp"
+#include "bench/daemon/full_registry.hpp"
 #include "bench/daemon/idle_frameworks.hpp"
 #include "bench/daemon/idle_launcher.hpp"
 #include "bench/daemon/launch_probe.hpp"
@@ -71,6 +76,7 @@ struct Options {
   bool gzip = false;
   std::uint32_t rounds = 3;
   std::uint16_t port = 0;
+  std::string fill;
 };
 
 class WorkFolder {
@@ -272,6 +278,8 @@ Options parse(int argc, char** argv) {
       options.gzip = true;
     } else if (name == "--idle") {
       options.idle = true;
+    } else if (name == "--fill" && i + 1 < argc) {
+      options.fill = argv[++i];
     } else {
       CHECK(i + 1 < argc);
       const std::uint32_t value = number(argv[++i]);
@@ -294,6 +302,10 @@ Options parse(int argc, char** argv) {
 
 int main(int argc, char** argv) {
   auto options = meseta::bench::parse(argc, argv);
+  if (!options.fill.empty()) {
+    meseta::bench::fill_registry(options.fill, options.agents.value_or(50'000));
+    return 0;
+  }
   if (options.port != 0) {
     meseta::bench::load_master(options);
     return 0;
