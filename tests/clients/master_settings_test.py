@@ -58,7 +58,7 @@ class Settings(unittest.TestCase):
             before = api.page(path)
             self.assertEqual((api.send("PUT", path, value).status, api.page(path)), (400, before), value)
 
-    def test_edited_acls_replace_the_saved_ones_and_damaged_ones_stop_the_master(self) -> None:
+    def test_edited_acls_replace_the_saved_ones_and_only_a_damaged_file_without_a_registry_stops_the_master(self) -> None:
         master = started(self, Daemon("master", *ADMIN))
         api = MasterClient(master, "admin")
         self.put(api, "/acls", NO_TASKS)
@@ -66,6 +66,12 @@ class Settings(unittest.TestCase):
         saved = pathlib.Path(master.folder.name, "acls.saved")
         text = saved.read_bytes()
         saved.write_bytes(text[:-5])
+        master.start()
+        self.assertEqual((api.page("/acls"), saved.read_bytes()), (NO_TASKS, text))
+        master.stop()
+        saved.write_bytes(text[:-5])
+        for file in saved.parent.glob("registry.db*"):
+            file.unlink()
         self.assertIn("remove the file", meseta(*master.command[1:], "--port", str(free_port())).stderr)
         saved.write_bytes(text)
         master.command += ["--acls", json.dumps({"permissive": False})]

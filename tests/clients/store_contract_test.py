@@ -18,13 +18,13 @@ class Contract(unittest.TestCase):
         self.assertRegex(ran.stdout, r"PASSED  \] [1-9]")
 
     def test_in_a_folder(self) -> None:
-        self.holds("RegistryContract.*")
+        self.holds("RegistryContract.*:EmptyStore.*:FolderStore.*")
 
     def test_in_zookeeper(self) -> None:
-        self.holds("*", STORE_URL=started(self, ZooKeeper()).new_url("user:password"))
+        self.holds("-FolderStore.*", STORE_URL=started(self, ZooKeeper()).new_url("user:password"))
 
     def test_in_etcd(self) -> None:
-        self.holds("*", STORE_URL=started(self, Etcd()).new_url())
+        self.holds("-FolderStore.*", STORE_URL=started(self, Etcd()).new_url())
 
 
 if __name__ == "__main__":

@@ -31,11 +31,14 @@ class StoreFixture : public testing::Test {
   }
 
   // As another process would open it.
-  [[nodiscard]] std::shared_ptr<RegistryStore> registry() const {
+  [[nodiscard]] std::shared_ptr<RegistryStore> registry(
+      std::uint32_t growth_bytes_min = 1U << 20U) const {
     if (access_.url.servers.empty()) {
-      return std::make_shared<FolderRegistry>(FolderRegistry::Options{.folder = folder_.path()});
+      return std::make_shared<FolderRegistry>(
+          FolderRegistry::Options{.folder = folder_.path(), .growth_bytes_min = growth_bytes_min});
     }
-    return std::make_shared<RemoteRegistry>(client(), RemoteRegistry::Options{});
+    return std::make_shared<RemoteRegistry>(
+        client(), RemoteRegistry::Options{.growth_bytes_min = growth_bytes_min});
   }
 
   // One record, which gives a role a weight.
@@ -43,6 +46,7 @@ class StoreFixture : public testing::Test {
     return {RecordLog::encoded(WeightsUpdated{{{Text(role), milli}}})};
   }
 
+  using Changes = std::vector<EntryChange>;
   using Weights = std::map<std::string, std::int64_t>;
   static Weights weights_in(const Result<RegistryContent>& content) {
     if (!content) return {{content.error().message, 0}};
@@ -55,8 +59,9 @@ class StoreFixture : public testing::Test {
     return weights;
   }
 
- private:
   TempFolder folder_;
+
+ private:
   StoreAccess access_{.session_timeout = seconds(60)};
 };
 

@@ -90,6 +90,7 @@ MasterStatus LocalMaster::status() const {
   return {.why_no_leader = candidate_->why_no_leader(),
           .knows_leader = !candidate_->leader().empty(),
           .registry_read = registry_read_,
+          .registry_bytes = settings_.registry_bytes(),
           .subscribers = operators_.subscribers(),
           .reaches_store = election_.reaches_store()};
 }

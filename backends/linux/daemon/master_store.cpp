@@ -26,9 +26,12 @@ class MasterInFolder final : public MasterStore {
     return std::make_shared<FolderRegistry>(FolderRegistry::Options{
         .folder = options_.work,
         .replaced = mandate.replaced,
+        .next_lock = leader_lock_path(options_.work, mandate.replaced + 1),
         .log = {.alone = options_.standby,
                 .convert = !options_.standby || options_.upgrade_registry,
-                .reserve_bytes = static_cast<std::uint64_t>(options_.disk_reserve_bytes)}});
+                .reserve_bytes = static_cast<std::uint64_t>(options_.disk_reserve_bytes)},
+        .limits = {.removed_frameworks_max = options_.policy.completed_frameworks_max,
+                   .gone_agents_max = options_.policy.gone_agents_max}});
   }
 
   // In the background, so that agents and frameworks do not wait for the disk once more.

@@ -3,8 +3,6 @@
 #include <algorithm>
 #include <variant>
 
-#include "backends/linux/store/record_log.hpp"
-
 namespace meseta {
 
 namespace {
@@ -125,11 +123,6 @@ void MasterCounters::time_runs(const Handled& what, std::span<const Want> wants)
 void MasterCounters::time_registry(const Handled& what, std::span<const Want> wants) {
   if (!master_.leading()) {
     storing_.clear();
-    registry_bytes_ = 0;
-  } else if (what.event.body.is<Elected>()) {
-    for (const Record& record : what.event.as<Elected>().records) {
-      registry_bytes_ += RecordLog::encoded(record).size();
-    }
   } else if (what.event.body.is<Stored>()) {
     while (!storing_.empty() && storing_.front().first <= what.event.as<Stored>().ticket) {
       stores_.add(what.now - storing_.front().second);
@@ -139,7 +132,6 @@ void MasterCounters::time_registry(const Handled& what, std::span<const Want> wa
   for (const Want& want : wants) {
     if (want.verb != Want::Verb::Persist) continue;
     storing_.emplace_back(want.owner, what.now);
-    registry_bytes_ += RecordLog::encoded(*want.record).size();
   }
 }
 
@@ -168,9 +160,6 @@ void MasterCounters::write(MetricWriter& out) const {
   out.add({"registrar/queued_operations", "registry_pending_records",
            "Records that are not durable yet."},
           {}, storing_.size());
-  out.add({"registrar/registry_size_bytes", "registry_size_bytes",
-           "Size of all records of the registry."},
-          {}, registry_bytes_);
 }
 
 void MasterCounters::write_messages(MetricWriter& out) const {

@@ -70,7 +70,6 @@ class MasterCounters final : public Observer {
   Timings run_delays_;
   std::deque<std::pair<std::uint64_t, Time>> storing_;  // Tickets, and since when.
   Timings stores_;
-  std::uint64_t registry_bytes_ = 0;
 };
 
 }  // namespace meseta

@@ -192,6 +192,9 @@ void MasterMetrics::write(MetricWriter& out) const {
           {}, pages_shared);
   write_allocator_metrics(master, common.lasting.total, out);
   counters.write(out);
+  out.add({"registrar/registry_size_bytes", "registry_size_bytes",
+           "Size of all records of the registry."},
+          {}, registry_bytes);
   out.add({"registrar/state_fetch_ms", "registry_read_seconds",
            "Time to read the registry at the latest election."},
           {}, registry_read, milliseconds(1));

@@ -14,7 +14,8 @@ struct MasterMetrics {
   const Master& master;
   const MasterCounters& counters;
   Duration uptime;
-  Duration registry_read;               // How long it took at the latest election.
+  Duration registry_read;  // How long it took at the latest election.
+  std::uint64_t registry_bytes = 0;
   std::uint64_t subscribers = 0;        // Of the operator API's events.
   std::uint64_t pages_shared = 0;       // Requests that got the answer to an earlier one.
   std::uint64_t tasks_unreachable = 0;  // The master itself does not keep them.

@@ -15,8 +15,9 @@ namespace meseta {
 // What the engine does not know of its master.
 struct MasterStatus {
   std::string why_no_leader;
-  bool knows_leader = false;      // It is the leader, or can redirect clients to the leader.
-  Duration registry_read;         // How long it took at the latest election.
+  bool knows_leader = false;  // It is the leader, or can redirect clients to the leader.
+  Duration registry_read;     // How long it took at the latest election.
+  std::uint64_t registry_bytes = 0;
   std::uint64_t subscribers = 0;  // Of the operator API's events.
   bool reaches_store = true;      // ZooKeeper or etcd.
 };

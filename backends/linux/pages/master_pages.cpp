@@ -43,6 +43,7 @@ std::optional<HttpResponse> MasterPages::get(std::string_view path, const HttpRe
                          .counters = counters_,
                          .uptime = clock_.now() - since_,
                          .registry_read = status.registry_read,
+                         .registry_bytes = status.registry_bytes,
                          .subscribers = status.subscribers,
                          .pages_shared = shared_.joined(),
                          .tasks_unreachable = chronicle_.removed().in_state_unreachable(),

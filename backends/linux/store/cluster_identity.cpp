@@ -70,4 +70,10 @@ Result<ClusterIdentity> next_identity(const ClusterIdentity& stored, bool empty,
   return identity;
 }
 
+std::string moved_registry_text(const std::string& to) {
+  return "the registry has moved to " + to + "; start the master with that " +
+         (to.starts_with('/') ? "--work-dir" : "--store") +
+         ", or move it back with `meseta registry copy`";
+}
+
 }  // namespace meseta

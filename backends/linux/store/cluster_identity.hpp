@@ -41,4 +41,7 @@ struct Claimant {
                                                     const Claimant& claimant,
                                                     const std::string& place);
 
+// Why no master may use a registry that has moved to that place.
+[[nodiscard]] std::string moved_registry_text(const std::string& to);
+
 }  // namespace meseta

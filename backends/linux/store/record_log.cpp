@@ -5,6 +5,7 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <charconv>
 #include <filesystem>
 #include <system_error>
 #include <utility>
@@ -209,7 +210,7 @@ Result<void> RecordLog::convert(std::uint32_t encoding) {
   const auto records = read(encoding);
   TRY(records);
   return change([&]() -> Result<void> {
-    TRY(overwrite(*records));
+    TRY(overwrite(*records, encoding_));
     return execute(marks(encoding_));
   });
 }
@@ -268,15 +269,18 @@ Result<void> RecordLog::insert(std::span<const std::string> records) {
   return {};
 }
 
+Result<void> RecordLog::check_epoch(Epoch epoch) const {
+  const auto newest = number("SELECT value FROM counter WHERE name = 'epoch'");
+  TRY(newest);
+  if (*newest == epoch.value) return {};
+  return refuse("epoch " + std::to_string(epoch.value) + " has ended: the latest is " +
+                std::to_string(*newest));
+}
+
 Result<void> RecordLog::append(std::span<const std::string> records, Epoch epoch) {
   const std::lock_guard lock(mutex_);
   const auto appended = change([&]() -> Result<void> {
-    const auto newest = number("SELECT value FROM counter WHERE name = 'epoch'");
-    if (!newest) return refuse(newest.error().message);
-    if (*newest != epoch.value) {
-      return refuse("epoch " + std::to_string(epoch.value) + " has ended: the latest is " +
-                    std::to_string(*newest));
-    }
+    TRY(check_epoch(epoch));
     return insert(records);
   });
   TRY(appended);
@@ -304,16 +308,17 @@ Result<std::vector<Record>> RecordLog::compact() {
   std::vector<Ref<Record>> all;
   for (Record& record : *records) all.push_back(make_ref(std::move(record)));
   std::vector<Record> kept = options_.compact(all);
-  if (kept.size() < all.size()) static_cast<void>(change([&] { return overwrite(kept); }));
+  if (kept.size() < all.size())
+    static_cast<void>(change([&] { return overwrite(kept, encoding_); }));
   kept_bytes_ =
       static_cast<std::size_t>(number("SELECT sum(length(bytes)) FROM record").value_or(0));
   return kept;
 }
 
-Result<void> RecordLog::overwrite(std::span<const Record> records) {
+Result<void> RecordLog::overwrite(std::span<const Record> records, std::uint32_t encoding) {
   TRY(run("DELETE FROM record"));
   std::vector<std::string> bytes;
-  for (const Record& record : records) bytes.push_back(encoded(record, encoding_));
+  for (const Record& record : records) bytes.push_back(encoded(record, encoding));
   return insert(bytes);
 }
 
@@ -326,17 +331,96 @@ Result<Epoch> RecordLog::raise_epoch(Epoch at_least) {
   return Epoch{static_cast<std::uint32_t>(*epoch)};
 }
 
-Result<ClusterId> RecordLog::cluster() const {
-  const std::lock_guard lock(mutex_);
-  const auto id = number("SELECT coalesce(max(value), 0) FROM counter WHERE name = 'cluster'");
-  TRY(id);
-  return ClusterId{static_cast<std::uint32_t>(*id)};
+Result<void> RecordLog::write(const EntryChange& entry) {
+  TRY(run("CREATE TABLE IF NOT EXISTS entry(name BLOB PRIMARY KEY, value BLOB)"));
+  const Statement writing = statement(entry.value ? "INSERT OR REPLACE INTO entry VALUES(?, ?)"
+                                                  : "DELETE FROM entry WHERE name = ?");
+  const auto bind = [&](int place, const std::string& bytes) {
+    return sqlite3_bind_blob64(writing.get(), place, bytes.data(), bytes.size(), SQLITE_STATIC) ==
+           SQLITE_OK;
+  };
+  const bool bound = writing && bind(1, entry.name) && (!entry.value || bind(2, *entry.value));
+  if (!bound || sqlite3_step(writing.get()) != SQLITE_DONE) return refuse(last_error());
+  return {};
 }
 
-Result<void> RecordLog::set_cluster(ClusterId cluster) {
+Result<void> RecordLog::write(const Edit& edit) {
+  if (const RegistryContent* const content = edit.content) {
+    TRY(overwrite(content->records, content->encoding));
+    TRY(execute(marks(content->encoding) + "DROP TABLE IF EXISTS entry"));
+    for (const auto& [name, value] : content->entries) {
+      TRY(write(EntryChange{name, value}));
+    }
+  }
+  for (const EntryChange& entry : edit.entries) {
+    TRY(write(entry));
+  }
+  for (const auto& [name, value] : edit.counters) {
+    const Statement setting = statement("INSERT OR REPLACE INTO counter VALUES(?, ?)");
+    if (!setting) return refuse(last_error());
+    sqlite3_bind_text(setting.get(), 1, name.c_str(), -1, SQLITE_STATIC);
+    sqlite3_bind_int64(setting.get(), 2, value);
+    if (sqlite3_step(setting.get()) != SQLITE_DONE) return refuse(last_error());
+  }
+  return {};
+}
+
+Result<void> RecordLog::apply(const Edit& edit, Epoch epoch) {
   const std::lock_guard lock(mutex_);
-  return execute("INSERT OR REPLACE INTO counter VALUES('cluster', " +
-                 std::to_string(cluster.value) + ")");
+  TRY(change([&] { return check_epoch(epoch).and_then([&] { return write(edit); }); }));
+  if (edit.content != nullptr) {
+    encoding_ = edit.content->encoding;
+    shrink();
+  }
+  reserve_.renew();
+  return {};
+}
+
+// Free pages are used again, so it only pays for a file that was many times as large.
+void RecordLog::shrink() {
+  constexpr std::int64_t kFreePagesMin = 1'024;
+  const std::int64_t free = number("PRAGMA freelist_count").value_or(0);
+  if (free > std::max(kFreePagesMin, number("PRAGMA page_count").value_or(0) / 4 * 3)) {
+    static_cast<void>(execute("VACUUM; PRAGMA wal_checkpoint"));
+  }
+}
+
+Result<RegistryEntries> RecordLog::pairs(std::string_view sql) const {
+  const Statement reading = statement(sql);
+  if (!reading) return refuse(last_error());
+  const auto column = [&](int place) {
+    const auto* const bytes = static_cast<const char*>(sqlite3_column_blob(reading.get(), place));
+    return std::string(bytes, bytes + sqlite3_column_bytes(reading.get(), place));
+  };
+  RegistryEntries all;
+  int status = SQLITE_OK;
+  while ((status = sqlite3_step(reading.get())) == SQLITE_ROW) all[column(0)] = column(1);
+  if (status != SQLITE_DONE) return refuse(last_error());
+  return all;
+}
+
+Result<RecordLog::Counters> RecordLog::counters() const {
+  const std::lock_guard lock(mutex_);
+  const auto texts = pairs("SELECT name, value FROM counter");
+  TRY(texts);
+  Counters all;
+  for (const auto& [name, text] : *texts) {
+    std::from_chars(text.data(), text.data() + text.size(), all[name]);
+  }
+  return all;
+}
+
+Result<RegistryEntries> RecordLog::entries() const {
+  const std::lock_guard lock(mutex_);
+  const auto tables = number("SELECT count(*) FROM sqlite_master WHERE name = 'entry'");
+  TRY(tables);
+  if (*tables == 0) return RegistryEntries();
+  return pairs("SELECT name, value FROM entry");
+}
+
+Result<std::int64_t> RecordLog::record_bytes() const {
+  const std::lock_guard lock(mutex_);
+  return number("SELECT sum(length(bytes)) FROM record");
 }
 
 }  // namespace meseta

@@ -2,7 +2,7 @@
 //
 // Records are durable when the call that writes them returns. The database stores the epoch of the
 // latest leader, and refuses writes of an earlier one, also from another process. A registry also
-// has the id of its cluster.
+// has entries, and counters such as the id of its cluster.
 //
 // It is thread-safe.
 //
@@ -21,6 +21,7 @@
 
 #include "backends/linux/store/log_reserve.hpp"
 #include "backends/linux/store/record_sink.hpp"
+#include "backends/linux/store/registry_store.hpp"
 #include "engine/base/id.hpp"
 #include "engine/base/result.hpp"
 #include "engine/event/records.hpp"
@@ -48,6 +49,14 @@ struct RecordLogOptions {
 
 class RecordLog final : public RecordSink {
  public:
+  using Counters = std::map<std::string, std::int64_t>;  // One of them is `epoch`.
+  struct Edit {
+    const RegistryContent* content =
+        nullptr;  // Replaces all records, their encoding and all entries.
+    std::span<const EntryChange> entries;
+    Counters counters;
+  };
+
   // Creates the file if necessary. An error if it is not a database of Meseta, was written by a
   // later version, or cannot be written.
   [[nodiscard]] static Result<std::unique_ptr<RecordLog>> open(const std::string& path,
@@ -71,9 +80,11 @@ class RecordLog final : public RecordSink {
 
   // Begins the next epoch, or a later one, and returns it.
   [[nodiscard]] Result<Epoch> raise_epoch(Epoch at_least = {});
-  // Unknown if none was set.
-  [[nodiscard]] Result<ClusterId> cluster() const;
-  [[nodiscard]] Result<void> set_cluster(ClusterId cluster);
+  // In one transaction, if this is the latest epoch.
+  [[nodiscard]] Result<void> apply(const Edit& edit, Epoch epoch);
+  [[nodiscard]] Result<Counters> counters() const;
+  [[nodiscard]] Result<RegistryEntries> entries() const;
+  [[nodiscard]] Result<std::int64_t> record_bytes() const;
   [[nodiscard]] const std::string& path() const override { return path_; }
   [[nodiscard]] bool replaced() const { return replaced_; }  // The file was damaged.
   // How often this file was opened before.
@@ -108,7 +119,12 @@ class RecordLog final : public RecordSink {
   [[nodiscard]] Result<std::vector<Record>> compact();
   [[nodiscard]] Result<void> convert(std::uint32_t encoding);
   [[nodiscard]] Result<std::vector<Record>> read(std::uint32_t encoding) const;
-  [[nodiscard]] Result<void> overwrite(std::span<const Record> records);
+  [[nodiscard]] Result<void> overwrite(std::span<const Record> records, std::uint32_t encoding);
+  [[nodiscard]] Result<void> check_epoch(Epoch epoch) const;
+  [[nodiscard]] Result<void> write(const Edit& edit);
+  [[nodiscard]] Result<void> write(const EntryChange& entry);
+  [[nodiscard]] Result<RegistryEntries> pairs(std::string_view sql) const;
+  void shrink();
   [[nodiscard]] Result<void> execute(const std::string& sql);
   [[nodiscard]] Result<std::int64_t> number(std::string_view sql) const;
   [[nodiscard]] Result<void> insert(std::span<const std::string> records);

@@ -7,6 +7,7 @@ namespace meseta {
 namespace {
 
 constexpr std::uint32_t kHeadFormat = 1;
+constexpr std::string_view kHeadMoved = " moved ";
 constexpr std::uint64_t kHeadPartsMax = 1'000'000;
 
 }  // namespace
@@ -17,6 +18,7 @@ std::string to_string(const RegistryHead& head) {
        << to_string(head.identity.id) << " epoch " << head.identity.epoch.value << " parts "
        << head.first << ' ' << head.end << " crc " << head.checksum << " writer " << head.writer
        << ' ' << head.commits;
+  if (!head.moved_to.empty()) text << kHeadMoved << head.moved_to;
   return text.str();
 }
 
@@ -27,6 +29,9 @@ Result<RegistryHead> parse_registry_head(const std::string& text) {
   std::istringstream(text) >> word >> format >> word >> head.encoding >> word >> std::hex >>
       head.identity.id.value >> std::dec >> word >> head.identity.epoch.value >> word >>
       head.first >> head.end >> word >> head.checksum >> word >> head.writer >> head.commits;
+  if (const std::size_t at = text.find(kHeadMoved); at != std::string::npos) {
+    head.moved_to = text.substr(at + kHeadMoved.size());
+  }
   if (format > kHeadFormat || head.encoding > kEncoding) {
     return refuse("the registry was written by a later version of Meseta");
   }

@@ -22,6 +22,7 @@ struct RegistryHead {
   std::uint32_t checksum = 0;  // CRC-32 of these parts.
   std::string writer;          // Random.
   std::uint64_t commits = 0;   // Of this writer.
+  std::string moved_to;        // If it is set, the text ends with ` moved PLACE`.
 };
 
 [[nodiscard]] std::string to_string(const RegistryHead& head);

@@ -71,7 +71,8 @@ Result<RegistryContent> RemoteRegistry::load() {
                   "; see `meseta registry restore`");
   }
   bytes_ = (*parts)->size();
-  RegistryContent content{.identity = head_.identity, .encoding = head_.encoding};
+  RegistryContent content{
+      .identity = head_.identity, .encoding = head_.encoding, .moved_to = head_.moved_to};
   TRY(read_registry_bytes(**parts, content));
   return content;
 }
@@ -161,6 +162,7 @@ std::size_t RemoteRegistry::weight() const {
 // It loads after the commit: a late write of the leader before is either loaded, or fails.
 Result<RegistryContent> RemoteRegistry::claim(const Claimant& claimant) {
   TRY(read_head());
+  if (!head_.moved_to.empty()) return refuse(moved_registry_text(head_.moved_to));
   lost_ = !version_ && claimant.known.id.valid();
   const auto identity = next_identity(head_.identity, head_.first == head_.end, claimant, path());
   TRY(identity);
@@ -171,9 +173,8 @@ Result<RegistryContent> RemoteRegistry::claim(const Claimant& claimant) {
   auto content = load();
   TRY(content);
   TRY(remove_other_parts());
-  const std::size_t stored = content->records.size();
   content->records = compacted_registry(content->records, options_.limits);
-  compacted_weight_ = stored == 0 ? 0 : bytes_ * content->records.size() / stored;
+  compacted_weight_ = registry_bytes(*content).size();
   if (options_.convert && std::exchange(content->encoding, kEncoding) != kEncoding) {
     TRY(rewrite(*content));
   }
@@ -191,6 +192,15 @@ Result<void> RemoteRegistry::replace(const RegistryContent& content) {
   TRY(commit(next));
   TRY(remove_other_parts());
   return rewrite(content);
+}
+
+Result<void> RemoteRegistry::mark_moved(const std::string& to, Epoch epoch) {
+  TRY(read_head());
+  if (head_.identity.epoch != epoch) return refuse("another process has claimed the registry");
+  RegistryHead next = head_;
+  next.moved_to = to;
+  writable_ = {};
+  return commit(next);
 }
 
 // The bytes are stored, whatever becomes of the compaction.

@@ -41,16 +41,16 @@ class RemoteRegistry final : public RegistryStore {
 
   RemoteRegistry(std::shared_ptr<Coordinator> store, Options options);
 
-  // Needs no claim, and disturbs no leader. Without a registry the cluster's id is unknown.
-  [[nodiscard]] Result<RegistryContent> read();
-  // Claims the registry, also a damaged one, and replaces all that it holds.
-  [[nodiscard]] Result<void> replace(const RegistryContent& content);
   // The claim has found no registry, but the claimant knew of one.
   [[nodiscard]] bool was_lost() const { return lost_; }
 
   [[nodiscard]] Result<RegistryContent> claim(const Claimant& claimant) override;
   [[nodiscard]] Result<void> append(std::span<const std::string> records, Epoch epoch) override;
   [[nodiscard]] Result<void> put(std::span<const EntryChange> changes) override;
+  [[nodiscard]] std::uint64_t bytes() const override { return bytes_; }
+  [[nodiscard]] Result<RegistryContent> read() override;
+  [[nodiscard]] Result<void> replace(const RegistryContent& content) override;
+  [[nodiscard]] Result<void> mark_moved(const std::string& to, Epoch epoch) override;
   [[nodiscard]] bool abandon() override { return abandoned_ = true; }
   [[nodiscard]] std::uint32_t encoding() const override { return encoding_; }
   [[nodiscard]] const std::string& path() const override { return options_.place; }
@@ -79,8 +79,8 @@ class RemoteRegistry final : public RegistryStore {
   std::optional<std::int64_t> version_;
   std::uint64_t commits_ = 0;
   Result<void> writable_ = refuse("the registry is not claimed");
-  std::size_t bytes_ = 0;
-  std::size_t compacted_weight_ = 0;  // 0: not known.
+  std::atomic<std::size_t> bytes_ = 0;
+  std::size_t compacted_weight_ = 0;
 };
 
 }  // namespace meseta

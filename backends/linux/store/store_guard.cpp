@@ -1,12 +1,11 @@
 #include "backends/linux/store/store_guard.hpp"
 
 #include <algorithm>
-#include <filesystem>
-#include <system_error>
 #include <utility>
 
 #include "backends/linux/os/durable_file.hpp"
 #include "backends/linux/os/read_file.hpp"
+#include "backends/linux/store/registry_file.hpp"
 #include "backends/linux/store/registry_head.hpp"
 #include "engine/base/try.hpp"
 
@@ -23,7 +22,7 @@ Result<void> StoreGuard::admit_empty() {
   // Once, so that the leader steps down.
   if (std::exchange(had_head_, false)) return refuse("the registry is gone");
   if (same_url_) return {};
-  if (std::error_code error; std::filesystem::exists(folder_ + "/registry.db", error)) {
+  if (holds_registry(folder_)) {
     return refuse("it has no registry, but " + folder_ +
                   " has one; move it there with `meseta registry copy`, or use an empty --work-dir "
                   "for a new cluster");
@@ -40,6 +39,7 @@ Result<void> StoreGuard::admit(const Coordinator::Head& head) {
   if (!head.version) return admit_empty();
   const auto stored = parse_registry_head(head.text);
   TRY(stored);
+  if (!stored->moved_to.empty()) return refuse(moved_registry_text(stored->moved_to));
   const ClusterIdentity& found = stored->identity;
   if (!found.id.valid()) return refuse("`meseta registry restore` or `copy` has not finished");
   const ClusterId expected = wanted_.valid() ? wanted_ : known_.id;

@@ -78,7 +78,18 @@ Result<void> MasterSettings::recover(const std::shared_ptr<RegistryStore>& regis
       });
   if (!whitelist) return damaged_setting(options_.folder, saved_whitelist(), whitelist.error());
   whitelist_ = *std::move(whitelist);
+  if (options_.folder.empty()) return {};
+  // The file of an earlier release moves into the database only now, as it has proved to be sound.
+  for (const SavedSetting& setting : {saved_acls(), saved_whitelist()}) {
+    const auto value = setting.value_in(entries).value_or(std::nullopt);
+    if (value) store(setting.with(*value));
+  }
   return {};
+}
+
+std::uint64_t MasterSettings::registry_bytes() const {
+  const auto registry = master_.leading() ? registry_.lock() : nullptr;
+  return registry ? registry->bytes() : 0;
 }
 
 void MasterSettings::send_whitelist() {

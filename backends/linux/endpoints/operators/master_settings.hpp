@@ -39,6 +39,7 @@ class MasterSettings {
   [[nodiscard]] Result<void> recover(const std::shared_ptr<RegistryStore>& registry,
                                      const RegistryEntries& entries);
   void send_whitelist();
+  [[nodiscard]] std::uint64_t registry_bytes() const;  // 0 unless the master leads.
   // The file of the flag --whitelist has changed.
   void configure_whitelist(const std::vector<Text>& hostnames);
 
