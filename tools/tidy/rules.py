@@ -28,7 +28,7 @@ _LINUX = [
 _PLANNING = ["report", "run", "trials", "sweep", "questions", "import", "calibrate"]
 _CLI = [
     "flags", "manual", "run", "replay", "trace", "check", "sweep", "plan", "module",
-    "linux/options", "linux/cluster", "linux/services", "linux/daemons", "linux/scenarios", "linux/mesos",
+    "linux/options", "linux/cluster", "linux/registry", "linux/services", "linux/daemons", "linux/scenarios", "linux/mesos",
 ]
 
 

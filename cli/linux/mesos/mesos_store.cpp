@@ -4,6 +4,7 @@
 #include <string>
 #include <system_error>
 
+#include "backends/linux/store/registry_file.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/flags/flag_text.hpp"
 #include "engine/base/try.hpp"
@@ -23,12 +24,11 @@ Result<std::string> reason_to_ignore_zk(const CommandLine& line, const Flags& fl
   std::error_code error;
   // After the master has used a store, the registry here is outdated. See StoreGuard.
   if (std::filesystem::exists(*folder + "/store", error)) return "";
-  const bool found = std::filesystem::exists(*folder + "/registry.db", error);
   if (error) return refuse("--work-dir: " + *folder + ": " + error.message());
-  if (!found) return "";
+  if (!holds_registry(*folder)) return "";
   return "the registry stays in " + *folder +
          ", and clients do not find this master in ZooKeeper; to move it there, stop the master, "
-         "run `meseta registry copy`, and start it without --quorum=1";
+         "run `meseta registry copy`, and start it again";
 }
 
 }  // namespace

@@ -1,0 +1,179 @@
+#include "cli/linux/registry/registry_commands.hpp"
+
+#include <utility>
+
+#include "backends/linux/endpoints/operators/settings_json.hpp"
+#include "backends/linux/store/backup_file.hpp"
+#include "cli/flags/exit_status.hpp"
+#include "cli/linux/options/store_flags.hpp"
+#include "cli/linux/registry/registry_place.hpp"
+#include "engine/authorizer/acls_json.hpp"
+#include "engine/base/try.hpp"
+#include "engine/registry/registry.hpp"
+#include "text/readable.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+std::string registry_summary(const RegistryContent& content) {
+  Registry registry({});
+  for (const Record& record : content.records) registry.apply(record);
+  return "the registry" +
+         (content.identity.id.valid() ? " of the cluster " + to_string(content.identity.id) : "") +
+         " (" + counted(registry.agents().size(), "agent") + ", " +
+         counted(registry.frameworks().size(), "framework") + ")";
+}
+
+// No master would lead with them.
+Result<void> check_saved_settings(const RegistryPlace& place, const RegistryEntries& entries) {
+  for (const auto& [name, text] : entries) {
+    const std::size_t end = text.find('\n');
+    const std::string value = end == std::string::npos ? "" : text.substr(end + 1);
+    if ((name == "acls" && !parse_acls_json(value)) ||
+        (name == "whitelist" && !parse_whitelist_json(value))) {
+      return refuse(place.name() + ": the saved value of --" + name + " is damaged; set it again");
+    }
+  }
+  return {};
+}
+
+Result<RegistryContent> source_content(const RegistryPlace& place, const Flags& flags) {
+  auto content = place.read();
+  TRY(content);
+  if (!content->moved_to.empty() && !flags.has("moved")) {
+    return refuse(place.name() + ": the registry has moved to " + content->moved_to +
+                  "; use that place");
+  }
+  if (content->identity.epoch == Epoch()) {
+    return refuse(place.name() +
+                  ": there is no registry; expected the --work-dir or --store of the masters");
+  }
+  if (content->records.empty() && content->entries.empty()) {
+    return refuse(place.name() + ": the registry is empty: it has no agent, framework or setting");
+  }
+  TRY(check_saved_settings(place, content->entries));
+  return content;
+}
+
+Result<void> fill_target(RegistryPlace& place, RegistryContent& content, const Flags& flags) {
+  TRY(place.exclude_masters());
+  const auto present = place.read();
+  if (!flags.has("replace")) {
+    if (!present)
+      return refuse(present.error().message + "; --replace overwrites a damaged registry");
+    if (present->identity.epoch != Epoch()) {
+      return refuse(place.name() + ": it holds " + registry_summary(*present) +
+                    (present->moved_to.empty() ? "" : ", which has moved to " + present->moved_to) +
+                    "; --replace overwrites it");
+    }
+  }
+  // The first release knew neither ids of clusters, nor other stores than folders.
+  ClusterIdentity known = present ? present->identity : ClusterIdentity();
+  if (!known.id.valid() && place.is_folder()) known = read_identity(place.name());
+  const auto identity = next_identity(content.identity, false, {.known = known}, place.name());
+  TRY(identity);
+  content.identity.id = identity->id;
+  if (!place.is_folder() && content.encoding < kClusterIdsEncoding) content.encoding = kEncoding;
+  return place.replace(content);
+}
+
+Result<std::string> back_up_registry(const Flags& flags) {
+  const std::string& file = flags.command().front();
+  if (looks_like_url(file) || file == "-") {
+    return refuse("FILE must be a path; expected `meseta registry backup PLACE FILE`");
+  }
+  const auto places = RegistryPlace::all_of({flags.argument()}, flags);
+  TRY(places);
+  const auto content = source_content(places->front(), flags);
+  TRY(content);
+  TRY(write_backup(file, *content));
+  return "Saved " + registry_summary(*content) + " to " + file;
+}
+
+Result<std::string> restore_registry(const Flags& flags) {
+  if (looks_like_url(flags.argument())) {
+    return refuse("FILE must be a path; expected `meseta registry restore FILE PLACE`");
+  }
+  auto content = read_backup(flags.argument());
+  TRY(content);
+  auto places = RegistryPlace::all_of(flags.command(), flags);
+  TRY(places);
+  TRY(fill_target(places->front(), *content, flags));
+  return "Restored " + registry_summary(*content) + " to " + places->front().name();
+}
+
+Result<std::string> copy_registry(const Flags& flags) {
+  auto places = RegistryPlace::all_of({flags.argument(), flags.command().front()}, flags);
+  TRY(places);
+  RegistryPlace& from = places->front();
+  RegistryPlace& to = places->back();
+  if (from.name() == to.name()) return refuse(from.name() + ": FROM and TO are the same place");
+  if (from.is_folder()) {
+    TRY(source_content(from, flags));  // A wrong folder gets no lock file.
+  }
+  TRY(from.exclude_masters());
+  auto content = source_content(from, flags);
+  TRY(content);
+  TRY(fill_target(to, *content, flags));
+  if (const auto marked = from.mark_moved(to.name(), content->identity.epoch); !marked) {
+    return refuse(marked.error().message +
+                  "; the registry is copied, but this place is still "
+                  "open to masters. If the two places differ, copy it again with --replace");
+  }
+  return "Copied " + registry_summary(*content) + " to " + to.name() + "\nMasters now refuse " +
+         from.name();
+}
+
+template <Result<std::string> (*Act)(const Flags&)>
+Command registry_command(CommandLine line) {
+  line.about +=
+      " A place is the --work-dir of the masters, or their --store: zk://..., etcd://..., or "
+      "file://PATH of a file with that URL.";
+  line.flags.push_back({.name = "request-timeout",
+                        .value = std::string(kDuration),
+                        .help = "Try each call of ZooKeeper or etcd for so long.",
+                        .range = "1s to 10mins",
+                        .standard = "10s"});
+  static const CommandLine kLine = with_store_flags(std::move(line));
+  return {Purpose::Operate, &kLine, [](const Flags& flags) {
+            const auto told = Act(flags);
+            return told ? print_out(*told + "\n", Met) : bad_input(told.error().message);
+          }};
+}
+
+int ask_for_registry_verb(const Flags& /*flags*/) {
+  return bad_input("missing subcommand; expected `meseta registry backup`, `restore` or `copy`");
+}
+
+}  // namespace
+
+std::vector<Command> registry_commands() {
+  static const CommandLine kLine{.command = "registry",
+                                 .summary = "Back up, restore or move the registry."};
+  const Flag replace{.name = "replace",
+                     .help = "Overwrite the registry that is there, also a damaged one."};
+  return {
+      {Purpose::Operate, &kLine, ask_for_registry_verb},
+      registry_command<back_up_registry>(
+          {.command = "registry backup",
+           .argument = "PLACE FILE",
+           .summary = "Save the registry to a file, also while masters run.",
+           .about = "The file replaces an earlier backup as a whole.",
+           .flags = {{.name = "moved",
+                      .help = "Save what a place held when the registry moved away."}}}),
+      registry_command<restore_registry>({.command = "registry restore",
+                                          .argument = "FILE PLACE",
+                                          .summary = "Make a backup the registry of a place.",
+                                          .about = "Stop all masters first, which ends no task.",
+                                          .flags = {replace}}),
+      registry_command<copy_registry>(
+          {.command = "registry copy",
+           .argument = "FROM TO",
+           .summary = "Move the registry to another place.",
+           .about = "Stop all masters first, which ends no task. Afterwards masters refuse FROM, "
+                    "so that the cluster never has two leaders.",
+           .flags = {replace}})};
+}
+
+}  // namespace meseta::cli

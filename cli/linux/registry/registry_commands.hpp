@@ -1,0 +1,12 @@
+// The registry commands are `meseta registry backup`, `restore` and `copy`.
+#pragma once
+
+#include <vector>
+
+#include "cli/flags/command.hpp"
+
+namespace meseta::cli {
+
+[[nodiscard]] std::vector<Command> registry_commands();
+
+}  // namespace meseta::cli

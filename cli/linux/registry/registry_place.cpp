@@ -1,0 +1,185 @@
+#include "cli/linux/registry/registry_place.hpp"
+
+#include <fcntl.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <cstring>
+#include <filesystem>
+#include <utility>
+
+#include "backends/linux/election/leader_lock.hpp"
+#include "backends/linux/os/descriptor.hpp"
+#include "backends/linux/os/read_file.hpp"
+#include "backends/linux/store/folder_registry.hpp"
+#include "backends/linux/store/registry_file.hpp"
+#include "backends/linux/store/remote_registry.hpp"
+#include "cli/flags/flag_text.hpp"
+#include "cli/linux/options/store_flags.hpp"
+#include "engine/base/try.hpp"
+#include "text/readable.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+// It has no servers if the text is a folder.
+Result<StoreUrl> url_of_place(const std::string& text) {
+  if (!looks_like_url(text)) return StoreUrl();
+  const auto content = flag_text("", text);
+  if (!content) return refuse(content.error().message.substr(std::strlen("--: ")));
+  auto url = parse_store_url(*content);
+  if (url) return url;
+  return refuse((text.starts_with("file://") ? text : "the URL") + ": " + url.error().message);
+}
+
+std::string seated_masters(const std::vector<Coordinator::Seat>& seats) {
+  std::string names;
+  for (const Coordinator::Seat& seat : seats) {
+    const std::size_t pid = seat.info.find("master@");
+    if (pid == std::string::npos) continue;
+    names += (names.empty() ? "" : ", ") + seat.info.substr(pid, seat.info.find('"', pid) - pid);
+  }
+  return names.empty() ? counted(seats.size(), "node") : names;
+}
+
+// The files have the mode 0600, so a master of another user could not open those that root makes.
+Result<void> give_to_owner(const std::string& folder, std::uint32_t number) {
+  struct stat owner {};
+  if (geteuid() != 0 || stat(folder.c_str(), &owner) != 0 || owner.st_uid == 0) return {};
+  for (const std::string& path :
+       {leader_lock_path(folder, number), latest_registry_file(folder, number).value_or(""),
+        folder + "/registry.db", folder + "/registry.moved", folder + "/cluster",
+        folder + "/acls.saved", folder + "/whitelist.saved"}) {
+    const Descriptor file(open(path.c_str(), O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC));
+    struct stat about {};
+    if (fstat(file.get(), &about) != 0 || about.st_uid != 0 || about.st_nlink != 1) continue;
+    if (fchown(file.get(), owner.st_uid, owner.st_gid) != 0) {
+      return refuse(path + ": cannot be given to the owner of the folder: " + strerror(errno));
+    }
+  }
+  return {};
+}
+
+}  // namespace
+
+bool looks_like_url(const std::string& text) {
+  return text.find("://") != std::string::npos || text.starts_with("zk:") ||
+         text.starts_with("etcd:") ||
+         (text.find('@') != std::string::npos && text.find(':') < text.find('@'));
+}
+
+Result<std::vector<RegistryPlace>> RegistryPlace::all_of(const std::vector<std::string>& texts,
+                                                         const Flags& flags) {
+  const auto patience = duration_in(flags, "request-timeout", "10s", {"1s", "10mins"});
+  TRY(patience);
+  std::vector<StoreUrl> urls;
+  for (const std::string& text : texts) {
+    auto url = url_of_place(text);
+    TRY(url);
+    urls.push_back(*std::move(url));
+  }
+  const auto is_etcd = [](const StoreUrl& url) { return url.kind == StoreUrl::Kind::Etcd; };
+  const auto etcd = std::find_if(urls.begin(), urls.end(), is_etcd);
+  const auto access = store_access(flags, etcd == urls.end() ? urls.front() : *etcd);
+  TRY(access);
+  std::vector<RegistryPlace> places(texts.size());
+  for (std::size_t i = 0; i < places.size(); ++i) {
+    if (urls[i].servers.empty()) {
+      TRY(places[i].find_folder(texts[i]));
+      continue;
+    }
+    auto client = Coordinator::of({.url = urls[i],
+                                   .tls = is_etcd(urls[i]) ? access->tls : nullptr,
+                                   .session_timeout = *patience});
+    TRY(client);
+    places[i].name_ = urls[i].shown();
+    places[i].client_ = *std::move(client);
+    places[i].patience_ = *patience;
+  }
+  return places;
+}
+
+Result<void> RegistryPlace::find_folder(const std::string& path) {
+  std::error_code error;
+  name_ = std::filesystem::weakly_canonical(std::filesystem::absolute(path, error), error);
+  if (error) return refuse(path + ": " + error.message());
+  if (access((name_ + "/.").c_str(), R_OK) != 0 && errno != ENOENT) {
+    return failure(std::string(strerror(errno)) +
+                   "; expected the --work-dir of a master, or a URL");
+  }
+  // Masters find the latest copy of the database by the locks, which an archive may have left out.
+  lock_number_ = latest_leader_lock(name_);
+  const auto later = latest_registry_file(name_, lock_number_ + 1);
+  if (later && later != latest_registry_file(name_, lock_number_) &&
+      latest_leader_lock(name_) == lock_number_) {
+    return refuse(*later + ": masters do not use it, as they cannot open " +
+                  leader_lock_path(name_, lock_number_ + 1) +
+                  "; create that file, or remove the database if it is out of date");
+  }
+  return {};
+}
+
+Result<void> RegistryPlace::lock_folder() {
+  std::error_code error;
+  std::filesystem::create_directories(name_, error);
+  if (error) return failure(error.message());
+  auto lock = try_lock(leader_lock_path(name_, lock_number_));
+  TRY(lock);
+  lock_ = *std::move(lock);
+  if (lock_) return give_to_owner(name_, lock_number_);
+  const std::string leader = read_file(name_ + "/leader").value_or("");
+  return failure("masters run there" +
+                 (leader.empty() ? "" : " (" + leader.substr(0, leader.find('\n')) + ")") +
+                 "; stop all of them first, which ends no task");
+}
+
+Result<void> RegistryPlace::exclude_masters() {
+  if (is_folder()) return lock_folder();
+  const auto seats = client_->seats();
+  if (!seats) return failure(seats.error().message);
+  if (seats->empty()) return {};
+  return failure("masters run there (" + seated_masters(*seats) +
+                 "); stop all of them first, which ends no task. One that was killed counts for "
+                 "its session timeout");
+}
+
+std::unique_ptr<RegistryStore> RegistryPlace::store() const {
+  if (client_) {
+    return std::make_unique<RemoteRegistry>(
+        client_, RemoteRegistry::Options{.place = name_, .patience = patience_});
+  }
+  return std::make_unique<FolderRegistry>(
+      FolderRegistry::Options{.folder = name_,
+                              .replaced = lock_number_,
+                              .next_lock = leader_lock_path(name_, lock_number_ + 1),
+                              .log = {.alone = true}});
+}
+
+tl::unexpected<Refusal> RegistryPlace::failure(const std::string& why) const {
+  return refuse(why.starts_with(name_) ? why : name_ + ": " + why);
+}
+
+Result<void> RegistryPlace::written(const Result<void>& outcome) const {
+  const Result<void> given = is_folder() ? give_to_owner(name_, lock_number_) : Result<void>();
+  return outcome ? given : failure(outcome.error().message);
+}
+
+Result<RegistryContent> RegistryPlace::read() const {
+  auto content = store()->read();
+  if (!content) return failure(content.error().message);
+  return content;
+}
+
+Result<void> RegistryPlace::replace(const RegistryContent& content) const {
+  const auto replaced = store()->replace(content);  // The database is closed after this line.
+  return written(replaced);
+}
+
+Result<void> RegistryPlace::mark_moved(const std::string& to, Epoch epoch) const {
+  return written(store()->mark_moved(to, epoch));
+}
+
+}  // namespace meseta::cli

@@ -1,0 +1,58 @@
+"""Test cases with `meseta registry`."""
+
+import glob
+import os
+import subprocess
+import tempfile
+from pathlib import Path
+
+from cluster import free_port, meseta
+from identity_test import ARCHIVES, Identity, Program
+from master_client import Json, MasterClient, credentials
+
+ADMIN = (*credentials("admin"), "--acl-admins", "admin")
+
+
+def denied(user: str) -> Json:
+    return {"permissive": True, "run_tasks": [{"principals": {"type": "NONE"}, "users": {"values": [user]}}]}
+
+
+class RegistryCase(Identity):
+    def setUp(self) -> None:
+        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.file = self.folder / "backup"
+
+    def registry(self, *arguments: str | Path) -> str:
+        ran = meseta("registry", *arguments)
+        self.assertEqual((ran.returncode, ran.stderr), (0, ""))
+        return ran.stdout
+
+    def refused(self, why: str, *arguments: str | Path) -> None:
+        ran = meseta("registry", *arguments)
+        self.assertEqual((ran.returncode, ran.stdout), (2, ""))
+        self.assertIn(why, ran.stderr)
+        self.assertNotIn("sesame", ran.stderr)
+
+    def does_not_start(self, why: str, *command: str) -> None:
+        ran = subprocess.run([*command, "--port", str(free_port())], capture_output=True, text=True, timeout=60, check=False)
+        self.assertEqual(ran.returncode, 2)
+        self.assertIn(why, ran.stderr)
+
+    def deny(self, master: Program, user: str) -> None:
+        self.assertEqual(MasterClient(master, "admin").send("PUT", "/acls", denied(user))[:2], (200, b""))
+
+    def assert_denied(self, master: Program, user: str) -> None:
+        self.assertEqual(MasterClient(master, "admin").page("/acls"), denied(user))
+
+    def releases(self) -> list[str]:
+        """The paths of the released programs."""
+        if "MESETA_RELEASED" in os.environ:
+            return [os.environ["MESETA_RELEASED"]]
+        programs = []
+        for archive in sorted(glob.glob(ARCHIVES)):
+            folder = tempfile.mkdtemp(dir=self.folder)
+            subprocess.run(["tar", "-xf", archive, "-C", folder], check=True)
+            programs.append(f"{folder}/meseta")
+        if not programs:
+            self.skipTest("needs MESETA_RELEASED (optional)")
+        return programs

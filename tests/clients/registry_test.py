@@ -1,0 +1,150 @@
+"""The registry in a work folder: backups, compaction, and masters of earlier releases."""
+
+import os
+import signal
+import subprocess
+import unittest
+from pathlib import Path
+
+from cluster import MESETA, leads
+from identity_test import Program
+from master_client import MasterClient
+from registry_case import ADMIN, RegistryCase
+from waiting import wait_until
+
+
+def files_of(master: Program) -> dict[Path, tuple[bytes, int]]:
+    return {path: (path.read_bytes(), path.stat().st_mtime_ns) for path in Path(master.folder.name).iterdir() if path.is_file()}
+
+
+class Backups(RegistryCase):
+    def backed_up(self, *flags: str) -> Program:
+        master = Program(self, "master", *ADMIN, *flags)
+        self.deny(master, "first")
+        self.registry("backup", master.folder.name, self.file)
+        return master
+
+    def test_a_backup_of_running_masters_replaces_a_damaged_registry_and_later_tasks_run_on(self) -> None:
+        master = self.backed_up("--standby", "--leader-timeout", "10mins")
+        work = master.folder.name
+        self.agent(master)
+        framework = self.running(master)
+        self.deny(master, "second")
+        self.refused(f":{master.port}); stop all", "restore", self.file, work, "--replace")
+        self.refused("masters run there", "copy", work, self.folder / "new")
+        master.stop()
+        self.refused("(1 agent, 1 framework); --replace", "restore", self.file, work)
+        Path(work, "registry.db").write_text("damaged" * 1000)
+        self.refused(f"{work}/registry.db: file is not a database", "backup", work, self.file)
+        self.refused("--replace", "restore", self.file, work)
+        self.registry("restore", self.file, work, "--replace")
+        master.start()
+        self.assertTrue(self.runs(framework, master))
+        self.assert_denied(master, "first")
+
+    def test_a_backup_changes_nothing_in_its_source_and_only_its_owner_reads_it(self) -> None:
+        master = self.backed_up()
+        master.stop(signal.SIGKILL)
+        before = files_of(master)
+        self.file.chmod(0o644)
+        self.registry("backup", master.folder.name, self.file)
+        self.refused("is no backup", "backup", master.folder.name, f"{master.folder.name}/registry.db")
+        self.assertEqual(files_of(master), before)
+        self.assertEqual((self.file.stat().st_mode & 0o777, list(self.folder.iterdir())), (0o600, [self.file]))
+
+    def test_the_copy_after_a_leader_has_hung_is_the_one_that_moves(self) -> None:
+        first = Program(self, "master", *ADMIN, "--standby", "--leader-timeout", "2s")
+        first.process.send_signal(signal.SIGSTOP)
+        self.addCleanup(first.process.kill)
+        second = Program(self, "master", *ADMIN, "--standby", "--leader-timeout", "10mins", beside=first)
+        wait_until(lambda: leads(second))
+        self.assertEqual(MasterClient(second).send("PUT", "/weights", [{"role": "a", "weight": 2}]).status, 200)
+        first.stop(signal.SIGKILL)
+        second.stop()
+        self.registry("copy", first.folder.name, self.folder / "new")
+        self.does_not_start(f"has moved to {self.folder}/new", *second.command)
+        self.registry("copy", self.folder / "new", first.folder.name, "--replace")
+        second.start()
+        self.assertEqual(second.page("/weights"), [{"role": "a", "weight": 2}])
+
+    def test_wrong_places_are_named_and_nothing_is_made(self) -> None:
+        empty = Program(self, "master")
+        empty.stop()
+        for why, place in {"there is no registry": str(self.folder / "none"), "registry is empty": empty.folder.name,
+                           "Not a directory": f"{empty.folder.name}/registry.db", "the URL": "zk:/me:sesame@127.0.0.1:1/a",
+                           f"{self.folder}/url": f"file://{self.folder}/url"}.items():
+            self.refused(why, "backup", place, self.file)
+            self.refused(why, "copy", place, self.folder / "new")
+        self.refused("the same place", "copy", empty.folder.name, empty.folder.name + "/")
+        self.refused("FILE must be a path", "restore", "zk://me:sesame@127.0.0.1:1/a", self.file)
+        self.refused("No such file", "restore", self.file, self.folder / "new")
+        self.refused("etcd://", "backup", empty.folder.name, self.file, "--store-tls")
+        self.assertEqual(list(self.folder.iterdir()), [])
+
+    def test_a_changed_backup_is_refused(self) -> None:
+        self.backed_up()
+        whole = self.file.read_bytes()
+        for why, changed in (("checksum", whole[:-1]), ("checksum", whole[:20]), ("checksum", whole.replace(b"first", b"frost")),
+                             ("as text", whole.replace(b"\n", b"\r\n")), ("later version", whole.replace(b"backup 1", b"backup 2")),
+                             ("is empty", b""), ("expected a file of", b"SQLite format 3")):
+            self.file.write_bytes(changed)
+            self.refused(why, "restore", self.file, self.folder / "new")
+        self.assertEqual(list(self.folder.iterdir()), [self.file])
+
+    def test_what_root_restores_belongs_to_the_owner_of_the_folder(self) -> None:
+        work = self.folder / "work"
+        work.mkdir()
+        try:
+            os.chown(work, 65533, 65533)
+        except OSError:
+            self.skipTest("needs root (optional)")
+        self.backed_up()
+        self.registry("restore", self.file, work)
+        self.assertEqual({path.stat().st_uid for path in work.iterdir()}, {65533})
+
+
+class EarlierReleases(RegistryCase):
+    def test_they_take_over_a_compacted_registry_and_a_restored_one(self) -> None:
+        for program in self.releases():
+            master = Program(self, "master", "--standby", program=program)
+            self.agent(master, program=program)
+            framework = self.running(master)
+            self.assertIn("(1 agent, 1 framework)", self.registry("backup", master.folder.name, self.file))
+            master.restart(program=MESETA)
+            self.subscribed(master).call("TEARDOWN")
+            weights = [{"role": f"{number:0200}", "weight": 2} for number in range(500)]
+            for _ in range(12):
+                self.assertEqual(MasterClient(master).send("PUT", "/weights", weights).status, 200)
+            self.assertIn(int(master.page("/metrics/snapshot")["registrar/registry_size_bytes"]), range(100_000, 500_000))
+            master.restart(program=program)
+            self.assertTrue(self.runs(framework, master))
+            master.stop()
+            self.registry("copy", master.folder.name, self.folder / str(master.port))
+            self.does_not_start("not a database", *master.command)
+            self.registry("restore", self.file, master.folder.name, "--replace")
+            master.start()
+            self.assertTrue(self.runs(framework, master))
+
+    def test_no_takeover_brings_back_a_permission(self) -> None:
+        programs = [one for one in self.releases() if b"acl-admins" in subprocess.check_output([one, "help", "master"])]
+        if not programs:
+            self.skipTest("needs a release that saves ACLs (optional)")
+        for program in programs:
+            master = Program(self, "master", *ADMIN, "--standby", "--leader-timeout", "10mins", program=program)
+            for number, successor in enumerate((MESETA, program, MESETA)):
+                self.deny(master, f"user{number}")
+                self.registry("backup", master.folder.name, self.file)
+                self.assertIn(f"user{number}".encode(), self.file.read_bytes())
+                master.stop(signal.SIGKILL)
+                master.restart(program=successor)
+                self.assert_denied(master, f"user{number}")
+            self.assertEqual(MasterClient(master).send("PUT", "/whitelist", ["a"]).status, 200)  # It is written after the import.
+            master.lose("*.saved")
+            for successor in (MESETA, program):
+                master.restart(program=successor)
+                self.assert_denied(master, "user2")
+                self.assertEqual(master.page("/whitelist"), ["a"])
+
+
+if __name__ == "__main__":
+    unittest.main()
