@@ -97,7 +97,7 @@ class Nodes(StoreCase):
         nodes = [self.path]
         for node in nodes:
             rights = {acl.id.id.partition(":")[0]: acl.perms for acl in self.zk.get_acls(node)[0]}
-            self.assertEqual(rights, {"ops": ALL} if "/meseta" in node else {"ops": ALL, "anyone": READ}, node)
+            self.assertEqual(rights, {"ops": ALL} if "/meseta/" in node else {"ops": ALL, "anyone": READ}, node)
             nodes.extend(f"{node}/{name}" for name in self.zk.get_children(node))
         self.assertIn("/parts/", " ".join(nodes))
 
@@ -117,6 +117,13 @@ class Nodes(StoreCase):
         logged = log.read()
         self.assertIn("access is denied", logged)
         self.assertNotIn("sesame", logged)
+
+    def test_a_folder_that_cannot_be_created_is_named(self) -> None:
+        plain, self.url = self.url, self.url.replace("//", "//ops:sesame@") + "/own"
+        leader_of(self.master())
+        self.url = plain + "/other"
+        master = self.master()
+        wait_until(lambda: f"{self.path}/other: {self.path}/other: access is denied" in obstacle_of(master))
 
     def test_one_good_server_is_found_at_the_first_attempt(self) -> None:
         silent = [f"127.0.0.1:{self.enterContext(socket.create_server(('127.0.0.1', 0))).getsockname()[1]}" for _ in range(2)]

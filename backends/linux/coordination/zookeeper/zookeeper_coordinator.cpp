@@ -58,7 +58,7 @@ class ZooKeeperCoordinator final : public Coordinator {
     const auto session = connected();
     if (!session) return {.why = session.error().message};
     if (!change.head.version) {
-      if (auto made = make_folders(**session); !made) return {.why = made.error().message};
+      if (Outcome made = make_folders(**session); made.kind != Outcome::Kind::Done) return made;
     }
     const std::string parts = own_ + "/parts/";
     std::vector<Session::Step> steps;
@@ -75,7 +75,9 @@ class ZooKeeperCoordinator final : public Coordinator {
   Result<Duration> stand(const std::string& token, const api::MasterInfoBytes& info) override {
     const auto session = connected();
     TRY(session);
-    TRY(make_folders(**session));
+    if (const Outcome made = make_folders(**session); made.kind != Outcome::Kind::Done) {
+      return refuse(made.why);
+    }
     const Session::Step for_clients{.kind = Kind::Create,
                                     .path = access_.url.path + "/" + std::string(kJsonInfoLabel),
                                     .bytes = info.json,
@@ -183,23 +185,28 @@ class ZooKeeperCoordinator final : public Coordinator {
     return names;
   }
 
-  // A folder above may exist and belong to others, so a refusal counts only for the last one.
-  Result<void> make_folders(Session& session) const {
+  // ZooKeeper also refuses a folder that exists, if its parent belongs to others. So a refusal
+  // counts only if the last folder is missing.
+  Outcome make_folders(Session& session) const {
     std::vector<std::string> folders;
     for (std::size_t end = 0; end != std::string::npos;) {
       end = own_.find('/', end + 1);
       folders.push_back(own_.substr(0, end));
     }
     folders.insert(folders.end(), {own_ + "/parts", own_ + "/reports"});
+    Outcome refusal{.kind = Outcome::Kind::Done};
     for (const std::string& folder : folders) {
-      const bool above = folder.size() < own_.size();
-      const Outcome made =
-          session.apply({{.kind = Kind::Create, .path = folder, .for_all_readers = above}});
-      if (made.kind == Outcome::Kind::Unknown || (made.kind == Outcome::Kind::Refused && !above)) {
-        return refuse(folder + ": " + made.why);
-      }
+      Outcome made = session.apply({{.kind = Kind::Create,
+                                     .path = folder,
+                                     .for_all_readers = folder.size() <= own_.size()}});
+      made.why = folder + ": " + made.why;
+      if (made.kind == Outcome::Kind::Unknown) return made;
+      if (made.kind == Outcome::Kind::Refused) refusal = std::move(made);
     }
-    return {};
+    const auto last = session.nodes(own_, std::vector<std::string>{"reports"});
+    if (last && last->front().exists) return {.kind = Outcome::Kind::Done};
+    // Without an answer the refusal may be that of a folder that exists.
+    return last ? refusal : Outcome{.why = last.error().message};
   }
 
   const StoreAccess access_;

@@ -9,7 +9,8 @@
 // With a login all can read the first, and only the login can read the others.
 //
 // pymesos reads the child of PATH whose name sorts first. So no other name may sort before these,
-// not even the `info_` of Mesos before 0.24.
+// not even the `info_` of Mesos before 0.24. Without masters it reads `meseta`, and gives up if it
+// may not. So all can read that folder itself.
 #pragma once
 
 #include <functional>
