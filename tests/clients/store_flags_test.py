@@ -1,10 +1,12 @@
 """The flags of Mesos that choose ZooKeeper, and flags that do not fit the chosen store."""
 
 import os
+import re
 import unittest
 import unittest.mock
 
-from cluster import Daemon, meseta, started
+from cluster import Daemon, free_port, meseta, started
+from docs_test import check_page
 from migrating_test import MesosDaemon
 from module_case import ModuleCase
 from store_case import StoreCase, leader_of
@@ -52,6 +54,12 @@ class StoreFlags(StoreCase, ModuleCase):
         with unittest.mock.patch.dict(os.environ, MESOS_QUORUM="2"):
             self.logging("--session-timeout", "5s", kind="master")
         self.assertRegex(self.log(), "(?s)--leader-timeout: ignored.*--session-timeout: ignored.*MESOS_QUORUM: --quorum: ignored")
+
+    def test_the_commands_of_the_guide_work(self) -> None:
+        ports = {"2181": self.server.port, **{port: free_port() for port in ("5050", "5051", "5060", "5070")}}
+        with unittest.mock.patch.dict(os.environ, MESOS_ZK_SESSION_TIMEOUT="1mins"):
+            check_page(self, "docs/mesos/zookeeper.md", self.folder, 10,
+                       lambda text: re.sub("|".join(ports), lambda port: str(ports[port[0]]), text))
 
     def test_errors_have_no_password(self) -> None:
         url = self.server.new_url("ops:sesame")
