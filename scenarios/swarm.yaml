@@ -6,6 +6,7 @@
 #
 # The cluster is small, so that a seed takes milliseconds, but it uses every feature that can fail. Faults
 # are added until the end of the duration. Then they are repaired, and the cluster must recover.
+# With three masters, a useless leader must hand over while its fault lasts.
 name: swarm
 duration: 20m
 

@@ -56,7 +56,8 @@ bool SimNetwork::impede(const Session& session, std::uint64_t ordinal, Time& arr
 bool SimNetwork::refuses(NodeId from, NodeId peer, Time& answered) const {
   for (const NodeId end : {from, peer}) {
     const Place place = nodes_[end.value].place;
-    if (troubles_->at(place, Trouble::RefuseSessions)) {
+    if (troubles_->at(place, Trouble::RefuseSessions) ||
+        troubles_->at(place, Trouble::CertificateEnds)) {
       PROBE("network: a session is refused");
       return true;
     }

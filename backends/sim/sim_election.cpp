@@ -85,7 +85,7 @@ void SimElection::elect(Time now) {
   if (leader_.valid()) return;
   std::vector<Candidate*> able;
   for (Candidate& candidate : candidates_) {
-    if (reaches_quorum(candidate.place)) able.push_back(&candidate);
+    if (reaches_quorum(candidate.place) && !defers_(candidate.place)) able.push_back(&candidate);
   }
   if (able.empty()) return;
   ++epoch_.value;
@@ -99,7 +99,7 @@ void SimElection::elect(Time now) {
   ++mark_;
   const Time fetched = now + news_.draw(kFetch, epoch_.value, 0);
   store_.elect(leader_, epoch_, fetched);
-  loop_.post(leader_, Elected{epoch_, store_.registry(), options_.cluster}, fetched);
+  loop_.post(leader_, Elected{epoch_, load_(epoch_), options_.cluster}, fetched);
   agenda_.add(doer_, fetched, Announce, mark_);
 }
 

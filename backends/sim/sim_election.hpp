@@ -14,6 +14,8 @@
 // latency, but not while they are disconnected from the quorum.
 #pragma once
 
+#include <functional>
+#include <utility>
 #include <vector>
 
 #include "backends/sim/sim_store.hpp"
@@ -43,7 +45,12 @@ class SimElection final : private Agenda::Doer {
   // Links were cut or mended, or a master was paused or resumed.
   void links_changed();
   void suffer(const Troubles& troubles) { troubles_ = &troubles; }
+  // A master that defers is not elected.
+  void defer_if(std::function<bool(Place)> defers) { defers_ = std::move(defers); }
+  // A new leader gets these records instead of those of the store.
+  void load_with(std::function<std::vector<Record>(Epoch)> load) { load_ = std::move(load); }
 
+  [[nodiscard]] bool reaches_quorum(Place place) const;
   [[nodiscard]] NodeId leader() const { return leader_; }
   [[nodiscard]] Epoch epoch() const { return epoch_; }
 
@@ -64,7 +71,6 @@ class SimElection final : private Agenda::Doer {
   };
 
   void due(std::uint64_t what, std::uint32_t mark, Time now) override;
-  [[nodiscard]] bool reaches_quorum(Place place) const;
   [[nodiscard]] Candidate* find(NodeId node);
   [[nodiscard]] Duration renewal() const { return options_.lease / 3; }
   void elect(Time now);
@@ -85,6 +91,8 @@ class SimElection final : private Agenda::Doer {
   const Troubles* troubles_ = &Troubles::none();
   Options options_;
   Latency news_;
+  std::function<bool(Place)> defers_ = [](Place) { return false; };
+  std::function<std::vector<Record>(Epoch)> load_ = [this](Epoch) { return store_.registry(); };
 
   std::vector<Candidate> candidates_;  // Live processes, by their start.
   std::vector<Follower> followers_;    // By node.

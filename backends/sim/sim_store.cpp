@@ -168,6 +168,7 @@ Time SimStore::end_of_sync(const Disk& disk, Time end) const {
 
 bool SimStore::fails(const Write& write) const {
   const Place place = nodes_[write.from.value].place;
+  if (troubles_->at(place, Trouble::RefuseWrites)) return true;
   if (troubles_->at(place, Trouble::FullDisk)) {
     PROBE("store: a disk is full");
     return true;

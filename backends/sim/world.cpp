@@ -4,10 +4,13 @@
 #include <span>
 #include <utility>
 
+#include "backends/sim/checkers/leadership_checker.hpp"
 #include "backends/sim/checkers/volume_checker.hpp"
 #include "backends/sim/master_totals.hpp"
+#include "backends/sim/sim_handover.hpp"
 #include "engine/base/check.hpp"
 #include "model/components/volume_use.hpp"
+#include "model/scenario/leadership.hpp"
 
 namespace meseta {
 
@@ -49,6 +52,7 @@ World::World(const Scenario& scenario, Census& census, Options options)
       launcher_(loop_, clock_, agenda_, choices_, {.total = Usage::amounts_of(cast_.total())}),
       election_(loop_, clock_, agenda_, choices_, store_, network_.links(),
                 {.masters = scenario.policy.masters,
+                 .lease = kSimulatedSessionTimeout,
                  .news = scenario.network.latency,
                  .cluster = cluster_of(scenario)}),
       failover_(options_.failover),
@@ -63,8 +67,7 @@ World::World(const Scenario& scenario, Census& census, Options options)
   if (keeps_volumes(scenario)) {
     volumes_ = std::make_shared<SimVolumes>(loop_, clock_, agenda_, choices_);
     loop_.attach_volumes(*volumes_);
-    volume_checker_ = std::make_unique<VolumeChecker>(*volumes_);
-    checkers_.add(*volume_checker_);
+    checkers_.own(std::make_unique<VolumeChecker>(*volumes_));
   }
   launcher_.watch(&checkers_);
   cast_.on_violation([this](std::uint32_t framework, const std::string& what) {
@@ -116,6 +119,16 @@ void World::begin() {
                                                    store_, launcher_, election_, checkers_},
                                      scenario_, options_.start);
   if (volumes_) volumes_->suffer(faults_->troubles());
+  if (!hands_over(scenario_)) return;
+  std::function<void()> check;
+  if (options_.thorough) {
+    auto checker =
+        std::make_unique<LeadershipChecker>(*this, network_.links(), faults_->troubles());
+    check = [rules = checker.get()] { rules->check(); };
+    checkers_.own(std::move(checker));
+  }
+  handover_ = std::make_shared<SimHandover>(*this, agenda_, election_, network_.links(),
+                                            faults_->troubles(), std::move(check));
 }
 
 Place World::place(Boot::Role role, std::uint32_t index) const {

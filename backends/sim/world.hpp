@@ -31,6 +31,7 @@
 
 namespace meseta {
 
+class SimHandover;
 class SimVolumes;
 
 class World final : private ProcessControl, private Inboxes::Gate {
@@ -106,7 +107,6 @@ class World final : private ProcessControl, private Inboxes::Gate {
   void bury(Boot::Role role, Process& gone);
   [[nodiscard]] bool lets_through(NodeId node, SessionId session, Time now) const override;
   void charge_calls();
-
   Process& process(Boot::Role role, std::uint32_t index);
   [[nodiscard]] const Process& process(Boot::Role role, std::uint32_t index) const;
   [[nodiscard]] Place place(Boot::Role role, std::uint32_t index) const;
@@ -133,8 +133,8 @@ class World final : private ProcessControl, private Inboxes::Gate {
   SimElection election_;
   FailoverWatch failover_;
   std::unique_ptr<Faults> faults_;
-  std::shared_ptr<SimVolumes> volumes_;  // Null, like the next, if no framework uses volumes.
-  std::unique_ptr<Checker> volume_checker_;
+  std::shared_ptr<SimVolumes> volumes_;    // Null if no framework uses volumes.
+  std::shared_ptr<SimHandover> handover_;  // Null unless hands_over().
   std::vector<Process> processes_;  // Masters, agents, schedulers. They use bodies of the loop.
 
   Time last_ = kTimeMax;  // When the run ends; known from the start if it has a duration.

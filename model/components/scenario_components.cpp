@@ -5,6 +5,7 @@
 #include "engine/base/check.hpp"
 #include "model/components/unwrap.hpp"
 #include "model/components/volume_use.hpp"
+#include "model/scenario/leadership.hpp"
 #include "model/workload/load_follower.hpp"
 #include "modules/loader/modules.hpp"
 #include "services/policy.hpp"
@@ -81,6 +82,7 @@ ScenarioComponents::ScenarioComponents(const Scenario& scenario, std::uint64_t s
       classes_(agent_classes(scenario)),
       master_options_(master_options(scenario.policy)) {
   master_options_.allocator.seed = seed;
+  if (hands_over(scenario)) master_options_.handover_grace = kSimulatedSessionTimeout;
   for (const AgentClass& agent_class : scenario.cluster) add_agents(agent_class);
   for (const FrameworkSpec& framework : scenario.frameworks) add_frameworks(framework);
   fronts_.resize(frameworks_.size());

@@ -79,6 +79,14 @@ struct FaultSpec {
     RestoreRegistry,
     OtherCluster,
     PreviousRelease,
+    // Leadership.
+    CutFromAgents,
+    DeafToAgents,
+    MuteToAgents,
+    RefuseWrites,
+    CertificateEnds,
+    StoreDown,
+    CompactRegistry,
   };
 
   Kind kind = Kind::Lose;

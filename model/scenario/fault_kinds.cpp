@@ -45,7 +45,7 @@ constexpr FaultKind kTable[] = {
      "The affected machines reach each other, but no other machine and not the quorum.",
      FaultKind::Anybody, Heals::IfAsked},
     {Kind::CutFromPeers, Of::Network, "cut_from_peers",
-     "The machine reaches only the quorum. A leading master stays the leader.", FaultKind::Anybody,
+     "The machine reaches only the quorum. A leading master keeps its lease.", FaultKind::Anybody,
      Heals::IfAsked},
     {Kind::CutFromQuorum, Of::Network, "cut_from_quorum",
      "The machine reaches everything except the quorum.", FaultKind::Anybody, Heals::IfAsked},
@@ -184,6 +184,29 @@ constexpr FaultKind kTable[] = {
      "The machine goes down, and boots with an empty disk and an agent of the previous release. "
      "When the fault ends, the agent is upgraded. Its checkpointed tasks keep running.",
      FaultKind::Agents, Heals::IfAsked},
+    {Kind::CutFromAgents, Of::Leadership, "cut_from_agents",
+     "The master and the agents cannot reach each other. It still reaches the quorum and the "
+     "frameworks.",
+     FaultKind::Masters, Heals::IfAsked},
+    {Kind::DeafToAgents, Of::Leadership, "deaf_to_agents",
+     "The master receives nothing from agents. What it sends arrives.", FaultKind::Masters,
+     Heals::IfAsked},
+    {Kind::MuteToAgents, Of::Leadership, "mute_to_agents",
+     "Nothing that the master sends to agents arrives. It still receives.", FaultKind::Masters,
+     Heals::IfAsked},
+    {Kind::RefuseWrites, Of::Leadership, "refuse_writes",
+     "The master cannot write to the registry. It still takes part in elections.",
+     FaultKind::Masters, Heals::IfAsked},
+    {Kind::CertificateEnds, Of::Leadership, "certificate_ends",
+     "The certificate of the master ends, and is renewed when the fault ends. No session can be "
+     "opened to the master. Open sessions stay open.",
+     FaultKind::Masters, Heals::IfAsked},
+    {Kind::StoreDown, Of::Leadership, "store_down",
+     "Nobody reaches the quorum, whichever master is named. Tasks keep running.",
+     FaultKind::Masters, Heals::IfAsked},
+    {Kind::CompactRegistry, Of::Leadership, "compact_registry",
+     "The registry is compacted, whichever master is named. Later leaders load the result.",
+     FaultKind::Masters, Heals::AtOnce},
 };
 
 consteval bool in_order() {
@@ -201,6 +224,12 @@ std::span<const FaultKind> fault_kinds() { return kTable; }
 const FaultKind& fault_kind(FaultSpec::Kind kind) {
   CHECK(static_cast<std::size_t>(kind) < std::size(kTable));
   return kTable[static_cast<std::size_t>(kind)];
+}
+
+bool has_fault_of(Of group, std::span<const FaultSpec> faults) {
+  return std::any_of(faults.begin(), faults.end(), [group](const FaultSpec& fault) {
+    return fault_kind(fault.kind).of == group;
+  });
 }
 
 const FaultKind* find_fault_kind(std::string_view name) {

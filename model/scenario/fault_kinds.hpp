@@ -24,8 +24,9 @@ struct FaultKind {
     Frameworks,
     Operators,
     Identities,  // Masters must recognize agents and frameworks, for which the cluster has an id.
+    Leadership,  // Masters report to each other, and a useless leader hands over.
   };
-  static constexpr std::size_t kGroups = 8;
+  static constexpr std::size_t kGroups = 9;
   // The targets that a kind can have.
   enum Victims : std::uint8_t { Masters = 1, Agents = 2, Frameworks = 4, Anybody = 7 };
   // Unit of the size: millionths, nanoseconds, or a number.
@@ -55,6 +56,8 @@ std::span<const FaultKind> fault_kinds();
 const FaultKind& fault_kind(FaultSpec::Kind kind);
 // Null if there is no kind of this name.
 const FaultKind* find_fault_kind(std::string_view name);
+
+[[nodiscard]] bool has_fault_of(FaultKind::Of group, std::span<const FaultSpec> faults);
 
 [[deprecated("use fault_kind")]] inline const FaultKind& about(FaultSpec::Kind kind) {
   return fault_kind(kind);

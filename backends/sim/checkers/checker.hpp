@@ -73,6 +73,8 @@ class Checker : public LaunchWatch {
   virtual void restored(std::size_t /*records*/, Time /*now*/) {}
   // The checker is shown events with at least one of these.
   [[nodiscard]] virtual EventFilter watched() const { return {}; }
+  // The leader of this epoch will get a compacted form of these records.
+  virtual void compacted(Epoch /*epoch*/, const std::vector<Record>& /*written*/) {}
 
  protected:
   void violated(Time now, NodeId node, const std::string& what) const {

@@ -86,6 +86,10 @@ void Checkers::look(const Sight& sight) {
   for (Checker* const checker : checker_list_.all()) checker->look(sight);
 }
 
+void Checkers::compacted(Epoch epoch, const std::vector<Record>& written) {
+  for (Checker* const checker : checker_list_.all()) checker->compacted(epoch, written);
+}
+
 void Checkers::restored(std::size_t records, Time now) {
   for (Checker* const checker : checker_list_.all()) checker->restored(records, now);
 }

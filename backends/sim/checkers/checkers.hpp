@@ -21,6 +21,7 @@ class Checkers final : public LaunchWatch, private Observer {
 
   // Adds a checker, which must outlive this.
   void add(Checker& checker);
+  void own(std::unique_ptr<Checker> checker);
   // Observes the dispatcher of this scenario's world, and shows each event to `next` as well, if
   // there is one. All but the scenario must outlive this.
   void watch(Dispatcher& dispatcher, const SimClock& clock, const Scenario& scenario,
@@ -31,6 +32,7 @@ class Checkers final : public LaunchWatch, private Observer {
   void gone(const Run& run, Time now) override;
   void look(const Sight& sight);
   void restored(std::size_t records, Time now);
+  void compacted(Epoch epoch, const std::vector<Record>& written);
   // What was found by other means than a checker.
   void violated(Time now, NodeId node, const std::string& what) {
     violations_.add(now, node, what);
@@ -40,7 +42,6 @@ class Checkers final : public LaunchWatch, private Observer {
 
  private:
   void handled(const Handled& what, std::span<const Want> wants) override;
-  void own(std::unique_ptr<Checker> checker);
 
   const ScenarioComponents& cast_;
   Violations violations_;

@@ -1,11 +1,31 @@
 #include "backends/sim/checkers/registry_checker.hpp"
 
 #include <string>
+#include <tuple>
 #include <utility>
 
 #include "engine/event/fields.hpp"
+#include "engine/registry/registry.hpp"
 
 namespace meseta {
+
+namespace {
+
+// Not by Registry::records(), which is what compacts.
+auto registry_facts(const std::vector<Record>& records) {
+  Registry registry({});
+  for (const Record& record : records) registry.apply(record);
+  std::vector<std::tuple<AgentId, Ref<AgentInfo>, bool, bool, bool, bool>> agents;
+  for (const auto& [id, agent] : registry.agents()) {
+    agents.emplace_back(id, agent.info, agent.deactivated, agent.drained, agent.drain.has_value(),
+                        !agent.reachable && agent.shut_down);
+  }
+  return std::tuple(agents, registry.unreachable(), registry.frameworks(), registry.weights(),
+                    registry.quotas(), registry.rate_limits(), registry.maintenance().schedule(),
+                    registry.maintenance().down());
+}
+
+}  // namespace
 
 void RegistryChecker::miss(const Written& written, bool is_restored, NodeId master, Time now) {
   if (written.durable && !is_restored) {
@@ -26,9 +46,14 @@ void RegistryChecker::elected(const Elected& elected, NodeId master, Time now) {
   if (elected.epoch < newest_) return;
   newest_ = elected.epoch;
 
+  const auto uncompacted = uncompacted_.extract(elected.epoch);
+  const std::vector<Record>& records = uncompacted ? uncompacted.mapped() : elected.records;
+  if (uncompacted && registry_facts(records) != registry_facts(elected.records)) {
+    violated(now, master, "registry: compaction has changed the facts");
+  }
   std::vector<Written> log;
   auto next = log_.begin();
-  for (const Record& record : elected.records) {
+  for (const Record& record : records) {
     const Digest digest = digest_of(record);
     for (; next != log_.end() && next->digest != digest; ++next) miss(*next, false, master, now);
     if (next == log_.end()) {
@@ -38,7 +63,7 @@ void RegistryChecker::elected(const Elected& elected, NodeId master, Time now) {
     next->durable = true;
     log.push_back(*next++);
   }
-  const bool is_restored = std::exchange(restored_, {}) == elected.records.size();
+  const bool is_restored = std::exchange(restored_, {}) == records.size();
   for (; next != log_.end(); ++next) miss(*next, is_restored, master, now);
   log_ = std::move(log);
 }

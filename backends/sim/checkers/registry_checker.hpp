@@ -9,7 +9,8 @@
 //   2. a new leader gets all durable records, in their order, and none that no master wrote;
 //   3. a record that it does not get is not reported as durable afterwards;
 //   4. a new id has the epoch of the leader that assigns it, and no other agent or framework ever
-//      has it.
+//      has it;
+//   5. a compacted registry has the facts of the records that it replaces.
 //
 // After a restored backup the next leader gets the records of the backup. The ids that were
 // assigned since stay assigned.
@@ -31,6 +32,9 @@ class RegistryChecker final : public Checker {
   [[nodiscard]] EventFilter watched() const override;
   void handled(const Handled& what, std::span<const Want> wants, Time now) override;
   void restored(std::size_t records, Time) override { restored_ = records; }
+  void compacted(Epoch epoch, const std::vector<Record>& written) override {
+    uncompacted_[epoch] = written;
+  }
 
  private:
   using Write = std::pair<NodeId, std::uint64_t>;  // The master and its ticket.
@@ -53,6 +57,7 @@ class RegistryChecker final : public Checker {
   Epoch newest_;
   std::vector<Written> log_;
   std::set<Write> lost_;
+  std::map<Epoch, std::vector<Record>> uncompacted_;
   std::optional<std::size_t> restored_;  // The records of a backup that no leader has got yet.
   std::map<AgentId, Text> agents_;       // All that were ever admitted, with their owners.
   std::map<FrameworkId, Text> frameworks_;

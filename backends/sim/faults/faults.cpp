@@ -16,14 +16,17 @@ Faults::Faults(const World& world, const Scenario& scenario, Time start)
       tasks_(world.hands, world.launcher),
       operators_(world.hands, world.loop, world.agenda, world.cast, scenario.policy),
       identities_(world.hands, world.cast, world.store, world.checkers, processes_, operators_),
-      plan_(
-          world.agenda, world.hands, troubles_,
-          {&processes_, &network_, &clocks_, &disks_, &tasks_, nullptr, &operators_, &identities_},
-          world.cast.topology(), scenario, start) {
+      leadership_(world.hands, world.cast, world.network.links(), network_, world.store,
+                  world.checkers),
+      plan_(world.agenda, world.hands, troubles_,
+            {&processes_, &network_, &clocks_, &disks_, &tasks_, nullptr, &operators_, &identities_,
+             &leadership_},
+            world.cast.topology(), scenario, start) {
   world.network.suffer(troubles_);
   world.store.suffer(troubles_);
   world.launcher.suffer(troubles_);
   world.election.suffer(troubles_);
+  world.election.load_with([this](Epoch epoch) { return leadership_.load_registry(epoch); });
 }
 
 }  // namespace meseta

@@ -5,6 +5,7 @@
 #include "backends/sim/faults/disk_faults.hpp"
 #include "backends/sim/faults/fault_plan.hpp"
 #include "backends/sim/faults/identity_faults.hpp"
+#include "backends/sim/faults/leadership_faults.hpp"
 #include "backends/sim/faults/network_faults.hpp"
 #include "backends/sim/faults/operator_faults.hpp"
 #include "backends/sim/faults/process_faults.hpp"
@@ -48,6 +49,7 @@ class Faults {
   TaskFaults tasks_;
   OperatorFaults operators_;
   IdentityFaults identities_;
+  LeadershipFaults leadership_;
   FaultPlan plan_;
 };
 

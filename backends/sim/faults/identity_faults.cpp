@@ -18,11 +18,7 @@ constexpr ClusterId kOtherCluster{0xc0ffee02};
 }  // namespace
 
 ClusterId cluster_of(const Scenario& scenario) {
-  const bool named =
-      std::any_of(scenario.faults.begin(), scenario.faults.end(), [](const FaultSpec& fault) {
-        return fault_kind(fault.kind).of == FaultKind::Of::Identities;
-      });
-  return named ? kCluster : ClusterId{};
+  return has_fault_of(FaultKind::Of::Identities, scenario.faults) ? kCluster : ClusterId{};
 }
 
 void IdentityFaults::begin(const Fault& fault, Time now) {

@@ -25,6 +25,7 @@ struct Case {
 
 constexpr const char* kGivenUp = "master: a task of an unreachable agent returns";
 constexpr const char* kMissing = "agent: asked about a task that it never had";
+constexpr const char* kHandsOver = "election: a leader without agents hands over";
 constexpr const char* kForgotten = "master: a framework is known again by its tasks";
 
 const std::vector<Case> kCases = {
@@ -90,6 +91,13 @@ const std::vector<Case> kCases = {
     {Trouble::RestoreRegistry, kForgotten, "all"},
     {Trouble::OtherCluster, "master: an agent of another cluster is refused"},
     {Trouble::PreviousRelease, "network: an agent has the previous release"},
+    {Trouble::CutFromAgents, kHandsOver, "leader"},
+    {Trouble::DeafToAgents, kHandsOver, "leader"},
+    {Trouble::MuteToAgents, kHandsOver, "leader"},
+    {Trouble::RefuseWrites, "election: a leader that cannot write hands over", "leader"},
+    {Trouble::CertificateEnds, "election: a leader without a certificate hands over", "leader"},
+    {Trouble::StoreDown, "master: deposed", "all"},
+    {Trouble::CompactRegistry, "store: a leader loads a compacted registry", "all"},
 };
 
 FaultSpec fault_of(const Case& one) {
@@ -170,6 +178,9 @@ TEST(FaultKindsAlone, EachChangesTheRunLeadsSomewhereRareAndIsSurvived) {
     scenario.faults.clear();
     if (one.after_absence) scenario.faults.push_back(absence);
     scenario.faults.push_back(fault_of(one));
+    if (one.kind == Trouble::CompactRegistry) {  // Only the next leader notices it.
+      scenario.faults.push_back({.kind = Trouble::Restart, .at = minutes(6), .master = "leader"});
+    }
     const Outcome found = run(scenario);
     EXPECT_NE(found.digest.hex(), without.digest.hex());
     EXPECT_THAT(found.probes, testing::Contains(one.probe));
