@@ -114,7 +114,7 @@ class Packages(unittest.TestCase):
     def test_they_depend_on_what_they_need(self) -> None:
         same = f"meseta (= {run('dpkg-deb', '--field', self.packages['meseta'], 'Version').strip()})"
         # Since Debian 13, the names of some libraries end in t64.
-        self.assertLessEqual({"libacl1", "libc6", "libcap2", "libcurl4", "libsqlite3-0"},
+        self.assertLessEqual({"libacl1", "libc6", "libcap2", "libcurl4", "libsqlite3-0", "libzookeeper-mt2"},
                              {entry.split()[0].removesuffix("t64") for entry in self.depends("meseta")})
         self.assertIn("liblua5.4-0", {entry.split()[0] for entry in self.depends("meseta-modules")})
         self.assertIn(same, self.depends("meseta-modules"))

@@ -17,7 +17,7 @@ from pathlib import Path
 
 PAGE = Path("docs/start/installing.md").read_text(encoding="utf-8")
 TITLES = {"LINUX": "Linux backend", "DOCKER": "Docker containerizer", "WEB": "Web page", "LUA": "Lua module",
-          "JEMALLOC": "jemalloc"}
+          "JEMALLOC": "jemalloc", "ZOOKEEPER": "Masters on ZooKeeper", "ETCD": "Masters on etcd"}
 DEVELOPER = ("-DDEVELOPER=ON", "-DBUILD_TESTING=ON", "-DBUILD_BENCHMARKS=ON")
 SIMULATOR = {"meseta", "cli", "backends_sim"}
 DAEMONS = {"api", "backends_linux", "cli_linux", "meseta_init", "meseta_fetch", "meseta_pull"}
@@ -115,7 +115,7 @@ class Case(unittest.TestCase):
     def expect(self, configured: Configured, **reasons: str) -> None:
         """The named parts are left out for these reasons, and all others are built."""
         if "LINUX" in reasons:
-            reasons["DOCKER"] = reasons["WEB"] = "needs MESETA_LINUX"
+            reasons["DOCKER"] = reasons["WEB"] = reasons["ZOOKEEPER"] = reasons["ETCD"] = "needs MESETA_LINUX"
         self.assertEqual(configured.summary,
                          {title: f"not built ({reasons[part]})" if part in reasons else "built" for part, title in TITLES.items()})
         self.assertLessEqual(SIMULATOR, set(configured.targets))
@@ -124,7 +124,12 @@ class Case(unittest.TestCase):
         self.assertIn("install", json.loads(program))
         self.assertEqual('"cli/simulator/main.cpp"' in program, "LINUX" in reasons)
         self.assertEqual("libjemalloc" not in program, "JEMALLOC" in reasons)
+        self.assertEqual("libzookeeper" not in program, "ZOOKEEPER" in reasons)
         if "LINUX" not in reasons:
+            backend = configured.target("backends_linux")
+            for store in ("ZOOKEEPER", "ETCD"):
+                self.assertEqual([f"{store.lower()}_coordinator.cpp" in backend, f"MESETA_WITH_{store}" in backend],
+                                 [store not in reasons] * 2)
             embedded = (configured.build / "backends/linux/embedded/embedded_web_files.cpp").read_text(encoding="utf-8")
             self.assertEqual(['"index.html"' in embedded, "/dygraph.min.js" in embedded], ["WEB" not in reasons] * 2)
         if "cli_test" in configured.targets:
@@ -132,6 +137,7 @@ class Case(unittest.TestCase):
             tests = configured.tests()
             self.assertLessEqual({"clients.check", "install.tutorial", "bench.policies"}, tests)
             self.expect_names(tests, TESTS, {*reasons, *(["LUA"] if "LINUX" in reasons else [])})
+            self.assertEqual("clients.stores" not in tests, "ZOOKEEPER" in reasons or "ETCD" in reasons)
             self.assertEqual("option_flags_test.cpp" not in configured.target("cli_test"), "LINUX" in reasons)
             discovery = (configured.build / "tests/cli_test[1]_include.cmake").read_text(encoding="utf-8")
             self.assertEqual("Readme.EachCommandInItWorks" in discovery, "LINUX" in reasons or "LUA" in reasons)
@@ -154,7 +160,7 @@ class Options(Case):
         configured = self.configure(*DEVELOPER)
         self.expect(configured)
         self.assertEqual(configured.warnings, [])
-        for parts in ["LINUX"], ["DOCKER", "LUA"], ["WEB", "JEMALLOC"]:
+        for parts in ["LINUX"], ["DOCKER", "LUA", "ZOOKEEPER"], ["WEB", "JEMALLOC", "ETCD"]:
             with self.subTest(parts):
                 configured = self.configure(*DEVELOPER, *(f"-DMESETA_{one}={'OFF' if one in parts else 'ON'}" for one in TITLES))
                 self.expect(configured, **{part: f"MESETA_{part} is OFF" for part in parts})
@@ -166,7 +172,7 @@ class Packages(Case):
     def test_each_missing_package_is_named(self) -> None:
         """For any two packages of a part, there is a run that lacks only one of them."""
         self.expect(self.configure())
-        for part in ("LINUX", "WEB", "LUA", "JEMALLOC"):
+        for part in ("LINUX", "ZOOKEEPER", "WEB", "LUA", "JEMALLOC"):
             packages = packages_of(part)
             for bit in range(len(packages).bit_length()):
                 missing = [package for number, package in enumerate(packages, 1) if number >> bit & 1]
