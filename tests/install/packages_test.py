@@ -18,7 +18,8 @@ from commands import make_packages, require_program, run
 BUILD = Path(sys.argv[1]).resolve()
 # Where each package has files below /usr, except those about the package itself.
 FOLDERS = {"meseta": r"bin|lib/(systemd/system|sysusers.d|meseta/mesos)|"
-                     r"share/(man/man1|bash-completion/completions|zsh/vendor-completions|doc/meseta/.+|meseta/monitoring|meseta/scenarios(/\w+)?)",
+                     r"share/(man/man1|bash-completion/completions|zsh/vendor-completions|doc/meseta/.+|"
+                     r"meseta/monitoring|meseta/scenarios(/\w+)?)",
            "meseta-modules": r"lib/meseta/modules|share/meseta/policies",
            "meseta-dev": r"include/meseta/.*|lib/meseta|lib/cmake/meseta"}
 SETTINGS = {"etc/meseta/master.yaml", "etc/meseta/agent.yaml", "etc/meseta/up.yaml", "etc/logrotate.d/meseta"}
