@@ -10,6 +10,7 @@ import sys
 import tempfile
 import threading
 import unittest
+from collections.abc import Container
 
 sys.path.insert(0, os.path.dirname(__file__))
 
@@ -17,16 +18,23 @@ from cluster import Cluster, closed_port, meseta, started
 from command_case import CommandTest
 
 HANG_UP = 0
+SILENCE = 1
+FIRST = range(1)
+LATER = range(1, 1000)
 RESERVE = ("reserve", "one", "--role", "eng", "--resources", "cpus:1")
 
 
 class NextMaster(CommandTest):
     def setUp(self) -> None:
         self.calls: list[str] = []
+        self.probes: list[str] = []
 
-    def master(self, *statuses: int) -> str:
-        """It has one agent. It answers calls with these statuses, and then with the last one."""
-        calls, left, ended = self.calls, list(statuses), closed_port(self)
+    def master(self, *statuses: int, leads: Container[int] = range(1000)) -> str:
+        """It has one agent. It answers calls with these statuses, and then with the last one.
+
+        It answers probes as the leader while the number of all calls so far is in `leads`.
+        """
+        calls, probes, left, ended = self.calls, self.probes, list(statuses), closed_port(self)
 
         class Handler(http.server.BaseHTTPRequestHandler):
             def answer(self, status: int, body: bytes) -> None:
@@ -37,14 +45,20 @@ class NextMaster(CommandTest):
                 self.wfile.write(body)
 
             def do_GET(self) -> None:
-                self.answer(200, b'{"slaves": [{"id": "S1", "hostname": "one"}]}')
+                if self.path.startswith("/peer"):
+                    probes.append(self.path)
+                    self.answer(204 if len(calls) in leads else 503, b"")
+                else:
+                    self.answer(200, b'{"slaves": [{"id": "S1", "hostname": "one"}]}')
 
             def do_POST(self) -> None:
                 body = self.rfile.read(int(self.headers["Content-Length"]))
                 subscribes = self.path == "/api/v1/scheduler" and "Mesos-Stream-Id" not in self.headers
                 calls.append("SUBSCRIBE" if subscribes else json.loads(body)["type"])
                 status = left.pop(0) if len(left) > 1 else left[0]
-                if status != HANG_UP:
+                if status == SILENCE:
+                    self.rfile.read()
+                elif status != HANG_UP:
                     self.answer(status, b"not\x1b now")
 
         server = http.server.HTTPServer(("127.0.0.1", 0), Handler)
@@ -58,23 +72,35 @@ class NextMaster(CommandTest):
 
     def test_masters_that_have_ended_or_hang_are_passed_over(self) -> None:
         self.masters = f"127.0.0.1:{closed_port(self)},{self.silent()},{self.master(202)}"
-        self.ok(*RESERVE, "--request-timeout", "2s")
+        self.ok(*RESERVE, "--request-timeout", "1h")
         self.assertEqual(self.calls, ["RESERVE_RESOURCES"])
 
+    def test_the_only_master_is_not_probed(self) -> None:
+        self.masters = self.master(202)
+        self.ok(*RESERVE)
+        self.assertEqual(self.probes, [])
+
+    def test_a_mistyped_url_is_refused_without_its_password(self) -> None:
+        for url in ("zookeeper://me:hush@127.0.0.1:1/a", "zk://me:hush@127.0.0.1:1", "127.0.0.1:1,etcd://me:hush@127.0.0.1:1/a"):
+            for command in ("state", "agent"):
+                ran = meseta(command, "--master", url)
+                self.assertRegex(ran.stderr, "--master: .*expected")
+                self.assertNotIn("hush", ran.stderr)
+
     def test_a_change_that_may_have_been_applied_is_not_repeated(self) -> None:
-        for status in (HANG_UP, 503):
+        for status in (HANG_UP, SILENCE, 503):
             self.calls.clear()
-            self.masters = f"{self.master(status)},{self.master(202)}"
-            self.fails("may have been applied", *RESERVE)
+            self.masters = f"{self.master(status, leads=FIRST)},{self.master(202, leads=LATER)}"
+            self.fails("may have been applied", *RESERVE, "--request-timeout", "1h")
             self.assertEqual(self.calls, ["RESERVE_RESOURCES"])
 
     def test_an_idempotent_change_is_repeated_until_a_master_leads(self) -> None:
-        self.masters = f"{self.master(HANG_UP)},{self.master(307, 503, 200)}"
+        self.masters = f"{self.master(HANG_UP, leads=FIRST)},{self.master(307, 503, 200, leads=LATER)}"
         self.ok("weights", "set", "eng=2")
-        self.assertEqual(self.calls, ["UPDATE_WEIGHTS"] * 6)
+        self.assertEqual(self.calls, ["UPDATE_WEIGHTS"] * 4)
 
     def test_a_refusal_is_final(self) -> None:
-        self.masters = f"{self.master(401)},{self.master(200)}"
+        self.masters = f"{self.master(401)},{self.master(200, leads=LATER)}"
         self.fails(r"not\? now; check --credential", "weights", "set", "eng=2")
 
     def test_an_election_is_awaited_only_until_the_timeout(self) -> None:
@@ -83,13 +109,9 @@ class NextMaster(CommandTest):
 
     def test_execute_passes_over_masters_that_hang_or_know_no_leader(self) -> None:
         cluster = started(self, Cluster("--allocation-interval=20ms"))
-        hanging = self.enterContext(socket.create_server(("127.0.0.1", 0)))
-        masters = f"127.0.0.1:{hanging.getsockname()[1]},{self.master(503)},127.0.0.1:{cluster.port}"
-        ran = meseta("execute", "--master", masters, "--request-timeout", "3s", "--command", "echo hello")
-        self.assertEqual((ran.returncode, ran.stdout, self.calls), (0, "hello\n", ["SUBSCRIBE"]), ran.stderr)
-        hanging.setblocking(False)
-        hanging.accept()[0].close()
-        self.assertRaises(BlockingIOError, hanging.accept)  # Later calls did not wait for it again.
+        masters = f"{self.silent()},{self.master(503, leads=())},127.0.0.1:{cluster.port}"
+        ran = meseta("execute", "--master", masters, "--request-timeout", "1h", "--command", "echo hello")
+        self.assertEqual((ran.returncode, ran.stdout, self.calls), (0, "hello\n", []), ran.stderr)
 
     def test_execute_awaits_an_election(self) -> None:
         self.masters = self.master(503, 503, 401)

@@ -15,17 +15,21 @@ namespace {
 
 constexpr std::size_t kRecordMax = 64U << 20U;  // Bytes.
 constexpr std::size_t kRedirectionsMax = 5;
+constexpr std::chrono::seconds kSilenceBeforeDoubt(2);
 
 // An answer that is still being received, with an event loop of its own.
 class Records final : public RecordStream {
  public:
-  Records(const Caller& caller, Duration timeout)
-      : connection_(std::make_shared<ClientConnection>(io_, caller)), timeout_(timeout) {}
+  Records(const Caller& caller, Duration timeout, HttpClient::IsReplaced is_replaced = {})
+      : connection_(std::make_shared<ClientConnection>(io_, caller)),
+        timeout_(timeout),
+        is_replaced_(std::move(is_replaced)) {}
 
   void set_timeout(Duration timeout) { timeout_ = timeout; }
 
   Result<void> ask(const std::string& address, const HttpRequest& request,
                    const HttpClient::NextPart& next = {}) {
+    address_ = address;
     const auto send = [&](const Done& done) {
       connection_->send(host_header(address), request, next != nullptr, done);
     };
@@ -65,6 +69,7 @@ class Records final : public RecordStream {
     std::optional<Result<void>> ready;
     connection_->socket()->connect(address, [&](const Result<void>& result) { ready = result; });
     const auto deadline = Socket::Clock::now() + std::chrono::nanoseconds(timeout_.ns);
+    TRY(watch(ready, deadline));
     while (!ready && io_.run_one_until(deadline) > 0) continue;
     return ready.value_or(refuse("timed out"));
   }
@@ -91,21 +96,40 @@ class Records final : public RecordStream {
     std::optional<Result<void>> result;
     step([&result](const Result<void>& outcome) { result = outcome; });
     io_.restart();
+    const Result<void> watched = watch(result, Socket::Clock::time_point::max());
+    if (!watched) connection_->socket()->cut();
     while (!result) io_.run_one();
-    return *result;
+    return watched ? *result : watched;
+  }
+
+  // If the master can be replaced: waits for the result, or for that.
+  Result<void> watch(const std::optional<Result<void>>& result,
+                     Socket::Clock::time_point deadline) {
+    while (is_replaced_ && !result) {
+      const auto doubt = std::min(deadline, Socket::Clock::now() + kSilenceBeforeDoubt);
+      if (io_.run_one_until(doubt) > 0) continue;
+      if (doubt == deadline) break;
+      if (!is_replaced_(address_)) continue;
+      io_.poll();
+      if (!result) return refuse("the master is silent, and another one leads");
+    }
+    return {};
   }
 
   boost::asio::io_context io_;
   std::shared_ptr<ClientConnection> connection_;
   Duration timeout_;  // For each step.
+  HttpClient::IsReplaced is_replaced_;
+  std::string address_;
   HttpResponse head_;
 };
 
 // The answer of the server at `address`, or of the one that it redirects to.
 Result<std::unique_ptr<Records>> follow(std::string address, HttpRequest request,
-                                        const Caller& caller, Duration timeout) {
+                                        const Caller& caller, Duration timeout,
+                                        const HttpClient::IsReplaced& is_replaced) {
   for (std::size_t redirects = 0; redirects <= kRedirectionsMax; ++redirects) {
-    auto answer = std::make_unique<Records>(caller, timeout);
+    auto answer = std::make_unique<Records>(caller, timeout, is_replaced);
     if (auto asked = answer->ask(address, request); !asked) {
       return refuse(address + ": " + asked.error().message);
     }
@@ -124,10 +148,11 @@ Result<std::unique_ptr<Records>> follow(std::string address, HttpRequest request
 // The answer of the first server that can be reached.
 Result<std::unique_ptr<Records>> ask_one(const std::vector<std::string>& addresses,
                                          const HttpRequest& request, const Caller& caller,
-                                         Duration timeout) {
+                                         Duration timeout,
+                                         const HttpClient::IsReplaced& is_replaced) {
   std::string errors;
   for (const std::string& address : addresses) {
-    auto answer = follow(address, request, caller, timeout);
+    auto answer = follow(address, request, caller, timeout, is_replaced);
     if (answer) return answer;
     errors += (errors.empty() ? "" : "; ") + answer.error().message;
   }
@@ -147,7 +172,7 @@ Result<HttpClient> HttpClient::of(const std::string& addresses, Caller caller, T
 }
 
 Result<HttpResponse> HttpClient::ask(const HttpRequest& request) const {
-  const auto answer = ask_one(addresses_, request, caller_, timeouts_.answer);
+  const auto answer = ask_one(addresses_, request, caller_, timeouts_.answer, is_replaced_);
   TRY(answer);
   HttpResponse response = (*answer)->head();
   response.body = (*answer)->rest();
@@ -167,7 +192,7 @@ Result<HttpResponse> HttpClient::upload(const HttpRequest& request, const NextPa
 }
 
 Result<std::unique_ptr<RecordStream>> HttpClient::open(const HttpRequest& request) const {
-  auto records = ask_one(addresses_, request, caller_, timeouts_.answer);
+  auto records = ask_one(addresses_, request, caller_, timeouts_.answer, is_replaced_);
   TRY(records);
   if ((*records)->head().status != 200) (*records)->read_body();
   (*records)->set_timeout(timeouts_.record);

@@ -42,12 +42,16 @@ class HttpClient {
   };
 
   // `addresses`: a list of HOST:PORT and unix://PATH, separated by commas. They are tried in order,
-  // until one can be reached.
+  // until one answers. So a list is only for requests that can be repeated.
   [[nodiscard]] static Result<HttpClient> of(const std::string& addresses, Caller caller = {}) {
     return of(addresses, std::move(caller), Timeouts());
   }
   [[nodiscard]] static Result<HttpClient> of(const std::string& addresses, Caller caller,
                                              Timeouts timeouts);
+
+  // It is asked again and again while a master is silent. True ends the request or the stream.
+  using IsReplaced = std::function<bool(const std::string& address)>;
+  void give_up_if(IsReplaced is_replaced) { is_replaced_ = std::move(is_replaced); }
 
   // Errors are those of the network: a response with any status is a result. Thread-safe.
   [[nodiscard]] Result<HttpResponse> ask(const HttpRequest& request) const;
@@ -64,6 +68,7 @@ class HttpClient {
   std::vector<std::string> addresses_;
   Caller caller_;
   Timeouts timeouts_;
+  IsReplaced is_replaced_;
 };
 
 }  // namespace meseta

@@ -32,12 +32,14 @@ bool covers(const FrameworkInfo& have, const FrameworkInfo& need) {
          (have.capabilities.gpu_resources || !need.capabilities.gpu_resources);
 }
 
-// A subscription that fails is followed by one at the next master.
-RemoteFramework::Open in_turns(const std::vector<HttpClient>& masters) {
-  return [masters](const HttpRequest& call, std::size_t lost) -> Result<MasterStream::Opened> {
-    const HttpClient& master = masters[lost % masters.size()];
+RemoteFramework::Open at_found_leader(const std::shared_ptr<MasterFinder>& masters) {
+  return [masters](const HttpRequest& call, std::size_t) -> Result<MasterStream::Opened> {
+    const auto leader = masters->leader(masters->options().timeout);
+    if (!leader) return refuse(leader.error().message);
+    const HttpClient master = masters->leader_client(*leader);
     auto events = master.listen(call);
     if (events) return MasterStream::Opened{*std::move(events), master};
+    masters->put_last(*leader);
     const std::string& why = events.error().message;
     return refuse(why.empty() ? "the master refuses the subscription; check --credential" : why);
   };
@@ -67,7 +69,7 @@ class ServicesScheduler::RealHost final : public services::Host {
 ServicesScheduler::ServicesScheduler(StateFolder folder, Options options)
     : folder_(std::move(folder)),
       options_(std::move(options)),
-      framework_(reactor_, in_turns(options_.masters)) {}
+      framework_(reactor_, at_found_leader(options_.masters)) {}
 
 Result<void> ServicesScheduler::run() {
   auto membership = folder_.join();
@@ -106,11 +108,11 @@ Result<Election::Tenure> ServicesScheduler::lead() {
   });
   tenure_->framework = std::move(stored->framework);
   tenure_->framework.name = options_.name;
-  tenure_->framework.masters = options_.addresses;
+  tenure_->framework.masters = options_.masters->shown();
   tenure_->answers = std::move(stored->answers);
   adopt(std::move(stored->state));
   log_.write(LogLevel::Info, "scheduler_leads",
-             {{"folder", folder_.path()}, {"master", options_.addresses}});
+             {{"folder", folder_.path()}, {"master", options_.masters->shown()}});
   return Election::Tenure::Lease;
 }
 

@@ -11,6 +11,7 @@
 #include <string>
 #include <vector>
 
+#include "backends/linux/coordination/master_finder.hpp"
 #include "backends/linux/daemon/security_watch.hpp"
 #include "backends/linux/election/election.hpp"
 #include "backends/linux/log/event_log.hpp"
@@ -27,8 +28,7 @@ class ServicesScheduler {
     std::string name;
     std::string user;
     std::string principal;
-    std::string addresses;  // Of `masters`, for the report.
-    std::vector<HttpClient> masters;
+    std::shared_ptr<MasterFinder> masters;
     bool standby = false;  // It goes on when there are no services.
     Duration lease;
     std::string own_request;  // If it is refused, the scheduler ends.

@@ -12,6 +12,7 @@ namespace {
 constexpr Duration kProbePauseMin = milliseconds(50);
 constexpr Duration kProbePauseMax = seconds(1);
 constexpr Duration kSlowProbePauseMax = seconds(3);
+constexpr Duration kDeniedProbePause = seconds(30);  // Each one is a line in the log of a master.
 constexpr Duration kProbeTimeout = seconds(10);
 constexpr std::size_t kProbedMastersMax = 4 * kAddressesMax;
 
@@ -33,7 +34,9 @@ void LeaderSearch::probe(const std::string& address, Duration pause) {
                  const auto self = weak.lock();
                  if (!self) return;
                  const Duration took = self->reactor_.clock().now() - begun;
-                 self->probe_after(address, std::clamp(took, pause, kSlowProbePauseMax));
+                 const bool denied = answer.status == 401 || answer.status == 403;
+                 self->probe_after(address, denied ? kDeniedProbePause
+                                                   : std::clamp(took, pause, kSlowProbePauseMax));
                  self->add(answer.redirect);
                  self->options_.heard(address, answer);
                });

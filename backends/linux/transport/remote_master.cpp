@@ -59,7 +59,10 @@ void RemoteMaster::list(const std::vector<std::string>& addresses) {
   const bool replaced = addresses_.empty() || addresses_.front() != addresses.front();
   addresses_ = addresses;
   const bool searched = std::exchange(search_, nullptr) != nullptr;
-  if (replaced) turn_to(addresses_.front(), true);
+  if (replaced) {
+    leading_.clear();
+    turn_to(addresses_.front(), true);
+  }
   if (searched) search();
 }
 

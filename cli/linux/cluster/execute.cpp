@@ -6,6 +6,7 @@
 
 #include "api/client_task.hpp"
 #include "api/unknown_fields.hpp"
+#include "backends/linux/coordination/master_finder.hpp"
 #include "backends/linux/daemon/daemon.hpp"
 #include "backends/linux/os/machine.hpp"
 #include "backends/linux/os/owner.hpp"
@@ -18,6 +19,7 @@
 #include "cli/linux/cluster/container_flags.hpp"
 #include "cli/linux/cluster/single_task.hpp"
 #include "cli/linux/options/detected_gpus.hpp"
+#include "cli/linux/options/master_flag.hpp"
 #include "cli/linux/options/option_flags.hpp"
 #include "cli/linux/options/security_flags.hpp"
 #include "engine/base/number_text.hpp"
@@ -110,8 +112,7 @@ const CommandLine kExecuteLine{
          .standard = "1m"},
         {.name = "master",
          .value = "HOST:PORT",
-         .help = "Master address, or unix://FILE for a socket. Several addresses are separated by "
-                 "commas.",
+         .help = kMasterFlagHelp,
          .standard = "a cluster of its own"},
         MasterQuery::timeout_flag()}};
 
@@ -158,8 +159,7 @@ Result<int> run_in_own_cluster(const Flags& flags, const api::DescribedTask& tas
   own.one_agent = true;
   own.framework.failover_timeout = {};
   const std::string address = "127.0.0.1:" + std::to_string((*cluster)->port());
-  Result<int> status =
-      run_task(MasterQuery::at({address}, {}, HttpClient::Timeouts().answer), task, std::move(own));
+  Result<int> status = run_task(MasterQuery::at(address), task, std::move(own));
   (*cluster)->stop();
   loop.join();
   return status;
@@ -255,13 +255,13 @@ Result<SingleTask::Options> task_options_of(const Flags& flags) {
 
 // Runs the task in the cluster of --master. If the address is not from the command line, the user
 // is told which cluster it is.
-Result<int> run_in_cluster(const Flags& flags, const std::string& master,
-                           const api::DescribedTask& task, SingleTask::Options options) {
+Result<int> run_in_cluster(const Flags& flags, const api::DescribedTask& task,
+                           SingleTask::Options options) {
   TRY(check_no_options(flags));
   auto masters = MasterQuery::of(flags);
   TRY(masters);
   if (const std::string source = flags.source("master"); !source.empty()) {
-    complain("using the cluster at " + master + ", which is set by " + source);
+    complain("using the cluster at " + masters->finder()->shown() + ", which is set by " + source);
   }
   return run_task(std::move(masters), task, std::move(options));
 }
@@ -286,8 +286,8 @@ int execute(const Flags& flags) {
   // Blocked before other threads start, so that only run_task() gets them.
   const sigset_t signals = termination_signals();
   sigprocmask(SIG_BLOCK, &signals, nullptr);
-  const Result<int> status = master ? run_in_cluster(flags, *master, *task, *options)
-                                    : run_in_own_cluster(flags, *task, *options);
+  const Result<int> status =
+      master ? run_in_cluster(flags, *task, *options) : run_in_own_cluster(flags, *task, *options);
   return status ? *status : bad_input(status.error().message);
 }
 

@@ -3,13 +3,15 @@
 #include <algorithm>
 #include <chrono>
 #include <thread>
+#include <utility>
 
-#include "backends/linux/net/address.hpp"
+#include "backends/linux/coordination/master_finder.hpp"
 #include "backends/linux/net/credentials.hpp"
 #include "backends/linux/os/percent.hpp"
 #include "cli/flags/exit_status.hpp"
+#include "cli/linux/options/master_flag.hpp"
 #include "cli/linux/options/security_flags.hpp"
-#include "engine/base/check.hpp"
+#include "cli/linux/options/store_flags.hpp"
 #include "engine/base/try.hpp"
 #include "engine/resources/compact_json.hpp"
 #include "planning/run/stopwatch.hpp"
@@ -22,6 +24,7 @@ namespace {
 constexpr std::string_view kLocalMaster = "127.0.0.1:5050";  // Where `meseta local` listens.
 constexpr const char* kRequestTimeout = "30s";
 constexpr std::chrono::milliseconds kElectionPause(200);
+constexpr Duration kLastSearch = seconds(1);  // Else masters that answer would seem silent.
 
 std::string first_line_of(const std::string& text) {
   return without_controls(text.substr(0, text.find('\n')));
@@ -60,17 +63,15 @@ Result<Duration> request_timeout(const Flags& flags) {
 
 Flag MasterQuery::timeout_flag() {
   return request_timeout_flag(
-      "Time to wait for a master before the next one is tried, and for an election. It can be set "
+      "Time to wait for a silent master, and for an election. It can be set "
       "wherever --master can.");
 }
 
 CommandLine MasterQuery::connected(CommandLine line) {
-  line.flags.push_back(
-      {.name = "master",
-       .value = "HOST:PORT",
-       .help = "Master address, or unix://FILE for a socket. Several addresses are separated by "
-               "commas.",
-       .standard = std::string(kLocalMaster)});
+  line.flags.push_back({.name = "master",
+                        .value = "HOST:PORT",
+                        .help = kMasterFlagHelp,
+                        .standard = std::string(kLocalMaster)});
   line.flags.push_back(timeout_flag());
   return with_client_security(std::move(line));
 }
@@ -85,39 +86,22 @@ Result<MasterQuery> MasterQuery::of(const Flags& flags) {
   if (!caller) return refuse(flags.placed(caller.error().message));
   const auto timeout = request_timeout(flags);
   TRY(timeout);
-  const auto addresses = parse_addresses(flags.get("master").value_or(std::string(kLocalMaster)));
-  if (!addresses) return refuse(flags.placed("--master: " + addresses.error().message));
-  return at(*addresses, *caller, *timeout);
+  const auto masters = parse_master_flag(flags.get("master").value_or(std::string(kLocalMaster)));
+  if (!masters) return refuse(flags.placed(masters.error().message));
+  const auto store = store_access(flags, masters->store);
+  if (!store) return refuse(flags.placed(store.error().message));
+  return MasterQuery(std::make_shared<MasterFinder>(
+      MasterFinder::Options{masters->addresses, *store, *caller, *timeout}));
 }
 
-Result<MasterQuery> MasterQuery::at(const std::vector<std::string>& addresses, const Caller& caller,
-                                    Duration timeout) {
-  MasterQuery query;
-  query.caller_ = caller;
-  query.timeout_ = timeout;
-  for (const std::string& address : addresses) {
-    const auto client = HttpClient::of(address, caller, {.answer = timeout});
-    TRY(client);
-    query.masters_.push_back({address, *client});
-  }
-  return query;
+MasterQuery MasterQuery::at(const std::string& address) {
+  return MasterQuery(std::make_shared<MasterFinder>(
+      MasterFinder::Options{.addresses = {address}, .timeout = HttpClient::Timeouts().answer}));
 }
 
-MasterQuery MasterQuery::copy() const {
-  MasterQuery query;
-  query.masters_ = masters_;
-  query.caller_ = caller_;
-  query.timeout_ = timeout_;
-  return query;
-}
+MasterQuery MasterQuery::copy() const { return MasterQuery(finder_); }
 
-HttpClient MasterQuery::client() const {
-  std::vector<std::string> addresses;
-  for (const Candidate& master : masters_) addresses.push_back(master.address);
-  auto all = HttpClient::of(separated(addresses, ","), caller_, {.answer = timeout_});
-  CHECK(all.has_value());  // at() has parsed each address.
-  return *std::move(all);
-}
+HttpClient MasterQuery::client() const { return finder_->leader_client(leader_); }
 
 Result<void> MasterQuery::send(const HttpRequest& request, Repeat repeat) {
   return try_masters([&](const HttpClient& master) { return master.ask(request); }, repeat, true);
@@ -132,39 +116,42 @@ Result<std::unique_ptr<RecordStream>> MasterQuery::listen(const HttpRequest& req
       return stream->head();
     });
   };
+  leader_.clear();  // It may be why the last stream has ended.
   TRY(try_masters(attempt, Repeat::Harmless, patient));
   return stream;
 }
 
 Result<void> MasterQuery::try_masters(const Attempt& attempt, Repeat repeat, bool patient) {
+  const Duration timeout = finder_->options().timeout;
   for (const Stopwatch watch;; std::this_thread::sleep_for(kElectionPause)) {
-    std::vector<std::string> errors;
-    bool electing = false;
-    while (errors.size() < masters_.size()) {
-      const auto& [address, client] = masters_.front();
-      auto answer = attempt(client);
+    const Duration left = std::max(timeout - watch.elapsed(), std::min(timeout, kLastSearch));
+    const auto leader = leader_.empty() ? finder_->leader(left) : std::exchange(leader_, "");
+    MasterFinder::Miss miss = leader ? MasterFinder::Miss() : leader.error();
+    if (leader) {
+      auto answer = attempt(finder_->leader_client(*leader));
       if (answer && answer->status != 503) {
+        leader_ = *leader;
         if (answer->status / 100 != 2) return refuse(refusal_in(*answer));
         body_ = std::move(answer->body);
         return {};
       }
-      const std::string error =
-          answer ? address + ": " + refusal_in(*answer) : first_line_of(answer.error().message);
-      // A master that loses its leadership answers with 503, too, and may have stored the change.
-      if (repeat == Repeat::Never) {
-        return refuse(error + "; the change may have been applied, so check before you repeat it");
-      }
+      finder_->put_last(*leader);
+      miss.message = answer ? *leader + ": " + refusal_in(*answer) : answer.error().message;
       // An error about another address means that a standby still redirects to the last leader.
-      electing = electing || answer || !error.starts_with(address);
-      errors.push_back(error);
-      std::rotate(masters_.begin(), masters_.begin() + 1, masters_.end());
+      miss.electing = answer || finder_->has_choice() || !miss.message.starts_with(*leader);
     }
-    if (!electing) {
-      return refuse("no answer from the master: " + separated(errors, "; ") +
+    const std::string error = first_line_of(miss.message);
+    // A master that loses its leadership answers with 503, too, and may have stored the change.
+    if (leader && repeat == Repeat::Never) {
+      return refuse(error + "; the change may have been applied, so check before you repeat it");
+    }
+    if (!miss.electing) {
+      if (finder_->options().addresses.empty()) return refuse("cannot find a master: " + error);
+      return refuse("no answer from the master: " + error +
                     "; start one with `meseta local`, or set --master");
     }
-    if (watch.elapsed() >= timeout_ || !patient) {
-      return refuse("no answer from a leading master: " + separated(errors, "; "));
+    if (watch.elapsed() >= timeout || !patient) {
+      return refuse("no answer from a leading master: " + error);
     }
   }
 }
@@ -186,8 +173,9 @@ Result<Json> MasterQuery::get(const std::string& path, const std::string& query)
 Result<Json> MasterQuery::read(const std::string& type) { return fetch(operator_call(type)); }
 
 Result<std::unique_ptr<RecordStream>> MasterQuery::subscribe() {
+  leader_.clear();
   TRY(read("GET_MASTER"));  // Finds a master that answers.
-  auto stream = masters_.front().client.listen(operator_call("SUBSCRIBE"));
+  auto stream = client().listen(operator_call("SUBSCRIBE"));
   if (!stream) return refuse("cannot subscribe: " + first_line_of(stream.error().message));
   return stream;
 }
@@ -210,7 +198,7 @@ Result<void> MasterQuery::put(const std::string& path, const std::string& json) 
 }
 
 std::string MasterQuery::principal() const {
-  const std::string_view header = caller_.authorization;
+  const std::string_view header = finder_->options().caller.authorization;
   const auto credential = basic_credential(header.substr(header.find(' ') + 1));
   return credential ? credential->principal : "";
 }
@@ -230,7 +218,7 @@ Result<HttpClient> MasterQuery::agent_in(Json entry) {
   std::string address = pid.substr(pid.find('@') + 1);
   // An agent that listens on all addresses is found by its hostname.
   if (address.starts_with("0.0.0.0:")) address.replace(0, 7, text_in(entry, "hostname"));
-  return HttpClient::of(address, caller_, {.answer = timeout_});
+  return HttpClient::of(address, finder_->options().caller, {.answer = finder_->options().timeout});
 }
 
 int print_page(const Flags& flags, const std::string& path, const std::string& query,

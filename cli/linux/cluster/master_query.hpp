@@ -1,16 +1,22 @@
 // MasterQuery is the connection of a command to the masters of a cluster.
 //
-// A request goes to the master that answered last, and then to the others. During an election it is
-// repeated until --request-timeout is over. Errors have no characters that control a terminal.
+// A request goes to one master at a time: the one that answered last, or that a MasterFinder finds.
+// During an election it is repeated until --request-timeout is over. Errors have no characters that
+// control a terminal.
 #pragma once
 
 #include <functional>
+#include <memory>
 #include <string>
 #include <vector>
 
 #include "backends/linux/net/http_client.hpp"
 #include "cli/flags/flags.hpp"
 #include "text/page_values.hpp"
+
+namespace meseta {
+class MasterFinder;
+}
 
 namespace meseta::cli {
 
@@ -28,11 +34,6 @@ enum class Repeat : std::uint8_t {
 // The values that get() and read() return are valid until the next request.
 class MasterQuery {
  public:
-  struct Candidate {
-    std::string address;
-    HttpClient client;
-  };
-
   // The --request-timeout of commands that use masters.
   [[nodiscard]] static Flag timeout_flag();
   // The line with the flags --master and --request-timeout, and those of security.
@@ -41,8 +42,7 @@ class MasterQuery {
   [[nodiscard]] static CommandLine line(CommandLine line);
   // For the masters of --master, or else the one of `meseta local`.
   [[nodiscard]] static Result<MasterQuery> of(const Flags& flags);
-  [[nodiscard]] static Result<MasterQuery> at(const std::vector<std::string>& addresses,
-                                              const Caller& caller, Duration timeout);
+  [[nodiscard]] static MasterQuery at(const std::string& address);
   // Another connection to the same masters, for another thread.
   [[nodiscard]] MasterQuery copy() const;
 
@@ -57,7 +57,7 @@ class MasterQuery {
   // The records that answer a request. It awaits an election only if it is `patient`.
   [[nodiscard]] Result<std::unique_ptr<RecordStream>> listen(const HttpRequest& request,
                                                              bool patient);
-  // A client for all masters, which begins with the one that answered last.
+  // A client for the master that has answered the latest request.
   [[nodiscard]] HttpClient client() const;
 
   // These ask for changes. `content` is the call's JSON object with its arguments.
@@ -72,22 +72,20 @@ class MasterQuery {
   [[nodiscard]] Result<HttpClient> agent_in(Json entry);
   // Where the agent of the latest such call has its own pages, as in `/slave(1)`.
   [[nodiscard]] const std::string& agent_path() const { return agent_path_; }
-  [[nodiscard]] const Caller& caller() const { return caller_; }
   // That of --credential, or empty.
   [[nodiscard]] std::string principal() const;
-  [[nodiscard]] const std::vector<Candidate>& masters() const { return masters_; }
+  [[nodiscard]] const std::shared_ptr<MasterFinder>& finder() const { return finder_; }
 
  private:
   using Attempt = std::function<Result<HttpResponse>(const HttpClient&)>;
 
-  MasterQuery() = default;
+  explicit MasterQuery(std::shared_ptr<MasterFinder> finder) : finder_(std::move(finder)) {}
   [[nodiscard]] Result<void> try_masters(const Attempt& attempt, Repeat repeat, bool patient);
   [[nodiscard]] Result<void> send(const HttpRequest& request, Repeat repeat);
   [[nodiscard]] Result<Json> fetch(const HttpRequest& request);
 
-  std::vector<Candidate> masters_;  // The first one is asked first.
-  Caller caller_;
-  Duration timeout_;
+  std::shared_ptr<MasterFinder> finder_;
+  std::string leader_;  // It has answered the latest request. Empty: none has.
   std::string body_;
   simdjson::dom::parser parser_;
   std::string agent_path_;

@@ -79,10 +79,10 @@ OptionFlags general_options_of_agent() {
       duration_flag("registration-backoff-factor",
                     "Time before the agent tries again to register. It doubles with each attempt.",
                     registration_backoff, {milliseconds(1), minutes(1)}),
-      duration_flag(
-          "master-silence-timeout",
-          "Time after which the agent leaves a master that does not answer, and tries the others.",
-          master_silence, {seconds(1), seconds(30)}),
+      duration_flag("master-silence-timeout",
+                    "Time after which the agent leaves a master that does not answer. It pings "
+                    "three times in this time, and asks the other masters if an answer is late.",
+                    master_silence, {seconds(1), seconds(30)}),
       duration_flag("recovery-timeout",
                     "Time after which checkpointed tasks are killed if the agent has not "
                     "recovered.",

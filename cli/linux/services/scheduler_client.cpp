@@ -11,6 +11,7 @@
 #include "backends/linux/net/address.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/linux/cluster/master_command.hpp"
+#include "cli/linux/options/master_flag.hpp"
 #include "engine/base/try.hpp"
 #include "model/scenario/forms.hpp"
 #include "planning/run/stopwatch.hpp"
@@ -175,6 +176,9 @@ Result<StateFolder> state_folder_in(const Flags& flags, bool create) {
 }
 
 bool share_a_master(const std::string& some, const std::string& others) {
+  if (const auto one = parse_store_url(some), other = parse_store_url(others); one && other) {
+    return one->path == other->path && share_a_master(one->server_list(), other->server_list());
+  }
   const auto addresses = parse_addresses(some).value_or(std::vector<std::string>());
   const auto more = parse_addresses(others).value_or(std::vector<std::string>());
   return std::find_first_of(addresses.begin(), addresses.end(), more.begin(), more.end()) !=
@@ -184,8 +188,10 @@ bool share_a_master(const std::string& some, const std::string& others) {
 void warn_of_other_master(const Flags& flags, const StateFolder& folder) {
   const bool named =
       flags.has("state-dir") || flags.has("framework") || !variable("MESETA_STATE_DIR").empty();
-  const std::string meant = variable("MESETA_MASTER");
-  if (named || meant.empty() || !parse_addresses(meant)) return;
+  if (named) return;
+  const std::string meant =
+      parse_master_flag(variable("MESETA_MASTER")).value_or(MasterFlag()).shown;
+  if (meant.empty()) return;
   const std::string used = folder.report().value_or(ServicesReport()).framework.masters;
   if (used.empty() || share_a_master(used, meant)) return;
   complain(without_controls("warning: the services of " + folder.path() + " use the master " +

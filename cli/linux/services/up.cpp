@@ -7,6 +7,7 @@
 #include <cstring>
 
 #include "backends/linux/os/owner.hpp"
+#include "backends/linux/os/percent.hpp"
 #include "backends/linux/services/services_scheduler.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/linux/cluster/master_command.hpp"
@@ -51,12 +52,22 @@ const CommandLine kUpLine{
          .standard = kUsualLease}}};
 
 // Services must not reach another cluster than the one in which they run.
-Result<void> check_same_cluster(const StateFolder& folder, const std::string& known,
-                                const ServicesScheduler::Options& options) {
-  if (share_a_master(known, options.addresses)) return {};
-  return refuse("the services of " + folder.path() + " use the master " + known + ", not " +
-                options.addresses + "; choose another --state-dir for another cluster, or name " +
-                "an old address, too, if the masters have moved");
+Result<void> check_same_cluster(const StateFolder& folder, const Enrollment& known,
+                                MasterQuery& masters) {
+  const std::string given = masters.finder()->shown();
+  if (share_a_master(known.masters, given)) return {};
+  const std::string other =
+      "the services of " + folder.path() + " use the master " + known.masters + ", not " + given;
+  const std::string advice = "; choose another --state-dir for another cluster";
+  if (!is_store_url(known.masters) && !is_store_url(given)) {
+    return refuse(other + advice + ", or name an old address, too, if the masters have moved");
+  }
+  const auto page = masters.get("/frameworks", "framework_id=" + percent_encoded(known.id));
+  if (!page) return refuse(other + "; " + page.error().message);
+  for (const Json framework : list_in(*page, "frameworks")) {
+    if (text_in(framework, "id") == known.id) return {};
+  }
+  return refuse(other + ", whose leader does not know them" + advice);
 }
 
 // A folder that is in use has the defaults of --framework and --master.
@@ -73,19 +84,16 @@ Result<ServicesScheduler::Options> scheduler_options(Flags flags, const StateFol
   TRY(name);
   const auto lease = duration_in(flags, "leader-timeout", kUsualLease, {"1s", "20s"});
   TRY(lease);
-  const auto query = MasterQuery::of(flags);
+  auto query = MasterQuery::of(flags);
   TRY(query);
   ServicesScheduler::Options options{.name = *name,
                                      .user = own_user(),
                                      .principal = query->principal(),
+                                     .masters = query->finder(),
                                      .standby = flags.has("standby"),
                                      .lease = *lease,
-                                     .caller = query->caller()};
-  for (const auto& [address, client] : query->masters()) {
-    options.addresses += (options.addresses.empty() ? "" : ",") + address;
-    options.masters.push_back(client);
-  }
-  if (is_bound) TRY(check_same_cluster(folder, known.masters, options));
+                                     .caller = query->finder()->options().caller};
+  if (is_bound) TRY(check_same_cluster(folder, known, *query));
   return options;
 }
 
