@@ -84,6 +84,21 @@ class Passwords(EtcdCase):
         etcd.call("auth/user/add", name="other", password="other")
         self.still_writes(master, elected)
 
+    def test_a_token_from_before_a_wipe_is_given_up(self) -> None:
+        """etcd holds such a call until its new log is as long as the old one was."""
+        etcd = started(self, ManagedEtcd())
+        for _ in range(100):
+            etcd.call("kv/put", key="AAAA")
+        etcd.require_passwords()
+        master = leader_of(started(self, Daemon("master", "--store", etcd.url("master:sesame"), "--session-timeout", "4s", log=self.log)))
+        master.process.send_signal(signal.SIGSTOP)
+        self.addCleanup(master.process.send_signal, signal.SIGCONT)
+        etcd.wipe()
+        etcd.has_passwords = False
+        etcd.require_passwords()
+        master.process.send_signal(signal.SIGCONT)
+        wait_until(lambda: etcd.metric("etcd_debugging_lease_granted_total"))
+
     def test_masters_say_what_is_wrong_with_their_login(self) -> None:
         etcd = started(self, ManagedEtcd())
         etcd.require_passwords()

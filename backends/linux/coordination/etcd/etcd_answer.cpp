@@ -93,7 +93,7 @@ EtcdAnswer no_etcd_answer(std::string why) {
              why.find("certificate") != std::string::npos) {
     why += "; etcd needs a --store-cert-file that it trusts";
   }
-  return tl::unexpected(EtcdFailure{.message = std::move(why)});
+  return tl::unexpected(EtcdFailure{.message = std::move(why), .answered = false});
 }
 
 }  // namespace meseta

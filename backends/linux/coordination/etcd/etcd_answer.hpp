@@ -20,6 +20,7 @@ struct EtcdFailure {
   };
   Kind kind = Kind::Unavailable;
   std::string message;
+  bool answered = true;  // By any server.
 };
 
 using EtcdAnswer = tl::expected<std::string, EtcdFailure>;

@@ -168,6 +168,7 @@ class EtcdConnections::Race {
     lane.attempt = nullptr;
     if (answer || answer.error().kind != EtcdFailure::Kind::Unavailable) return answer;
     lane.error = owner_.access_.url.servers[lane.server] + ": " + answer.error().message;
+    answered_ = answered_ || answer.error().answered;
     lane.due = after_head_start();
     hasten_next(lane, now);
     return {};
@@ -177,7 +178,7 @@ class EtcdConnections::Race {
   Reply failure() {
     std::sort(lanes_.begin(), lanes_.end(),
               [](const Lane& a, const Lane& b) { return a.server < b.server; });
-    EtcdFailure all;
+    EtcdFailure all{.answered = answered_};
     for (const Lane& lane : lanes_) all.message += (all.message.empty() ? "" : "; ") + lane.error;
     return {(plan_.first + 1) % owner_.idle_.size(), tl::unexpected(std::move(all))};
   }
@@ -186,6 +187,7 @@ class EtcdConnections::Race {
   const HttpRequest& request_;
   const Plan& plan_;
   std::vector<Lane> lanes_;
+  bool answered_ = false;
 };
 
 EtcdConnections::Reply EtcdConnections::ask(const HttpRequest& request, const Plan& plan) {

@@ -13,22 +13,22 @@ constexpr Duration kEtcdHeadStartMax = milliseconds(250);
 // To check a password costs the server a tenth of a second.
 constexpr auto kPauseAfterRefusedLogin = std::chrono::seconds(2);
 // A store that was restored from a backup does not answer calls with a token of a later time.
-constexpr std::uint32_t kFailuresWithTokenMax = 3;
+constexpr std::uint32_t kUnansweredWithTokenMax = 3;
 constexpr int kLoginsInCallMax = 2;
-
-bool failed_as(const EtcdAnswer& answer, EtcdFailure::Kind kind) {
-  return !answer && answer.error().kind == kind;
-}
 
 }  // namespace
 
-EtcdAnswer EtcdGateway::post(const HttpRequest& request, Repeat repeat) {
+EtcdConnections::Plan EtcdGateway::plan_for(Repeat repeat) const {
   EtcdConnections::Plan plan{
       .silence_max = std::clamp(access_.session_timeout / 4, seconds(1), kEtcdSilenceMax)};
   if (repeat == Repeat::OnFailure) plan.head_start = plan.silence_max;
   if (repeat == Repeat::OnDelay) {
     plan.head_start = std::min(access_.session_timeout / 20, kEtcdHeadStartMax);
   }
+  return plan;
+}
+
+EtcdAnswer EtcdGateway::post(const HttpRequest& request, EtcdConnections::Plan plan) {
   std::unique_lock lock(mutex_);
   plan.first = server_;
   if (unused_.empty()) unused_.push_back(std::make_unique<EtcdConnections>(access_));
@@ -39,16 +39,19 @@ EtcdAnswer EtcdGateway::post(const HttpRequest& request, Repeat repeat) {
   lock.lock();
   unused_.push_back(std::move(connections));
   if (server_ == plan.first) server_ = reply.server;
-  failures_ = failed_as(reply.answer, EtcdFailure::Kind::Unavailable) ? failures_ + 1 : 0;
-  if (failures_ >= kFailuresWithTokenMax) login_.reset();
+  unanswered_ = reply.answer || reply.answer.error().answered ? 0 : unanswered_ + 1;
+  if (unanswered_ >= kUnansweredWithTokenMax) login_.reset();
   return std::move(reply.answer);
 }
 
 EtcdAnswer EtcdGateway::log_in() {
   const std::string login = json_object(
       {{"name", json_quoted(access_.url.user)}, {"password", json_quoted(access_.url.password)}});
-  EtcdAnswer answer = post(etcd_request("auth/authenticate", login, ""), Repeat::OnDelay);
-  if (failed_as(answer, EtcdFailure::Kind::HasNoLogins)) return "";
+  // Logins are slow when many come at once. To repeat them early would make that worse.
+  const Duration patience = std::min(access_.session_timeout, kEtcdSilenceMax);
+  EtcdAnswer answer = post(etcd_request("auth/authenticate", login, ""),
+                           {.silence_max = patience, .head_start = patience / 5});
+  if (!answer && answer.error().kind == EtcdFailure::Kind::HasNoLogins) return "";
   if (!answer) return answer;
   const auto json = parse_json(*answer);
   const JsonValue* const token = json ? json->find("token") : nullptr;
@@ -88,7 +91,7 @@ EtcdAnswer EtcdGateway::send(const std::string& call, const std::string& request
   for (int logins = 0;; ++logins) {
     EtcdAnswer used = token();
     if (!used) return used;
-    EtcdAnswer answer = post(etcd_request(call, request, *used), repeat);
+    EtcdAnswer answer = post(etcd_request(call, request, *used), plan_for(repeat));
     if (answer) return answer;
     const EtcdFailure failure = with_advice(answer.error());
     if (failure.kind != EtcdFailure::Kind::NeedsLogin || logins == kLoginsInCallMax) {

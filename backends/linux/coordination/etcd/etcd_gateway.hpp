@@ -39,7 +39,8 @@ class EtcdGateway {
   [[nodiscard]] Route route();
 
  private:
-  [[nodiscard]] EtcdAnswer post(const HttpRequest& request, Repeat repeat);
+  [[nodiscard]] EtcdConnections::Plan plan_for(Repeat repeat) const;
+  [[nodiscard]] EtcdAnswer post(const HttpRequest& request, EtcdConnections::Plan plan);
   [[nodiscard]] EtcdAnswer token();
   [[nodiscard]] EtcdAnswer log_in();
   [[nodiscard]] EtcdFailure with_advice(EtcdFailure failure) const;
@@ -48,7 +49,7 @@ class EtcdGateway {
   std::mutex mutex_;
   std::vector<std::unique_ptr<EtcdConnections>> unused_;
   std::size_t server_ = 0;
-  std::uint32_t failures_ = 0;       // In a row.
+  std::uint32_t unanswered_ = 0;     // Calls in a row.
   std::optional<EtcdAnswer> login_;  // The token, which is empty if etcd has no passwords.
   std::chrono::steady_clock::time_point login_at_;
 };
