@@ -78,7 +78,12 @@ void MasterCandidate::consider_handover(const CandidateReport& own) {
   auto reason = handover_.decide(fitness, master_.agents_known(), standbys(), now);
   // There no write follows a failed one before the next claim, so even a lone master begins anew.
   if (options_.remote_store && writes_->has_failed()) reason = Handover::Reason::CannotWrite;
-  if (!reason) return;
+  if (!reason) {
+    no_reason_at_ = now;
+    return;
+  }
+  // The other standbys must have read of the valid certificate, too.
+  if (reason == Handover::Reason::CertificateEnded && now - no_reason_at_ < seconds(1)) return;
   const std::string why =
       std::string(describe(*reason)) + (own.can_write ? "" : ": " + own.obstacle);
   log_.write(LogLevel::Warning, "handing_over", {{"why", why}});

@@ -60,6 +60,7 @@ class MasterCandidate {
   Handover handover_{options_.timeout};
   Epoch epoch_;  // The latest of which handover_ knows.
   std::optional<Time> defers_since_;
+  Time no_reason_at_;  // When it last had no reason to hand over.
   AgentKnocks knocks_;
   std::uint32_t agents_asking_ = 0;
   std::string other_;
