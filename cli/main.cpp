@@ -20,8 +20,9 @@ int main(int argc, char** argv) {
   for (const cli::Command& command :
        {cli::local_command(), cli::master_command(), cli::agent_command(), cli::execute_command(),
         cli::logs_command(), cli::exec_command(), cli::kill_command(), cli::state_command(),
-        cli::agents_command(), cli::frameworks_command(), cli::tasks_command(),
-        cli::roles_command(), cli::containers_command(), cli::up_command(), cli::ps_command()}) {
+        cli::masters_command(), cli::agents_command(), cli::frameworks_command(),
+        cli::tasks_command(), cli::roles_command(), cli::containers_command(), cli::up_command(),
+        cli::ps_command()}) {
     cli::add_command(command);
   }
   for (const std::vector<cli::Command>& group :

@@ -18,7 +18,7 @@ meseta_library(backends_linux DEPS netlink api model_components model_reader mod
                COLD coordination/* daemon/master_store store/*_registry store/registry_head store/store_guard
                     store/backup_file store/entry_files store/registry_file
                     election/* scenario/* secrets/* web/* daemon/oversubscription daemon/whitelist_watch log/log_toggle
-                    daemon/agent_health daemon/security_watch daemon/network_upkeep os/signal_name pages/group_usage services/call_pacer store/log_reserve
+                    daemon/agent_health daemon/security_watch daemon/network_upkeep os/signal_name pages/group_usage services/call_pacer services/scheduler_candidate store/log_reserve
                     transport/registration_size transport/leader_search net/*probe* container/persistent_volume volumes/*
                     endpoints/agent/* !endpoints/agent/*_feed endpoints/operators/*setting* endpoints/operators/obstacle_words
                     volumes/local_volumes volumes/volume_* pages/volumes_page

@@ -81,10 +81,13 @@ Result<void> ServicesScheduler::run() {
   election_ = *std::move(election);
   reactor_.after_turns([this] { after_turn(); });
   reactor_.when_signaled([this] { end({}); });
-  TRY(election_->run(machine_hostname() + ":" + std::to_string(getpid()),
-                     {.elected = [this] { return lead(); },
-                      .deposed = [this] { resign(); },
-                      .leader_is = [](const std::string&) {}}));
+  const std::string address = machine_hostname() + ":" + std::to_string(getpid());
+  candidate_ =
+      std::make_unique<SchedulerCandidate>(*election_, address, options_.masters, options_.lease);
+  TRY(election_->run(address, {.elected = [this] { return lead(); },
+                               .deposed = [this] { resign(); },
+                               .leader_is = [](const std::string&) {},
+                               .defers = [this] { return candidate_->defers(); }}));
   if (!tenure_) log_.write(LogLevel::Info, "scheduler_waits", {{"folder", folder_.path()}});
   reactor_.after({}, [this] { poll(); });
   reactor_.run();
@@ -132,8 +135,13 @@ void ServicesScheduler::adopt(services::State state) {
 
 void ServicesScheduler::poll() {
   reactor_.after(kRequestPoll, [this] { poll(); });
+  candidate_->review(tenure_ != nullptr);
   if (!tenure_) return;
   if (!election_->holds()) return election_->resign();
+  if (candidate_->must_hand_over()) {
+    log_.write(LogLevel::Warning, "scheduler_hands_over", {{"folder", folder_.path()}});
+    return election_->resign();
+  }
   if (++polls_ % kPollsPerClockCheck == 0) framework_.wake();
   if (!framework_.tearing_down()) answer_requests();
   follow_services();

@@ -17,6 +17,7 @@
 #include "backends/linux/log/event_log.hpp"
 #include "backends/linux/services/listing_writer.hpp"
 #include "backends/linux/services/remote_framework.hpp"
+#include "backends/linux/services/scheduler_candidate.hpp"
 #include "backends/linux/services/state_folder.hpp"
 #include "services/policy.hpp"
 
@@ -80,6 +81,7 @@ class ServicesScheduler {
   RemoteFramework framework_;
   Descriptor membership_;
   std::unique_ptr<Election> election_;
+  std::unique_ptr<SchedulerCandidate> candidate_;
   std::unique_ptr<Tenure> tenure_;
   std::map<std::string, std::string> logged_;  // The latest line about each service.
   std::vector<std::string> logged_problems_;

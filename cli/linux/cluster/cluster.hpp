@@ -16,6 +16,7 @@ Command agents_command();
 Command frameworks_command();
 Command tasks_command();
 Command roles_command();
+Command masters_command();
 Command containers_command();
 Command top_command();
 Command events_command();
