@@ -37,6 +37,7 @@ std::vector<Command>& known() {
 void join_name(std::vector<std::string>& arguments) {
   const auto first = arguments.begin() + (arguments.front() == "help" ? 1 : 0);
   if (arguments.end() - first < 2 || first[1].starts_with('-')) return;
+  if (first[1].find("://") != std::string::npos) return;  // No error may repeat its password.
   const bool has_verbs = std::any_of(known().begin(), known().end(), [&](const Command& command) {
     return command.line->command.starts_with(*first + " ");
   });

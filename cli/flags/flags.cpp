@@ -228,7 +228,11 @@ Result<Flags> parse_flags(const CommandLine& line, std::span<const std::string> 
     flags.command_.assign(positionals.begin() + static_cast<std::ptrdiff_t>(most),
                           positionals.end());
   } else if (positionals.size() > most && !many) {
-    return refuse("unexpected argument '" + positionals[most] + "'; expected " +
+    const std::string& extra = positionals[most];
+    const std::size_t url = extra.find("://");  // It may have a password.
+    return refuse("unexpected argument '" +
+                  (url == std::string::npos ? extra : extra.substr(0, url) + "://...") +
+                  "'; expected " +
                   (most == 0 ? "only flags" : (most == 1 ? "one " : "") + line.argument));
   }
   if (positionals.size() < most && !line.argument_optional) {

@@ -65,6 +65,7 @@ class Backups(RegistryCase):
         self.does_not_start(f"has moved to {self.folder}/new", *second.command)
         self.registry("copy", self.folder / "new", first.folder.name, "--replace")
         second.start()
+        wait_until(lambda: leads(second))
         self.assertEqual(second.page("/weights"), [{"role": "a", "weight": 2}])
 
     def test_wrong_places_are_named_and_nothing_is_made(self) -> None:
@@ -77,6 +78,8 @@ class Backups(RegistryCase):
             self.refused(why, "copy", place, self.folder / "new")
         self.refused("the same place", "copy", empty.folder.name, empty.folder.name + "/")
         self.refused("FILE must be a path", "restore", "zk://me:sesame@127.0.0.1:1/a", self.file)
+        for before in ((), ("copy", "a", "b")):
+            self.refused("unexpected argument 'zk://...'", *before, "zk://me:sesame@127.0.0.1:1/a")
         self.refused("No such file", "restore", self.file, self.folder / "new")
         self.refused("etcd://", "backup", empty.folder.name, self.file, "--store-tls")
         self.assertEqual(list(self.folder.iterdir()), [])

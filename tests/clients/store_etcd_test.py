@@ -138,6 +138,12 @@ class Tls(EtcdCase):
         ran = meseta("execute", *client, "--name", "one", "--command", "true")
         self.assertEqual(ran.returncode, 0, ran)
 
+    def test_the_registry_is_backed_up(self) -> None:
+        flags = self.flags("client")
+        self.assertEqual(set_weight(leader_of(self.master(self.url, *flags)), "saved"), 200)
+        ran = meseta("registry", "backup", self.url, f"{self.folder}/backup", *flags)
+        self.assertIn("Saved the registry", ran.stdout, ran)
+
     def test_masters_say_what_is_wrong_with_their_certificates(self) -> None:
         self.says(self.master(self.url), "add --store-ca-file or --store-tls")
         self.says(self.master(self.url, "--store-tls"), "TLS: unable to get local issuer certificate")
