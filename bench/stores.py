@@ -109,14 +109,16 @@ def measure_tasks(flags: argparse.Namespace, stores: Stores) -> None:
     for _ in range(flags.rounds):
         for store, server in stores.items():
             with contextlib.closing(Daemon("master", *(("--store", server.new_url()) if server else ()))) as master:
-                command = [flags.load, "--port", str(await_leader([master]).port), "--agents", str(flags.agents), "--tasks", str(flags.tasks)]
+                command = [flags.load, "--port", str(await_leader([master]).port),
+                           "--agents", str(flags.agents), "--tasks", str(flags.tasks)]
                 rates[store].append(float(subprocess.check_output(command).split()[-2]))
     for store, server in stores.items():
         ratio = statistics.median(rate / base for rate, base in zip(rates[store], rates["SQLite"], strict=True))
         show("tasks per second", store, rates[store], ",.0f", f"{ratio:.2f} of SQLite; goal 0.9" if server else "")
 
 
-PARTS: dict[str, Callable[[argparse.Namespace, Stores], None]] = {"tasks": measure_tasks, "failover": measure_failover, "loading": measure_loading}
+PARTS: dict[str, Callable[[argparse.Namespace, Stores], None]] = {
+    "tasks": measure_tasks, "failover": measure_failover, "loading": measure_loading}
 
 
 def main() -> None:

@@ -53,8 +53,9 @@ class EtcdCase(unittest.TestCase):
         """The one that is named `ca` signs the others."""
         cert, key = f"{self.folder}/{name}.pem", f"{self.folder}/{name}.key"
         signer = () if name == "ca" else ("-CA", f"{self.folder}/ca.pem", "-CAkey", f"{self.folder}/ca.key")
-        subprocess.run(["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes", "-days", "2", *signer,
-                        "-subj", subject, "-addext", "subjectAltName=IP:127.0.0.1", "-keyout", key, "-out", cert], check=True, capture_output=True)
+        subprocess.run(["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes", "-days", "2",
+                        *signer, "-subj", subject, "-addext", "subjectAltName=IP:127.0.0.1", "-keyout", key, "-out", cert],
+                       check=True, capture_output=True)
         return cert, key
 
 
@@ -117,7 +118,8 @@ class Tls(EtcdCase):
         context = ssl.create_default_context(cafile=self.authority)
         context.load_cert_chain(*self.certificate("admin", "/O=admin"))
         cert, key = self.certificate("server", "/CN=etcd")
-        self.etcd = started(self, ManagedEtcd("--cert-file", cert, "--key-file", key, "--trusted-ca-file", self.authority, "--client-cert-auth", tls=context))
+        self.etcd = started(self, ManagedEtcd("--cert-file", cert, "--key-file", key, "--trusted-ca-file", self.authority,
+                                              "--client-cert-auth", tls=context))
         self.etcd.require_passwords()
         self.url = self.etcd.url("master:sesame")
 
@@ -217,7 +219,8 @@ class Servers(EtcdCase):
         peers = {name: f"http://127.0.0.1:{free_port()}" for name in "abc"}
 
         def member(name: str) -> ManagedEtcd:
-            return started(self, ManagedEtcd("--name", name, "--listen-peer-urls", peers[name], "--initial-advertise-peer-urls", peers[name],
+            return started(self, ManagedEtcd("--name", name, "--listen-peer-urls", peers[name],
+                                             "--initial-advertise-peer-urls", peers[name],
                                              "--initial-cluster", ",".join(map("=".join, peers.items())), *settings))
 
         with ThreadPoolExecutor(3) as pool:

@@ -79,11 +79,12 @@ PROTOBUF_USERS = ["api", "model/reader", "tests/api", "tests/model/reader"]
 # Headers that compile slowly or belong to one library, and the folders that hide them from all others:
 # path, or folder of headers: (who may include it, what the others use). Tests may include them all.
 _NETWORK = ["backends/linux/reactor", "backends/linux/net"]
+_ETCD = ["backends/linux/coordination/etcd"]  # It races its calls over connections that stay open.
 CONFINED: dict[str, tuple[list[str], str]] = {
-    "boost/asio": (_NETWORK, "backends/linux/reactor/reactor.hpp or a header of backends/linux/net"),
+    "boost/asio": (_NETWORK + _ETCD, "backends/linux/reactor/reactor.hpp or a header of backends/linux/net"),
     "boost/beast": (_NETWORK, "backends/linux/net/http_server.hpp or http_client.hpp"),
     "backends/linux/net/socket.hpp": (["backends/linux/net"], "backends/linux/net/frame_stream.hpp or http.hpp"),
-    "backends/linux/net/client_connection.hpp": (["backends/linux/net"], "backends/linux/net/http_client.hpp or async_request.hpp"),
+    "backends/linux/net/client_connection.hpp": (["backends/linux/net"] + _ETCD, "backends/linux/net/http_client.hpp or async_request.hpp"),
     "netlink": (["backends/linux/netlink"], "a header of backends/linux/netlink"),
     "backends/linux/netlink/libnl.hpp": (["backends/linux/netlink"], "another header of that folder"),
     **{header: (["modules/lua"], "engine/allocator/allocation_policy.hpp") for header in ("lua.hpp", "lua.h", "lauxlib.h", "lualib.h")},
