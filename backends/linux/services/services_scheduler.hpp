@@ -33,7 +33,6 @@ class ServicesScheduler {
     bool standby = false;  // It goes on when there are no services.
     Duration lease;
     std::string own_request;  // If it is refused, the scheduler ends.
-    Caller caller;            // Of `masters`.
   };
 
   ServicesScheduler(StateFolder folder, Options options);
@@ -77,7 +76,10 @@ class ServicesScheduler {
   Options options_;
   Reactor reactor_;
   EventLog log_{LogLevel::Info};
-  SecurityWatch security_watch_{reactor_, log_, {.caller = options_.caller}, nullptr};
+  SecurityWatch security_watch_{reactor_,
+                                log_,
+                                {.caller = options_.masters->options().caller},
+                                options_.masters->options().store.tls};
   RemoteFramework framework_;
   Descriptor membership_;
   std::unique_ptr<Election> election_;

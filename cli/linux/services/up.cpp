@@ -91,8 +91,7 @@ Result<ServicesScheduler::Options> scheduler_options(Flags flags, const StateFol
                                      .principal = query->principal(),
                                      .masters = query->finder(),
                                      .standby = flags.has("standby"),
-                                     .lease = *lease,
-                                     .caller = query->finder()->options().caller};
+                                     .lease = *lease};
   if (is_bound) TRY(check_same_cluster(folder, known, *query));
   return options;
 }
