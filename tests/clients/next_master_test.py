@@ -42,7 +42,8 @@ class NextMaster(CommandTest):
                 self.send_header("Content-Length", str(len(body)))
                 self.send_header("Location", f"//127.0.0.1:{ended}/api/v1")
                 self.end_headers()
-                self.wfile.write(body)
+                if body:
+                    self.wfile.write(body)
 
             def do_GET(self) -> None:
                 if self.path.startswith("/peer"):

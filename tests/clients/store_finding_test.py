@@ -50,6 +50,8 @@ class FindingCase(StoreCase, ServiceCase):
         self.await_text("log", "begun\n")
         logs = self.start("logs", "-f", "one")
         self.await_text("log", "begun\n", 2)
+        if leader_of(first, second) is second:  # The short session has ended on a busy machine.
+            first, second = second, first
         self.hang(first)
         self.meseta("weights", "set", "eng=2")
         wait_until(lambda: has_agent(second))

@@ -61,6 +61,7 @@ void MasterWatch::set(bool& flag, bool value) {
 }
 
 void MasterWatch::run(const Seen& seen) {
+  bool was_read = false;
   for (std::unique_lock lock(mutex_); !ended_;) {
     hinted_ = false;
     lock.unlock();
@@ -69,7 +70,8 @@ void MasterWatch::run(const Seen& seen) {
     lock.lock();
     changed_.wait_for(lock, masters ? kPauseAfterRead : kPauseAfterFailedRead,
                       [this] { return ended_; });
-    if (masters) {
+    // A new watch of the store can fail without a hint, so the next read comes soon.
+    if (std::exchange(was_read, masters.has_value()) && masters) {
       changed_.wait_for(lock, scattered(kCalmPoll),
                         [this] { return ended_ || hinted_ || urgent_; });
     }
