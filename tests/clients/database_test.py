@@ -4,17 +4,15 @@
 import glob
 import os
 import re
-import shutil
 import sys
 import tempfile
 import unittest
 
 sys.path.insert(0, os.path.dirname(__file__))
 
-from cluster import MESETA, free_port
-from docs_test import check_page
+from cluster import free_port
+from docs_test import check_page, without_root
 
-NOBODY = 65534
 PORTS = ("5050", "5051", "5433")
 
 
@@ -24,15 +22,8 @@ class Guide(unittest.TestCase):
             self.skipTest("needs the package postgresql")
         ports = dict(zip(PORTS, {str(free_port()) for _ in range(2 * len(PORTS))}))
         folder = self.enterContext(tempfile.TemporaryDirectory(prefix="meseta-"))
-        prefix = []
-        if os.geteuid() == 0:
-            for program in (MESETA, MESETA + "-init"):  # The build can be in a folder that only root enters.
-                shutil.copy(program, folder)
-            os.chown(folder, NOBODY, NOBODY)
-            prefix = ["setpriv", f"--reuid={NOBODY}", f"--regid={NOBODY}", "--clear-groups", "env", "-i", f"HOME={folder}",
-                      f"PATH={folder}:/usr/bin:/bin"]
         check_page(self, "docs/start/database.md", folder, 28, lambda text: re.sub("|".join(PORTS), lambda port: ports[port[0]], text),
-                   patience=150, prefix=prefix)
+                   patience=150, prefix=without_root(folder))
 
 
 if __name__ == "__main__":

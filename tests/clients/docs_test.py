@@ -6,6 +6,7 @@
 
 import os
 import re
+import shutil
 import signal
 import subprocess
 import sys
@@ -18,6 +19,7 @@ from cluster import MESETA, Cluster
 from rights import needs_containers
 
 CURL = "docs/frameworks/curl.md"
+NOBODY = 65534
 MARK = "-- next --"
 
 
@@ -37,6 +39,17 @@ def steps(text):
 
 def pattern(expected):
     return re.escape(expected).replace(re.escape("..."), ".*")
+
+
+def without_root(folder: str) -> list[str]:
+    """A `prefix` for check_page(). If root runs the test, the folder is given to another user."""
+    if os.geteuid() != 0:
+        return []
+    for program in (MESETA, MESETA + "-init"):  # The build can be in a folder that only root enters.
+        shutil.copy(program, folder)
+    os.chown(folder, NOBODY, NOBODY)
+    return ["setpriv", f"--reuid={NOBODY}", f"--regid={NOBODY}", "--clear-groups", "env", "-i", f"HOME={folder}",
+            f"PATH={folder}:/usr/bin:/bin"]
 
 
 def check_page(test, page, folder, commands, adapted, patience=60, prefix=()):

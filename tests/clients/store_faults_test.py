@@ -39,11 +39,12 @@ class Site(unittest.TestCase):
                                     "--heartbeat-interval=500ms", "--allocation-interval=100ms", "--max-completed-tasks-per-framework=0")
                         for n in range(3)]
         ips = [master.machine.ip for master in self.masters]
-        self.agents = [self.daemon("agent", n, *RESOURCES, "--master", ",".join(f"{ip}:5050" for ip in ips), "--master-silence-timeout=3s")
-                       for n in range(3)]
+        ways = (self.store.url, self.store.url, ",".join(f"{ip}:5050" for ip in ips))
+        self.agents = [self.daemon("agent", n, *RESOURCES, "--master", way, "--master-silence-timeout=3s") for n, way in enumerate(ways)]
         self.writes = started(self, Writes(ips))
         self.tasks = started(self, Tasks(ips, self.folder / "starts"))
         self.await_work()
+        self.await_agents()
 
     def daemon(self, kind: str, number: int, *flags: str) -> Program:
         machine, name = Machine(), f"{kind}{number}"
@@ -61,6 +62,9 @@ class Site(unittest.TestCase):
         now = time.monotonic()
         self.await_write()
         wait_until(lambda: self.tasks.newest_finished > now, PATIENCE)
+
+    def await_agents(self) -> None:
+        wait_until(lambda: (page(self.leader().machine.ip, "/metrics/snapshot") or {}).get("master/slaves_active") == 3, PATIENCE)
 
     def await_no_leader(self) -> None:
         """Each master names the store as the reason."""
@@ -163,6 +167,7 @@ class Faults(Site):
                 faults[name]()
                 self.store.leader()
                 self.await_work()
+                self.await_agents()
                 self.check_ledger()
             except AssertionError as error:
                 raise AssertionError(f"SEED={SEED}, round {number + 1}: {name}{self.logs()}") from error
