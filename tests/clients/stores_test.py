@@ -1,5 +1,6 @@
 """Masters that keep election and registry in ZooKeeper or etcd."""
 
+import os
 import pathlib
 import signal
 import tempfile
@@ -9,7 +10,10 @@ from cluster import RESOURCES, Daemon, free_port, leads, meseta, started
 from master_client import MasterClient, credentials, quota, with_task
 from store_case import StoreCase, leader_of
 from store_servers import Etcd, ZooKeeper
+from two_computers import LIBC, checked
 from waiting import wait_until
+
+PTRACE_SEIZE, PTRACE_INTERRUPT = 0x4206, 0x4207
 
 
 def refusal(folder: str, *flags: str) -> str:
@@ -63,6 +67,16 @@ class EachStore(StoreCase):
         wait_until(lambda: MasterClient(first).send("GET", "/state").status == 307)
         second.stop()
         leader_of(first)
+
+    def test_a_leader_whose_main_thread_hangs_leaves_although_its_client_runs(self) -> None:
+        first = leader_of(self.master(timeout="3s"))
+        second = self.master()
+        if LIBC.ptrace(PTRACE_SEIZE, first.process.pid, None, None) != 0:
+            self.skipTest("needs ptrace (optional)")
+        self.addCleanup(first.stop, signal.SIGKILL)
+        checked(LIBC.ptrace(PTRACE_INTERRUPT, first.process.pid, None, None))
+        os.waitpid(first.process.pid, 0)
+        leader_of(second)
 
     def test_a_restart_of_the_store_deposes_nobody(self) -> None:
         master = leader_of(self.master(timeout="60s"))
