@@ -5,10 +5,10 @@
 
 namespace meseta::api {
 
-MasterInfoBytes master_info(const MasterAddress& master) {
+std::string master_info(const MasterAddress& master) {
   mesos::v1::MasterInfo info;
   write_master(master, info);
-  return {.json = to_json(info), .protobuf = info.SerializeAsString()};
+  return to_json(info);
 }
 
 std::string address_in_master_info(std::string_view json) {

@@ -1,4 +1,5 @@
-// MasterInfoBytes is how a master describes itself in ZooKeeper and etcd: as a MasterInfo of Mesos.
+// A master info is how a master describes itself in ZooKeeper and etcd: MasterInfo of Mesos as
+// JSON.
 #pragma once
 
 #include <string>
@@ -8,12 +9,7 @@ namespace meseta::api {
 
 struct MasterAddress;
 
-struct MasterInfoBytes {
-  std::string json;
-  std::string protobuf;
-};
-
-[[nodiscard]] MasterInfoBytes master_info(const MasterAddress& master);
+[[nodiscard]] std::string master_info(const MasterAddress& master);
 // HOST:PORT. Empty if the JSON is not a MasterInfo.
 [[nodiscard]] std::string address_in_master_info(std::string_view json);
 

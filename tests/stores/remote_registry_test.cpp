@@ -21,7 +21,7 @@ class TappedClient final : public Coordinator {
   Outcome commit(const Change& change) override {
     return on_commit ? on_commit(change) : real->commit(change);
   }
-  Result<Duration> stand(const std::string& token, const api::MasterInfoBytes& info) override {
+  Result<Duration> stand(const std::string& token, const std::string& info) override {
     return real->stand(token, info);
   }
   Result<bool> renew(const std::string& report) override { return real->renew(report); }
@@ -54,15 +54,15 @@ class RemoteStore : public StoreFixture {
 
 TEST_F(RemoteStore, SeatsHaveTheOrderOfTheirArrivalAndTheirReports) {
   const auto other = client();
-  ASSERT_TRUE(tap_->stand("z", {.json = "first"}));
-  ASSERT_TRUE(other->stand("a", {.json = "second"}));
+  ASSERT_TRUE(tap_->stand("z", "first"));
+  ASSERT_TRUE(other->stand("a", "second"));
   EXPECT_EQ(tap_->renew("well"), true);
   const auto seats = other->seats().value();
   ASSERT_EQ(seats.size(), 2U);
   EXPECT_EQ(seats[0].token + " " + seats[0].info + " " + seats[0].report, "z first well");
   tap_->leave();
   EXPECT_EQ(tap_->renew(""), false);
-  ASSERT_TRUE(tap_->stand("y", {.json = "third"}));
+  ASSERT_TRUE(tap_->stand("y", "third"));
   EXPECT_EQ(other->master_infos(), (std::vector<std::string>{"second", "third"}));
 }
 

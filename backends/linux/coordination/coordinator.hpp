@@ -23,7 +23,6 @@
 #include <string>
 #include <vector>
 
-#include "api/master_info.hpp"
 #include "backends/linux/coordination/store_url.hpp"
 #include "backends/linux/net/tls.hpp"
 #include "engine/base/result.hpp"
@@ -93,7 +92,7 @@ class Coordinator {
   // Takes the last seat. Returns the session timeout that the store has granted. After an error the
   // seat may exist until leave().
   [[nodiscard]] virtual Result<Duration> stand(const std::string& token,
-                                               const api::MasterInfoBytes& info) = 0;
+                                               const std::string& info) = 0;
   // False: the seat has ended.
   [[nodiscard]] virtual Result<bool> renew(const std::string& report) = 0;
   virtual void leave() = 0;

@@ -4,6 +4,7 @@
 #include <chrono>
 #include <utility>
 
+#include "api/master_info.hpp"
 #include "backends/linux/net/address.hpp"
 #include "engine/base/try.hpp"
 

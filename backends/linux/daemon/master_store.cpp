@@ -3,6 +3,7 @@
 #include <optional>
 #include <utility>
 
+#include "api/master_info.hpp"
 #include "backends/linux/election/folder_election.hpp"
 #include "backends/linux/election/store_election.hpp"
 #include "backends/linux/store/folder_registry.hpp"

@@ -44,7 +44,7 @@ Result<std::unique_ptr<SeatKeeper>> SeatKeeper::of(const StoreAccess& access) {
   return keeper;
 }
 
-Result<void> SeatKeeper::start(api::MasterInfoBytes info, Objection objection,
+Result<void> SeatKeeper::start(std::string info, Objection objection,
                                std::function<void()> has_seen) {
   info_ = std::move(info);
   objection_ = std::move(objection);

@@ -37,7 +37,7 @@ class SeatKeeper {
 
   // Does the first round at once. An error if the master is barred; a store that is down is none.
   // `has_seen` is called when there is something to take().
-  [[nodiscard]] Result<void> start(api::MasterInfoBytes info, Objection objection,
+  [[nodiscard]] Result<void> start(std::string info, Objection objection,
                                    std::function<void()> has_seen);
   [[nodiscard]] std::optional<Sight> take();
   void set_report(std::string report);
@@ -72,7 +72,7 @@ class SeatKeeper {
 
   const std::shared_ptr<Desk> desk_ = std::make_shared<Desk>();
   std::shared_ptr<Coordinator> store_;
-  api::MasterInfoBytes info_;
+  std::string info_;
   Objection objection_;
   Duration timeout_;  // As the store has granted it.
   std::string token_;

@@ -1,5 +1,6 @@
 #include "backends/linux/election/store_election.hpp"
 
+#include "api/master_info.hpp"
 #include "backends/linux/election/leader_lock.hpp"
 #include "backends/linux/net/address.hpp"
 

@@ -23,7 +23,7 @@ class StoreElection final : public Election {
  public:
   struct Options {
     std::string place;  // For messages.
-    api::MasterInfoBytes info;
+    std::string info;
     SeatKeeper::Objection objection;
     std::shared_ptr<const Tls> tls;  // For the other masters.
   };

@@ -119,7 +119,7 @@ class EtcdCoordinator final : public Coordinator {
     return {.kind = succeeded ? Outcome::Kind::Done : Outcome::Kind::Conflict, .version = revision};
   }
 
-  Result<Duration> stand(const std::string& token, const api::MasterInfoBytes& info) override {
+  Result<Duration> stand(const std::string& token, const std::string& info) override {
     const std::int64_t ttl = (timeout_ + milliseconds(999)) / seconds(1);
     const auto granted = gateway_.ask("lease/grant", json_object({{"TTL", std::to_string(ttl)}}));
     TRY(granted);
@@ -129,7 +129,7 @@ class EtcdCoordinator final : public Coordinator {
     if (lease_ == 0) return refuse("the answer is not one of etcd");
     token_ = token;
     report_ = "";
-    TRY(put_leased(masters_ + token, info.json, 0));
+    TRY(put_leased(masters_ + token, info, 0));
     return seconds(etcd_number(json["TTL"]));
   }
 

@@ -72,7 +72,7 @@ class ZooKeeperCoordinator final : public Coordinator {
     return (*session)->apply(steps);
   }
 
-  Result<Duration> stand(const std::string& token, const api::MasterInfoBytes& info) override {
+  Result<Duration> stand(const std::string& token, const std::string& info) override {
     const auto session = connected();
     TRY(session);
     if (const Outcome made = make_folders(**session); made.kind != Outcome::Kind::Done) {
@@ -80,7 +80,7 @@ class ZooKeeperCoordinator final : public Coordinator {
     }
     const Session::Step for_clients{.kind = Kind::Create,
                                     .path = access_.url.path + "/" + std::string(kJsonInfoLabel),
-                                    .bytes = info.json,
+                                    .bytes = info,
                                     .ephemeral = true,
                                     .numbered = true,
                                     .for_all_readers = true};
