@@ -64,6 +64,7 @@ def fail_over(flags: argparse.Namespace, store: str, url: str) -> None:
 
         def seconds_after(end: signal.Signals) -> float:
             leader = await_leader(masters)
+            assert leader.process
             begun = time.monotonic()
             leader.process.send_signal(end)
             try:
