@@ -4,6 +4,7 @@ import contextlib
 import json
 import os
 import pathlib
+import re
 import shutil
 import socket
 import subprocess
@@ -50,6 +51,9 @@ class Ensemble:
 
     def leads(self, server: Program) -> bool:
         """OSError if it does not serve."""
+        raise NotImplementedError
+
+    def remove_first_seat(self) -> None:
         raise NotImplementedError
 
     def fill(self) -> None:
@@ -112,6 +116,11 @@ class ZooKeepers(Ensemble):
             raise OSError("it does not serve")
         return b"Mode: leader" in answer
 
+    def remove_first_seat(self) -> None:
+        client = [*JAVA, "org.apache.zookeeper.ZooKeeperMain", "-server", self.addresses]
+        first = min(re.findall(r"json\.info_\d+", subprocess.check_output([*client, "ls", "/meseta"], text=True)))
+        subprocess.check_output([*client, "delete", f"/meseta/{first}"])
+
     def fill(self) -> None:
         """The disk shrinks to what it holds. That fails if a server has just written."""
         wait_until(lambda: subprocess.run(["mount", "-o", f"remount,size={shutil.disk_usage(self.data).used + 8192}", self.data],
@@ -151,6 +160,10 @@ class Etcds(Ensemble):
     def etcdctl(self, *arguments: str, text: str = "") -> subprocess.CompletedProcess[str]:
         return subprocess.run(["etcdctl", "--endpoints", self.addresses, "--command-timeout", "30s", *arguments], input=text,
                               env={"PATH": os.environ["PATH"]}, capture_output=True, text=True, check=False)
+
+    def remove_first_seat(self) -> None:
+        first = self.etcdctl("get", "--prefix", "/meseta/masters/", "--keys-only", "--sort-by", "CREATE").stdout.split()[0]
+        self.etcdctl("del", first).check_returncode()
 
     def fill(self) -> None:
         wait_until(lambda: "space exceeded" in self.etcdctl("put", "/other", text="x" * 1_400_000).stderr)

@@ -4,6 +4,8 @@ No confirmed write is lost, no deposed leader writes, and no task is lost or sta
 for each store, by default one of each kind, and SEED chooses their order and their victims.
 """
 
+import contextlib
+import http.client
 import os
 import pathlib
 import random
@@ -13,7 +15,7 @@ import time
 import unittest
 from collections.abc import Callable, Iterator
 
-from cluster import MESETA, RESOURCES, started
+from cluster import MESETA, RESOURCES, meseta, started
 from routed_machines import Machine, become_router, drop_no_packets, drop_packets
 from store_ensembles import Ensemble, Etcds, Program, ZooKeepers
 from store_ledger import Tasks, Write, Writes, ask, page
@@ -183,6 +185,27 @@ class Faults(Site):
         wait_until(lambda: self.await_write().term)
         self.assertEqual(len({write.term for write in self.writes.confirmed if write.term}), 1, self.logs())
         self.check_ledger()
+
+    def test_a_leader_whose_seat_ends_before_its_lease_cannot_write(self) -> None:
+        """It hangs meanwhile, and goes on with a request that has waited. Only the fence stops it."""
+        self.begin("120s")
+        for _ in range(3):
+            old = self.leader()
+            with contextlib.closing(http.client.HTTPConnection(old.machine.ip, 5050, timeout=PATIENCE)) as connection:
+                connection.request("GET", "/leaderz")
+                connection.getresponse().read()
+                old.process.send_signal(signal.SIGSTOP)
+                self.store.remove_first_seat()
+                self.await_write()
+                connection.request("PUT", "/weights", '[{"role": "too-late", "weight": 2}]')
+                old.process.send_signal(signal.SIGCONT)
+                with contextlib.suppress(ConnectionError):
+                    self.assertNotEqual(connection.getresponse().status, 200)
+            self.await_work()
+            self.check_ledger()
+            saved = meseta("registry", "backup", self.store.url, f"{self.folder}/backup")
+            self.assertEqual(saved.returncode, 0, saved.stderr)
+            self.assertNotIn(b"too-late", (self.folder / "backup").read_bytes())
 
 
 class OnZooKeeper(Faults):
