@@ -5,8 +5,9 @@ import pathlib
 import signal
 import tempfile
 import unittest
+from concurrent.futures import ThreadPoolExecutor
 
-from cluster import RESOURCES, Daemon, free_port, leads, meseta, started
+from cluster import RESOURCES, Daemon, closed_port, free_port, leads, meseta, started
 from master_client import MasterClient, credentials, quota, with_task
 from store_case import StoreCase, leader_of
 from store_servers import Etcd, ZooKeeper
@@ -121,6 +122,16 @@ class EachStore(StoreCase):
 
 class OnZooKeeper(EachStore):
     kind = ZooKeeper
+
+    def test_the_login_counts_although_the_first_server_refuses_the_connection(self) -> None:
+        """The refusal must come before the login, so it takes many attempts."""
+        self.url = self.server.new_url("user:password")
+        master = leader_of(self.master())
+        MasterClient(master).change("UPDATE_QUOTA", quota_configs=[quota("eng", limits=1)])
+        url = self.url.replace("@", f"@127.0.0.1:{closed_port(self)},")
+        with ThreadPoolExecutor(4) as pool:
+            backups = pool.map(lambda n: meseta("registry", "backup", url, f"{master.folder.name}/backup{n}"), range(40))
+        self.assertEqual({backup.stderr for backup in backups}, {""})
 
 
 class OnEtcd(EachStore):

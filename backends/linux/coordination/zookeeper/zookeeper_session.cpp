@@ -96,7 +96,7 @@ Result<std::shared_ptr<ZooKeeperSession>> ZooKeeperSession::open(
       end = std::min(end, Instant::clock::now() + wait);
     }
     for (const auto& attempt : attempts) {
-      if (attempt->connects_within(kAttemptPoll)) return attempt;
+      if (attempt->connects_within(kAttemptPoll) && attempt->logs_in(access.url)) return attempt;
     }
   }
   return refuse("no server answers");
@@ -111,11 +111,15 @@ Result<void> ZooKeeperSession::begin(const StoreUrl& url, std::size_t first_serv
                             this, 0, [](const char*) {});
   if (handle_ == nullptr) return refuse("no name of a server can be resolved");
   zoo_set_servers_resolution_delay(handle_, kLookUpOnlyToConnect);
-  if (has_login_) {
-    const std::string login = url.user + ":" + url.password;
-    zoo_add_auth(handle_, "digest", login.data(), static_cast<int>(login.size()), nullptr, nullptr);
-  }
   return {};
+}
+
+// The client refuses a login between two attempts to connect. One that it has taken goes to each
+// later server by itself.
+bool ZooKeeperSession::logs_in(const StoreUrl& url) {
+  const std::string login = url.user + ":" + url.password;
+  return !has_login_ || zoo_add_auth(handle_, "digest", login.data(),
+                                     static_cast<int>(login.size()), nullptr, nullptr) == ZOK;
 }
 
 bool ZooKeeperSession::connects_within(std::chrono::nanoseconds time) {

@@ -67,6 +67,7 @@ class ZooKeeperSession {
 
   ZooKeeperSession(const StoreAccess& access, std::function<void()> changed);
   [[nodiscard]] Result<void> begin(const StoreUrl& url, std::size_t first_server);
+  [[nodiscard]] bool logs_in(const StoreUrl& url);
   [[nodiscard]] bool connects_within(std::chrono::nanoseconds time);
   static void on_event(_zhandle* handle, int type, int state, const char* path, void* session);
 
