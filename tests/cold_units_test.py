@@ -12,11 +12,11 @@ import unittest
 
 class ColdUnits(unittest.TestCase):
     def test_no_function_is_defined_by_both_a_cold_and_a_hot_unit(self) -> None:
-        listed = subprocess.run([sys.argv[1], "--defined-only", "--portability", "--print-file-name", *sys.argv[2:]],
+        listed = subprocess.run([sys.argv[1], "--defined-only", "--format=sysv", "--print-file-name", *sys.argv[2:]],
                                 check=True, text=True, stdout=subprocess.PIPE).stdout
         cold: set[str] = set()
         hot: set[str] = set()
-        for unit, function in re.findall(r"(?m)^.*\[(.+)\]: (_Z\S+) W ", listed):
+        for unit, function in re.findall(r"(?m)^[^|\n]*:([^:|]+): ?(_Z[^\s|]+) *\|\w+\| *W *\| *FUNC\|", listed):
             (cold if "_cold_" in unit else hot).add(function)
         self.assertTrue(cold and hot)
         self.assertEqual(sorted(cold & hot)[:5], [])

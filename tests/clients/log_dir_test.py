@@ -50,6 +50,7 @@ class LogDir(unittest.TestCase):
 
     def test_a_renamed_file_is_used_only_while_no_new_one_can_be_made(self) -> None:
         daemon, log = self.daemon("master"), self.logs / "meseta-master.log"
+        self.request(daemon, "/started", log)  # Until then it writes lines of its own.
         old = log.rename(self.logs / "old")
         log.mkdir()
         self.request(daemon, "/first", old)

@@ -33,6 +33,7 @@ FIELD = re.compile(r' (\w+)=(?:"(?:[^"\\]|\\.)*"|\S*)')
 CALL = re.compile(r'LogLevel::(?P<level>\w+),\s*"(?P<event>\w+)",\s*(?:\{(?P<fields>.*?)\}\);)?', re.DOTALL)
 
 Told = tuple[str, str, tuple[str, ...]]  # Level, event, fields.
+ETCD_FLAGS = {"auto-compaction-retention", "client-cert-auth", "config-file", "election-timeout", "prefix", "quota-backend-bytes"}
 
 
 def rows(page: str, section: str) -> Iterator[list[str]]:
@@ -152,7 +153,8 @@ class Pages(unittest.TestCase):
             with open(page, encoding="utf-8") as file:
                 # In the text, and in commands of the program: other programs have their own.
                 code = re.findall(r"`(--[^`]+)`|^ {4}.*(?:meseta|>) (.*)$", file.read(), re.MULTILINE)
-            self.assertEqual(flags(" ".join(map(" ".join, code))) - known, set(), page)
+            of_etcd = ETCD_FLAGS if page.endswith("etcd.md") else set()
+            self.assertEqual(flags(" ".join(map(" ".join, code))) - known - of_etcd, set(), page)
 
 
 class Commands(unittest.TestCase):
