@@ -68,6 +68,44 @@ class Backups(RegistryCase):
         wait_until(lambda: leads(second))
         self.assertEqual(second.page("/weights"), [{"role": "a", "weight": 2}])
 
+    def test_a_restore_that_has_failed_midway_is_no_empty_registry(self) -> None:
+        master = self.backed_up()
+        work = master.folder.name
+        master.lose("registry.db*", "*.saved")
+        obstacle = Path(work, "registry.db")
+        obstacle.symlink_to("nowhere")
+        self.refused("registry.db", "restore", self.file, work, "--replace")
+        obstacle.unlink()
+        self.refused("has not finished", "backup", work, self.file)
+        self.does_not_start("has not finished", *master.command)
+        self.registry("restore", self.file, work, "--replace")
+        master.start()
+        self.assert_denied(master, "first")
+
+    def test_an_outdated_database_is_not_used_when_the_locks_are_lost(self) -> None:
+        master = self.backed_up("--leader-timeout", "1s")
+        work = master.folder.name
+        master.stop()
+        locks = [Path(work, f"daemon-{number}.lock") for number in (1, 2)]
+        for lock in locks:
+            lock.touch()
+        master.start()
+        wait_until(lambda: leads(master))
+        self.deny(master, "second")
+        master.lose("*.lock")
+        first, second = (f"registry-2.db: masters do not use it, as they cannot open {lock}" for lock in locks)
+        self.refused(first, "backup", work, self.file)
+        self.refused(first, "restore", self.file, work, "--replace")
+        self.does_not_start(first, *master.command)
+        locks[0].touch()
+        master.start()
+        wait_until(lambda: second.encode() in MasterClient(master).send("GET", "/state").body)
+        master.stop()
+        locks[1].touch()
+        master.start()
+        wait_until(lambda: leads(master))
+        self.assert_denied(master, "second")
+
     def test_wrong_places_are_named_and_nothing_is_made(self) -> None:
         empty = Program(self, "master")
         empty.stop()

@@ -9,6 +9,7 @@
 #include <filesystem>
 #include <system_error>
 
+#include "backends/linux/os/durable_file.hpp"
 #include "backends/linux/os/read_file.hpp"
 #include "backends/linux/store/backup_file.hpp"
 #include "backends/linux/store/entry_files.hpp"
@@ -20,6 +21,7 @@ namespace meseta {
 namespace {
 
 constexpr const char* kMovedContent = "/registry.moved";  // A backup from the time of the move.
+constexpr const char* kUnfinishedMark = "/registry.unfinished";
 
 // The latest epoch of a master that knows entries. Earlier releases raise only `epoch`.
 constexpr const char* kEntriesEpoch = "entries_epoch";
@@ -55,6 +57,26 @@ std::vector<EntryChange> entry_files_of(const RegistryEntries& entries) {
 std::string joined_store(const std::string& folder) {
   const std::string line = read_file(folder + "/store").value_or("");
   return line.substr(0, line.find('\n'));
+}
+
+// The database may be empty, and a master would lead without the saved ACLs.
+Result<void> check_replacement_finished(const std::string& folder) {
+  if (access((folder + kUnfinishedMark).c_str(), F_OK) != 0) return {};
+  return refuse(folder + kUnfinishedMark +
+                ": `meseta registry restore` or `copy` has not finished; repeat it with --replace");
+}
+
+// Masters find the latest copy of the database by the locks, which an archive may have left out.
+// A successor makes its lock before its copy, so they are looked for in the other order.
+Result<void> check_no_lock_is_lost(const FolderRegistry::Options& options) {
+  const std::uint32_t last = last_registry_number(options.folder);
+  if (last <= options.replaced || read_file(options.next_lock) ||
+      !registry_moved_to(options.folder).empty()) {
+    return {};
+  }
+  return refuse(latest_registry_file(options.folder, last).value_or(options.folder) +
+                ": masters do not use it, as they cannot open " + options.next_lock +
+                "; create that file, or remove the database and its -wal if it is out of date");
 }
 
 template <class Value>
@@ -149,7 +171,9 @@ Result<void> FolderRegistry::begin_epoch(const Claimant& claimant) {
 }
 
 Result<RegistryContent> FolderRegistry::claim(const Claimant& claimant) {
+  TRY(check_replacement_finished(options_.folder));
   TRY(check_still_here());
+  TRY(check_no_lock_is_lost(options_));
   TRY(open(options_.log));
   TRY(begin_epoch(claimant));
   TRY(EntryFiles::cancel_all(options_.folder));
@@ -217,6 +241,8 @@ std::uint64_t FolderRegistry::bytes() const {
 }
 
 Result<RegistryContent> FolderRegistry::read() {
+  TRY(check_replacement_finished(options_.folder));
+  TRY(check_no_lock_is_lost(options_));
   const auto file = latest_registry_file(options_.folder, options_.replaced);
   const std::string joined = joined_store(options_.folder);
   if (!file) return RegistryContent{.moved_to = joined};
@@ -233,6 +259,9 @@ Result<RegistryContent> FolderRegistry::read() {
 
 Result<void> FolderRegistry::replace(const RegistryContent& content) {
   const std::string& folder = options_.folder;
+  TRY(check_no_lock_is_lost(options_));
+  const std::string unfinished = folder + kUnfinishedMark;
+  TRY(write_durably(unfinished, ""));
   TRY(remove_moved_marks(folder));
   TRY(open({.strict = false, .alone = options_.log.alone, .convert = false}));
   const Epoch latest = std::max(content.identity.epoch, read_identity(folder).epoch);
@@ -248,7 +277,8 @@ Result<void> FolderRegistry::replace(const RegistryContent& content) {
   log_.reset();
   for (const char* const outdated : {"/store", kMovedContent})
     ::unlink((folder + outdated).c_str());
-  return write_identity(folder, identity);
+  if (::unlink(unfinished.c_str()) != 0) return refuse(unfinished + ": " + strerror(errno));
+  return write_identity(folder, identity);  // It also syncs the folder.
 }
 
 Result<void> FolderRegistry::mark_moved(const std::string& to, Epoch epoch) {

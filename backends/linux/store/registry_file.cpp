@@ -1,5 +1,6 @@
 #include "backends/linux/store/registry_file.hpp"
 
+#include <algorithm>
 #include <array>
 #include <cerrno>
 #include <charconv>
@@ -29,15 +30,19 @@ bool exists(const std::string& path) {
   return std::filesystem::exists(path, error);
 }
 
+std::uint32_t number_in_name(const std::string& path) {
+  std::uint32_t number = 0;
+  std::from_chars(path.data() + (path.find_last_of("-/") + 1), path.data() + path.size(), number);
+  return number;
+}
+
 std::set<std::string> registry_files_in(const std::string& folder) {
   std::set<std::string> paths;
   std::error_code error;
   for (std::filesystem::directory_iterator entry(folder, error), end; !error && entry != end;
        entry.increment(error)) {
     const std::string path = folder + "/" + entry->path().filename().string();
-    std::uint32_t number = 0;
-    std::from_chars(path.data() + (path.rfind('-') + 1), path.data() + path.size(), number);
-    if (path == path_of(folder, 0) || path == path_of(folder, number)) paths.insert(path);
+    if (path == path_of(folder, number_in_name(path))) paths.insert(path);
   }
   return paths;
 }
@@ -86,6 +91,14 @@ Result<std::string> registry_file(const std::string& folder, std::uint32_t repla
     TRY(copy_database(*latest, path));
   }
   return path;
+}
+
+std::uint32_t last_registry_number(const std::string& folder) {
+  std::uint32_t last = 0;
+  for (const std::string& path : registry_files_in(folder)) {
+    last = std::max(last, number_in_name(path));
+  }
+  return last;
 }
 
 bool holds_registry(const std::string& folder) {

@@ -22,6 +22,9 @@ namespace meseta {
 [[nodiscard]] std::optional<std::string> latest_registry_file(const std::string& folder,
                                                               std::uint32_t replaced);
 
+// The highest number of a registry in the folder.
+[[nodiscard]] std::uint32_t last_registry_number(const std::string& folder);
+
 // Copies a database that another process may have locked and be writing to.
 [[nodiscard]] Result<void> copy_database(const std::string& from, const std::string& to);
 

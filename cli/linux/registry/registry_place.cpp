@@ -5,6 +5,7 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <boost/algorithm/string/trim.hpp>
 #include <cerrno>
 #include <cstring>
 #include <filesystem>
@@ -30,7 +31,7 @@ Result<StoreUrl> url_of_place(const std::string& text) {
   if (!looks_like_url(text)) return StoreUrl();
   const auto content = flag_text("", text);
   if (!content) return refuse(content.error().message.substr(std::strlen("--: ")));
-  auto url = parse_store_url(*content);
+  auto url = parse_store_url(boost::trim_copy(*content));
   if (url) return url;
   return refuse((text.starts_with("file://") ? text : "the URL") + ": " + url.error().message);
 }
@@ -110,15 +111,7 @@ Result<void> RegistryPlace::find_folder(const std::string& path) {
     return failure(std::string(strerror(errno)) +
                    "; expected the --work-dir of a master, or a URL");
   }
-  // Masters find the latest copy of the database by the locks, which an archive may have left out.
   lock_number_ = latest_leader_lock(name_);
-  const auto later = latest_registry_file(name_, lock_number_ + 1);
-  if (later && later != latest_registry_file(name_, lock_number_) &&
-      latest_leader_lock(name_) == lock_number_) {
-    return refuse(*later + ": masters do not use it, as they cannot open " +
-                  leader_lock_path(name_, lock_number_ + 1) +
-                  "; create that file, or remove the database if it is out of date");
-  }
   return {};
 }
 
