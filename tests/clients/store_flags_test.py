@@ -37,6 +37,17 @@ class StoreFlags(StoreCase, ModuleCase):
                     self.assertEqual(master.page("/flags")["flags"]["session_timeout"], "40secs")
                     master.stop()
 
+    def test_all_readers_of_the_url_ignore_blanks_around_it(self) -> None:
+        file = self.write("zk", f"\r\n {self.url} \r\n")
+        leader_of(self.master())
+        for arguments in (("weights", "set", "a=2", "--master", f"file://{file}"),
+                          ("registry", "backup", f"file://{file}", str(self.folder / "backup"))):
+            ran = meseta(*arguments)
+            self.assertEqual(ran.returncode, 0, ran)
+        (self.folder / "default").mkdir()
+        self.write("default/mesos-slave", f"MASTER=`cat {file}`\n")
+        self.assertIn(f'master: "{self.url}"', meseta("mesos-init-wrapper", "slave", f"--etc={self.folder}", "--print-config").stdout)
+
     def test_the_only_master_keeps_the_registry_in_its_folder(self) -> None:
         earlier = started(self, Daemon("master"))
         earlier.stop()

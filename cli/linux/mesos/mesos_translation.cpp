@@ -47,6 +47,7 @@ std::string isolation_of(const std::string& list) {
 
 Result<std::string> masters_of(const std::string& value) {
   auto text = flag_text("master", value);
+  if (text) boost::trim(*text);
   if (!text || is_store_url(*text)) return text;
   boost::erase_first(*text, "master@");
   return text->find(':') == std::string::npos ? *text + ":5050" : *text;

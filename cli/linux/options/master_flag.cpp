@@ -1,5 +1,7 @@
 #include "cli/linux/options/master_flag.hpp"
 
+#include <boost/algorithm/string/trim.hpp>
+
 #include "backends/linux/net/address.hpp"
 #include "cli/flags/flag_text.hpp"
 #include "engine/base/try.hpp"
@@ -7,8 +9,9 @@
 namespace meseta::cli {
 
 Result<MasterFlag> parse_master_flag(const std::string& value) {
-  const auto text = flag_text("master", value);
+  auto text = flag_text("master", value);
   TRY(text);
+  boost::trim(*text);
   if (is_store_url(*text)) {
     const auto url = parse_store_url(*text);
     if (!url) return refuse("--master: " + url.error().message);
