@@ -12,7 +12,7 @@ from cluster import Daemon, closed_port, leads
 from master_client import MasterClient
 from store_case import StoreCase, leader_of
 from store_servers import ZooKeeper, need_package
-from stores_test import refusal
+from stores_test import refusal, text_of
 from waiting import PATIENCE, wait_until
 
 sys.path.append("/usr/lib/python3/dist-packages")  # Debian's Python may not be the first in the PATH.
@@ -81,7 +81,7 @@ class Nodes(StoreCase):
         log = self.enterContext(tempfile.TemporaryFile("a+"))
         master = leader_of(self.master(log=log))
         node = self.master_of_mesos()
-        wait_until(lambda: log.seek(0) or "masters of Mesos" in log.read())
+        wait_until(lambda: "masters of Mesos" in text_of(log))
         self.assertTrue(leads(master))
         self.zk.delete(self.nodes()[0])
         wait_until(lambda: "masters of Mesos" in obstacle_of(master))
@@ -113,10 +113,8 @@ class Nodes(StoreCase):
         for master in (leader, *others):
             for path in ("/flags", "/state", "/readyz", "/metrics"):
                 self.assertNotIn(b"sesame", MasterClient(master).send("GET", path).body)
-        log.seek(0)
-        logged = log.read()
-        self.assertIn("access is denied", logged)
-        self.assertNotIn("sesame", logged)
+        wait_until(lambda: "access is denied" in text_of(log))
+        self.assertNotIn("sesame", text_of(log))
 
     def test_a_folder_that_cannot_be_created_is_named(self) -> None:
         plain, self.url = self.url, self.url.replace("//", "//ops:sesame@") + "/own"

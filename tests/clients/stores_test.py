@@ -6,6 +6,7 @@ import signal
 import tempfile
 import unittest
 from concurrent.futures import ThreadPoolExecutor
+from typing import IO
 
 from cluster import RESOURCES, Daemon, closed_port, free_port, leads, meseta, started
 from master_client import MasterClient, credentials, quota, with_task
@@ -21,6 +22,11 @@ def refusal(folder: str, *flags: str) -> str:
     ended = meseta("master", "--work-dir", folder, "--port", str(free_port()), *flags)
     assert ended.returncode == 2, ended
     return ended.stderr
+
+
+def text_of(log: IO[str]) -> str:
+    """A seek would also move the place at which the daemons write."""
+    return os.pread(log.fileno(), os.fstat(log.fileno()).st_size, 0).decode()
 
 
 def cluster_of(master: Daemon) -> str:
@@ -40,7 +46,8 @@ class EachStore(StoreCase):
         with_task(self, leader)
 
     def test_the_next_leader_has_tasks_quotas_acls_and_the_whitelist(self) -> None:
-        first, second = (self.master(*credentials("admin"), "--acl-admins", "admin") for _ in range(2))
+        flags = (*credentials("admin"), "--acl-admins", "admin")
+        first, second = leader_of(self.master(*flags)), self.master(*flags)
         self.with_agent_and_task(first, second)
         wait_until(lambda: MasterClient(second).send("GET", "/state").status == 307)
         api = MasterClient(first, "admin")
@@ -92,7 +99,7 @@ class EachStore(StoreCase):
 
     def test_without_the_store_masters_say_why_none_leads_and_an_empty_one_keeps_the_cluster(self) -> None:
         log = self.enterContext(tempfile.TemporaryFile("a+"))
-        first, second = self.master(), self.master(timeout="3s", log=log)
+        first, second = leader_of(self.master()), self.master(timeout="3s", log=log)
         self.with_agent_and_task(first, second)
         cluster = cluster_of(second)
         self.server.stop()
@@ -102,8 +109,7 @@ class EachStore(StoreCase):
         self.server.wipe()
         wait_until(lambda: has_running_task(second))
         self.assertEqual(cluster_of(second), cluster)
-        log.seek(0)
-        self.assertRegex(log.read(), "(?s)store_unavailable.*registry_lost")
+        self.assertRegex(text_of(log), "(?s)store_unavailable.*registry_lost")
 
     def test_a_master_refuses_the_path_of_another_cluster_and_an_empty_one(self) -> None:
         master = leader_of(self.master())
