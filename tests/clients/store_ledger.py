@@ -68,15 +68,15 @@ class Writes(Load):
 
     def write_to(self, ip: str) -> None:
         term = None
-        weight = 1
+        count = 0
         while not self.stopped.wait(0.05):
-            role, sent = f"{ip}-{weight % ROLES}", time.monotonic()
+            role, weight, sent = f"{ip}-{count % ROLES}", 2 + count // ROLES, time.monotonic()
             if ask(ip, "/weights", [{"role": role, "weight": weight}])[0] != 200:
                 continue
             confirmed = time.monotonic()
             before, term = term, (page(ip, "/state") or {}).get("elected_time")
             self.confirmed.append(Write(sent, confirmed, ip, term if term == before else None, role, weight))
-            weight += 1
+            count += 1
 
     def since(self, begin: float) -> Write | None:
         """The latest write, if it was sent after that."""
