@@ -34,8 +34,9 @@ bool take_registry_item(std::string_view& bytes, RegistryContent& content) {
   if (!first) return false;
   if (kind == 'r') {
     auto record = RecordLog::decoded(*first, content.encoding);
-    if (record) content.records.push_back(*std::move(record));
-    return record.has_value();
+    if (!record) return false;
+    content.records.push_back(*std::move(record));
+    return true;
   }
   if (kind == 'd') {
     content.entries.erase(std::string(*first));
