@@ -15,19 +15,20 @@ endforeach()
 meseta_library(backends_linux DEPS netlink api model_components model_reader model_results PkgConfig::sqlite3
                                    PkgConfig::libacl PkgConfig::libcap PkgConfig::libcrypt PkgConfig::libjwt PkgConfig::libseccomp OpenSSL::SSL ZLIB::ZLIB spdlog::spdlog
                EXCEPT ${not_built}
-               COLD coordination/* daemon/master_store store/*_registry store/registry_head store/store_guard
-                    store/backup_file store/entry_files store/registry_file
-                    election/* scenario/* secrets/* web/* daemon/oversubscription daemon/whitelist_watch log/log_toggle
-                    daemon/agent_health daemon/security_watch daemon/network_upkeep os/signal_name pages/group_usage services/call_pacer services/scheduler_candidate store/log_reserve
-                    transport/registration_size transport/leader_search net/*probe* container/persistent_volume volumes/*
+               COLD coordination/* election/* scenario/* secrets/* volumes/* web/* log/log_toggle container/persistent_volume
+                    daemon/* !daemon/daemon !daemon/local_master !daemon/agent_transport !daemon/task_changes
                     endpoints/agent/* !endpoints/agent/*_feed endpoints/operators/*setting* endpoints/operators/obstacle_words
-                    volumes/local_volumes volumes/volume_* pages/volumes_page
-                    endpoints/operators/why_page services/listing_* services/master_stream services/remote_framework
+                    endpoints/operators/why_page pages/group_usage pages/network_statistics pages/volumes_page
+                    net/*probe* net/address net/async_request net/http_call net/port_check net/redirect net/socket_file net/tls
+                    os/access_list os/machine os/network_namespace os/signal_name os/temporary_folder
+                    services/* !services/services_scheduler !services/state_folder
+                    store/* !store/batching_store !store/record_log !store/registry_bytes
+                    transport/leader_search transport/registration_size transport/remote_master
                     # What each start and end of a task runs is hot.
                     container/container_namespace container/image_reference container/kept_files
                     container/leftover_processes container/network_folder container/registry_login
                     containerizers/checks containerizers/docker/* containerizers/fetch_command containerizers/known_isolators
-                    containerizers/module_containerizer containerizers/port_watch volumes/named/* devices/*
+                    containerizers/module_containerizer containerizers/port_watch devices/*
                     isolators/* !isolators/cpu_cgroup !isolators/memory_cgroup !isolators/own_file_system
                     launcher/* !launcher/container_launcher !launcher/task_*)
 # The agent and the keepers of Docker make persistent volumes ready as meseta-init does.
