@@ -64,7 +64,10 @@ Result<MasterChange> quota_change(const OperatorCall::UpdateQuota& from) {
     TRY(guarantees);
     auto limits = quota_amounts(config.role(), config.limits());
     TRY(limits);
-    call.configs.push_back({Text(config.role()), *std::move(guarantees), *std::move(limits)});
+    call.configs.push_back(
+        {Text(config.role()), *std::move(guarantees), *std::move(limits), config.lend()});
+    if (config.has_priority()) call.configs.back().priority = config.priority();
+    if (config.has_priority_max()) call.configs.back().priority_max = config.priority_max();
   }
   return MasterChange{.message = std::move(call)};
 }

@@ -51,6 +51,7 @@ void Allocator::remove_agent(AgentId agent, Time now) {
   state.advance_to(now);
   const AgentSlot slot = state.agent_slot(agent);
   const State::Agent& record = state.agents[slot];
+  state.drop_holds_on(slot);
   CHECK(record.free == record.total && record.missing.empty() && !state.volumes.any(slot));
   state.change_total(record.total, {});
   state.candidates.set_idle(slot, false);
@@ -74,6 +75,7 @@ void Allocator::update_agent(AgentId agent, const Resources& total, Time now) {
   state.advance_to(now);
   const AgentSlot slot = state.agent_slot(agent);
   State::Agent& record = state.agents[slot];
+  state.empty_holds(slot);
   Resources held = record.total;
   held.subtract(record.free);
   held += record.missing;
@@ -91,6 +93,7 @@ void Allocator::deactivate_agent(AgentId agent) {
   State& state = *state_;
   const AgentSlot slot = state.agent_slot(agent);
   state.agents[slot].active = false;
+  state.drop_holds_on(slot);
   state.refresh_idle(slot);
   state.leave_agent_alone(slot);
 }

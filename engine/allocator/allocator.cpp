@@ -33,6 +33,7 @@ Allocator::Allocator(AllocatorOptions options) {
   CHECK(!options.batch || (Duration{} <= *options.batch && *options.batch <= kAllocationBatchMax));
   state_ = std::make_unique<State>(std::move(options));
   CHECK(configure(state_->quotas, state_->options.quotas, {.forced = true}).has_value());
+  state_->find_lenders();
 }
 
 void Allocator::set_weight(const Text& role, std::int64_t weight_milli) {

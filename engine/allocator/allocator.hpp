@@ -142,6 +142,8 @@ class Allocator : public AllocatorBooks {
   void run_inverse(Time now, std::vector<InverseGrant>& grants);
   void answer_inverse(FrameworkId framework, AgentId agent, Time now,
                       std::optional<Duration> refuse);
+
+  class Rooms;  // What preemption needs. See rooms.hpp.
 };
 
 }  // namespace meseta

@@ -5,6 +5,7 @@
 
 #include "engine/base/id.hpp"
 #include "engine/base/text.hpp"
+#include "engine/resources/priority.hpp"
 #include "engine/resources/quantity.hpp"
 #include "engine/resources/resources.hpp"
 
@@ -16,8 +17,9 @@ struct Grant {
   AgentId agent;
   Text role;
   Resources resources;
-  Text shape;                // On demand: the name of a shape,
-  std::uint32_t copies = 0;  // and how many copies of it the resources are.
+  Text shape;                       // On demand: the name of a shape,
+  std::uint32_t copies = 0;         // and how many copies of it the resources are.
+  Priority priority = kNoPriority;  // The shape's own. In held room: the one it was held for.
 
   friend bool operator==(const Grant&, const Grant&) = default;
 };
@@ -58,7 +60,9 @@ struct AllocatorStats {
   std::uint64_t runs = 0;
   std::uint64_t visits = 0;  // Agents examined in runs.
   std::uint64_t grants = 0;
-  std::uint64_t filters = 0;  // The present number of filters.
+  std::uint64_t filters = 0;        // The present number of filters.
+  std::uint64_t holds_granted = 0;  // These grants are the first of their run.
+  std::uint64_t holds_dropped = 0;
 };
 
 }  // namespace meseta

@@ -23,7 +23,8 @@ Result<void> ClientDemand::set(const RoleDemand& demand, TextMatchers& matchers)
   next_shapes_.clear();
   for (std::size_t i = 0; i < demand.shapes.size(); ++i) {
     const auto& [shape, count] = demand.shapes[i];
-    ShapeEntry& entry = next_shapes_.emplace_back(ShapeEntry{.shape = shape, .count = count});
+    ShapeEntry& entry = next_shapes_.emplace_back(
+        ShapeEntry{.shape = shape, .count = count, .place = static_cast<std::uint32_t>(i)});
     const ShapeEntry* const before = find(shape->name, i);
     if (before != nullptr && before->shape == shape) {
       entry.constraints = before->constraints;
@@ -57,6 +58,23 @@ void ClientDemand::clear() {
   if (!places_.empty()) places_.clear();
   wanted_ = 0;
   next_ = 0;
+}
+
+bool ClientDemand::rank(const RolePriorities& role, std::optional<Priority> framework) {
+  bool any = false;
+  bool changed = false;
+  for (ShapeEntry& entry : shapes_) {
+    const Priority priority = role.effective(entry.shape->priority, framework);
+    changed = std::exchange(entry.priority, priority) != priority || changed;
+    any = any || priority != 0;
+  }
+  if (!changed) return any;
+  std::sort(shapes_.begin(), shapes_.end(), [](const ShapeEntry& a, const ShapeEntry& b) {
+    return a.priority != b.priority ? a.priority > b.priority : a.place < b.place;
+  });
+  places_.clear();
+  next_ = 0;
+  return any;
 }
 
 ShapeEntry* ClientDemand::next() {

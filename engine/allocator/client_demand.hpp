@@ -35,6 +35,8 @@ struct ShapeEntry {
   std::uint32_t offered = 0;
   Stuck stuck = Stuck::No;
   std::vector<AgentSlot> agents;  // During a run: the agents that get copies next, the last first.
+  Priority priority = 0;          // The effective one.
+  std::uint32_t place = 0;        // In the demand.
 
   [[nodiscard]] std::uint32_t wanted() const { return count > offered ? count - offered : 0; }
 };
@@ -46,6 +48,8 @@ class ClientDemand {
   // A refusal changes nothing.
   [[nodiscard]] Result<void> set(const RoleDemand& demand, TextMatchers& matchers);
   void clear();
+  // Orders the shapes by priority. Returns true if any has another than 0.
+  bool rank(const RolePriorities& role, std::optional<Priority> framework);
 
   [[nodiscard]] bool wants() const { return wanted_ > 0 && open_ < kOpenMax; }
   // The copies of the shape that can be offered now.
@@ -63,9 +67,10 @@ class ClientDemand {
   void offer(ShapeEntry& shape, std::uint32_t copies);  // They must be due.
   void settle(const SettledCopies& copies);
 
- private:
+  // Null if there is no such shape. `guess` is its likely index.
   [[nodiscard]] ShapeEntry* find(const Text& name, std::size_t guess);
 
+ private:
   std::vector<ShapeEntry> shapes_;
   std::vector<ShapeEntry> next_shapes_;   // Kept to reuse its memory.
   Lookup<Text, std::uint32_t> places_;    // Of `shapes_`, by name. Empty until it is needed.

@@ -66,10 +66,10 @@ Limits Allocator::State::offer_limit(ClientSlot client) const {
   const RoleSlot role = clients[client].quota;
   Limits most = quotas.room(role);
   most.lower(options.max_offer);
-  const Quantities& owed = quotas.owed();
+  const Quantities& owed = quotas.headroom();
   if (owed.empty()) return most;
   const Quantities spare = pool - owed;
-  const Quantities own = quotas.unsatisfied(role);
+  const Quantities own = quotas.own_headroom(role);
   Limits beside_others;
   owed.for_each([&](const ResourceName& name, Quantity) {
     beside_others.set(name, spare.get(name) + own.get(name));
@@ -121,6 +121,8 @@ Result<void> Allocator::set_quotas(const std::vector<QuotaConfig>& configs, bool
   state.advance_to(now);
   auto done = configure(state.quotas, configs, {.forced = forced, .capacity = &state.capacity});
   if (!done) return done;
+  state.find_lenders();
+  state.demands.clients.for_each([&](ClientSlot client) { state.rank_shapes(client); });
   state.candidates.for_each_idle([&](AgentSlot agent) { state.pool_again(agent); });
   state.candidates.all();
   return done;

@@ -18,6 +18,7 @@ Result<void> Allocator::set_demand(FrameworkId framework, const RoleDemand& dema
   const ClientSlot client = state.client_slot(framework, demand.role);
   CHECK(state.clients[client].subscribed);
   TRY(state.demands.of(client).set(demand, matchers));
+  state.rank_shapes(client);
   const bool had = state.demands.clients.test(client);
   demand.shapes.empty() ? state.demands.clients.clear(client) : state.demands.clients.set(client);
   if (!had && demand.shapes.empty()) return {};
@@ -86,11 +87,36 @@ void Allocator::State::serve(ClientSlot client, bool owed, std::vector<Grant>& g
   grant(client, slot, std::move(offer->resources), grants);
   grants.back().shape = shape->shape->name;
   grants.back().copies = offer->copies;
+  grants.back().priority = shape->shape->priority.value_or(kNoPriority);
   demands.turn += offer->copies;
   demand.offer(*shape, offer->copies);
   if (demand.due(*shape) == 0) shape->agents.clear();
   refresh_client(client);
   finish(slot);
+}
+
+void Allocator::State::rank_shapes(ClientSlot client) {
+  const Client& record = clients[client];
+  const RolePriorities role =
+      quotas.covered(record.quota) ? quotas.priorities(record.role) : RolePriorities{};
+  const bool any = demands.of(client).rank(role, frameworks[record.framework].priority);
+  any ? demands.ranked.set(client) : demands.ranked.clear(client);
+}
+
+// The turn of a client goes to the first client of its role with the highest priority.
+ClientSlot Allocator::State::most_urgent(ClientSlot first, const Bits& among) {
+  const ShapeEntry* const own = demands.of(first).next();
+  if (own == nullptr) return first;
+  Priority highest = own->priority + 1;
+  Bits urgent;
+  among.for_each([&](ClientSlot client) {
+    if (clients[client].quota != clients[first].quota) return;
+    const ShapeEntry* const shape = demands.of(client).next();
+    if (shape == nullptr || shape->priority < highest) return;
+    if (std::exchange(highest, shape->priority) < shape->priority) urgent.clear();
+    urgent.set(client);
+  });
+  return urgent.empty() ? first : order->first_of(urgent);
 }
 
 void Allocator::State::serve_demands(std::vector<Grant>& grants) {
@@ -99,7 +125,9 @@ void Allocator::State::serve_demands(std::vector<Grant>& grants) {
     order->refresh();
     notes.owed_demands &= demands.due;
     const bool owed = !notes.owed_demands.empty();
-    serve(order->first_of(owed ? notes.owed_demands : demands.due), owed, grants);
+    const Bits& among = owed ? notes.owed_demands : demands.due;
+    const ClientSlot first = order->first_of(among);
+    serve(demands.ranked.empty() ? first : most_urgent(first, among), owed, grants);
   }
   demands.due.clear();  // Forgets its range of words.
   notes.ranked.clear();

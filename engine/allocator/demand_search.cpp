@@ -105,7 +105,7 @@ bool Allocator::DemandSearch::passes(const Offer& offer) {
   if (offer.copies == 0) return false;
   const bool held =
       (with_turns_ && state_.turns.next(client_, offer.agent, state_.agents[offer.agent].free)) ||
-      (state_.filters.any_of(client_) && refused_until(offer, state_.seen));
+      (state_.filters.any_of(client_) && with_filters_ && refused_until(offer, state_.seen));
   held_back_ = held_back_ || held;
   return !held;
 }
@@ -238,6 +238,14 @@ std::optional<Allocator::DemandSearch::Offer> Allocator::DemandSearch::next(Shap
   }
   if (!found) shape.stuck = held_back_ ? ShapeEntry::Stuck::HeldBack : ShapeEntry::Stuck::NoRoom;
   return found;
+}
+
+bool Allocator::DemandSearch::has_room_within_limits(const ShapeEntry& shape) {
+  with_turns_ = with_filters_ = false;
+  bool fits = false;
+  search(shape, [&](const Offer&) { return fits = true; });
+  with_turns_ = with_filters_ = true;
+  return fits;
 }
 
 bool Allocator::DemandSearch::fits_somewhere() {

@@ -28,6 +28,8 @@ class AllocatorBooks::DemandSearch {
   [[nodiscard]] std::optional<Offer> next(ShapeEntry& shape);
   // Whether next() would have an offer for some shape. Turns are ignored.
   [[nodiscard]] bool fits_somewhere();
+  // The same for one shape. Filters are ignored, too.
+  [[nodiscard]] bool has_room_within_limits(const ShapeEntry& shape);
 
   // Whether a copy fits on the agent, whatever the limits are.
   [[nodiscard]] bool has_room(AgentSlot agent, const ShapeEntry& shape);
@@ -59,6 +61,7 @@ class AllocatorBooks::DemandSearch {
   bool with_turns_ = true;
   std::uint32_t passed_over_ = 0;  // The agents in the latest search that did not pass.
   bool held_back_ = false;         // An agent with room did not pass.
+  bool with_filters_ = true;
 };
 
 }  // namespace meseta

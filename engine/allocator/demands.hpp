@@ -42,6 +42,7 @@ struct Demands {
   void drop_client(ClientSlot client) {
     if (client < by_client.size()) by_client[client].reset();
     clients.clear(client);
+    ranked.clear(client);
   }
   // The free resources or the facts of the agent have changed.
   void touch(AgentSlot agent) {
@@ -62,6 +63,8 @@ struct Demands {
   bool indexed = false;
   AgentList outdated;  // In the index.
   AgentList changed;   // Since stuck shapes were last tried.
+
+  Bits ranked;  // The clients whose latest demand has a priority other than 0.
 };
 
 }  // namespace meseta

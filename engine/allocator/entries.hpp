@@ -54,6 +54,7 @@ struct ClientEntry {
   bool suppressed = false;
   Capabilities capabilities;
   std::optional<std::vector<Quantities>> smallest_offers;  // Absent: the operator's setting.
+  bool had_demand = false;                                 // When its framework was last active.
 };
 
 struct FrameworkEntry {
@@ -63,6 +64,7 @@ struct FrameworkEntry {
   Text name;
   bool active = false;
   Clients clients;  // One for each role it has had.
+  std::optional<Priority> priority = {};
 };
 
 // A client with resources on an agent.

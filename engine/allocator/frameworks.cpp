@@ -23,13 +23,15 @@ ClientSlot Allocator::State::client_made(std::uint32_t framework, const Text& ro
 }
 
 bool Allocator::State::refresh_client(ClientSlot slot) {
-  const Client& client = clients[slot];
+  Client& client = clients[slot];
   const bool served = frameworks[client.framework].active && client.subscribed;
   if (!served && demands.clients.test(slot)) {
     demands.of(slot).clear();
     demands.clients.clear(slot);
   }
   const bool demanding = demands.clients.test(slot);
+  if (served) client.had_demand = demanding;
+  if (!lenders.empty() && refresh_keeper(slot)) refresh_lending();
   const bool active = served && !client.suppressed && (!demanding || demands.of(slot).wants());
   active && !demanding ? open_clients.set(slot) : open_clients.clear(slot);
   if (active && demanding) {
@@ -64,6 +66,7 @@ void Allocator::State::wake(ClientSlot client) {
 void Allocator::State::subscribe(std::uint32_t slot, const Subscription& subscription) {
   for (const Text& role : subscription.roles) client_made(slot, role);
   set_active(slot, subscription.active);
+  frameworks[slot].priority = subscription.priority;
   FrameworkEntry::Clients woken;
   bool any_sizes = false;
   for (const ClientSlot client : frameworks[slot].clients) {
@@ -77,6 +80,7 @@ void Allocator::State::subscribe(std::uint32_t slot, const Subscription& subscri
     any_sizes = any_sizes || sizes;
     const bool admitted = set_terms(client, subscription) || renamed || sizes;
     const bool fresh = refresh_client(client);
+    if (demands.clients.test(client)) rank_shapes(client);
     if (fresh || (admitted && active_clients.test(client))) woken.push_back(client);
   }
   if (any_sizes) refresh_all_idle();
@@ -100,7 +104,9 @@ void Allocator::remove_framework(FrameworkId framework) {
   const std::uint32_t slot = state.framework_slot(framework);
   state.frameworks[slot].active = false;
   for (const ClientSlot client : state.frameworks[slot].clients) {
+    state.clients[client].subscribed = false;
     state.refresh_client(client);
+    state.drop_holds_of(client);
     state.filters.drop_client(client);
     state.turns.drop_client(client);
     state.exclusions.drop_client(client);

@@ -207,7 +207,20 @@ Result<Quota> read_quota(const QuotaConfig& config) {
       return refuse(std::move(valid.error().message));
     }
   }
-  Quota quota;
+  auto ranked = validate_priority("priority", config.priority);
+  if (ranked) ranked = validate_priority("priority_max", config.priority_max);
+  if (!ranked) return refuse("quota of role " + quoted(role) + ", " + ranked.error().message);
+  if (config.priority && config.priority_max && *config.priority > *config.priority_max) {
+    return refuse_quota(config.role, "priority",
+                        std::to_string(*config.priority) +
+                            " is more than priority_max; expected at most " +
+                            std::to_string(*config.priority_max));
+  }
+  if (config.lend && config.guarantees.empty()) {
+    return refuse_quota(config.role, "lend", "the role has no guarantees to lend; give it some");
+  }
+  Quota quota{
+      .lend = config.lend, .priority = config.priority, .priority_max = config.priority_max};
   for (const Quantities::Amount& amount : config.guarantees) {
     quota.guarantee.set(amount.name, amount.quantity);
   }

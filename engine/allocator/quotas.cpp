@@ -1,5 +1,6 @@
 #include "engine/allocator/quotas.hpp"
 
+#include <algorithm>
 #include <utility>
 
 #include "engine/base/check.hpp"
@@ -69,6 +70,7 @@ void Quotas::drop(RoleSlot role) {
 
 // Updates the need of a role with a quota, and the sum above it. Returns true if it changed.
 bool Quotas::settle(Index index) {
+  if (!kept_.empty()) settle_kept(index);
   Node& node = nodes_[index];
   const Quantities need = (node.quota.guarantee - node.consumed).max(node.below);
   if (need == node.need) return false;
@@ -77,6 +79,28 @@ bool Quotas::settle(Index index) {
   sum += need;
   node.need = need;
   return true;
+}
+
+void Quotas::settle_kept(Index index) {
+  const Node& node = nodes_[index];
+  Kept& kept = kept_[index];
+  kept_[node.above].below -= kept.need;
+  kept.need = kept.lent ? kept.below : (node.quota.guarantee - node.consumed).max(kept.below);
+  kept_[node.above].below += kept.need;
+}
+
+void Quotas::lend(std::span<const Text> roles) {
+  kept_.clear();
+  if (roles.empty()) return;
+  kept_.resize(nodes_.size());
+  for (const Text& role : roles) kept_[*roles_.find(role)].lent = true;
+  // In reverse order of names lower roles come first.
+  for (auto at = by_role_.rbegin(); at != by_role_.rend(); ++at) settle_kept(at->second);
+}
+
+bool Quotas::lends(const Text& role) const {
+  const auto found = by_role_.find(role);
+  return !kept_.empty() && found != by_role_.end() && kept_[found->second].lent;
 }
 
 void Quotas::charge(RoleSlot role, const Quantities& scalars) {
@@ -123,6 +147,9 @@ void Quotas::set(const Text& role, Quota quota) {
   if (removed && find(role) == nullptr) return;
   const Index index = node_of(role);
   if (!nodes_[index].has_quota) cover(index);
+  kept_.clear();
+  if (nodes_[index].quota.has_amounts()) --with_amounts_;
+  if (quota.has_amounts()) ++with_amounts_;
   nodes_[index].quota = std::move(quota);
   for (Index i = index; i != kRoot && settle(i); i = nodes_[i].above) {
   }
@@ -175,6 +202,33 @@ Quantities Quotas::unsatisfied(RoleSlot role) const {
     sum += nodes_[i].need - nodes_[i].below;
   }
   return sum;
+}
+
+Quantities Quotas::own_headroom(RoleSlot role) const {
+  if (kept_.empty()) return unsatisfied(role);
+  Quantities sum;
+  for (Index i = covering(role); i != kRoot; i = nodes_[i].above)
+    sum += kept_[i].need - kept_[i].below;
+  return sum;
+}
+
+Quotas::Index Quotas::covering(const Text& role) const {
+  if (by_role_.empty() || role.empty()) return kRoot;
+  const Index* const index = roles_.find(role);
+  return index != nullptr ? covering(*index) : covering(Text(parent(role.view())));
+}
+
+RolePriorities Quotas::priorities(const Text& role) const {
+  std::optional<Priority> usual;
+  std::optional<Priority> highest;
+  Priority least = kPriorityMin;  // A role may use the priorities set below the nearest maximum.
+  for_each_over(role, [&](const Text&, const Quota& quota) {
+    if (!usual) usual = quota.priority;
+    if (highest) return;
+    highest = quota.priority_max;
+    least = std::max(least, quota.priority.value_or(least));
+  });
+  return {usual.value_or(0), std::max(least, highest.value_or(0))};
 }
 
 Quantities Quotas::headroom_used(RoleSlot role, const Quantities& grant) const {

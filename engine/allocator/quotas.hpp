@@ -6,7 +6,7 @@
 //     consumed(n)  the scalars offered or in use in n's subtree that are unreserved and
 //                  non-revocable, and all reservations for the subtree, used or not
 //     need(n)      max(guarantee(n) - consumed(n), sum of need over n's children)
-//     owed         the sum of need over top-level roles: the headroom to keep
+//     owed         the sum of need over top-level roles
 //     room(r)      min over r and all roles above it of limit - consumed, not below 0
 //
 // The effect of a grant in r on these needs has a closed form. Let surplus(n) be the own need of n:
@@ -27,17 +27,22 @@
 //  3. need and owed are at most the sum of effective guarantees, which check() keeps addable.
 //  4. A role is kept while it is held, has reservations or a quota, or has such roles below.
 //
+// The headroom is computed like `owed`, but without the guarantees that are lent at present.
+//
 // Quotas are not checked here. See quota_check.hpp.
 #pragma once
 
 #include <cstdint>
 #include <map>
+#include <optional>
+#include <span>
 #include <vector>
 
 #include "engine/allocator/limits.hpp"
 #include "engine/base/lookup.hpp"
 #include "engine/base/slots.hpp"
 #include "engine/base/text.hpp"
+#include "engine/resources/priority.hpp"
 #include "engine/resources/quantities.hpp"
 
 namespace meseta {
@@ -45,8 +50,12 @@ namespace meseta {
 struct Quota {
   Quantities guarantee;
   Limits limits;
+  bool lend = false;  // For these see QuotaConfig.
+  std::optional<Priority> priority = {};
+  std::optional<Priority> priority_max = {};
 
-  [[nodiscard]] bool empty() const { return guarantee.empty() && limits.empty(); }
+  [[nodiscard]] bool has_amounts() const { return !guarantee.empty() || !limits.empty(); }
+  [[nodiscard]] bool empty() const { return !has_amounts() && !priority && !priority_max; }
   friend bool operator==(const Quota&, const Quota&) = default;
 };
 
@@ -74,9 +83,16 @@ class Quotas {
   // Replaces the quota of the role. An empty quota removes it. Sums must be within kQuantityMax
   // after each call.
   void set(const Text& role, Quota quota);
+  // Lends the guarantees of exactly these roles, which must have quotas, until the next set().
+  void lend(std::span<const Text> roles);
 
   [[nodiscard]] const Quantities& owed() const { return nodes_.front().below; }
   [[nodiscard]] Quantities unsatisfied(RoleSlot role) const;
+  // What must be kept free, and the part of it that the role can use.
+  [[nodiscard]] const Quantities& headroom() const {
+    return kept_.empty() ? owed() : kept_.front().below;
+  }
+  [[nodiscard]] Quantities own_headroom(RoleSlot role) const;
   // The decrease of owed() by the grant.
   [[nodiscard]] Quantities headroom_used(RoleSlot role, const Quantities& grant) const;
   [[nodiscard]] Limits room(RoleSlot role) const;
@@ -86,13 +102,23 @@ class Quotas {
   // These accept any role. Without a quota they walk down to the next quotas.
   [[nodiscard]] Quantities consumed(const Text& role) const;
   [[nodiscard]] Quantities need(const Text& role) const;
+  [[nodiscard]] bool lends(const Text& role) const;  // At present.
+  [[nodiscard]] RolePriorities priorities(const Text& role) const;
 
-  [[nodiscard]] bool any() const { return !by_role_.empty(); }
+  [[nodiscard]] bool any() const { return with_amounts_ > 0; }  // Priorities do not count.
   [[nodiscard]] const Quota* find(const Text& role) const;
   // Calls `visit(const Text& role, const Quota&)`, in the order of names.
   template <class Visit>
   void for_each(Visit&& visit) const {
     for (const auto& [role, index] : by_role_) visit(role, nodes_[index].quota);
+  }
+
+  // The same for the quotas of a role and of those above it, upwards.
+  template <class Visit>
+  void for_each_over(const Text& role, Visit&& visit) const {
+    for (Index i = covering(role); i != kRoot; i = nodes_[i].above) {
+      visit(nodes_[i].role, nodes_[i].quota);
+    }
   }
 
  private:
@@ -116,12 +142,21 @@ class Quotas {
     Quantities below;  // The sum of need over the next roles with a quota.
   };
 
+  // Like `need` and `below`, without what is lent.
+  struct Kept {
+    Quantities need;
+    Quantities below;
+    bool lent = false;
+  };
+
+  [[nodiscard]] Index covering(const Text& role) const;
   [[nodiscard]] Index covering(Index index) const {
     return nodes_[index].has_quota ? index : nodes_[index].above;
   }
   Index node_of(const Text& role);
   void prune(Index index);
   bool settle(Index index);
+  [[gnu::noinline]] void settle_kept(Index index);
   void cover(Index index);
   void uncover(Index index);
   template <class Visit>
@@ -130,7 +165,9 @@ class Quotas {
   std::vector<Node> nodes_;
   std::vector<Index> spare_;
   Lookup<Text, Index> roles_;
-  std::map<Text, Index> by_role_;  // Roles with a quota.
+  std::map<Text, Index> by_role_;   // Roles with a quota.
+  std::vector<Kept> kept_;          // By index, of roles with a quota. Empty if nothing is lent.
+  std::uint32_t with_amounts_ = 0;  // The number of quotas with guarantees or limits.
 };
 
 }  // namespace meseta

@@ -153,7 +153,9 @@ void Allocator::run(Time now, std::vector<Grant>& grants) {
   State& state = *state_;
   state.advance_to(now);
   ++state.stats.runs;
-  if (state.paused || state.active_clients.empty()) return;
+  if (state.paused) return;
+  if (!state.holds.by_agent.empty()) state.serve_holds(grants);
+  if (state.active_clients.empty()) return;
 
   if (state.policy.take_withheld()) {
     state.active_clients.for_each([&](ClientSlot client) { state.wake(client); });

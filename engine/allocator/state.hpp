@@ -11,6 +11,7 @@
 #include "engine/allocator/demands.hpp"
 #include "engine/allocator/entries.hpp"
 #include "engine/allocator/exclusions.hpp"
+#include "engine/allocator/holds.hpp"
 #include "engine/allocator/maintenance.hpp"
 #include "engine/allocator/quotas.hpp"
 #include "engine/allocator/run_notes.hpp"
@@ -76,6 +77,7 @@ class AllocatorBooks::State {
 
   // Updates `notes.role_offers` for an agent with reservations.
   RoleOffer& role_offer(const Agent& agent, ClientSlot client);
+  [[nodiscard]] Resources usable_part(const Resources& resources, ClientSlot client) const;
   const Bits& not_excluded(AgentSlot agent);  // Open clients only.
   const Bits& eligible(AgentSlot agent);
   bool everybody_refuses(AgentSlot agent);  // False while any demand wants copies.
@@ -91,6 +93,22 @@ class AllocatorBooks::State {
   void loosen_shapes();
   void serve(ClientSlot client, bool owed, std::vector<Grant>& grants);
   void serve_demands(std::vector<Grant>& grants);
+  void rank_shapes(ClientSlot client);
+  [[nodiscard]] ClientSlot most_urgent(ClientSlot first, const Bits& among);
+  // See holds.cpp.
+  [[nodiscard]] bool still_wanted(AgentSlot agent, const Hold& hold);
+  [[nodiscard]] bool within_limits(const Hold& hold) const;
+  void end_hold(const Hold& hold);
+  void drop_hold(AgentSlot agent, const Hold& hold);
+  void drop_holds_on(AgentSlot agent);
+  void drop_holds_of(ClientSlot client);
+  void empty_holds(AgentSlot agent);  // They fill again in the next run.
+  void fill_holds(AgentSlot agent, std::vector<Hold>& held);
+  void serve_holds(std::vector<Grant>& grants);
+  // See lending.cpp.
+  void find_lenders();                     // Must be called after each change of quotas.
+  bool refresh_keeper(ClientSlot client);  // Returns true if refresh_lending() must follow.
+  void refresh_lending();
   // See sharing.cpp.
   const Resources& unshared(AgentSlot agent, const Resources& resources);
   const Resources& counting(AgentSlot agent, const Resources& offer);
@@ -155,6 +173,11 @@ class AllocatorBooks::State {
   Stats stats;
   Time seen;  // The latest `now`.
   RunNotes notes;
+
+  Holds holds;
+  std::vector<Text> lenders;     // The roles with `lend`, if the options allow it.
+  Bits keepers;                  // The clients of these roles that cannot ask for a loan back.
+  bool lending_stopped = false;  // For some role, since Rooms last asked.
 };
 
 inline void AllocatorBooks::State::advance_to(Time now) {

@@ -2,12 +2,14 @@
 #pragma once
 
 #include <memory>
+#include <optional>
 #include <span>
 
 #include "engine/base/id.hpp"
 #include "engine/base/text.hpp"
 #include "engine/constraints/constraint_filter.hpp"
 #include "engine/resources/capabilities.hpp"
+#include "engine/resources/priority.hpp"
 #include "engine/resources/smallest_offer.hpp"
 
 namespace meseta {
@@ -23,6 +25,7 @@ struct Subscription {
   std::span<const SmallestOffer> smallest_offers;  // validate_smallest_offers() must accept them.
   // Null if there are none. An equal pointer means that they are unchanged.
   std::shared_ptr<ConstraintFilter> constraints;
+  std::optional<Priority> priority = {};
 };
 
 }  // namespace meseta

@@ -57,7 +57,7 @@ bool Allocator::State::set_smallest(ClientSlot client, std::span<const SmallestO
 void Allocator::State::refresh_all_idle() {
   const Quantities before = pool;
   present.for_each([&](AgentSlot agent) { refresh_idle(agent); });
-  if (!(pool - before).min(quotas.owed()).empty()) candidates.all();
+  if (!(pool - before).min(quotas.headroom()).empty()) candidates.all();
 }
 
 const std::vector<Quantities>& Allocator::State::smallest_for(ClientSlot client) const {
@@ -82,10 +82,14 @@ Allocator::State::RoleOffer& Allocator::State::role_offer(const Agent& agent, Cl
   for (RoleOffer& offer : notes.role_offers) {
     if (offer.role == role && uses_the_same(offer.capabilities, capabilities)) return offer;
   }
-  const Resources part = agent.free.allocatable_to(clients[client].role.view());
   return notes.role_offers.emplace_back(
-      RoleOffer{role, capabilities,
-                part.filter([&](const Resource& r) { return can_use(r, capabilities); })});
+      RoleOffer{role, capabilities, usable_part(agent.free, client)});
+}
+
+Resources Allocator::State::usable_part(const Resources& resources, ClientSlot client) const {
+  const Client& record = clients[client];
+  const Resources part = resources.allocatable_to(record.role.view());
+  return part.filter([&](const Resource& r) { return can_use(r, record.capabilities); });
 }
 
 const Bits& Allocator::State::not_excluded(AgentSlot slot) {

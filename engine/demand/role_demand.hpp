@@ -11,11 +11,14 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <vector>
 
 #include "engine/base/ref.hpp"
 #include "engine/base/text.hpp"
+#include "engine/base/visit_since.hpp"
 #include "engine/constraints/offer_constraints.hpp"
+#include "engine/resources/priority.hpp"
 #include "engine/resources/resources.hpp"
 
 namespace meseta {
@@ -29,6 +32,7 @@ struct DemandShape {
   std::uint32_t ports = 0;  // So many more ports, with any numbers.
   std::uint32_t cards = 0;  // `gpus` are equal parts of so many cards. 0: whole ones and one part.
   std::vector<ConstraintGroup> constraints;  // One of them must hold. None: any agent.
+  std::optional<Priority> priority = {};     // Absent: that of the framework.
 
   friend bool operator==(const DemandShape&, const DemandShape&) = default;
   template <class Self, class V>
@@ -38,6 +42,7 @@ struct DemandShape {
     v("ports", self.ports);
     v("cards", self.cards);
     v("constraints", self.constraints);
+    visit_since(11, v, "priority", self.priority);
   }
 };
 
@@ -60,7 +65,8 @@ enum class PreferredPlacement : std::uint8_t {
 
 struct RoleDemand {
   Text role;
-  std::vector<CountedShape> shapes;  // Served in this order. None: the role gets ordinary offers.
+  // Served by priority, then in this order. None: the role gets ordinary offers.
+  std::vector<CountedShape> shapes;
   PreferredPlacement placement = PreferredPlacement::Pack;
   std::uint32_t offer_copies_max = 1000;  // The most copies in one offer.
 

@@ -38,12 +38,14 @@ struct TaskAccepted {
   Ref<TaskInfo> task;
   Time started;  // The start time from updates that are no longer kept. 0 if there was none.
   Ref<FrameworkInfo> owner;  // The framework, so that a master without it can readmit it.
+  Ref<PreemptionCause> preemption = nullptr;  // Null unless the task is being preempted.
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     v("framework", self.framework);
     v("task", self.task);
     visit_since(7, v, "started", self.started);
     visit_since(8, v, "owner", self.owner);
+    visit_since(11, v, "preemption", self.preemption);
   }
 };
 

@@ -17,25 +17,16 @@
 #include "engine/base/id.hpp"
 #include "engine/base/ref.hpp"
 #include "engine/base/text.hpp"
+#include "engine/base/visit_since.hpp"
 #include "engine/event/word.hpp"
 
 namespace meseta {
 
 // Version of histories, stores and messages. All from kOldestEncoding on can be read and written.
-inline constexpr std::uint32_t kEncoding = 10;
+inline constexpr std::uint32_t kEncoding = 11;
 inline constexpr std::uint32_t kOldestEncoding = 4;
-inline constexpr std::uint32_t kClusterIdsEncoding = 8;  // From then on ids name their cluster.
-
-// Visits a field that was added with encoding `since`. With its default value the field is left out
-// of digests and texts, so that older histories keep their digests.
-template <class V, class T>
-void visit_since(std::uint32_t since, V&& v, const char* name, T& field) {
-  if constexpr (requires { v.since(since, name, field); }) {
-    v.since(since, name, field);
-  } else {
-    v(name, field);
-  }
-}
+inline constexpr std::uint32_t kClusterIdsEncoding = 8;   // From then on ids name their cluster.
+inline constexpr std::uint32_t kPrioritiesEncoding = 11;  // With priorities and preemption.
 
 struct AnyVisitor {
   template <class T>

@@ -58,6 +58,7 @@ struct FrameworkInfo {
   std::vector<SmallestOffer> smallest_offers;  // Replace the operator's. At most one for each role.
   Text payload;
   Text id;  // The framework's own id, if no master assigned it. FrameworkId is made of it.
+  std::optional<Priority> priority = {};  // Absent: that of each role.
 
   friend bool operator==(const FrameworkInfo&, const FrameworkInfo&) = default;
   template <class Self, class V>
@@ -74,6 +75,7 @@ struct FrameworkInfo {
     v("smallest_offers", self.smallest_offers);
     v("payload", self.payload);
     visit_since(8, v, "id", self.id);
+    visit_since(11, v, "priority", self.priority);
   }
 };
 

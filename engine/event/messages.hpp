@@ -45,12 +45,14 @@ struct KillTask {
   static constexpr const char* kName = "kill_task";
   FrameworkId framework;
   Text task;
-  std::optional<Duration> grace;  // Replaces the task's own grace period.
+  std::optional<Duration> grace;              // Replaces the task's own grace period.
+  Ref<PreemptionCause> preemption = nullptr;  // Null for other kills.
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     v("framework", self.framework);
     v("task", self.task);
     visit_since(5, v, "grace", self.grace);
+    visit_since(11, v, "preemption", self.preemption);
   }
 };
 

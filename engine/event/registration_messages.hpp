@@ -67,6 +67,7 @@ struct RegisterAgent {
   std::uint32_t incarnation = 0;          // How many ids this process has given up before.
   ClusterId cluster;     // The cluster that it has registered with before, if that had an id.
   bool earlier = false;  // Its release knows no cluster ids. Set by the master's transport.
+  std::vector<PreemptedTask> preempted = {};
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     v("agent", self.agent);
@@ -80,6 +81,7 @@ struct RegisterAgent {
     visit_since(7, v, "incarnation", self.incarnation);
     visit_since(8, v, "cluster", self.cluster);
     visit_since(8, v, "earlier", self.earlier);
+    visit_since(11, v, "preempted", self.preempted);
   }
 };
 

@@ -1,6 +1,7 @@
 // TaskInfo is the description of a task that a framework launches.
 #pragma once
 
+#include <optional>
 #include <vector>
 
 #include "engine/base/id.hpp"
@@ -8,6 +9,7 @@
 #include "engine/base/text.hpp"
 #include "engine/base/time.hpp"
 #include "engine/event/executor_info.hpp"
+#include "engine/event/preemption.hpp"
 #include "engine/event/supervision.hpp"
 #include "engine/resources/resources.hpp"
 
@@ -35,6 +37,8 @@ struct TaskInfo {
   Text payload;
   Ref<TaskGroup> group;          // Null if the task was launched alone.
   Ref<Supervision> supervision;  // Null if there are no checks, or if a custom executor does them.
+  std::optional<Priority> priority = {};  // Absent: that of the framework.
+  Ref<AwayLimit> away = nullptr;          // Null if there is no limit.
 
   friend bool operator==(const TaskInfo&, const TaskInfo&) = default;
   template <class Self, class V>
@@ -50,6 +54,8 @@ struct TaskInfo {
     v("payload", self.payload);
     visit_since(5, v, "group", self.group);
     visit_since(7, v, "supervision", self.supervision);
+    visit_since(11, v, "priority", self.priority);
+    visit_since(11, v, "away", self.away);
   }
 };
 

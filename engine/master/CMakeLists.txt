@@ -1,1 +1,3 @@
-meseta_library(engine_master DEPS engine_event engine_allocator engine_authorizer engine_limiter engine_registry)
+meseta_library(engine_master
+  INTERNAL "preemption/[a-z_]*"
+  DEPS engine_event engine_allocator engine_authorizer engine_limiter engine_registry)

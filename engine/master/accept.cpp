@@ -9,6 +9,7 @@
 #include "engine/master/demands.hpp"
 #include "engine/master/launch.hpp"
 #include "engine/master/offers.hpp"
+#include "engine/master/preemption/rounds.hpp"
 #include "engine/master/validation.hpp"
 
 namespace meseta::master {
@@ -81,6 +82,9 @@ void settle(State& m, Bundle& bundle, std::optional<Duration> refuse, const Turn
   const Text& role = framework.roles[bundle.role];
   const AgentId agent = m.agents[bundle.agent].id;
   settle_copies(m, bundle);
+  for (const BundledCopies& shape : bundle.shapes) {
+    if (shape.held) note_room_used(m, bundle.framework, role, shape.copies.launched > 0, turn.now);
+  }
   bundle.remainder.subtract_saturating(bundle.volumes);
   bundle.volumes.subtract_saturating(bundle.total);
   Resources taken = std::move(bundle.total);

@@ -14,6 +14,8 @@
 #include "engine/master/lost_agents.hpp"
 #include "engine/master/maintenance.hpp"
 #include "engine/master/operations.hpp"
+#include "engine/master/preemption/held_over.hpp"
+#include "engine/master/preemption/occupancy.hpp"
 #include "engine/master/quota_recovery.hpp"
 #include "engine/master/reported_operations.hpp"
 #include "engine/master/tasks.hpp"
@@ -51,6 +53,9 @@ void add_reported_task(State& m, Slot agent, Slot framework, const Running& runn
                         turn.now);
   }
   const Slot task = add_task(m, std::move(record));
+  if (m.preemption && !is_terminal(running.state)) {
+    add_occupant(m, task, Time{} < running.since ? std::min(running.since, turn.now) : turn.now);
+  }
   if (running.details) m.details[task] = running.details;
   // For an ended task the agent repeats the unacknowledged update, which the framework may know.
   if (was_given_up && owner.info->partition_aware && !is_terminal(running.state)) {
@@ -60,8 +65,11 @@ void add_reported_task(State& m, Slot agent, Slot framework, const Running& runn
   }
 }
 
-void send_kill(State& m, Slot agent, FrameworkId framework, const Text& task, const Turn& turn) {
-  turn.out.send(m.agents[agent].session, KillTask{framework, task});
+void repeat_kill(State& m, Slot task, const Turn& turn) {
+  const TaskRecord& record = m.tasks[task];
+  KillTask kill{m.frameworks[record.framework].id, record.name, {}, preemption_of(m, task)};
+  if (kill.preemption) kill.grace = kill.preemption->grace;
+  turn.out.send(m.agents[record.agent].session, std::move(kill));
 }
 
 // Handles a task that the agent did not report. The agent itself sends the final update, as it
@@ -79,7 +87,7 @@ void handle_unreported(State& m, Slot task, MissedTasks& missed, const Turn& tur
                           .new_executor = static_cast<bool>(record.info->executor),
                           .checkpoint = owner.info->checkpoint,
                           .owner = custom || m.cluster.valid() ? owner.info : nullptr});
-    if (record.kill_wanted) send_kill(m, record.agent, owner.id, record.name, turn);
+    if (record.kill_wanted) repeat_kill(m, task, turn);
     return;
   }
   if (!is_terminal(record.state)) {
@@ -124,16 +132,16 @@ void compare(State& m, Slot agent, const RegisterAgent& message, bool was_given_
     if (m.tasks[task].agent != agent) {
       PROBE("master: a task returns whose id is in use on another agent");
       // The agent was unreachable, and a new task with this name runs on another agent.
-      send_kill(m, agent, running.framework, running.task->name, turn);
+      turn.out.send(m.agents[agent].session, KillTask{running.framework, running.task->name});
       continue;
     }
     if (std::exchange(m.tasks[task].seen, true)) continue;
     note_waiting(m.tasks[task], running);
-    announce_state(m, task, running.state, StatusReason::AgentReregistered, turn.now);
-    set_state(m, task, running.state, turn.now);
-    if (m.tasks[task].kill_wanted && !is_terminal(running.state)) {
-      send_kill(m, agent, running.framework, running.task->name, turn);
-    }
+    const bool preempted = running.state == TaskState::Killed && preemption_of(m, task);
+    const TaskState state = preempted ? TaskState::Gone : running.state;
+    announce_state(m, task, state, StatusReason::AgentReregistered, turn.now);
+    set_state(m, task, state, turn.now);
+    if (m.tasks[task].kill_wanted && !is_terminal(running.state)) repeat_kill(m, task, turn);
   }
   MissedTasks missed;
   for (const Slot task : known) {
@@ -176,7 +184,7 @@ void complete_registration(State& m, Slot slot, const RegisterAgent& message, co
   } else if (!deactivated) {
     m.allocator->activate_agent(agent.id, turn.now);
   }
-  agent.accounted = true;
+  const bool awaited = !std::exchange(agent.accounted, true) && !agent.given_up;
   schedule_agent(m, slot);
   if (!agent.watched) {
     turn.out.watch(agent.node, m.options.agent_ping_interval, pings_until_silent(m.options));
@@ -185,6 +193,7 @@ void complete_registration(State& m, Slot slot, const RegisterAgent& message, co
   turn.out.send(agent.session, AgentRegistered{agent.id, m.cluster});
   for (const Slot operation : reported.lost) say_operation(m, operation, turn);
   compare(m, slot, message, std::exchange(agent.given_up, false), turn);
+  if (m.preemption) learn_preemptions(m, slot, message, awaited, turn.now);
   agent.restarted = false;
   drain_again(m, slot, turn);
 }

@@ -1,6 +1,7 @@
 #include "engine/master/call_limits.hpp"
 #include "engine/master/dispatch.hpp"
 #include "engine/master/offers.hpp"
+#include "engine/master/preemption/rounds.hpp"
 
 namespace meseta::master {
 
@@ -32,6 +33,7 @@ void arm_alarms(State& m, const Turn& turn) {
   arm_run(m, turn);
   arm_offers(m, turn);
   arm_calls(m, turn);
+  if (m.preemption) arm_round(m, turn);
 }
 
 }  // namespace meseta::master

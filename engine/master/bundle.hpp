@@ -17,7 +17,9 @@ namespace meseta::master {
 // The copies of one shape in the offers of a call.
 struct BundledCopies {
   SettledCopies copies;
-  std::array<Quantity, 4> each;  // The cpus, mem, disk and gpus of one.
+  std::array<Quantity, 4> each;     // The cpus, mem, disk and gpus of one.
+  Priority priority = kNoPriority;  // For these see OfferRecord.
+  bool held = false;
 };
 
 struct Bundle {

@@ -22,6 +22,19 @@ std::array<Quantity, 4> part_of(const Resources& all, std::uint32_t parts) {
           Quantity{all.disk().milli / parts}, Quantity{all.gpus().milli / parts}};
 }
 
+// Null if no copy is left.
+const BundledCopies* taken_copy(Bundle& bundle, const Resources& launched) {
+  BundledCopies* taken = nullptr;
+  for (BundledCopies& shape : bundle.shapes) {
+    if (shape.copies.launched == shape.copies.offered) continue;
+    const bool equal = bundle.shapes.size() == 1 || shape.each == part_of(launched, 1);
+    if (taken == nullptr || equal) taken = &shape;
+    if (equal) break;
+  }
+  if (taken != nullptr) ++taken->copies.launched;
+  return taken;
+}
+
 }  // namespace
 
 Result<void> validate_request(const RoleDemand& demand, const FrameworkInfo& info,
@@ -47,20 +60,33 @@ void add_copies(Bundle& bundle, const OfferRecord& offer) {
   for (BundledCopies& known : bundle.shapes) {
     if (known.copies.shape != offer.shape) continue;
     known.copies.offered += offer.copies;
+    known.priority = std::max(known.priority, offer.priority);
+    known.held = known.held || offer.held;
     return;
   }
-  bundle.shapes.push_back({{offer.shape, offer.copies}, part_of(offer.resources, offer.copies)});
+  bundle.shapes.push_back({{offer.shape, offer.copies},
+                           part_of(offer.resources, offer.copies),
+                           offer.priority,
+                           offer.held});
 }
 
-void take_copy(Bundle& bundle, const Resources& launched) {
-  BundledCopies* taken = nullptr;
-  for (BundledCopies& shape : bundle.shapes) {
-    if (shape.copies.launched == shape.copies.offered) continue;
-    const bool equal = bundle.shapes.size() == 1 || shape.each == part_of(launched, 1);
-    if (taken == nullptr || equal) taken = &shape;
-    if (equal) break;
+void take_copy(Bundle& bundle, const Resources& launched) { taken_copy(bundle, launched); }
+
+void take_copy(const State& m, Bundle& bundle, const Resources& launched,
+               std::span<Ref<TaskInfo>> tasks) {
+  const BundledCopies* shape = taken_copy(bundle, launched);
+  if (shape == nullptr && bundle.shapes.size() == 1) shape = &bundle.shapes.front();
+  if (shape == nullptr || shape->priority == kNoPriority) return;
+  const FrameworkRecord& framework = m.frameworks[bundle.framework];
+  const RolePriorities role = m.allocator->quotas().priorities(framework.roles[bundle.role]);
+  for (Ref<TaskInfo>& task : tasks) {
+    const Priority asked = role.asked(task->priority, framework.info->priority);
+    if (asked == shape->priority || (task->priority && (!shape->held || asked > shape->priority)))
+      continue;
+    TaskInfo info = *task;
+    info.priority = shape->priority;
+    task = make_ref(std::move(info));
   }
-  if (taken != nullptr) ++taken->copies.launched;
 }
 
 void settle_copies(State& m, const Bundle& bundle) {

@@ -4,6 +4,8 @@
 // If these have several shapes, it takes one of its own size if there is one.
 #pragma once
 
+#include <span>
+
 #include "engine/event/calls.hpp"
 #include "engine/master/bundle.hpp"
 #include "engine/master/state.hpp"
@@ -18,6 +20,10 @@ void on(State& m, const RequestOffers& call, Slot framework, const Turn& turn);
 
 void add_copies(Bundle& bundle, const OfferRecord& offer);
 void take_copy(Bundle& bundle, const Resources& launched);
+// The same, and tasks without a priority get that of the shape. In room that preemption has made
+// they get at least that, or the demand could end its own tasks again and again.
+void take_copy(const State& m, Bundle& bundle, const Resources& launched,
+               std::span<Ref<TaskInfo>> tasks);
 // The copies that were not taken return to the demand.
 void settle_copies(State& m, const Bundle& bundle);
 

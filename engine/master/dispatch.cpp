@@ -21,6 +21,7 @@
 #include "engine/master/operations.hpp"
 #include "engine/master/operator_calls.hpp"
 #include "engine/master/oversubscription.hpp"
+#include "engine/master/preemption/rounds.hpp"
 #include "engine/master/quota_calls.hpp"
 #include "engine/master/quota_recovery.hpp"
 #include "engine/master/reconcile.hpp"
@@ -65,6 +66,8 @@ void on(State& m, const Alarm& alarm, const Turn& turn) {
       return on_next_call(m, turn);
     case AlarmKind::LostAgent:
       return removal_due(m, turn);
+    case AlarmKind::Preemption:
+      if (m.preemption) make_round(m, turn);
   }
 }
 

@@ -14,6 +14,7 @@
 #include "engine/master/leadership.hpp"
 #include "engine/master/operations.hpp"
 #include "engine/master/operator_calls.hpp"
+#include "engine/master/preemption/preemption_state.hpp"
 #include "engine/master/tasks.hpp"
 
 namespace meseta::master {
@@ -90,6 +91,7 @@ void on_durable(State& m, const FrameworkRemoved& record, const Turn& turn) {
   disown_operations(m, slot);
   for (const AgentId id : agents) check_drained(m, m.agents.find(id), turn);
   m.allocator->remove_framework(framework.id);
+  if (m.preemption) m.preemption->frameworks.erase(slot);
   if (framework.session.valid()) {
     m.sessions.erase(framework.session);
     if (framework.subscription) {

@@ -13,6 +13,7 @@
 #include "engine/master/inverse_offers.hpp"
 #include "engine/master/leadership.hpp"
 #include "engine/master/offers.hpp"
+#include "engine/master/preemption/occupancy.hpp"
 #include "engine/master/readmission.hpp"
 #include "engine/master/validation.hpp"
 
@@ -59,7 +60,8 @@ Allocator::Subscription terms(const FrameworkRecord& framework, std::span<const 
           .active = framework.state == FrameworkState::Connected,
           .capabilities = framework.info->capabilities,
           .smallest_offers = framework.info->smallest_offers,
-          .constraints = framework.constraints};
+          .constraints = framework.constraints,
+          .priority = framework.info->priority};
 }
 
 void replace_info(State& m, FrameworkRecord& framework) {
@@ -68,7 +70,9 @@ void replace_info(State& m, FrameworkRecord& framework) {
     // it subscribes, which is refused.
     framework.constraints = compile_constraints(*framework.next, m.options).value_or(nullptr);
   }
+  const bool reranked = framework.info && framework.info->priority != framework.next->priority;
   framework.info = framework.next;
+  if (m.preemption && reranked) rank_occupants(m, m.frameworks.find(framework.id));
 }
 
 // Tasks that name no role belong to the framework's first one, which was unknown until now.
@@ -85,6 +89,7 @@ void correct_roles(State& m, Slot slot, Time now) {
     m.allocator->release(framework.id, framework.roles[guessed], agent, resources, now);
     m.allocator->occupy(framework.id, framework.roles[role], agent, resources, now);
   });
+  if (m.preemption) rank_occupants(m, slot);
 }
 
 // Called when the framework's record is durable. Updates the allocator, but does not activate it.

@@ -13,6 +13,7 @@
 #include "engine/master/demands.hpp"
 #include "engine/master/executors.hpp"
 #include "engine/master/offered_volumes.hpp"
+#include "engine/master/preemption/occupancy.hpp"
 #include "engine/master/tasks.hpp"
 #include "engine/master/updates.hpp"
 #include "engine/master/validation.hpp"
@@ -122,15 +123,16 @@ Ref<FrameworkInfo> owner_for(const State& m, const FrameworkRecord& framework,
   return m.cluster.valid() || (executor && executor->custom) ? framework.info : nullptr;
 }
 
-void launched(State& m, Bundle& bundle, Ref<TaskInfo> task) {
+void launched(State& m, Bundle& bundle, Ref<TaskInfo> task, Time now) {
   take(bundle, *task->resources);
   ++m.stats.tasks_launched;
   const Text name = task->name;
-  add_task(m, {.name = name,
-               .info = std::move(task),
-               .agent = bundle.agent,
-               .framework = bundle.framework,
-               .role = bundle.role});
+  const Slot slot = add_task(m, {.name = name,
+                                 .info = std::move(task),
+                                 .agent = bundle.agent,
+                                 .framework = bundle.framework,
+                                 .role = bundle.role});
+  if (m.preemption) add_occupant(m, slot, now);
 }
 
 // Returns the first error: in the task, in its executor, or that both do not fit.
@@ -163,6 +165,7 @@ void launch(State& m, Bundle& bundle, const Ref<TaskInfo>& wanted, const Turn& t
             : checked(m, bundle,
                       with_offered_volumes(wanted, m.allocator->total(m.agents[bundle.agent].id)));
   if (!task) return turn_down_for(StatusReason::TaskInvalid, task.error().message);
+  if (!bundle.shapes.empty()) take_copy(m, bundle, *(*task)->resources, {&*task, 1});
   const bool new_executor = start(m, bundle, (*task)->executor);
   const FrameworkRecord& framework = m.frameworks[bundle.framework];
   turn.out.send(m.agents[bundle.agent].session,
@@ -171,8 +174,7 @@ void launch(State& m, Bundle& bundle, const Ref<TaskInfo>& wanted, const Turn& t
                         .new_executor = new_executor,
                         .checkpoint = framework.info->checkpoint,
                         .owner = owner_for(m, framework, (*task)->executor)});
-  if (!bundle.shapes.empty()) take_copy(bundle, *(*task)->resources);
-  launched(m, bundle, std::move(*task));
+  launched(m, bundle, std::move(*task), turn.now);
 }
 
 using Tasks = std::vector<Ref<TaskInfo>>;
@@ -269,6 +271,9 @@ void launch(State& m, Bundle& bundle, const Text& id, const Operation::LaunchGro
   if (!id.empty()) return turn_down_for(StatusReason::TaskGroupInvalid, kLaunchHasNoId);
   auto tasks = checked(m, bundle, group);
   if (!tasks) return turn_down_for(StatusReason::TaskGroupInvalid, tasks.error().message);
+  Resources together = group.executor->resources;
+  for (const Ref<TaskInfo>& task : *tasks) together += *task->resources;
+  take_copy(m, bundle, together, *tasks);
   const bool new_executor = start(m, bundle, group.executor);
   const FrameworkRecord& framework = m.frameworks[bundle.framework];
   turn.out.send(m.agents[bundle.agent].session,
@@ -277,12 +282,7 @@ void launch(State& m, Bundle& bundle, const Text& id, const Operation::LaunchGro
                              .new_executor = new_executor,
                              .checkpoint = framework.info->checkpoint,
                              .owner = owner_for(m, framework, group.executor)});
-  Resources together = group.executor->resources;
-  for (Ref<TaskInfo>& task : *tasks) {
-    together += *task->resources;
-    launched(m, bundle, std::move(task));
-  }
-  take_copy(bundle, together);
+  for (Ref<TaskInfo>& task : *tasks) launched(m, bundle, std::move(task), turn.now);
 }
 
 void turn_down(State& m, Slot framework, const TaskInfo& task, TaskState state, StatusReason reason,

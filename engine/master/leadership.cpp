@@ -13,6 +13,8 @@
 #include "engine/master/frameworks.hpp"
 #include "engine/master/maintenance.hpp"
 #include "engine/master/operator_calls.hpp"
+#include "engine/master/preemption/preemption_state.hpp"
+#include "engine/master/preemption/rounds.hpp"
 #include "engine/master/quota_calls.hpp"
 #include "engine/master/quota_recovery.hpp"
 #include "engine/master/registration.hpp"
@@ -45,6 +47,7 @@ void abdicate(State& m, const Turn& turn) {
   if (m.calls_armed != kTimeMax) turn.disarm(AlarmKind::Calls, 0);
   if (m.election_armed) turn.disarm(AlarmKind::Election, 0);
   if (m.agents_wanted > 0) turn.disarm(AlarmKind::Recovery, 0);
+  if (m.preemption && m.preemption->armed != kTimeMax) turn.disarm(AlarmKind::Preemption, 0);
   hang_up(m, turn);
 
   State fresh(m.options);
@@ -82,6 +85,7 @@ void on(State& m, const Elected& report, const Turn& turn) {
   for (const Record& record : report.records) m.registry.apply(record);
   m.allocator = make_allocator(m.options.allocator, m.registry, turn.now);
   m.limiter = make_limiter(m, turn.now);
+  if (m.options.preemption.enabled) begin_preemption(m, turn.now);
   recover_agents(m, turn);
   await_agents(m, turn);
   recover_frameworks(m, turn);

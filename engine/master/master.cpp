@@ -5,6 +5,8 @@
 #include "engine/base/check.hpp"
 #include "engine/master/dispatch.hpp"
 #include "engine/master/lost_agents.hpp"
+#include "engine/master/preemption/occupancy.hpp"
+#include "engine/master/preemption/rounds.hpp"
 #include "engine/master/prefetch.hpp"
 
 namespace meseta {
@@ -23,6 +25,13 @@ MasterOptions checked(MasterOptions options) {
   CHECK(options.quota_recovery_timeout <= days(365));
   CHECK(options.failover_timeout_max >= Duration{});
   CHECK(options.handover_grace >= Duration{});
+  const PreemptionOptions& preemption = options.preemption;
+  for (const Duration span : {preemption.grace_max, preemption.hold, preemption.recovery}) {
+    CHECK(span >= Duration{} && span <= PreemptionOptions::kSpanMax);
+  }
+  CHECK(preemption.hold > Duration{});
+  CHECK(preemption.agents_max > 0 && preemption.agents_max <= PreemptionOptions::kAgentsMax);
+  options.allocator.lending = preemption.enabled;
   return options;
 }
 
@@ -43,6 +52,14 @@ Result<void> Master::set_acls(Acls acls) {
 }
 
 std::uint32_t Master::agents_known() const { return master::agents_known(state_); }
+
+std::vector<ShapeOutlook> Master::outlook(FrameworkId framework, const Text& role, Time now) const {
+  return master::outlook_of(state_, framework, role, now);
+}
+
+Ref<PreemptionCause> Master::preemption_of(Slot task) const {
+  return master::preemption_of(state_, task);
+}
 
 bool Master::holds_back(SessionId session, Time now) const {
   const master::Peer* const peer = state_.sessions.find(session);

@@ -25,10 +25,12 @@
 //     maintenance          maintenance schedule     inverse_offers     inverse offers
 //     oversubscription     revocable resources      quota_recovery     pause after an election
 //     agent_calls          drain, deactivate        call_limits        rate limits
+//     demands              offers on demand         preemption/        ends tasks to make room
 #pragma once
 
 #include <cstddef>
 
+#include "engine/master/preemption_outlook.hpp"
 #include "engine/master/state.hpp"
 
 namespace meseta {
@@ -79,6 +81,11 @@ class Master : public Component {
     return state_.inverse_offers;
   }
   [[nodiscard]] const MaintenanceTable& maintenance_table() const { return state_.maintenance; }
+  // For each shape of a demand, the highest priority first. This must be the leader.
+  [[nodiscard]] std::vector<ShapeOutlook> outlook(FrameworkId framework, const Text& role,
+                                                  Time now) const;
+  // Null unless the task is a victim.
+  [[nodiscard]] Ref<PreemptionCause> preemption_of(Slot task) const;
 
   // The caller must take the news regularly while they are kept. That ends with the leadership.
   void keep_news(bool wanted) { state_.keeps_news = wanted; }

@@ -8,6 +8,7 @@
 #include "engine/base/vectors.hpp"
 #include "engine/master/batches.hpp"
 #include "engine/master/inverse_offers.hpp"
+#include "engine/master/preemption/rounds.hpp"
 
 namespace meseta::master {
 
@@ -24,7 +25,9 @@ std::size_t series_size(std::span<const Grant> grants) {
   return size;
 }
 
-void add_offers(State& m, std::span<Grant> grants, Batches<Offers>& batches, Time now) {
+// The grants before `held_end` are of held room.
+void add_offers(State& m, std::span<Grant> grants, const Grant* held_end, Batches<Offers>& batches,
+                Time now) {
   const Slot framework = m.frameworks.find(grants.front().framework);
   FrameworkRecord& client = m.frameworks[framework];
   CHECK(client.state == FrameworkState::Connected);
@@ -42,7 +45,11 @@ void add_offers(State& m, std::span<Grant> grants, Batches<Offers>& batches, Tim
     record.mark = 0;
     record.role = role;
     record.copies = grant.copies;
-    if (grant.copies > 0) record.shape = grant.shape;
+    if (grant.copies > 0) {
+      record.shape = grant.shape;
+      record.priority = grant.priority;
+      record.held = &grant < held_end;
+    }
     append<&OfferRecord::of_agent>(m.offers, agent.offers, number);
     append<&OfferRecord::of_framework>(m.offers, client.offers, number);
     append_made(offers, [&] {
@@ -59,10 +66,11 @@ void add_offers(State& m, std::span<Grant> grants, Batches<Offers>& batches, Tim
 }
 
 // The copies of an offer that is not accepted return to the demand.
-void return_copies(State& m, const OfferRecord& record) {
+void return_copies(State& m, const OfferRecord& record, Time now) {
   if (record.copies == 0) return;
   const FrameworkRecord& framework = m.frameworks[record.framework];
   m.allocator->settle(framework.id, framework.roles[record.role], {record.shape, record.copies});
+  if (record.held) note_room_used(m, record.framework, framework.roles[record.role], false, now);
 }
 
 void rescind(State& m, OfferTable::Number offer, Batches<Rescind>& batches, const Turn& turn) {
@@ -76,7 +84,10 @@ void rescind(State& m, OfferTable::Number offer, Batches<Rescind>& batches, cons
 void make_offers(State& m, const Turn& turn) {
   ++m.stats.runs;
   m.grants.clear();
+  const std::uint64_t held_before = m.allocator->stats().holds_granted;
   m.allocator->run(turn.now, m.grants);
+  const Grant* const held_end =
+      m.grants.data() + (m.allocator->stats().holds_granted - held_before);
   Batches<Offers> batches(m);
   std::vector<std::span<Grant>> all_series;
   for (std::span<Grant> rest = m.grants; !rest.empty();) {
@@ -85,7 +96,8 @@ void make_offers(State& m, const Turn& turn) {
                    static_cast<std::uint32_t>(series.size()));
     rest = rest.subspan(series.size());
   }
-  for (const std::span<Grant> series : all_series) add_offers(m, series, batches, turn.now);
+  for (const std::span<Grant> series : all_series)
+    add_offers(m, series, held_end, batches, turn.now);
   batches.send(turn.out);
   make_inverse_offers(m, turn);
 }
@@ -122,7 +134,7 @@ void on(State& m, const Decline& call, Slot framework, const Turn& turn) {
     OfferRecord& record = m.offers[offer];
     record.mark = mark;
     m.answered.push_back(offer);
-    return_copies(m, record);
+    return_copies(m, record, turn.now);
     if (record.role != role) give_back();
     role = record.role;
     DeclinedOffer& declined = m.declined.emplace_back();
@@ -144,7 +156,7 @@ void release_offer(State& m, OfferTable::Number offer) {
 void recover_offer(State& m, OfferTable::Number offer, Time now) {
   const OfferRecord& record = m.offers[offer];
   const FrameworkRecord& framework = m.frameworks[record.framework];
-  return_copies(m, record);
+  return_copies(m, record, now);
   m.allocator->rescind(framework.id, framework.roles[record.role], m.agents[record.agent].id,
                        record.resources, now);
   release_offer(m, offer);
@@ -163,7 +175,7 @@ void recall_offers(State& m, const Turn& turn) {
     const FrameworkRecord& framework = m.frameworks[record.framework];
     ++m.stats.offers_rescinded;
     batches.add(record.framework, m.offers.id(offer));
-    return_copies(m, record);
+    return_copies(m, record, turn.now);
     m.allocator->recall(framework.id, framework.roles[record.role], m.agents[record.agent].id,
                         record.resources, turn.now);
     release_offer(m, offer);

@@ -11,6 +11,7 @@
 #include "engine/authorizer/limits.hpp"
 #include "engine/base/time.hpp"
 #include "engine/constraints/text_matchers.hpp"
+#include "engine/master/preemption_options.hpp"
 #include "engine/resources/rate_limits.hpp"
 
 namespace meseta {
@@ -89,6 +90,8 @@ struct MasterOptions {
   // While most agents are lost, each is marked unreachable this much later, so that a standby can
   // take over first (handover.hpp). The session timeout, or 0 for a single master.
   Duration handover_grace = {};
+
+  PreemptionOptions preemption = {};
 };
 
 }  // namespace meseta

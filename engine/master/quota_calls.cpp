@@ -8,8 +8,9 @@
 #include "engine/base/check.hpp"
 #include "engine/master/offers.hpp"
 #include "engine/master/operator_calls.hpp"
+#include "engine/master/preemption/claim.hpp"
+#include "engine/master/preemption/occupancy.hpp"
 #include "engine/master/quota_recovery.hpp"
-#include "engine/resources/role.hpp"
 
 namespace meseta::master {
 
@@ -27,10 +28,6 @@ Quotas planned(const State& m) {
   return quotas;
 }
 
-bool lies_in(const Text& role, const Text& above) {
-  return role == above || is_ancestor(above.view(), role.view());
-}
-
 std::size_t frameworks_in(const State& m, const Text& role) {
   const auto slots = m.frameworks.ordered();
   const auto count = std::count_if(slots.begin(), slots.end(), [&](Slot slot) {
@@ -38,7 +35,7 @@ std::size_t frameworks_in(const State& m, const Text& role) {
     if (framework.state != FrameworkState::Connected) return false;
     const std::vector<Text>& roles = framework.info->roles;
     return std::any_of(roles.begin(), roles.end(),
-                       [&](const Text& own) { return lies_in(own, role); });
+                       [&](const Text& own) { return lies_within(own, role); });
   });
   return static_cast<std::size_t>(count);
 }
@@ -59,7 +56,8 @@ Quantities take_back(State& m, Slot agent, const Text& role, const Quantities& w
   Quantities taken;
   for_each<&OfferRecord::of_agent>(m.offers, m.agents[agent].offers, [&](OfferTable::Number offer) {
     const OfferRecord& record = m.offers[offer];
-    if (lies_in(m.frameworks[record.framework].roles[record.role], role)) return;
+    if (lies_within(m.frameworks[record.framework].roles[record.role], role)) return;
+    if (record.copies > 0 && record.held) return;  // Tasks have ended for it.
     const Quantities ordinary = record.resources.ordinary();
     if (ordinary.min(wanted).empty()) return;
     offers.push_back(offer);
@@ -71,7 +69,7 @@ Quantities take_back(State& m, Slot agent, const Text& role, const Quantities& w
 
 void make_room(State& m, const Text& role, Quantities& free, const Turn& turn) {
   const Quotas& quotas = m.allocator->quotas();
-  const auto lacking = [&] { return quotas.need(role).min(quotas.owed() - free); };
+  const auto lacking = [&] { return quotas.need(role).min(quotas.headroom() - free); };
   const Quantities wanted = lacking();
   if (wanted.empty()) return;
   const std::size_t frameworks = frameworks_in(m, role);
@@ -87,19 +85,46 @@ void make_room(State& m, const Text& role, Quantities& free, const Turn& turn) {
 
 }  // namespace
 
+void rescind_for_guarantees(State& m, std::span<const Text> roles, const Turn& turn) {
+  if (m.offers.size() == 0) return;
+  Quantities free = free_of_all(m);
+  for (const Text& role : roles) {
+    if (!m.allocator->quotas().lends(role)) make_room(m, role, free, turn);
+  }
+}
+
 void on(State& m, const UpdateQuotas& call, const Turn& turn) {
   const QuotaCheck given{.forced = call.forced, .capacity = &m.allocator->capacity()};
   if (auto valid = check(planned(m), call.configs, given); !valid) {
     return refuse_call(m, call.call, valid.error().message, turn);
   }
+  for (const QuotaConfig& config : call.configs) {
+    if (!config.lend || m.preemption) continue;
+    return refuse_call(
+        m, call.call,
+        "quota of role '" + config.role.str() +
+            "', lend: a loan returns only by preemption; start the masters with --preemption",
+        turn);
+  }
   persist_call(m, call.call, QuotasUpdated{call.configs}, turn);
 }
 
 void on_durable(State& m, const QuotasUpdated& record, const Turn& turn) {
+  std::vector<Text> roles;
+  bool reranked = false;
+  for (const QuotaConfig& config : record.configs) {
+    roles.push_back(config.role);
+    const Quota* const found = m.allocator->quotas().find(config.role);
+    const Quota before = found == nullptr ? Quota{} : *found;
+    reranked = reranked || before.priority != config.priority ||
+               before.priority_max != config.priority_max;
+  }
   const auto done = m.allocator->set_quotas(record.configs, true, turn.now);
   CHECK(done.has_value());
-  Quantities free = free_of_all(m);
-  for (const QuotaConfig& config : record.configs) make_room(m, config.role, free, turn);
+  if (m.preemption && reranked) {
+    for (const Slot framework : m.frameworks.ordered()) rank_occupants(m, framework);
+  }
+  rescind_for_guarantees(m, roles, turn);
   if (!m.allocator->quotas().any()) end_recovery(m, turn);
 }
 

@@ -21,6 +21,8 @@
 // offers.
 #pragma once
 
+#include <span>
+
 #include "engine/event/policy_calls.hpp"
 #include "engine/event/records.hpp"
 #include "engine/master/state.hpp"
@@ -29,5 +31,8 @@ namespace meseta::master {
 
 void on(State& m, const UpdateQuotas& call, const Turn& turn);
 void on_durable(State& m, const QuotasUpdated& record, const Turn& turn);
+
+// Rescinds offers as above, for those of the roles that do not lend at present.
+void rescind_for_guarantees(State& m, std::span<const Text> roles, const Turn& turn);
 
 }  // namespace meseta::master

@@ -42,15 +42,16 @@ namespace meseta::master {
 
 // The purposes of a master's alarms. The owner is 0 if it is not mentioned.
 enum class AlarmKind : std::uint32_t {
-  Run,        // The next allocation run is due.
-  Offers,     // The oldest offer times out.
-  Election,   // The time for agents to reregister after the election has passed.
-  Agent,      // A disconnected agent times out. The owner is its id.
-  Framework,  // A disconnected framework times out. The owner is its id.
-  Recovery,   // The pause for quota recovery times out.
-  Calls,      // The next queued call is due.
-  LostAgent,  // The next lost agent is to be marked unreachable.
-  Doubt,      // An agent in doubt may be lost now. The owner is its id.
+  Run,         // The next allocation run is due.
+  Offers,      // The oldest offer times out.
+  Election,    // The time for agents to reregister after the election has passed.
+  Agent,       // A disconnected agent times out. The owner is its id.
+  Framework,   // A disconnected framework times out. The owner is its id.
+  Recovery,    // The pause for quota recovery times out.
+  Calls,       // The next queued call is due.
+  LostAgent,   // The next lost agent is to be marked unreachable.
+  Doubt,       // An agent in doubt may be lost now. The owner is its id.
+  Preemption,  // The next round of preemption is due.
   Removal [[deprecated("use LostAgent")]] = LostAgent
 };
 
@@ -87,6 +88,8 @@ struct Peer {
   Side side = Side::Agent;
   Slot slot = kNoSlot;
 };
+
+struct Preemption;
 
 struct State {
   explicit State(MasterOptions chosen)
@@ -145,6 +148,9 @@ struct State {
   std::vector<Grant> grants;   // Reused by each allocation run.
   std::vector<Slot> answered;  // Reused by each DECLINE, like the next.
   std::vector<DeclinedOffer> declined;
+
+  std::shared_ptr<Preemption>
+      preemption;  // Null if it is off. See preemption/preemption_state.hpp.
 };
 
 }  // namespace meseta::master

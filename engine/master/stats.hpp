@@ -54,6 +54,12 @@ struct MasterStats {
   std::uint64_t frameworks_subscribed = 0;
   std::uint64_t frameworks_removed = 0;
 
+  // Preemption.
+  std::uint64_t tasks_preempted = 0;
+  std::uint64_t tasks_preempted_for_loans = 0;  // A part of these.
+  std::uint64_t lost_cpu_ms = 0;                // Their CPUs times their run time until the kill.
+  std::uint64_t lost_gpu_ms = 0;
+
   [[nodiscard]] std::uint64_t decisions() const { return offers_made + accepts + refusals; }
 };
 

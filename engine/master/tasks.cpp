@@ -7,6 +7,8 @@
 #include "engine/event/messages.hpp"
 #include "engine/master/announce.hpp"
 #include "engine/master/operator_calls.hpp"
+#include "engine/master/preemption/occupancy.hpp"
+#include "engine/master/preemption/preemption_state.hpp"
 #include "engine/master/reconcile.hpp"
 
 namespace meseta::master {
@@ -23,7 +25,9 @@ Quantities taken(const TaskRecord& task) {
   return resources.simple() ? resources.scalars() : resources.non_shared().quantities();
 }
 
-void give_back(State& m, const TaskRecord& task, Time now) {
+void give_back(State& m, Slot slot, Time now) {
+  if (m.preemption) remove_occupant(m, slot);
+  const TaskRecord& task = m.tasks[slot];
   const FrameworkRecord& framework = m.frameworks[task.framework];
   m.allocator->release(framework.id, framework.roles[task.role], m.agents[task.agent].id,
                        *task.info->resources, now);
@@ -34,6 +38,7 @@ void kill(State& m, Slot task, std::optional<Duration> grace, const Turn& turn) 
   TaskRecord& record = m.tasks[task];
   const AgentRecord& agent = m.agents[record.agent];
   record.kill_wanted = true;
+  if (m.preemption) note_killed(m, task, grace, turn.now);
   if (agent.state != AgentState::Registered) return;  // Sent when it reregisters.
   turn.out.send(agent.session, KillTask{m.frameworks[record.framework].id, record.name, grace});
 }
@@ -61,12 +66,14 @@ void set_state(State& m, Slot task, TaskState state, Time now) {
   ++counter(m, state);
   record.state = state;
   record.history.add(state);
-  if (is_terminal(state)) give_back(m, record, now);
+  if (is_terminal(state)) return give_back(m, task, now);
+  if (m.preemption) note_running(m, task);
 }
 
 void remove_task(State& m, Slot task, Time now) {
   const TaskRecord& record = m.tasks[task];
-  if (!is_terminal(record.state)) give_back(m, record, now);
+  if (!is_terminal(record.state)) give_back(m, task, now);
+  if (m.preemption) m.preemption->causes.erase(task);
   --counter(m, record.state);
   m.agents[record.agent].tasks.drop();
   m.agents[record.agent].described_bytes -= described_bytes(*record.info);

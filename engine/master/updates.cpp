@@ -5,6 +5,7 @@
 #include "engine/base/probe.hpp"
 #include "engine/master/agent_calls.hpp"
 #include "engine/master/announce.hpp"
+#include "engine/master/preemption/occupancy.hpp"
 #include "engine/master/tasks.hpp"
 
 namespace meseta::master {
@@ -40,6 +41,17 @@ void note(State& m, Slot task, const StatusUpdate& status, Time now) {
   } else if (!m.details.empty()) {
     m.details.erase(task);
   }
+}
+
+// An agent of an earlier release does not know why it has killed a task.
+StatusUpdate as_preempted(StatusUpdate status, const PreemptionCause& cause) {
+  status.latest_state = TaskState::Gone;
+  if (status.state != TaskState::Killed) return status;
+  status.state = TaskState::Gone;
+  status.source = StatusSource::Agent;
+  status.reason = StatusReason::ContainerPreempted;
+  status.message = cause.message();
+  return status;
 }
 
 }  // namespace
@@ -106,6 +118,12 @@ void on(State& m, const Update& message, Slot agent, const Turn& turn) {
       turn.out.send(sender.session, AckForward{status.framework, status.task, status.uuid});
     }
     return;
+  }
+  if (m.preemption && status.latest_state == TaskState::Killed && task != kNoSlot) {
+    if (const Ref<PreemptionCause> cause = preemption_of(m, task)) {
+      --m.stats.updates;
+      return on(m, Update{as_preempted(status, *cause)}, agent, turn);
+    }
   }
   if (task != kNoSlot) note(m, task, status, turn.now);
   tell(m, framework, status, turn);

@@ -33,6 +33,13 @@ std::string too_many(std::size_t count, std::string_view what, std::size_t most)
          std::to_string(most);
 }
 
+Result<void> validate_away_limit(const AwayLimit& limit, std::size_t size_max) {
+  if (limit.away_max == 0) return refuse("Task's away_max is 0; expected at least 1");
+  if (!limit.group.empty() && limit.group.size() <= size_max) return {};
+  return refuse("Task's away group has " + std::to_string(limit.group.size()) +
+                " bytes; expected 1 to " + std::to_string(size_max));
+}
+
 // A name becomes part of paths and addresses.
 Result<void> validate_name(std::string_view what, std::string_view name, std::size_t size_max) {
   if (name.empty()) return refuse(std::string(what) + " must not be empty");
@@ -131,6 +138,7 @@ Result<void> validate_subscription(const Subscribe& call, const MasterOptions& o
     }
   }
   TRY(validate_span("Failover timeout", info.failover_timeout));
+  TRY(validate_priority("Framework's priority", info.priority));
   TRY(compile_constraints(info, options));
   return validate_smallest_offers(info.smallest_offers, info.roles);
 }
@@ -192,6 +200,12 @@ Result<void> validate_task(const State& m, Slot framework, Slot agent, const Tex
                   to_string(m.agents[agent].id));
   }
   TRY(validate_span("Task's kill grace period", task.kill_grace));
+  if (task.priority) {
+    TRY(validate_priority("Task's priority", task.priority));
+  }
+  if (task.away) {
+    TRY(validate_away_limit(*task.away, m.options.task_name_size_max));
+  }
   if (task.supervision) {
     TRY(validate_supervision(*task.supervision));
   }

@@ -71,6 +71,7 @@ MasterOptions master_options(const PolicySpec& policy) {
   options.authorization_policy = process_modules().authorizer();
   options.recovery_agent_removals_per_million = policy.recovery_agent_removals_per_million;
   options.agent_removal_interval = policy.agent_removal_interval;
+  options.preemption = policy.preemption;
   options.text_matchers = std::make_shared<Re2Matchers>();
   return options;
 }

@@ -100,7 +100,15 @@ void build_quotas(const scenario::Policy& from, PolicySpec& made, const Building
     made.quotas.push_back(
         {.role = Text(quota.role()),
          .guarantees = build_quota_amounts(quota, "guarantees", quota.guarantees(), building),
-         .limits = build_quota_amounts(quota, "limits", quota.limits(), building)});
+         .limits = build_quota_amounts(quota, "limits", quota.limits(), building),
+         .lend = quota.lend()});
+    QuotaConfig& config = made.quotas.back();
+    if (quota.has_priority()) config.priority = static_cast<Priority>(quota.priority());
+    if (quota.has_priority_max()) config.priority_max = static_cast<Priority>(quota.priority_max());
+    if (quota.lend() && !from.preemption()) {
+      building.refuse(quota, "lend",
+                      "a loan returns only by preemption; expected preemption: true in the policy");
+    }
   }
   if (const auto valid = check(Quotas(), made.quotas, {}); !valid) {
     building.refuse(from, "quotas", with_expected(valid.error().message, "consistent quotas"));
@@ -205,6 +213,11 @@ PolicySpec build_policy(const scenario::Policy& from, const Building& building) 
   if (from.has_agent_removal_interval()) {
     made.agent_removal_interval = nanoseconds(from.agent_removal_interval());
   }
+  made.preemption = {.enabled = from.preemption(),
+                     .grace_max = nanoseconds(from.preemption_grace_max()),
+                     .hold = nanoseconds(from.preemption_hold()),
+                     .recovery = nanoseconds(from.preemption_recovery()),
+                     .agents_max = from.preemption_agents_max()};
   made.roles.assign(from.roles().begin(), from.roles().end());
   made.fair_sharing_excluded_resource_names.assign(
       from.fair_sharing_excluded_resource_names().begin(),

@@ -9,6 +9,7 @@
 #include "engine/allocator/quota_check.hpp"
 #include "engine/authorizer/acls.hpp"
 #include "engine/base/time.hpp"
+#include "engine/master/preemption_options.hpp"
 #include "engine/resources/rate_limits.hpp"
 #include "engine/resources/role_weight.hpp"
 
@@ -37,6 +38,7 @@ struct PolicySpec {
   std::vector<QuotaConfig> quotas;  // Consistent with each other.
   RateLimits rate_limits;
   Acls acls;
+  PreemptionOptions preemption = {};
 
   friend bool operator==(const PolicySpec&, const PolicySpec&) = default;
   template <class Self, class V>
@@ -62,6 +64,7 @@ struct PolicySpec {
     v("quotas", self.quotas);
     v("rate_limits", self.rate_limits);
     v("acls", self.acls);
+    visit_since(11, v, "preemption", self.preemption);
   }
 };
 

@@ -161,10 +161,37 @@ OptionFlags agent_health_options() {
   };
 }
 
+OptionFlags preemption_options() {
+  constexpr Duration kMost = PreemptionOptions::kSpanMax;
+  return {
+      bool_flag("preemption",
+                "End tasks of lower priority, and tasks that use a loan, to make room for a demand "
+                "that fits nowhere.",
+                [](Options& to) -> bool& { return to.policy.preemption.enabled; }),
+      duration_flag("preemption-grace-max", "Longest grace period of a task that is preempted.",
+                    [](Options& to) -> Duration& { return to.policy.preemption.grace_max; },
+                    {Duration{}, kMost}),
+      duration_flag(
+          "preemption-hold",
+          "Time for which room is held for a demand after the grace period of its victims.",
+          [](Options& to) -> Duration& { return to.policy.preemption.hold; },
+          {milliseconds(100), kMost}),
+      duration_flag("preemption-recovery",
+                    "Longest time that a new leader waits for missing agents before it preempts.",
+                    [](Options& to) -> Duration& { return to.policy.preemption.recovery; },
+                    {Duration{}, kMost}),
+      count_flag("preemption-agents-max",
+                 "Number of agents whose victims are compared for one task.",
+                 [](Options& to) -> std::uint32_t& { return to.policy.preemption.agents_max; },
+                 {1, PreemptionOptions::kAgentsMax}),
+  };
+}
+
 }  // namespace
 
 OptionFlags master_options() {
   return joined({in_group("Master", general_options_of_master()), offer_options(),
+                 in_group("Preemption", preemption_options()),
                  in_group("Agent health", agent_health_options())});
 }
 

@@ -19,6 +19,7 @@
 #include "engine/base/text.hpp"
 #include "engine/base/time.hpp"
 #include "engine/master/tables/list.hpp"
+#include "engine/resources/priority.hpp"
 #include "engine/resources/resources.hpp"
 
 namespace meseta {
@@ -30,10 +31,12 @@ struct OfferRecord {
   Slot framework = kNoSlot;
   Link of_agent;
   Link of_framework;
-  std::uint32_t mark = 0;    // Used to find offers that a call lists twice.
-  std::uint16_t role = 0;    // An index into FrameworkRecord::roles.
-  std::uint32_t copies = 0;  // Of `shape`. 0 if it was not made on demand.
-  Text shape;                // Valid only if there are copies.
+  std::uint32_t mark = 0;           // Used to find offers that a call lists twice.
+  std::uint16_t role = 0;           // An index into FrameworkRecord::roles.
+  std::uint32_t copies = 0;         // Of `shape`. 0 if it was not made on demand.
+  Text shape;                       // Valid only if there are copies, like the next.
+  Priority priority = kNoPriority;  // See Grant.
+  bool held = false;                // Preemption has made the room.
 };
 
 class OfferTable {

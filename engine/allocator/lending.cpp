@@ -1,0 +1,47 @@
+// Decides which guarantees are lent at present.
+//
+// A loan returns only for a demand. So a role lends nothing while it has a keeper: a client that
+// takes offers without a demand, or may do so when its framework is back.
+#include <set>
+
+#include "engine/allocator/state.hpp"
+
+namespace meseta {
+
+void Allocator::State::find_lenders() {
+  if (!options.lending) return;
+  lenders.clear();
+  quotas.for_each([&](const Text& role, const Quota& quota) {
+    if (quota.lend) lenders.push_back(role);
+  });
+  known_clients.for_each([&](ClientSlot client) { refresh_keeper(client); });
+  refresh_lending();
+}
+
+bool Allocator::State::refresh_keeper(ClientSlot client) {
+  const Client& record = clients[client];
+  bool keeps = false;
+  if (record.subscribed && !record.suppressed && !record.had_demand) {
+    quotas.for_each_over(record.role,
+                         [&](const Text&, const Quota& quota) { keeps = keeps || quota.lend; });
+  }
+  if (keeps == keepers.test(client)) return false;
+  keeps ? keepers.set(client) : keepers.clear(client);
+  return true;
+}
+
+void Allocator::State::refresh_lending() {
+  std::set<Text> kept;
+  keepers.for_each([&](ClientSlot client) {
+    quotas.for_each_over(clients[client].role,
+                         [&](const Text& role, const Quota&) { kept.insert(role); });
+  });
+  std::vector<Text> lending = lenders;
+  std::erase_if(lending, [&](const Text& role) { return kept.contains(role); });
+  const Quantities before = quotas.headroom();
+  quotas.lend(lending);
+  if (quotas.headroom() != before) candidates.all();
+  if (!before.contains(quotas.headroom())) lending_stopped = true;
+}
+
+}  // namespace meseta

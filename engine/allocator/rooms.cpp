@@ -1,0 +1,144 @@
+#include "engine/allocator/rooms.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "engine/allocator/demand_search.hpp"
+#include "engine/allocator/state.hpp"
+
+namespace meseta {
+
+bool Allocator::Rooms::busy() const {
+  return !state_.demands.hungry.empty() || !state_.holds.by_agent.empty() || state_.lending_stopped;
+}
+
+bool Allocator::Rooms::paused() const { return state_.paused; }
+
+const std::vector<Text>& Allocator::Rooms::lenders() const { return state_.lenders; }
+
+bool Allocator::Rooms::take_lending_stopped() {
+  return std::exchange(state_.lending_stopped, false);
+}
+
+std::vector<WaitingShape> Allocator::Rooms::waiting() const {
+  std::vector<WaitingShape> all;
+  state_.demands.hungry.for_each([&](ClientSlot client) {
+    const ClientEntry& record = state_.clients[client];
+    const FrameworkId framework = state_.frameworks[record.framework].id;
+    for (ShapeEntry& entry : state_.demands.of(client).shapes()) {
+      if (entry.wanted() > 0) all.push_back({framework, record.role, client, &entry});
+    }
+  });
+  std::stable_sort(all.begin(), all.end(), [](const WaitingShape& a, const WaitingShape& b) {
+    return a.priority() > b.priority();
+  });
+  return all;
+}
+
+std::vector<WaitingShape> Allocator::Rooms::shapes(FrameworkId framework, const Text& role) const {
+  const std::uint32_t* const slot = state_.framework_slots.find(framework);
+  if (slot == nullptr) return {};
+  const std::optional<ClientSlot> client = state_.find_client(state_.frameworks[*slot], role);
+  if (!client || !state_.demands.clients.test(*client) || state_.clients[*client].suppressed)
+    return {};
+  std::vector<WaitingShape> all;
+  for (ShapeEntry& entry : state_.demands.of(*client).shapes()) {
+    all.push_back({framework, role, *client, &entry});
+  }
+  return all;
+}
+
+std::uint32_t Allocator::Rooms::due(const WaitingShape& waiting) const {
+  return state_.demands.of(waiting.client).due(*waiting.entry);
+}
+
+bool Allocator::Rooms::has_room(const WaitingShape& waiting) {
+  return DemandSearch(state_, waiting.client).has_room_within_limits(*waiting.entry);
+}
+
+// If less is free than guarantees need, the shape need not make up for that. It must not add to it.
+Quantities Allocator::Rooms::lacking_headroom(const WaitingShape& waiting,
+                                              const Quantities& leaving) const {
+  const Quantities& headroom = state_.quotas.headroom();
+  if (headroom.empty()) return {};
+  const Quantities spare =
+      state_.pool + state_.holds.collected - headroom + leaving - state_.holds.wanted.of(Text());
+  const Quantities beyond = waiting.shape().resources.ordinary() - spare -
+                            state_.quotas.own_headroom(state_.clients[waiting.client].quota);
+  Quantities lacking;
+  headroom.for_each(
+      [&](const ResourceName& name, Quantity) { lacking.set(name, beyond.get(name)); });
+  return lacking;
+}
+
+const Resources* Allocator::Rooms::free(const WaitingShape& waiting, AgentId agent) {
+  const AgentSlot slot = state_.agent_slot(agent);
+  const AgentEntry& record = state_.agents[slot];
+  Exclusions& exclusions = state_.exclusions;
+  if (!record.active || !record.missing.non_revocable().empty()) return nullptr;
+  if (!exclusions.none() && exclusions.excluded(slot).test(waiting.client)) return nullptr;
+  const auto& constraints = waiting.entry->constraints;
+  if (constraints && constraints->excludes(waiting.role, exclusions.facts(slot))) return nullptr;
+  return &record.free;
+}
+
+Resources Allocator::Rooms::usable(const WaitingShape& waiting, const Resources& resources) const {
+  if (resources.simple()) return resources;
+  return state_.usable_part(resources, waiting.client).filter([](const Resource& resource) {
+    return !resource.revocable && !resource.shared;
+  });
+}
+
+std::optional<Time> Allocator::Rooms::refused_until(const WaitingShape& waiting, AgentId agent) {
+  if (!state_.filters.any_of(waiting.client)) return std::nullopt;
+  return DemandSearch(state_, waiting.client)
+      .refused_until({state_.agent_slot(agent), waiting.shape().resources}, state_.seen);
+}
+
+std::uint64_t Allocator::Rooms::turn() const { return state_.demands.turn; }
+
+void Allocator::Rooms::hold(const WaitingShape& waiting, AgentId agent, Resources copy,
+                            Time until) {
+  const AgentSlot slot = state_.agent_slot(agent);
+  state_.demands.of(waiting.client).offer(*waiting.entry, 1);
+  ++state_.demands.turn;
+  state_.refresh_client(waiting.client);
+  state_.quotas.charge(state_.clients[waiting.client].quota, copy.ordinary());
+  state_.holds.wanted.add(waiting.role, copy.ordinary());
+  ++state_.holds.count;
+  std::vector<Hold>& held = state_.holds.by_agent[slot];
+  held.push_back({.client = waiting.client,
+                  .shape = waiting.entry->shape,
+                  .priority = waiting.priority(),
+                  .wanted = std::move(copy),
+                  .until = until});
+  state_.fill_holds(slot, held);
+}
+
+void Allocator::Rooms::close(AgentId agent) {
+  const AgentSlot slot = state_.agent_slot(agent);
+  std::vector<Hold>& held = state_.holds.by_agent[slot];
+  if (!held.empty() && !held.back().shape) return;
+  held.push_back({.wanted = state_.agents[slot].total.non_shared(), .until = kTimeMax});
+  state_.fill_holds(slot, held);
+}
+
+void Allocator::Rooms::open(AgentId agent) {
+  const auto held = state_.holds.by_agent.find(state_.agent_slot(agent));
+  if (held == state_.holds.by_agent.end() || held->second.back().shape) return;
+  state_.drop_hold(held->first, held->second.back());
+  held->second.pop_back();
+  if (held->second.empty()) state_.holds.by_agent.erase(held);
+}
+
+const Holds& Allocator::Rooms::holds() const { return state_.holds; }
+
+std::span<const Hold> Allocator::Rooms::holds(AgentId agent) const {
+  const auto held = state_.holds.by_agent.find(state_.agent_slot(agent));
+  if (held == state_.holds.by_agent.end()) return {};
+  return held->second;
+}
+
+AgentId Allocator::Rooms::id_of(AgentSlot agent) const { return state_.agent_ids[agent]; }
+
+}  // namespace meseta

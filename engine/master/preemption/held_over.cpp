@@ -1,0 +1,80 @@
+#include "engine/master/preemption/held_over.hpp"
+
+#include <algorithm>
+#include <iterator>
+#include <optional>
+
+#include "engine/master/preemption/occupancy.hpp"
+#include "engine/master/preemption/room_maker.hpp"
+
+namespace meseta::master {
+
+namespace {
+
+void learn_victim(State& m, Slot agent, const PreemptedTask& victim, bool awaited, Time now) {
+  const Slot framework = m.frameworks.find(victim.framework);
+  if (framework == kNoSlot) return;
+  if (awaited && !victim.cause->group.empty()) {
+    m.preemption->frameworks[framework].groups[victim.cause->group].remember(*victim.cause);
+  }
+  const Slot task = victim.ended ? kNoSlot : m.tasks.find(framework, victim.task);
+  if (task == kNoSlot || m.tasks[task].agent != agent || is_terminal(m.tasks[task].state)) return;
+  m.preemption->causes[task] = victim.cause;
+  m.tasks[task].kill_wanted = true;
+  note_killed(m, task, victim.cause->grace, now);
+}
+
+}  // namespace
+
+void learn_preemptions(State& m, Slot agent, const RegisterAgent& message, bool awaited, Time now) {
+  const AgentId id = m.agents[agent].id;
+  for (const PreemptedTask& victim : message.preempted) {
+    if (!victim.cause) continue;
+    learn_victim(m, agent, victim, awaited, now);
+    if (!awaited || !victim.room_unused) continue;
+    const PreemptionCause& cause = *victim.cause;
+    std::vector<HeldOver>& all = m.preemption->held_over[id];
+    const auto same = [&](const HeldOver& one) {
+      return one.framework == cause.framework && one.role == cause.role;
+    };
+    if (std::ranges::any_of(all, same)) continue;
+    all.push_back({cause.framework, cause.role, now + m.options.preemption.hold});
+  }
+  if (m.preemption->held_over.contains(id)) Allocator::Rooms(*m.allocator).close(id);
+  // Only now it is known which of the running tasks stay.
+  m.tasks.for_each(m.agents[agent].tasks, [&](Slot task) {
+    if (m.tasks[task].state == TaskState::Killing) note_killed(m, task, {}, now);
+    note_running(m, task);
+  });
+}
+
+Time hand_over_room(State& m, const Turn& turn) {
+  Allocator::Rooms rooms(*m.allocator);
+  std::optional<RoomMaker> maker;
+  Time next = kTimeMax;
+  auto& agents = m.preemption->held_over;
+  for (auto at = agents.begin(); at != agents.end();) {
+    const AgentId id = at->first;
+    const Slot agent = m.agents.find(id);
+    std::erase_if(at->second, [&](const HeldOver& room) {
+      if (agent == kNoSlot || !m.agents[agent].accounted) return true;
+      const std::vector<WaitingShape> shapes = rooms.shapes(room.framework, room.role);
+      if (shapes.empty() && turn.now < room.until && m.frameworks.find(room.framework) != kNoSlot) {
+        next = std::min(next, room.until);
+        return false;
+      }
+      rooms.open(id);
+      if (!maker) maker.emplace(m, turn);
+      Attempt::Pass pass;
+      for (const WaitingShape& waiting : shapes) {
+        if (can_be_offered(m, waiting.shape())) maker->fill(waiting, agent, pass);
+      }
+      return true;
+    });
+    if (!at->second.empty()) rooms.close(id);
+    at = at->second.empty() ? agents.erase(at) : std::next(at);
+  }
+  return next;
+}
+
+}  // namespace meseta::master

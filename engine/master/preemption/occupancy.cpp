@@ -1,0 +1,121 @@
+#include "engine/master/preemption/occupancy.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "engine/event/messages.hpp"
+#include "engine/master/preemption/preemption_state.hpp"
+
+namespace meseta::master {
+
+namespace {
+
+AwayGroup& away_group_of(State& m, const TaskRecord& record) {
+  return m.preemption->frameworks[record.framework].groups[record.info->away->group];
+}
+
+void rank_occupant(const State& m, const TaskRecord& record, Occupant& occupant) {
+  const FrameworkRecord& framework = m.frameworks[record.framework];
+  occupant.role = framework.roles[record.role];
+  const RolePriorities priorities = m.allocator->quotas().priorities(occupant.role);
+  occupant.priority = priorities.effective(record.info->priority, framework.info->priority);
+}
+
+void let_leave(State& m, Slot agent, Occupant occupant, Time end) {
+  occupant.standing = Occupant::Standing::Leaving;
+  occupant.deadline = end + m.options.preemption.hold;
+  occupant.present = false;
+  m.preemption->occupants.add(agent, std::move(occupant));
+}
+
+Duration grace_of_victim(const State& m, Duration wanted) {
+  return std::clamp(wanted, Duration{}, m.options.preemption.grace_max);
+}
+
+// In thousandths of a second of one CPU or GPU.
+std::uint64_t work_lost(Quantity amount, Duration run_time) {
+  return static_cast<std::uint64_t>(Int128{amount.milli} * run_time.ns / seconds(1).ns);
+}
+
+}  // namespace
+
+void add_occupant(State& m, Slot task, Time launched) {
+  const TaskRecord& record = m.tasks[task];
+  const TaskInfo& info = *record.info;
+  Occupant occupant{.task = task, .launched = launched, .amounts = info.resources->ordinary()};
+  occupant.plain = !info.group && !info.away && (!info.executor || info.executor->custom) &&
+                   occupant.amounts == info.resources->scalars();
+  rank_occupant(m, record, occupant);
+  m.preemption->occupants.add(record.agent, std::move(occupant));
+  if (info.away) ++away_group_of(m, record).tasks;
+}
+
+void note_running(State& m, Slot task) {
+  const TaskRecord& record = m.tasks[task];
+  if (!record.info->away || record.state != TaskState::Running) return;
+  Occupant occupant = m.preemption->occupants.take(record.agent, task);
+  if (occupant.standing == Occupant::Standing::Staying && !std::exchange(occupant.present, true)) {
+    away_group_of(m, record).add_running();
+  }
+  m.preemption->occupants.add(record.agent, std::move(occupant));
+}
+
+void note_killed(State& m, Slot task, std::optional<Duration> grace, Time now) {
+  const TaskRecord& record = m.tasks[task];
+  Occupants& occupants = m.preemption->occupants;
+  if (occupants.of(record.agent, task).standing != Occupant::Standing::Staying) return;
+  Occupant occupant = occupants.take(record.agent, task);
+  if (occupant.present) away_group_of(m, record).remove_running(true);
+  let_leave(m, record.agent, std::move(occupant),
+            now + grace_of_victim(m, grace.value_or(record.info->kill_grace)));
+}
+
+void preempt(State& m, Slot task, PreemptionCause cause, const Turn& turn) {
+  TaskRecord& record = m.tasks[task];
+  Occupant occupant = m.preemption->occupants.take(record.agent, task);
+  cause.at = turn.now;
+  cause.victim_priority = occupant.priority;
+  cause.run_time = turn.now - occupant.launched;
+  cause.grace = grace_of_victim(m, record.info->kill_grace);
+  if (occupant.present) {
+    cause.group = record.info->away->group;
+    away_group_of(m, record).preempt(cause);
+  }
+  let_leave(m, record.agent, std::move(occupant), turn.now + cause.grace);
+  ++m.stats.tasks_preempted;
+  if (cause.loan) ++m.stats.tasks_preempted_for_loans;
+  m.stats.lost_cpu_ms += work_lost(record.info->resources->cpus(), cause.run_time);
+  m.stats.lost_gpu_ms += work_lost(record.info->resources->gpus(), cause.run_time);
+  record.kill_wanted = true;
+  const Ref<PreemptionCause> kept = m.preemption->causes[task] = make_ref(std::move(cause));
+  turn.out.send(m.agents[record.agent].session,
+                KillTask{m.frameworks[record.framework].id, record.name, kept->grace, kept});
+}
+
+void remove_occupant(State& m, Slot task) {
+  const TaskRecord& record = m.tasks[task];
+  const Occupant occupant = m.preemption->occupants.take(record.agent, task);
+  if (!record.info->away) return;
+  AwayGroup& group = away_group_of(m, record);
+  if (occupant.present) group.remove_running(record.state == TaskState::Finished);
+  if (--group.tasks == 0)
+    m.preemption->frameworks[record.framework].groups.erase(record.info->away->group);
+}
+
+void rank_occupants(State& m, Slot framework) {
+  m.tasks.for_each(m.frameworks[framework].tasks, [&](Slot task) {
+    const TaskRecord& record = m.tasks[task];
+    if (is_terminal(record.state)) return;
+    Occupant occupant = m.preemption->occupants.take(record.agent, task);
+    rank_occupant(m, record, occupant);
+    m.preemption->occupants.add(record.agent, std::move(occupant));
+  });
+}
+
+Ref<PreemptionCause> preemption_of(const State& m, Slot task) {
+  const Ref<PreemptionCause>* const cause =
+      m.preemption ? m.preemption->causes.find(task) : nullptr;
+  return cause == nullptr ? nullptr : *cause;
+}
+
+}  // namespace meseta::master

@@ -1,0 +1,103 @@
+#include "engine/master/preemption/room_maker.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "engine/master/offers.hpp"
+#include "engine/master/preemption/occupancy.hpp"
+
+namespace meseta::master {
+
+namespace {
+
+constexpr std::int64_t kAgentsPerRoundMax = 1024;
+constexpr std::int64_t kLooksPerAgent = 8;  // Looks without victims that take as long as one with.
+
+}  // namespace
+
+RoomMaker::RoomMaker(State& m, const Turn& turn)
+    : m_(m), turn_(turn), rooms_(*m.allocator), work_left_(kAgentsPerRoundMax) {
+  for (const Slot slot : m.frameworks.ordered()) {
+    const FrameworkRecord& framework = m.frameworks[slot];
+    if (framework.offers.first == kNoSlot) continue;
+    std::vector<Quantities> sums(framework.roles.size());
+    for_each<&OfferRecord::of_framework>(m.offers, framework.offers,
+                                         [&](OfferTable::Number number) {
+                                           const OfferRecord& offer = m.offers[number];
+                                           sums[offer.role] += offer.resources.ordinary();
+                                           if (offer.of_agent.previous == kNoSlot)
+                                             loose_.push_back(offer.agent);
+                                         });
+    for (std::size_t i = 0; i < sums.size(); ++i) offered_.add(framework.roles[i], sums[i]);
+  }
+  for (const auto& [agent, tasks] : m.preemption->occupants.leaving_by_agent())
+    loose_.push_back(agent);
+}
+
+bool RoomMaker::wants(const WaitingShape& waiting) const {
+  return rooms_.due(waiting) > 0 && rooms_.holds().count < m_.options.preemption.holds_max;
+}
+
+void RoomMaker::carry_out(const WaitingShape& waiting, RoomPlan plan) {
+  for (const OfferTable::Number number : plan.offers) {
+    const OfferRecord& offer = m_.offers[number];
+    offered_.subtract(m_.frameworks[offer.framework].roles[offer.role], offer.resources.ordinary());
+  }
+  rescind_offers(m_, plan.offers, turn_);
+  for (const auto& [task, loan] : plan.victims) {
+    preempt(m_, task,
+            {waiting.framework, waiting.role, waiting.shape().name, waiting.priority(), loan},
+            turn_);
+  }
+  Time until = turn_.now + m_.options.preemption.hold;
+  for (const Occupant& occupant : m_.preemption->occupants.on(plan.agent)) {
+    if (occupant.standing == Occupant::Standing::Leaving)
+      until = std::max(until, occupant.deadline);
+  }
+  rooms_.hold(waiting, m_.agents[plan.agent].id, std::move(plan.copy), until);
+  ++m_.preemption->events;  // The next round grants it if it is full.
+  --work_left_;
+}
+
+void RoomMaker::fill(const WaitingShape& waiting, Slot agent, Attempt::Pass& pass) {
+  while (wants(waiting)) {
+    auto plan = RoomSearch(m_, waiting, offered_, pass, turn_.now).without_victims(agent);
+    // The next copy may lie beyond the guarantee that gave the first its claim.
+    if (!plan || (!plan->offers.empty() && !has_claim(m_, waiting))) return;
+    carry_out(waiting, *std::move(plan));
+  }
+}
+
+void RoomMaker::use_loose_room(const WaitingShape& waiting, Attempt::Pass& pass) {
+  work_left_ -= static_cast<std::int64_t>(loose_.size()) / kLooksPerAgent;
+  for (auto next = loose_.begin(); wants(waiting) && has_claim(m_, waiting); ++next) {
+    RoomSearch search(m_, waiting, offered_, pass, turn_.now);
+    next = std::find_if(next, loose_.end(),
+                        [&](Slot agent) { return search.without_victims(agent).has_value(); });
+    if (next == loose_.end()) return;
+    fill(waiting, *next, pass);
+  }
+}
+
+bool RoomMaker::serve(const WaitingShape& waiting, Attempt::Pass& pass) {
+  // A shape that gets its turn has the work of a whole round, however many offers there are.
+  std::int64_t own_left = kAgentsPerRoundMax;
+  use_loose_room(waiting, pass);
+  while (own_left > 0 && wants(waiting)) {
+    if (!has_claim(m_, waiting)) return false;
+    const auto work = static_cast<std::int64_t>(
+        std::min<std::size_t>(m_.options.preemption.agents_max, m_.agents.size() + 1));
+    own_left -= work;
+    work_left_ -= work;
+    auto plan = RoomSearch(m_, waiting, offered_, pass, turn_.now).among_next_agents();
+    if (!plan && !pass.next) return false;
+    if (!plan) continue;
+    const Slot agent = loose_.emplace_back(plan->agent);
+    carry_out(waiting, *std::move(plan));
+    fill(waiting, agent, pass);
+    pass.obstacle = PreemptionObstacle::NoLowerPriority;
+  }
+  return true;
+}
+
+}  // namespace meseta::master

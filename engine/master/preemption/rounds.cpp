@@ -1,0 +1,193 @@
+#include "engine/master/preemption/rounds.hpp"
+
+#include <algorithm>
+#include <optional>
+#include <utility>
+
+#include "engine/master/offers.hpp"
+#include "engine/master/preemption/held_over.hpp"
+#include "engine/master/preemption/room_maker.hpp"
+#include "engine/master/quota_calls.hpp"
+
+namespace meseta::master {
+
+namespace {
+
+constexpr Duration kRoundInterval = milliseconds(10);
+constexpr Duration kRetryMin = milliseconds(100);
+constexpr Duration kRetryMax = minutes(1);
+constexpr Duration kRetryPerAgent = microseconds(50);  // Many times what the look at one takes.
+constexpr Duration kPassAgeMax = seconds(1);           // Then lower priorities may have come.
+constexpr Duration kPenaltyMin = seconds(1);
+constexpr Duration kPenaltyMax = minutes(1);
+
+// An obstacle that needs no search.
+struct Hindrance {
+  PreemptionObstacle obstacle = PreemptionObstacle::None;
+  Time until = kTimeMax;
+};
+
+Hindrance hindrance_of(const State& m, const WaitingShape& waiting, Time now) {
+  if (!m.preemption) return {PreemptionObstacle::Off};
+  const Preemption& p = *m.preemption;
+  const Allocator::Rooms rooms(*m.allocator);
+  if (rooms.paused()) {
+    return {PreemptionObstacle::Recovering, p.elected + m.options.quota_recovery_timeout};
+  }
+  if (const Time end = p.elected + m.options.preemption.recovery;
+      m.agents_awaited > 0 && now < end) {
+    return {PreemptionObstacle::Recovering, end};
+  }
+  if (!has_claim(m, waiting)) return {PreemptionObstacle::NoLowerPriority};
+  if (!can_be_offered(m, waiting.shape())) return {PreemptionObstacle::NeverOffered};
+  if (rooms.holds().count >= m.options.preemption.holds_max)
+    return {PreemptionObstacle::TooManyHolds};
+  const auto own = p.frameworks.find(m.frameworks.find(waiting.framework));
+  if (own == p.frameworks.end()) return {};
+  const auto penalty = own->second.penalties.find(waiting.role);
+  if (penalty == own->second.penalties.end() || penalty->second.until <= now) return {};
+  return {PreemptionObstacle::RoomUnused, penalty->second.until};
+}
+
+Time due_time(const Preemption& p, const Attempt& attempt) {
+  if (attempt.pass || !attempt.failed) return {};
+  return attempt.failed->events != p.events ? attempt.retry
+                                            : std::max(attempt.retry, attempt.failed->wake);
+}
+
+void make_attempt(State& m, RoomMaker& maker, const WaitingShape& waiting, Attempt& attempt,
+                  Time now) {
+  const Preemption& p = *m.preemption;
+  Allocator::Rooms rooms(*m.allocator);
+  if (!attempt.pass) attempt.pass = {.begun = now, .events = p.events};
+  Attempt::Pass& pass = *attempt.pass;
+  const std::uint32_t due = rooms.due(waiting);
+  if (rooms.has_room(waiting)) {
+    pass.obstacle = PreemptionObstacle::HasRoom;
+  } else if (maker.serve(waiting, pass)) {
+    if (rooms.due(waiting) == due) return;
+    attempt.failed.reset();
+    if (rooms.due(waiting) == 0 || now - pass.begun > kPassAgeMax) attempt.pass.reset();
+    return;
+  }
+  const auto shapes = static_cast<std::int64_t>(p.attempts.size());
+  attempt.retry =
+      now + std::clamp(kRetryPerAgent * (pass.seen.count() + 1) * shapes, kRetryMin, kRetryMax);
+  pass.seen = {};
+  attempt.failed = std::exchange(attempt.pass, std::nullopt);
+}
+
+// Returns the time at which the next attempt is due.
+Time serve_waiting(State& m, const Turn& turn) {
+  Preemption& p = *m.preemption;
+  std::optional<RoomMaker> maker;
+  Time next = kTimeMax;
+  for (const WaitingShape& waiting : Allocator::Rooms(*m.allocator).waiting()) {
+    const Hindrance hindrance = hindrance_of(m, waiting, turn.now);
+    next = std::min(next, hindrance.until);
+    if (hindrance.obstacle != PreemptionObstacle::None) continue;
+    Attempt& attempt = p.attempts[{waiting.framework, waiting.role, waiting.shape().name}];
+    if (!(attempt.shape == waiting.entry->shape)) attempt = {.shape = waiting.entry->shape};
+    attempt.round = p.rounds;
+    if (due_time(p, attempt) <= turn.now && !(maker && maker->exhausted())) {
+      if (!maker) maker.emplace(m, turn);
+      make_attempt(m, *maker, waiting, attempt, turn.now);
+    }
+    next = std::min(next, due_time(p, attempt));
+  }
+  std::erase_if(p.attempts, [&](const auto& entry) { return entry.second.round != p.rounds; });
+  return next;
+}
+
+void add_holds(const State& m, const WaitingShape& waiting, ShapeOutlook& outlook) {
+  const Allocator::Rooms rooms(*m.allocator);
+  for (const auto& [agent, holds] : rooms.holds().by_agent) {
+    for (const Hold& hold : holds) {
+      if (hold.client != waiting.client || hold.shape->name != waiting.shape().name) continue;
+      if (outlook.held++ > 0 && outlook.held_until <= hold.until) continue;
+      outlook.agent = rooms.id_of(agent);
+      outlook.held_until = hold.until;
+      const auto& leaving = m.preemption->occupants.leaving_by_agent();
+      const auto there = leaving.find(m.agents.find(outlook.agent));
+      outlook.leaving = there == leaving.end() ? 0 : there->second;
+    }
+  }
+}
+
+}  // namespace
+
+void begin_preemption(State& m, Time now) {
+  m.preemption = std::make_shared<Preemption>();
+  m.preemption->elected = now;
+}
+
+void arm_round(State& m, const Turn& turn) {
+  Preemption& p = *m.preemption;
+  if (!std::exchange(p.in_round, false)) ++p.events;
+  const bool busy = Allocator::Rooms(*m.allocator).busy() || !p.held_over.empty();
+  const Time wanted = !busy ? kTimeMax : p.events != p.events_seen ? turn.now : p.wake;
+  const Time due = std::max({wanted, p.next_round, turn.now});
+  if (due == p.armed || (due <= turn.now && p.armed <= turn.now)) return;
+  p.armed = due;
+  if (due == kTimeMax) return turn.disarm(AlarmKind::Preemption, 0);
+  turn.arm(AlarmKind::Preemption, 0, due);
+}
+
+void make_round(State& m, const Turn& turn) {
+  Preemption& p = *m.preemption;
+  Allocator::Rooms rooms(*m.allocator);
+  p.armed = kTimeMax;
+  p.in_round = true;
+  p.next_round = turn.now + kRoundInterval;
+  ++p.rounds;
+  p.occupants.expire(turn.now);
+  p.wake = rooms.paused() ? kTimeMax : hand_over_room(m, turn);
+  if (rooms.take_lending_stopped()) rescind_for_guarantees(m, rooms.lenders(), turn);
+  const AllocatorStats before = m.allocator->stats();
+  make_offers(m, turn);
+  const AllocatorStats after = m.allocator->stats();
+  if (after.grants != before.grants || after.holds_dropped != before.holds_dropped) ++p.events;
+  p.events_seen = p.events;
+  p.wake = std::min(p.wake, serve_waiting(m, turn));
+  for (const auto& [agent, holds] : rooms.holds().by_agent) {
+    for (const Hold& hold : holds) p.wake = std::min(p.wake, hold.until);
+  }
+}
+
+void note_room_used(State& m, Slot framework, const Text& role, bool used, Time now) {
+  auto& penalties = m.preemption->frameworks[framework].penalties;
+  if (used) {
+    penalties.erase(role);
+  } else if (Penalty& penalty = penalties[role]; penalty.until <= now) {
+    penalty.span = std::clamp(penalty.span * 2, kPenaltyMin, kPenaltyMax);
+    penalty.until = now + penalty.span;
+  }
+}
+
+std::vector<ShapeOutlook> outlook_of(const State& m, FrameworkId framework, const Text& role,
+                                     Time now) {
+  std::vector<ShapeOutlook> all;
+  for (const WaitingShape& waiting : Allocator::Rooms(*m.allocator).shapes(framework, role)) {
+    const FrameworkInfo& info = *m.frameworks[m.frameworks.find(framework)].info;
+    ShapeOutlook& outlook =
+        all.emplace_back(ShapeOutlook{.shape = waiting.entry->shape,
+                                      .asked = m.allocator->quotas().priorities(role).asked(
+                                          waiting.shape().priority, info.priority),
+                                      .priority = waiting.priority(),
+                                      .lender = m.preemption ? lender_for(m, waiting) : Text(),
+                                      .waiting = waiting.entry->wanted()});
+    if (waiting.entry->offered > 0) add_holds(m, waiting, outlook);
+    if (outlook.waiting == 0) continue;
+    const Hindrance hindrance = hindrance_of(m, waiting, now);
+    outlook.obstacle = hindrance.obstacle;
+    outlook.until = hindrance.until;
+    if (outlook.obstacle != PreemptionObstacle::None) continue;
+    const auto attempt = m.preemption->attempts.find({framework, role, waiting.shape().name});
+    if (attempt == m.preemption->attempts.end() || !attempt->second.failed) continue;
+    outlook.obstacle = attempt->second.failed->obstacle;
+    outlook.name = attempt->second.failed->name;
+  }
+  return all;
+}
+
+}  // namespace meseta::master

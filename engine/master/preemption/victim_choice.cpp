@@ -1,0 +1,197 @@
+#include "engine/master/preemption/victim_choice.hpp"
+
+#include <algorithm>
+#include <compare>
+#include <numeric>
+
+namespace meseta::master {
+
+namespace {
+
+constexpr std::int64_t kSizeSteps = 1024;  // Of the part of a need that a candidate gives.
+constexpr std::int64_t kStepsOfTest = 16;  // VictimProblem::passes takes about as long.
+constexpr std::size_t kBranchDepthMax = 256;
+
+std::weak_ordering compare_levels(const VictimLevel& a, const VictimLevel& b) {
+  if (a.priority != b.priority) return a.priority <=> b.priority;
+  if (a.rank && b.rank) return *a.rank <=> *b.rank;
+  return static_cast<bool>(a.rank) <=> static_cast<bool>(b.rank);
+}
+
+void add_lowest(VictimCost& cost, const VictimLevel& level, std::uint32_t tasks) {
+  if (cost.levels.empty() || compare_levels(cost.levels.back(), level) != 0) {
+    cost.levels.push_back({level.priority, 0, level.rank});
+  }
+  cost.levels.back().tasks += tasks;
+}
+
+}  // namespace
+
+bool operator<(const VictimCost& a, const VictimCost& b) {
+  for (std::size_t i = 0; i < std::min(a.levels.size(), b.levels.size()); ++i) {
+    if (const auto order = compare_levels(a.levels[i], b.levels[i]); order != 0) return order < 0;
+    if (a.levels[i].tasks != b.levels[i].tasks) return a.levels[i].tasks < b.levels[i].tasks;
+  }
+  return a.levels.size() != b.levels.size() ? a.levels.size() < b.levels.size() : a.lost < b.lost;
+}
+
+std::span<const std::int64_t> VictimChoice::gives(std::uint32_t candidate) const {
+  return std::span(problem_->gives).subspan(candidate * needs_.size(), needs_.size());
+}
+
+std::span<const VictimProblem::Take> VictimChoice::takes(std::uint32_t candidate) const {
+  const VictimProblem::Candidate& one = problem_->candidates[candidate];
+  return std::span(problem_->takes).subspan(one.takes_begin, one.takes_end - one.takes_begin);
+}
+
+// Whether they differ only in their lost work.
+bool VictimChoice::alike(std::uint32_t a, std::uint32_t b) const {
+  const VictimLevel& first = problem_->candidates[a].level;
+  const VictimLevel& second = problem_->candidates[b].level;
+  return !problem_->passes && first.tasks == second.tasks && compare_levels(first, second) == 0 &&
+         std::ranges::equal(gives(a), gives(b)) && std::ranges::equal(takes(a), takes(b));
+}
+
+void VictimChoice::sort_candidates() {
+  const auto& all = problem_->candidates;
+  const std::size_t width = needs_.size();
+  order_.resize(all.size());
+  std::iota(order_.begin(), order_.end(), 0);
+  sizes_.assign(all.size(), 0);
+  for (const std::uint32_t i : order_) {
+    for (std::size_t n = 0; n < width; ++n) {
+      sizes_[i] += std::min(gives(i)[n], needs_[n]) * kSizeSteps / needs_[n] / all[i].level.tasks;
+    }
+    least_lost_ = i == 0 ? all[i].lost : std::min(least_lost_, all[i].lost);
+  }
+  std::sort(order_.begin(), order_.end(), [&](std::uint32_t a, std::uint32_t b) {
+    if (const auto order = compare_levels(all[a].level, all[b].level); order != 0) return order < 0;
+    if (sizes_[a] != sizes_[b]) return sizes_[a] > sizes_[b];
+    return all[a].lost != all[b].lost ? all[a].lost < all[b].lost : a < b;
+  });
+  sums_.assign(width, 0);
+  largest_.assign(width, 0);
+  for (const std::uint32_t i : order_) {
+    for (const std::int64_t amount : gives(i)) {
+      sums_.push_back(sums_[sums_.size() - width] + amount);
+      largest_.push_back(std::max(largest_[largest_.size() - width], amount));
+    }
+  }
+}
+
+bool VictimChoice::count(std::uint32_t candidate, std::int64_t sign) {
+  for (std::size_t n = 0; n < needs_.size(); ++n) needs_[n] -= sign * gives(candidate)[n];
+  bool allowed = true;
+  for (const auto& [allowance, amount] : takes(candidate)) {
+    allowances_[allowance] -= sign * amount;
+    allowed = allowed && allowances_[allowance] >= 0;
+  }
+  return allowed;
+}
+
+bool VictimChoice::enough() {
+  if (std::ranges::any_of(needs_, [](std::int64_t need) { return need > 0; })) return false;
+  if (!problem_->passes) return true;
+  steps_left_ -= kStepsOfTest;
+  return problem_->passes(chosen_);
+}
+
+// Whether the set would be the best so far with so many more candidates of the cheapest kind.
+bool VictimChoice::could_win(std::uint32_t more) {
+  cost_.levels.clear();
+  cost_.lost = least_lost_ * more;
+  for (const std::uint32_t i : chosen_) {
+    const VictimProblem::Candidate& one = problem_->candidates[i];
+    add_lowest(cost_, one.level, one.level.tasks);
+    cost_.lost += one.lost;
+  }
+  if (more > 0) add_lowest(cost_, problem_->candidates[order_.front()].level, more);
+  return best_ ? cost_ < best_->cost : to_beat_ == nullptr || cost_ < *to_beat_;
+}
+
+// Of the candidates before `end`. No value if all of them are too little.
+std::optional<std::uint32_t> VictimChoice::fewest_more(std::size_t end) const {
+  std::int64_t fewest = 0;
+  for (std::size_t n = 0; n < needs_.size(); ++n) {
+    if (needs_[n] <= 0) continue;
+    const std::size_t at = end * needs_.size() + n;
+    if (sums_[at] < needs_[n]) return std::nullopt;
+    fewest = std::max(fewest, (needs_[n] - 1) / largest_[at] + 1);
+  }
+  return static_cast<std::uint32_t>(fewest);
+}
+
+// The set must be enough. It is the same again afterwards.
+void VictimChoice::keep_without_spares() {
+  const std::vector<std::uint32_t> whole = chosen_;
+  std::vector<std::uint32_t> spared;
+  for (auto at = chosen_.begin(); at != chosen_.end();) {
+    const std::uint32_t candidate = *at;
+    at = chosen_.erase(at);
+    count(candidate, -1);
+    if (enough()) {
+      spared.push_back(candidate);
+    } else {
+      count(candidate, 1);
+      at = chosen_.insert(at, candidate) + 1;
+    }
+  }
+  if (could_win(0)) best_ = {chosen_, cost_};
+  for (const std::uint32_t candidate : spared) count(candidate, 1);
+  chosen_ = whole;
+}
+
+void VictimChoice::choose_greedily() {
+  bool found = enough();
+  for (auto next = order_.begin(); !found && next != order_.end(); ++next) {
+    if (count(*next, 1)) {
+      chosen_.push_back(*next);
+      found = enough();
+    } else {
+      count(*next, -1);
+    }
+  }
+  std::reverse(chosen_.begin(), chosen_.end());
+  if (found) keep_without_spares();
+  for (const std::uint32_t candidate : chosen_) count(candidate, -1);
+  chosen_.clear();
+}
+
+// Adds one of the candidates before `end` to a set that is not enough.
+void VictimChoice::branch(std::size_t end) {
+  // Of alike candidates the first ones are the cheapest, so none of them is passed over.
+  const bool forced = end > 0 && !chosen_.empty() && alike(order_[end], order_[end - 1]);
+  for (std::size_t i = forced ? end - 1 : 0; i < end && steps_left_-- > 0; ++i) {
+    const bool allowed = count(order_[i], 1);
+    chosen_.push_back(order_[i]);
+    const std::optional<std::uint32_t> more = allowed ? fewest_more(i) : std::nullopt;
+    if (more && could_win(*more)) {
+      if (enough()) {
+        keep_without_spares();
+      } else if (chosen_.size() < kBranchDepthMax) {
+        branch(i);
+      }
+    }
+    chosen_.pop_back();
+    count(order_[i], -1);
+  }
+}
+
+std::optional<VictimChoice::Victims> VictimChoice::choose(const VictimProblem& problem,
+                                                          const VictimCost* to_beat,
+                                                          std::uint32_t steps_max) {
+  problem_ = &problem;
+  to_beat_ = to_beat;
+  best_.reset();
+  needs_ = problem.needs;
+  allowances_ = problem.allowances;
+  sort_candidates();
+  const std::optional<std::uint32_t> fewest = fewest_more(order_.size());
+  if (!fewest || !could_win(*fewest)) return std::nullopt;
+  choose_greedily();
+  steps_left_ = steps_max;
+  if (could_win(*fewest)) branch(order_.size());
+  return std::move(best_);
+}
+
+}  // namespace meseta::master

@@ -1,0 +1,102 @@
+// VictimChoice is the search for the cheapest tasks whose end makes room on one agent.
+//
+// A set of victims must give at least each need, take at most each allowance, and pass a test for
+// what is not a sum, such as ports. A larger set must pass that test, too. Sets are compared by
+//
+//     1. their tasks, from the highest priority down: {5} before {5, 0} before {5, 5} before {6}
+//     2. the work that they lose
+//
+// A greedy choice comes first, and branch and bound improves it while steps are left. If they
+// suffice the result is the best one. In any case no victim of it could be spared.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <optional>
+#include <span>
+#include <vector>
+
+#include "engine/allocator/allocation_policy.hpp"
+#include "engine/base/int128.hpp"
+#include "engine/base/ref.hpp"
+#include "engine/resources/priority.hpp"
+
+namespace meseta::master {
+
+// Tasks of equal importance.
+struct VictimLevel {
+  Priority priority = 0;
+  std::uint32_t tasks = 1;
+  Ref<Rank> rank;  // By a policy. It orders equal priorities. Null comes first.
+};
+
+struct VictimCost {
+  std::vector<VictimLevel> levels;  // Distinct, the highest first.
+  Int128 lost = 0;
+
+  friend bool operator<(const VictimCost& a, const VictimCost& b);
+};
+
+struct VictimProblem {
+  struct Take {
+    std::uint32_t allowance = 0;
+    std::int64_t amount = 0;
+    friend bool operator==(const Take&, const Take&) = default;
+  };
+  // A task, or tasks that end together.
+  struct Candidate {
+    VictimLevel level;
+    Int128 lost = 0;
+    std::uint32_t takes_begin = 0;  // A range of `takes`.
+    std::uint32_t takes_end = 0;
+  };
+
+  std::vector<std::int64_t> needs;       // Each more than 0.
+  std::vector<std::int64_t> allowances;  // Each at least 0.
+  std::vector<Candidate> candidates;
+  std::vector<std::int64_t> gives;  // For each candidate, an amount for each need.
+  std::vector<Take> takes;
+  std::function<bool(std::span<const std::uint32_t>)> passes;  // Empty: the sums decide.
+};
+
+class VictimChoice {
+ public:
+  struct Victims {
+    std::vector<std::uint32_t> candidates;
+    VictimCost cost;
+  };
+
+  // No value unless a set is found that is cheaper than `to_beat`, which can be null.
+  [[nodiscard]] std::optional<Victims> choose(const VictimProblem& problem,
+                                              const VictimCost* to_beat, std::uint32_t steps_max);
+
+ private:
+  [[nodiscard]] std::span<const std::int64_t> gives(std::uint32_t candidate) const;
+  [[nodiscard]] std::span<const VictimProblem::Take> takes(std::uint32_t candidate) const;
+  [[nodiscard]] bool alike(std::uint32_t a, std::uint32_t b) const;
+  void sort_candidates();
+  bool count(std::uint32_t candidate, std::int64_t sign);  // False beyond an allowance.
+  [[nodiscard]] bool enough();
+  [[nodiscard]] bool could_win(std::uint32_t more);
+  [[nodiscard]] std::optional<std::uint32_t> fewest_more(std::size_t end) const;
+  void keep_without_spares();
+  void choose_greedily();
+  void branch(std::size_t end);
+
+  const VictimProblem* problem_ = nullptr;
+  const VictimCost* to_beat_ = nullptr;
+  std::int64_t steps_left_ = 0;
+  std::optional<Victims> best_;
+  std::vector<std::uint32_t> order_;  // By level, then the largest, then by lost work.
+  std::vector<std::int64_t> sizes_;
+  std::vector<std::int64_t> sums_;     // For each prefix of the order and each need.
+  std::vector<std::int64_t> largest_;  // The same for the most that one candidate gives.
+  Int128 least_lost_ = 0;
+  // The set that is being tried, against the order, and what it leaves.
+  std::vector<std::uint32_t> chosen_;
+  std::vector<std::int64_t> needs_;
+  std::vector<std::int64_t> allowances_;
+  VictimCost cost_;
+};
+
+}  // namespace meseta::master
