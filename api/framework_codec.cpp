@@ -5,6 +5,7 @@
 #include "api/codec/demand.hpp"
 #include "api/codec/message.hpp"
 #include "api/codec/numbers.hpp"
+#include "api/codec/priorities.hpp"
 #include "api/codec/resources.hpp"
 #include "engine/base/try.hpp"
 #include "engine/event/calls.hpp"
@@ -199,6 +200,7 @@ class FrameworkCodec::Writer {
     if (!info.principal.empty()) to.set_principal(info.principal.str());
     to.set_failover_timeout(in_seconds(info.failover_timeout));
     to.set_checkpoint(info.checkpoint);
+    if (info.priority) to.set_priority(*info.priority);
     for (const Text& role : info.roles) to.add_roles(role.str());
     for (const auto& [capability, has] :
          {std::pair{Capability::MULTI_ROLE, true},
@@ -226,6 +228,7 @@ class FrameworkCodec::Writer {
       mesos::v1::TaskInfo& to = *operation.mutable_launch()->add_task_infos();
       static_cast<void>(to.ParsePartialFromString(task->payload.str()));
       name_task(task->name, task->agent, to);
+      write_priorities(*task, to);
       if (!task->resources) return;
       api::write(*task->resources, {.role = task->role, .refined = true}, *to.mutable_resources());
       to.mutable_kill_policy()->mutable_grace_period()->set_nanoseconds(task->kill_grace.ns);

@@ -1,5 +1,6 @@
 #include "api/task_labels.hpp"
 
+#include "api/codec/priorities.hpp"
 #include "api/codec/resources.hpp"
 
 namespace meseta::api {
@@ -33,6 +34,7 @@ Labels labels_of_process(const TaskInfo& task) {
 }
 
 void set_labels(TaskInfo& task, const Labels& labels) {
+  Result<void> valid;
   change_payload(task, [&](mesos::v1::TaskInfo& info) {
     info.clear_labels();
     for (const auto& [key, value] : labels) {
@@ -40,7 +42,11 @@ void set_labels(TaskInfo& task, const Labels& labels) {
       label.set_key(key);
       if (!value.empty()) label.set_value(value);
     }
+    valid = read_priorities(info, task);
   });
+  if (valid) return;
+  task.resources = nullptr;
+  task.payload = Text("after a hook: " + valid.error().message);
 }
 
 void set_resources(TaskInfo& task, const Resources& resources, bool refined) {

@@ -16,6 +16,7 @@ using Labels = std::vector<std::pair<std::string, std::string>>;
 // Of a task with a command, or else of the executor whose process it describes.
 [[nodiscard]] Labels labels_of_process(const TaskInfo& task);
 
+// If the labels of priorities are invalid, so is the task: it has no resources then.
 void set_labels(TaskInfo& task, const Labels& labels);
 // `refined`: the framework has the capability RESERVATION_REFINEMENT.
 void set_resources(TaskInfo& task, const Resources& resources, bool refined);

@@ -26,6 +26,7 @@ Result<RoleDemand> role_demand(const WireDemand& from) {
                      .ports = shape.ports(),
                      .cards = shape.cards(),
                      .constraints = constraint_groups(shape.constraints())};
+    if (shape.has_priority()) read.priority = shape.priority();
     if (!shape.has_name()) read.name = Text(digest_of(read).hex());
     demand.shapes.push_back({make_ref(std::move(read)), shape.count()});
   }
@@ -43,6 +44,7 @@ void write(const RoleDemand& demand, WireDemand& to) {
     added.set_count(count);
     added.set_ports(shape->ports);
     added.set_cards(shape->cards);
+    if (shape->priority) added.set_priority(*shape->priority);
     if (!shape->constraints.empty()) write(shape->constraints, *added.mutable_constraints());
   }
 }

@@ -83,6 +83,7 @@ void describe(const std::string& framework, const FrameworkInfo& info, wire::Fra
   to.set_user(info.user.str());
   if (!info.principal.empty()) to.set_principal(info.principal.str());
   if (!info.payload.empty()) return;
+  if (info.priority) to.set_priority(*info.priority);
   to.add_capabilities()->set_type(wire::FrameworkInfo::Capability::MULTI_ROLE);
   for (const Text& role : info.roles) to.add_roles(role.str());
 }

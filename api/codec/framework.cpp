@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "api/codec/numbers.hpp"
+#include "api/codec/priorities.hpp"
 #include "engine/base/try.hpp"
 
 namespace meseta::api {
@@ -177,6 +178,8 @@ Result<FrameworkInfo> framework_info(const wire::FrameworkInfo& info,
   }
   auto smallest = smallest_offers(info);
   TRY(smallest);
+  const auto priority = priority_of(info);
+  TRY(priority);
   return FrameworkInfo{
       .name = Text(info.name()),
       .user = Text(info.user()),
@@ -188,7 +191,8 @@ Result<FrameworkInfo> framework_info(const wire::FrameworkInfo& info,
       .capabilities = capabilities(info),
       .constraints = offer_constraints(constraints),
       .smallest_offers = *std::move(smallest),
-      .payload = Text(payload(info))};
+      .payload = Text(payload(info)),
+      .priority = *priority};
 }
 
 }  // namespace meseta::api

@@ -5,6 +5,7 @@
 
 #include "api/codec/ids.hpp"
 #include "api/codec/numbers.hpp"
+#include "api/codec/priorities.hpp"
 #include "api/codec/process_io.hpp"
 #include "api/codec/supervision.hpp"
 #include "api/fields/unmet_fields.hpp"
@@ -223,6 +224,7 @@ Result<Ref<TaskInfo>> task_info(const wire::TaskInfo& task, const TaskDefaults& 
                 .command = task.has_command(),
                 .payload = *std::move(description),
                 .supervision = *std::move(watched)};
+  TRY(read_priorities(task, info));
   if (task.kill_policy().has_grace_period()) {
     info.kill_grace = Duration{task.kill_policy().grace_period().nanoseconds()};
   }

@@ -41,6 +41,8 @@ constexpr Cell kForPlugins{Outcome::Warned, "needs a network with a name", "netw
 constexpr Cells kForCniPlugins{kForPlugins, warned(kNeedsTypeMesos), kSkips, kSkips};
 
 constexpr std::string_view kShown = "shown in the state";
+constexpr std::string_view kOfPriorities =
+    "only in Meseta; [also a label](../frameworks/priorities.md)";
 
 constexpr auto kTask = std::to_array<Row>({
     {"name", kNever, kShown},
@@ -58,8 +60,11 @@ constexpr auto kTask = std::to_array<Row>({
     {"data", kNever, "only a custom executor reads it"},
     {"labels", kNever,
      "shown in the state and to modules. `meseta.ignore_image_user` has [an "
-     "effect](../containers/images.md)"},
+     "effect](../containers/images.md), as have the labels of the fields below"},
     {"discovery", kNever, kShown},
+    {"priority", kAlways, kOfPriorities},
+    {"away_group", kAlways, kOfPriorities},
+    {"away_max", kAlways, kOfPriorities},
 });
 
 constexpr Cell without_shell(Outcome outcome) {
@@ -259,6 +264,9 @@ constexpr auto kCustomTask = std::to_array<Row>({
     {"data", kHandedOn},
     {"labels", kHandedOn},
     {"discovery", kHandedOn},
+    {"priority", kAlways, kOfPriorities},
+    {"away_group", kAlways, kOfPriorities},
+    {"away_max", kAlways, kOfPriorities},
 });
 
 constexpr auto kDefaultExecutor = std::to_array<Row>({
@@ -399,7 +407,8 @@ constexpr auto kFramework = std::to_array<Row>({
     {"offer_filters", kAlways},
     {"hostname", kNever, kShown},
     {"webui_url", kNever, kShown},
-    {"labels", kNever, kShown},
+    {"labels", kNever, "shown in the state. `meseta.priority` stands for `priority`"},
+    {"priority", kAlways, kOfPriorities},
 });
 
 constexpr auto kSections = std::to_array<Section>({

@@ -1,5 +1,5 @@
 // mesos_v1_wire.txt lists all messages of the Mesos API with their fields. The schemas must agree,
-// except for offers on demand.
+// except for offers on demand and priorities.
 //
 //     package mesos.v1
 //     enum Status
@@ -106,6 +106,15 @@ TEST(Wire, EachMessageHasTheFieldsOfMesos) {
   Table ours = actual();
   EXPECT_EQ(ours["mesos.v1.Offer"].erase("1000 shape optional string"), 1);
   EXPECT_EQ(ours["mesos.v1.scheduler.Call.Request"].erase("1000 demand optional Demand"), 1);
+  for (const auto& [message, field] : {std::pair{"FrameworkInfo", "1000 priority optional int32"},
+                                       {"TaskInfo", "1000 priority optional int32"},
+                                       {"TaskInfo", "1001 away_group optional string"},
+                                       {"TaskInfo", "1002 away_max optional uint32"},
+                                       {"quota.QuotaConfig", "1000 lend optional bool"},
+                                       {"quota.QuotaConfig", "1001 priority optional int32"},
+                                       {"quota.QuotaConfig", "1002 priority_max optional int32"}}) {
+    EXPECT_EQ(ours[std::string("mesos.v1.") + message].erase(field), 1) << message << " " << field;
+  }
   std::erase_if(ours,
                 [](const auto& one) { return one.first.starts_with("mesos.v1.scheduler.Demand"); });
   ASSERT_GT(theirs.size(), 390U);

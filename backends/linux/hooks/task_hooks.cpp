@@ -36,8 +36,8 @@ void decorate(Hook& hook, FrameworkId framework, const Ref<FrameworkInfo>& owner
     api::set_labels(task, changed);
     facts.labels = std::move(labels);
   }
-  Resources resources = *task.resources;
-  if (hook.task_resources(facts, resources) && resources != *task.resources) {
+  Resources resources = task.resources ? *task.resources : Resources();
+  if (task.resources && hook.task_resources(facts, resources) && resources != *task.resources) {
     api::set_resources(task, resources, owner->capabilities.reservation_refinement);
   }
   sent = make_ref(std::move(task));

@@ -27,14 +27,21 @@ std::string unknown_subject(const Master& master, Message& message, const std::s
   return {};
 }
 
-// SET_QUOTA does not replace a quota, and REMOVE_QUOTA needs one.
-Result<void> check_former_quota(const Master& master, const api::MasterChange& change,
-                                const Subject& client) {
+// SET_QUOTA does not replace a quota, and REMOVE_QUOTA needs one. Their clients know no priorities,
+// so these do not count as a quota, and they stay.
+Result<void> meet_former_quota(const Master& master, api::MasterChange& change,
+                               const Subject& client) {
   if (!change.has_quota) return {};
-  const Text& role = std::get<UpdateQuotas>(change.message).configs.front().role;
+  QuotaConfig& config = std::get<UpdateQuotas>(change.message).configs.front();
+  const Text& role = config.role;
   // The master denies such a call, which reveals nothing.
   if (!master.authorizer().permits(client, Action::UpdateQuotas, {.value = role})) return {};
-  const bool has_quota = master.allocator()->quotas().find(role) != nullptr;
+  const Quota* const former = master.allocator()->quotas().find(role);
+  if (former != nullptr) {
+    config.priority = former->priority;
+    config.priority_max = former->priority_max;
+  }
+  const bool has_quota = former != nullptr && former->has_amounts();
   if (has_quota == *change.has_quota) return {};
   return refuse("role: '" + role.str() +
                 (has_quota ? "' has a quota already; remove it first, or use UPDATE_QUOTA"
@@ -61,7 +68,7 @@ OperatorSession::OperatorSession(Reactor& reactor, SessionRouter& router, EventL
 }
 
 void OperatorSession::submit(api::MasterChange change, const Subject& client, Answer answer) {
-  if (const auto valid = check_former_quota(master_, change, client); !valid) {
+  if (const auto valid = meet_former_quota(master_, change, client); !valid) {
     return answer(refused(400, valid.error().message));
   }
   if (!session_.valid()) session_ = router_.accept(*this, node_);
