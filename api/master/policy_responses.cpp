@@ -66,6 +66,10 @@ std::string quota_response(const std::vector<QuotaConfig>& quotas, ResponseForm 
     for (const auto& [name, amount] : quota.limits) {
       (*config.mutable_limits())[std::string(name.view())].set_value(number_of(amount));
     }
+    if (quota.lend) config.set_lend(true);
+    if (quota.priority) config.set_priority(*quota.priority);
+    if (quota.priority_max) config.set_priority_max(*quota.priority_max);
+    if (quota.guarantees.empty() && quota.limits.empty()) continue;
     auto& older = *status.add_infos();
     older.set_role(quota.role.str());
     describe_scalars(guarantee, {}, *older.mutable_guarantee());

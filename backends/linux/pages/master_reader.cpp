@@ -100,7 +100,10 @@ std::vector<QuotaConfig> MasterReader::quotas() const {
   std::vector<QuotaConfig> all;
   master_.allocator()->quotas().for_each([&](const Text& role, const Quota& quota) {
     if (view_.quota(role) == nullptr) return;
-    QuotaConfig& to = all.emplace_back(QuotaConfig{.role = role});
+    QuotaConfig& to = all.emplace_back(QuotaConfig{.role = role,
+                                                   .lend = quota.lend,
+                                                   .priority = quota.priority,
+                                                   .priority_max = quota.priority_max});
     quota.guarantee.for_each([&](const ResourceName& name, Quantity least) {
       to.guarantees.push_back({name, least});
     });

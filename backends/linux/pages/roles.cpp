@@ -23,6 +23,9 @@ void write_quota(const Page& page, const Text& role, const Quota& quota) {
   json.close();
   json.key("consumed");
   write_resources(page.master.allocator()->quotas().consumed(role), json);
+  if (quota.lend) json.key("lend").boolean(true);
+  if (quota.priority) json.key("priority").fixed(*quota.priority, 0);
+  if (quota.priority_max) json.key("priority_max").fixed(*quota.priority_max, 0);
   json.close();
 }
 

@@ -1,5 +1,7 @@
-// `meseta quota`: shows, sets and removes the guarantees and limits of roles.
+// `meseta quota`: shows, sets and removes the guarantees, limits and priorities of roles.
 #include <algorithm>
+#include <array>
+#include <charconv>
 #include <cmath>
 #include <optional>
 #include <set>
@@ -9,6 +11,7 @@
 #include "cli/linux/cluster/master_command.hpp"
 #include "engine/base/try.hpp"
 #include "engine/resources/compact_json.hpp"
+#include "engine/resources/priority.hpp"
 #include "engine/resources/quantities.hpp"
 
 namespace meseta::cli {
@@ -18,6 +21,10 @@ namespace {
 using QuotaMembers = std::vector<std::pair<std::string, std::string>>;
 
 constexpr std::string_view kQuotaConfigs = "/get_quota/status/configs";
+
+std::string priority_range() {
+  return std::to_string(kPriorityMin) + " to " + std::to_string(kPriorityMax) + ", or none";
+}
 
 // `cpus:4;mem:1024`, as the flags take it, or `-`.
 std::string quota_text(Json config, std::string_view key) {
@@ -80,20 +87,62 @@ Result<void> update_quota(MasterQuery& master, const Flags& flags, QuotaMembers 
                        Repeat::Harmless);
 }
 
+// The fields of the quota beside its amounts: those of the flags, or else the present ones.
+Result<QuotaMembers> preemption_terms(const Flags& flags, const std::optional<Json>& present) {
+  QuotaMembers terms;
+  const bool lends = present && is_set(*present, "lend");
+  if (flags.has("lend") || (lends && !flags.get("lend"))) terms.emplace_back("lend", "true");
+  for (const auto& [flag, field] :
+       {std::pair{"priority", "priority"}, {"priority-max", "priority_max"}}) {
+    const auto kept = present ? json_at(*present, field) : std::nullopt;
+    const std::string text = flags.get(flag).value_or(kept ? value_text(*kept) : "none");
+    if (text == "none" || text == "-") continue;
+    Priority priority = 0;
+    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), priority);
+    if (error != std::errc() || *end != '\0' || !validate_priority(field, priority)) {
+      return invalid_value(std::string("--") + flag, text, priority_range());
+    }
+    terms.emplace_back(field, std::to_string(priority));
+  }
+  return terms;
+}
+
+// A master ignores the fields that it does not know.
+Result<void> confirm_terms(MasterQuery& master, const std::string& role, const QuotaMembers& terms,
+                           bool has_amounts) {
+  if (terms.empty()) return {};
+  const auto stored = present_quota(master, role);
+  TRY(stored);
+  if (*stored ? json_at(**stored, terms.front().first).has_value() : has_amounts) return {};
+  return refuse(*stored ? "the master knows neither lending nor priorities, and has set only the "
+                          "guarantee and the limit; upgrade the masters"
+                        : "the master shows no priorities of the role '" + role +
+                              "': it does not know priorities, or the ACL get_quotas hides them; "
+                              "upgrade the masters, or ask as another principal");
+}
+
 Result<std::string> set_quota(MasterQuery& master, const Flags& flags) {
-  if (!flags.has("guarantee") && !flags.has("limit")) {
-    return refuse("missing quota; expected --guarantee, --limit or both");
+  constexpr std::array kParts{"guarantee", "limit", "lend", "priority", "priority-max"};
+  if (std::none_of(kParts.begin(), kParts.end(),
+                   [&](const char* part) { return flags.has(part) || flags.get(part); })) {
+    return refuse(
+        "missing quota; expected --guarantee, --limit, --lend, --priority or --priority-max");
   }
   const auto present = present_quota(master, flags.argument());
   TRY(present);
-  QuotaMembers amounts;
+  const auto terms = preemption_terms(flags, *present);
+  TRY(terms);
+  QuotaMembers config = *terms;
+  bool has_amounts = false;
   for (const std::string name : {"guarantee", "limit"}) {
     const std::string kept = *present ? quota_text(**present, name + "s") : "none";
     const auto json = quota_json("--" + name, flags.get(name).value_or(kept));
     TRY(json);
-    amounts.emplace_back(name + "s", *json);
+    config.emplace_back(name + "s", *json);
+    has_amounts = has_amounts || *json != "{}";
   }
-  TRY(update_quota(master, flags, amounts));
+  TRY(update_quota(master, flags, config));
+  TRY(confirm_terms(master, flags.argument(), *terms, has_amounts));
   return report_line("Set the quota of the role " + flags.argument());
 }
 
@@ -114,25 +163,41 @@ Flag quota_flag(const std::string& name, const std::string& help) {
           .standard = "unchanged"};
 }
 
+Flag role_priority_flag(const std::string& name, const std::string& help) {
+  return {
+      .name = name, .value = "N", .help = help, .range = priority_range(), .standard = "unchanged"};
+}
+
 }  // namespace
 
 std::vector<Command> quota_commands() {
-  return {command_of<list_quotas>({.command = "quota",
-                                   .summary = "Show or change the guarantees and limits of roles.",
-                                   .flags = {json_flag()}}),
+  return {command_of<list_quotas>(
+              {.command = "quota",
+               .summary = "Show or change guarantees, limits and priorities of roles.",
+               .flags = {json_flag()}}),
           command_of<set_quota>(
               {.command = "quota set",
                .argument = "ROLE",
-               .summary = "Set the guarantee or the limit of a role.",
-               .about = "Both include the roles below it. No task is killed for a quota.",
+               .summary = "Set the guarantee, the limit or the priorities of a role.",
+               .about = "They include the roles below it. What no flag names stays as it is. Tasks "
+                        "are ended for a loan or a priority only by masters with --preemption.",
                .flags = {quota_flag("guarantee", "Resources to keep free for the role"),
                          quota_flag("limit", "Most resources that the role may consume"),
+                         {.name = "lend",
+                          .help = "Let other roles use the guarantee until the role asks for it. "
+                                  "--no-lend ends that."},
+                         role_priority_flag(
+                             "priority", "Priority of tasks for which the framework gives none."),
+                         role_priority_flag(
+                             "priority-max",
+                             "Highest priority in the role. A higher one counts as this."),
                          {.name = "force",
                           .help = "Allow a guarantee above the size of the cluster, and a limit "
                                   "below what the role consumes."}}}),
-          command_of<remove_quota>({.command = "quota remove",
-                                    .argument = "ROLE",
-                                    .summary = "Remove the guarantee and the limit of a role."})};
+          command_of<remove_quota>(
+              {.command = "quota remove",
+               .argument = "ROLE",
+               .summary = "Remove the guarantee, the limit and the priorities of a role."})};
 }
 
 }  // namespace meseta::cli
