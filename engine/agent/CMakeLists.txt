@@ -1,1 +1,1 @@
-meseta_library(engine_agent DEPS engine_event)
+meseta_library(engine_agent INTERNAL victims past_victims COLD *victims DEPS engine_event)

@@ -15,6 +15,7 @@
 //     reports.cpp       from the launcher        recovery.cpp    restarts, durable records
 //     tasks.cpp         kill, end, forget        lending.cpp     revocable resources
 //     volumes.cpp       the data of volumes      deferral.cpp    requests that wait for volumes
+//     victims.cpp       preempted tasks
 #pragma once
 
 #include <cstddef>

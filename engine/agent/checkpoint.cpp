@@ -21,8 +21,11 @@ void Checkpoint::on(const AgentIdentity& record) {
 }
 
 void Checkpoint::on(const TaskAccepted& record) {
-  tasks_[{record.framework, record.task->name}] = {
-      .info = record.task, .owner = record.owner, .started = record.started};
+  Task& task = tasks_[{record.framework, record.task->name}];
+  // A preemption repeats the record of a task, whose updates stay.
+  if (!task.info || !record.preemption)
+    task = {.info = record.task, .owner = record.owner, .started = record.started};
+  task.preemption = record.preemption;
 }
 
 void Checkpoint::on(const TaskUpdated& record) {
@@ -63,7 +66,8 @@ std::vector<Record> Checkpoint::records() const {
   if (resources_) records.emplace_back(*resources_);
   for (const ExecutorAccepted& executor : executors_) records.emplace_back(executor);
   for (const auto& [id, task] : tasks_) {
-    records.emplace_back(TaskAccepted{id.framework, task.info, task.started, task.owner});
+    records.emplace_back(
+        TaskAccepted{id.framework, task.info, task.started, task.owner, task.preemption});
     if (task.told) {
       records.emplace_back(TaskUpdated{*task.told});
       records.emplace_back(TaskAcknowledged{id.framework, id.name});

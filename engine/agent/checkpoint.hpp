@@ -17,10 +17,11 @@ class Checkpoint {
  public:
   struct Task {
     Ref<TaskInfo> info;
-    Ref<FrameworkInfo> owner;           // Null if unknown.
-    Time started;                       // Set if the task has started and is supervised.
-    std::optional<StatusUpdate> told;   // The last update that was acknowledged.
-    std::vector<StatusUpdate> updates;  // The updates that were not, in their order.
+    Ref<FrameworkInfo> owner;                   // Null if unknown.
+    Time started;                               // Set if the task has started and is supervised.
+    std::optional<StatusUpdate> told;           // The last update that was acknowledged.
+    std::vector<StatusUpdate> updates;          // The updates that were not, in their order.
+    Ref<PreemptionCause> preemption = nullptr;  // Null unless the task is a victim.
 
     // The newest update; null if there is none.
     [[nodiscard]] const StatusUpdate* latest() const {

@@ -10,6 +10,7 @@
 #include "engine/agent/reports.hpp"
 #include "engine/agent/tasks.hpp"
 #include "engine/agent/updates.hpp"
+#include "engine/agent/victims.hpp"
 #include "engine/agent/volumes.hpp"
 #include "engine/event/kind.hpp"
 
@@ -31,6 +32,8 @@ void dispatch_alarm(State& a, const Alarm& alarm, const Turn& turn) {
       return a.supervisor.check(static_cast<Slot>(alarm.owner), CheckPurpose::Status, turn.out);
     case AlarmKind::Health:
       return a.supervisor.check(static_cast<Slot>(alarm.owner), CheckPurpose::Health, turn.out);
+    case AlarmKind::Victim:
+      return on_victim_alarm(a, static_cast<Slot>(alarm.owner), turn);
   }
 }
 

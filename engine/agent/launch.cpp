@@ -5,6 +5,7 @@
 #include "engine/agent/executors.hpp"
 #include "engine/agent/tasks.hpp"
 #include "engine/agent/updates.hpp"
+#include "engine/agent/victims.hpp"
 #include "engine/agent/volumes.hpp"
 #include "engine/base/probe.hpp"
 
@@ -20,6 +21,7 @@ void prepare(State& a, Slot slot, bool checkpoint, const Ref<FrameworkInfo>& own
     a.custom_executors.prepare(executor, checkpoint);
     if (checkpoint) a.journal.save(Journal::kExecutor, executor, turn.out);
   }
+  if (a.victims) a.victims->past.use(task.framework, task.info->resources->scalars());
   task.phase = Phase::Waiting;
   task.checkpoint = checkpoint;
   if (!checkpoint) return launch_task(a, slot, turn);

@@ -26,6 +26,8 @@ struct AgentOptions {
   bool reports_transitions = false;
   // The backend has a VolumeStore. Otherwise persistent volumes are only accounted for.
   bool keeps_volumes = false;
+  // Tell a new master since when tasks run, also in a cluster without an id.
+  bool reports_times = false;
 };
 
 }  // namespace meseta

@@ -11,6 +11,7 @@
 #include "engine/agent/registration.hpp"
 #include "engine/agent/tasks.hpp"
 #include "engine/agent/updates.hpp"
+#include "engine/agent/victims.hpp"
 #include "engine/agent/volumes.hpp"
 #include "engine/base/probe.hpp"
 
@@ -59,12 +60,13 @@ void recover_task(State& a, const TaskId& id, const Checkpoint::Task& known, con
   if (known.owner) learn_owner(a, id.framework, known.owner);
   if (const StatusUpdate* const latest = known.latest()) {
     a.tasks.describe(slot, lasting(latest->details));
-    if (a.cluster.valid()) a.tasks.reached(slot, latest->timestamp);
+    if (a.cluster.valid() || a.options.reports_times) a.tasks.reached(slot, latest->timestamp);
   }
   for (const StatusUpdate& status : known.updates) {
     task.stream =
         a.updates.push(task.stream, slot, status_of(status), status.uuid.low, turn.now).stream;
   }
+  if (known.preemption) recover_victim(a, slot, known.preemption, turn);
   const bool custom = has_custom_executor(task);
   if (is_terminal(task.state)) {
     if (!custom) turn.out.reap(id.framework, id.name);
@@ -96,6 +98,7 @@ void on_boot(State& a, const Boot& boot, const Turn& turn) {
   if (checkpoint.resources()) recover_resources(a, *checkpoint.resources());
   for (const ExecutorAccepted& known : checkpoint.executors()) recover_executor(a, known, turn);
   for (const auto& [id, known] : checkpoint.tasks()) recover_task(a, id, known, turn);
+  if (a.victims) kill_victims(a, turn);
   lend(a, {}, turn);
   if (a.id_durable) return;
   // The process before was shut down, and some of its tasks had not ended.

@@ -8,6 +8,7 @@
 #include "engine/agent/operations.hpp"
 #include "engine/agent/tasks.hpp"
 #include "engine/agent/updates.hpp"
+#include "engine/agent/victims.hpp"
 #include "engine/agent/volume_work.hpp"
 #include "engine/base/probe.hpp"
 
@@ -42,6 +43,7 @@ void send_registration(State& a, const Turn& turn) {
   }
   static_cast<void>(a.executors.take_exited());  // The list tells the master as much.
   message.completed = a.completed.list();
+  if (a.victims && a.id.valid()) message.preempted = victims_to_report(a);
   turn.out.send(a.link.session(), std::move(message));
 }
 
@@ -83,6 +85,7 @@ void on_agent_registered(State& a, const AgentRegistered& message, const Turn& t
 
 void finish_registration(State& a, const Turn& turn) {
   a.standing = Standing::Registered;
+  if (a.victims) a.victims->registered = turn.now;
   a.updates.resume();
   send_due_updates(a, turn);
   send_exited_executors(a, turn);
@@ -95,11 +98,14 @@ void finish_registration(State& a, const Turn& turn) {
 }
 
 void disconnect(State& a, const Turn& turn) {
+  if (a.victims && a.standing == Standing::Registered)
+    a.victims->past.age(a.victims->registered, turn.now);
   a.standing = Standing::Unregistered;
   a.drain.reset();
   a.held.clear();
   if (a.volumes) a.volumes->deferred.clear();
   a.updates.pause();
+  if (a.victims) kill_victims(a, turn);
   arm_retry(a, turn);
 }
 

@@ -44,6 +44,7 @@ enum class AlarmKind : std::uint32_t {
   Deadline,  // Owner: slot of a task that has run for as long as it may.
   Status,    // Owner: slot of a task whose next status check is due.
   Health,    // Owner: slot of a task whose next health check is due.
+  Victim,    // Owner: slot of a preempted task that its custom executor must have ended.
 };
 
 // Where the agent stands with the leading master.
@@ -67,6 +68,7 @@ struct Turn {
   }
 };
 
+struct Victims;
 struct VolumeWork;
 
 struct State {
@@ -99,6 +101,7 @@ struct State {
   StatusUpdates updates;
   Time retry_armed = kTimeMax;          // When the Retry alarm goes off.
   std::shared_ptr<VolumeWork> volumes;  // Null without AgentOptions::keeps_volumes.
+  std::shared_ptr<Victims> victims;     // Null before the first preemption.
 };
 
 }  // namespace meseta::agent

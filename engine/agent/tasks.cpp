@@ -7,6 +7,7 @@
 #include "engine/agent/lending.hpp"
 #include "engine/agent/registration.hpp"
 #include "engine/agent/updates.hpp"
+#include "engine/agent/victims.hpp"
 
 namespace meseta::agent {
 
@@ -26,8 +27,10 @@ void explain(const HostedTask& task, TaskStatus& status) {
 
 // The task runs no more, or never will. Releases what it had, and its executor with the last of its
 // tasks.
-void release(State& a, HostedTask& task, const Turn& turn) {
+void release(State& a, Slot slot, const Turn& turn) {
+  HostedTask& task = a.tasks[slot];
   task.phase = Phase::Ended;
+  if (a.victims) release_victim(a, slot, turn);
   if (!task.holds) return;
   task.holds = false;
   a.inventory.release(*task.info->resources);
@@ -43,7 +46,7 @@ void kill_task_silently(State& a, Slot slot, const Turn& turn) {
     task.stream = StatusUpdates::kNone;
   }
   a.journal.drop(slot);
-  if (task.phase == Phase::Waiting) release(a, task, turn);
+  if (task.phase == Phase::Waiting) release(a, slot, turn);
   if (task.phase == Phase::Ended) return forget_task(a, slot, turn);
   if (task.killed) return;
   task.killed = true;
@@ -57,7 +60,9 @@ void kill_task_silently(State& a, Slot slot, const Turn& turn) {
 void on_kill_task(State& a, const KillTask& message, const Turn& turn) {
   // Of an unknown task the master has an update, or it will miss the task when the agent registers.
   const Slot slot = a.tasks.find(message.framework, message.task);
-  if (slot != kNoSlot) kill_task(a, slot, message.grace, turn);
+  if (slot == kNoSlot) return;
+  if (message.preemption) return preempt_task(a, slot, message.preemption, turn);
+  kill_task(a, slot, message.grace, turn);
 }
 
 void on_shutdown_framework(State& a, const ShutdownFramework& message, const Turn& turn) {
@@ -85,14 +90,14 @@ void on_deadline(State& a, Slot slot, const Turn& turn) {
 void kill_task(State& a, Slot slot, std::optional<Duration> grace, const Turn& turn) {
   HostedTask& task = a.tasks[slot];
   if (task.phase == Phase::Waiting) {
-    release(a, task, turn);
-    report_status(a, slot,
-                  {.timestamp = turn.now,
-                   .message = Text("The task was killed before it was launched"),
-                   .state = TaskState::Killed,
-                   .reason = task.drained ? StatusReason::AgentDraining
-                                          : StatusReason::TaskKilledDuringLaunch},
-                  turn);
+    release(a, slot, turn);
+    TaskStatus status{.timestamp = turn.now,
+                      .message = Text("The task was killed before it was launched"),
+                      .state = TaskState::Killed,
+                      .reason = task.drained ? StatusReason::AgentDraining
+                                             : StatusReason::TaskKilledDuringLaunch};
+    if (a.victims) explain_victim(a, slot, status);
+    report_status(a, slot, std::move(status), turn);
     return kill_group(a, slot, turn);
   }
   if (task.killed || task.phase == Phase::Ended) return;
@@ -131,12 +136,13 @@ void kill_silently(State& a, std::optional<FrameworkId> framework, const Turn& t
 void end_task(State& a, Slot slot, TaskStatus status, const Turn& turn) {
   HostedTask& task = a.tasks[slot];
   a.supervisor.end(slot, turn.out);
-  release(a, task, turn);
+  release(a, slot, turn);
   if (task.muted) {
     forget_task(a, slot, turn);
     return register_if_empty(a, turn);
   }
   explain(task, status);
+  if (a.victims) explain_victim(a, slot, status);
   const bool succeeded = status.state == TaskState::Finished;
   const Ref<TaskInfo> info = task.info;
   report_status(a, slot, std::move(status), turn);
@@ -155,6 +161,7 @@ void forget_task(State& a, Slot slot, const Turn& turn) {
     a.journal.note(TaskForgotten{task.framework, task.name}, turn.out);
     if (task.muted && !has_custom_executor(task)) turn.out.reap(task.framework, task.name);
   }
+  if (a.victims) a.victims->hosted.erase(slot);
   a.tasks.forget(slot);
 }
 

@@ -74,7 +74,8 @@ void report_transition(State& a, Slot slot, TaskState state, const Turn& turn) {
 
 void queue_status(State& a, Slot slot, TaskStatus status, std::uint64_t ordinal, const Turn& turn) {
   HostedTask& task = a.tasks[slot];
-  if (a.cluster.valid() && task.state != status.state) a.tasks.reached(slot, status.timestamp);
+  if ((a.cluster.valid() || a.options.reports_times) && task.state != status.state)
+    a.tasks.reached(slot, status.timestamp);
   task.state = status.state;
   a.tasks.describe(slot, lasting(status.details));
   a.custom_executors.acknowledge(task.framework, *task.info, status.details, turn.out);

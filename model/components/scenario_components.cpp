@@ -184,7 +184,9 @@ ProcessComponent ScenarioComponents::create(Boot::Role role, std::uint32_t index
     }
     case Boot::Role::Agent: {
       auto agent = std::make_unique<Agent>(
-          Agent::Options{.info = agents_[index], .keeps_volumes = keeps_volumes(scenario_)});
+          Agent::Options{.info = agents_[index],
+                         .keeps_volumes = keeps_volumes(scenario_),
+                         .reports_times = master_options_.preemption.enabled});
       made.agent = agent.get();
       made.component = std::move(agent);
       break;

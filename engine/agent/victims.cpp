@@ -1,0 +1,117 @@
+#include "engine/agent/victims.hpp"
+
+#include <algorithm>
+#include <memory>
+#include <utility>
+
+#include "engine/agent/executors.hpp"
+#include "engine/agent/tasks.hpp"
+
+namespace meseta::agent {
+
+namespace {
+
+// The master's bound is unknown for a task of a group whose own kill was lost.
+constexpr Duration kFellowGraceMax = minutes(10);
+
+void mark_victim(State& a, Slot slot, const Ref<PreemptionCause>& cause, const Turn& turn) {
+  a.victims->hosted[slot].cause = cause;
+  const HostedTask& task = a.tasks[slot];
+  if (task.phase == Phase::Ended) return release_victim(a, slot, turn);
+  if (has_custom_executor(task))
+    turn.arm(AlarmKind::Victim, slot, turn.now + cause->grace + kVictimPatience);
+  if (!task.checkpoint) return;
+  a.journal.save(slot,
+                 TaskAccepted{task.framework, task.info, {}, a.owners.find(task.framework), cause},
+                 turn.out);
+}
+
+// The end of one task of a group can end the others before their kills arrive.
+void mark_fellows(State& a, const HostedTask& victim, const PreemptionCause& cause,
+                  const Turn& turn) {
+  for (const Text& name : victim.info->group->tasks) {
+    const Slot slot = a.tasks.find(victim.framework, name);
+    if (slot == kNoSlot || a.victims->hosted.contains(slot)) continue;
+    const HostedTask& task = a.tasks[slot];
+    if (task.killed || task.phase == Phase::Ended || !(task.info->group == victim.info->group))
+      continue;
+    PreemptionCause its = cause;
+    its.grace = std::min(task.info->kill_grace, std::max(cause.grace, kFellowGraceMax));
+    its.group = Text();
+    mark_victim(a, slot, make_ref(std::move(its)), turn);
+  }
+}
+
+}  // namespace
+
+void preempt_task(State& a, Slot slot, const Ref<PreemptionCause>& cause, const Turn& turn) {
+  const HostedTask& task = a.tasks[slot];
+  if (task.muted) return;
+  if (!a.victims) a.victims = std::make_shared<Victims>();
+  const auto known = a.victims->hosted.find(slot);
+  if (known == a.victims->hosted.end() || !(*known->second.cause == *cause)) {
+    mark_victim(a, slot, cause, turn);
+    if (task.info->group) mark_fellows(a, task, *cause, turn);
+    // An earlier kill can have a longer grace period.
+    if (task.killed && task.phase == Phase::Launched && !has_custom_executor(task))
+      turn.out.kill(task.framework, task.name, cause->grace);
+  }
+  kill_task(a, slot, cause->grace, turn);
+}
+
+void recover_victim(State& a, Slot slot, const Ref<PreemptionCause>& cause, const Turn& turn) {
+  if (!a.victims) a.victims = std::make_shared<Victims>();
+  a.victims->hosted[slot].cause = cause;
+  if (is_terminal(a.tasks[slot].state)) return release_victim(a, slot, turn);
+  if (!has_custom_executor(a.tasks[slot])) return;
+  turn.arm(AlarmKind::Victim, slot,
+           turn.now + a.options.executor_reregistration_timeout + cause->grace + kVictimPatience);
+}
+
+void on_victim_alarm(State& a, Slot slot, const Turn& turn) {
+  const HostedTask& task = a.tasks[slot];
+  const Text& name = task.info->executor->name;
+  if (!std::exchange(a.victims->hosted.at(slot).overdue, true)) {
+    a.custom_executors.shut_down(ShutdownExecutor{task.framework, a.id, name}, turn.now, turn.out);
+    return turn.arm(AlarmKind::Victim, slot, turn.now + a.options.executor_shutdown_grace);
+  }
+  // The executor can have asked for any time to shut down.
+  turn.out.kill(task.framework, process_name(name), Duration{});
+}
+
+void kill_victims(State& a, const Turn& turn) {
+  const auto all = a.victims->hosted;
+  for (const auto& [slot, victim] : all) kill_task(a, slot, victim.cause->grace, turn);
+}
+
+void release_victim(State& a, Slot slot, const Turn& turn) {
+  const auto found = a.victims->hosted.find(slot);
+  if (found == a.victims->hosted.end()) return;
+  const HostedTask& task = a.tasks[slot];
+  if (has_custom_executor(task)) turn.disarm(AlarmKind::Victim, slot);
+  a.victims->past.add({task.framework, task.name, found->second.cause},
+                      task.info->resources->scalars(), turn.now);
+}
+
+void explain_victim(const State& a, Slot slot, TaskStatus& end) {
+  const auto found = a.victims->hosted.find(slot);
+  if (found == a.victims->hosted.end()) return;
+  const bool by_itself = end.state == TaskState::Finished || end.state == TaskState::Failed;
+  if (by_itself && !has_custom_executor(a.tasks[slot])) return;
+  end.state = TaskState::Gone;
+  end.source = StatusSource::Agent;
+  end.reason = StatusReason::ContainerPreempted;
+  end.message = found->second.cause->message();
+}
+
+std::vector<PreemptedTask> victims_to_report(const State& a) {
+  std::vector<PreemptedTask> all = a.victims->past.list();
+  for (const auto& [slot, victim] : a.victims->hosted) {
+    // To the master a task runs until its end is durable.
+    const HostedTask& task = a.tasks[slot];
+    if (!is_terminal(task.state)) all.push_back({task.framework, task.name, victim.cause});
+  }
+  return all;
+}
+
+}  // namespace meseta::agent
