@@ -76,7 +76,8 @@ void MasterCandidate::consider_handover(const CandidateReport& own) {
   MasterFitness fitness = fitness_in(own);
   fitness.agents = master_.agents_reached();
   auto reason = handover_.decide(fitness, master_.agents_known(), standbys(), now);
-  // There no write follows a failed one before the next claim, so even a lone master begins anew.
+  // After a failed write, a remote store takes no other until the next election. So the master
+  // resigns even if it has no standby.
   if (options_.remote_store && writes_->has_failed()) reason = Handover::Reason::CannotWrite;
   if (!reason) {
     no_reason_at_ = now;

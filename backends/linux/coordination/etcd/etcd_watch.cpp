@@ -12,7 +12,8 @@ namespace {
 
 constexpr std::size_t kEtcdEventBytesMax = 4U << 20U;
 constexpr Duration kEtcdWatchAnswerMax = seconds(10);
-// The end of a shorter watch is not reported, or one that is always refused would be a busy loop.
+// A watch that ends sooner wakes nobody. Otherwise a server that refuses all would cause a busy
+// loop.
 constexpr auto kEtcdWatchLifeMin = std::chrono::seconds(1);
 
 }  // namespace

@@ -47,8 +47,8 @@ class ZooKeeperSession {
   ZooKeeperSession& operator=(const ZooKeeperSession&) = delete;
 
   [[nodiscard]] Result<void> await_connection();
-  // Only a server says that a session has expired, and one that has lost its data does not even
-  // that. So a session also ends when it has had no server for its timeout.
+  // Also true after a whole timeout without a server. The library would wait for a server to report
+  // the expiry, which one that has lost its data never does.
   [[nodiscard]] bool ended() const;
   [[nodiscard]] Duration granted_timeout() const;
 
