@@ -3,6 +3,9 @@
 // The first of them in the order of clients chooses an agent. If a client without a demand comes
 // before it and takes that agent, that one is served instead, and the first chooses again. So each
 // grant goes to the first of all clients that want the agent, as in the rest of the run.
+//
+// Priorities come before that order within a role. With preemption they do so among roles, too:
+// what a lower priority got would only be taken from it again. Guarantees still come first.
 #include <algorithm>
 #include <utility>
 
@@ -75,7 +78,17 @@ void Allocator::State::serve(ClientSlot client, bool owed, std::vector<Grant>& g
   }
   if (!open_clients.empty()) {
     notes.role_offers.clear();
-    const Bits& takers = eligible(slot);
+    const Bits& all = eligible(slot);
+    Bits equals;
+    if (options.lending) {
+      all.for_each([&](ClientSlot other) {
+        const Client& record = clients[other];
+        const Priority priority =
+            quotas.priorities(record.role).effective({}, frameworks[record.framework].priority);
+        if (priority >= shape->priority || notes.unsatisfied.test(other)) equals.set(other);
+      });
+    }
+    const Bits& takers = options.lending ? equals : all;
     if (!takers.empty() && grant_part(slot, takers, {client, owed}, grants)) {
       // The rest of the agent may still have room.
       if (demand.placement() == PreferredPlacement::Spread) shape->agents.push_back(slot);
@@ -103,14 +116,14 @@ void Allocator::State::rank_shapes(ClientSlot client) {
   any ? demands.ranked.set(client) : demands.ranked.clear(client);
 }
 
-// The turn of a client goes to the first client of its role with the highest priority.
+// The turn of a client goes to the first client with the highest priority.
 ClientSlot Allocator::State::most_urgent(ClientSlot first, const Bits& among) {
   const ShapeEntry* const own = demands.of(first).next();
   if (own == nullptr) return first;
   Priority highest = own->priority + 1;
   Bits urgent;
   among.for_each([&](ClientSlot client) {
-    if (clients[client].quota != clients[first].quota) return;
+    if (!options.lending && clients[client].quota != clients[first].quota) return;
     const ShapeEntry* const shape = demands.of(client).next();
     if (shape == nullptr || shape->priority < highest) return;
     if (std::exchange(highest, shape->priority) < shape->priority) urgent.clear();

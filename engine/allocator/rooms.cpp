@@ -60,9 +60,9 @@ bool Allocator::Rooms::has_room(const WaitingShape& waiting) {
 Quantities Allocator::Rooms::lacking_headroom(const WaitingShape& waiting,
                                               const Quantities& leaving) const {
   const Quantities& headroom = state_.quotas.headroom();
-  if (headroom.empty()) return {};
+  if (headroom.empty() || waiting.has_victims) return {};
   const Quantities spare =
-      state_.pool + state_.holds.collected - headroom + leaving - state_.holds.wanted.of(Text());
+      state_.pool + state_.holds.collected + leaving - headroom - state_.holds.wanted.of(Text());
   const Quantities beyond = waiting.shape().resources.ordinary() - spare -
                             state_.quotas.own_headroom(state_.clients[waiting.client].quota);
   Quantities lacking;

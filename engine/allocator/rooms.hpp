@@ -19,6 +19,7 @@ struct WaitingShape {
   Text role;
   ClientSlot client = kNoSlot;
   ShapeEntry* entry = nullptr;
+  bool has_victims = false;  // Tasks were ended for its next copy, so that takes no headroom.
 
   [[nodiscard]] const DemandShape& shape() const { return *entry->shape; }
   [[nodiscard]] Priority priority() const { return entry->priority; }

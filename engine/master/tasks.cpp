@@ -38,7 +38,8 @@ void kill(State& m, Slot task, std::optional<Duration> grace, const Turn& turn) 
   TaskRecord& record = m.tasks[task];
   const AgentRecord& agent = m.agents[record.agent];
   record.kill_wanted = true;
-  if (m.preemption) note_killed(m, task, grace, turn.now);
+  // A demand does not wait out the grace period of a task that is not its victim.
+  if (m.preemption) note_killed(m, task, Duration{}, turn.now);
   if (agent.state != AgentState::Registered) return;  // Sent when it reregisters.
   turn.out.send(agent.session, KillTask{m.frameworks[record.framework].id, record.name, grace});
 }

@@ -24,6 +24,19 @@ void learn_victim(State& m, Slot agent, const PreemptedTask& victim, bool awaite
   note_killed(m, task, victim.cause->grace, now);
 }
 
+// A framework has as long to come back as an agent, and then some time to repeat its demand.
+void prolong_wait(const State& m, HeldOver& room, Time now) {
+  const Slot framework = m.frameworks.find(room.framework);
+  if (framework == kNoSlot) {
+    room.until = now;
+  } else if (!room.back) {
+    room.back = m.frameworks[framework].served();
+    const PreemptionOptions& options = m.options.preemption;
+    room.until = room.back ? now + options.hold
+                           : std::max(room.until, m.preemption->elected + options.recovery);
+  }
+}
+
 }  // namespace
 
 void learn_preemptions(State& m, Slot agent, const RegisterAgent& message, bool awaited, Time now) {
@@ -37,8 +50,10 @@ void learn_preemptions(State& m, Slot agent, const RegisterAgent& message, bool 
     const auto same = [&](const HeldOver& one) {
       return one.framework == cause.framework && one.role == cause.role;
     };
-    if (std::ranges::any_of(all, same)) continue;
-    all.push_back({cause.framework, cause.role, now + m.options.preemption.hold});
+    auto room = std::ranges::find_if(all, same);
+    if (room == all.end())
+      room = all.insert(room, {cause.framework, cause.role, now + m.options.preemption.hold});
+    room->shapes.push_back(cause.shape);
   }
   if (m.preemption->held_over.contains(id)) Allocator::Rooms(*m.allocator).close(id);
   // Only now it is known which of the running tasks stay.
@@ -56,16 +71,23 @@ Time hand_over_room(State& m, const Turn& turn) {
   for (auto at = agents.begin(); at != agents.end();) {
     const AgentId id = at->first;
     const Slot agent = m.agents.find(id);
+    for (HeldOver& room : at->second) prolong_wait(m, room, turn.now);
     std::erase_if(at->second, [&](const HeldOver& room) {
       if (agent == kNoSlot || !m.agents[agent].accounted) return true;
       const std::vector<WaitingShape> shapes = rooms.shapes(room.framework, room.role);
-      if (shapes.empty() && turn.now < room.until && m.frameworks.find(room.framework) != kNoSlot) {
+      if (shapes.empty() && turn.now < room.until) {
         next = std::min(next, room.until);
         return false;
       }
       rooms.open(id);
       if (!maker) maker.emplace(m, turn);
       Attempt::Pass pass;
+      for (WaitingShape waiting : shapes) {
+        waiting.has_victims = true;
+        const auto victims =
+            static_cast<std::uint32_t>(std::ranges::count(room.shapes, waiting.shape().name));
+        if (can_be_offered(m, waiting.shape())) maker->fill(waiting, agent, pass, victims);
+      }
       for (const WaitingShape& waiting : shapes) {
         if (can_be_offered(m, waiting.shape())) maker->fill(waiting, agent, pass);
       }

@@ -2,7 +2,7 @@
 //
 // Holds and demands end with a master, but agents remember their victims. A new master closes an
 // agent with such room until the framework has repeated its demand, which then chooses first. It
-// waits for that at most as long as for a hold. Preemption must be on.
+// waits for that for a bounded time. Preemption must be on.
 #pragma once
 
 #include "engine/event/registration_messages.hpp"

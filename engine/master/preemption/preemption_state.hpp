@@ -48,6 +48,8 @@ struct HeldOver {
   FrameworkId framework;
   Text role;
   Time until;
+  std::vector<Text> shapes = {};  // For each victim.
+  bool back = false;              // The framework has subscribed.
 };
 
 struct Preemption {

@@ -59,8 +59,9 @@ void RoomMaker::carry_out(const WaitingShape& waiting, RoomPlan plan) {
   --work_left_;
 }
 
-void RoomMaker::fill(const WaitingShape& waiting, Slot agent, Attempt::Pass& pass) {
-  while (wants(waiting)) {
+void RoomMaker::fill(const WaitingShape& waiting, Slot agent, Attempt::Pass& pass,
+                     std::uint32_t copies_max) {
+  for (; copies_max > 0 && wants(waiting); --copies_max) {
     auto plan = RoomSearch(m_, waiting, offered_, pass, turn_.now).without_victims(agent);
     // The next copy may lie beyond the guarantee that gave the first its claim.
     if (!plan || (!plan->offers.empty() && !has_claim(m_, waiting))) return;

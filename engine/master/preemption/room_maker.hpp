@@ -15,7 +15,8 @@ class RoomMaker {
   RoomMaker(State& m, const Turn& turn);
 
   // Holds as many copies as the agent has room for without a victim.
-  void fill(const WaitingShape& waiting, Slot agent, Attempt::Pass& pass);
+  void fill(const WaitingShape& waiting, Slot agent, Attempt::Pass& pass,
+            std::uint32_t copies_max = UINT32_MAX);
   // Makes room while copies are due and work is left. False if the pass has ended without room.
   bool serve(const WaitingShape& waiting, Attempt::Pass& pass);
 
