@@ -1,7 +1,7 @@
 # In the direction of dependencies.
 meseta_library(model_traces FOLDER traces DEPS text engine_event)
-meseta_library(model_workload FOLDER workload DEPS model_traces engine_allocator engine_scheduler COLD workload/volume_churn)
-meseta_library(model_scenario FOLDER scenario DEPS model_workload services)
+meseta_library(model_workload FOLDER workload DEPS model_traces engine_allocator engine_scheduler COLD workload/job_runner_demand workload/volume_churn)
+meseta_library(model_scenario FOLDER scenario DEPS model_workload services INTERNAL priorities)
 meseta_library(model_results FOLDER results DEPS text engine_event)
 meseta_library(model_components FOLDER components DEPS model_scenario modules_loader engine_loop engine_master engine_agent)
 
@@ -10,6 +10,6 @@ meseta_wants(reader all)
 if(reader)
   meseta_library(model_reader FOLDER reader DEPS model_scenario modules_loader engine_authorizer engine_limiter api_scenario_proto
                  COLD reader/build_allocators reader/build_costs reader/build_custom_policy reader/build_faults reader/build_policy
-                      reader/build_service* reader/cost_profile reader/overrides)
+                      reader/build_service* reader/cost_profile reader/overrides reader/priority_warnings INTERNAL priority_warnings)
   meseta_embed(model_reader embedded_cost_profiles "${PROJECT_SOURCE_DIR}/scenarios/profiles")
 endif()

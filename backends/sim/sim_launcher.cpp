@@ -199,7 +199,7 @@ void SimLauncher::kill(NodeId node, FrameworkId framework, const Text& name, Dur
   if (task.killed || task.over || !task.launches) return;
   const TaskScript script = script_of(*task.info);
   const Duration latency = kill_latency_.draw(kKill, agent.place.value, agent.kills++);
-  const Duration lasts = ends_by_itself(script) ? latency : grace + latency;
+  const Duration lasts = ends_by_itself(script) && !script.lingers ? latency : grace + latency;
   Time dead = std::max(clock_.now() + lasts, task.started);
   if (troubles_->any()) {
     fail_neighbour(found, clock_.now());

@@ -4,7 +4,8 @@
 //     launch   TaskStarted                         TaskEnded
 //       |--start--|------------- duration ------------|
 //                           kill  Killed
-//                            |------|     kill_latency, after the whole grace if it hangs
+//                            |------|     kill_latency, after the whole grace if it hangs or
+//                            lingers
 //
 // A launch costs one agenda entry and a record of 48 bytes, so that millions can run. A kill
 // cancels the entry. When an agent's computer ends, its tasks end with it, and nothing is reported.

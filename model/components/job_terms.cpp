@@ -6,6 +6,7 @@
 #include "engine/resources/role.hpp"
 #include "engine/resources/text_form.hpp"
 #include "model/components/unwrap.hpp"
+#include "model/scenario/priorities.hpp"
 
 namespace meseta {
 
@@ -58,7 +59,8 @@ JobRunner::Terms job_terms(const Scenario& scenario, const FrameworkSpec& framew
                    policy.allocation_batch.value_or(Duration{}) +
                    usual_latency_max(scenario.network.latency) * 4,
       .limits = limits_of_role(policy, framework.role),
-      .role = Text(framework.role)};
+      .role = Text(framework.role),
+      .on_demand = policy.preemption.enabled && can_preempt(framework)};
   if (framework_count(scenario) == 1) return terms;
   for (const FrameworkSpec& other : scenario.frameworks) {
     if (other.name == framework.name) terms.turn = terms.turns;

@@ -117,6 +117,7 @@ void ScenarioComponents::add_frameworks(const FrameworkSpec& spec) {
   info.failover_timeout = spec.failover_timeout;
   info.checkpoint = spec.checkpoint;
   info.partition_aware = spec.partition_aware;
+  info.priority = spec.priority;
   if (!spec.offer_constraints.empty()) {
     info.constraints.roles = {{Text(spec.role), spec.offer_constraints}};
   }

@@ -13,6 +13,7 @@
 #include "model/components/trace_jobs.hpp"
 #include "model/components/unwrap.hpp"
 #include "model/scenario/pinned_jobs.hpp"
+#include "model/scenario/priorities.hpp"
 #include "model/workload/batch.hpp"
 #include "model/workload/custom_policies.hpp"
 #include "model/workload/job_runner.hpp"
@@ -29,7 +30,8 @@ namespace {
 Demand demand_of(const TaskShape& shape) {
   Demand demand{.resources = unwrap(parse_resources(shape.resources)),
                 .cards = shape.cards,
-                .card_milli = shape.card_milli};
+                .card_milli = shape.card_milli,
+                .priority = shape.priority};
   for (const std::string& model : shape.gpu_models) demand.models.emplace_back(model);
   return demand;
 }
@@ -71,6 +73,15 @@ std::unique_ptr<Load> make_load(const Scenario& scenario, const FrameworkSpec& s
                                    choices, framework);
   }
   return make_replay(scenario, *spec.trace, choices, census.jobs(framework), classes);
+}
+
+TaskTerms task_terms(const PolicySpec& policy, const FrameworkSpec& spec) {
+  TaskTerms terms{.priorities = priorities_of_role(policy, spec.role),
+                  .grace = spec.grace,
+                  .preemption = policy.preemption.enabled};
+  if (spec.priority) terms.priorities.usual = *spec.priority;
+  if (spec.away_max > 0) terms.away = make_ref(AwayLimit{Text("tasks"), spec.away_max});
+  return terms;
 }
 
 Placement placement_of(FrameworkSpec::Placement placement) {
@@ -136,7 +147,8 @@ std::unique_ptr<SchedulerPolicy> make_policy(const Scenario& scenario, const Fra
   const LoadFollower::Options following{.framework = framework,
                                         .refuse = spec.refuse_seconds,
                                         .placer = placer,
-                                        .polls_every = spec.polls_every};
+                                        .polls_every = spec.polls_every,
+                                        .tasks = task_terms(scenario.policy, spec)};
   if (starts_jobs_whole(spec)) {
     return std::make_unique<JobRunner>(
         following, job_terms(scenario, spec),
@@ -152,7 +164,8 @@ std::unique_ptr<SchedulerPolicy> make_policy(const Scenario& scenario, const Fra
                           .refuse = spec.refuse_seconds,
                           .suppress_when_idle = spec.suppress_when_idle,
                           .placer = placer,
-                          .polls_every = spec.polls_every};
+                          .polls_every = spec.polls_every,
+                          .tasks = following.tasks};
   options.role = Text(spec.role);
   if (spec.on_demand) options.on_demand = Text(spec.role);
   return std::make_unique<Runner>(options, std::move(load), classes, census);

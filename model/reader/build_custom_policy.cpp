@@ -35,6 +35,10 @@ void check_policy_load(const scenario::Framework& from, const CustomPolicy& poli
   const std::string name = "policy " + meseta::quoted(from.policy());
   const bool has_load = made.service || made.batch || made.trace;
   if (std::holds_alternative<std::unique_ptr<SchedulerPolicy>>(policy)) {
+    if (made.grace > Duration{} || made.away_max > 0) {
+      const char* const field = made.away_max > 0 ? "away_max" : "grace";
+      building.refuse(from, field, name + " describes its tasks itself; expected no " + field);
+    }
     if (!has_load) return;
     building.refuse(from, "policy",
                     name + " brings its own tasks; expected no service, batch or trace");

@@ -32,6 +32,7 @@ TaskShape build_task(const scenario::Task& from, const Building& building) {
                  .cards = from.cards(),
                  .card_milli = from.cards() == 0 ? 0 : from.card_milli(),
                  .gpu_models = {from.models().begin(), from.models().end()}};
+  if (from.has_priority()) made.priority = static_cast<Priority>(from.priority());
   std::sort(made.gpu_models.begin(), made.gpu_models.end());
   made.gpu_models.erase(std::unique(made.gpu_models.begin(), made.gpu_models.end()),
                         made.gpu_models.end());
@@ -193,6 +194,9 @@ FrameworkSpec build_framework(const scenario::Scenario& all, const scenario::Fra
   made.principal = from.principal();
   made.failover_timeout = nanoseconds(from.failover_timeout());
   made.checkpoint = from.checkpoint();
+  if (from.has_priority()) made.priority = static_cast<Priority>(from.priority());
+  made.grace = nanoseconds(from.grace());
+  made.away_max = from.away_max();
   build_terms(from, building, made);
   made.refuse_seconds = nanoseconds(from.refuse_seconds());
   if (from.has_polls_every()) made.polls_every = nanoseconds(from.polls_every());

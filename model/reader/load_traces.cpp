@@ -35,6 +35,12 @@ void check_trace_fields(const scenario::Trace& from, const Building& building) {
                     std::string("the trace has no ") + (own.nodes != nullptr ? "files" : "file") +
                         "; expected " + own.files + " for format " + own.name);
   }
+  if (from.priorities() && own.priorities == nullptr) {
+    building.refuse(
+        from, "priorities",
+        "format " + own.name +
+            " has no priorities; expected google, openb or tasks, or a priority in the framework");
+  }
   if (from.has_length() && from.use() != scenario::Trace::MODEL) {
     building.refuse(from, "length", "only a model can have another length; expected use: model");
   }
@@ -74,6 +80,13 @@ LoadedTrace load_trace(const TraceSource& source) {
   if (format.nodes != nullptr) loaded.nodes = thinned(format.nodes(source), from.nodes_divisor());
   Recording recording = format.jobs(source);
   if (source.building.findings.any()) return loaded;
+  const auto has_priority = [](const TraceJob& job) { return job.priority.has_value(); };
+  if (from.priorities() &&
+      std::none_of(recording.jobs.begin(), recording.jobs.end(), has_priority)) {
+    source.building.refuse(
+        from, "priorities",
+        std::string("no job of the trace has a priority; expected ") + format.priorities);
+  }
   for (std::string& warning : recording.warnings) source.building.findings.warn(std::move(warning));
   const bool never = from.end() == scenario::Trace::NEVER;
   loaded.endless = never;

@@ -5,6 +5,7 @@
 #include "engine/base/try.hpp"
 #include "model/reader/build_services.hpp"
 #include "model/reader/builders.hpp"
+#include "model/reader/priority_warnings.hpp"
 #include "model/reader/resource_warnings.hpp"
 #include "model/reader/scenario_tree.hpp"
 #include "model/scenario/pinned_jobs.hpp"
@@ -46,6 +47,7 @@ Scenario build(const scenario::Scenario& from, FileReader& files, const Building
   made.goals = build_goals(from, building);
   for (LoadedTrace& trace : traces) made.traces.push_back(std::move(trace.spec));
   if (building.findings.any()) return made;
+  warn_of_priorities(from, made, building);
   for (const std::string& warning : pinned_jobs(made).warnings) building.findings.warn(warning);
   return made;
 }

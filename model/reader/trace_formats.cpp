@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <optional>
 #include <type_traits>
 #include <utility>
 
@@ -12,6 +13,7 @@
 #include "model/traces/openb.hpp"
 #include "model/traces/philly.hpp"
 #include "model/traces/swf.hpp"
+#include "model/traces/table.hpp"
 #include "model/traces/task_list.hpp"
 
 namespace meseta {
@@ -41,6 +43,44 @@ auto parsed_file(const TraceSource& source, std::string_view field, Parse parse,
   return Parsed{};
 }
 
+// How the values of a label become priorities.
+struct PriorityLabel {
+  std::string_view name;
+  std::optional<Priority> (*read)(std::string_view value);
+  const char* expected;
+};
+
+void give_priorities(const TraceSource& source, const PriorityLabel& from, Recording& to) {
+  if (!source.from.priorities()) return;
+  for (const TraceLabel& label : to.labels) {
+    if (label.field != from.name) continue;
+    for (const auto& [value, jobs] : label.jobs) {
+      const std::optional<Priority> priority = from.read(value);
+      if (!priority) {
+        return source.building.refuse(source.from, "priorities",
+                                      "job " + meseta::quoted(to.jobs[jobs.front()].name) +
+                                          " has the " + label.field + " " + meseta::quoted(value) +
+                                          "; expected " + from.expected);
+      }
+      for (const std::uint32_t job : jobs) to.jobs[job].priority = priority;
+    }
+  }
+}
+
+std::optional<Priority> openb_priority(std::string_view qos) {
+  if (same_word(qos, "BE")) return 0;
+  if (same_word(qos, "Burstable")) return 100;
+  if (same_word(qos, "LS")) return 200;
+  if (same_word(qos, "Guaranteed")) return 300;
+  return std::nullopt;
+}
+
+std::optional<Priority> google_priority(std::string_view digits) {
+  const auto number = read_number(digits);
+  if (!number || std::cmp_greater(*number, kPriorityMax)) return std::nullopt;
+  return static_cast<Priority>(*number);
+}
+
 std::vector<TraceNode> openb_nodes(const TraceSource& source) {
   return parsed_file(source, "nodes", parse_openb_nodes);
 }
@@ -52,6 +92,7 @@ Recording openb_jobs(const TraceSource& source) {
   for (const OpenbPod& pod : parsed_file(source, "pods", read_openb_pods, use)) {
     made.add(job_of(pod), {pod.qos});
   }
+  give_priorities(source, {"qos", openb_priority, "BE, Burstable, LS or Guaranteed"}, made);
   return made;
 }
 
@@ -86,7 +127,8 @@ Recording swf_jobs(const TraceSource& source) {
 }
 
 Recording listed_jobs(const TraceSource& source) {
-  TaskList list = parsed_file(source, "jobs", read_task_list);
+  TaskList list = parsed_file(
+      source, "jobs", source.from.priorities() ? read_task_list_with_priorities : read_task_list);
   Recording made = Recording::with_labels({"framework"});
   made.jobs.reserve(list.jobs.size());
   for (std::size_t i = 0; i < list.jobs.size(); ++i) {
@@ -111,7 +153,9 @@ std::vector<TraceNode> google_nodes(const TraceSource& source) {
 }
 
 Recording google_jobs(const TraceSource& source) {
-  return parsed_file(source, "jobs", read_google_instances, largest_machine(source.from));
+  Recording made = parsed_file(source, "jobs", read_google_instances, largest_machine(source.from));
+  give_priorities(source, {"priority", google_priority, "at most 1000000000"}, made);
+  return made;
 }
 
 Recording azure_jobs(const TraceSource& source) { return parsed_file(source, "jobs", read_azure); }
@@ -146,7 +190,8 @@ const std::vector<TraceFormat>& trace_formats() {
        .files = "nodes, pods or both",
        .fields = {"nodes", "pods", "nodes_divisor"},
        .nodes = openb_nodes,
-       .jobs = openb_jobs},
+       .jobs = openb_jobs,
+       .priorities = "pods with the column qos"},
       {.id = Trace::SWF,
        .name = "swf",
        .files = "jobs",
@@ -157,7 +202,8 @@ const std::vector<TraceFormat>& trace_formats() {
        .name = "tasks",
        .files = "jobs",
        .fields = {"jobs"},
-       .jobs = listed_jobs},
+       .jobs = listed_jobs,
+       .priorities = "jobs with the column priority"},
       {.id = Trace::BATSIM,
        .name = "batsim",
        .files = "jobs",
@@ -169,7 +215,8 @@ const std::vector<TraceFormat>& trace_formats() {
        .files = "nodes, jobs or both",
        .fields = {"nodes", "jobs", "nodes_divisor", "machine_cpus", "machine_mem"},
        .nodes = google_nodes,
-       .jobs = google_jobs},
+       .jobs = google_jobs,
+       .priorities = "jobs whose events have a priority"},
       {.id = Trace::AZURE,
        .name = "azure",
        .files = "jobs",

@@ -33,6 +33,7 @@ struct TraceFormat {
   // Both are empty if the trace has no such file, and after an error.
   std::vector<TraceNode> (*nodes)(const TraceSource&) = nullptr;  // Null: the format has none.
   Recording (*jobs)(const TraceSource&) = nullptr;
+  const char* priorities = nullptr;  // Where its files have them, for errors. Null: they have none.
 };
 
 [[nodiscard]] const std::vector<TraceFormat>& trace_formats();

@@ -71,6 +71,9 @@ struct FrameworkSpec {
   std::vector<services::Change> changes;
   bool on_demand = false;  // It asks for what its tasks need, instead of getting all offers.
   std::vector<PolicyParameter> parameters;  // Of `policy`, sorted by name.
+  std::optional<Priority> priority = {};    // Without: that of the role.
+  Duration grace = {};                      // A killed task runs on for so long.
+  std::uint32_t away_max = 0;               // Of all its tasks, see AwayLimit. 0: no limit.
 
   [[nodiscard]] bool runs_services() const { return policy == kServices; }
 
@@ -101,6 +104,9 @@ struct FrameworkSpec {
     if (self.runs_services()) v("changes", self.changes);  // So other histories stay as they are.
     visit_since(9, v, "on_demand", self.on_demand);
     visit_since(10, v, "parameters", self.parameters);
+    visit_since(11, v, "priority", self.priority);
+    visit_since(11, v, "grace", self.grace);
+    visit_since(11, v, "away_max", self.away_max);
   }
 };
 

@@ -8,16 +8,18 @@
 
 #include "engine/base/time.hpp"
 #include "engine/event/fields.hpp"
+#include "engine/resources/priority.hpp"
 #include "model/workload/arrivals.hpp"
 #include "model/workload/distribution.hpp"
 
 namespace meseta {
 
 struct TaskShape {
-  std::string resources;                // `cpus:0.1;mem:256`, without gpus, see `cards`.
-  std::uint32_t cards = 0;              // Number of different GPU cards.
-  std::uint32_t card_milli = 0;         // Thousandths of each card. 0 without cards.
-  std::vector<std::string> gpu_models;  // Models that the task can use, sorted. Empty: any.
+  std::string resources;                  // `cpus:0.1;mem:256`, without gpus, see `cards`.
+  std::uint32_t cards = 0;                // Number of different GPU cards.
+  std::uint32_t card_milli = 0;           // Thousandths of each card. 0 without cards.
+  std::vector<std::string> gpu_models;    // Models that the task can use, sorted. Empty: any.
+  std::optional<Priority> priority = {};  // Without: that of the framework.
 
   friend bool operator==(const TaskShape&, const TaskShape&) = default;
   template <class Self, class V>
@@ -26,6 +28,7 @@ struct TaskShape {
     v("cards", self.cards);
     v("card_milli", self.card_milli);
     v("gpu_models", self.gpu_models);
+    visit_since(11, v, "priority", self.priority);
   }
 };
 

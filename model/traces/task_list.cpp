@@ -29,12 +29,13 @@ class TaskRow {
     Tasks,
     Submitted,
     Runs,
-    Estimate
+    Estimate,
+    TaskPriority
   };
   static constexpr std::size_t kRequired = Disk;
-  static constexpr std::array<std::string_view, 13> kColumns = {
+  static constexpr std::array<std::string_view, 14> kColumns = {
       "name",      "cpus",  "mem",   "disk",   "cards",    "card_milli", "models",
-      "framework", "agent", "tasks", "submit", "duration", "estimate"};
+      "framework", "agent", "tasks", "submit", "duration", "estimate",   "priority"};
 
   explicit TaskRow(const Csv& csv) : csv_(csv), fields_(csv) {}
 
@@ -52,6 +53,11 @@ class TaskRow {
     job.duration = time(Runs);
     job.estimate = time(Estimate);
     return job;
+  }
+
+  std::optional<Priority> priority() {
+    if (csv_.blank(TaskPriority)) return std::nullopt;
+    return static_cast<Priority>(fields_.integer(TaskPriority, kPriorityMin, kPriorityMax));
   }
 
   std::string text(Column column) { return csv_.field(column).empty() ? "" : fields_.name(column); }
@@ -112,10 +118,10 @@ TaskList ordered_by_submission(TaskList list) {
   return ordered;
 }
 
-}  // namespace
-
-Result<TaskList> read_task_list(std::string_view bytes, std::string_view file) {
-  auto csv = Csv::open(bytes, file, TaskRow::kColumns, TaskRow::kRequired);
+Result<TaskList> read_task_rows(std::string_view bytes, std::string_view file, bool priorities) {
+  const auto columns =
+      std::span(TaskRow::kColumns).first(TaskRow::kColumns.size() - (priorities ? 0 : 1));
+  auto csv = Csv::open(bytes, file, columns, TaskRow::kRequired);
   TRY(csv);
   TaskList list;
   for (;;) {
@@ -124,6 +130,7 @@ Result<TaskList> read_task_list(std::string_view bytes, std::string_view file) {
     if (!*more) break;
     TaskRow row(*csv);
     list.jobs.push_back(row.job());
+    if (priorities) list.jobs.back().priority = row.priority();
     list.frameworks.push_back(row.text(TaskRow::Framework));
     if (row.error()) return tl::unexpected(*row.error());
   }
@@ -131,6 +138,16 @@ Result<TaskList> read_task_list(std::string_view bytes, std::string_view file) {
     return csv->refuse_row("no row follows the names of the columns; expected at least one");
   }
   return ordered_by_submission(std::move(list));
+}
+
+}  // namespace
+
+Result<TaskList> read_task_list(std::string_view bytes, std::string_view file) {
+  return read_task_rows(bytes, file, false);
+}
+
+Result<TaskList> read_task_list_with_priorities(std::string_view bytes, std::string_view file) {
+  return read_task_rows(bytes, file, true);
 }
 
 }  // namespace meseta

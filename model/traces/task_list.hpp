@@ -18,5 +18,8 @@ struct TaskList {
 
 // `file` is the name in errors.
 [[nodiscard]] Result<TaskList> read_task_list(std::string_view bytes, std::string_view file);
+// The same with the column `priority`, which the other ignores.
+[[nodiscard]] Result<TaskList> read_task_list_with_priorities(std::string_view bytes,
+                                                              std::string_view file);
 
 }  // namespace meseta

@@ -10,6 +10,7 @@
 
 #include "engine/base/time.hpp"
 #include "engine/event/fields.hpp"
+#include "engine/resources/priority.hpp"
 
 namespace meseta {
 
@@ -50,6 +51,7 @@ struct TraceJob {
   std::optional<Duration> estimate;  // The running time that its user asked for.
   std::string agent;                 // Where it runs when the trace begins. Empty: it waits.
   std::int64_t disk_mib = 0;
+  std::optional<Priority> priority = {};  // Without: that of the framework.
 
   friend bool operator==(const TraceJob&, const TraceJob&) = default;
   template <class Self, class V>
@@ -68,6 +70,7 @@ struct TraceJob {
     visit_since(10, v, "estimate", self.estimate);
     visit_since(10, v, "agent", self.agent);
     visit_since(10, v, "disk_mib", self.disk_mib);
+    visit_since(11, v, "priority", self.priority);
   }
 };
 

@@ -41,7 +41,7 @@ std::vector<Duration> later_arrivals(std::span<const TraceJob> jobs,
 
 auto job_size(const TraceJob& job) {
   return std::tie(job.tasks, job.cpus_milli, job.mem_mib, job.disk_mib, job.cards, job.card_milli,
-                  job.models);
+                  job.models, job.priority);
 }
 
 // Jobs that never end are the longest.

@@ -19,6 +19,7 @@
 #include "engine/event/task_state.hpp"
 #include "model/workload/job_book.hpp"
 #include "model/workload/obstacle.hpp"
+#include "model/workload/wait_book.hpp"
 
 namespace meseta {
 
@@ -90,6 +91,8 @@ class Census {
   void removed(std::uint32_t framework, const Text& reason);
   // Where a framework with a trace notes its jobs. The reference stays valid.
   [[nodiscard]] JobBook& jobs(std::uint32_t framework) { return jobs_[framework]; }
+  // The same for the waits of a framework whose tasks can be preempted.
+  [[nodiscard]] WaitBook& wait_book(std::uint32_t framework) { return wait_books_[framework]; }
 
   [[nodiscard]] const Counts& total() const { return total_; }
   [[nodiscard]] const Counts& of(std::uint32_t framework) const { return of_[framework]; }
@@ -103,6 +106,7 @@ class Census {
   // In the order of the removals, each framework once.
   [[nodiscard]] const std::vector<Removal>& removals() const { return removals_; }
   [[nodiscard]] const std::map<std::uint32_t, JobBook>& jobs() const { return jobs_; }
+  [[nodiscard]] const std::map<std::uint32_t, WaitBook>& wait_books() const { return wait_books_; }
 
  protected:
   void follow_tasks() { follows_tasks_ = true; }
@@ -134,6 +138,7 @@ class Census {
   std::vector<Removal> removals_;
   std::map<std::uint32_t, JobBook> jobs_;  // By framework.
   Lookup<FrameworkId, std::uint32_t> framework_of_;
+  std::map<std::uint32_t, WaitBook> wait_books_;  // By framework.
 };
 
 }  // namespace meseta

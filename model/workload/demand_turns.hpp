@@ -1,5 +1,5 @@
-// DemandTurns finds the waiting demands that may have a place, in the order of their longest
-// waiting task.
+// DemandTurns finds the waiting demands that may have a place, by priority and then in the order
+// of their longest waiting task.
 //
 // Demands are the leaves of a binary tree. Each node has the earliest task below it, and the least
 // that a demand below it needs. So a demand without a place costs nothing if a node above it needs
@@ -16,6 +16,7 @@
 #pragma once
 
 #include <array>
+#include <compare>
 #include <cstdint>
 #include <optional>
 #include <vector>
@@ -31,8 +32,13 @@ class DemandTurns {
   struct Turn {
     Time since = kTimeMax;
     std::uint32_t task = UINT32_MAX;
+    Priority priority = kNoPriority;
 
-    friend auto operator<=>(const Turn&, const Turn&) = default;
+    friend bool operator==(const Turn&, const Turn&) = default;
+    friend std::strong_ordering operator<=>(const Turn& a, const Turn& b) {
+      if (a.priority != b.priority) return b.priority <=> a.priority;
+      return a.since != b.since ? a.since <=> b.since : a.task <=> b.task;
+    }
   };
 
   explicit DemandTurns(const std::vector<Demand>& demands);

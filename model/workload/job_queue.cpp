@@ -10,7 +10,7 @@ namespace meseta {
 namespace {
 
 bool queued_before(const JobQueue::Job& a, const JobQueue::Job& b) {
-  return std::tie(a.rank, a.id) < std::tie(b.rank, b.id);
+  return std::tie(b.priority, a.rank, a.id) < std::tie(a.priority, b.rank, b.id);
 }
 
 std::vector<std::uint32_t> open_agents(std::span<const JobQueue::Agent> agents,
@@ -53,6 +53,15 @@ void JobQueue::stopping(std::uint32_t job, Time now) {
 void JobQueue::ended(std::uint32_t job) {
   running_.erase({ends_.at(job), job});
   ends_.erase(job);
+}
+
+std::optional<JobQueue::Start> JobQueue::start_only(Job job, std::span<Agent> agents, Time now) {
+  std::vector<Job> all = std::exchange(waiting_, {job});
+  std::vector<Start> starts = start(agents, now, false);
+  waiting_ = std::move(all);
+  if (starts.empty()) return std::nullopt;
+  remove(job);
+  return std::move(starts.front());
 }
 
 std::vector<JobQueue::Start> JobQueue::start(std::span<Agent> agents, Time now, bool passing) {

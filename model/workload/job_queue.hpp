@@ -24,6 +24,7 @@
 #include <vector>
 
 #include "engine/base/time.hpp"
+#include "engine/resources/priority.hpp"
 #include "model/workload/room.hpp"
 
 namespace meseta {
@@ -45,7 +46,8 @@ class JobQueue {
     std::uint32_t need = 0;  // Index.
     std::uint32_t tasks = 1;
     std::optional<Duration> estimate;  // Without: it never ends.
-    std::int64_t rank = 0;             // Jobs are ordered by rank, then by id.
+    std::int64_t rank = 0;             // Jobs of one priority are ordered by rank, then by id.
+    Priority priority = 0;             // Higher ones come first.
   };
   // The tasks of a job on one agent.
   struct Share {
@@ -70,6 +72,8 @@ class JobQueue {
   // Starts jobs, and takes their room from `agents`. Without `passing` no job starts before an
   // earlier one. Agents keep their indices from call to call.
   [[nodiscard]] std::vector<Start> start(std::span<Agent> agents, Time now, bool passing);
+  // The same for one waiting job, whatever its place. No value if it does not fit.
+  [[nodiscard]] std::optional<Start> start_only(Job job, std::span<Agent> agents, Time now);
 
   [[nodiscard]] const std::vector<Job>& waiting() const { return waiting_; }
   [[nodiscard]] const Need& need(std::uint32_t index) const { return needs_[index]; }

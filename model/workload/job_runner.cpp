@@ -44,9 +44,18 @@ JobRunner::JobRunner(Options options, Terms terms, std::unique_ptr<TraceReplay> 
   for (const AgentClasses::Class& agents : classes.classes()) {
     class_rooms_.push_back(Room::of(agents.info.resources));
   }
-  if (terms_.limits.empty() || replay_.demands().empty()) return;
+  if (replay_.demands().empty()) return;
+  if (terms_.on_demand) {
+    job_request_ = std::make_unique<Requests>(terms_.role, kOfferCopiesMax, replay_.demands());
+  }
+  if (terms_.on_demand || terms_.limits.empty()) return;
+  // It gives back most of what it asks for, so no task must end for that.
+  shapes_ = replay_.demands();
+  for (Demand& shape : shapes_) {
+    if (options.tasks.preemption) shape.priority = kPriorityMin;
+  }
   terms_.turns = std::max(terms_.turns, 1U);
-  requests_ = std::make_unique<Requests>(terms_.role, kOfferCopiesMax, replay_.demands());
+  requests_ = std::make_unique<Requests>(terms_.role, kOfferCopiesMax, shapes_);
 }
 
 std::string JobRunner::violated() const { return policy_ ? policy_->violated() : ""; }
@@ -61,7 +70,8 @@ void JobRunner::on_submitted(std::uint32_t task, std::uint32_t demand) {
                    .need = demand,
                    .tasks = recorded.tasks,
                    .estimate = recorded.duration && recorded.estimate ? recorded.estimate
-                                                                      : recorded.duration},
+                                                                      : recorded.duration,
+                   .priority = options().tasks.priority_of(demands()[demand])},
          .first = task});
     agent_of_.resize(std::size_t{task} + recorded.tasks);
   }
@@ -102,6 +112,7 @@ void JobRunner::on_withdrawn(std::uint32_t task) {
 
 void JobRunner::leave_queue(Job& job, Stage stage) {
   job.stage = stage;
+  set_aside_.erase(job.entry.id);
   for (std::uint32_t i = 0; requests_ && i < job.entry.tasks; ++i) {
     requests_->withdrawn(job.entry.need);
   }
@@ -126,6 +137,7 @@ void JobRunner::on_ended(std::uint32_t task, AgentId, TaskState state, Calls& ca
   } else {
     set_stage(job, Stage::Stopping);
     job.requeue = is_lost(state) || state == TaskState::Killed;
+    job.preempted = preempted(task);
     queue_.stopping(job.entry.id, now());
     for (std::uint32_t other = job.first; other < end; ++other) kill(other, calls);
   }
@@ -137,7 +149,9 @@ void JobRunner::on_ended(std::uint32_t task, AgentId, TaskState state, Calls& ca
   changed_ = true;
   tried_ = false;
   if (!std::exchange(job.requeue, false)) return;
-  for (std::uint32_t other = job.first; other < end; ++other) hand_back(other, TaskState::Lost);
+  for (std::uint32_t other = job.first; other < end; ++other) {
+    job.preempted ? hand_back_preempted(other) : hand_back(other, TaskState::Lost);
+  }
 }
 
 Quantities JobRunner::amounts(const JobQueue::Job& job) const {
@@ -151,7 +165,7 @@ Quantities JobRunner::amounts(const JobQueue::Job& job) const {
 }
 
 bool JobRunner::exceeds_limits(const JobQueue::Job& job, const Quantities& used) const {
-  if (!requests_) return false;
+  if (terms_.limits.empty()) return false;
   const Quantities wanted = amounts(job) + used;
   return terms_.limits.cap(wanted) != wanted;
 }
@@ -205,6 +219,11 @@ bool JobRunner::start_jobs(bool complete, Calls& calls) {
   if (complete && now() >= end_of_patience()) passed_ = first;
   const bool passing = complete && (terms_.backfill || passed_ == first);
   const std::vector<JobQueue::Start> starts = queue_.start(held_.agents(), now(), passing);
+  launch_jobs(starts, complete, calls);
+  return !starts.empty();
+}
+
+void JobRunner::launch_jobs(std::span<const JobQueue::Start> starts, bool complete, Calls& calls) {
   std::map<std::uint32_t, std::vector<Ref<TaskInfo>>> by_agent;
   for (const JobQueue::Start& start : starts) launch_job(start, by_agent);
   if (complete) {
@@ -215,7 +234,6 @@ bool JobRunner::start_jobs(bool complete, Calls& calls) {
   for (auto& [agent, tasks] : by_agent) {
     calls.accept(launch_on(held_.take(agent), std::move(tasks), Duration{}));
   }
-  return !starts.empty();
 }
 
 void JobRunner::launch_job(const JobQueue::Start& start,
@@ -226,14 +244,17 @@ void JobRunner::launch_job(const JobQueue::Start& start,
   used_ += amounts(job.entry);
   ++running_;
   const Ref<Resources>& plain = placer().resources(job.entry.need);
+  // A task that names no priority would get that of the shape in whose offer it is launched.
+  const bool shapes_differ = requests_ && options().tasks.preemption;
+  const auto priority = shapes_differ ? std::optional(job.entry.priority) : std::nullopt;
   std::uint32_t task = job.first;
   for (const JobQueue::Share& share : start.shares) {
     std::vector<Ref<TaskInfo>>& tasks = by_agent[share.agent];
     for (std::uint32_t i = 0; i < share.tasks; ++i, ++task) {
       agent_of_[task] = share.agent;
-      tasks.push_back(
-          launch(task, held_.id(share.agent),
-                 share.cards.empty() ? plain : with_these_cards(*plain, share.cards[i])));
+      tasks.push_back(launch(task, held_.id(share.agent),
+                             share.cards.empty() ? plain : with_these_cards(*plain, share.cards[i]),
+                             priority));
     }
     held_.use(share.agent, queue_.need(job.entry.need), share.tasks);
   }

@@ -10,6 +10,9 @@
 //
 // A job passes another only when all that is free has been offered, or at the end of a turn.
 //
+// On demand it asks for the tasks of one job, and holds their offers until the job is whole. So
+// the master preempts only for the job that starts next.
+//
 // If a task is lost or killed, the other tasks of its job are killed, and the job returns to its
 // place in the queue. If a task fails against its script, the job is stopped for good.
 #pragma once
@@ -18,6 +21,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <span>
 #include <string>
 #include <vector>
@@ -46,6 +50,7 @@ class JobRunner final : public LoadFollower {
     // the limit of memory on agents where they have no CPUs.
     Limits limits;
     Text role;
+    bool on_demand = false;  // Only without `backfill`.
   };
 
   // `policy` can be null. `classes` and `census` must outlive the runner.
@@ -65,6 +70,7 @@ class JobRunner final : public LoadFollower {
     Time since;
     Stage stage = Stage::Out;
     bool requeue = false;
+    bool preempted = false;
   };
 
   // job_runner.cpp
@@ -80,6 +86,7 @@ class JobRunner final : public LoadFollower {
   void explain_new_waits();
   void explain_job(const Job& job, Why why);
   bool start_jobs(bool complete, Calls& calls);
+  void launch_jobs(std::span<const JobQueue::Start> starts, bool complete, Calls& calls);
   void launch_job(const JobQueue::Start& start,
                   std::map<std::uint32_t, std::vector<Ref<TaskInfo>>>& by_agent);
 
@@ -93,12 +100,22 @@ class JobRunner final : public LoadFollower {
   void give_back(Calls& calls);
   void request(Calls& calls);
 
+  // job_runner_demand.cpp
+  Outlook ask_for_jobs(Calls& calls);
+  void hold_if_asked(std::span<const Offer> offers, Calls& calls);
+  void ask_for(std::optional<JobQueue::Job> job, Calls& calls);
+  [[nodiscard]] std::optional<JobQueue::Job> next_job() const;
+
   Terms terms_;
   const TraceReplay& replay_;
   std::unique_ptr<JobPolicy> policy_;
   JobQueue queue_;
   HeldOffers held_;
-  std::unique_ptr<Requests> requests_;  // Null without limits.
+  std::vector<Demand> shapes_;          // The demands as `requests_` asks for them.
+  std::unique_ptr<Requests> requests_;  // For all waiting jobs. Null without limits, and on demand.
+  std::unique_ptr<Requests> job_request_;  // For `asked_`. Null unless it is on demand.
+  std::optional<JobQueue::Job> asked_;
+  std::set<std::uint32_t> set_aside_;  // Waiting jobs that were asked for in vain.
   std::vector<Job> jobs_;
   std::vector<std::uint32_t> agent_of_;     // By task, once it is launched.
   std::vector<std::uint32_t> unexplained_;  // Jobs that have not missed an opportunity yet.

@@ -15,7 +15,11 @@ constexpr Duration kFilterBetweenTurns = minutes(5);
 
 void JobRunner::offered(std::span<const Offer> offers, Time now, Calls& calls) {
   advance(now);
-  for (const Offer& offer : offers) held_.add(offer);
+  if (job_request_) {
+    hold_if_asked(offers, calls);
+  } else {
+    for (const Offer& offer : offers) held_.add(offer);
+  }
   changed_ = true;
   settle(calls);
 }
@@ -30,11 +34,13 @@ void JobRunner::rescinded(std::span<const OfferId> offers, Time now, Calls& call
 void JobRunner::on_session() {
   (void)held_.take_all();
   if (requests_) requests_->outdate();
+  if (job_request_) job_request_->outdate();
   incomplete_since_ = turn_begins_ = turn_ends_ = idle_since_ = kTimeMax;
   undecided_ = true;
 }
 
 LoadFollower::Outlook JobRunner::act(Calls& calls) {
+  if (job_request_) return ask_for_jobs(calls);
   Time next = kTimeMax;
   if (calls.subscribed()) {
     undecided_ = undecided_ || changed_ || now() >= end_of_patience();

@@ -67,6 +67,10 @@ class Load {
   [[nodiscard]] virtual std::string_view agent(std::uint32_t /*task*/) const { return {}; }
   // The inverse of name(). No value for a name that is not of this load.
   [[nodiscard]] virtual std::optional<Name> parse(const Text& name) const = 0;
+  // In place of ended(), for a task that had to make room.
+  virtual void preempted(std::uint32_t task, Time now, Submissions& to) {
+    ended(task, TaskState::Lost, now, to);
+  }
 };
 
 // Names for tasks without a name of their own: `17`, and `17.2` for its third attempt.

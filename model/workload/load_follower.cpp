@@ -16,6 +16,7 @@ LoadFollower::LoadFollower(Options options, std::unique_ptr<Load> load, AgentCla
       classes_(classes),
       census_(census),
       placer_(options.placer, load_->demands(), classes) {
+  if (options.tasks.preemption) wait_book_ = &census.wait_book(options.framework);
   census_.busy(options_.framework, !load_->exhausted());
 }
 
@@ -115,6 +116,7 @@ void LoadFollower::submit(std::uint32_t task, std::uint32_t demand) {
            .demand = demand,
            .phase = Phase::Waiting};
   census_.submitted(options_.framework);
+  if (wait_book_ != nullptr) wait_book_->begin_wait(task, now_);
   if (census_.follows_tasks()) {
     census_.wished(options_.framework, name(task), Census::Wish::Submitted);
   }
@@ -128,13 +130,15 @@ void LoadFollower::withdraw(std::uint32_t task) {
   tasks_[task].phase = Phase::Over;
   tasks_[task].why = nullptr;
   census_.withdrawn(options_.framework, wait.waited);
+  if (wait_book_ != nullptr) wait_book_->end_wait(task, now_);
   if (census_.follows_tasks()) {
     census_.wished(options_.framework, wait.task, Census::Wish::Withdrawn);
   }
   on_withdrawn(task);
 }
 
-Ref<TaskInfo> LoadFollower::launch(std::uint32_t task, AgentId agent, Ref<Resources> resources) {
+Ref<TaskInfo> LoadFollower::launch(std::uint32_t task, AgentId agent, Ref<Resources> resources,
+                                   std::optional<Priority> priority) {
   Task& launched = tasks_[task];
   CHECK(launched.phase == Phase::Waiting);
   if (launched.why) census_.waited(wait_of(task, now_, true));
@@ -144,11 +148,16 @@ Ref<TaskInfo> LoadFollower::launch(std::uint32_t task, AgentId agent, Ref<Resour
   launched.slot = static_cast<std::uint32_t>(live_.size());
   live_.push_back(task);
   census_.launched(options_.framework, std::max(now_ - launched.since, Duration{}));
+  if (wait_book_ != nullptr) wait_book_->end_wait(task, now_);
   load_->launched(task);
-  return make_ref(TaskInfo{.name = name(task),
-                           .agent = agent,
-                           .resources = std::move(resources),
-                           .payload = encode(script(task))});
+  return options_.tasks.complete(
+      {.name = name(task), .agent = agent, .resources = std::move(resources), .priority = priority},
+      demands()[launched.demand], script(task));
+}
+
+void LoadFollower::hand_back_preempted(std::uint32_t task) {
+  if (wait_book_ != nullptr) wait_book_->preempted(task);
+  load_->preempted(task, now_, *this);
 }
 
 void LoadFollower::kill(std::uint32_t task, Calls& calls) {
@@ -167,6 +176,7 @@ void LoadFollower::update(const StatusUpdate& status, Time now, Calls& calls) {
   if (is_terminal(status.state) || is_lost(status.state)) {
     if (!live) return;
     const AgentId agent = task.agent;
+    task.preempted = status.reason == StatusReason::ContainerPreempted;
     advance(now);
     end(parsed->task, status.state);
     on_ended(parsed->task, agent, status.state, calls);

@@ -18,6 +18,7 @@
 #include "model/workload/invariants.hpp"
 #include "model/workload/load.hpp"
 #include "model/workload/placer.hpp"
+#include "model/workload/task_terms.hpp"
 
 namespace meseta {
 
@@ -28,6 +29,7 @@ class LoadFollower : public SchedulerPolicy, public Invariants, private Submissi
     Duration refuse = seconds(5);
     Placer::Options placer;
     std::optional<Duration> polls_every;  // Interval of additional reconciliations.
+    TaskTerms tasks = {};
   };
 
   // The tasks that wait, with their time until `end`.
@@ -79,10 +81,15 @@ class LoadFollower : public SchedulerPolicy, public Invariants, private Submissi
   // Asks for offers, or for none. `revive`: also clear the filters.
   void want_offers(bool wanted, bool revive, Calls& calls);
 
-  [[nodiscard]] Ref<TaskInfo> launch(std::uint32_t task, AgentId agent, Ref<Resources> resources);
+  // `priority` is for a task without one of its own.
+  [[nodiscard]] Ref<TaskInfo> launch(std::uint32_t task, AgentId agent, Ref<Resources> resources,
+                                     std::optional<Priority> priority = {});
   void kill(std::uint32_t task, Calls& calls);  // If it is live.
   // The load can submit the task again.
   void hand_back(std::uint32_t task, TaskState state) { load_->ended(task, state, now_, *this); }
+  void hand_back_preempted(std::uint32_t task);
+  // Whether the task has ended as a victim, and was not submitted since.
+  [[nodiscard]] bool preempted(std::uint32_t task) const { return tasks_[task].preempted; }
 
   // `seen` has an item for each agent that was looked at.
   [[nodiscard]] Why why(std::uint32_t demand, std::span<const Seen> seen) const;
@@ -98,6 +105,7 @@ class LoadFollower : public SchedulerPolicy, public Invariants, private Submissi
     std::uint32_t slot = 0;  // Index in live_.
     Phase phase = Phase::None;
     bool killed = false;
+    bool preempted = false;
     std::shared_ptr<const Why> why;
   };
 
@@ -119,6 +127,7 @@ class LoadFollower : public SchedulerPolicy, public Invariants, private Submissi
   AgentClasses& classes_;
   Census& census_;
   Placer placer_;
+  WaitBook* wait_book_ = nullptr;  // Null without preemption.
   std::vector<Task> tasks_;
   std::vector<std::uint32_t> live_;  // Launched or running.
   std::optional<Time> start_;

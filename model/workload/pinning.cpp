@@ -14,7 +14,8 @@ Pinning::Pinning(Text role, std::uint32_t tasks_per_offer_max, const std::vector
   ++shared_.runners;
   shapes_.reserve(demands.size());
   for (const Demand& needs : demands) {
-    DemandShape shape{.resources = needs.resources, .cards = needs.cards};
+    DemandShape shape{
+        .resources = needs.resources, .cards = needs.cards, .priority = needs.priority};
     shape.resources.add(
         Resource::of(KnownName::Gpus, {std::int64_t{needs.cards} * needs.card_milli}));
     shapes_.push_back(std::move(shape));
@@ -29,10 +30,13 @@ bool Pinning::shares_cards(const Task& task) const {
 
 void Pinning::begin(std::vector<Task> tasks, Time now) {
   std::erase_if(tasks, [&](const Task& task) { return shapes_[task.demand].resources.empty(); });
+  const auto key = [&](const Task& task) {
+    return std::pair(task.agent, shapes_[task.demand].priority);
+  };
   std::stable_sort(tasks.begin(), tasks.end(),
-                   [](const Task& a, const Task& b) { return a.agent < b.agent; });
+                   [&](const Task& a, const Task& b) { return key(a) < key(b); });
   for (const Task& task : tasks) {
-    const bool joins = !unasked_.empty() && unasked_.back().back().agent == task.agent &&
+    const bool joins = !unasked_.empty() && key(unasked_.back().back()) == key(task) &&
                        unasked_.back().size() < tasks_per_offer_max_ && !shares_cards(task) &&
                        !shares_cards(unasked_.back().back());
     if (!joins) unasked_.emplace_back();
@@ -68,6 +72,7 @@ void Pinning::ask_for_more() {
     DemandShape shape{.name = Text("pinned-" + std::to_string(named_++))};
     for (const Task& task : group.tasks) shape.resources.add(shapes_[task.demand].resources);
     const Task& first = group.tasks.front();
+    shape.priority = shapes_[first.demand].priority;
     if (shares_cards(first)) shape.cards = shapes_[first.demand].cards;
     shape.constraints.push_back({{{{AttributeSelector::Kind::Hostname, Text()},
                                    {AttributePredicate::Kind::TextEquals, Text(first.agent)}}}});

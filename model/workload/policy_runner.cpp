@@ -1,6 +1,7 @@
 #include "model/workload/policy_runner.hpp"
 
 #include <algorithm>
+#include <iterator>
 #include <map>
 #include <optional>
 #include <utility>
@@ -119,8 +120,12 @@ void PolicyRunner::on_submitted(std::uint32_t task, std::uint32_t demand) {
   }
   const TaskScript does = script(task);
   if (!fresh.estimate && does.outcome != TaskScript::Outcome::Hang) fresh.estimate = does.runs;
-  entries_[task] = {
-      .place = waiting_.insert(waiting_.end(), std::move(fresh)), .demand = demand, .listed = true};
+  const Priority priority = options().tasks.priority_of(*fresh.needs);
+  const auto lower = firsts_.upper_bound(priority);
+  const auto place =
+      waiting_.insert(lower == firsts_.end() ? waiting_.end() : lower->second, std::move(fresh));
+  firsts_.try_emplace(priority, place);
+  entries_[task] = {.place = place, .demand = demand, .listed = true};
   revive_ = true;
 }
 
@@ -129,20 +134,33 @@ void PolicyRunner::on_withdrawn(std::uint32_t task) {
 }
 
 void PolicyRunner::unlist(std::uint32_t task) {
-  waiting_.erase(entries_[task].place);
+  const auto place = entries_[task].place;
+  const auto first = firsts_.find(options().tasks.priority_of(*place->needs));
+  if (first->second == place) {
+    const auto next = ++first->second;
+    if (next == waiting_.end() || options().tasks.priority_of(*next->needs) != first->first) {
+      firsts_.erase(first);
+    }
+  }
+  waiting_.erase(place);
   entries_[task].listed = false;
 }
 
 void PolicyRunner::on_ended(std::uint32_t task, AgentId agent, TaskState state, Calls&) {
   --tasks_on_[agent];
   policy_->ended(task, state, now());
-  hand_back(task, state);
+  preempted(task) ? hand_back_preempted(task) : hand_back(task, state);
 }
 
-// Those without a reason are the last of the list.
+// Those without a reason are the last of their priority.
 void PolicyRunner::explain_new_waits() {
+  for (const auto& [priority, first] : firsts_) explain_waits_before(first);
+  explain_waits_before(waiting_.end());
+}
+
+void PolicyRunner::explain_waits_before(std::list<WaitingTask>::iterator end) {
   std::map<std::uint32_t, std::shared_ptr<const Why>> of;
-  for (auto task = waiting_.rbegin(); task != waiting_.rend(); ++task) {
+  for (auto task = std::make_reverse_iterator(end); task != waiting_.rend(); ++task) {
     Entry& entry = entries_[task->number];
     if (std::exchange(entry.explained, true)) return;
     std::shared_ptr<const Why>& known = of[entry.demand];

@@ -4,7 +4,9 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <list>
+#include <map>
 #include <memory>
 #include <span>
 #include <string>
@@ -42,9 +44,12 @@ class PolicyRunner final : public LoadFollower {
 
   void unlist(std::uint32_t task);
   void explain_new_waits();
+  void explain_waits_before(std::list<WaitingTask>::iterator end);
 
   std::unique_ptr<TaskPolicy> policy_;
   std::list<WaitingTask> waiting_;
+  // The first waiting task of each priority.
+  std::map<Priority, std::list<WaitingTask>::iterator, std::greater<>> firsts_;
   std::vector<Entry> entries_;  // By task.
   std::vector<bool> hopeless_;  // By demand: too large for every class of agents.
   Lookup<AgentId, std::uint32_t> tasks_on_;

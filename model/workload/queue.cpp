@@ -23,6 +23,7 @@ void Runner::submit(std::uint32_t task, std::uint32_t demand) {
   (first ? queue.first : tasks_[queue.last].next) = task;
   queue.last = task;
   census_.submitted(options_.framework);
+  if (waits_ != nullptr) waits_->begin_wait(task, now_);
   if (census_.follows_tasks()) {
     census_.wished(options_.framework, load_->name(task, fresh.attempt), Census::Wish::Submitted);
   }
@@ -50,6 +51,7 @@ void Runner::withdraw(std::uint32_t task) {
 }
 
 void Runner::unlink(std::uint32_t task) {
+  if (waits_ != nullptr) waits_->end_wait(task, now_);
   const Task& gone = tasks_[task];
   Queue& queue = queues_[gone.demand];
   (gone.previous == kNone ? queue.first : tasks_[gone.previous].next) = gone.next;
@@ -63,7 +65,7 @@ void Runner::unlink(std::uint32_t task) {
 void Runner::show_first(std::uint32_t demand) {
   const std::uint32_t first = queues_[demand].first;
   if (first == kNone) return turns_.set(demand, std::nullopt);
-  const DemandTurns::Turn turn{tasks_[first].since, first};
+  const DemandTurns::Turn turn{tasks_[first].since, first, queues_[demand].priority};
   requests_ ? requests_->set_first(demand, turn) : turns_.set(demand, turn);
 }
 

@@ -37,8 +37,10 @@ const Ref<DemandShape>& Requests::shape_of(std::uint32_t demand) {
   Ref<DemandShape>& known = entries_[demand].shape;
   if (known) return known;
   const Demand& needs = demands_[demand];
-  DemandShape shape{
-      .name = number_name(demand, 0), .resources = needs.resources, .cards = needs.cards};
+  DemandShape shape{.name = number_name(demand, 0),
+                    .resources = needs.resources,
+                    .cards = needs.cards,
+                    .priority = needs.priority};
   shape.resources.add(
       Resource::of(KnownName::Gpus, {std::int64_t{needs.cards} * needs.card_milli}));
   // The master refuses a task that needs nothing. It must be launched to be told so.

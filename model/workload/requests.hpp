@@ -1,8 +1,8 @@
 // Requests is what a runner that is offered on demand asks the master for.
 //
 // Each Demand with waiting tasks is a shape, which has the demand's index as its name. The shapes
-// are in the order of their longest waiting task. If there are more than one call can have, the
-// others follow when there is room.
+// are ordered by priority, then by their longest waiting task. If there are more than one call can
+// have, the others follow when there is room.
 //
 // The master subtracts launches itself. So a new call is needed only if tasks are submitted or
 // withdrawn, or if an offer is not used up.

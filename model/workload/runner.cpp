@@ -25,7 +25,9 @@ Runner::Runner(Options options, std::unique_ptr<Load> load, AgentClasses& classe
       hopeless = placer_.verdict(demand, of).has_value();
     }
     queues_[demand].hopeless = hopeless;
+    queues_[demand].priority = options.tasks.priority_of(demands()[demand]);
   }
+  if (options.tasks.preemption) waits_ = &census.wait_book(options.framework);
   if (!options.on_demand.empty() && !queues_.empty()) {
     requests_ = std::make_unique<Requests>(options.on_demand, options.placer.tasks_per_offer_max,
                                            load_->demands());
@@ -208,12 +210,12 @@ void Runner::launch(std::uint32_t task, const Offer& offer, Placer::Place place,
   add_live(task);
   census_.launched(options_.framework, now_ - launched.since);
   std::get<Operation::Launch>(into.operations.front().content)
-      .tasks.push_back(
-          make_ref(TaskInfo{.name = load_->name(task, launched.attempt),
-                            .agent = offer.agent,
-                            .resources = std::move(place.resources),
-                            .kill_grace = options_.kill_grace,
-                            .payload = encode(load_->script(task, launched.attempt))}));
+      .tasks.push_back(options_.tasks.complete({.name = load_->name(task, launched.attempt),
+                                                .agent = offer.agent,
+                                                .resources = std::move(place.resources),
+                                                .kill_grace = options_.kill_grace},
+                                               demands()[launched.demand],
+                                               load_->script(task, launched.attempt)));
   load_->launched(task);
 }
 
@@ -231,7 +233,7 @@ void Runner::update(const StatusUpdate& status, Time now, Calls& calls) {
   if (over) {
     // The copy of a task that the master did not launch has returned to the demand.
     if (requests_ && task.phase == Phase::Launched) requests_->outdate();
-    end(name->task, status.state);
+    end(name->task, status);
     return settle(calls);
   }
   if (status.state != TaskState::Running || task.phase == Phase::Running) return;
@@ -274,10 +276,14 @@ void Runner::tell_end(std::uint32_t task, TaskState state, Time now) {
   census_.ended(options_.framework, state);
 }
 
-void Runner::end(std::uint32_t task, TaskState state) {
+void Runner::end(std::uint32_t task, const StatusUpdate& status) {
   drop_live(task);
-  tell_end(task, state, now_);
-  load_->ended(task, state, now_, *this);
+  tell_end(task, status.state, now_);
+  if (waits_ == nullptr || status.reason != StatusReason::ContainerPreempted) {
+    return load_->ended(task, status.state, now_, *this);
+  }
+  waits_->preempted(task);
+  load_->preempted(task, now_, *this);
 }
 
 // In the order of their numbers. The cost does not depend on tasks that have ended.

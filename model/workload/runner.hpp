@@ -6,7 +6,7 @@
 //       +------------------+------- submitted again, if the load wants it ----+----------+
 //
 // It answers offers at once: one Accept for each offer that gets tasks, one Decline for the others.
-// It places tasks in the order of their submission. If a demand finds no place, its other tasks are
+// It places tasks by priority, then by submission. If a demand finds no place, its other tasks are
 // not tried, and neither are most demands that need more (see DemandTurns). So the cost of a
 // message hardly depends on what waits. At the same instant, tasks are withdrawn before others are
 // placed.
@@ -35,6 +35,7 @@
 #include "model/workload/load.hpp"
 #include "model/workload/pinning.hpp"
 #include "model/workload/requests.hpp"
+#include "model/workload/task_terms.hpp"
 #include "model/workload/wait_reasons.hpp"
 
 namespace meseta {
@@ -66,6 +67,7 @@ class Runner final : public SchedulerPolicy, private Submissions {
     std::optional<Duration> polls_every;  // Interval of additional reconciliations.
     Text on_demand;  // The role in which it is offered on demand. Empty: all offers.
     Text role = Text("*");
+    TaskTerms tasks = {};
   };
 
   // `classes` and `census` must outlive the runner.
@@ -108,6 +110,7 @@ class Runner final : public SchedulerPolicy, private Submissions {
     std::uint32_t first = kNone;
     std::uint32_t last = kNone;
     bool hopeless = false;
+    Priority priority = 0;
   };
 
   // queue.cpp
@@ -130,7 +133,7 @@ class Runner final : public SchedulerPolicy, private Submissions {
   void add_live(std::uint32_t task);
   void drop_live(std::uint32_t task);
   void tell_end(std::uint32_t task, TaskState state, Time now);
-  void end(std::uint32_t task, TaskState state);
+  void end(std::uint32_t task, const StatusUpdate& status);
 
   Options options_;
   std::unique_ptr<Load> load_;
@@ -144,6 +147,7 @@ class Runner final : public SchedulerPolicy, private Submissions {
   WaitReasons reasons_;
   std::unique_ptr<Requests> requests_;  // Null unless it is offered on demand.
   std::unique_ptr<Pinning> pinning_;    // Null unless pinned tasks are being launched.
+  WaitBook* waits_ = nullptr;           // Null without preemption.
   std::uint64_t waiting_ = 0;           // Number of waiting tasks, except hopeless ones.
   std::uint64_t live_ = 0;              // Number of launched and running tasks.
   std::uint32_t first_live_ = kNone;    // The live task with the latest launch.

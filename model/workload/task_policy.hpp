@@ -30,8 +30,8 @@ struct WaitingTask {
 class Round {
  public:
   [[nodiscard]] virtual Time now() const = 0;
-  // The longest waiting first, without tasks that are too large for every agent. The list does not
-  // change during a round.
+  // The highest priority first, then the longest waiting, without tasks that are too large for
+  // every agent. The list does not change during a round.
   [[nodiscard]] virtual const std::list<WaitingTask>& waiting() const = 0;
 
   [[nodiscard]] virtual std::size_t offers() const = 0;

@@ -3,7 +3,8 @@
 // The framework writes it to TaskInfo::payload and the launcher reads it. The engine carries it
 // like a command. Its first byte is the outcome, from 1 to 5, which no command begins with. The
 // duration in nanoseconds follows, least significant byte first, without zeros at the end. So a
-// task of up to three days fits into a Text that allocates no memory.
+// task of up to three days fits into a Text that allocates no memory. If the task lingers, 16 is
+// added to the first byte.
 #pragma once
 
 #include <cstdint>
@@ -20,6 +21,7 @@ struct TaskScript {
 
   Duration runs;  // 0 unless the outcome is Finish or Fail.
   Outcome outcome = Outcome::Finish;
+  bool lingers = false;  // When it is killed, it runs on for its whole grace period.
 
   friend bool operator==(const TaskScript&, const TaskScript&) = default;
 };

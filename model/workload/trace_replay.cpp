@@ -18,7 +18,7 @@ namespace {
 constexpr char kAttempt = '~';
 
 Demand demand_of(const TraceJob& job) {
-  Demand demand{.cards = job.cards, .card_milli = job.card_milli};
+  Demand demand{.cards = job.cards, .card_milli = job.card_milli, .priority = job.priority};
   if (job.cpus_milli > 0) demand.resources.add(Resource::of(KnownName::Cpus, {job.cpus_milli}));
   if (job.mem_mib > 0)
     demand.resources.add(Resource::of(KnownName::Mem, Quantity::whole(job.mem_mib)));
@@ -35,7 +35,8 @@ TraceReplay::TraceReplay(std::span<const TraceJob> jobs, std::vector<std::uint32
                          std::shared_ptr<const void> owner)
     : jobs_(jobs), which_(std::move(which)), owner_(std::move(owner)) {
   const auto key = [](const TraceJob& of) {
-    return std::tie(of.cpus_milli, of.mem_mib, of.disk_mib, of.cards, of.card_milli, of.models);
+    return std::tie(of.cpus_milli, of.mem_mib, of.disk_mib, of.cards, of.card_milli, of.models,
+                    of.priority);
   };
   std::map<decltype(key(jobs[0])), std::uint32_t> known;
   for (std::uint32_t i = 0; i < which_.size(); ++i) {
@@ -116,6 +117,13 @@ void TraceReplay::ended(std::uint32_t task, TaskState state, Time now, Submissio
   now_ = now;
   const auto deadline = job(tasks_[task].job).deadline;
   if (!deadline || now < start_ + *deadline) submit(task, to);
+}
+
+// After its deadline it is withdrawn at once, so that its job does not count as done.
+void TraceReplay::preempted(std::uint32_t task, Time now, Submissions& to) {
+  now_ = now;
+  submit(task, to);
+  advance(now, to);
 }
 
 TaskScript TraceReplay::script(std::uint32_t task, std::uint32_t) const {

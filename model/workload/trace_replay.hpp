@@ -38,6 +38,7 @@ class TraceReplay final : public Load {
   void advance(Time now, Submissions& to) override;
   void launched(std::uint32_t task) override;
   void ended(std::uint32_t task, TaskState state, Time now, Submissions& to) override;
+  void preempted(std::uint32_t task, Time now, Submissions& to) override;
   [[nodiscard]] bool exhausted() const override { return submitted_ == which_.size(); }
   [[nodiscard]] TaskScript script(std::uint32_t task, std::uint32_t attempt) const override;
   [[nodiscard]] Text name(std::uint32_t task, std::uint32_t attempt) const override;

@@ -17,14 +17,15 @@ std::string sleep_time(Duration span) {
 }  // namespace
 
 std::string shell_line(const TaskScript& script) {
+  const std::string trap = script.lingers ? "trap '' TERM; " : "";
   switch (script.outcome) {
     case TaskScript::Outcome::Finish:
-      return "exec sleep " + sleep_time(script.runs);
+      return trap + "exec sleep " + sleep_time(script.runs);
     case TaskScript::Outcome::Fail:
-      return "sleep " + sleep_time(script.runs) + "; exit 1";
+      return trap + "sleep " + sleep_time(script.runs) + "; exit 1";
     case TaskScript::Outcome::Hang:
     case TaskScript::Outcome::Unhealthy:
-      return "exec sleep infinity";
+      return trap + "exec sleep infinity";
     case TaskScript::Outcome::LaunchFail:
       return {};
   }

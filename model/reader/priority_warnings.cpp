@@ -1,0 +1,93 @@
+#include "model/reader/priority_warnings.hpp"
+
+#include <algorithm>
+#include <optional>
+#include <string>
+
+#include "engine/resources/role.hpp"
+#include "engine/resources/text_cursor.hpp"
+#include "model/scenario/priorities.hpp"
+
+namespace meseta {
+
+namespace {
+
+// What the scheduler of services and a policy with its own tasks ask for is not known here.
+bool may_demand(const FrameworkSpec& framework) {
+  return framework.count > 0 &&
+         (can_preempt(framework) || (!framework.service && !framework.batch && !framework.trace));
+}
+
+void warn_of_high_priorities(const scenario::Framework& from, const FrameworkSpec& framework,
+                             const Scenario& made, const Building& building) {
+  const auto look = [&](std::optional<Priority> priority, const google::protobuf::Message& at,
+                        const char* field) {
+    if (!priority) return;
+    const Priority highest = priorities_of_role(made.policy, framework.role).highest;
+    if (*priority <= highest) return;
+    building.findings.warn(building.places.of(at, field),
+                           "priority " + std::to_string(*priority) + " counts as " +
+                               std::to_string(highest) + ", the highest of the role " +
+                               meseta::quoted(framework.role) + "; " +
+                               (framework.role == "*" ? "use a role with" : "raise its") +
+                               " priority_max in policy.quotas");
+  };
+  look(framework.priority, from, "priority");
+  if (framework.service) look(framework.service->task.priority, from.service().task(), "priority");
+  if (framework.batch) look(framework.batch->task.priority, from.batch().task(), "priority");
+  if (!framework.trace) return;
+  std::optional<Priority> recorded;
+  for (const std::uint32_t job : framework.trace->jobs) {
+    recorded = std::max(recorded, made.traces[framework.trace->trace].jobs[job].priority);
+  }
+  look(recorded, from, "trace");
+}
+
+void warn_of_loan(const scenario::Policy::Quota& quota, const Scenario& made,
+                  const Building& building) {
+  const auto warn = [&](const std::string& what) {
+    building.findings.warn(building.places.of(quota, "lend"),
+                           "the role " + meseta::quoted(quota.role()) + what);
+  };
+  bool demanded = false;
+  for (const FrameworkSpec& framework : made.frameworks) {
+    const bool owner = framework.role == quota.role() || is_ancestor(quota.role(), framework.role);
+    if (framework.count == 0 || (!owner && !framework.runs_services())) continue;
+    if (!may_demand(framework)) {
+      return warn(" lends nothing while framework " + meseta::quoted(framework.name) +
+                  " takes offers, and no loan returns for it; that needs " +
+                  (framework.on_demand ? "start: fcfs or apart" : "offers: on_demand"));
+    }
+    demanded = true;
+  }
+  if (!demanded) warn(" has no framework, so its loans never return");
+}
+
+}  // namespace
+
+void warn_of_priorities(const scenario::Scenario& from, const Scenario& made,
+                        const Building& building) {
+  const bool preemption = made.policy.preemption.enabled;
+  bool asked = false;
+  auto framework = made.frameworks.begin();
+  for (const scenario::Framework& given : from.frameworks()) {
+    warn_of_high_priorities(given, *framework, made, building);
+    if (preemption && framework->on_demand && !can_preempt(*framework)) {
+      asked = true;
+      building.findings.warn(
+          building.places.of(given, "offers"),
+          "no task is preempted for jobs with start: easy; that needs start: fcfs or apart");
+    }
+    ++framework;
+  }
+  if (!preemption) return;
+  if (!asked && std::none_of(made.frameworks.begin(), made.frameworks.end(), may_demand)) {
+    building.findings.warn(building.places.of(from.policy(), "preemption"),
+                           "no task is preempted, because no framework has offers: on_demand");
+  }
+  for (const scenario::Policy::Quota& quota : from.policy().quotas()) {
+    if (quota.lend()) warn_of_loan(quota, made, building);
+  }
+}
+
+}  // namespace meseta

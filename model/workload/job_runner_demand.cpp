@@ -1,0 +1,79 @@
+// The part of JobRunner that asks for one job at a time.
+//
+// If a job is not whole when none has run for kPatience, its offers are given back and the next job
+// is asked for. So neither a job that is out of reach nor another such framework blocks it.
+#include <algorithm>
+#include <utility>
+
+#include "model/workload/job_runner.hpp"
+
+namespace meseta {
+
+void JobRunner::hold_if_asked(std::span<const Offer> offers, Calls& calls) {
+  Decline decline{.refuse = Duration{}};
+  for (const Offer& offer : offers) {
+    const bool asked = asked_ && job_request_->demand_of(offer) == asked_->need;
+    asked ? held_.add(offer) : decline.offers.push_back(offer.id);
+  }
+  if (!decline.offers.empty()) calls.decline(std::move(decline));
+}
+
+std::optional<JobQueue::Job> JobRunner::next_job() const {
+  if (now() < rests_until_) return std::nullopt;
+  for (const JobQueue::Job& job : queue_.waiting()) {
+    if (set_aside_.contains(job.id)) continue;
+    return exceeds_limits(job, used_) ? std::nullopt : std::optional(job);
+  }
+  return std::nullopt;
+}
+
+void JobRunner::ask_for(std::optional<JobQueue::Job> job, Calls& calls) {
+  const bool same = job && asked_ && job->id == asked_->id;
+  if (!same) {
+    for (std::uint32_t i = 0; asked_ && i < asked_->tasks; ++i)
+      job_request_->withdrawn(asked_->need);
+    for (std::uint32_t i = 0; job && i < job->tasks; ++i) job_request_->submitted(job->need);
+    asked_ = job;
+    idle_since_ = kTimeMax;
+  }
+  if (auto demand = job_request_->take()) calls.request(*std::move(demand));
+  if (!same && !held_.empty()) calls.decline({.offers = held_.take_all(), .refuse = Duration{}});
+}
+
+LoadFollower::Outlook JobRunner::ask_for_jobs(Calls& calls) {
+  const bool queued = asked_ && jobs_[asked_->id].stage == Stage::Queued;
+  if (std::exchange(changed_, false) && queued && !held_.empty()) {
+    if (const auto start = queue_.start_only(*asked_, held_.agents(), now())) {
+      launch_jobs({&*start, 1}, false, calls);
+      idle_since_ = kTimeMax;
+    }
+  }
+  // Frameworks that block each other give up at different times.
+  const Duration patience = kPatience + terms_.gathering * 2 * terms_.turn;
+  if (queued && idle_since_ <= now() - patience) {
+    set_aside_.insert(asked_->id);
+    rests_until_ = kTimeMax;
+  }
+  rests_until_ = std::min(rests_until_, now() + terms_.gathering);
+  if (set_aside_.size() == queue_.waiting().size()) {
+    set_aside_.clear();
+    tried_ = true;
+  }
+  ask_for(next_job(), calls);
+  want_offers(true, false, calls);
+
+  Time next = now() < rests_until_ ? rests_until_ : kTimeMax;
+  idle_since_ = asked_ && running_ == 0 ? std::min(idle_since_, now()) : kTimeMax;
+  if (idle_since_ != kTimeMax) next = std::min(next, idle_since_ + patience);
+  if (!unexplained_.empty()) {
+    const Time missed = jobs_[unexplained_.front()].since + terms_.gathering;
+    if (missed <= now()) {
+      explain_new_waits();
+    } else {
+      next = std::min(next, missed);
+    }
+  }
+  return {.waits = !queue_.waiting().empty(), .tried = tried_ || !calls.subscribed(), .next = next};
+}
+
+}  // namespace meseta

@@ -1,0 +1,29 @@
+#include "model/workload/wait_book.hpp"
+
+#include <algorithm>
+
+namespace meseta {
+
+void WaitBook::begin_wait(std::uint32_t task, Time now) {
+  if (task >= tasks_.size()) tasks_.resize(std::size_t{task} + 1);
+  tasks_[task].since = now;
+  tasks_[task].waits = true;
+}
+
+void WaitBook::end_wait(std::uint32_t task, Time now) {
+  Task& its = tasks_[task];
+  const Duration wait = std::max(now - its.since, Duration{});
+  if (its.preempted) pairs_.push_back({its.waited, wait});
+  its = {.waited = its.preempted ? its.waited + wait : wait};
+}
+
+std::vector<WaitBook::Pair> WaitBook::pairs(Time end) const {
+  std::vector<Pair> all = pairs_;
+  for (const Task& task : tasks_) {
+    if (!task.waits || !task.preempted) continue;
+    all.push_back({task.waited, std::max(end - task.since, Duration{})});
+  }
+  return all;
+}
+
+}  // namespace meseta
