@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "api/codec/message.hpp"
+#include "api/codec/priorities.hpp"
 #include "api/codec/resources.hpp"
 #include "api/json/json.hpp"
 #include "engine/base/try.hpp"
@@ -111,6 +112,7 @@ void write_client_task(const ClientTask& task, mesos::v1::TaskInfo& to) {
     variable.set_type(mesos::v1::Environment::Variable::SECRET);
     refer_to_secret(secret, *variable.mutable_secret());
   }
+  if (task.priority) to.set_priority(*task.priority);
   if (task.cpus > 0) add_scalar(to, "cpus", task.cpus);
   if (task.mem > 0) add_scalar(to, "mem", task.mem);
   if (task.gpus > 0) add_scalar(to, "gpus", task.gpus);
@@ -140,6 +142,10 @@ Result<DescribedTask> described(const mesos::v1::TaskInfo& task) {
   all.MergeFrom(task.executor().resources());
   auto resources = api::resources(all);
   TRY(resources);
+  TaskInfo ranked;
+  TRY(read_priorities(task, ranked));
+  std::optional<Resources> shape;
+  if (resources->persistent_volumes().empty()) shape = *resources;
   const std::string& id = task.task_id().value();
   return DescribedTask{
       .id = id,
@@ -148,7 +154,9 @@ Result<DescribedTask> described(const mesos::v1::TaskInfo& task) {
       .resources = *std::move(resources),
       .info = task.SerializeAsString(),
       .docker = is_docker(task.container()) || is_docker(task.executor().container()),
-      .has_executor = task.has_executor()};
+      .has_executor = task.has_executor(),
+      .priority = ranked.priority,
+      .shape = std::move(shape)};
 }
 
 // Offers have the container_path with which a volume was created. A task may choose another.
@@ -191,12 +199,25 @@ std::optional<std::string> DescribedTask::info_for(const Resources& offered) con
   return task.SerializeAsString();
 }
 
+std::optional<std::string> DescribedTask::info_for_copy(const Resources& copy) const {
+  auto exact = info_for(copy);
+  if (exact || has_executor || !resources.persistent_volumes().empty()) return exact;
+  mesos::v1::TaskInfo task;
+  static_cast<void>(task.ParseFromString(info));
+  task.clear_resources();
+  write(copy, ResourceForm(), *task.mutable_resources());
+  return task.SerializeAsString();
+}
+
 Result<DescribedTask> describe(const ClientTask& task) {
   mesos::v1::TaskInfo info;
   write_client_task(task, info);
   auto made = described(info);
   TRY(made);
   made->amounts = true;
+  Resources created;
+  for (const ClientTask::Persistent& one : task.persistent) created.add(one.volume);
+  made->shape = with_paths_of_offer(made->resources, created);
   return made;
 }
 

@@ -9,6 +9,7 @@
 
 #include "api/container.hpp"
 #include "engine/base/result.hpp"
+#include "engine/resources/priority.hpp"
 #include "engine/resources/resources.hpp"
 
 namespace meseta::api {
@@ -32,6 +33,7 @@ struct ClientTask {
   };
   std::vector<Persistent> persistent;
   std::string agent;  // The only one on which it may run. Empty: any agent.
+  std::optional<Priority> priority;
 };
 
 // A task with any fields that the API has.
@@ -44,9 +46,14 @@ struct DescribedTask {
   bool docker = false;   // It runs in a Docker container.
   bool amounts = false;  // Only amounts matter: reserved resources are as good as others.
   bool has_executor = false;
+  std::optional<Priority> priority;
+  // `resources` as offers have them. None: the path with which a volume was created is unknown.
+  std::optional<Resources> shape;
 
   // `info` with the part of these resources that the task takes. None: it does not fit.
   [[nodiscard]] std::optional<std::string> info_for(const Resources& offered) const;
+  // The same for a copy of `shape`, which has the role's reservations in place of other resources.
+  [[nodiscard]] std::optional<std::string> info_for_copy(const Resources& copy) const;
 };
 
 [[nodiscard]] Result<DescribedTask> describe(const ClientTask& task);

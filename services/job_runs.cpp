@@ -28,6 +28,7 @@ void note_run_end(Service& job, const Instance& run, TaskState state, std::strin
   if (job.terms.schedule.empty() && run.version != job.target.number) return;
   const bool unseen = state == TaskState::Gone || state == TaskState::Unknown;
   if (state == TaskState::Dropped || (unseen && run.phase == Instance::Phase::Launched)) return;
+  job.lost_run = unseen ? run.task : Text();
   if (state == TaskState::Finished) {
     job.stage = Service::Stage::Done;
     job.failure.clear();
@@ -36,6 +37,15 @@ void note_run_end(Service& job, const Instance& run, TaskState state, std::strin
   job.failure = std::move(why);
   job.backoff.fail(job.terms, now);
   if (++job.failures > job.terms.retries) job.stage = Service::Stage::Stopped;
+}
+
+void note_run_preempted(Service& job, const Text& run) {
+  if (job.lost_run != run) return;
+  job.lost_run = {};
+  job.failure.clear();
+  job.backoff = {};
+  --job.failures;
+  job.stage = Service::Stage::Rolling;
 }
 
 Time advance_job(Service& job, Time now) {

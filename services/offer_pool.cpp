@@ -73,7 +73,7 @@ std::vector<OfferPool::Candidate> OfferPool::candidates(Service& service, const 
     const Offer& offer = held_[i].offer;
     if (offer.role.view() != task.role) continue;
     if (!offer.shape.empty() && offer.shape.view() != service.name) continue;
-    if (!offer.shape.empty() && !offer.unavailability.empty()) {
+    if (!preemption_ && !offer.shape.empty() && !offer.unavailability.empty()) {
       service.compares_from = {};  // Only all offers show whether there is a better agent.
       return {};
     }

@@ -34,6 +34,8 @@ class OfferPool {
   void add(std::span<const Offer> offers, Time now);
   void remove(std::span<const OfferId> offers);
   void clear();
+  // With preemption, tasks may have ended for a copy. So planned maintenance does not count there.
+  void set_preemption(bool enabled) { preemption_ = enabled; }
   [[nodiscard]] bool has_copies() const;  // Whether an offer was made on demand.
 
   // Finds room for up to `count` instances, and sets the service's obstacle. launch() must follow
@@ -61,6 +63,7 @@ class OfferPool {
   std::vector<Held> held_;
   Time gathered_;         // When the offers have been collected for long enough.
   bool gathers_ = false;  // place() has held an instance back since the last answer().
+  bool preemption_ = false;
 };
 
 }  // namespace meseta::services

@@ -14,12 +14,10 @@ namespace meseta::services {
 namespace {
 
 // No value if the service needs all offers.
-std::optional<CountedShape> copies_for(const OfferRequests::Need& need, Time now) {
-  const Service& service = *need.service;
+std::optional<CountedShape> copies_for(const Service& service, std::size_t count) {
   const TaskSpec& task = launched_version(service)->task;
-  const std::size_t count = need.missing + service.instances.size();
   const bool compares = !task.constraints.empty() || !task.spread.empty();
-  if (compares || count > OfferRequests::kCopiesMax || now >= service.compares_from) return {};
+  if (compares || count > OfferRequests::kCopiesMax) return {};
   DemandShape shape{.name = Text(service.name),
                     .resources = parse_resources(task.resources).value_or(Resources())};
   for (const Port& port : task.ports) {
@@ -43,7 +41,8 @@ bool OfferRequests::ask(std::span<const Need> needs, bool used, Time now, Calls&
     RoleDemand& demand = demands[role];
     demand.role = Text(role);
     demand.placement = PreferredPlacement::Spread;
-    if (auto copies = copies_for(need, now)) {
+    auto copies = copies_for(*need.service, need.missing + need.service->instances.size());
+    if (copies && now < need.service->compares_from) {
       demand.shapes.push_back(*std::move(copies));
       next_ = std::min(next_, need.service->compares_from);
     } else {
@@ -56,6 +55,48 @@ bool OfferRequests::ask(std::span<const Need> needs, bool used, Time now, Calls&
     if (!fresh) continue;
     for (CountedShape& shape : idle->second.shapes) shape.count = 0;
   }
+  return send(std::move(demands), comparing, used, calls) && !needs.empty();
+}
+
+bool OfferRequests::ask_for_room(std::span<const Text> roles, std::span<const Need> needs,
+                                 bool used, Time now, Calls& calls) {
+  std::map<std::string, RoleDemand> demands;
+  for (const Text& role : roles) demands.try_emplace(role.str());
+  for (const auto& [role, asked] : asked_) demands.try_emplace(role);
+  std::set<std::string> comparing;
+  std::set<std::string> overdue;
+  next_ = kTimeMax;
+  for (const auto& [service, missing] : needs) {
+    const std::string& role = launched_version(*service)->task.role;
+    auto copies = copies_for(*service, std::min(missing, kCopiesMax));
+    if (!copies) {
+      comparing.insert(role);
+      continue;
+    }
+    demands[role].shapes.push_back(*std::move(copies));
+    if (now < service->compares_from) {
+      next_ = std::min(next_, service->compares_from);
+    } else {
+      overdue.insert(role);
+    }
+  }
+  // A role that needs nothing has a demand too, or it could not lend while another one waits.
+  const auto idle = make_ref(
+      DemandShape{.name = Text("-"), .resources = parse_resources("cpus:1").value_or(Resources())});
+  for (auto& [role, demand] : demands) {
+    demand.role = Text(role);
+    demand.placement = PreferredPlacement::Spread;
+    if (demand.shapes.empty()) {
+      demand.shapes.push_back({idle, 0});
+    } else if (!overdue.contains(role)) {
+      comparing.insert(role);
+    }
+  }
+  return send(std::move(demands), comparing, used, calls) && !needs.empty();
+}
+
+bool OfferRequests::send(std::map<std::string, RoleDemand> demands,
+                         const std::set<std::string>& comparing, bool used, Calls& calls) {
   bool revives = false;
   for (auto& [role, demand] : demands) {
     if (comparing.contains(role) || !validate_demand(demand)) demand.shapes.clear();
@@ -71,7 +112,7 @@ bool OfferRequests::ask(std::span<const Need> needs, bool used, Time now, Calls&
     calls.request(std::move(demand));
     revives = revives || all_offers || waits;
   }
-  return revives && !needs.empty();
+  return revives;
 }
 
 void OfferRequests::forget() {

@@ -8,10 +8,14 @@
 // agents with planned maintenance, or more than kCopiesMax copies. That is also so after kPatience
 // without a launch, as only an offer shows what an agent lacks. Mesos ignores demands, and always
 // offers all.
+//
+// A master that preempts would end tasks for the spare copies, and for a demand that is withdrawn.
+// There the order is reversed: all offers for kPatience, then exactly the copies that are missing.
 #pragma once
 
 #include <cstdint>
 #include <map>
+#include <set>
 #include <span>
 #include <string>
 
@@ -33,7 +37,10 @@ class OfferRequests {
   // Makes the calls for these needs. `used`: offers on demand were answered since the last call.
   // Returns whether offers must be revived.
   [[nodiscard]] bool ask(std::span<const Need> needs, bool used, Time now, Calls& calls);
-  // When a service that waits for copies needs all offers. kTimeMax: none does.
+  // The same for a master that preempts. `roles`: those of all services.
+  [[nodiscard]] bool ask_for_room(std::span<const Text> roles, std::span<const Need> needs,
+                                  bool used, Time now, Calls& calls);
+  // When the patience of a service ends. kTimeMax: none waits for that.
   [[nodiscard]] Time next() const { return next_; }
   // The next ask() sends each demand, even if it has not changed.
   void forget();
@@ -43,6 +50,10 @@ class OfferRequests {
     RoleDemand demand;
     bool current = true;
   };
+
+  // `comparing`: the roles that need all offers.
+  [[nodiscard]] bool send(std::map<std::string, RoleDemand> demands,
+                          const std::set<std::string>& comparing, bool used, Calls& calls);
 
   std::map<std::string, Asked> asked_;  // By role. Those that never had a demand are absent.
   Time next_ = kTimeMax;

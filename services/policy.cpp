@@ -66,8 +66,10 @@ void ServicesPolicy::started(Time now, Calls& calls) {
 
 void ServicesPolicy::subscribed(FrameworkId, Time now, Calls& calls) {
   requests_.forget();
+  const bool preempts = host_->master_preempts();
+  offers_.set_preemption(preempts);
   for (Service& service : state_.services) {
-    service.asked = false;
+    if (!preempts) service.asked = false;  // Else it would withdraw a demand that has victims.
     for (Instance& instance : service.instances) {
       instance.confirmed = false;
       instance.unchanged.reset();  // The time without a master is not held against it.
@@ -91,6 +93,10 @@ void ServicesPolicy::update(const StatusUpdate& status, Time now, Calls& calls) 
   Service* const service = state_.find(service_of(status.task));
   Instance* const instance = service == nullptr ? nullptr : service->find(status.task);
   if (!is_present(status.state)) {
+    if (service != nullptr && status.reason == StatusReason::ContainerPreempted) {
+      service->preemption = status.task.str() + ": " + reason_in(status);
+      note_run_preempted(*service, status.task);
+    }
     if (instance != nullptr) on_absent(*service, *instance, status, now);
   } else if (instance != nullptr) {
     instance->hear(status, now);
@@ -115,6 +121,7 @@ void ServicesPolicy::on_absent(Service& service, Instance& instance, const Statu
   }
   const Instance ended = instance;
   service.instances.erase(service.instances.begin() + (&instance - service.instances.data()));
+  if (status.reason == StatusReason::ContainerPreempted) return;
   if (!ended.live() || learn_from(service, ended, status)) return;
   std::string why = reason_in(status);
   if (ended.image_user && status.reason == StatusReason::TaskUnauthorized) {

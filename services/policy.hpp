@@ -38,6 +38,8 @@ class Host {
   [[nodiscard]] virtual Time wall_time(Time now) const { return now; }
   // When it changes, woken() must be called.
   [[nodiscard]] virtual Publication publication() const { return Publication::Current; }
+  // Whether a demand can end other tasks. It can change with each subscription.
+  [[nodiscard]] virtual bool master_preempts() const { return false; }
 };
 
 class ServicesPolicy final : public SchedulerPolicy {

@@ -66,7 +66,10 @@ Time ServicesPolicy::step(Time now, Calls& calls) {
   if (needs.empty()) calls.suppress();
   const bool used = offers_.has_copies();
   next = std::min(next, offers_.answer(calls));
-  if (requests_.ask(needs, used, now, calls) || needs_new_ones) calls.revive();
+  const bool revives = host_->master_preempts()
+                           ? requests_.ask_for_room(state_.roles(), needs, used, now, calls)
+                           : requests_.ask(needs, used, now, calls);
+  if (revives || needs_new_ones) calls.revive();
   next = std::min(next, requests_.next());
   return state_.launches == launches ? next : now;  // New instances have deadlines.
 }

@@ -29,6 +29,8 @@ void Service::aim_at(Version version) {
   undone = 0;
   failure.clear();
   pull_warning.clear();
+  preemption.clear();
+  lost_run = {};
   backoff = {};
   asked = false;
 }

@@ -68,9 +68,11 @@ struct Service {
   Backoff backoff;
   bool asked = false;    // Offers were revived for the instances that are missing.
   std::string obstacle;  // Why the latest offers did not fit.
-  Time compares_from;    // While `asked`: from then on it needs all offers, see OfferRequests.
+  Time compares_from;    // While `asked`: the end of its patience, see OfferRequests.
   std::map<AgentId, std::uint32_t> pulled;  // The highest version whose tag an agent has asked for.
   std::string pull_warning;  // Why instances may not have the present image of the tag.
+  std::string preemption;    // Why its latest victim has ended.
+  Text lost_run;             // Of a job: its latest run, if that is gone for no known reason.
 
   [[nodiscard]] Instance* find(const Text& task);
   // Begins to replace the instances by those of this version.

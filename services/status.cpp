@@ -101,6 +101,9 @@ ServiceStatus status_of(const State& state, const Service& service) {
                        .failed = service.stage == Service::Stage::Stopped || service.undone != 0,
                        .next_run = next_run(service)};
   if (status.detail.empty() && !service.removed) status.detail = service.pull_warning;
+  if (!service.preemption.empty() && !service.removed) {
+    status.detail += (status.detail.empty() ? "" : "; ") + service.preemption;
+  }
   for (const Instance& instance : service.instances) {
     if (instance.listed()) ++status.healthy;
     status.instances.push_back({.task = instance.task.str(),

@@ -11,14 +11,17 @@ namespace meseta {
 class SimulatedServices final : public services::Host {
  public:
   // `changes` are ordered by time, and must outlive this.
-  explicit SimulatedServices(std::span<const services::Change> changes) : left_(changes) {}
+  explicit SimulatedServices(std::span<const services::Change> changes, bool preemption = false)
+      : left_(changes), preemption_(preemption) {}
 
   [[nodiscard]] Text payload(const services::Service& service, const services::TaskSpec& task,
                              const services::Instance& instance) override;
   [[nodiscard]] Time make_changes(services::State& state, Time now) override;
+  [[nodiscard]] bool master_preempts() const override { return preemption_; }
 
  private:
   std::span<const services::Change> left_;
+  bool preemption_;
   Time start_ = kTimeMax;
 };
 

@@ -137,7 +137,8 @@ std::unique_ptr<SchedulerPolicy> make_policy(const Scenario& scenario, const Fra
                                              AgentClasses& classes, Census& census) {
   if (spec.runs_services()) {
     return std::make_unique<services::ServicesPolicy>(
-        services::State(), std::make_shared<SimulatedServices>(spec.changes),
+        services::State(),
+        std::make_shared<SimulatedServices>(spec.changes, scenario.policy.preemption.enabled),
         std::make_shared<Re2Matchers>());
   }
   CustomPolicy custom = custom_policy_of(spec);

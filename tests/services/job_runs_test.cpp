@@ -36,6 +36,18 @@ TEST_F(JobRuns, BeginAtTheirTime) {
   EXPECT_TRUE(runs_at(hours(3)));
 }
 
+TEST_F(JobRuns, ALostRunIsRepeatedIfItTurnsOutToBePreempted) {
+  define("");
+  runs_at({});
+  const Instance run{.task = Text("job.2"), .version = 1, .phase = Instance::Phase::Running};
+  note_run_end(job(), run, TaskState::Gone, "why", {});
+  note_run_preempted(job(), Text("job.1"));
+  EXPECT_FALSE(runs_at({}));
+  for (int repeated = 0; repeated < 2; ++repeated) note_run_preempted(job(), run.task);
+  EXPECT_TRUE(runs_at({}));
+  EXPECT_EQ(job().failures, 0);
+}
+
 TEST_F(JobRuns, MissedTimesLeadToOneRun) {
   define("@hourly");
   runs_at({});

@@ -13,12 +13,14 @@ constexpr SessionId kSession{31};
 
 struct EmptyHost final : Host {
   Text payload(const Service&, const TaskSpec&, const Instance&) override { return {}; }
+  [[nodiscard]] bool master_preempts() const override { return preempts; }
+  bool preempts = false;
 };
 
 class OfferRequestsTest : public testing::Test {
  protected:
   void begin(State state) {
-    policy_.emplace(std::move(state), std::make_shared<EmptyHost>(), nullptr);
+    policy_.emplace(std::move(state), host_, nullptr);
     driver_.emplace(Driver::Options{.info = make_ref(FrameworkInfo{.roles = {Text("*")}})},
                     *policy_);
     stage_.enter(*driver_);
@@ -49,6 +51,7 @@ class OfferRequestsTest : public testing::Test {
     return all + (stage_.said<Revive>().empty() ? "" : "revive");
   }
 
+  std::shared_ptr<EmptyHost> host_ = std::make_shared<EmptyHost>();
   Stage stage_;
   std::optional<ServicesPolicy> policy_;
   std::optional<Driver> driver_;
@@ -87,6 +90,19 @@ TEST_F(OfferRequestsTest, ItAsksForAllOffersIfACopyIsOnAnAgentThatLeaves) {
   offer_copy("web", {.start = Time{} + days(1)});
   EXPECT_EQ(calls(), "all revive");
   EXPECT_TRUE(stage_.said<Accept>().empty());
+}
+
+TEST_F(OfferRequestsTest, AMasterThatPreemptsIsAskedForWhatIsMissingUntilItComes) {
+  host_->preempts = true;
+  State state;
+  ready_service(state, spec_of("web", 2)).terms.instances = 3;
+  begin(std::move(state));
+  EXPECT_EQ(calls(), "revive");
+  EXPECT_EQ(calls(OfferRequests::kPatience), "1 cpus:1 +0 revive");
+  EXPECT_EQ(calls(seconds(1)), "");
+  offer_copy("web", {.start = Time{} + days(1)});
+  EXPECT_EQ(calls(), "0 cpus:1 +0 ");
+  EXPECT_EQ(stage_.said<Accept>().size(), 1);
 }
 
 TEST_F(OfferRequestsTest, AThousandInstancesAreOfferedOnDemand) {

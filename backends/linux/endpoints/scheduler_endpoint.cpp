@@ -5,6 +5,7 @@
 #include <variant>
 
 #include "api/fields/older_agents.hpp"
+#include "api/preemption_notice.hpp"
 #include "api/record_io.hpp"
 #include "api/status_executor.hpp"
 #include "backends/linux/hooks/task_hooks.hpp"
@@ -14,8 +15,27 @@
 #include "backends/linux/os/secret.hpp"
 #include "engine/master/demands.hpp"
 #include "engine/master/validation.hpp"
+#include "engine/resources/role.hpp"
 
 namespace meseta {
+
+namespace {
+
+// The master has not yet authorized the framework, which must learn nothing of others' roles.
+void add_preemption_notice(const Master& master, const FrameworkInfo& info, HttpHeaders& headers) {
+  if (!master.options().preemption.enabled) return;
+  headers.emplace_back(api::PreemptionNotice::kEnabledHeader, "true");
+  if (info.roles.size() != 1 || master.allocator() == nullptr) return;
+  const Text& role = info.roles.front();
+  if (!validate_role(role.view())) return;
+  Subject subject;
+  if (!info.principal.empty()) subject.principal = info.principal;
+  if (!master.authorizer().permits(subject, Action::RegisterFrameworks, {.value = role})) return;
+  headers.emplace_back(api::PreemptionNotice::kPriorityMaxHeader,
+                       std::to_string(master.allocator()->quotas().priorities(role).highest));
+}
+
+}  // namespace
 
 template <class Message>
 Body SchedulerEndpoint::body(Message message) {
@@ -255,9 +275,10 @@ void SchedulerEndpoint::subscribe(api::SchedulerCall call,
                                   const std::shared_ptr<HttpExchange>& exchange) {
   auto& subscribe = std::get<Subscribe>(call.content);
   const std::string id = new_secret();
-  const std::shared_ptr<HttpStream> stream =
-      exchange->stream({.headers = {{"Content-Type", std::string(media_type(call.format.encoding))},
-                                    {"Mesos-Stream-Id", id}}});
+  HttpHeaders headers{{"Content-Type", std::string(media_type(call.format.encoding))},
+                      {"Mesos-Stream-Id", id}};
+  add_preemption_notice(master_, *subscribe.info, headers);
+  const std::shared_ptr<HttpStream> stream = exchange->stream({.headers = std::move(headers)});
   Subscription& subscription = *(subscriptions_[id] = std::make_unique<Subscription>(
                                      *this, id, stream, call.format, subscribe.info));
   const SessionId session = subscription.session = router_.accept(subscription, node_);

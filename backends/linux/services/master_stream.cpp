@@ -1,5 +1,6 @@
 #include "backends/linux/services/master_stream.hpp"
 
+#include <charconv>
 #include <chrono>
 #include <condition_variable>
 #include <deque>
@@ -58,6 +59,12 @@ struct MasterStream::Shared : std::enable_shared_from_this<Shared> {
     master = opened->master;
     for (const auto& [name, value] : opened->events->head().headers) {
       if (same_name(name, "Mesos-Stream-Id")) stream_id = value;
+      if (same_name(name, api::PreemptionNotice::kEnabledHeader))
+        preemption.enabled = value == "true";
+      if (!same_name(name, api::PreemptionNotice::kPriorityMaxHeader)) continue;
+      Priority highest = 0;
+      const auto read = std::from_chars(value.data(), value.data() + value.size(), highest);
+      if (read.ec == std::errc()) preemption.priority_max = highest;
     }
     for (bool wanted = true; wanted;) {
       auto record = opened->events->next();
@@ -96,8 +103,9 @@ struct MasterStream::Shared : std::enable_shared_from_this<Shared> {
 
   std::mutex mutex;
   std::condition_variable changed;
-  HttpClient master;  // This and the id are set before the first event, and so before any call.
+  HttpClient master;  // These three are set before the first event, and so before any call.
   std::string stream_id;
+  api::PreemptionNotice preemption;
   std::deque<std::string> calls;  // The first one stays while it is sent.
   std::size_t unhandled = 0;
   bool closed = false;
@@ -121,6 +129,8 @@ void MasterStream::send(std::string call) {
   shared_->calls.push_back(std::move(call));
   shared_->changed.notify_all();
 }
+
+const api::PreemptionNotice& MasterStream::preemption() const { return shared_->preemption; }
 
 bool MasterStream::idle() const {
   const std::lock_guard lock(shared_->mutex);

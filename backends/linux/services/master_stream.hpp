@@ -10,6 +10,7 @@
 #include <memory>
 #include <string>
 
+#include "api/preemption_notice.hpp"
 #include "backends/linux/net/http_client.hpp"
 #include "backends/linux/reactor/reactor.hpp"
 
@@ -37,6 +38,8 @@ class MasterStream {
   void send(std::string call);
   // All calls were accepted.
   [[nodiscard]] bool idle() const;
+  // Only after the first event.
+  [[nodiscard]] const api::PreemptionNotice& preemption() const;
 
  private:
   struct Shared;

@@ -126,6 +126,7 @@ void RemoteFramework::receive(const std::string& record) {
   if (!message) return lose("invalid event: " + message.error().message);
   if (std::holds_alternative<Subscribed>(*message)) {
     problem_.clear();
+    preemption_ = subscription_->preemption();
     tearing_down_ = false;  // The call was lost.
   }
   if (const auto* const error = std::get_if<FrameworkError>(&*message)) {

@@ -43,6 +43,8 @@ class RemoteFramework final : private Component, private Transport, private Stor
   [[nodiscard]] const std::string& id() const { return codec_.framework(); }
   [[nodiscard]] std::string agent_id(AgentId agent) const { return codec_.agent(agent); }
   [[nodiscard]] bool subscribed() const { return driver_ && driver_->subscribed(); }
+  // Of the latest subscription.
+  [[nodiscard]] const api::PreemptionNotice& preemption() const { return preemption_; }
   // Why the latest subscription has ended. Empty while one stands.
   [[nodiscard]] const std::string& problem() const { return problem_; }
   // The master has refused the framework with problem(). Only start() tries again.
@@ -74,6 +76,7 @@ class RemoteFramework final : private Component, private Transport, private Stor
   std::unique_ptr<MasterStream> subscription_;
   CallPacer unsent_;
   std::string problem_;
+  api::PreemptionNotice preemption_;
   bool tearing_down_ = false;
 };
 

@@ -49,7 +49,8 @@ RemoteFramework::Open at_found_leader(const std::shared_ptr<MasterFinder>& maste
 
 class ServicesScheduler::RealHost final : public services::Host {
  public:
-  explicit RealHost(const ListingWriter& listings) : listings_(listings) {}
+  RealHost(const ListingWriter& listings, const RemoteFramework& framework)
+      : listings_(listings), framework_(framework) {}
 
   Text payload(const services::Service& service, const services::TaskSpec& task,
                const services::Instance& instance) override {
@@ -61,9 +62,11 @@ class ServicesScheduler::RealHost final : public services::Host {
   [[nodiscard]] services::Publication publication() const override {
     return listings_.publication();
   }
+  [[nodiscard]] bool master_preempts() const override { return framework_.preemption().enabled; }
 
  private:
   const ListingWriter& listings_;
+  const RemoteFramework& framework_;
 };
 
 ServicesScheduler::ServicesScheduler(StateFolder folder, Options options)
@@ -129,7 +132,7 @@ void ServicesScheduler::adopt(services::State state) {
   framework_.stop();
   tenure_->info = nullptr;
   tenure_->policy = std::make_unique<services::ServicesPolicy>(
-      std::move(state), std::make_shared<RealHost>(*tenure_->listings),
+      std::move(state), std::make_shared<RealHost>(*tenure_->listings, framework_),
       std::make_shared<Re2Matchers>());
 }
 

@@ -1,6 +1,7 @@
 // `meseta execute`: runs one task, here or in a cluster, and prints its output.
 #include <sys/stat.h>
 
+#include <charconv>
 #include <csignal>
 #include <thread>
 
@@ -41,7 +42,7 @@ const CommandLine kExecuteLine{
     .about =
         "Without --master the task runs in a cluster of its own on this machine, which ends with "
         "the task. Ctrl-C kills the task. The exit status is the one of the task, or 128 and the "
-        "number of the signal that ended it.",
+        "number of the signal that ended it, or 75 if it was preempted.",
     .flags = {
         {.name = "command", .value = "LINE", .help = "Command to run in a shell."},
         {.name = "task",
@@ -103,6 +104,12 @@ const CommandLine kExecuteLine{
          .value = "ROLE",
          .help = "Role whose resources the task uses.",
          .standard = "*"},
+        {.name = "priority",
+         .value = "N",
+         .help = "Priority of the task. A master with --preemption ends tasks of lower priority to "
+                 "make room for it.",
+         .range = "-1000000000 to 1000000000",
+         .standard = "that of the role"},
         {.name = "checkpoint", .help = "Let the task run on while its agent restarts."},
         {.name = "failover-timeout",
          .value = std::string(kDuration),
@@ -173,10 +180,19 @@ Result<double> amount_of(const Flags& flags, const std::string& name, double sta
   return static_cast<double>(quantity->milli) / 1000;
 }
 
+Result<void> read_priority_flag(const Flags& flags, api::ClientTask& task) {
+  const auto text = flags.get("priority");
+  if (!text) return {};
+  const char* const end = text->data() + text->size();
+  const auto [rest, error] = std::from_chars(text->data(), end, task.priority.emplace());
+  if (error == std::errc() && rest == end && validate_priority("", task.priority)) return {};
+  return invalid_value("--priority", *text, "a whole number from -1000000000 to 1000000000");
+}
+
 Result<api::DescribedTask> described_task(const Flags& flags, const api::ClientTask& standard) {
-  for (const char* const name :
-       {"command", "name", "cpus", "mem", "env", "user", "docker-image", "volume", "port",
-        "network", "image", "gpus", "secret", "secret-file", "persistent-volume", "agent"}) {
+  for (const char* const name : {"command", "name", "cpus", "mem", "env", "user", "docker-image",
+                                 "volume", "port", "network", "image", "gpus", "secret",
+                                 "secret-file", "persistent-volume", "agent", "priority"}) {
     if (flags.has(name)) {
       return refuse("--task and --" + std::string(name) + " cannot be combined");
     }
@@ -214,6 +230,7 @@ Result<api::DescribedTask> task_of(const Flags& flags) {
     task.environment.emplace_back(variable.substr(0, end), variable.substr(end + 1));
   }
   if (flags.has("task")) return described_task(flags, task);
+  TRY(read_priority_flag(flags, task));
   TRY(read_container_flags(flags, task));
   if (!flags.has("command") && !flags.has("docker-image") && !flags.has("image")) {
     return refuse("missing --command or --task; expected for example --command 'echo hello'");
@@ -266,9 +283,9 @@ Result<int> run_in_cluster(const Flags& flags, const api::DescribedTask& task,
   return run_task(std::move(masters), task, std::move(options));
 }
 
-// A cluster of its own needs no credential and no TLS, and has no next master.
+// A cluster of its own needs no credential and no TLS, and has no next master or other task.
 void warn_of_unused(const Flags& flags) {
-  for (const char* const name : {"credential", "ssl-enabled", "request-timeout"}) {
+  for (const char* const name : {"credential", "ssl-enabled", "request-timeout", "priority"}) {
     if (flags.has(name) && flags.source(name).empty()) {
       complain("warning: --" + std::string(name) + ": ignored without --master");
     }

@@ -4,9 +4,11 @@
 #include <csignal>
 #include <cstdio>
 #include <cstring>
+#include <utility>
 
 #include "api/container_status.hpp"
 #include "cli/flags/exit_status.hpp"
+#include "cli/linux/cluster/task_demand.hpp"
 #include "cli/linux/cluster/task_output.hpp"
 #include "engine/base/try.hpp"
 #include "engine/resources/text_form.hpp"
@@ -16,7 +18,8 @@ namespace meseta::cli {
 
 namespace {
 
-constexpr int kFailed = 1;  // The exit status for a task that has none.
+constexpr int kFailed = 1;     // The exit status for a task that has none.
+constexpr int kTryAgain = 75;  // EX_TEMPFAIL.
 constexpr int kSignaled = 128;
 constexpr Duration kSignalPoll = milliseconds(20);
 constexpr Duration kSilentWait = seconds(3);  // Then it says what it waits for.
@@ -25,6 +28,7 @@ constexpr Duration kExecutorWait = seconds(30);
 
 constexpr std::string_view kExited = "Command exited with status ";
 constexpr std::string_view kTerminated = "Command terminated with signal ";
+constexpr const char* kNoRoomMade = "no task is preempted for this one: ";
 constexpr std::string_view kLatestState = "Reconciliation: Latest task state";
 
 // Only the message of the update says how the task ended.
@@ -90,8 +94,52 @@ Result<void> SingleTask::check_progress() const {
 
 void SingleTask::report_waiting() const {
   if (launched_ || interrupted_ != 0) return;
-  const std::string latest = offered_.empty() ? "" : "; the latest had " + offered_;
+  std::string latest = offered_.empty() ? "" : "; the latest had " + offered_;
+  if (demands_) latest = "; see `meseta why --framework " + without_controls(framework_.id()) + "`";
   complain("waiting for an offer with at least " + to_string(task_.resources) + latest);
+}
+
+// Only the answer to the subscription tells how to ask.
+void SingleTask::started(Time, Calls& calls) {
+  if (!options_.one_agent) calls.suppress();
+}
+
+void SingleTask::subscribed(FrameworkId, Time, Calls& calls) {
+  if (options_.one_agent || interrupted_ != 0) return;
+  const auto& [preempts, highest] = framework_.preemption();
+  if (task_.priority && !preempts) {
+    warn_once("the priority has no effect: it needs a master of Meseta with --preemption");
+  } else if (task_.priority && highest && *task_.priority > *highest) {
+    warn_once("the priority " + std::to_string(*task_.priority) + " counts as " +
+              std::to_string(*highest) + ", the highest of the role '" +
+              options_.framework.roles.front().str() + "'; see `meseta quota`");
+  }
+  if (!launched_) {
+    ask(calls);
+  } else if (preempts) {
+    calls.suppress();
+  }
+}
+
+void SingleTask::ask(Calls& calls) {
+  if (!framework_.preemption().enabled) return ask_for_all(calls);
+  auto demand = demand_of_task(task_, options_.framework.roles.front(), masters_->copy());
+  if (!demand) {
+    warn_once(kNoRoomMade + demand.error().message);
+    return ask_for_all(calls);
+  }
+  demands_ = true;
+  calls.request(*std::move(demand));
+  calls.revive();
+}
+
+void SingleTask::ask_for_all(Calls& calls) {
+  if (std::exchange(demands_, false)) calls.request({.role = options_.framework.roles.front()});
+  calls.revive();
+}
+
+void SingleTask::warn_once(const std::string& warning) {
+  if (warned_.insert(warning).second) complain("warning: " + without_controls(warning));
 }
 
 void SingleTask::offered(std::span<const Offer> offers, Time, Calls& calls) {
@@ -99,26 +147,42 @@ void SingleTask::offered(std::span<const Offer> offers, Time, Calls& calls) {
   for (const Offer& offer : offers) {
     if (launched_ || interrupted_ != 0 || !launch(offer, calls)) unused.offers.push_back(offer.id);
   }
-  if (!unused.offers.empty()) calls.decline(std::move(unused));
+  if (unused.offers.empty()) return;
+  if (demands_ && !launched_ && interrupted_ == 0) {  // Else more tasks would end in vain.
+    warn_once(kNoRoomMade + ("it cannot use the room that it was offered, " + offered_));
+    ask_for_all(calls);
+  }
+  calls.decline(std::move(unused));
 }
 
 bool SingleTask::launch(const Offer& offer, Calls& calls) {
-  const auto info = task_.info_for(offer.resources);
+  const auto info =
+      offer.shape.empty() ? task_.info_for(offer.resources) : task_.info_for_copy(offer.resources);
   if (!info || (!task_.agent.empty() && task_.agent != framework_.agent_id(offer.agent))) {
     offered_ = to_string(offer.resources);
     return false;
   }
   const TaskInfo task{.name = Text(task_.id), .agent = offer.agent, .payload = Text(*info)};
   calls.accept(launch_on({offer.id}, {make_ref(task)}, Duration{}));
+  // Each new subscription repeats the demand.
+  if (framework_.preemption().enabled) calls.suppress();
   launched_ = true;
   return true;
 }
 
 void SingleTask::update(const StatusUpdate& status, Time now, Calls& calls) {
   if (end_) return;
+  const bool preempts = framework_.preemption().enabled;
+  // Such a master rescinds offers to make room, also one whose answer is on its way.
+  if (preempts && status.reason == StatusReason::InvalidOffers &&
+      status.source == StatusSource::Master && interrupted_ == 0) {
+    launched_ = false;
+    return ask(calls);
+  }
   // An answer to a reconciliation lacks the exit status. Wait for the agent's update, which has it.
   if (status.message.view() == kLatestState &&
-      (status.state == TaskState::Failed || status.state == TaskState::Killed)) {
+      (status.state == TaskState::Failed || status.state == TaskState::Killed ||
+       (preempts && status.state == TaskState::Lost))) {
     return calls.wake(now + kExitStatusWait);
   }
   if (status.state == TaskState::Running && !follower_.joinable()) {
@@ -168,7 +232,10 @@ int SingleTask::finish() {
   }
   if (end_->state == TaskState::Finished) return 0;
   complain(without_controls(std::string(to_string(end_->state)) + ": " + end_->message.str()));
-  return interrupted_ != 0 ? kSignaled + interrupted_ : exit_status(end_->message.view());
+  if (interrupted_ != 0) return kSignaled + interrupted_;
+  const bool preempted =
+      end_->reason == StatusReason::ContainerPreempted && framework_.preemption().enabled;
+  return preempted ? kTryAgain : exit_status(end_->message.view());
 }
 
 void SingleTask::finish_output() {

@@ -2,12 +2,15 @@
 //
 // It accepts the first offer that is large enough, and follows the output until the task ends. If
 // the connection to the master is lost, it tries to reconnect until its failover timeout is over.
+//
+// A master that preempts gets a demand, so that it can make room, and go on lending the guarantee.
 #pragma once
 
 #include <atomic>
 #include <functional>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <thread>
 
@@ -32,12 +35,17 @@ class SingleTask final : private SchedulerPolicy {
   Result<int> run(const std::function<int()>& take_signal);
 
  private:
+  void started(Time now, Calls& calls) override;
+  void subscribed(FrameworkId framework, Time now, Calls& calls) override;
   void offered(std::span<const Offer> offers, Time now, Calls& calls) override;
   void update(const StatusUpdate& status, Time now, Calls& calls) override;
   [[nodiscard]] std::vector<Reconcile::Claim> claims() const override;
   void disconnected(Time now, Calls& calls) override;
   void woken(Time now, Calls& calls) override;
 
+  void ask(Calls& calls);
+  void ask_for_all(Calls& calls);
+  void warn_once(const std::string& warning);
   [[nodiscard]] bool launch(const Offer& offer, Calls& calls);
   [[nodiscard]] Result<void> check_progress() const;
   void report_waiting() const;
@@ -51,6 +59,8 @@ class SingleTask final : private SchedulerPolicy {
   Reactor reactor_;
   RemoteFramework framework_;
   std::string offered_;  // The resources of the latest offer that was too small.
+  std::set<std::string> warned_;
+  bool demands_ = false;
   bool launched_ = false;
   int interrupted_ = 0;  // The signal.
   std::string loss_;     // How the latest subscription has ended.

@@ -1,0 +1,42 @@
+#include "cli/linux/cluster/task_demand.hpp"
+
+#include "cli/linux/cluster/known_agent.hpp"
+#include "engine/base/try.hpp"
+#include "engine/demand/validation.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+// No constraint names the id of an agent.
+Result<ConstraintGroup> only_on_agent(const std::string& id, MasterQuery& masters) {
+  const auto page = masters.get("/slaves");
+  TRY(page);
+  const std::vector<KnownAgent> agents = agents_named(*page, id);
+  if (agents.empty()) return refuse("the master does not know its agent");
+  const std::string& hostname = agents.front().hostname;
+  const std::vector<KnownAgent> alike = agents_named(*page, hostname);
+  if (alike.size() != 1 || alike.front().id != id) {
+    return refuse("several agents have the hostname '" + hostname + "'");
+  }
+  return ConstraintGroup{{{{AttributeSelector::Kind::Hostname, {}},
+                           {AttributePredicate::Kind::TextEquals, Text(hostname)}}}};
+}
+
+}  // namespace
+
+Result<RoleDemand> demand_of_task(const api::DescribedTask& task, const Text& role,
+                                  MasterQuery masters) {
+  if (!task.shape) return refuse("--task has a persistent volume; use --persistent-volume");
+  DemandShape shape{.name = Text(task.id), .resources = *task.shape, .priority = task.priority};
+  if (!task.agent.empty()) {
+    auto place = only_on_agent(task.agent, masters);
+    TRY(place);
+    shape.constraints = {*std::move(place)};
+  }
+  RoleDemand demand{.role = role, .shapes = {{make_ref(std::move(shape)), 1}}};
+  TRY(validate_demand(demand));
+  return demand;
+}
+
+}  // namespace meseta::cli
