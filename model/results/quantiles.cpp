@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <bit>
+#include <iterator>
+#include <utility>
 
 #include "engine/base/check.hpp"
 #include "engine/base/int128.hpp"
@@ -45,7 +47,7 @@ void Quantiles::add(Duration sample) {
   max_ = std::max(max_, sample);
   ++count_;
   sum_ += sample.ns;
-  if (count_ < kExactMax) {
+  if (count_ < kExactMax && buckets_.empty()) {
     exact_.push_back(sample.ns);
     return;
   }
@@ -57,8 +59,30 @@ void Quantiles::add(Duration sample) {
   count_in(static_cast<std::uint64_t>(sample.ns));
 }
 
+void Quantiles::join(Duration a, Duration b) {
+  CHECK(count_ >= 2);
+  add(a + b);
+  count_ -= 2;
+  sum_ -= (a + b).ns;
+  joined_.insert(joined_.end(), {a.ns, b.ns});
+}
+
+void Quantiles::drop_joined() {
+  std::vector<std::int64_t> gone = std::exchange(joined_, {});
+  if (!buckets_.empty()) {
+    for (const std::int64_t sample : gone) --buckets_[index_of(static_cast<std::uint64_t>(sample))];
+    return;
+  }
+  std::vector<std::int64_t> all = std::exchange(exact_, {});
+  std::sort(all.begin(), all.end());
+  std::sort(gone.begin(), gone.end());
+  std::set_difference(all.begin(), all.end(), gone.begin(), gone.end(), std::back_inserter(exact_));
+  CHECK(exact_.size() == count_);
+}
+
 Duration Quantiles::at(std::uint32_t per_mille) {
   CHECK(count_ > 0 && per_mille <= 1000);
+  if (!joined_.empty()) drop_joined();
   const auto wanted = static_cast<std::uint64_t>((Uint128{count_} * per_mille + 999) / 1000);
   const std::uint64_t rank = std::max<std::uint64_t>(wanted, 1);
   if (rank == count_) return max_;

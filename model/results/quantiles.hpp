@@ -38,6 +38,8 @@ class Quantiles {
 
   // Must not be negative.
   void add(Duration sample);
+  // Replaces two samples by their sum. Both must be there.
+  void join(Duration a, Duration b);
 
   [[nodiscard]] std::uint64_t count() const { return count_; }
 
@@ -51,13 +53,15 @@ class Quantiles {
 
  private:
   void count_in(std::uint64_t value);
+  void drop_joined();
 
   std::vector<std::int64_t> exact_;     // Empty with more than kExactMax samples.
   std::vector<std::uint64_t> buckets_;  // Number of samples in each bucket. Empty before.
   std::uint64_t count_ = 0;
   Duration min_;
   Duration max_;
-  Int128 sum_ = 0;  // In nanoseconds.
+  Int128 sum_ = 0;                    // In nanoseconds.
+  std::vector<std::int64_t> joined_;  // Samples that no longer count, but are still kept above.
 };
 
 }  // namespace meseta

@@ -90,6 +90,15 @@ void Tally::on_launch(std::uint32_t framework, Duration waited) {
   if (parts_ != nullptr) parts_->waited(framework, clock_() - waited, clock_());
 }
 
+void Tally::join_waits(Time end) {
+  for (const auto& [framework, book] : wait_books()) {
+    for (const auto& [earlier, later] : book.pairs(end)) {
+      times_.waiting.join(earlier, later);
+      times_of_[framework].waiting.join(earlier, later);
+    }
+  }
+}
+
 void Tally::on_withdraw(std::uint32_t framework, Duration waited) {
   on_launch(framework, waited);
   on_start(framework, waited);

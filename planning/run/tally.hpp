@@ -43,6 +43,9 @@ class Tally final : public Census {
     on_never_start(framework, latency);
   }
 
+  // After those: makes one waiting time of all waits of a task that was preempted.
+  void join_waits(Time end);
+
   // Also records the times for parts of the run. `clock`: the time since the start of the run. Both
   // must outlive this.
   void record(GoalParts& parts, std::function<Duration()> clock) {

@@ -85,6 +85,17 @@ INSTANTIATE_TEST_SUITE_P(AroundTheLimit, ManyQuantiles,
                          testing::Values(Quantiles::kExactMax - 1, Quantiles::kExactMax,
                                          Quantiles::kExactMax + 500'000));
 
+TEST(Quantiles, JoinedSamplesCountOnceWithTheirSum) {
+  for (const std::size_t pairs : {std::size_t{10}, Quantiles::kExactMax / 2}) {
+    Quantiles quantiles;
+    quantiles.add({8});
+    for (std::size_t i = 0; i < 2 * pairs; ++i) quantiles.add({i < pairs ? 3 : 5});
+    for (std::size_t i = 0; i < pairs; ++i) quantiles.join({3}, {5});
+
+    EXPECT_EQ(quantiles.spread(), (Spread{pairs + 1, {8}, {8}, {8}, {8}, {8}}));
+  }
+}
+
 TEST(Quantiles, TheExtremesOfManyAreExact) {
   Quantiles quantiles;
   quantiles.add({});
