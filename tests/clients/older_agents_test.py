@@ -5,7 +5,7 @@ import subprocess
 import unittest
 from collections.abc import Iterator
 
-from cluster import MESETA, meseta
+from cluster import MESETA
 from docker_tasks import Tasks, docker
 from field_case import SMALL
 from identity_test import ARCHIVES
@@ -78,9 +78,8 @@ class MixedVersions(VolumeLife):
             self.assert_applied()
 
     def test_an_agent_applies_them_under_an_older_master(self) -> None:
-        encoding = meseta("version").stdout.splitlines()[0].split(",")[1]
         for program in self.releases():
-            if encoding not in subprocess.check_output([program, "version"], text=True):
+            if "histories of version 7" in subprocess.check_output([program, "version"], text=True):
                 continue  # It accepts no newer agent.
             self.start(master=program)
             self.filled(space(10))

@@ -2,6 +2,7 @@
 
 #include <optional>
 
+#include "api/payload_priorities.hpp"
 #include "backends/linux/transport/registration_size.hpp"
 #include "engine/event/messages.hpp"
 #include "engine/event/registration_messages.hpp"
@@ -26,6 +27,7 @@ void AgentTransport::send(NodeId from, SessionId session, Body message) {
           completed({from, {task.framework, info.name}}, task.state, task.details, executor.str());
     }
     changes_.add_to(from, agent.completed);
+    api::restore_priorities(agent);  // Of tasks that an earlier release has launched.
     fit_registration(agent);
     message = bodies_.make(std::move(agent));
   }

@@ -5,6 +5,7 @@
 #include <memory>
 #include <utility>
 
+#include "api/payload_priorities.hpp"
 #include "backends/linux/election/master_candidate.hpp"
 #include "backends/linux/net/redirect.hpp"
 #include "backends/linux/store/cluster_identity.hpp"
@@ -128,10 +129,12 @@ Result<Election::Tenure> LocalMaster::lead() {
   registry_read_ = now - begun;
   // A master of an earlier release can still take over, and would not know ids with a cluster.
   const bool plain_ids = content->encoding < kClusterIdsEncoding;
-  if (plain_ids) {
+  if (content->encoding < kEncoding) {
     services_.log.write(LogLevel::Warning, "registry_of_earlier_release",
                         {{"file", registry->path()}, {"upgrade_with", "--upgrade-registry"}});
   }
+  changes_.set_registry_encoding(content->encoding);
+  api::restore_priorities(content->records);
   store_.claimed(*content);
   const auto [cluster, epoch] = content->identity;
   services_.store.join(node_, candidate_->alone() ? registry : watched);

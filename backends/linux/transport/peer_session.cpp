@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "api/payload_priorities.hpp"
 #include "engine/event/history.hpp"
 
 namespace meseta {
@@ -20,6 +21,18 @@ constexpr std::uint32_t kPreviousRelease = 7;
 constexpr std::uint32_t kUnansweredMax = 3;
 constexpr Duration kAnswerPatience = seconds(1);
 constexpr std::size_t kRepeatedBytesMax = 1U << 20U;
+
+Body with_priorities_in_payloads(const Body& message, Bodies& bodies) {
+  if (message.is<RunTask>()) {
+    RunTask run = message.as<RunTask>();
+    api::keep_priority_in_payload(run.task);
+    return bodies.make(std::move(run));
+  }
+  if (!message.is<RunTaskGroup>()) return message;
+  RunTaskGroup run = message.as<RunTaskGroup>();
+  for (Ref<TaskInfo>& task : run.tasks) api::keep_priority_in_payload(task);
+  return bodies.make(std::move(run));
+}
 
 }  // namespace
 
@@ -81,7 +94,10 @@ void PeerSession::ping() { stream_->write({&kPing, 1}); }
 void PeerSession::send(const Body& message) {
   // An agent repeats its registration, but a large one may still be on its way.
   if (message.is<RegisterAgent>() && stream_->unsent() > kRepeatedBytesMax) return;
-  const std::string bytes = encode_message(message, remote_.encoding);
+  Bodies& bodies = reactor_.loop().dispatcher().bodies();
+  const bool older = remote_.encoding < kPrioritiesEncoding;
+  const std::string bytes = encode_message(
+      older ? with_priorities_in_payloads(message, bodies) : message, remote_.encoding);
   if (!bytes.empty()) stream_->write(kMessage + bytes);
 }
 
@@ -122,6 +138,7 @@ void PeerSession::receive(std::string_view frame) {
     RegisterAgent greeting = message.as<RegisterAgent>();
     greeting.principal = remote_.principal;
     greeting.earlier = remote_.encoding == kPreviousRelease;
+    if (remote_.encoding < kPrioritiesEncoding) api::restore_priorities(greeting);
     message = bodies.make(std::move(greeting));
   }
   router_.deliver(session_, std::move(message));

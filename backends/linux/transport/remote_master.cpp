@@ -15,6 +15,13 @@ namespace {
 
 constexpr std::size_t kRedirectsMax = 5;
 constexpr std::size_t kRememberedTextsMax = 100;
+constexpr std::uint32_t kOlderMasterEncoding = 10;
+
+// Such a master names its encoding only in the text of its refusal.
+bool is_of_older_master(const std::string& refusal) {
+  return refusal.starts_with("The agent's protocol version is '" + peer_version() + "'; expected " +
+                             std::to_string(kOlderMasterEncoding) + ",");
+}
 
 // Whether the text is new.
 bool remember_text(std::set<std::string>& texts, const std::string& text) {
@@ -33,7 +40,7 @@ RemoteMaster::RemoteMaster(Reactor& reactor, SessionRouter& router, EventLog& lo
       leader_(addresses_.empty() ? "" : addresses_.front()),
       caller_(std::move(caller)),
       silence_max_(silence_max),
-      query_("process=" + new_secret() + "&version=" + peer_version() + "&fields=1"),
+      query_("process=" + new_secret() + "&fields=1&version="),
       node_(router.add_peer(*this)) {}
 
 RemoteMaster::~RemoteMaster() = default;
@@ -71,15 +78,19 @@ void RemoteMaster::dial(NodeId from) {
   leader_.empty() ? fail(from) : dial_at(from, leader_, 0);
 }
 
-void RemoteMaster::dial_at(NodeId from, const std::string& address, std::size_t redirects) {
+void RemoteMaster::dial_at(NodeId from, const std::string& address, std::size_t redirects,
+                           std::uint32_t encoding) {
   Link& link = links_[from];
   if (link.give_up) link.give_up();
   link = {.address = address, .number = link.number + 1};
   link.give_up = meseta::dial(
-      reactor_, address, caller_, "/peer?" + query_,
+      reactor_, address, caller_, "/peer?" + query_ + std::to_string(encoding),
       [=, this, &link](Result<std::shared_ptr<FrameStream>> stream, const std::string& redirect) {
         link.give_up = nullptr;
-        if (stream) return begin_session(from, *std::move(stream));
+        if (stream) return begin_session(from, *std::move(stream), encoding);
+        if (encoding == kEncoding && is_of_older_master(stream.error().message)) {
+          return dial_at(from, address, redirects, kOlderMasterEncoding);
+        }
         if (!redirect.empty() && redirects < kRedirectsMax) {
           return dial_at(from, redirect, redirects + 1);
         }
@@ -92,7 +103,8 @@ void RemoteMaster::dial_at(NodeId from, const std::string& address, std::size_t 
   });
 }
 
-void RemoteMaster::begin_session(NodeId from, std::shared_ptr<FrameStream> stream) {
+void RemoteMaster::begin_session(NodeId from, std::shared_ptr<FrameStream> stream,
+                                 std::uint32_t encoding) {
   Link& link = links_[from];
   leader_ = link.address;
   remember_text(leading_, leader_);
@@ -100,6 +112,7 @@ void RemoteMaster::begin_session(NodeId from, std::shared_ptr<FrameStream> strea
   end_search();
   PeerSession::Remote remote{.role = PeerRole::Master,
                              .node = node_,
+                             .encoding = encoding,
                              .accepts_frame = [this] { return end_search(), true; },
                              .silence_max = silence_max_};
   if (has_choice()) {
@@ -139,8 +152,8 @@ void RemoteMaster::search() {
     });
   };
   search_ = std::make_shared<LeaderSearch>(
-      reactor_, LeaderSearch::Options{caller_, query_, is_awaited,
-                                      std::bind_front(&RemoteMaster::hear, this)});
+      reactor_, LeaderSearch::Options{caller_, query_ + std::to_string(kOlderMasterEncoding),
+                                      is_awaited, std::bind_front(&RemoteMaster::hear, this)});
   search_->add(leader_);
   for (const std::string& address : addresses_) search_->add(address);
 }

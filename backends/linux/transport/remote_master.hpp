@@ -8,6 +8,7 @@
 //      pings only the newest connection.
 //   2. A leader that refuses an agent is dialed with the backoff.
 //   3. A store that fails or lists nobody changes nothing.
+//   4. Each dial asks for the newest encoding first, as the master may have been upgraded.
 #pragma once
 
 #include <cstddef>
@@ -62,8 +63,9 @@ class RemoteMaster final : public RemotePeer {
     [[nodiscard]] bool active() const { return give_up || !session.expired(); }
   };
 
-  void dial_at(NodeId from, const std::string& address, std::size_t redirects);
-  void begin_session(NodeId from, std::shared_ptr<FrameStream> stream);
+  void dial_at(NodeId from, const std::string& address, std::size_t redirects,
+               std::uint32_t encoding = kEncoding);
+  void begin_session(NodeId from, std::shared_ptr<FrameStream> stream, std::uint32_t encoding);
   void fail(NodeId from);
   [[nodiscard]] bool has_choice() const;
   void search();

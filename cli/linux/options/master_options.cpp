@@ -114,11 +114,12 @@ OptionFlags general_options_of_master() {
       duration_flag("event-stream-timeout",
                     "Time after which an operator that does not read its events is disconnected.",
                     stream_timeout, {seconds(1), hours(1)}),
-      bool_flag("upgrade-registry",
-                "With --standby, convert the registry of an earlier release. Masters of that "
-                "release can no longer take over, so upgrade them first. Without --standby the "
-                "registry is always converted.",
-                registry_upgrade),
+      bool_flag(
+          "upgrade-registry",
+          "With --standby or --store, convert the registry of an earlier release. Masters of that "
+          "release can no longer take over, so upgrade them first. Without these flags the "
+          "registry is always converted.",
+          registry_upgrade),
       {{.name = "rate-limits",
         .value = std::string(kJson),
         .help = "Limits on the rate of calls from frameworks.",

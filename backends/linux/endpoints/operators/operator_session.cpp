@@ -48,6 +48,20 @@ Result<void> meet_former_quota(const Master& master, api::MasterChange& change,
                            : "' has no quota"));
 }
 
+Result<void> check_storable(const api::MasterChange& change, std::uint32_t encoding) {
+  const auto* const quotas = std::get_if<UpdateQuotas>(&change.message);
+  if (quotas == nullptr || encoding >= kPrioritiesEncoding) return {};
+  for (const QuotaConfig& config : quotas->configs) {
+    if (!config.lend && !config.priority && !config.priority_max) continue;
+    const char* const priority = config.priority ? "priority" : "priority_max";
+    return refuse("quota of role '" + config.role.str() + "', " +
+                  (config.lend ? "lend" : priority) +
+                  ": the registry has the format of an earlier release, which cannot hold it; "
+                  "restart the masters with --upgrade-registry");
+  }
+  return {};
+}
+
 // A reply has only a text, so that tells a valid call for which resources are lacking.
 unsigned refusal_status(const api::MasterChange& change, std::string_view error) {
   if (is_change<KillFrameworkTask>(change) || is_change<MarkAgentGone>(change)) return 404;
@@ -70,6 +84,9 @@ OperatorSession::OperatorSession(Reactor& reactor, SessionRouter& router, EventL
 void OperatorSession::submit(api::MasterChange change, const Subject& client, Answer answer) {
   if (const auto valid = meet_former_quota(master_, change, client); !valid) {
     return answer(refused(400, valid.error().message));
+  }
+  if (const auto valid = check_storable(change, registry_encoding_); !valid) {
+    return answer(refused(409, valid.error().message));
   }
   if (!session_.valid()) session_ = router_.accept(*this, node_);
   Waiting& waiting = waiting_[++calls_] = {std::move(change), client, {}, std::move(answer)};

@@ -28,6 +28,8 @@ class OperatorSession final : public RemoteSession {
 
   // The master must be the leader. Calls `answer` once, now or later.
   void submit(api::MasterChange change, const Subject& client, Answer answer);
+  // Changes that the registry cannot hold are refused.
+  void set_registry_encoding(std::uint32_t encoding) { registry_encoding_ = encoding; }
   // For a change that is no message of the engine.
   void log_change(std::string_view call, const Subject& client, const std::string& id);
 
@@ -50,6 +52,7 @@ class OperatorSession final : public RemoteSession {
   const Master& master_;
   NodeId node_;
   SessionId session_;
+  std::uint32_t registry_encoding_ = kEncoding;
   std::uint64_t calls_ = 0;
   std::map<std::uint64_t, Waiting> waiting_;  // By number of the call.
 };
