@@ -10,9 +10,6 @@ namespace meseta {
 // A search that has passed over more agents is not repeated for each offer.
 constexpr std::uint32_t kPassedOverMax = 64;
 
-namespace {
-
-// Null unless the shape asks for one host and nothing else.
 const Text* only_hostname_of(const DemandShape& shape) {
   if (shape.constraints.size() != 1 || shape.constraints[0].constraints.size() != 1) return nullptr;
   const auto& [selector, predicate] = shape.constraints[0].constraints[0];
@@ -20,8 +17,6 @@ const Text* only_hostname_of(const DemandShape& shape) {
                           predicate.kind == AttributePredicate::Kind::TextEquals;
   return names_host ? &predicate.text : nullptr;
 }
-
-}  // namespace
 
 Allocator::DemandSearch::DemandSearch(State& state, ClientSlot client)
     : state_(state),

@@ -13,6 +13,9 @@
 
 namespace meseta {
 
+// Null unless the shape asks for one host and nothing else.
+[[nodiscard]] const Text* only_hostname_of(const DemandShape& shape);
+
 class AllocatorBooks::DemandSearch {
  public:
   struct Offer {

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "engine/allocator/allocation_policy.hpp"
+#include "engine/allocator/victim_policy.hpp"
 
 namespace meseta {
 
@@ -13,7 +14,9 @@ class PolicyInForce {
   // Without a maker there is no policy.
   explicit PolicyInForce(const AllocationPolicyMaker* maker)
       : policy_(maker == nullptr ? nullptr : maker->make()) {
-    if (policy_) decisions_ = policy_->decisions();
+    if (!policy_) return;
+    decisions_ = policy_->decisions();
+    victims_ = victim_policy_of(*policy_);
   }
 
   [[nodiscard]] const AllocationPolicy::Decisions& decisions() const { return decisions_; }
@@ -40,6 +43,14 @@ class PolicyInForce {
     }
     return true;
   }
+  [[nodiscard]] bool ranks_victims() const { return victims_ != nullptr; }
+  [[nodiscard]] Rank rank_victim(const PolicyVictim& victim, const PolicyAgent& agent) {
+    if (victims_ != nullptr) {
+      if (const Result<Rank> rank = victims_->rank_victim(victim, agent)) return *rank;
+      fail();
+    }
+    return {};
+  }
 
   // Whether agents that the failed policy withheld must still be offered.
   [[nodiscard]] bool withheld() const { return withheld_; }
@@ -49,9 +60,11 @@ class PolicyInForce {
   void fail() {
     withheld_ = decisions_.admits;
     decisions_ = {};
+    victims_ = nullptr;
   }
 
   std::unique_ptr<AllocationPolicy> policy_;
+  VictimPolicy* victims_ = nullptr;
   AllocationPolicy::Decisions decisions_;
   bool withheld_ = false;
 };

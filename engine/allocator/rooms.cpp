@@ -82,6 +82,26 @@ const Resources* Allocator::Rooms::free(const WaitingShape& waiting, AgentId age
   return &record.free;
 }
 
+const Resources& Allocator::Rooms::free(AgentId agent) const {
+  return state_.agents[state_.agent_slot(agent)].free;
+}
+
+std::optional<AgentId> Allocator::Rooms::only_host(const WaitingShape& waiting) const {
+  const Text* const hostname = only_hostname_of(waiting.shape());
+  const auto only =
+      hostname == nullptr ? std::nullopt : state_.exclusions.only_agent_called(*hostname);
+  if (!only) return std::nullopt;
+  return *only == kNoSlot ? AgentId{} : id_of(*only);
+}
+
+bool Allocator::Rooms::ranks_victims() const { return state_.policy.ranks_victims(); }
+
+Rank Allocator::Rooms::rank_victim(const PolicyVictim& victim, AgentId agent) {
+  const AgentSlot slot = state_.agent_slot(agent);
+  const Quantities total = state_.agents[slot].total.scalars();
+  return state_.policy.rank_victim(victim, {state_.exclusions.facts(slot), total});
+}
+
 Resources Allocator::Rooms::usable(const WaitingShape& waiting, const Resources& resources) const {
   if (resources.simple()) return resources;
   return state_.usable_part(resources, waiting.client).filter([](const Resource& resource) {

@@ -10,6 +10,7 @@
 #include "engine/allocator/allocator.hpp"
 #include "engine/allocator/client_demand.hpp"
 #include "engine/allocator/holds.hpp"
+#include "engine/allocator/victim_policy.hpp"
 
 namespace meseta {
 
@@ -49,10 +50,16 @@ class Allocator::Rooms {
 
   // The free resources of a known agent. Null if the shape cannot be offered there.
   [[nodiscard]] const Resources* free(const WaitingShape& waiting, AgentId agent);
+  [[nodiscard]] const Resources& free(AgentId agent) const;
+  // No value if the shape can have several agents. Not valid() if its host is unknown.
+  [[nodiscard]] std::optional<AgentId> only_host(const WaitingShape& waiting) const;
   // What the shape can count on. That is nothing revocable or shared.
   [[nodiscard]] Resources usable(const WaitingShape& waiting, const Resources& resources) const;
   [[nodiscard]] std::optional<Time> refused_until(const WaitingShape& waiting, AgentId agent);
   [[nodiscard]] std::uint64_t turn() const;  // For copy_of().
+
+  [[nodiscard]] bool ranks_victims() const;
+  [[nodiscard]] Rank rank_victim(const PolicyVictim& victim, AgentId agent);
 
   // A copy must be due.
   void hold(const WaitingShape& waiting, AgentId agent, Resources copy, Time until);

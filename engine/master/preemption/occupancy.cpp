@@ -21,11 +21,33 @@ void rank_occupant(const State& m, const TaskRecord& record, Occupant& occupant)
   occupant.priority = priorities.effective(record.info->priority, framework.info->priority);
 }
 
+// A built-in executor leaves with its tasks. Its resources then count among those of one of them.
+void count_leaving_executor(State& m, const TaskRecord& record) {
+  const Ref<ExecutorInfo>& executor = record.info->executor;
+  if (!executor || executor->custom) return;
+  Occupants& occupants = m.preemption->occupants;
+  Slot bearer = kNoSlot;
+  for (const Occupant& other : occupants.on(record.agent)) {
+    if (other.plain || m.tasks[other.task].framework != record.framework) continue;
+    const TaskInfo& info = *m.tasks[other.task].info;
+    if (!info.executor || info.executor->name != executor->name) continue;
+    const bool counted = other.amounts != info.resources->ordinary();
+    if (counted || other.standing != Occupant::Standing::Leaving) return;
+    bearer = other.task;
+  }
+  if (bearer == kNoSlot) return;
+  Occupant occupant = occupants.take(record.agent, bearer);
+  occupant.amounts += executor->resources.ordinary();
+  occupants.add(record.agent, std::move(occupant));
+}
+
 void let_leave(State& m, Slot agent, Occupant occupant, Time end) {
   occupant.standing = Occupant::Standing::Leaving;
   occupant.deadline = end + m.options.preemption.hold;
   occupant.present = false;
+  const TaskRecord& record = m.tasks[occupant.task];
   m.preemption->occupants.add(agent, std::move(occupant));
+  count_leaving_executor(m, record);
 }
 
 Duration grace_of_victim(const State& m, Duration wanted) {
@@ -95,6 +117,7 @@ void preempt(State& m, Slot task, PreemptionCause cause, const Turn& turn) {
 void remove_occupant(State& m, Slot task) {
   const TaskRecord& record = m.tasks[task];
   const Occupant occupant = m.preemption->occupants.take(record.agent, task);
+  count_leaving_executor(m, record);
   if (!record.info->away) return;
   AwayGroup& group = away_group_of(m, record);
   if (occupant.present) group.remove_running(record.state == TaskState::Finished);

@@ -32,7 +32,7 @@ struct Occupant {
   Text role;
   Time launched;
   Time deadline;       // Unless it is staying.
-  Quantities amounts;  // Its ordinary resources.
+  Quantities amounts;  // Its ordinary resources, and those of an executor that leaves with it.
   Standing standing = Standing::Staying;
   bool plain = true;     // It has no other scalars, and no built-in executor, group or AwayLimit.
   bool present = false;  // It counts as running in the group of its AwayLimit.

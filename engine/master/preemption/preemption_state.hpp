@@ -2,6 +2,7 @@
 //
 //     rounds         when to decide, and what follows   claim          what a shape may take
 //     room_search    the best agent for one copy        victim_choice  the victims on one agent
+//     agent_room     what a copy lacks on one agent     agent_victims  the tasks that may end there
 //     occupancy      follows the tasks                  held_over      after a failover
 #pragma once
 

@@ -12,11 +12,13 @@ namespace {
 
 constexpr std::int64_t kAgentsPerRoundMax = 1024;
 constexpr std::int64_t kLooksPerAgent = 8;  // Looks without victims that take as long as one with.
+constexpr std::int64_t kLoosePerAgent = 1024;  // The same for those that are passed over.
 
 }  // namespace
 
 RoomMaker::RoomMaker(State& m, const Turn& turn)
     : m_(m), turn_(turn), rooms_(*m.allocator), work_left_(kAgentsPerRoundMax) {
+  loose_.reserve(m.offers.size() + 1);
   for (const Slot slot : m.frameworks.ordered()) {
     const FrameworkRecord& framework = m.frameworks[slot];
     if (framework.offers.first == kNoSlot) continue;
@@ -25,13 +27,24 @@ RoomMaker::RoomMaker(State& m, const Turn& turn)
                                          [&](OfferTable::Number number) {
                                            const OfferRecord& offer = m.offers[number];
                                            sums[offer.role] += offer.resources.ordinary();
-                                           if (offer.of_agent.previous == kNoSlot)
-                                             loose_.push_back(offer.agent);
+                                           if (offer.of_agent.previous == kNoSlot) add_loose(offer);
                                          });
     for (std::size_t i = 0; i < sums.size(); ++i) offered_.add(framework.roles[i], sums[i]);
   }
   for (const auto& [agent, tasks] : m.preemption->occupants.leaving_by_agent())
-    loose_.push_back(agent);
+    loose_.push_back({agent});
+}
+
+void RoomMaker::add_loose(const OfferRecord& first) {
+  const Resources& free = rooms_.free(m_.agents[first.agent].id);
+  Loose loose{first.agent, free.cpus(), free.mem(), free.gpus()};
+  for (const OfferRecord* offer = &first;; offer = &m_.offers[offer->of_agent.next]) {
+    loose.cpus += offer->resources.cpus();
+    loose.mem += offer->resources.mem();
+    loose.gpus += offer->resources.gpus();
+    if (offer->of_agent.next == kNoSlot) break;
+  }
+  loose_.push_back(loose);
 }
 
 bool RoomMaker::wants(const WaitingShape& waiting) const {
@@ -70,13 +83,19 @@ void RoomMaker::fill(const WaitingShape& waiting, Slot agent, Attempt::Pass& pas
 }
 
 void RoomMaker::use_loose_room(const WaitingShape& waiting, Attempt::Pass& pass) {
-  work_left_ -= static_cast<std::int64_t>(loose_.size()) / kLooksPerAgent;
+  work_left_ -= static_cast<std::int64_t>(loose_.size()) / kLoosePerAgent;
+  const Resources& shape = waiting.shape().resources;
+  const Loose least{kNoSlot, shape.cpus(), shape.mem(), shape.gpus()};
+  std::int64_t looks = 0;
   for (auto next = loose_.begin(); wants(waiting) && has_claim(m_, waiting); ++next) {
     RoomSearch search(m_, waiting, offered_, pass, turn_.now);
-    next = std::find_if(next, loose_.end(),
-                        [&](Slot agent) { return search.without_victims(agent).has_value(); });
+    next = std::find_if(next, loose_.end(), [&](const Loose& loose) {
+      if (loose.cpus < least.cpus || loose.mem < least.mem || loose.gpus < least.gpus) return false;
+      if (++looks % kLooksPerAgent == 0) --work_left_;
+      return search.without_victims(loose.agent).has_value();
+    });
     if (next == loose_.end()) return;
-    fill(waiting, *next, pass);
+    fill(waiting, next->agent, pass);
   }
 }
 
@@ -93,7 +112,8 @@ bool RoomMaker::serve(const WaitingShape& waiting, Attempt::Pass& pass) {
     auto plan = RoomSearch(m_, waiting, offered_, pass, turn_.now).among_next_agents();
     if (!plan && !pass.next) return false;
     if (!plan) continue;
-    const Slot agent = loose_.emplace_back(plan->agent);
+    const Slot agent = plan->agent;
+    loose_.push_back({agent});
     carry_out(waiting, *std::move(plan));
     fill(waiting, agent, pass);
     pass.obstacle = PreemptionObstacle::NoLowerPriority;

@@ -24,6 +24,15 @@ class RoomMaker {
   [[nodiscard]] bool exhausted() const { return work_left_ <= 0; }
 
  private:
+  // An agent that may have room without victims, and the most that this can be.
+  struct Loose {
+    Slot agent = kNoSlot;
+    Quantity cpus = kQuantityMax;
+    Quantity mem = kQuantityMax;
+    Quantity gpus = kQuantityMax;
+  };
+
+  void add_loose(const OfferRecord& first);
   [[nodiscard]] bool wants(const WaitingShape& waiting) const;
   void carry_out(const WaitingShape& waiting, RoomPlan plan);
   void use_loose_room(const WaitingShape& waiting, Attempt::Pass& pass);
@@ -32,8 +41,8 @@ class RoomMaker {
   const Turn& turn_;
   Allocator::Rooms rooms_;
   RoleSums offered_;
-  std::vector<Slot> loose_;  // The agents with offers, then those with leaving tasks.
-  std::int64_t work_left_;   // In agents to look at.
+  std::vector<Loose> loose_;  // The agents with offers, then those with leaving tasks.
+  std::int64_t work_left_;    // In agents to look at.
 };
 
 }  // namespace meseta::master

@@ -9,7 +9,7 @@ namespace meseta::master {
 namespace {
 
 constexpr std::int64_t kSizeSteps = 1024;  // Of the part of a need that a candidate gives.
-constexpr std::int64_t kStepsOfTest = 16;  // VictimProblem::passes takes about as long.
+constexpr std::int64_t kStepsOfTest = 16;  // A VictimTest takes about as long.
 constexpr std::size_t kBranchDepthMax = 256;
 
 std::weak_ordering compare_levels(const VictimLevel& a, const VictimLevel& b) {
@@ -35,21 +35,30 @@ bool operator<(const VictimCost& a, const VictimCost& b) {
   return a.levels.size() != b.levels.size() ? a.levels.size() < b.levels.size() : a.lost < b.lost;
 }
 
-std::span<const std::int64_t> VictimChoice::gives(std::uint32_t candidate) const {
-  return std::span(problem_->gives).subspan(candidate * needs_.size(), needs_.size());
+std::span<const std::int64_t> VictimChoice::gives(const VictimProblem::Effect& effect) const {
+  return std::span(problem_->gives).subspan(effect.gives_begin, needs_.size());
 }
 
-std::span<const VictimProblem::Take> VictimChoice::takes(std::uint32_t candidate) const {
+std::span<const VictimProblem::Take> VictimChoice::takes(
+    const VictimProblem::Effect& effect) const {
+  return std::span(problem_->takes)
+      .subspan(effect.takes_begin, effect.takes_end - effect.takes_begin);
+}
+
+std::int64_t VictimChoice::gives_at_most(std::uint32_t candidate, std::size_t need) const {
   const VictimProblem::Candidate& one = problem_->candidates[candidate];
-  return std::span(problem_->takes).subspan(one.takes_begin, one.takes_end - one.takes_begin);
+  if (one.executor == VictimProblem::kNoExecutor) return gives(one.effect)[need];
+  return gives(one.effect)[need] + gives(problem_->executors[one.executor].effect)[need];
 }
 
 // Whether they differ only in their lost work.
 bool VictimChoice::alike(std::uint32_t a, std::uint32_t b) const {
-  const VictimLevel& first = problem_->candidates[a].level;
-  const VictimLevel& second = problem_->candidates[b].level;
-  return !problem_->passes && first.tasks == second.tasks && compare_levels(first, second) == 0 &&
-         std::ranges::equal(gives(a), gives(b)) && std::ranges::equal(takes(a), takes(b));
+  const VictimProblem::Candidate& first = problem_->candidates[a];
+  const VictimProblem::Candidate& second = problem_->candidates[b];
+  return problem_->test == nullptr && first.level.tasks == second.level.tasks &&
+         first.executor == second.executor && compare_levels(first.level, second.level) == 0 &&
+         std::ranges::equal(gives(first.effect), gives(second.effect)) &&
+         std::ranges::equal(takes(first.effect), takes(second.effect));
 }
 
 void VictimChoice::sort_candidates() {
@@ -60,8 +69,9 @@ void VictimChoice::sort_candidates() {
   sizes_.assign(all.size(), 0);
   for (const std::uint32_t i : order_) {
     for (std::size_t n = 0; n < width; ++n) {
-      sizes_[i] += std::min(gives(i)[n], needs_[n]) * kSizeSteps / needs_[n] / all[i].level.tasks;
+      sizes_[i] += std::min(gives_at_most(i, n), needs_[n]) * kSizeSteps / needs_[n];
     }
+    if (all[i].level.tasks > 1) sizes_[i] /= all[i].level.tasks;
     least_lost_ = i == 0 ? all[i].lost : std::min(least_lost_, all[i].lost);
   }
   std::sort(order_.begin(), order_.end(), [&](std::uint32_t a, std::uint32_t b) {
@@ -72,28 +82,40 @@ void VictimChoice::sort_candidates() {
   sums_.assign(width, 0);
   largest_.assign(width, 0);
   for (const std::uint32_t i : order_) {
-    for (const std::int64_t amount : gives(i)) {
+    for (std::size_t n = 0; n < width; ++n) {
+      const std::int64_t amount = gives_at_most(i, n);
       sums_.push_back(sums_[sums_.size() - width] + amount);
       largest_.push_back(std::max(largest_[largest_.size() - width], amount));
     }
   }
 }
 
-bool VictimChoice::count(std::uint32_t candidate, std::int64_t sign) {
-  for (std::size_t n = 0; n < needs_.size(); ++n) needs_[n] -= sign * gives(candidate)[n];
+bool VictimChoice::apply(const VictimProblem::Effect& effect, std::int64_t sign) {
+  for (std::size_t n = 0; n < needs_.size(); ++n) needs_[n] -= sign * gives(effect)[n];
   bool allowed = true;
-  for (const auto& [allowance, amount] : takes(candidate)) {
+  for (const auto& [allowance, amount] : takes(effect)) {
     allowances_[allowance] -= sign * amount;
     allowed = allowed && allowances_[allowance] >= 0;
   }
   return allowed;
 }
 
+bool VictimChoice::count(std::uint32_t candidate, std::int64_t sign) {
+  const VictimProblem::Candidate& one = problem_->candidates[candidate];
+  const bool allowed = apply(one.effect, sign);
+  if (one.executor == VictimProblem::kNoExecutor) return allowed;
+  std::int64_t& left = executor_tasks_[one.executor];
+  const bool had_ended = left == 0;
+  left -= sign * one.level.tasks;
+  if (!had_ended && left > 0) return allowed;
+  return apply(problem_->executors[one.executor].effect, sign) && allowed;
+}
+
 bool VictimChoice::enough() {
   if (std::ranges::any_of(needs_, [](std::int64_t need) { return need > 0; })) return false;
-  if (!problem_->passes) return true;
+  if (problem_->test == nullptr) return true;
   steps_left_ -= kStepsOfTest;
-  return problem_->passes(chosen_);
+  return problem_->test->passes(chosen_);
 }
 
 // Whether the set would be the best so far with so many more candidates of the cheapest kind.
@@ -179,18 +201,21 @@ void VictimChoice::branch(std::size_t end) {
 
 std::optional<VictimChoice::Victims> VictimChoice::choose(const VictimProblem& problem,
                                                           const VictimCost* to_beat,
-                                                          std::uint32_t steps_max) {
+                                                          std::uint32_t& steps) {
   problem_ = &problem;
   to_beat_ = to_beat;
   best_.reset();
   needs_ = problem.needs;
   allowances_ = problem.allowances;
+  executor_tasks_.clear();
+  for (const auto& executor : problem.executors) executor_tasks_.push_back(executor.tasks);
   sort_candidates();
   const std::optional<std::uint32_t> fewest = fewest_more(order_.size());
   if (!fewest || !could_win(*fewest)) return std::nullopt;
   choose_greedily();
-  steps_left_ = steps_max;
+  steps_left_ = steps;
   if (could_win(*fewest)) branch(order_.size());
+  steps = static_cast<std::uint32_t>(std::max<std::int64_t>(steps_left_, 0));
   return std::move(best_);
 }
 

@@ -11,7 +11,6 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 #include <optional>
 #include <span>
 #include <vector>
@@ -37,26 +36,55 @@ struct VictimCost {
   friend bool operator<(const VictimCost& a, const VictimCost& b);
 };
 
+class VictimTest {
+ public:
+  VictimTest() = default;
+  VictimTest(const VictimTest&) = delete;
+  VictimTest& operator=(const VictimTest&) = delete;
+  virtual ~VictimTest() = default;
+
+  [[nodiscard]] virtual bool passes(std::span<const std::uint32_t> candidates) const = 0;
+};
+
 struct VictimProblem {
+  static constexpr std::uint32_t kNoExecutor = UINT32_MAX;
+
   struct Take {
     std::uint32_t allowance = 0;
     std::int64_t amount = 0;
     friend bool operator==(const Take&, const Take&) = default;
   };
+  struct Effect {
+    std::uint32_t gives_begin = 0;  // From here on `gives` has an amount for each need.
+    std::uint32_t takes_begin = 0;  // A range of `takes`.
+    std::uint32_t takes_end = 0;
+  };
+  // It ends, at no cost, when all its tasks are victims. They need not all be candidates.
+  struct Executor {
+    std::uint32_t tasks = 0;
+    Effect effect;
+  };
   // A task, or tasks that end together.
   struct Candidate {
     VictimLevel level;
     Int128 lost = 0;
-    std::uint32_t takes_begin = 0;  // A range of `takes`.
-    std::uint32_t takes_end = 0;
+    Effect effect;
+    std::uint32_t executor = kNoExecutor;
   };
+
+  // One that begins with what is appended next.
+  [[nodiscard]] Effect next_effect() const {
+    const auto taken = static_cast<std::uint32_t>(takes.size());
+    return {static_cast<std::uint32_t>(gives.size()), taken, taken};
+  }
 
   std::vector<std::int64_t> needs;       // Each more than 0.
   std::vector<std::int64_t> allowances;  // Each at least 0.
   std::vector<Candidate> candidates;
-  std::vector<std::int64_t> gives;  // For each candidate, an amount for each need.
+  std::vector<Executor> executors;
+  std::vector<std::int64_t> gives;
   std::vector<Take> takes;
-  std::function<bool(std::span<const std::uint32_t>)> passes;  // Empty: the sums decide.
+  const VictimTest* test = nullptr;  // Null: the sums decide.
 };
 
 class VictimChoice {
@@ -66,15 +94,19 @@ class VictimChoice {
     VictimCost cost;
   };
 
-  // No value unless a set is found that is cheaper than `to_beat`, which can be null.
+  // No value unless a set is found that is cheaper than `to_beat`, which can be null. Uses up
+  // `steps`.
   [[nodiscard]] std::optional<Victims> choose(const VictimProblem& problem,
-                                              const VictimCost* to_beat, std::uint32_t steps_max);
+                                              const VictimCost* to_beat, std::uint32_t& steps);
 
  private:
-  [[nodiscard]] std::span<const std::int64_t> gives(std::uint32_t candidate) const;
-  [[nodiscard]] std::span<const VictimProblem::Take> takes(std::uint32_t candidate) const;
+  [[nodiscard]] std::span<const std::int64_t> gives(const VictimProblem::Effect& effect) const;
+  [[nodiscard]] std::span<const VictimProblem::Take> takes(
+      const VictimProblem::Effect& effect) const;
+  [[nodiscard]] std::int64_t gives_at_most(std::uint32_t candidate, std::size_t need) const;
   [[nodiscard]] bool alike(std::uint32_t a, std::uint32_t b) const;
   void sort_candidates();
+  bool apply(const VictimProblem::Effect& effect, std::int64_t sign);
   bool count(std::uint32_t candidate, std::int64_t sign);  // False beyond an allowance.
   [[nodiscard]] bool enough();
   [[nodiscard]] bool could_win(std::uint32_t more);
@@ -96,6 +128,7 @@ class VictimChoice {
   std::vector<std::uint32_t> chosen_;
   std::vector<std::int64_t> needs_;
   std::vector<std::int64_t> allowances_;
+  std::vector<std::int64_t> executor_tasks_;
   VictimCost cost_;
 };
 

@@ -1,0 +1,284 @@
+#include "engine/master/preemption/agent_victims.hpp"
+
+#include <algorithm>
+
+namespace meseta::master {
+
+AgentVictims::AgentVictims(State& m, const WaitingShape& waiting, Claim& claim,
+                           const AgentRoom& room, Time now)
+    : m_(m), waiting_(waiting), claim_(claim), room_(room), now_(now), rooms_(*m.allocator) {
+  for (std::size_t i = 0; i < kKnownNames; ++i) {
+    const std::int64_t all = m.allocator->capacity().get(static_cast<KnownName>(i)).milli;
+    if (all > 0) weights_[i] = (std::int64_t{1} << 60) / all;
+  }
+}
+
+std::span<const Occupant* const> AgentVictims::members_of(const Unit& unit) const {
+  return std::span(members_).subspan(unit.begin, unit.end - unit.begin);
+}
+
+const Resources& AgentVictims::resources_of(const Occupant& occupant) const {
+  return *m_.tasks[occupant.task].info->resources;
+}
+
+// A quick test for the tasks up to this priority.
+bool AgentVictims::may_be_enough(Priority most) const {
+  Quantities all;
+  for (const Occupant& occupant : m_.preemption->occupants.on(room_.agent())) {
+    if (occupant.priority > most) continue;
+    if (!occupant.plain) return true;
+    all += occupant.amounts;
+  }
+  return all.contains(room_.missing());
+}
+
+// Any CPUs and memory make a copy, but not any cards, disks, ports or reservations.
+bool AgentVictims::helps_beyond_sums(const Occupant& plain) const {
+  const Resources& wanted = waiting_.shape().resources;
+  return !wanted.simple() || (waiting_.shape().ports > 0 && !resources_of(plain).simple()) ||
+         std::min(wanted.gpus(), plain.amounts.get(KnownName::Gpus)) > Quantity{} ||
+         std::min(wanted.disk(), plain.amounts.get(KnownName::Disk)) > Quantity{};
+}
+
+// Appends the staying tasks that end with this one. False if an earlier one has listed them.
+bool AgentVictims::list_members(const Occupant& first) {
+  members_.push_back(&first);
+  if (first.plain) return true;
+  const TaskRecord& task = m_.tasks[first.task];
+  if (!task.info->group) return true;
+  for (const Occupant& other : m_.preemption->occupants.on(room_.agent())) {
+    if (other.plain || other.standing != Occupant::Standing::Staying || &other == &first) continue;
+    const TaskRecord& record = m_.tasks[other.task];
+    if (record.framework != task.framework || !(record.info->group == task.info->group)) continue;
+    if (&other < &first) return false;
+    members_.push_back(&other);
+  }
+  return true;
+}
+
+void AgentVictims::take_allowance(const Allowance& allowance, std::int64_t all,
+                                  std::int64_t amount) {
+  const auto known = std::ranges::find_if(allowances_, [&](const Allowance& other) {
+    return other.framework == allowance.framework && other.resource == allowance.resource &&
+           other.name == allowance.name;
+  });
+  const auto index = static_cast<std::uint32_t>(known - allowances_.begin());
+  if (known == allowances_.end()) {
+    allowances_.push_back(allowance);
+    problem_.allowances.push_back(INT64_MAX);
+  }
+  problem_.allowances[index] = std::clamp<std::int64_t>(all, 0, problem_.allowances[index]);
+  problem_.takes.push_back({index, amount});
+}
+
+// A role that has borrowed what is lacking cannot keep it by being below its guarantee of
+// something else, which it can have again at any time.
+void AgentVictims::take_guarantees(const Claim::OnRole& terms, const Quantities& ordinary,
+                                   const Quantities& returned) {
+  for (const Claim::Guarantee& guarantee : terms.guarantees) {
+    bool owes = false;
+    guarantee.amounts.for_each([&](const ResourceName& name, Quantity amount) {
+      owes = owes || (returned.get(name) > Quantity{} && guarantee.used.get(name) > amount &&
+                      room_.lacking().get(name) > Quantity{});
+    });
+    guarantee.amounts.for_each([&](const ResourceName& name, Quantity amount) {
+      const Quantity spare = guarantee.used.get(name) - amount;
+      if (owes && spare < Quantity{} && room_.lacking().get(name) == Quantity{}) return;
+      take_allowance({guarantee.role, name}, spare.milli, ordinary.get(name).milli);
+    });
+  }
+}
+
+// A task that does not run yet may be a replacement, so it cannot be counted and must stay.
+void AgentVictims::take_away_limit(const Occupant& member) {
+  const TaskRecord& task = m_.tasks[member.task];
+  if (!task.info->away) return;
+  const AwayLimit& limit = *task.info->away;
+  const std::int64_t most = limit.away_max;
+  const AwayGroup& group = m_.preemption->frameworks[task.framework].groups[limit.group];
+  take_allowance({.name = limit.group, .framework = task.framework}, most - group.away(),
+                 member.present ? 1 : most + 1);
+}
+
+Int128 AgentVictims::lost_by(const Quantities& amounts, Time launched) const {
+  Int128 share = 0;
+  for (std::size_t i = 0; i < kKnownNames; ++i) {
+    share = std::max(share, Int128{amounts.get(static_cast<KnownName>(i)).milli} * weights_[i]);
+  }
+  return share * ((now_ - launched) / microseconds(1));
+}
+
+// A framework's own executor can stay without tasks, so it gives nothing.
+std::uint32_t AgentVictims::add_executor(const Occupant& member, const Claim::OnRole& terms) {
+  const TaskRecord& task = m_.tasks[member.task];
+  const Ref<ExecutorInfo>& executor = task.info->executor;
+  if (!executor || executor->custom) return VictimProblem::kNoExecutor;
+  const auto known = std::ranges::find_if(executors_, [&](const TaskRecord* other) {
+    return other->framework == task.framework && other->info->executor->name == executor->name;
+  });
+  const auto index = static_cast<std::uint32_t>(known - executors_.begin());
+  if (known != executors_.end()) return index;
+  executors_.push_back(&task);
+  VictimProblem::Effect effect = problem_.next_effect();
+  room_.add_gives(member.role, executor->resources, problem_.gives);
+  take_guarantees(terms, executor->resources.ordinary(),
+                  room_.calls_loan() && terms.borrows ? room_.lacking() : Quantities{});
+  effect.takes_end = static_cast<std::uint32_t>(problem_.takes.size());
+  problem_.executors.push_back({room_.tasks_of(task.framework, *executor), effect});
+  return index;
+}
+
+// False if its end would be of no use.
+bool AgentVictims::add_amounts(const Unit& unit, const Claim::OnRole& terms,
+                               VictimProblem::Candidate& candidate) {
+  const Occupant& first = *members_[unit.begin];
+  if (!first.plain) candidate.executor = add_executor(first, terms);
+  candidate.effect = problem_.next_effect();
+  Quantities ordinary = first.amounts;
+  if (first.plain) {
+    room_.add_gives(first, problem_.gives);
+    const auto given = std::span(problem_.gives).subspan(candidate.effect.gives_begin);
+    if (std::ranges::count(given, 0) == std::ssize(given) &&
+        (problem_.test == nullptr || !helps_beyond_sums(first)))
+      return false;
+    candidate.lost = lost_by(first.amounts, first.launched);
+  } else {
+    Resources freed;
+    for (const Occupant* const member : members_of(unit)) {
+      freed += resources_of(*member);
+      candidate.lost += lost_by(resources_of(*member).scalars(), member->launched);
+      take_away_limit(*member);
+    }
+    room_.add_gives(first.role, freed, problem_.gives);
+    ordinary = freed.ordinary();
+  }
+  take_guarantees(terms, ordinary, unit.loan ? ordinary : Quantities{});
+  candidate.effect.takes_end = static_cast<std::uint32_t>(problem_.takes.size());
+  return true;
+}
+
+// A group is as important as its most important task.
+Ref<Rank> AgentVictims::rank_of(const Unit& unit, Priority priority) {
+  Ref<Rank> highest;
+  for (const Occupant* const member : members_of(unit)) {
+    if (member->priority != priority) continue;
+    const TaskRecord& task = m_.tasks[member->task];
+    const Rank rank = rooms_.rank_victim({.name = task.name,
+                                          .role = member->role,
+                                          .framework = m_.frameworks[task.framework].info->name,
+                                          .resources = *task.info->resources,
+                                          .priority = priority,
+                                          .run_time = now_ - member->launched},
+                                         m_.agents[room_.agent()].id);
+    if (!highest || *highest < rank) highest = make_ref(rank);
+  }
+  return highest;
+}
+
+// `most`: a higher priority cannot beat the best plan so far.
+void AgentVictims::add_candidate(const Occupant& first, Priority most) {
+  Unit unit{.begin = static_cast<std::uint32_t>(members_.size())};
+  if (!list_members(first)) return;
+  unit.end = static_cast<std::uint32_t>(members_.size());
+  VictimProblem::Candidate candidate{.level = {first.priority, unit.end - unit.begin}};
+  const Claim::OnRole& terms = claim_.on(first.role);
+  for (const Occupant* const member : members_of(unit)) {
+    candidate.level.priority = std::max(candidate.level.priority, member->priority);
+    unit.loan = unit.loan || (room_.calls_loan() && terms.borrows &&
+                              !member->amounts.min(claim_.lent()).empty());
+  }
+  const Priority priority = candidate.level.priority;
+  if (priority > most || (priority >= waiting_.priority() && !unit.loan)) return;
+  if (!add_amounts(unit, terms, candidate)) return;
+  if (rooms_.ranks_victims()) candidate.level.rank = rank_of(unit, priority);
+  problem_.candidates.push_back(std::move(candidate));
+  units_.push_back(unit);
+}
+
+void AgentVictims::pose(Priority most) {
+  units_.clear();
+  members_.clear();
+  allowances_.clear();
+  executors_.clear();
+  problem_.needs.clear();
+  problem_.allowances.clear();
+  problem_.candidates.clear();
+  problem_.executors.clear();
+  problem_.gives.clear();
+  problem_.takes.clear();
+  for (const AgentRoom::Need& need : room_.needs()) problem_.needs.push_back(need.amount);
+  if (!may_be_enough(most)) return;
+  for (const Occupant& occupant : m_.preemption->occupants.on(room_.agent())) {
+    if (occupant.standing == Occupant::Standing::Staying && occupant.priority <= most)
+      add_candidate(occupant, most);
+  }
+}
+
+std::optional<Resources> AgentVictims::copy_after(std::span<const std::uint32_t> units) const {
+  Resources freed;
+  RoleSums by_role;
+  std::vector<std::uint32_t> ended(executors_.size());
+  for (const std::uint32_t unit : units) {
+    const std::uint32_t executor = problem_.candidates[unit].executor;
+    for (const Occupant* const member : members_of(units_[unit])) {
+      Resources own = resources_of(*member);
+      if (executor != VictimProblem::kNoExecutor &&
+          ++ended[executor] == problem_.executors[executor].tasks)
+        own += executors_[executor]->info->executor->resources;
+      freed += own;
+      if (!claim_.shortages().empty()) by_role.add(member->role, own.ordinary());
+    }
+  }
+  return room_.copy_with(freed, by_role);
+}
+
+std::pair<PreemptionObstacle, Text> AgentVictims::obstacle() const {
+  std::vector<std::int64_t> left = problem_.needs;
+  for (std::size_t i = 0; i < problem_.gives.size(); ++i)
+    left[i % left.size()] -= problem_.gives[i];
+  std::pair<PreemptionObstacle, Text> closest{PreemptionObstacle::TooLittle, {}};
+  for (std::size_t i = 0; i < left.size(); ++i) {
+    if (left[i] <= 0) continue;
+    if (room_.needs()[i].shortage == nullptr) return closest;
+    const Text& role = room_.needs()[i].shortage->role;
+    return {role.empty() ? PreemptionObstacle::Headroom : PreemptionObstacle::Limit, role};
+  }
+  left = problem_.allowances;
+  for (const auto& [index, amount] : problem_.takes) {
+    if ((left[index] -= amount) >= 0) continue;
+    const bool of_role = allowances_[index].framework == kNoSlot;
+    const auto found = of_role ? PreemptionObstacle::Guarantee : PreemptionObstacle::AwayLimit;
+    if (found > closest.first) closest = {found, allowances_[index].name};
+  }
+  return closest;
+}
+
+std::optional<RoomPlan> AgentVictims::choose(const VictimCost* to_beat, std::uint32_t& steps) {
+  Priority most = room_.calls_loan() ? kPriorityMax : waiting_.priority() - 1;
+  if (to_beat != nullptr) most = std::min(most, to_beat->levels.front().priority);
+  // The sums usually decide. Only if their best choice lacks cards or disks, each set is tested.
+  const std::uint32_t steps_max = steps;
+  problem_.test = nullptr;
+  pose(most);
+  auto victims = choice_.choose(problem_, to_beat, steps);
+  std::optional<Resources> copy = victims ? copy_after(victims->candidates) : std::nullopt;
+  if (victims && !copy) {
+    steps = steps_max;
+    problem_.test = this;
+    pose(most);
+    victims = choice_.choose(problem_, to_beat, steps);
+    if (victims) copy = copy_after(victims->candidates);
+  }
+  if (!victims || !copy) return std::nullopt;
+  RoomPlan plan{.agent = room_.agent(),
+                .copy = *std::move(copy),
+                .offers = room_.offers(),
+                .cost = std::move(victims->cost)};
+  for (const std::uint32_t chosen : victims->candidates) {
+    for (const Occupant* const member : members_of(units_[chosen]))
+      plan.victims.push_back({member->task, units_[chosen].loan});
+  }
+  return plan;
+}
+
+}  // namespace meseta::master
