@@ -3,20 +3,22 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/allocator/victim_policy.hpp"
 #include "engine/base/try.hpp"
 
 namespace meseta {
 
 namespace {
 
-class GuardedPolicy final : public AllocationPolicy {
+class GuardedPolicy final : public AllocationPolicy, public VictimPolicy {
  public:
   GuardedPolicy(const LoadedModule& from, std::unique_ptr<AllocationPolicy> policy,
-                Decisions decisions, PolicyFailed failed)
+                Decisions decisions, VictimPolicy* victims, PolicyFailed failed)
       : name_(from.name),
         library_(from.shared_library),
         policy_(std::move(policy)),
         decisions_(decisions),
+        victims_(victims),
         failed_(std::move(failed)) {}
 
   [[nodiscard]] Decisions decisions() const override { return decisions_; }
@@ -33,6 +35,10 @@ class GuardedPolicy final : public AllocationPolicy {
         call_module("admits()", [&] { return policy_->admits(role, framework, agent); });
     if (!admitted) failed_(name_, admitted.error().message);
     return admitted;
+  }
+  [[nodiscard]] bool ranks_victims() const override { return victims_ != nullptr; }
+  Result<Rank> rank_victim(const PolicyVictim& victim, const PolicyAgent& agent) override {
+    return rank("rank_victim()", [&] { return victims_->rank_victim(victim, agent); });
   }
 
  private:
@@ -51,6 +57,7 @@ class GuardedPolicy final : public AllocationPolicy {
   std::shared_ptr<SharedLibrary> library_;  // Before the policy, whose destructor is in it.
   std::unique_ptr<AllocationPolicy> policy_;
   Decisions decisions_;
+  VictimPolicy* victims_;  // The same object, or null.
   PolicyFailed failed_;
 };
 
@@ -64,7 +71,11 @@ Result<std::unique_ptr<AllocationPolicy>> make_guarded_policy(const LoadedModule
     return (*policy)->decisions();
   });
   TRY(decisions);
-  return std::make_unique<GuardedPolicy>(from, *std::move(policy), *decisions, std::move(failed));
+  const auto victims = call_module(
+      "ranks_victims()", [&]() -> Result<VictimPolicy*> { return victim_policy_of(**policy); });
+  TRY(victims);
+  return std::make_unique<GuardedPolicy>(from, *std::move(policy), *decisions, *victims,
+                                         std::move(failed));
 }
 
 }  // namespace meseta

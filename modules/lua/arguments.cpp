@@ -131,4 +131,16 @@ void push_task(lua_State* state, const PolicyTask* task) {
   lua_setfield(state, -2, "cards");
 }
 
+void push_victim(lua_State* state, const PolicyVictim& victim) {
+  lua_createtable(state, 0, 6);
+  set_text(state, "id", victim.name.view());
+  set_text(state, "role", victim.role.view());
+  set_text(state, "framework", victim.framework.view());
+  set_amounts(state, "held", victim.resources.scalars());
+  lua_pushinteger(state, victim.priority);
+  lua_setfield(state, -2, "priority");
+  push_thousandths(state, victim.run_time / milliseconds(1));
+  lua_setfield(state, -2, "run_time");
+}
+
 }  // namespace meseta::lua

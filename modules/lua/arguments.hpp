@@ -2,6 +2,7 @@
 #pragma once
 
 #include "engine/allocator/allocation_policy.hpp"
+#include "engine/allocator/victim_policy.hpp"
 #include "modules/lua/lua_api.hpp"
 
 namespace meseta::lua {
@@ -12,5 +13,6 @@ void push_framework(lua_State* state, const Text& role, const Text& framework);
 // Without `free` it has only the fields that do not change with each task.
 void push_agent(lua_State* state, const PolicyAgent& agent, const Resources* free);
 void push_task(lua_State* state, const PolicyTask* task);  // nil for null.
+void push_victim(lua_State* state, const PolicyVictim& victim);
 
 }  // namespace meseta::lua

@@ -17,9 +17,10 @@ struct Functions {
   Script::Function rank_client;
   Script::Function rank_agent;
   Script::Function admits;
+  Script::Function rank_victim;
 };
 
-class ScriptPolicy final : public AllocationPolicy {
+class ScriptPolicy final : public AllocationPolicy, public VictimPolicy {
  public:
   ScriptPolicy(std::unique_ptr<Script> script, const Functions& functions)
       : script_(std::move(script)), functions_(functions) {}
@@ -63,6 +64,17 @@ class ScriptPolicy final : public AllocationPolicy {
     });
     TRY(called);
     return admitted;
+  }
+
+  [[nodiscard]] bool ranks_victims() const override {
+    return static_cast<bool>(functions_.rank_victim);
+  }
+
+  Result<Rank> rank_victim(const PolicyVictim& victim, const PolicyAgent& agent) override {
+    return rank(functions_.rank_victim, [&](lua_State* state) {
+      push_victim(state, victim);
+      push_agent(state, agent, nullptr);
+    });
   }
 
  private:
@@ -114,15 +126,17 @@ Result<std::unique_ptr<AllocationPolicy>> make_script_policy(const std::string& 
   Functions functions;
   for (const auto& [name, function] : {std::pair{"rank_client", &functions.rank_client},
                                        {"rank_agent", &functions.rank_agent},
-                                       {"admits", &functions.admits}}) {
+                                       {"admits", &functions.admits},
+                                       {"rank_victim", &functions.rank_victim}}) {
     const auto found = (*script)->function(name);
     TRY(found);
     *function = *found;
   }
-  if (!functions.rank_client && !functions.rank_agent && !functions.admits) {
+  if (!functions.rank_client && !functions.rank_agent && !functions.admits &&
+      !functions.rank_victim) {
     return refuse(path +
                   ": the script decides nothing; expected a global function rank_client, "
-                  "rank_agent or admits");
+                  "rank_agent, rank_victim or admits");
   }
   return std::make_unique<ScriptPolicy>(*std::move(script), functions);
 }
