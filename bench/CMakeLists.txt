@@ -11,7 +11,8 @@ endif()
 
 get_property(libraries GLOBAL PROPERTY meseta_libraries)
 list(REMOVE_ITEM libraries cli)
-meseta_benches(EXCEPT allocator ${left_out} DEPS ${libraries})
+meseta_benches(EXCEPT allocator preemption ${left_out} DEPS ${libraries})
+meseta_bench(preemption preemption/main.cpp preemption/full_cluster.cpp DEPS engine_master modules_loader)
 
 if(TARGET tiny_daemon AND MESETA_WITH_ZOOKEEPER AND MESETA_WITH_ETCD)
   add_test(NAME bench.stores COMMAND python3 bench/stores.py --tiny --load $<TARGET_FILE:tiny_daemon> WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
@@ -31,7 +32,7 @@ meseta_bench(peers_engine peers/engine.cpp DEPS engine_loop model_workload)
 
 meseta_add_module(bench_by_share modules/by_share.cpp)
 meseta_compile_options(bench_by_share)
-foreach(program bench_policies tiny_policies)
+foreach(program bench_policies tiny_policies bench_preemption tiny_preemption)
   if(NOT TARGET ${program})
     continue()
   endif()
