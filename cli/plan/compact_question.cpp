@@ -222,6 +222,7 @@ int answer_compact(const Flags& flags) {
     return std::pair(figures.seeds[i].agents == 0, figures.seeds[i].agents);
   });
   Answer answer = answer_of_compact(figures);
+  if (state) add_preemption_notes(scenario, answer);
   if (state && state->waiting > 0) {
     answer.notes.push_back("Not counted: " + counted(state->waiting, "waiting task") +
                            ". Add --simulate to place them too.");

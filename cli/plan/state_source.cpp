@@ -5,6 +5,7 @@
 #include "engine/base/number_text.hpp"
 #include "planning/questions/agent_selection.hpp"
 #include "planning/questions/estimate.hpp"
+#include "planning/questions/quota_books.hpp"
 #include "planning/questions/recorded_state.hpp"
 #include "planning/questions/simulated_state.hpp"
 #include "text/readable.hpp"
@@ -56,6 +57,26 @@ std::string unrecorded_note(const Scenario& scenario, const std::string& remedy)
          remedy + " to simulate them.";
 }
 
+void add_preemption_notes(const Scenario& scenario, Answer& answer) {
+  if (!scenario.policy.preemption.enabled) return;
+  answer.notes.emplace_back(
+      "Tasks are placed without policy.preemption: none is ended for a priority or to return a "
+      "loan.");
+  const std::vector<Text> lending = lending_roles(scenario);
+  std::vector<Text> keeping;
+  for (const QuotaConfig& quota : scenario.policy.quotas) {
+    if (quota.lend && std::ranges::count(lending, quota.role) == 0) keeping.push_back(quota.role);
+  }
+  const auto add = [&](const std::vector<Text>& roles, const char* what) {
+    if (roles.empty()) return;
+    answer.notes.push_back(
+        "The unused guarantee of the role " + roles.front().str() +
+        (roles.size() > 1 ? " and of " + counted(roles.size() - 1, "other") : "") + what);
+  };
+  add(lending, " is lent, and counts as room. Tasks that borrow it can be preempted.");
+  add(keeping, " counts as not lent: that needs offers: on_demand in each framework of the role.");
+}
+
 void StateSource::describe(Answer& answer) const {
   const Scenario& scenario = question_->plan.scenario;
   const auto figure = [this](std::uint64_t StateFacts::*field) {
@@ -80,6 +101,7 @@ void StateSource::describe(Answer& answer) const {
              : "Figures are means of " + counted(facts_.size(), "seed") +
                    ", ± their 95 % confidence interval. Without ±, all seeds agree.");
   }
+  add_preemption_notes(scenario, answer);
   if (const Estimate waiting = figure(&StateFacts::waiting); waiting.max > 0) {
     answer.notes.push_back("No room is kept for " + waiting.words("waiting task") + ".");
   }

@@ -73,6 +73,9 @@ class StateSource {
   std::vector<StateFacts> facts_;
 };
 
+// Says what an answer that places tasks by itself makes of preemption and lending.
+void add_preemption_notes(const Scenario& scenario, Answer& answer);
+
 // A note on what a recorded state leaves out. Empty: nothing. `remedy` is a flag.
 [[nodiscard]] std::string unrecorded_note(const Scenario& scenario, const std::string& remedy);
 

@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "engine/base/result.hpp"
+#include "engine/resources/priority.hpp"
 
 namespace meseta::cli {
 
@@ -50,6 +51,7 @@ struct SeenTask {
   std::string gpu_model;  // Empty: any.
   std::uint32_t count = 1;
   std::optional<std::int64_t> seconds_left;
+  std::optional<Priority> priority = {};  // Its own, or that of its framework.
 };
 
 struct SeenFramework {
@@ -63,6 +65,13 @@ struct SeenFramework {
 struct SeenQuota {
   std::map<std::string, std::int64_t> guarantees;
   std::map<std::string, std::int64_t> limits;
+  bool lend = false;
+  std::optional<Priority> priority = {};
+  std::optional<Priority> priority_max = {};
+
+  [[nodiscard]] bool empty() const {
+    return guarantees.empty() && limits.empty() && !priority && !priority_max;
+  }
 };
 
 // What a scenario cannot say about its source.
@@ -84,6 +93,8 @@ struct ClusterSnapshot {
       gpu_models;              // Those of agents, by each name that tasks can use.
   bool has_task_list = false;  // A source lists tasks, perhaps none.
   bool has_role_list = false;
+  std::optional<bool> preemption;  // Absent: no source says whether it is on.
+  std::map<std::string, std::string> preemption_settings;  // By their field in a policy.
   // The first bad value. Readers continue with a harmless one, so that they need no branches.
   std::optional<Refusal> error;
 

@@ -8,6 +8,7 @@
 #include "model/reader/reader.hpp"
 #include "model/results/measure.hpp"
 #include "model/scenario/forms.hpp"
+#include "planning/import/master_priorities.hpp"
 #include "planning/import/snapshot_names.hpp"
 #include "planning/import/snapshot_texts.hpp"
 #include "text/readable.hpp"
@@ -53,7 +54,7 @@ void drop_contradicting_guarantees(ClusterSnapshot& snapshot) {
   if (meseta::check(Quotas(), configs, {})) return;
   snapshot.lose("left out all guarantees, as the quotas contradict each other");
   for (auto& [role, quota] : snapshot.quotas) quota.guarantees.clear();
-  std::erase_if(snapshot.quotas, [](const auto& one) { return one.second.limits.empty(); });
+  std::erase_if(snapshot.quotas, [](const auto& one) { return one.second.empty(); });
 }
 
 void drop_all_attributes(ClusterSnapshot& snapshot) {
@@ -80,6 +81,7 @@ Result<ImportedScenario> import_snapshot(ClusterSnapshot snapshot, const ImportO
   TRY(simplify_snapshot(snapshot, options.simplify));
   rename_snapshot(snapshot, options.anonymous);
   drop_contradicting_guarantees(snapshot);
+  settle_preemption(snapshot);
   ScenarioText text = commented_scenario(snapshot, options);
   if (!text.within_limits) {
     drop_all_attributes(snapshot);

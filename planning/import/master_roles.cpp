@@ -3,6 +3,7 @@
 #include <string>
 
 #include "planning/import/json_milli.hpp"
+#include "planning/import/master_priorities.hpp"
 #include "planning/import/master_state.hpp"
 
 namespace meseta::cli {
@@ -32,6 +33,13 @@ std::map<std::string, std::int64_t> seen_quota_amounts(Json quota, std::string_v
   return amounts;
 }
 
+void add_seen_priorities(Json quota, const std::string& role, ClusterSnapshot& into) {
+  SeenQuota& made = into.quotas[role];
+  made.lend = is_set(quota, "lend");
+  made.priority = seen_priority(quota, "priority", role, into);
+  made.priority_max = seen_priority(quota, "priority_max", role, into);
+}
+
 void add_seen_role(Json entry, ClusterSnapshot& into) {
   add_seen_weight(entry, "name", into);
   const auto quota = json_at(entry, "quota");
@@ -44,6 +52,7 @@ void add_seen_role(Json entry, ClusterSnapshot& into) {
   made.limits = json_at(*quota, "limit")
                     ? seen_quota_amounts(*quota, "limit", role, has_limits, into)
                     : made.guarantees;
+  add_seen_priorities(*quota, role, into);
 }
 
 }  // namespace
@@ -66,6 +75,7 @@ bool read_master_roles(Json page, ClusterSnapshot& into) {
     const std::string role = text_in(config, "role");
     into.quotas[role] = {seen_quota_amounts(config, "guarantees", role, false, into),
                          seen_quota_amounts(config, "limits", role, true, into)};
+    add_seen_priorities(config, role, into);
   }
   return true;
 }

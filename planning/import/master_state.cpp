@@ -9,6 +9,7 @@
 #include "engine/resources/text_cursor.hpp"
 #include "model/workload/agent_classes.hpp"
 #include "planning/import/json_milli.hpp"
+#include "planning/import/master_priorities.hpp"
 
 namespace meseta::cli {
 
@@ -51,6 +52,7 @@ class MasterStateReader {
   explicit MasterStateReader(ClusterSnapshot& into) : into_(into) {}
 
   void read_page(Json page) {
+    read_preemption_flags(page, into_);
     for (const Json agent : list_in(page, "slaves")) add_agent(agent, agent);
     for (const Json agent : list_in(page, "recovered_slaves")) lose_awaited(agent);
     for (const Json framework : list_in(page, "frameworks")) {
@@ -94,6 +96,7 @@ class MasterStateReader {
     std::string name;
     std::string role = "*";
     bool has_more_roles = false;
+    std::optional<Priority> priority = {};
   };
   using ExecutorKey = std::array<std::string, 3>;  // The ids of framework, agent and executor.
 
@@ -194,6 +197,7 @@ class MasterStateReader {
     Owner owner{.name = text_in(info, "name"), .has_more_roles = roles.size() > 1};
     const std::string role = roles.empty() ? text_in(info, "role") : roles.front();
     if (!role.empty()) owner.role = role;
+    owner.priority = seen_priority(info, "priority", owner.name, into_);
     frameworks_[id] = owner;
     if (!owner.has_more_roles) part_of(id, owner.role);
     return id;
@@ -237,7 +241,10 @@ class MasterStateReader {
       made.needs += executor.mapped().total;
     }
     const std::string role = resources.role.empty() ? text_in(task, "role") : resources.role;
-    part_of(framework, role).tasks.push_back(std::move(made));
+    SeenFramework& part = part_of(framework, role);
+    made.priority = seen_priority(task, "priority", made.name, into_);
+    if (!made.priority) made.priority = frameworks_.at(framework).priority;
+    part.tasks.push_back(std::move(made));
   }
 
   void add_idle_executors() {

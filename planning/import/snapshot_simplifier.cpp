@@ -200,7 +200,7 @@ void simplify_weights(ClusterSnapshot& snapshot) {
 void simplify_quotas(ClusterSnapshot& snapshot) {
   std::map<std::string, SeenQuota> kept;
   for (auto& [role, quota] : snapshot.quotas) {
-    if (role == kEverybody || (quota.guarantees.empty() && quota.limits.empty())) continue;
+    if (role == kEverybody || quota.empty()) continue;
     if (kept.size() < kQuotaConfigsMax) {
       kept[role] = std::move(quota);
     } else {

@@ -148,9 +148,30 @@ std::string quota_field(const char* field, const std::map<std::string, std::int6
   return amounts.empty() ? "" : std::string(", ") + field + ": \"" + separated(entries, ";") + "\"";
 }
 
+std::string quota_priority_fields(const SeenQuota& quota) {
+  std::string text = quota.lend ? ", lend: true" : "";
+  if (quota.priority) text += ", priority: " + std::to_string(*quota.priority);
+  if (quota.priority_max) text += ", priority_max: " + std::to_string(*quota.priority_max);
+  return text;
+}
+
+bool has_task_priorities(const ClusterSnapshot& snapshot) {
+  return std::ranges::any_of(snapshot.frameworks, [](const auto& one) {
+    return std::ranges::any_of(one.second.tasks,
+                               [](const SeenTask& task) { return task.priority.has_value(); });
+  });
+}
+
 std::string seen_policy_text(const ClusterSnapshot& snapshot) {
-  if (snapshot.weights.empty() && snapshot.quotas.empty()) return "";
+  const bool preempts = snapshot.preemption.value_or(false);
+  if (snapshot.weights.empty() && snapshot.quotas.empty() && !preempts) return "";
   std::string text = "\npolicy:\n";
+  if (preempts) {
+    text += "  preemption: true\n";
+    for (const auto& [name, value] : snapshot.preemption_settings) {
+      text.append("  ").append(name).append(": ").append(value) += '\n';
+    }
+  }
   if (!snapshot.weights.empty()) text += "  weights:\n";
   for (const auto& [role, weight] : snapshot.weights) {
     text += "    - {role: " + yaml_word(role) + ", weight: " + milli_text(weight) + "}\n";
@@ -158,7 +179,7 @@ std::string seen_policy_text(const ClusterSnapshot& snapshot) {
   if (!snapshot.quotas.empty()) text += "  quotas:\n";
   for (const auto& [role, quota] : snapshot.quotas) {
     text += "    - {role: " + yaml_word(role) + quota_field("guarantees", quota.guarantees) +
-            quota_field("limits", quota.limits) + "}\n";
+            quota_field("limits", quota.limits) + quota_priority_fields(quota) + "}\n";
   }
   return text;
 }
@@ -172,8 +193,9 @@ std::string seen_frameworks_text(const ClusterSnapshot& snapshot) {
   for (const auto& [key, framework] : snapshot.frameworks) {
     const std::string name = yaml_word(framework.name);
     text += "  - name: " + name + "\n    role: " + yaml_word(framework.role) + "\n";
-    // Only such frameworks use reservations. Kubernetes and Slurm make no offers at all.
-    bool on_demand = snapshot.system != SeenSystem::Mesos;
+    // Only such frameworks use reservations, lend and preempt. Kubernetes and Slurm make no offers
+    // at all.
+    bool on_demand = snapshot.system != SeenSystem::Mesos || snapshot.preemption.value_or(false);
     for (std::string_view role = framework.role; !role.empty(); role = parent(role)) {
       on_demand = on_demand || reserving.contains(role);
     }
@@ -211,7 +233,9 @@ ScenarioText snapshot_scenario(const ClusterSnapshot& snapshot, const ScenarioHe
     made.yaml +=
         "\n# The tasks, each with the agent on which it runs. Those without one wait.\n"
         "traces:\n  - {name: tasks, format: tasks, jobs: " +
-        yaml_word(head.task_file) + "}\n" + seen_frameworks_text(snapshot);
+        yaml_word(head.task_file) +
+        (has_task_priorities(snapshot) ? ", priorities: true}\n" : "}\n") +
+        seen_frameworks_text(snapshot);
   }
   if (made.classes > kSeenClassesMax || made.yaml.size() > kYamlBytesMax)
     made.within_limits = false;
@@ -220,7 +244,9 @@ ScenarioText snapshot_scenario(const ClusterSnapshot& snapshot, const ScenarioHe
 
 std::string snapshot_task_list(const ClusterSnapshot& snapshot) {
   if (snapshot.frameworks.empty()) return "";
-  std::string text = "name,framework,agent,cpus,mem,disk,cards,card_milli,models,tasks,duration\n";
+  std::string text = "name,framework,agent,cpus,mem,disk,cards,card_milli,models,tasks,duration";
+  const bool ranked = has_task_priorities(snapshot);
+  text += ranked ? ",priority\n" : "\n";
   for (const auto& [key, framework] : snapshot.frameworks) {
     for (const SeenTask& task : framework.tasks) {
       for (const std::string& field :
@@ -230,6 +256,7 @@ std::string snapshot_task_list(const ClusterSnapshot& snapshot) {
         text.append(field) += ',';
       }
       if (task.seconds_left) text += std::to_string(*task.seconds_left);
+      if (ranked) text += ',' + (task.priority ? std::to_string(*task.priority) : "");
       text += '\n';
     }
   }

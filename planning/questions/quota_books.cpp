@@ -1,15 +1,32 @@
 #include "planning/questions/quota_books.hpp"
 
+#include <algorithm>
+
 #include "engine/allocator/quota_check.hpp"
+#include "engine/resources/role.hpp"
 #include "model/components/unwrap.hpp"
 
 namespace meseta::cli::planning {
+
+std::vector<Text> lending_roles(const Scenario& scenario) {
+  std::vector<Text> roles;
+  for (const QuotaConfig& config : scenario.policy.quotas) {
+    if (!config.lend || unwrap(read_quota(config)).guarantee.empty()) continue;
+    const auto keeps = [role = config.role.view()](const FrameworkSpec& spec) {
+      return spec.count > 0 && !spec.on_demand &&
+             (spec.role == role || is_ancestor(role, spec.role));
+    };
+    if (std::ranges::none_of(scenario.frameworks, keeps)) roles.push_back(config.role);
+  }
+  return roles;
+}
 
 QuotaBooks::QuotaBooks(const ClusterState& state) : state_(state) {
   for (const QuotaConfig& config : state.scenario.policy.quotas) {
     quotas_.set(config.role, unwrap(read_quota(config)));
   }
   if (!any()) return;
+  quotas_.lend(lending_roles(state.scenario));
   for (const auto& tenant : state.tenants) roles_.push_back(quotas_.hold(Text(tenant.role)));
   for (std::uint32_t i = 0; i < state.agents.size(); ++i) {
     const ClusterState::Host& host = state.agents[i];
@@ -36,9 +53,9 @@ void QuotaBooks::count_reservations(std::uint32_t agent, bool there) {
 QuotaBooks::Allowance QuotaBooks::allowance(std::uint32_t tenant) const {
   if (!any()) return {};
   Allowance allowed{.by_limit = quotas_.room(roles_[tenant])};
-  const Quantities& owed = quotas_.owed();
+  const Quantities& owed = quotas_.headroom();
   const Quantities spare = pool_ - owed;
-  const Quantities own = quotas_.unsatisfied(roles_[tenant]);
+  const Quantities own = quotas_.own_headroom(roles_[tenant]);
   owed.for_each([&](const ResourceName& name, Quantity) {
     allowed.by_guarantees.set(name, spare.get(name) + own.get(name));
   });

@@ -1,7 +1,7 @@
 // QuotaBooks says how much the quotas let a role take, while agents and tasks come and go.
 //
 // The rules are those of the allocator: engine/allocator/quotas.hpp. Without quotas nothing is
-// counted.
+// counted. Lent guarantees can be taken, but no task is preempted.
 #pragma once
 
 #include <cstdint>
@@ -13,6 +13,9 @@
 #include "planning/questions/cluster_state.hpp"
 
 namespace meseta::cli::planning {
+
+// The roles with `lend` in which each framework has `offers: on_demand`.
+[[nodiscard]] std::vector<Text> lending_roles(const Scenario& scenario);
 
 class QuotaBooks {
  public:

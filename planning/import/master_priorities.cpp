@@ -1,0 +1,59 @@
+#include "planning/import/master_priorities.hpp"
+
+#include "engine/base/number_text.hpp"
+#include "engine/resources/text_cursor.hpp"
+
+namespace meseta::cli {
+
+std::optional<Priority> seen_priority(Json object, const std::string& key, const std::string& owner,
+                                      ClusterSnapshot& into) {
+  const auto value = json_at(object, key);
+  if (!value) return std::nullopt;
+  const auto number = integer_in(object, key);
+  if (number && kPriorityMin <= *number && *number <= kPriorityMax)
+    return static_cast<Priority>(*number);
+  into.fail(meseta::quoted(owner) + ": " + key + " is " + meseta::quoted(value_text(*value)) +
+            "; expected an integer from " + std::to_string(kPriorityMin) + " to " +
+            std::to_string(kPriorityMax));
+  return std::nullopt;
+}
+
+void read_preemption_flags(Json state, ClusterSnapshot& into) {
+  if (!json_at(state, "/flags/preemption")) return;
+  into.preemption = text_in(state, "/flags/preemption") == "true";
+  for (const std::string name : {"preemption_grace_max", "preemption_hold", "preemption_recovery",
+                                 "preemption_agents_max"}) {
+    const std::string value = text_in(state, "/flags/" + name);
+    if (value.empty()) continue;
+    if (value.find_first_not_of("0123456789") == std::string::npos) {
+      into.preemption_settings[name] = value;
+    } else if (const auto ns = parse_duration(value)) {
+      into.preemption_settings[name] = print_duration(*ns);
+    } else {
+      into.fail("the flag " + name + " is " + meseta::quoted(value) +
+                "; expected a number or a duration, as a master writes them");
+    }
+  }
+}
+
+void settle_preemption(ClusterSnapshot& snapshot) {
+  bool lends = false;
+  bool ranks = false;
+  for (auto& [role, quota] : snapshot.quotas) {
+    if (quota.lend && (quota.guarantees.empty() || !snapshot.preemption.value_or(true))) {
+      snapshot.lose("left out lend, which needs a guarantee and a master with --preemption", role);
+      quota.lend = false;
+    }
+    lends = lends || quota.lend;
+    ranks = ranks || quota.priority || quota.priority_max;
+  }
+  if (!snapshot.preemption && (lends || ranks)) {
+    snapshot.preemption = lends;
+    snapshot.lose(std::string("no source has the flags of the master, so policy.preemption is ") +
+                  (lends ? "on, as a role lends" : "off"));
+  }
+  if (!snapshot.preemption.value_or(false)) return;
+  snapshot.lose("left out grace periods and away limits; all frameworks have offers: on_demand");
+}
+
+}  // namespace meseta::cli
