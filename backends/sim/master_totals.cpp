@@ -25,7 +25,11 @@ void add(MasterStats& sum, const MasterStats& more) {
                            &MasterStats::agents_reregistered,
                            &MasterStats::agents_unreachable,
                            &MasterStats::frameworks_subscribed,
-                           &MasterStats::frameworks_removed}) {
+                           &MasterStats::frameworks_removed,
+                           &MasterStats::tasks_preempted,
+                           &MasterStats::tasks_preempted_for_loans,
+                           &MasterStats::lost_cpu_ms,
+                           &MasterStats::lost_gpu_ms}) {
     sum.*field += more.*field;
   }
 }

@@ -68,6 +68,14 @@ std::string comparison_text(std::span<const ComparedRun> runs) {
     rows.add("gpus used", [](Of run) { return percent_cell(run.utilization.gpus); });
     rows.add("free gpus fragmented", [](Of run) { return percent_cell(run.gpu.fragmentation); });
   }
+  if (first.preempts) {
+    rows.add("preemptions", [](Of run) { return with_separators(run.preemptions.tasks); });
+    rows.add("cpus used for lost work", [](Of run) { return percent_cell(run.preemptions.cpus); });
+    if (std::any_of(runs.begin(), runs.end(), uses_gpus)) {
+      rows.add("gpus used for lost work",
+               [](Of run) { return percent_cell(run.preemptions.gpus); });
+    }
+  }
   for (std::size_t i = 0; i < first.goals.size(); ++i) {
     rows.add(first.goals[i].expr, [&](Of run) {
       return (run.goals[i].met ? "met: " : "MISSED: ") + to_text(run.goals[i].value);

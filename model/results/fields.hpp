@@ -69,6 +69,18 @@ void visit_jobs(const JobSummary& jobs, V& v) {
 }
 
 template <class V>
+void visit_preemptions(const Preemptions& preemptions, V& v) {
+  v.measure("preemptions", Measure::count(preemptions.tasks), "");
+  v.measure("preemptions_for_loans", Measure::count(preemptions.for_loans), "");
+  v.open("lost_work", "");
+  v.measure("cpu_seconds", Measure::thousandths(preemptions.cpu_seconds_milli), "");
+  v.measure("gpu_seconds", Measure::thousandths(preemptions.gpu_seconds_milli), "");
+  v.measure("cpus", Measure::fraction(preemptions.cpus), "");
+  v.measure("gpus", Measure::fraction(preemptions.gpus), "");
+  v.close();
+}
+
+template <class V>
 void visit_framework(const FrameworkSummary& framework, V& v) {
   v.text("name", framework.name);
   v.text("role", framework.role);
@@ -79,6 +91,7 @@ void visit_framework(const FrameworkSummary& framework, V& v) {
   visit_outage(framework.outage, v);
   v.text("removed", framework.removed);
   visit_jobs(framework.jobs, v);
+  visit_preemptions(framework.preemptions, v);
 }
 
 template <class V>
@@ -136,6 +149,7 @@ void visit_summary(const Summary& summary, V& v) {
   v.measure("gpu_fragmentation", Measure::fraction(summary.gpu.fragmentation), "");
   visit_failover(summary.failover, v);
   visit_jobs(summary.jobs, v);
+  visit_preemptions(summary.preemptions, v);
 }
 
 // The only measure that is a list in the JSON.

@@ -163,10 +163,11 @@ tl::expected<Goal, GoalProblem> parse_scope(Tokens& tokens,
 bool known_of_parts(std::string_view path) {
   if (path == "tasks.running_max") return false;
   const auto begins = [path](std::string_view group) { return path.starts_with(group); };
-  constexpr std::array<std::string_view, 4> kGroups{"tasks.", "launch_latency.", "waiting.",
-                                                    "utilization."};
+  constexpr std::array<std::string_view, 5> kGroups{"tasks.", "launch_latency.", "waiting.",
+                                                    "utilization.", "preemptions"};
   return std::any_of(kGroups.begin(), kGroups.end(), begins) || path == "dominant_share" ||
-         path == "outage.instance_seconds";
+         path == "outage.instance_seconds" || path == "lost_work.cpu_seconds" ||
+         path == "lost_work.gpu_seconds";
 }
 
 }  // namespace

@@ -63,6 +63,18 @@ struct Outage {
   friend bool operator==(const Outage&, const Outage&) = default;
 };
 
+// The tasks that preemption has ended, and the work that they had done.
+struct Preemptions {
+  std::uint64_t tasks = 0;
+  std::uint64_t for_loans = 0;  // A part of these.
+  std::int64_t cpu_seconds_milli = 0;
+  std::int64_t gpu_seconds_milli = 0;
+  Fraction cpus;  // Of the whole cluster and the whole run, like Utilization.
+  Fraction gpus;
+
+  friend bool operator==(const Preemptions&, const Preemptions&) = default;
+};
+
 struct FrameworkSummary {
   std::string name;
   std::string role;
@@ -73,6 +85,7 @@ struct FrameworkSummary {
   Outage outage;
   std::string removed;  // Why the master removed or refused the framework. Empty: it did not.
   JobSummary jobs;
+  Preemptions preemptions = {};
 
   friend bool operator==(const FrameworkSummary&, const FrameworkSummary&) = default;
 };
@@ -132,6 +145,8 @@ struct Summary {
   std::vector<std::string> warnings;  // What makes the figures misleading.
   std::vector<ServiceSummary> services;
   JobSummary jobs;
+  bool preempts = false;  // The scenario has `policy.preemption`.
+  Preemptions preemptions = {};
 
   friend bool operator==(const Summary&, const Summary&) = default;
 };

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <span>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -91,6 +92,22 @@ void add_job_rows(const JobSummary& jobs, Rows& rows) {
                                       tenths(slowdown.max)});
 }
 
+std::string work_text(std::int64_t seconds_milli) {
+  const bool small = seconds_milli < 100'000;
+  return meseta::to_text(Measure::thousandths(small ? seconds_milli : seconds_milli / 1000 * 1000));
+}
+
+void add_preemption_rows(const Preemptions& all, Rows& rows) {
+  rows.push_back({"preemptions", counts({{"tasks", all.tasks}, {"for loans", all.for_loans}})});
+  if (all.tasks == 0) return;
+  rows.push_back({"lost work", "cpus " + to_text(all.cpus) + " (" +
+                                   work_text(all.cpu_seconds_milli) +
+                                   " CPU seconds), counted as used"});
+  if (all.gpu_seconds_milli == 0) return;
+  rows.push_back({"", "gpus " + to_text(all.gpus) + " (" + work_text(all.gpu_seconds_milli) +
+                          " card seconds)"});
+}
+
 std::string totals(const Summary& summary) {
   const TaskCounts& tasks = summary.tasks;
   const OfferCounts& offers = summary.offers;
@@ -115,6 +132,7 @@ std::string totals(const Summary& summary) {
   rows.push_back({"used", "cpus " + to_text(summary.utilization.cpus) + "  mem " +
                               to_text(summary.utilization.mem) + "  gpus " +
                               to_text(summary.utilization.gpus)});
+  if (summary.preempts) add_preemption_rows(summary.preemptions, rows);
   if (summary.outage.instances > 0) rows.push_back({"outages", outage_text(summary.outage)});
   if (summary.calls != CallCounts{}) {
     rows.push_back(
@@ -163,6 +181,14 @@ std::string frameworks(const Summary& summary, std::size_t rows_max) {
   const std::size_t left = summary.frameworks_detail.size() - shown;
   if (left > 0) text += "  and " + with_separators(left) + " more\n";
   return text + "\n";
+}
+
+std::string victims_table(const Summary& summary, std::size_t rows_max) {
+  if (summary.preemptions.tasks == 0) return {};
+  Rows rows = victim_rows(summary);
+  const std::size_t left = rows.size() - 1 - std::min(rows.size() - 1, rows_max);
+  rows.resize(rows.size() - left);
+  return table(rows, 1, 2) + (left > 0 ? "  and " + with_separators(left) + " more\n\n" : "\n");
 }
 
 std::string services_table(const Summary& summary) {
@@ -231,10 +257,32 @@ std::string violations(const Summary& summary) {
 
 }  // namespace
 
+Rows victim_rows(const Summary& summary) {
+  std::vector<const FrameworkSummary*> hit;
+  for (const FrameworkSummary& one : summary.frameworks_detail) {
+    if (one.preemptions.tasks > 0) hit.push_back(&one);
+  }
+  const auto loss = [](const FrameworkSummary* of) {
+    return std::tie(of->preemptions.gpu_seconds_milli, of->preemptions.cpu_seconds_milli);
+  };
+  std::stable_sort(hit.begin(), hit.end(), [&](auto* a, auto* b) { return loss(a) > loss(b); });
+  Rows rows{{"framework", "preemptions", "for loans", "lost CPU seconds", "lost card seconds"}};
+  for (const FrameworkSummary* const one : hit) {
+    const Preemptions& of = one->preemptions;
+    rows.push_back({one->name, with_separators(of.tasks), with_separators(of.for_loans),
+                    work_text(of.cpu_seconds_milli), work_text(of.gpu_seconds_milli)});
+  }
+  if (summary.preemptions.gpu_seconds_milli == 0) {
+    for (auto& row : rows) row.pop_back();
+  }
+  return rows;
+}
+
 std::string summary_text(const Summary& summary, const TextOptions& options) {
   std::string text = heading(summary) + totals(summary);
   if (!options.chart.empty()) text += std::string(options.chart) + "\n";
   text += frameworks(summary, options.frameworks_max);
+  text += victims_table(summary, options.frameworks_max);
   text += services_table(summary);
   text += waits(summary, options.waits_max);
   text += notes(summary, options.frameworks_max);

@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "model/results/summary.hpp"
 
@@ -16,5 +17,8 @@ struct TextOptions {
 };
 
 std::string summary_text(const Summary& summary, const TextOptions& options);
+
+// The frameworks that had victims, those that lost most first. The first row names the columns.
+std::vector<std::vector<std::string>> victim_rows(const Summary& summary);
 
 }  // namespace meseta

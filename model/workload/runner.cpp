@@ -203,7 +203,9 @@ void Runner::place_copies(std::span<const Offer> offers, Calls& calls) {
 
 void Runner::launch(std::uint32_t task, const Offer& offer, Placer::Place place, Accept& into) {
   Task& launched = tasks_[task];
-  if (reasons_.failed_since(launched.demand, launched.since)) tell_wait(task, true);
+  // A task that waits for victims sees no offer until they have ended.
+  const bool late = waits_ != nullptr && now_ - launched.since > seconds(1);
+  if (late || reasons_.failed_since(launched.demand, launched.since)) tell_wait(task, true);
   unlink(task);
   launched.phase = Phase::Launched;
   launched.agent = offer.agent.word();

@@ -73,6 +73,19 @@ std::vector<PageChart> policy_charts(Runs runs) {
   return charts;
 }
 
+void add_preemption_columns(Runs runs, FigurePage::Table& table) {
+  auto row = table.rows.begin();
+  row->insert(row->end(), {"Preemptions", "Lost work, CPUs", "Lost work, GPUs"});
+  for (const ComparedRun& run : runs) {
+    const Preemptions& of = run.summary.preemptions;
+    ++row;
+    row->insert(row->end(), {with_separators(of.tasks), to_text(Measure::fraction(of.cpus)),
+                             to_text(Measure::fraction(of.gpus))});
+  }
+  if (any_uses_gpus(runs)) return;
+  for (std::vector<std::string>& cells : table.rows) cells.pop_back();
+}
+
 FigurePage::Table policies_table(Runs runs) {
   FigurePage::Table table{.title = "Policies",
                           .rows = {{"Policy", "Duration", "Finished", "Wait, mean", "Wait, p99",
@@ -90,6 +103,7 @@ FigurePage::Table policies_table(Runs runs) {
   if (!any_uses_gpus(runs)) {
     for (std::vector<std::string>& row : table.rows) row.resize(row.size() - 2);
   }
+  if (runs.front().summary.preempts) add_preemption_columns(runs, table);
   return table;
 }
 

@@ -84,6 +84,10 @@ std::string jobs_csv_line(const TaskRecord& task, const RunLayout& layout) {
   if (task.agent != TaskRecord::kNoAgent) {
     metadata.append(";agent=").append(layout.agents[task.agent].name);
   }
+  if (task.preemption) {
+    metadata.append(";preempted_for=").append(task.preemption->role.view());
+    metadata.append(";cause=").append(task.cause_name());
+  }
   line.append(csv_field(metadata)) += '\n';
   return line;
 }

@@ -152,8 +152,8 @@ void RunRecorder::start(std::uint32_t agent, FrameworkId framework, const Text& 
 }
 
 void RunRecorder::conclude(std::uint32_t agent, FrameworkId framework, const Text& task,
-                           TaskState state) {
-  ledger_.conclude(key_of(agent, framework, task), record_state(state));
+                           TaskState state, const Ref<PreemptionCause>& cause) {
+  ledger_.conclude(key_of(agent, framework, task), record_state(state), cause);
 }
 
 void RunRecorder::release(std::uint32_t agent, FrameworkId framework, const Text& task, Time now) {

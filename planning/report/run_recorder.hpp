@@ -56,7 +56,8 @@ class RunRecorder {
   // What agents do: see TaskLedger.
   void place(std::uint32_t agent, FrameworkId framework, const TaskInfo& task, Time now);
   void start(std::uint32_t agent, FrameworkId framework, const Text& task, Time at);
-  void conclude(std::uint32_t agent, FrameworkId framework, const Text& task, TaskState state);
+  void conclude(std::uint32_t agent, FrameworkId framework, const Text& task, TaskState state,
+                const Ref<PreemptionCause>& cause);
   void release(std::uint32_t agent, FrameworkId framework, const Text& task, Time now);
 
   // Nothing that happens after this time counts as later than it.

@@ -1,11 +1,13 @@
 #include "planning/report/summary_figures.hpp"
 
 #include <algorithm>
+#include <cctype>
 #include <span>
 #include <string_view>
 #include <utility>
 
 #include "model/results/fields.hpp"
+#include "model/results/summary_text.hpp"
 
 namespace meseta::cli {
 
@@ -69,6 +71,19 @@ FigurePage::Table service_figures_table(const Summary& summary) {
   return table;
 }
 
+FigurePage::Table preemptions_table(const Summary& summary) {
+  FigurePage::Table table{.title = "Preemptions", .rows = victim_rows(summary)};
+  for (std::string& name : table.rows.front()) name[0] = static_cast<char>(std::toupper(name[0]));
+  table.rows.resize(std::min(table.rows.size(), 1 + kFrameworkRowsMax));
+  return table;
+}
+
+FigurePage::Headline preemptions_headline(const Preemptions& all) {
+  std::string note = "lost work: " + fraction_cell(all.cpus) + " of the CPUs";
+  if (all.gpu_seconds_milli > 0) note += ", " + fraction_cell(all.gpus) + " of the GPUs";
+  return {"Preemptions", with_separators(all.tasks), note};
+}
+
 std::string tasks_note(const TaskCounts& tasks) {
   std::string note;
   for (const auto& [count, state] : {std::pair{tasks.finished, " finished"},
@@ -107,6 +122,7 @@ std::vector<FigurePage::Headline> summary_headlines(const Summary& summary) {
     headlines.push_back({"GPUs used", fraction_cell(summary.utilization.gpus),
                          fraction_cell(summary.gpu.fragmentation) + " of the rest is fragmented"});
   }
+  if (summary.preempts) headlines.push_back(preemptions_headline(summary.preemptions));
   if (summary.jobs.waiting.count > 0) {
     headlines.push_back(spread_headline("Wait of jobs", summary.jobs.waiting));
   } else if (summary.waiting.count > 0) {
@@ -125,6 +141,7 @@ std::vector<FigurePage::Headline> summary_headlines(const Summary& summary) {
 std::vector<FigurePage::Table> summary_tables(const Summary& summary) {
   std::vector<FigurePage::Table> tables{frameworks_table(summary)};
   if (!summary.services.empty()) tables.push_back(service_figures_table(summary));
+  if (summary.preemptions.tasks > 0) tables.push_back(preemptions_table(summary));
   FigureRows figures;
   visit_summary(summary, figures);
   tables.push_back({.title = "All figures", .rows = std::move(figures.rows)});

@@ -70,8 +70,12 @@ void TaskLedger::start(const Key& key, Duration at) {
   task->started = at;
 }
 
-void TaskLedger::conclude(const Key& key, TaskRecord::State state) {
-  if (TaskRecord* const task = find(key)) task->state = state;
+void TaskLedger::conclude(const Key& key, TaskRecord::State state,
+                          const Ref<PreemptionCause>& cause) {
+  TaskRecord* const task = find(key);
+  if (task == nullptr) return;
+  task->state = cause ? TaskRecord::State::Preempted : state;
+  task->preemption = cause;
 }
 
 void TaskLedger::release(const Key& key, Duration now) {

@@ -45,7 +45,8 @@ class TaskLedger {
   // With keys that have an agent. A task that is released without a conclusion is lost.
   void place(const Key& key, const TaskInfo& task, Duration now);
   void start(const Key& key, Duration at);  // The time may be in the future.
-  void conclude(const Key& key, TaskRecord::State state);
+  // With a cause, the task is preempted.
+  void conclude(const Key& key, TaskRecord::State state, const Ref<PreemptionCause>& cause);
   void release(const Key& key, Duration now);
 
   // Null: unknown or ended.

@@ -8,6 +8,7 @@
 
 #include "engine/base/text.hpp"
 #include "engine/base/time.hpp"
+#include "engine/event/preemption.hpp"
 #include "model/results/usage.hpp"
 #include "planning/report/cpu_slots.hpp"
 
@@ -26,10 +27,11 @@ struct TaskRecord {
     Lost,       // With its agent, or on the way there.
     Error,      // The master refused it.
     Withdrawn,  // By its framework, before a launch.
+    Preempted,
   };
-  static constexpr std::array<std::string_view, 9> kStateNames{"pending",  "starting", "running",
-                                                               "finished", "failed",   "killed",
-                                                               "lost",     "error",    "withdrawn"};
+  static constexpr std::array<std::string_view, 10> kStateNames{
+      "pending", "starting", "running", "finished",  "failed",
+      "killed",  "lost",     "error",   "withdrawn", "preempted"};
 
   Text name;
   Text role;                 // Empty: that of its framework.
@@ -42,7 +44,11 @@ struct TaskRecord {
   std::optional<Duration> started;
   Duration ended;  // Or the end of the run.
   CpuSpans cpus;
+  Ref<PreemptionCause> preemption;  // Null unless it was preempted.
 
+  [[nodiscard]] std::string_view cause_name() const {
+    return preemption->loan ? "loan" : "priority";
+  }
   [[nodiscard]] std::string_view state_name() const {
     return kStateNames.at(static_cast<std::size_t>(state));
   }

@@ -16,6 +16,16 @@ constexpr std::uint64_t kClusterProcess = 1;
 constexpr std::uint64_t kFirstAgentProcess = 2;
 constexpr unsigned kMicrosecondDecimals = 3;
 
+void write_preemption_args(const TaskRecord& task, Duration ran, JsonWriter& json) {
+  json.key("preempted_for").text(task.preemption->role.view());
+  json.key("cause").text(task.cause_name());
+  for (const auto& [key, name] :
+       {std::pair{"lost_cpu_seconds", Usage::Cpus}, {"lost_gpu_seconds", Usage::Gpus}}) {
+    json.key(key).fixed(
+        static_cast<std::int64_t>(Int128{task.amounts[name]} * ran.ns / seconds(1).ns), 3);
+  }
+}
+
 }  // namespace
 
 template <class More>
@@ -75,6 +85,7 @@ void TraceEvents::add_task(const TaskRecord& task) {
     json.key("state").text(task.state_name());
     json.key("resources").text(amounts_text(task.amounts));
     json.key("waited_seconds").fixed((started - task.submitted).ns, 9);
+    if (task.preemption) write_preemption_args(task, task.ended - started, json);
     json.close();
   });
 }

@@ -25,6 +25,13 @@ TaskCounts between(const TaskCounts& first, const TaskCounts& last) {
   return tasks;
 }
 
+Preemptions between(const Preemptions& first, const Preemptions& last) {
+  return {.tasks = last.tasks - first.tasks,
+          .for_loans = last.for_loans - first.for_loans,
+          .cpu_seconds_milli = last.cpu_seconds_milli - first.cpu_seconds_milli,
+          .gpu_seconds_milli = last.gpu_seconds_milli - first.gpu_seconds_milli};
+}
+
 }  // namespace
 
 GoalParts::GoalParts(std::span<const Goal> goals, std::span<const std::string> frameworks) {
@@ -87,13 +94,15 @@ Summary GoalParts::summary_of(Part& part) {
       .instances = last.instances,
       .seconds_milli = static_cast<std::int64_t>((last.missing - first.missing) / 1'000'000)};
   Summary summary;
+  summary.preemptions = between(first.preemptions, last.preemptions);
   if (part.framework) {
     summary.frameworks_detail = {{.name = part.goal.framework,
                                   .dominant_share = use(Usage::Cpus),
                                   .tasks = between(first.tasks, last.tasks),
                                   .launch_latency = part.launch.spread(),
                                   .waiting = part.waiting.spread(),
-                                  .outage = outage}};
+                                  .outage = outage,
+                                  .preemptions = summary.preemptions}};
     return summary;
   }
   summary.tasks = between(first.tasks, last.tasks);

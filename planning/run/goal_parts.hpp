@@ -35,6 +35,7 @@ class GoalParts {
     Usage::Integrals capacity{};
     Int128 missing = 0;  // Of the instances of services, in nanoseconds.
     std::uint64_t instances = 0;
+    Preemptions preemptions = {};
   };
   using Count = std::function<Totals(std::optional<std::uint32_t> framework)>;
 

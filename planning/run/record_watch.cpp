@@ -6,11 +6,12 @@
 namespace meseta::cli {
 
 RecordWatch::RecordWatch(RunRecorder& recorder, const World& world, const Census& census,
-                         const CardBook* cards)
+                         const CardBook* cards, const VictimWatch* victims)
     : recorder_(recorder),
       world_(world),
       census_(census),
       cards_(cards),
+      victims_(victims),
       masters_(world.cast().count(Boot::Role::Master)),
       agents_up_(world.agents_up()),
       counted_(world.start()) {
@@ -53,7 +54,9 @@ void RecordWatch::launched(const Run& run, Time now) {
 }
 
 void RecordWatch::ended(const Run& run, TaskState state, Time /*now*/) {
-  recorder_.conclude(agent_of(run), run.framework, run.task.name, state);
+  Ref<PreemptionCause> cause;
+  if (victims_ != nullptr) cause = victims_->cause_of({run.framework, run.task.name}, state);
+  recorder_.conclude(agent_of(run), run.framework, run.task.name, state, cause);
 }
 
 void RecordWatch::gone(const Run& run, Time now) {

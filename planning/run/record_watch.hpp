@@ -9,14 +9,16 @@
 #include "backends/sim/world.hpp"
 #include "model/results/card_book.hpp"
 #include "planning/report/run_recorder.hpp"
+#include "planning/run/victim_watch.hpp"
 
 namespace meseta::cli {
 
 class RecordWatch final : public Checker {
  public:
-  // At the start of the run. All must outlive this. `cards` is null if the cluster has none.
+  // At the start of the run. All must outlive this. `cards` is null if the cluster has none,
+  // `victims` without preemption.
   RecordWatch(RunRecorder& recorder, const World& world, const Census& census,
-              const CardBook* cards);
+              const CardBook* cards, const VictimWatch* victims);
 
   // After each event.
   void see(const Handled& what, std::span<const Want> wants);
@@ -33,6 +35,7 @@ class RecordWatch final : public Checker {
   const World& world_;
   const Census& census_;
   const CardBook* cards_;
+  const VictimWatch* victims_;
   std::uint32_t masters_;
   std::uint32_t agents_up_;
   Time counted_;

@@ -42,11 +42,16 @@ Simulation::Simulation(const Scenario& scenario, const Options& options, Progres
       goals_(options.goals.size()),
       tally_(framework_count(scenario)),
       cards_(card_watch(scenario)),
+      victims_(scenario.policy.preemption.enabled ? std::make_unique<VictimWatch>(tally_)
+                                                  : nullptr),
       world_(scenario, tally_, this->options(progress, options.checker)),
       withheld_(world_, tally_) {
   if (cards_) cards_->use_clock_of(world_);
   const bool withholds = !scenario.policy.quotas.empty() || !scenario.policy.max_offer.empty();
   if (withholds) world_.add_checker(withheld_);
+  if (!victims_) return;
+  world_.add_checker(*victims_);
+  tally_.consult(*victims_);
 }
 
 Simulation::~Simulation() = default;
@@ -57,7 +62,7 @@ void Simulation::run() {
   if (recorder_ != nullptr) {
     tally_.tell(*recorder_);
     record_ = std::make_unique<RecordWatch>(*recorder_, world_, tally_,
-                                            cards_ ? &cards_->book() : nullptr);
+                                            cards_ ? &cards_->book() : nullptr, victims_.get());
     world_.add_checker(*record_);
   }
   outages_.emplace(scenario_, tally_, world_.start());
@@ -83,6 +88,7 @@ GoalParts::Totals Simulation::totals(std::optional<std::uint32_t> framework) con
   const Time now = world_.end();
   const std::int64_t past = (now - world_.start()).ns;
   GoalParts::Totals totals;
+  if (victims_) totals.preemptions = victims_->counted(framework);
   if (framework) {
     const FrameworkId id = world_.framework_id(*framework);
     totals.tasks = task_counts(tally_.of(*framework));
@@ -114,7 +120,7 @@ World::Options Simulation::options(Progress& progress, Checker* checker) {
   // An observer costs a call for each event, so there is one only if necessary.
   options.observer = observer_;
   if (cards_) options.observer = observer_ == nullptr ? cards_.get() : static_cast<Observer*>(this);
-  if (recorder_ != nullptr) options.observer = this;
+  if (recorder_ != nullptr || victims_) options.observer = this;
   options.failover = [this](bool begins) {
     if (begins) {
       failing_over_.emplace();
@@ -130,6 +136,7 @@ World::Options Simulation::options(Progress& progress, Checker* checker) {
 
 void Simulation::handled(const Handled& what, std::span<const Want> wants) {
   if (cards_) cards_->handled(what, wants);
+  if (victims_) victims_->see(what.event, world_.now());
   if (observer_ != nullptr) observer_->handled(what, wants);
   if (!record_) return;
   record_->see(what, wants);
@@ -181,6 +188,7 @@ void Simulation::fill_more(Summary& summary) const {
   }
   const std::string warning = cost_warning(scenario_, summary, world_.master_load());
   if (!warning.empty()) summary.warnings.push_back(warning);
+  if (victims_) victims_->fill(summary, world_.usage().total());
   if (cards_) summary.gpu = cards_->use(world_.now());
   const Failover& failover = world_.failover();
   if (failover.began < failover.ended && failover.ended < kTimeMax) {

@@ -16,6 +16,7 @@
 #include "planning/run/service_watch.hpp"
 #include "planning/run/stopwatch.hpp"
 #include "planning/run/tally.hpp"
+#include "planning/run/victim_watch.hpp"
 #include "planning/run/withheld_watch.hpp"
 
 namespace meseta::cli {
@@ -61,7 +62,8 @@ class Simulation final : private Observer {
   GoalParts parts_;  // Of the goals.
   std::size_t goals_;
   Tally tally_;
-  std::unique_ptr<CardWatch> cards_;  // Null: the cluster has no GPU cards.
+  std::unique_ptr<CardWatch> cards_;      // Null: the cluster has no GPU cards.
+  std::unique_ptr<VictimWatch> victims_;  // Null without preemption.
   std::optional<Stopwatch> failing_over_;
   Duration failover_wall_;  // The real time that the last failover took.
   World world_;

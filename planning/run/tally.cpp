@@ -6,6 +6,7 @@
 
 #include "engine/base/int128.hpp"
 #include "planning/report/run_recorder.hpp"
+#include "planning/run/victim_watch.hpp"
 
 namespace meseta::cli {
 
@@ -75,6 +76,7 @@ void Tally::withhold(std::uint32_t framework, std::uint32_t demand, std::optiona
 // A task that no agent can ever run does not wait for the allocator.
 std::string Tally::reason(const Wait& wait) const {
   if (wait.main) return std::string(to_string(*wait.main));
+  if (victims_ != nullptr && victims_->explains(wait)) return "victims";
   std::string seen = main_reason(wait.obstacles);
   const auto withheld = withheld_.find({wait.framework, wait.demand});
   const bool hopeless =

@@ -28,6 +28,7 @@ inline constexpr const char* kRefusedLate = "Framework has been removed";
 inline constexpr const char* kTimedOut = "it was disconnected for longer than its failover_timeout";
 
 class RunRecorder;
+class VictimWatch;
 
 class Tally final : public Census {
  public:
@@ -58,6 +59,9 @@ class Tally final : public Census {
     recorder_ = &recorder;
     follow_tasks();
   }
+
+  // Also asks the watch why tasks waited. It must outlive this.
+  void consult(const VictimWatch& victims) { victims_ = &victims; }
 
   // Says why the allocator offers too little for a demand at present. None: it withholds nothing.
   void withhold(std::uint32_t framework, std::uint32_t demand, std::optional<Obstacle> why);
@@ -93,6 +97,7 @@ class Tally final : public Census {
 
   GoalParts* parts_ = nullptr;
   RunRecorder* recorder_ = nullptr;
+  const VictimWatch* victims_ = nullptr;
   std::function<Duration()> clock_;
   Times times_;
   std::vector<Times> times_of_;

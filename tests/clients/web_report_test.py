@@ -75,6 +75,12 @@ class Reports(BrowserCase):
     def assert_near(self, text, value):
         self.assertAlmostEqual(amount(text)[0], value, delta=0.006 * value + 1e-6, msg=text)
 
+    def test_preemptions_have_a_headline_and_a_table(self) -> None:
+        summary = self.run_and_show(Path("scenarios/lending.yaml").read_text(encoding="utf-8")).summary
+        count, work = summary["preemptions"], summary["lost_work"]
+        self.assertRegex(self.text("#headlines"), rf"(?i)Preemptions\s*{count}\s*lost work: {100 * work['cpus']:.1f} % of the CPUs")
+        self.assertRegex(self.text("#preemptions"), rf"etl\s*{count}\s*{count}\s*{int(work['cpu_seconds']):,}")
+
     def test_headlines_goals_and_tables_are_those_of_the_summary(self):
         self.show(self.busy.page)
         summary = self.busy.summary

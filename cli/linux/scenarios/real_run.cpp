@@ -1,6 +1,7 @@
 #include "cli/linux/scenarios/real_run.hpp"
 
 #include <csignal>
+#include <map>
 #include <optional>
 #include <utility>
 
@@ -12,6 +13,7 @@
 #include "planning/report/run_recorder.hpp"
 #include "planning/run/crash_report.hpp"
 #include "planning/run/stopwatch.hpp"
+#include "planning/run/victim_watch.hpp"
 
 namespace meseta::cli {
 
@@ -35,18 +37,68 @@ class BlockedSignals {
   sigset_t before_{};
 };
 
+// Tells a VictimWatch from the events of agents what a simulated launcher tells it directly.
+class RealVictims {
+ public:
+  explicit RealVictims(const Census& census) : watch_(census) {}
+
+  [[nodiscard]] const VictimWatch& watch() const { return watch_; }
+
+  void handled(const Handled& what, std::span<const Want> wants) {
+    watch_.see(what.event, what.now);
+    if (what.event.body.is<TaskStarted>()) {
+      const auto& started = what.event.as<TaskStarted>();
+      const auto task = tasks_.find({started.framework, started.task});
+      if (task != tasks_.end()) task->second.started = what.now;
+    } else if (what.event.body.is<TaskEnded>()) {
+      end(what.event.as<TaskEnded>(), what.now);
+    }
+    for (const Want& want : wants) {
+      if (want.verb != Want::Verb::Launch) continue;
+      const RunTask& run = want.body.as<RunTask>();
+      tasks_[{run.framework, run.task->name}] = {run.task};
+      watch_.launched({.framework = run.framework, .task = *run.task}, what.now);
+    }
+  }
+
+ private:
+  struct Task {
+    Ref<TaskInfo> info;
+    Time started = kTimeMax;
+  };
+
+  void end(const TaskEnded& ended, Time now) {
+    const auto task = tasks_.extract({ended.framework, ended.task});
+    if (!task) return;
+    const LaunchWatch::Run run{.framework = ended.framework,
+                               .task = *task.mapped().info,
+                               .started = task.mapped().started};
+    watch_.ended(run, ended.state, now);
+    watch_.gone(run, now);
+  }
+
+  VictimWatch watch_;
+  std::map<TaskId, Task> tasks_;
+};
+
 // Passes the events on to the histories and the recorder. Agents show in theirs what tasks do.
 class RealWatch final : public Observer {
  public:
-  RealWatch(RunHistories& histories, RunRecorder* recorder, const Census& census)
-      : histories_(histories), recorder_(recorder), census_(census) {}
+  RealWatch(RunHistories& histories, RunRecorder* recorder, const Census& census,
+            RealVictims* victims)
+      : histories_(histories), recorder_(recorder), census_(census), victims_(victims) {}
 
   // Before the first event.
   void watch(RealWorld& world) { world_ = &world; }
 
   void handled(const Handled& what, std::span<const Want> wants) override {
     histories_.handled(what, wants);
-    if (recorder_ == nullptr) return;
+    if (recorder_ != nullptr) tell_recorder(what, wants);
+    if (victims_ != nullptr) victims_->handled(what, wants);
+  }
+
+ private:
+  void tell_recorder(const Handled& what, std::span<const Want> wants) {
     if (!std::exchange(begun_, true)) {
       recorder_->begin({.census = &census_, .cast = &world_->cast(), .start = world_->begin()});
       recorder_->set(Recording::AgentsUp, world_->begin(), world_->cast().count(Boot::Role::Agent));
@@ -59,14 +111,17 @@ class RealWatch final : public Observer {
     if (recorder_->failed()) world_->stop();
   }
 
- private:
   void record(std::uint32_t agent, const Handled& what, std::span<const Want> wants) {
     if (what.event.body.is<TaskStarted>()) {
       const auto& started = what.event.as<TaskStarted>();
       recorder_->start(agent, started.framework, started.task, what.now);
     } else if (what.event.body.is<TaskEnded>()) {
       const auto& ended = what.event.as<TaskEnded>();
-      recorder_->conclude(agent, ended.framework, ended.task, ended.state);
+      Ref<PreemptionCause> cause;
+      if (victims_ != nullptr) {
+        cause = victims_->watch().cause_of({ended.framework, ended.task}, ended.state);
+      }
+      recorder_->conclude(agent, ended.framework, ended.task, ended.state, cause);
       recorder_->release(agent, ended.framework, ended.task, what.now);
     }
     for (const Want& want : wants) {
@@ -79,6 +134,7 @@ class RealWatch final : public Observer {
   RunHistories& histories_;
   RunRecorder* recorder_;
   const Census& census_;
+  RealVictims* victims_;  // Null without preemption.
   RealWorld* world_ = nullptr;
   bool begun_ = false;
   Lookup<NodeId, std::uint32_t> agents_;
@@ -112,8 +168,10 @@ Result<RunOutcome> run_for_real(const RunPlan& plan, const RunOptions& options,
   TRY(work);
   Tally tally(framework_count(plan.scenario));
   if (options.recorder != nullptr) tally.tell(*options.recorder);
-  RealWatch real_watch(histories, options.recorder, tally);
-  const bool watched = histories.any() || options.recorder != nullptr;
+  std::optional<RealVictims> victims;
+  if (plan.scenario.policy.preemption.enabled) tally.consult(victims.emplace(tally).watch());
+  RealWatch real_watch(histories, options.recorder, tally, victims ? &*victims : nullptr);
+  const bool watched = histories.any() || options.recorder != nullptr || victims;
   std::optional<Time> begin;
   const auto show = [&](Time now, std::uint64_t events) {
     if (!begin) begin = now;
@@ -139,6 +197,7 @@ Result<RunOutcome> run_for_real(const RunPlan& plan, const RunOptions& options,
   (*world)->run();
   TRY(finish_histories(histories, options, dispatcher));
   RunOutcome outcome = outcome_of_world(**world, plan.scenario, tally);
+  if (victims) victims->watch().fill(outcome.summary, (*world)->usage().total());
   if (options.recorder != nullptr) options.recorder->finish((*world)->end());
   outcome.summary.wall = watch.elapsed();
   return outcome;

@@ -9,7 +9,8 @@ import {hasDygraphs} from './line_chart.js';
 import {TimeAxis} from './time_axis.js';
 import {waitReasons, waitingTimes} from './waiting.js';
 
-const TABLE_IDS = {Frameworks: 'frameworks', Services: 'services', All: 'figures'};  // By the first word of the title.
+// By the first word of the title.
+const TABLE_IDS = {Frameworks: 'frameworks', Services: 'services', Preemptions: 'preemptions', All: 'figures'};
 
 export const NO_DYGRAPHS = 'This page has no line charts over time, as Meseta was built without dygraphs (package libjs-dygraphs).';
 export const GESTURES = 'Drag to zoom all charts, Shift-drag to move, double-click to see all. ' +

@@ -21,6 +21,7 @@ const MEANINGS = new Map([
   ['not-offered', 'Most agents were not offered while the task waited.'],
   ['held-back', 'There was room, but the framework did not launch the task.'],
   ['quota-limit', 'The role may not use more.'],
+  ['victims', 'Tasks that were preempted for it had their grace period.'],
   ['quota-guarantee', 'Enough is free, but kept for the guarantees of other roles.'],
   ['max-offer', 'The task is larger than the largest offer.'],
   ['too-large', 'No agent is large enough, or the job does not fit into the cluster.'],
