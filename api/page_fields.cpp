@@ -141,6 +141,13 @@ JsonFields status_fields(const Text& known) {
   return fields;
 }
 
+Text with_preemption(const Text& known, const PreemptionCause& cause) {
+  wire::TaskStatus more;
+  more.set_reason(wire::TaskStatus::REASON_CONTAINER_PREEMPTED);
+  more.set_message(cause.message().str());
+  return Text(known.str() + more.SerializePartialAsString());
+}
+
 JsonFields executor_fields(const ExecutorInfo& executor) {
   using Executor = wire::ExecutorInfo;
   const auto info = read_fields<Executor>(

@@ -28,6 +28,8 @@ using JsonFields = std::vector<JsonField>;
 
 // `labels` and `container_status`. `known`: see StatusDetails.
 [[nodiscard]] JsonFields status_fields(const Text& known);
+// `known` with the reason and the message of a preemption.
+[[nodiscard]] Text with_preemption(const Text& known, const PreemptionCause& cause);
 
 // Always the `name`, `type` and `command`, and `labels`. The command is without its environment and
 // its URIs, which can have secrets.

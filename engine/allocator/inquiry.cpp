@@ -121,8 +121,7 @@ void Allocator::Inquiry::add_others(ClientSlot client, AgentSlot slot, ObstacleD
     if (somebody_else(client, slot)) found.kind = OfferObstacle::RandomOrder;
     return;
   }
-  const ClientSlot other = first(slot);
-  CHECK(other != kNoSlot);
+  const ClientSlot other = most_urgent(first(slot), slot);
   if (other == client) return;
   found.kind = OfferObstacle::OthersFirst;
   found.first = state_.frameworks[state_.clients[other].framework].id;

@@ -36,6 +36,7 @@ class AllocatorBooks::Inquiry {
   struct Found {
     ObstacleDetails obstacle;
     Resources offer;
+    Priority priority = 0;  // Of the shape that it is for.
   };
 
   // inquiry.cpp
@@ -78,6 +79,7 @@ class AllocatorBooks::Inquiry {
   void order_as_in_a_run();
   void switch_blocked();
   ClientSlot first(AgentSlot agent);
+  ClientSlot most_urgent(ClientSlot first, AgentSlot agent);
   bool somebody_else(ClientSlot client, AgentSlot agent);
 
   State& state_;

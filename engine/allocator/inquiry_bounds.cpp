@@ -31,12 +31,12 @@ RoleAmount Allocator::Inquiry::limit_of(const Text& role, const ResourceName& na
   return least;
 }
 
-// The first role by name with an unsatisfied own guarantee, other than this role and those above
-// it. There is one, or no resources would be held back.
+// The first role by name with an unsatisfied own guarantee that is not lent, other than this role
+// and those above it. There is one, or no resources would be held back.
 RoleAmount Allocator::Inquiry::owed_beside(const Text& role, const ResourceName& name) const {
   RoleAmount owed{{}, name, {}};
   state_.quotas.for_each([&](const Text& other, const Quota& quota) {
-    if (!owed.role.empty() || at_or_above(other, role)) return;
+    if (!owed.role.empty() || at_or_above(other, role) || state_.quotas.lends(other)) return;
     const Quantity consumed = state_.quotas.consumed(other).get(name);
     const Quantity lacking = quota.guarantee.get(name).without(consumed);
     if (lacking > Quantity{}) owed = {other, name, lacking};

@@ -156,7 +156,7 @@ Allocator::Inquiry::Found Allocator::Inquiry::look_for(const ShapeEntry& shape, 
   if (ask.turns && next && *next > ask.at) {
     return {{.kind = OfferObstacle::RecentlyOffered, .when = *next - Duration{1}}, {}};
   }
-  return {{}, std::move(offer.resources)};
+  return {{}, std::move(offer.resources), shape.priority};
 }
 
 // The obstacle of the shape that gets furthest.

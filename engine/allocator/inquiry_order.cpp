@@ -102,6 +102,25 @@ ClientSlot Allocator::Inquiry::first(AgentSlot slot) {
   });
 }
 
+// A client leaves its turn to demands of higher priority. See demand_run.cpp.
+ClientSlot Allocator::Inquiry::most_urgent(ClientSlot first, AgentSlot slot) {
+  CHECK(first != kNoSlot);
+  const ClientEntry& client = state_.clients[first];
+  const bool any_role = state_.options.lending;
+  const bool demands = state_.demands.hungry.test(first);
+  if (demands ? state_.demands.ranked.empty() : !any_role || owed_.test(first)) return first;
+  const Priority own = demands ? look({first, now_}, slot).priority
+                               : state_.quotas.priorities(client.role)
+                                     .effective({}, state_.frameworks[client.framework].priority);
+  const ClientSlot higher = state_.order->first_where(state_.demands.hungry, [&](ClientSlot c) {
+    if (!any_role && state_.clients[c].quota != client.quota) return false;
+    if (owed_.test(first) && !owed_.test(c)) return false;
+    const Found found = look({c, now_}, slot);
+    return found.obstacle.kind == OfferObstacle::None && found.priority > own;
+  });
+  return higher == kNoSlot ? first : most_urgent(higher, slot);
+}
+
 bool Allocator::Inquiry::somebody_else(ClientSlot client, AgentSlot slot) {
   return state_.active_clients
       .first_where([&](ClientSlot other) {

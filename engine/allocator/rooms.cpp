@@ -161,4 +161,22 @@ std::span<const Hold> Allocator::Rooms::holds(AgentId agent) const {
 
 AgentId Allocator::Rooms::id_of(AgentSlot agent) const { return state_.agent_ids[agent]; }
 
+const Holds& Allocator::Rooms::holds_of(const Allocator& allocator) {
+  return allocator.state_->holds;
+}
+
+const Quantities& Allocator::Rooms::pool_of(const Allocator& allocator) {
+  return allocator.state_->pool;
+}
+
+std::vector<std::pair<FrameworkId, Text>> Allocator::Rooms::keepers_of(const Allocator& allocator) {
+  const State& state = *allocator.state_;
+  std::vector<std::pair<FrameworkId, Text>> all;
+  state.keepers.for_each([&](ClientSlot slot) {
+    const ClientEntry& client = state.clients[slot];
+    all.emplace_back(state.frameworks[client.framework].id, client.role);
+  });
+  return all;
+}
+
 }  // namespace meseta

@@ -5,6 +5,7 @@
 
 #include <optional>
 #include <span>
+#include <utility>
 #include <vector>
 
 #include "engine/allocator/allocator.hpp"
@@ -69,6 +70,12 @@ class Allocator::Rooms {
   [[nodiscard]] const Holds& holds() const;
   [[nodiscard]] std::span<const Hold> holds(AgentId agent) const;
   [[nodiscard]] AgentId id_of(AgentSlot agent) const;
+
+  // For observers. Keepers are explained in lending.cpp. The pool is what is free for guarantees.
+  [[nodiscard]] static const Holds& holds_of(const Allocator& allocator);
+  [[nodiscard]] static const Quantities& pool_of(const Allocator& allocator);
+  [[nodiscard]] static std::vector<std::pair<FrameworkId, Text>> keepers_of(
+      const Allocator& allocator);
 
  private:
   State& state_;

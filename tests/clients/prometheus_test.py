@@ -90,7 +90,9 @@ class Prometheus:
 class Monitoring(unittest.TestCase):
     def test_prometheus_scrapes_a_cluster_and_answers_each_query(self) -> None:
         need("prometheus", root=False)
-        cluster = BusyCluster(self)
+        cluster = BusyCluster(self, "--preemption")
+        cluster.operate("UPDATE_QUOTA", quota_configs=[
+            {"role": "eng", "guarantees": {"cpus": {"value": 1}}, "limits": {"cpus": {"value": 8}}, "lend": True}])
         manual = pathlib.Path("docs/operators/metrics.md").read_text(encoding="utf-8")
         for daemon in (cluster.master, cluster.standby, cluster.agent):
             page = get(daemon, "/metrics").body

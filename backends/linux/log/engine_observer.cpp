@@ -9,6 +9,7 @@ namespace meseta {
 void EngineObserver::handled(const Handled& what, std::span<const Want> wants) {
   if (log_.level() == LogLevel::Off) return;
   log_event(what.event);
+  preemptions_.handled(what, wants);
   RefusedOperations unanswered(log_, master_);
   for (const Want& want : wants) {
     if (want.verb == Want::Verb::Send && want.body.is<OperationUpdateForward>()) {

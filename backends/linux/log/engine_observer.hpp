@@ -13,6 +13,7 @@
 
 #include "backends/linux/container/container_steps.hpp"
 #include "backends/linux/log/event_log.hpp"
+#include "backends/linux/log/preemption_log.hpp"
 #include "engine/loop/dispatcher.hpp"
 #include "engine/master/master.hpp"
 
@@ -36,6 +37,7 @@ class EngineObserver final : public Observer {
 
   EventLog& log_;
   const Master& master_;
+  PreemptionLog preemptions_{log_, master_};
   // Sessions of the master, each with the kind and the id of its peer: `agent` X.
   std::map<SessionId, std::pair<std::string_view, std::string>> peers_;
   Text latest_refusal_;

@@ -72,6 +72,43 @@ TaskHistory Chronicle::history(FrameworkId framework, const Text& task, TaskStat
   return history;
 }
 
+Ref<PreemptionCause> Chronicle::preemption(FrameworkId framework, const Text& task,
+                                           TaskState state) const {
+  if (!master_.options().preemption.enabled) return nullptr;
+  const Known* const found = tasks_.find({framework, task});
+  if (found == nullptr || !found->preemption) return nullptr;
+  const bool gone = state == TaskState::Gone || state == TaskState::Lost;
+  return gone || !is_terminal(state) ? found->preemption : nullptr;
+}
+
+// No status update has the cause before the victim ends, so the news get one of their own.
+void Chronicle::note_victim(const KillTask& kill, Time now) {
+  if (!kill.preemption) return;
+  const Slot owner = master_.frameworks().find(kill.framework);
+  const Slot slot = owner == kNoSlot ? kNoSlot : master_.task_table().find(owner, kill.task);
+  if (slot == kNoSlot) return;
+  const TaskRecord& task = master_.task_table()[slot];
+  const TaskId id{kill.framework, kill.task};
+  if (tasks_.find(id) == nullptr) note_state(id, change_of(task.state, {}, {}));
+  Known& known = tasks_[id];
+  if (std::exchange(known.preemption, kill.preemption) || !keeps_news_) return;
+  StatusDetails details;
+  details.healthy = known.changes.back().healthy;
+  details.known = known.changes.back().known;
+  news_.push_back({.kind = MasterNews::Kind::TaskUpdated,
+                   .framework = master_.frameworks()[owner].info,
+                   .task = task.info,
+                   .status = {.framework = kill.framework,
+                              .agent = task.info->agent,
+                              .task = kill.task,
+                              .timestamp = now,
+                              .state = task.state,
+                              .latest_state = task.state,
+                              .reason = StatusReason::ContainerPreempted,
+                              .message = kill.preemption->message(),
+                              .details = make_ref(std::move(details))}});
+}
+
 void Chronicle::handled(const Handled& what, std::span<const Want> wants) {
   if (what.event.kind() == kind_of<Elected>) {
     elected_ = what.now;
@@ -122,6 +159,8 @@ void Chronicle::note_sent(const Body& message, Time now) {
       return note_registration(agents_, message.as<AgentRegistered>().agent, now);
     case kind_of<Subscribed>:
       return note_registration(frameworks_, message.as<Subscribed>().framework, now);
+    case kind_of<KillTask>:
+      return note_victim(message.as<KillTask>(), now);
     case kind_of<AckForward>:
       // The master may have completed a task of an agent that is being marked gone.
       for (const AgentId agent : deleted_) note_unacknowledged(agent);
@@ -165,9 +204,24 @@ void Chronicle::note_reported(const RegisterAgent& message) {
     note_state({task.framework, task.task->name},
                change_of(task.state, reached == nullptr ? task.since : *reached, task.details));
   }
+  for (const PreemptedTask& victim : message.preempted) {
+    Known* const known = victim.ended ? nullptr : tasks_.find({victim.framework, victim.task});
+    if (known != nullptr) known->preemption = victim.cause;
+  }
 }
 
 void Chronicle::note_update(const StatusUpdate& status, Time at) {
+  // A victim ends once, though an older agent calls it killed, and an older framework lost.
+  const bool renamed =
+      status.state == TaskState::Killed
+          ? status.source != StatusSource::Master
+          : status.state == TaskState::Lost && status.reason == StatusReason::ContainerPreempted;
+  if (renamed && preemption(status.framework, status.task, TaskState::Gone)) {
+    StatusUpdate gone = status;
+    gone.state = TaskState::Gone;
+    gone.reason = StatusReason::ContainerPreempted;
+    return note_update(gone, at);
+  }
   const bool ended =
       note_state({status.framework, status.task}, change_of(status.state, at, status.details));
   // A framework that asks for an unknown task can be told that it is lost.
@@ -180,7 +234,7 @@ bool Chronicle::note_state(const TaskId& task, const StateChange& change) {
   const TaskState state = change.state;
   Known& its = tasks_[task];
   std::vector<StateChange>& states = its.changes;
-  if (state == TaskState::Staging) states.clear();  // An earlier task may have had the same name.
+  if (state == TaskState::Staging) its = {};  // An earlier task may have had the same name.
   if (states.empty() || its.launch == 0) its.launch = launch_in(master_, task);
   const auto before = std::find_if(states.begin(), states.end(),
                                    [&](const StateChange& one) { return one.state == state; });

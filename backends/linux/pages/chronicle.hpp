@@ -66,6 +66,10 @@ class Chronicle final : public Observer {
   [[nodiscard]] const Time* reached_at(FrameworkId framework, const Text& task,
                                        TaskState state) const;
 
+  // Null unless the task, which is in this state, is being preempted or has ended by that.
+  [[nodiscard]] Ref<PreemptionCause> preemption(FrameworkId framework, const Text& task,
+                                                TaskState state) const;
+
   // The states of a task that has ended in the state `end`.
   [[nodiscard]] TaskHistory history(FrameworkId framework, const Text& task, TaskState end) const;
 
@@ -85,10 +89,12 @@ class Chronicle final : public Observer {
   struct Known {
     std::vector<StateChange> changes;
     std::uint32_t launch = 0;
+    Ref<PreemptionCause> preemption;
   };
 
   void note_update(const StatusUpdate& status, Time at);
   void note_sent(const Body& message, Time now);
+  void note_victim(const KillTask& kill, Time now);
   void note_reported(const RegisterAgent& message);
   // True: the task has ended with this change.
   bool note_state(const TaskId& task, const StateChange& change);

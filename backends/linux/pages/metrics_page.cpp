@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "backends/linux/metrics/framework_metrics.hpp"
+#include "backends/linux/metrics/preemption_metrics.hpp"
 #include "backends/linux/pages/steps.hpp"
 
 namespace meseta {
@@ -21,6 +22,7 @@ class MetricsPageWriter {
         removed_(removed),
         out_(format) {
     metrics.write(out_);
+    write_preemption_metrics(master_, out_);
     out_.flush(text_);
     if (master_.leading()) add_frameworks(view_.emplace(master_, reader));
     steps_.once([this] { out_.finish(text_); });
@@ -45,7 +47,9 @@ class MetricsPageWriter {
     for_each_framework(
         [this](const FrameworkRecord& framework) { roles_.add(*master_.allocator(), framework); });
     steps_.once([this, &view] {
-      if (master_.leading()) roles_.write(*master_.allocator(), view, out_);
+      if (!master_.leading()) return;
+      roles_.write(*master_.allocator(), view, out_);
+      write_loan_metrics(master_, view, out_);
     });
   }
 

@@ -2,6 +2,7 @@
 #include <span>
 
 #include "backends/linux/pages/walks.hpp"
+#include "engine/master/loans.hpp"
 
 namespace meseta {
 
@@ -9,7 +10,26 @@ namespace {
 
 constexpr unsigned kThousandths = 3;  // Decimals.
 
-void write_quota(const Page& page, const Text& role, const Quota& quota) {
+void write_loans(const Page& page, const Quota& quota, const RoleLoans& loans) {
+  JsonWriter& json = page.json;
+  write_resources(loans.lent, json.key("lent"));
+  write_resources(loans.borrowed, json.key("borrowed"));
+  if (!quota.lend) return;
+  const char* const state = loans.paused_by.empty() ? "on" : "paused";
+  json.key("lending").text(page.master.options().preemption.enabled ? state : "off");
+  json.key("lending_paused_by").open_array();
+  for (const FrameworkId id : loans.paused_by) {
+    const FrameworkRecord* const framework = find_framework(page, id);
+    if (framework == nullptr || !page.view.sees(*framework)) continue;
+    json.open_object();
+    json.key("id").text(known_as(id, framework->info));
+    json.key("name").text(framework->info->name.view());
+    json.close();
+  }
+  json.close();
+}
+
+void write_quota(const Page& page, const Text& role, const Quota& quota, const Loans& loans) {
   JsonWriter& json = page.json;
   json.key("quota").open_object(JsonWriter::Shape::Flat);
   json.key("role").text(role.view());
@@ -26,10 +46,12 @@ void write_quota(const Page& page, const Text& role, const Quota& quota) {
   if (quota.lend) json.key("lend").boolean(true);
   if (quota.priority) json.key("priority").fixed(*quota.priority, 0);
   if (quota.priority_max) json.key("priority_max").fixed(*quota.priority_max, 0);
+  if (loans.contains(role)) write_loans(page, quota, loans.at(role));
   json.close();
 }
 
-void write_role(const Page& page, const Text& name, const api::RoleDescription& role) {
+void write_role(const Page& page, const Text& name, const api::RoleDescription& role,
+                const Loans& loans) {
   JsonWriter& json = page.json;
   json.open_object();
   json.key("name").text(name.view());
@@ -47,7 +69,7 @@ void write_role(const Page& page, const Text& name, const api::RoleDescription& 
   write_resources(role.reserved, json);
   if (page.master.authorizer().permits(page.reader, Action::GetQuotas, {.value = name})) {
     const Quota* const quota = page.view.quota(name);
-    write_quota(page, name, quota == nullptr ? Quota() : *quota);
+    write_quota(page, name, quota == nullptr ? Quota() : *quota, loans);
   }
   json.close();
 }
@@ -56,7 +78,9 @@ void write_role(const Page& page, const Text& name, const api::RoleDescription& 
 
 void write_roles(const Page& page) {
   const auto roles = std::make_shared<MasterReader::Roles>();
-  page.steps.once([&page, roles] {
+  const auto loans = std::make_shared<Loans>();
+  page.steps.once([&page, roles, loans] {
+    *loans = loans_of(page.master);
     *roles = page.state.configured_roles();
     const std::span<const Slot> all = page.master.frameworks().ordered();
     walk(page, std::vector<Slot>(all.begin(), all.end()), Order::OldestFirst,
@@ -67,12 +91,12 @@ void write_roles(const Page& page) {
   walk_agents(page,
               [&page, roles](const AgentRecord& agent) { page.state.add_to_roles(agent, *roles); });
   begin_list(page, "roles");
-  page.steps.add([&page, roles] {
+  page.steps.add([&page, roles, loans] {
     if (roles->empty()) return false;
     const auto next = roles->extract(roles->begin());
     const api::RoleDescription& role = next.mapped();
-    const bool known = role.listed || !role.reserved.empty();
-    if (known && page.view.sees_role(next.key())) write_role(page, next.key(), role);
+    const bool known = role.listed || !role.reserved.empty() || loans->contains(next.key());
+    if (known && page.view.sees_role(next.key())) write_role(page, next.key(), role, *loans);
     return true;
   });
   end(page);

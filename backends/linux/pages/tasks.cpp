@@ -3,6 +3,7 @@
 #include <vector>
 
 #include "api/page_fields.hpp"
+#include "backends/linux/pages/task_rank.hpp"
 #include "backends/linux/pages/walks.hpp"
 
 namespace meseta {
@@ -87,6 +88,7 @@ void write_task(const Page& page, const ShownTask& task) {
   write_statuses(states, past.changes, json);
   json.key("role").text(task.role.view());
   json.key("user").text(shown.user.view());
+  TaskRank(page.master, page.chronicle, task.framework, task.info, task.state).write(json);
   json.close();
 }
 

@@ -3,6 +3,7 @@
 #include <array>
 #include <charconv>
 #include <cmath>
+#include <map>
 #include <optional>
 #include <set>
 #include <sstream>
@@ -37,16 +38,82 @@ std::string quota_text(Json config, std::string_view key) {
   return amounts.empty() ? "-" : separated(amounts, ";");
 }
 
+// The same for amounts of the page /roles.
+std::string loan_text(Json quota, std::string_view key) {
+  std::vector<std::string> amounts;
+  for (const auto& [name, amount] : members_in(quota, key)) {
+    const Quantity quantity{std::llround(number_in(amount, "") * 1000)};
+    if (quantity != Quantity{}) amounts.push_back(name + ":" + to_string(quantity));
+  }
+  return amounts.empty() ? "-" : separated(amounts, ";");
+}
+
+// A line that says why a role with `lend` does not lend. Else empty.
+std::string lending_note(Json quota) {
+  const std::string begin = "The role " + text_in(quota, "role") + " lends nothing more ";
+  const std::string state = text_in(quota, "lending");
+  if (state == "off") return report_line(begin + "until the masters have --preemption.");
+  if (state != "paused") return {};
+  std::vector<std::string> names;
+  for (const Json one : list_in(quota, "lending_paused_by"))
+    names.push_back("'" + text_in(one, "name") + "'");
+  return report_line(begin + "while a framework takes offers without a demand" +
+                     (names.empty() ? "" : ": ") + separated(names, ", ") + ".");
+}
+
+// By role and heading.
+using QuotaCells = std::map<std::string, std::map<std::string, std::string>>;
+
+// Columns that no role has are left out.
+std::string quota_table(const QuotaCells& cells) {
+  std::vector<std::string> headings{"ROLE", "GUARANTEE", "LIMIT"};
+  for (const char* const more : {"PRIORITY", "PRIORITY-MAX", "LENDING", "LENT", "BORROWED"}) {
+    if (std::ranges::any_of(cells, [&](const auto& row) { return row.second.contains(more); }))
+      headings.emplace_back(more);
+  }
+  Rows rows;
+  for (const auto& [role, own] : cells) {
+    auto& row = rows.emplace_back();
+    for (const std::string& heading : headings)
+      row.push_back(own.contains(heading) ? own.at(heading) : "-");
+    row.front() = role;
+  }
+  return sorted_table(headings, rows, headings.size());
+}
+
 Result<std::string> list_quotas(MasterQuery& master, const Flags& flags) {
   const auto answer = master.read("GET_QUOTA");
   TRY(answer);
-  if (flags.has("json")) return shown_json(master.body());
-  Rows rows;
+  std::string json = master.body();
+  QuotaCells cells;
+  bool lends = false;
   for (const Json config : list_in(*answer, kQuotaConfigs)) {
-    rows.push_back(
-        {text_in(config, "role"), quota_text(config, "guarantees"), quota_text(config, "limits")});
+    auto& row = cells[text_in(config, "role")];
+    row = {{"GUARANTEE", quota_text(config, "guarantees")},
+           {"LIMIT", quota_text(config, "limits")}};
+    if (const auto usual = json_at(config, "priority")) row["PRIORITY"] = value_text(*usual);
+    if (const auto most = json_at(config, "priority_max")) row["PRIORITY-MAX"] = value_text(*most);
+    if (!is_set(config, "lend")) continue;
+    lends = true;
+    row["LENDING"] = row["LENT"] = "hidden";  // Unless the reader may see the role, too.
   }
-  return sorted_table({"ROLE", "GUARANTEE", "LIMIT"}, rows, 3);
+  if (!lends) return flags.has("json") ? shown_json(json) : quota_table(cells);
+  const auto page = master.get("/roles");
+  TRY(page);
+  std::vector<std::string> loans;
+  std::string notes;
+  for (const Json role : list_in(*page, "roles")) {
+    const Json quota = object_in(role, "quota");
+    if (!json_at(quota, "lent")) continue;
+    auto& row = cells[text_in(role, "name")];
+    if (is_set(quota, "lend")) row["LENDING"] = text_in(quota, "lending");
+    row["LENT"] = loan_text(quota, "lent");
+    row["BORROWED"] = loan_text(quota, "borrowed");
+    notes += lending_note(quota);
+    loans.push_back(value_text(quota));
+  }
+  if (!flags.has("json")) return quota_table(cells) + notes;
+  return shown_json(json.insert(json.rfind('}'), ",\"loans\":" + json_array(loans)));
 }
 
 // The value of a flag as a map of the API. Resources would drop an amount of 0, which is a limit.

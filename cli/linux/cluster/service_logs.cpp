@@ -111,6 +111,15 @@ void skip_old(const std::vector<NamedTask>& tasks, std::map<std::string, Prefixe
 
 }  // namespace
 
+std::string newest_instance_query(MasterQuery& master, const std::string& framework,
+                                  const std::string& service) {
+  const auto id = find_scheduler(master, framework);
+  if (!id) return {};
+  const auto tasks = tasks_named(master, *id, service);
+  if (!tasks || tasks->empty()) return {};
+  return "framework_id=" + percent_encoded(*id) + "&task_id=" + percent_encoded(tasks->front().id);
+}
+
 Result<bool> print_service_logs(MasterQuery& master, const ServiceLogs& logs) {
   const auto framework = find_scheduler(master, logs.framework);
   TRY(framework);

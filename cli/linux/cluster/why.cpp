@@ -3,7 +3,9 @@
 #include "cli/linux/cluster/cluster.hpp"
 #include "cli/linux/cluster/known_task.hpp"
 #include "cli/linux/cluster/master_command.hpp"
+#include "cli/linux/cluster/service_logs.hpp"
 #include "engine/base/try.hpp"
+#include "services/stack.hpp"
 
 namespace meseta::cli {
 
@@ -24,7 +26,11 @@ Result<std::string> explain(MasterQuery& master, const Flags& flags) {
     TRY(id);
     query.push_back("framework_id=" + percent_encoded(*id));
   }
-  const auto answer = master.get("/why", separated(query, "&"));
+  auto answer = master.get("/why", separated(query, "&"));
+  if (!answer && answer.error().message.starts_with("Unknown task")) {
+    const std::string instance = newest_instance_query(master, services::kFrameworkName, task);
+    if (!instance.empty()) answer = master.get("/why", instance);
+  }
   TRY(answer);
   return flags.has("json") ? shown_json(master.body()) : report_line(text_in(*answer, "sentence"));
 }
@@ -37,6 +43,7 @@ Command why_command() {
        .argument = "TASK",
        .argument_optional = true,
        .summary = "Explain why a task, a framework or a role receives nothing.",
+       .about = "TASK can also be a service of `meseta up`, or a shape that a framework asks for.",
        .flags = {{.name = "framework",
                   .value = "FRAMEWORK",
                   .help = "Id or name of the framework to explain, or of the task's framework."},

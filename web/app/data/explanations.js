@@ -16,7 +16,7 @@ export class Explanations {
 
   // Each returns the latest answer, or undefined before the first.
   ofTask(task) {
-    return this.get(`${task.key} ${task.state}`, {framework_id: task.framework, task_id: task.id});
+    return this.get(`${task.key} ${task.state} ${task.preempted}`, {framework_id: task.framework, task_id: task.id});
   }
 
   ofFramework(framework) {

@@ -7,7 +7,7 @@ const STATUSES_MAX = 20;
 
 export const isLive = task => LIVE_STATES.has(task.state);
 export const hasEnded = task => !isLive(task) && task.state !== 'unreachable';
-export const waits = task => task.state !== 'running' && !hasEnded(task);
+export const waits = task => (task.state !== 'running' || task.preempted) && !hasEnded(task);
 export const taskKey = (framework, id) => `${framework}/${id}`;
 export const seconds = time => time ? Number(time.nanoseconds) / 1e9 : 0;
 export const noResources = () => ({cpus: 0, mem: 0, disk: 0, gpus: 0});
@@ -86,6 +86,7 @@ export function taskOf(message) {
     discovery: message.discovery,
     statuses: [],
     since: 0,
+    preempted: false,
   };
   for (const status of message.statuses || []) updateTask(task, status, status.state);
   task.state = stateName(message.state);
@@ -100,5 +101,6 @@ export function updateTask(task, status, state) {
   else task.statuses = [...task.statuses.slice(1 - STATUSES_MAX), entry];
   task.since = task.statuses[task.statuses.length - 1].time;
   task.state = stateName(state);
+  task.preempted = status.reason === 'REASON_CONTAINER_PREEMPTED' || (task.preempted && !hasEnded(task));
   if (status.healthy !== undefined) task.healthy = status.healthy;
 }

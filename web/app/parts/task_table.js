@@ -3,7 +3,10 @@ import {time} from '../common/format.js';
 import {hasEnded, isLive, waits} from '../data/records.js';
 import {agentLink, amount, badge, frameworkLink, link, RESOURCE_TITLES, sentence, stack, table} from './widgets.js';
 
-export const taskState = task => task.state === 'running' && task.healthy === false ? 'unhealthy' : task.state;
+export function taskState(task) {
+  if (task.preempted && task.state !== 'unreachable') return isLive(task) ? 'being preempted' : 'preempted';
+  return task.state === 'running' && task.healthy === false ? 'unhealthy' : task.state;
+}
 
 const since = task => task.since || task.added || 0;
 const lastMessage = ({statuses}) => statuses.length > 0 ? statuses[statuses.length - 1].message : '';

@@ -7,7 +7,7 @@ export const RESOURCE_TITLES = {cpus: 'CPUs', mem: 'Memory', disk: 'Disk', gpus:
 
 const TONES = {
   good: ['active', 'running', 'live'],
-  warn: ['staging', 'starting', 'killing', 'draining', 'drained', 'deactivated', 'inactive', 'scheduled', 'connecting',
+  warn: ['staging', 'starting', 'killing', 'being preempted', 'preempted', 'draining', 'drained', 'deactivated', 'inactive', 'scheduled', 'connecting',
     'not reregistered', 'degraded'],
   muted: ['finished', 'killed', 'completed', 'stopped'],
 };

@@ -11,13 +11,19 @@ export function tasks(app) {
   return {title: 'Tasks', node: stack(heading('Tasks'), node), update};
 }
 
-function factsOf(cluster, found) {
+// Only the master knows the effective priority, and tells it in its explanation.
+function priorityText({priority, priority_asked: asked} = {}) {
+  return asked === undefined ? priority !== undefined && `${priority}` : `${priority}, the highest of its role (asked for ${asked})`;
+}
+
+function factsOf({cluster, explanations}, found) {
   return {
     State: [badge(taskState(found)), found.state === 'running' && found.healthy === true && ', healthy'],
     Name: found.name !== found.id && found.name,
     Agent: agentLink(cluster, found.agent),
     Framework: frameworkLink(cluster, found.framework),
     Role: found.role,
+    Priority: priorityText(explanations.ofTask(found)),
     Executor: found.executor,
     Resources: RESOURCES.filter(name => found.resources[name] > 0)
       .map(name => `${RESOURCE_TITLES[name]} ${amount(name, found.resources[name])}`).join(', '),
@@ -42,7 +48,7 @@ export function task(app, framework, id) {
       details.hidden = !found;
       if (!found) return fill(why, 'The master knows no task with this id.');
       fill(why, waits(found) && sentence(explanations.ofTask(found)));
-      showFacts(facts, factsOf(cluster, found));
+      showFacts(facts, factsOf(app, found));
       history.hidden = found.statuses.length === 0;
       fill(history, found.statuses.map(status =>
         [element('dt', {}, time(status.time)), element('dd', {}, badge(status.state), ` ${status.message}`)]));

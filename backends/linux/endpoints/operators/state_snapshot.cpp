@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "api/page_fields.hpp"
+
 namespace meseta {
 
 namespace {
@@ -116,6 +118,12 @@ void StateSnapshot::write_task(const Task& task) {
     shown.changes = {shown.changes.begin(), last + 1};  // Later ones came after the snapshot.
   } else if (is_terminal(task.state)) {
     reported = api::changes_in(task.info->payload);
+    shown.changes = reported;
+  }
+  const auto cause = chronicle_.preemption(task.owner->id, task.info->name, task.state);
+  if (cause && !shown.changes.empty()) {
+    reported = std::vector(shown.changes.begin(), shown.changes.end());
+    reported.back().known = api::with_preemption(reported.back().known, *cause);
     shown.changes = reported;
   }
   api::add_task(shown, text_);

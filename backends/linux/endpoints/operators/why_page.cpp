@@ -2,8 +2,10 @@
 
 #include <algorithm>
 #include <optional>
+#include <tuple>
 
 #include "backends/linux/endpoints/operators/obstacle_words.hpp"
+#include "backends/linux/endpoints/operators/preemption_answer.hpp"
 #include "engine/resources/role.hpp"
 #include "text/json_writer.hpp"
 
@@ -40,9 +42,14 @@ class WhyPage {
       for (const FrameworkRecord* const framework : frameworks) {
         if (const auto found = (this->*search)(*framework, Text(task))) {
           owner_ = framework;
-          return page({found->reason, "task '" + task + "' " + found->text});
+          const Explanation why = rank_ ? with_rank(*found, *rank_, now_) : *found;
+          return page({why.reason, "task '" + task + "' " + why.text});
         }
       }
+    }
+    if (find_shape(frameworks, Text(task), role)) {
+      const Explanation why = of_client(*closest_);
+      return page({why.reason, "task '" + task + "' is not launched yet, and " + why.text});
     }
     if (id.empty()) {
       return refused(404, "Unknown task: " + task +
@@ -73,12 +80,13 @@ class WhyPage {
   }
 
   [[nodiscard]] std::optional<Explanation> of_present_task(const FrameworkRecord& owner,
-                                                           const Text& name) const {
+                                                           const Text& name) {
     const Slot framework = master_.frameworks().find(owner.id);
     const Slot slot = framework == kNoSlot ? kNoSlot : master_.task_table().find(framework, name);
     if (slot == kNoSlot || !view_.sees(owner, *master_.task_table()[slot].info))
       return std::nullopt;
     const TaskRecord& task = master_.task_table()[slot];
+    rank_.emplace(master_, chronicle_, owner, *task.info, task.state);
     if (is_terminal(task.state)) return ended_as(task.state);
     const AgentRecord& agent = master_.agents()[task.agent];
     const std::string place = "has its resources on agent '" + agent.info->hostname.str() + "'";
@@ -90,9 +98,10 @@ class WhyPage {
   }
 
   [[nodiscard]] std::optional<Explanation> of_unreachable_task(const FrameworkRecord& owner,
-                                                               const Text& name) const {
+                                                               const Text& name) {
     const SharedRemovedTask task = chronicle_.removed().unreachable(owner.id, name);
     if (!task || !view_.sees(owner, *task->info)) return std::nullopt;
+    rank_.emplace(master_, chronicle_, owner, *task->info, task->state());
     if (is_terminal(task->state())) return ended_as(task->state());
     const Slot agent = master_.agents().find(task->agent);
     const std::string host =
@@ -101,13 +110,37 @@ class WhyPage {
   }
 
   [[nodiscard]] std::optional<Explanation> of_completed_task(const FrameworkRecord& owner,
-                                                             const Text& name) const {
+                                                             const Text& name) {
     const CompletedTasks completed = chronicle_.completed_tasks(owner);
     for (std::size_t back = 1; back <= completed.size(); ++back) {
       const CompletedTasks::Entry one = completed.nth(completed.added() - back);
-      if (one.info->name == name && view_.sees(owner, *one.info)) return ended_as(one.state);
+      if (one.info->name != name || !view_.sees(owner, *one.info)) continue;
+      rank_.emplace(master_, chronicle_, owner, *one.info, one.state);
+      return ended_as(one.state);
     }
     return std::nullopt;
+  }
+
+  // `shape`: empty for any.
+  [[nodiscard]] bool waits_for(FrameworkId framework, const Text& role, const Text& shape) const {
+    return std::ranges::any_of(
+        master_.outlook(framework, role, now_), [&](const ShapeOutlook& one) {
+          return one.held + one.waiting > 0 && (shape.empty() || one.shape->name == shape);
+        });
+  }
+
+  // Before its launch a task or a service is known only as a shape of a demand.
+  bool find_shape(const std::vector<const FrameworkRecord*>& frameworks, const Text& name,
+                  const std::string& role) {
+    for (const FrameworkRecord* const framework : frameworks) {
+      for (const Text& own : framework->info->roles) {
+        if ((!role.empty() && own.view() != role) || !waits_for(framework->id, own, name)) continue;
+        shape_ = name;
+        diagnose(*framework, own);
+        return closest_.has_value();
+      }
+    }
+    return false;
   }
 
   Explanation of_role(const std::vector<const FrameworkRecord*>& frameworks,
@@ -150,9 +183,12 @@ class WhyPage {
     if (!found) return false;  // The framework has been removed.
     for (const ClientDiagnosis& client : found->clients) {
       const std::size_t offers = offers_of(framework, client.role);
-      if (closest_ &&
-          std::pair(offers, main_obstacle(client)) <= std::pair(offers_, main_obstacle(*closest_)))
+      const bool waits =
+          master_.options().preemption.enabled && waits_for(framework.id, client.role, {});
+      if (closest_ && std::tuple(waits, offers, main_obstacle(client)) <=
+                          std::tuple(waits_, offers_, main_obstacle(*closest_)))
         continue;
+      waits_ = waits;
       closest_ = client;
       offers_ = offers;
       owner_ = &framework;
@@ -160,7 +196,13 @@ class WhyPage {
     return !found->clients.empty() && found->clients.front().own.empty();
   }
 
-  [[nodiscard]] Explanation of_client(ClientDiagnosis client) const {
+  [[nodiscard]] Explanation of_client(const ClientDiagnosis& client) {
+    preemption_.emplace(master_, view_, client, shape_, now_);
+    const Explanation why = of_offers(client, preemption_->makes_room());
+    return {why.reason, why.text + preemption_->text()};
+  }
+
+  [[nodiscard]] Explanation of_offers(ClientDiagnosis client, bool makes_room) const {
     const std::string name =
         "framework '" + owner_->info->name.str() + "' in role '" + client.role.str() + "' ";
     if (offers_ > 0) {
@@ -168,6 +210,7 @@ class WhyPage {
                                        (offers_ == 1 ? " offer" : " offers") +
                                        " that it has neither accepted nor declined"};
     }
+    if (makes_room) return {"preempting", name + "waits for room that is being made"};
     if (!client.reasons.empty()) {
       std::erase_if(client.reasons.back().classes.front().obstacle.bounds,
                     [&](const RoleAmount& bound) { return view_.quota(bound.role) == nullptr; });
@@ -196,6 +239,8 @@ class WhyPage {
       }
       json.close();
     }
+    if (rank_) rank_->write(json);
+    if (preemption_) preemption_->write(json);
     json.close();
     return json_response(std::move(body));
   }
@@ -207,6 +252,10 @@ class WhyPage {
   const FrameworkRecord* owner_ = nullptr;  // The framework that the answer is about, if any.
   std::optional<ClientDiagnosis> closest_;
   std::size_t offers_ = 0;  // The unanswered offers of that client.
+  bool waits_ = false;      // It has a demand that preemption could help.
+  Text shape_;              // The one that the question names, if any.
+  std::optional<TaskRank> rank_;
+  std::optional<PreemptionAnswer> preemption_;
 };
 
 }  // namespace
