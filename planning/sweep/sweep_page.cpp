@@ -35,6 +35,15 @@ void draw_seeds(const SweepFindings& findings, std::size_t column, PageChart& ch
   }
 }
 
+// `true` alone would not say what is true.
+std::string name_of_line(const Grid& grid, std::vector<std::string> labels) {
+  for (std::size_t i = 0; i < labels.size(); ++i) {
+    if (labels[i] != "true" && labels[i] != "false") continue;
+    labels[i].insert(0, grid.axes()[i < grid.main_axis() ? i : i + 1].path + "=");
+  }
+  return labels.empty() ? "mean" : listed_labels(labels);
+}
+
 void draw_cells(const SweepFindings& findings, std::size_t column, PageChart& chart) {
   const Grid& grid = findings.plan().grid;
   const std::size_t along = grid.main_axis();
@@ -44,7 +53,7 @@ void draw_cells(const SweepFindings& findings, std::size_t column, PageChart& ch
   chart.kind = chart.positions.empty() ? PageChart::Kind::Bars : PageChart::Kind::Lines;
   for (const CellGroup& line : grid.lines()) {
     if (chart.series.size() == kLinesOfChartMax) break;
-    chart.series.push_back({.name = line.labels.empty() ? "mean" : listed_labels(line.labels)});
+    chart.series.push_back({.name = name_of_line(grid, line.labels)});
     for (const std::size_t cell : line.cells) {
       chart.series.back().points.push_back(point_of_figure(findings.figure(cell, column)));
     }

@@ -111,10 +111,9 @@ class LostWork(unittest.TestCase):
                          "500s": "5s", "start: 100s": "start: 2s", "duration: 10s": "duration: 10ms"}.items():
             scenario = scenario.replace(old, new)
         run = Run(self.folder, scenario, "--backend", "linux")
+        # Both are 2, unless the computer is so busy that the tasks do not overlap.
         self.assertEqual(run.summary["preemptions"], run.summary["tasks"]["lost"])
         self.check_with_jobs(run)
-        if run.summary["tasks"]["lost"] == 0:
-            self.skipTest("the computer was too busy: the tasks did not overlap")
 
     def test_lending_uses_the_guarantee_and_reports_wait_only_for_the_grace_period(self) -> None:
         self.assertEqual(meseta("run", "scenarios/lending.yaml").returncode, 0)

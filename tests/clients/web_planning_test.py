@@ -15,7 +15,8 @@ from docs_test import check_page, steps
 
 PAGE = Path("docs/planning/README.md")
 # The first and the last section of a report that its picture shows. For the others it is the first chart.
-SECTIONS = {"fit": ("headlines", "chart-1"), "swf": ("gantt", "gantt"), "quickstart": ("summary", "utilization")}
+SECTIONS = {"fit": ("headlines", "chart-1"), "swf": ("gantt", "gantt"), "quickstart": ("summary", "utilization"),
+            "lending": ("chart-1", "chart-2")}
 
 
 class Planning(BrowserCase):
@@ -25,9 +26,9 @@ class Planning(BrowserCase):
         folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
         for name in ("scenarios", "modules"):
             (folder / name).symlink_to(Path(name).resolve())
-        check_page(self, PAGE, folder, 10, lambda text: text, patience=200)
+        check_page(self, PAGE, folder, 11, lambda text: text, patience=200)
         questions = PAGE.read_text(encoding="utf-8").split("\n## ")[1:]
-        self.assertEqual(len(questions), 9)
+        self.assertEqual(len(questions), 10)
         for question in questions:
             (command, _), = steps(question)
             name, = re.findall(r"--out out/(\w+)", command)
