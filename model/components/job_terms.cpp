@@ -61,6 +61,11 @@ JobRunner::Terms job_terms(const Scenario& scenario, const FrameworkSpec& framew
       .limits = limits_of_role(policy, framework.role),
       .role = Text(framework.role),
       .on_demand = policy.preemption.enabled && can_preempt(framework)};
+  terms.lends =
+      std::any_of(policy.quotas.begin(), policy.quotas.end(), [&](const QuotaConfig& quota) {
+        return quota.lend &&
+               (quota.role == terms.role || is_ancestor(quota.role.view(), framework.role));
+      });
   if (framework_count(scenario) == 1) return terms;
   for (const FrameworkSpec& other : scenario.frameworks) {
     if (other.name == framework.name) terms.turn = terms.turns;

@@ -138,6 +138,7 @@ void JobRunner::on_ended(std::uint32_t task, AgentId, TaskState state, Calls& ca
     set_stage(job, Stage::Stopping);
     job.requeue = is_lost(state) || state == TaskState::Killed;
     job.preempted = preempted(task);
+    if (job.preempted) ++job.preemptions;
     queue_.stopping(job.entry.id, now());
     for (std::uint32_t other = job.first; other < end; ++other) kill(other, calls);
   }
@@ -187,7 +188,8 @@ std::optional<Obstacle> JobRunner::hopeless(const JobQueue::Job& job) const {
 }
 
 void JobRunner::explain_new_waits() {
-  const std::span<const JobQueue::Agent> agents = held_.agents();
+  // The offers for one job do not show what agents lack.
+  const auto agents = job_request_ ? std::span<JobQueue::Agent>() : held_.agents();
   std::vector<Seen> seen;
   for (const std::uint32_t id : std::exchange(unexplained_, {})) {
     const Job& job = jobs_[id];

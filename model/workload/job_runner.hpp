@@ -51,6 +51,7 @@ class JobRunner final : public LoadFollower {
     Limits limits;
     Text role;
     bool on_demand = false;  // Only without `backfill`.
+    bool lends = false;      // Its role, or one above it.
   };
 
   // `policy` can be null. `classes` and `census` must outlive the runner.
@@ -71,6 +72,7 @@ class JobRunner final : public LoadFollower {
     Stage stage = Stage::Out;
     bool requeue = false;
     bool preempted = false;
+    std::uint32_t preemptions = 0;
   };
 
   // job_runner.cpp
@@ -104,7 +106,8 @@ class JobRunner final : public LoadFollower {
   Outlook ask_for_jobs(Calls& calls);
   void hold_if_asked(std::span<const Offer> offers, Calls& calls);
   void ask_for(std::optional<JobQueue::Job> job, Calls& calls);
-  [[nodiscard]] std::optional<JobQueue::Job> next_job() const;
+  // Lowers `changes` to the time at which the answer can be another one.
+  [[nodiscard]] std::optional<JobQueue::Job> next_job(Time& changes) const;
 
   Terms terms_;
   const TraceReplay& replay_;

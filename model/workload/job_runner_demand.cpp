@@ -9,6 +9,17 @@
 
 namespace meseta {
 
+namespace {
+
+// A job that has lost a task frees its role's guarantee, too. If it took that back at once, it and
+// a job of higher priority could end each other for ever.
+Duration pause_after(std::uint32_t preemptions) {
+  if (preemptions == 0) return {};
+  return minutes(std::int64_t{1} << std::min(preemptions - 1, 16U));
+}
+
+}  // namespace
+
 void JobRunner::hold_if_asked(std::span<const Offer> offers, Calls& calls) {
   Decline decline{.refuse = Duration{}};
   for (const Offer& offer : offers) {
@@ -18,10 +29,16 @@ void JobRunner::hold_if_asked(std::span<const Offer> offers, Calls& calls) {
   if (!decline.offers.empty()) calls.decline(std::move(decline));
 }
 
-std::optional<JobQueue::Job> JobRunner::next_job() const {
-  if (now() < rests_until_) return std::nullopt;
+std::optional<JobQueue::Job> JobRunner::next_job(Time& changes) const {
+  const auto before = [&](Time end) {
+    if (now() < end) changes = std::min(changes, end);
+    return now() < end;
+  };
+  if (before(rests_until_)) return std::nullopt;
   for (const JobQueue::Job& job : queue_.waiting()) {
     if (set_aside_.contains(job.id)) continue;
+    const Job& its = jobs_[job.id];
+    if (terms_.lends && before(its.since + pause_after(its.preemptions))) continue;
     return exceeds_limits(job, used_) ? std::nullopt : std::optional(job);
   }
   return std::nullopt;
@@ -59,10 +76,10 @@ LoadFollower::Outlook JobRunner::ask_for_jobs(Calls& calls) {
     set_aside_.clear();
     tried_ = true;
   }
-  ask_for(next_job(), calls);
+  Time next = kTimeMax;
+  ask_for(next_job(next), calls);
   want_offers(true, false, calls);
 
-  Time next = now() < rests_until_ ? rests_until_ : kTimeMax;
   idle_since_ = asked_ && running_ == 0 ? std::min(idle_since_, now()) : kTimeMax;
   if (idle_since_ != kTimeMax) next = std::min(next, idle_since_ + patience);
   if (!unexplained_.empty()) {

@@ -104,6 +104,25 @@ class DecidingPolicy : public ::testing::Test {
   Watch watch_;
 };
 
+TEST_F(DecidingPolicy, SeesTheTasksByPriorityAndThenByAge) {
+  scenario_.cluster[0].count = 1;
+  scenario_.traces.emplace_back();
+  for (const auto& [name, priority] :
+       {std::pair("c", -2), {"e", -3}, {"a", -1}, {"d", -2}, {"b", -1}}) {
+    scenario_.traces[0].jobs.push_back(
+        {.name = name, .cpus_milli = 1000, .duration = seconds(100), .priority = priority});
+  }
+  scenario_.frameworks[0].batch.reset();
+  scenario_.frameworks[0].trace = TraceLoad{.jobs = {0, 1, 2, 3, 4}};
+  EXPECT_THAT(run(), ElementsAre());
+
+  std::vector<std::int64_t> turns;
+  turns.reserve(watch_.starts.size());
+  for (const auto& [name, start] : watch_.starts) turns.push_back(start / 100);
+  EXPECT_THAT(turns, ElementsAre(4, 3, 2, 1, 0));
+  EXPECT_EQ(watch_.reasons.size(), 4);
+}
+
 TEST_F(DecidingPolicy, PlacesTheTasksOfTheScenarioWhichAreMeasured) {
   EXPECT_THAT(run(), ElementsAre());
   EXPECT_EQ(watch_.total().submitted, 4);

@@ -35,7 +35,8 @@ TEST(TaskScript, WhatIsNoScriptIsNotRead) {
 }
 
 RC_GTEST_PROP(TaskScriptProperty, ReadsBackWhatItWrote, ()) {
-  TaskScript script{.outcome = static_cast<Outcome>(*rc::gen::inRange(0, 5))};
+  TaskScript script{.outcome = static_cast<Outcome>(*rc::gen::inRange(0, 5)),
+                    .lingers = *rc::gen::arbitrary<bool>()};
   if (script.outcome == Outcome::Finish || script.outcome == Outcome::Fail) {
     script.runs = Duration{*rc::gen::inRange<std::int64_t>(0, INT64_MAX)};
   }

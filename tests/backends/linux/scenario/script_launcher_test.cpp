@@ -21,6 +21,11 @@ TEST(ScriptLauncher, TimeIsToldToTheNanosecond) {
             "sleep 0.250000000; exit 1");
 }
 
+TEST(ScriptLauncher, ATaskThatLingersIgnoresTheRequestToEnd) {
+  EXPECT_EQ(shell_line({.outcome = Outcome::Hang, .lingers = true}),
+            "trap '' TERM; exec sleep infinity");
+}
+
 TEST(ScriptLauncher, TasksEndAsTheirScriptsSayOrWithTheAgent) {
   const TempFolder work;
   Reactor reactor;
