@@ -87,7 +87,7 @@ Result<PendingRun> count_pending(const Scenario& scenario, const PendingOptions&
   world.assemble();
   // Then no task is submitted but those of the whole cluster.
   const bool predictable =
-      scenario.faults.empty() &&
+      scenario.faults.empty() && !scenario.policy.preemption.enabled &&
       std::ranges::all_of(scenario.frameworks, [](const auto& one) { return one.policy.empty(); });
   // Most of a run with pending tasks is spent on offers that they decline.
   for (Duration at = seconds(1);; at = std::max(at + at, options.wait + seconds(1))) {
