@@ -24,6 +24,18 @@ TEST(PeerCodec, AnEarlierReleaseGetsWhatItKnows) {
   EXPECT_NE(encode_message(bodies.make(AgentRefused{Text("no")})), "");
 }
 
+TEST(PeerCodec, APreemptionIsAPlainKillToAnEarlierRelease) {
+  Bodies bodies;
+  KillTask kill{{1, 2}, Text("t"), seconds(3)};
+  const Body plain = bodies.make(KillTask(kill));
+  kill.preemption = make_ref(PreemptionCause{.role = Text("web"), .priority = -5});
+  const Body preempts = bodies.make(KillTask(kill));
+  EXPECT_EQ(encode_message(preempts, 10), encode_message(plain, 10));
+  const Body read = decode_message(encode_message(preempts), PeerRole::Master, bodies);
+  ASSERT_TRUE(read);
+  EXPECT_TRUE(read.as<KillTask>().preemption == kill.preemption);
+}
+
 TEST(PeerCodec, NobodySaysWhatIsNotHisToSay) {
   Bodies bodies;
   const std::string kill = encode_message(bodies.make(KillTask{{1, 2}, Text("t")}));
