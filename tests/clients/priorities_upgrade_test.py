@@ -35,7 +35,8 @@ class OlderAgents(VictimCase):
     def test_tasks_keep_their_away_limit(self) -> None:
         for program in self.releases():
             self.start(program=program)
-            self.batch.run(*(task(name, 0.5, away_group="db", away_max=1) for name in "ab"), task("other", 1, priority=5))
+            self.batch.run(*(task(name, 0.5, away_group="db", away_max=1) for name in "ab"))
+            self.urgent.run(task("other", 1, priority=5))
             self.fail_over()
             self.urgent.ask(1)
             self.assert_room_is_used(1, "a", "b")
