@@ -25,7 +25,7 @@ def launch(framework: Framework, *tasks: Json, executor: Json = None) -> None:
     operation: Json = {"type": "LAUNCH", "launch": {"task_infos": placed}}
     if executor:
         operation = {"type": "LAUNCH_GROUP", "launch_group": {"executor": executor, "task_group": {"tasks": placed}}}
-    framework.call("ACCEPT", accept={"offer_ids": [offer["id"]], "operations": [operation], "filters": {"refuse_seconds": 0}})
+    framework.call("ACCEPT", accept={"offer_ids": [offer["id"]], "operations": [operation], "filters": {"refuse_seconds": 3600}})
 
 
 def next_status(framework: Framework, state: str) -> Json:
