@@ -84,7 +84,8 @@ const Claim::OnRole& Claim::on(const Text& role) {
     if (quota.guarantee.empty() || lies_within(waiting_.role, above)) return;
     const Quantities used = quotas.consumed(above) - offered_.of(above) -
                             Allocator::Rooms(*m_.allocator).holds().wanted.of(above) -
-                            m_.preemption->occupants.leaving().of(above);
+                            m_.preemption->occupants.leaving().of(above) -
+                            m_.preemption->occupants.overdue().of(above);
     terms.guarantees.push_back({above, quota.guarantee, used});
   });
   return terms;

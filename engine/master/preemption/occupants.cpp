@@ -29,6 +29,8 @@ void Occupants::add(Slot agent, Occupant occupant) {
     leaving_.add(occupant.role, occupant.amounts);
     ++by_agent_[agent];
     deadlines_.emplace(occupant.deadline, agent, occupant.task);
+  } else {
+    overdue_.add(occupant.role, occupant.amounts);
   }
   agents_[agent].push_back(std::move(occupant));
 }
@@ -47,6 +49,8 @@ Occupant Occupants::take(Slot agent, Slot task) {
     leaving_.subtract(occupant.role, occupant.amounts);
     if (--by_agent_[agent] == 0) by_agent_.erase(agent);
     deadlines_.erase({occupant.deadline, agent, task});
+  } else {
+    overdue_.subtract(occupant.role, occupant.amounts);
   }
   return occupant;
 }

@@ -61,6 +61,7 @@ class Occupants {
   [[nodiscard]] std::span<const Occupant> on(Slot agent) const;
   [[nodiscard]] const std::set<Entry>& index() const { return index_; }  // Of staying tasks.
   [[nodiscard]] const RoleSums& leaving() const { return leaving_; }
+  [[nodiscard]] const RoleSums& overdue() const { return overdue_; }
   [[nodiscard]] const std::map<Slot, std::uint32_t>& leaving_by_agent() const { return by_agent_; }
   [[nodiscard]] Time next_deadline() const;
 
@@ -70,6 +71,7 @@ class Occupants {
 
   std::vector<std::vector<Occupant>> agents_;
   std::set<Entry> index_;
+  RoleSums overdue_;
   // Of the leaving tasks.
   RoleSums leaving_;
   std::map<Slot, std::uint32_t> by_agent_;            // Their number.
