@@ -5,6 +5,8 @@
 #include "backends/sim/checkers/authorization_checker.hpp"
 #include "backends/sim/checkers/capacity_checker.hpp"
 #include "backends/sim/checkers/conservation_checker.hpp"
+#include "backends/sim/checkers/cycle_checker.hpp"
+#include "backends/sim/checkers/loan_checker.hpp"
 #include "backends/sim/checkers/memory_checker.hpp"
 #include "backends/sim/checkers/offer_checker.hpp"
 #include "backends/sim/checkers/presence_checker.hpp"
@@ -13,9 +15,11 @@
 #include "backends/sim/checkers/recognition_checker.hpp"
 #include "backends/sim/checkers/reconciliation_checker.hpp"
 #include "backends/sim/checkers/registry_checker.hpp"
+#include "backends/sim/checkers/room_checker.hpp"
 #include "backends/sim/checkers/service_checker.hpp"
 #include "backends/sim/checkers/succession_checker.hpp"
 #include "backends/sim/checkers/update_checker.hpp"
+#include "backends/sim/checkers/victim_checker.hpp"
 #include "modules/loader/modules.hpp"
 
 namespace meseta {
@@ -62,6 +66,15 @@ void Checkers::watch(Dispatcher& dispatcher, const SimClock& clock, const Scenar
       dispatcher, books,
       PresenceChecker::Options{.first = {policy.masters}, .patience = patience_with(scenario)}));
   if (cast_.services_index()) own(std::make_unique<ServiceChecker>(cast_));
+  if (policy.preemption.enabled) {
+    auto more = std::make_unique<PreemptionBooks>(books, policy);
+    const PreemptionBooks& preemption = *more;
+    own(std::move(more));
+    own(std::make_unique<VictimChecker>(preemption));
+    own(std::make_unique<RoomChecker>(preemption));
+    own(std::make_unique<CycleChecker>(preemption));
+    own(std::make_unique<LoanChecker>(preemption, scenario, clock.now()));
+  }
   dispatcher.observe(this);
 }
 

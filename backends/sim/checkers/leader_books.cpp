@@ -12,6 +12,13 @@ Resources total_of(const RegisterAgent& message) {
   return message.info->resources;
 }
 
+// An agent of an earlier release reports a victim as killed.
+void correct_victim(LeaderBooks::Task& task) {
+  if (!task.preempted) return;
+  if (task.latest == TaskState::Killed) task.latest = TaskState::Gone;
+  if (task.told == TaskState::Killed) task.told = TaskState::Gone;
+}
+
 }  // namespace
 
 FrameworkId LeaderBooks::framework(SessionId session) const {
@@ -99,6 +106,7 @@ void LeaderBooks::hear(const Update& message, SessionId session) {
   task->second.told = status.state;
   task->second.uuid = status.uuid;
   if (!is_terminal(task->second.latest)) task->second.latest = status.latest_state;
+  correct_victim(task->second);
   if (!status.uuid.valid() && is_terminal(status.state)) tasks_.erase(task);
 }
 
@@ -185,9 +193,11 @@ void LeaderBooks::welcome(AgentId id, SessionId session) {
       known->second.told = task.status_state;
       known->second.uuid = task.status_uuid;
     }
-    if (is_terminal(known->second.latest)) continue;
-    known->second.latest = task.state;
-    if (!known->second.uuid.valid()) known->second.told = task.state;
+    if (!is_terminal(known->second.latest)) {
+      known->second.latest = task.state;
+      if (!known->second.uuid.valid()) known->second.told = task.state;
+    }
+    correct_victim(known->second);
   }
   // Terminal tasks that the agent does not know are finished. The master asks about all others.
   std::erase_if(tasks_, [&](const auto& task) {
@@ -228,6 +238,9 @@ void LeaderBooks::say(const Want& want) {
     convert(said.as<ApplyOperation>(), want.session);
   } else if (said.is<AckForward>()) {
     forget(said.as<AckForward>(), want.session);
+  } else if (said.is<KillTask>() && said.as<KillTask>().preemption) {
+    const auto task = tasks_.find({said.as<KillTask>().framework, said.as<KillTask>().task});
+    if (task != tasks_.end()) task->second.preempted = true;
   } else if (said.is<RunTask>()) {
     launch(said.as<RunTask>().framework, said.as<RunTask>().task);
   } else if (said.is<RunTaskGroup>()) {
@@ -258,7 +271,7 @@ EventFilter LeaderBooks::watched() const {
   return EventFilter::heard<Elected, Stored, SessionClosed, RegisterAgent, OperationUpdate,
                             Subscribe, Update, Accept, Decline>() |
          EventFilter::sent<AgentRegistered, Subscribed, Offers, Rescind, ApplyOperation, AckForward,
-                           RunTask, RunTaskGroup>() |
+                           RunTask, RunTaskGroup, KillTask>() |
          EventFilter::wanted(Want::Verb::Close) | EventFilter::wanted(Want::Verb::Persist);
 }
 

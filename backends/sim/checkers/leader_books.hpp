@@ -45,6 +45,7 @@ class LeaderBooks final : public Checker {
     TaskState latest = TaskState::Staging;  // The newest state,
     TaskState told = TaskState::Staging;    // and the one reported last, which may be older.
     Uuid uuid;                              // The uuid of that report.
+    bool preempted = false;
   };
   struct Offered {
     SessionId session;

@@ -63,7 +63,8 @@ void RateChecker::handled(const Handled& what, std::span<const Want> wants, Time
     if (want.verb != Want::Verb::Send) continue;
     const Body& sent = want.body;
     if (sent.is<AckForward>()) served(sent.as<AckForward>().framework, what.now, now);
-    if (sent.is<KillTask>()) served(sent.as<KillTask>().framework, what.now, now);
+    if (sent.is<KillTask>() && !sent.as<KillTask>().preemption)
+      served(sent.as<KillTask>().framework, what.now, now);
     if (sent.is<RunTask>()) launched.insert(sent.as<RunTask>().framework);
     if (sent.is<RunTaskGroup>()) launched.insert(sent.as<RunTaskGroup>().framework);
     if (!sent.is<UpdateForward>()) continue;

@@ -30,6 +30,20 @@ std::vector<Machine> machines(const std::set<Text>& hosts) {
   return named;
 }
 
+// With preemption an even limit keeps the role's guarantees, lending and priorities, so that runs
+// have both a role that loses them and one that uses them at its limit.
+QuotaConfig limited_quota(const PolicySpec& policy, const Text& role, std::int64_t cpus) {
+  const auto given = std::ranges::find(policy.quotas, role, &QuotaConfig::role);
+  const bool keeps = policy.preemption.enabled && cpus % 2 == 0 && given != policy.quotas.end();
+  QuotaConfig quota = keeps ? *given : QuotaConfig{.role = role};
+  const Quantity limit{cpus * 1000};
+  quota.limits = {{KnownName::Cpus, limit}};
+  for (auto& [name, amount] : quota.guarantees) {
+    if (name.is(KnownName::Cpus)) amount = std::min(amount, limit);
+  }
+  return quota;
+}
+
 }  // namespace
 
 void OperatorFaults::begin(const Fault& fault, Time now) {
@@ -137,7 +151,7 @@ bool OperatorFaults::set_quotas(const Registry& known) {
     if (wanted.contains(given.role)) wanted[given.role] = given;
   }
   for (const auto& [role, size] : roles(Trouble::ChangeQuota)) {
-    wanted[role] = {.role = role, .limits = {{KnownName::Cpus, Quantity{size * 1000}}}};
+    wanted[role] = limited_quota(policy_, role, size);
   }
   UpdateQuotas call{.forced = true};
   for (const auto& [role, config] : wanted) {
