@@ -21,7 +21,12 @@ Result<void> Allocator::set_demand(FrameworkId framework, const RoleDemand& dema
   const ClientSlot client = state.client_slot(framework, demand.role);
   CHECK(state.clients[client].subscribed);
   TRY(state.demands.of(client).set(demand, matchers));
-  state.rank_shapes(client);
+  // New shapes have the priority 0, and in most clusters nothing gives them another.
+  const ClientEntry& record = state.clients[client];
+  bool ranked = !state.demands.ranked.empty() || state.quotas.covered(record.quota) ||
+                state.frameworks[record.framework].priority.has_value();
+  for (const CountedShape& one : demand.shapes) ranked = ranked || one.shape->priority.has_value();
+  if (ranked) state.rank_shapes(client);
   const bool had = state.demands.clients.test(client);
   demand.shapes.empty() ? state.demands.clients.clear(client) : state.demands.clients.set(client);
   if (!had && demand.shapes.empty()) return {};

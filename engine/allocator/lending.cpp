@@ -18,7 +18,7 @@ void Allocator::State::find_lenders() {
   refresh_lending();
 }
 
-bool Allocator::State::refresh_keeper(ClientSlot client) {
+[[gnu::noinline]] bool Allocator::State::refresh_keeper(ClientSlot client) {
   const Client& record = clients[client];
   bool keeps = false;
   if (record.subscribed && !record.suppressed && !record.had_demand) {

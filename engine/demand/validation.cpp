@@ -44,7 +44,7 @@ Result<void> validate_shape(const CountedShape& counted) {
   if (valid) valid = at_most(".count", counted.count, kShapeCountMax);
   if (valid) valid = at_most(".ports", shape.ports, kShapePortsMax);
   if (valid) valid = at_most(".resources", shape.resources.entries(), kShapeEntriesMax);
-  if (valid) valid = validate_priority(".priority", shape.priority);
+  if (valid && shape.priority) valid = validate_priority(".priority", shape.priority);
   if (!valid) return valid;
   if (shape.resources.empty()) return refuse(".resources: empty; expected what one task needs");
   if (valid = validate(shape.resources); !valid) {
