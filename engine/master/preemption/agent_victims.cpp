@@ -198,6 +198,7 @@ void AgentVictims::add_candidate(const Occupant& first, Priority most) {
 void AgentVictims::pose(Priority most) {
   units_.clear();
   members_.clear();
+  scalars_.clear();
   allowances_.clear();
   executors_.clear();
   problem_.needs.clear();
@@ -212,6 +213,12 @@ void AgentVictims::pose(Priority most) {
     if (occupant.standing == Occupant::Standing::Staying && occupant.priority <= most)
       add_candidate(occupant, most);
   }
+  const DemandShape& shape = waiting_.shape();
+  if (problem_.test == nullptr || shape.ports > 0 || !shape.resources.simple()) return;
+  for (const Occupant* const member : members_) {
+    scalars_.push_back(resources_of(*member).filter(
+        [](const Resource& one) { return one.kind == ValueKind::Scalar; }));
+  }
 }
 
 std::optional<Resources> AgentVictims::copy_after(std::span<const std::uint32_t> units) const {
@@ -220,8 +227,9 @@ std::optional<Resources> AgentVictims::copy_after(std::span<const std::uint32_t>
   std::vector<std::uint32_t> ended(executors_.size());
   for (const std::uint32_t unit : units) {
     const std::uint32_t executor = problem_.candidates[unit].executor;
-    for (const Occupant* const member : members_of(units_[unit])) {
-      Resources own = resources_of(*member);
+    for (std::uint32_t i = units_[unit].begin; i < units_[unit].end; ++i) {
+      const Occupant* const member = members_[i];
+      Resources own = scalars_.empty() ? resources_of(*member) : scalars_[i];
       if (executor != VictimProblem::kNoExecutor &&
           ++ended[executor] == problem_.executors[executor].tasks)
         own += executors_[executor]->info->executor->resources;

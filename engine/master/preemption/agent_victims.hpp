@@ -87,6 +87,7 @@ class AgentVictims final : private VictimTest {
   std::vector<Unit> units_;
   std::vector<const TaskRecord*> executors_;  // A task of each.
   std::vector<const Occupant*> members_;
+  std::vector<Resources> scalars_;  // Of each member, if many sets are tested and no ports count.
 };
 
 }  // namespace meseta::master

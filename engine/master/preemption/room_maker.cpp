@@ -111,7 +111,10 @@ bool RoomMaker::serve(const WaitingShape& waiting, Attempt::Pass& pass) {
     work_left_ -= work;
     auto plan = RoomSearch(m_, waiting, offered_, pass, turn_.now).among_next_agents();
     if (!plan && !pass.next) return false;
-    if (!plan) continue;
+    if (!plan) {
+      own_left -= 2 * work;  // A search that finds nothing lets other events in sooner.
+      continue;
+    }
     const Slot agent = plan->agent;
     loose_.push_back({agent});
     carry_out(waiting, *std::move(plan));
