@@ -146,6 +146,7 @@ class Services(ServiceCase):
         self.scheduler()
         self.start("up", self.file(service()))
         self.until(lambda: "Nothing is preempted for 'web'" in self.meseta("why", "web", status=None))
+        self.assertRegex(self.meseta("why", "other", status=2), "Unknown task: other.*`meseta ps`. Framework ")
         cluster.let_job_end()
         batch.call("TEARDOWN")
         self.until(lambda: "and is running" in self.meseta("why", "web", status=None))

@@ -7,6 +7,7 @@ import identity_test
 from cluster import Daemon, started
 from command_case import CommandTest
 from master_client import MasterClient
+from service_case import ServiceCase
 
 
 class Terms(CommandTest):
@@ -43,12 +44,11 @@ class Terms(CommandTest):
         self.fails("no guarantees to lend", "quota", "set", "eng", "--lend")
         self.fails("--preemption", "quota", "set", "eng", "--lend", "--guarantee", "cpus:1")
 
-    @unittest.skipUnless(identity_test.RELEASED, "needs MESETA_RELEASED (optional)")
+
+class Released(CommandTest, ServiceCase):
     def test_a_master_that_does_not_know_them_is_noticed(self) -> None:
-        master = identity_test.Program(self, "master", program=identity_test.RELEASED)
+        master = identity_test.Program(self, "master", program=self.released())
         self.masters = f"127.0.0.1:{master.port}"
-        if MasterClient(master).call("GET_QUOTA").status != 200 or "preemption" in master.page("/flags")["flags"]:
-            self.skipTest("needs a release with quotas and without priorities (optional)")
         self.fails("does not know priorities", "quota", "set", "eng", "--priority=1")
         self.fails("has set only the guarantee and the limit", "quota", "set", "eng", "--limit=cpus:1", "--priority=1")
 

@@ -6,10 +6,20 @@
 #include "cli/linux/cluster/service_logs.hpp"
 #include "engine/base/try.hpp"
 #include "services/stack.hpp"
+#include "text/screen.hpp"
 
 namespace meseta::cli {
 
 namespace {
+
+// The master does not know a service that has neither an instance nor a demand.
+std::string services_hint(MasterQuery& master) {
+  const auto id = find_framework(master, services::kFrameworkName);
+  if (!id) return {};
+  const auto answer = master.get("/why", "framework_id=" + percent_encoded(*id));
+  if (!answer) return {};
+  return ". If it is a service, see `meseta ps`. " + without_controls(text_in(*answer, "sentence"));
+}
 
 Result<std::string> explain(MasterQuery& master, const Flags& flags) {
   const std::string& task = flags.argument();
@@ -29,7 +39,8 @@ Result<std::string> explain(MasterQuery& master, const Flags& flags) {
   auto answer = master.get("/why", separated(query, "&"));
   if (!answer && answer.error().message.starts_with("Unknown task")) {
     const std::string instance = newest_instance_query(master, services::kFrameworkName, task);
-    if (!instance.empty()) answer = master.get("/why", instance);
+    if (instance.empty()) return refuse(answer.error().message + services_hint(master));
+    answer = master.get("/why", instance);
   }
   TRY(answer);
   return flags.has("json") ? shown_json(master.body()) : report_line(text_in(*answer, "sentence"));

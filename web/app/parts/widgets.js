@@ -7,8 +7,8 @@ export const RESOURCE_TITLES = {cpus: 'CPUs', mem: 'Memory', disk: 'Disk', gpus:
 
 const TONES = {
   good: ['active', 'running', 'live'],
-  warn: ['staging', 'starting', 'killing', 'being preempted', 'preempted', 'draining', 'drained', 'deactivated', 'inactive', 'scheduled', 'connecting',
-    'not reregistered', 'degraded'],
+  warn: ['staging', 'starting', 'killing', 'draining', 'drained', 'deactivated', 'inactive', 'scheduled', 'connecting',
+    'not reregistered', 'degraded', 'being preempted', 'preempted'],
   muted: ['finished', 'killed', 'completed', 'stopped'],
 };
 const tableStates = new Map();
