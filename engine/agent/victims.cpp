@@ -42,6 +42,15 @@ void mark_fellows(State& a, const HostedTask& victim, const PreemptionCause& cau
   }
 }
 
+bool shares_executor_with_others(const State& a, const HostedTask& victim) {
+  return std::ranges::any_of(a.tasks.ordered(), [&](Slot slot) {
+    const HostedTask& task = a.tasks[slot];
+    return task.framework == victim.framework && task.phase != Phase::Ended &&
+           has_custom_executor(task) && task.info->executor->name == victim.info->executor->name &&
+           !a.victims->hosted.contains(slot);
+  });
+}
+
 }  // namespace
 
 void preempt_task(State& a, Slot slot, const Ref<PreemptionCause>& cause, const Turn& turn) {
@@ -71,7 +80,10 @@ void recover_victim(State& a, Slot slot, const Ref<PreemptionCause>& cause, cons
 void on_victim_alarm(State& a, Slot slot, const Turn& turn) {
   const HostedTask& task = a.tasks[slot];
   const Text& name = task.info->executor->name;
-  if (!std::exchange(a.victims->hosted.at(slot).overdue, true)) {
+  if (bool& overdue = a.victims->hosted.at(slot).overdue; !overdue) {
+    if (shares_executor_with_others(a, task))
+      return turn.arm(AlarmKind::Victim, slot, turn.now + kVictimPatience);
+    overdue = true;
     a.custom_executors.shut_down(ShutdownExecutor{task.framework, a.id, name}, turn.now, turn.out);
     return turn.arm(AlarmKind::Victim, slot, turn.now + a.options.executor_shutdown_grace);
   }

@@ -5,6 +5,9 @@
 // a custom executor reports counts as such: a program can exit with any status on SIGTERM.
 //
 //     kill --grace period, kVictimPatience--> its executor is shut down --shutdown grace--> killed
+//
+// The shutdown waits while the executor has tasks that are no victims: their priority may be
+// higher.
 #pragma once
 
 #include <map>

@@ -146,6 +146,17 @@ TEST_F(AgentVictims, AnExecutorThatIgnoresTheKillIsShutDownAndThenKilled) {
   expect_gone();
 }
 
+TEST_F(AgentVictims, AnExecutorStaysForItsOtherTasks) {
+  run_custom();
+  stage_.say(kSession, RunTask{.framework = kFramework, .task = hosted("b", true)});
+  preempt("a");
+  stage_.advance(hours(1));
+  EXPECT_TRUE(stage_.said<ShutdownExecutor>().empty());
+  preempt("b");
+  stage_.advance(kGrace + agent::kVictimPatience);
+  EXPECT_FALSE(stage_.said<ShutdownExecutor>().empty());
+}
+
 TEST_F(AgentVictims, TheNextProcessKillsAVictimWithoutAMaster) {
   const Ref<TaskInfo> info = task("a", kId, "cpus:1");
   Checkpoint stored;
