@@ -85,7 +85,7 @@ void Allocator::State::serve(ClientSlot client, bool owed, std::vector<Grant>& g
     notes.role_offers.clear();
     const Bits& all = eligible(slot);
     Bits equals;
-    if (options.lending) {
+    if (options.preemption) {
       all.for_each([&](ClientSlot other) {
         const Client& record = clients[other];
         const Priority priority =
@@ -93,7 +93,7 @@ void Allocator::State::serve(ClientSlot client, bool owed, std::vector<Grant>& g
         if (priority >= shape->priority || notes.unsatisfied.test(other)) equals.set(other);
       });
     }
-    const Bits& takers = options.lending ? equals : all;
+    const Bits& takers = options.preemption ? equals : all;
     if (!takers.empty() && grant_part(slot, takers, {client, owed}, grants)) {
       // The rest of the agent may still have room.
       if (demand.placement() == PreferredPlacement::Spread) shape->agents.push_back(slot);
@@ -128,7 +128,7 @@ ClientSlot Allocator::State::most_urgent(ClientSlot first, const Bits& among) {
   Priority highest = own->priority + 1;
   Bits urgent;
   among.for_each([&](ClientSlot client) {
-    if (!options.lending && clients[client].quota != clients[first].quota) return;
+    if (!options.preemption && clients[client].quota != clients[first].quota) return;
     const ShapeEntry* const shape = demands.of(client).next();
     if (shape == nullptr || shape->priority < highest) return;
     if (std::exchange(highest, shape->priority) < shape->priority) urgent.clear();

@@ -106,7 +106,7 @@ ClientSlot Allocator::Inquiry::first(AgentSlot slot) {
 ClientSlot Allocator::Inquiry::most_urgent(ClientSlot first, AgentSlot slot) {
   CHECK(first != kNoSlot);
   const ClientEntry& client = state_.clients[first];
-  const bool any_role = state_.options.lending;
+  const bool any_role = state_.options.preemption;
   const bool demands = state_.demands.hungry.test(first);
   if (demands ? state_.demands.ranked.empty() : !any_role || owed_.test(first)) return first;
   const Priority own = demands ? look({first, now_}, slot).priority

@@ -9,7 +9,7 @@
 namespace meseta {
 
 void Allocator::State::find_lenders() {
-  if (!options.lending) return;
+  if (!options.preemption) return;
   lenders.clear();
   quotas.for_each([&](const Text& role, const Quota& quota) {
     if (quota.lend) lenders.push_back(role);

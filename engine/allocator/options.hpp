@@ -71,8 +71,8 @@ struct AllocatorOptions {
   // The maker of a module's policy. If it is set, `policy` is only its name.
   std::shared_ptr<const AllocationPolicyMaker> policy_maker;
 
-  // Whether quotas with `lend` do so. A master sets this if it can take loans back.
-  bool lending = false;
+  // The owner preempts. Then quotas with `lend` do so, and priorities count among all roles.
+  bool preemption = false;
 };
 
 // Reads a text such as `cpus:4;mem:8192`. Each amount must be more than 0. Empty: no limits.

@@ -31,7 +31,7 @@ MasterOptions checked(MasterOptions options) {
   }
   CHECK(preemption.hold > Duration{});
   CHECK(preemption.agents_max > 0 && preemption.agents_max <= PreemptionOptions::kAgentsMax);
-  options.allocator.lending = preemption.enabled;
+  options.allocator.preemption = preemption.enabled;
   return options;
 }
 

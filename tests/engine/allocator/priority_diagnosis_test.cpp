@@ -23,7 +23,7 @@ void ask(Allocation& cluster, std::uint32_t n, const char* role, Priority priori
 TEST(PriorityDiagnosis, NamesTheClientThatTheRunServes) {
   for (const bool preemption : {false, true}) {
     for (const char* const role : {"a", "b"}) {
-      Allocation cluster({.batch = std::nullopt, .lending = preemption});
+      Allocation cluster({.batch = std::nullopt, .preemption = preemption});
       cluster.agent(1);
       ask(cluster, 1, "a", -1);
       ask(cluster, 2, role, 0);
@@ -35,7 +35,7 @@ TEST(PriorityDiagnosis, NamesTheClientThatTheRunServes) {
 }
 
 TEST(PriorityDiagnosis, DoesNotBlameAGuaranteeThatIsLent) {
-  Allocation cluster({.batch = std::nullopt, .lending = true});
+  Allocation cluster({.batch = std::nullopt, .preemption = true});
   cluster.agent(1);
   const std::vector<Quantities::Amount> cpu{{KnownName::Cpus, Quantity{1000}}};
   ASSERT_TRUE(cluster.allocator.set_quotas({{Text("a"), cpu, {}, true}, {Text("b"), cpu}}, false,

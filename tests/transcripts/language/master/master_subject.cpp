@@ -142,6 +142,8 @@ std::string MasterSubject::alarm(std::uint32_t kind, std::uint64_t owner) {
   switch (static_cast<master::AlarmKind>(kind)) {
     case master::AlarmKind::Run:
       return "run";
+    case master::AlarmKind::Preemption:
+      return "preemption";
     case master::AlarmKind::Offers:
       return "offers";
     case master::AlarmKind::Election:
