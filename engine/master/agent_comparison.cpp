@@ -138,6 +138,8 @@ void compare(State& m, Slot agent, const RegisterAgent& message, bool was_given_
     if (std::exchange(m.tasks[task].seen, true)) continue;
     note_waiting(m.tasks[task], running);
     const bool preempted = running.state == TaskState::Killed && preemption_of(m, task);
+    if (preempted && m.tasks[task].status_state == TaskState::Killed)
+      m.tasks[task].status_state = TaskState::Gone;
     const TaskState state = preempted ? TaskState::Gone : running.state;
     announce_state(m, task, state, StatusReason::AgentReregistered, turn.now);
     set_state(m, task, state, turn.now);
