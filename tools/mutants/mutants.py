@@ -49,6 +49,9 @@ PROGRAMS: dict[str, list[str]] = {
 # What all test programs are made with, and this tool with its lists.
 SHARED = ("tests/builders/", "tests/fakes/", "tests/oracles/", "tools/mutants/")
 CHECK = ["check", "scenarios/swarm.yaml", "--faults", "lose,crash,cut_off", "--fail-fast", "--out", "build/found"]
+# For mistakes by hand that are caught by `meseta`, and what that depends on.
+SWARM = ["check", "scenarios/preemption-swarm.yaml", "--seeds", "1..100", "--faults", "restart,hung_kills", "--jobs", "1", "--fail-fast"]
+SWARM_FILES = (SWARM[1], "backends/sim/")
 ENVIRONMENT = {"RC_PARAMS": "seed=1 max_success=10 noshrink=1", "GTEST_FAIL_FAST": "1", "GTEST_BRIEF": "0"}
 
 
@@ -83,7 +86,7 @@ class Program:
 
     def __init__(self, builder: Builder, name: str) -> None:
         self.name = name
-        self.command = [builder.link(name), *PROGRAMS[name]]
+        self.command = [builder.link(name), *(SWARM if name == "meseta" else PROGRAMS[name])]
         reached = os.path.join(builder.out, "reached")
         with open(reached, "wb") as file:
             file.write(bytes(1 << 16))
@@ -158,6 +161,10 @@ def folder_of(program: str) -> str:
     return "tests/" + os.path.basename(program).removesuffix("_test").replace("_", "/") + "/"
 
 
+def tests_of(program: str) -> tuple[str, ...]:
+    return SWARM_FILES if program == "meseta" else (folder_of(program),)
+
+
 def affected(mistakes: list[dict[str, str]], commit: str, root: str = ROOT) -> list[dict[str, str]]:
     """The mistakes whose file or tests differ from the commit. Says how many are left out."""
     changed = changed_since(commit, root)
@@ -165,7 +172,7 @@ def affected(mistakes: list[dict[str, str]], commit: str, root: str = ROOT) -> l
         print(f"--since: '{commit}' is no known commit, so none of the {len(mistakes)} mistakes is left out", flush=True)
         return mistakes
     kept = [it for it in mistakes
-            if it["file"] in changed or any(path.startswith((folder_of(it["caught_by"]), *SHARED)) for path in changed)]
+            if it["file"] in changed or any(path.startswith((*tests_of(it["caught_by"]), *SHARED)) for path in changed)]
     print(f"{len(mistakes) - len(kept)} of {len(mistakes)} mistakes are left out: their files and tests are as in {commit}", flush=True)
     return kept
 
@@ -189,8 +196,9 @@ def by_hand(options: argparse.Namespace) -> int:
     survivors = 0
     for number, it in mistakes.items():
         found = programs[it["caught_by"]].kill(number)
-        survivors += not found
-        print(f"{it['mistake']}: {'caught by ' + found if found else 'NOT CAUGHT'}")
+        caught = bool(found) and it.get("says", "") in found
+        survivors += not caught
+        print(f"{it['mistake']}: {'caught by' if caught else 'NOT CAUGHT'} {found}".rstrip())
     return survivors
 
 

@@ -160,6 +160,7 @@ void LeaderBooks::hear(const Event& event) {
     const auto& message = body.as<RegisterAgent>();
     greetings_[event.session].tasks = message.tasks;
     greetings_[event.session].total = total_of(message);
+    greetings_[event.session].preempted = message.preempted;
   }
   if (body.is<OperationUpdate>()) hear(body.as<OperationUpdate>().status, event.session);
   if (body.is<Subscribe>()) greetings_[event.session].info = body.as<Subscribe>().info;
@@ -198,6 +199,10 @@ void LeaderBooks::welcome(AgentId id, SessionId session) {
       if (!known->second.uuid.valid()) known->second.told = task.state;
     }
     correct_victim(known->second);
+  }
+  for (const PreemptedTask& victim : greeting->second.preempted) {
+    const TaskId name{victim.framework, victim.task};
+    if (!victim.ended && running.contains(name)) tasks_.at(name).preempted = true;
   }
   // Terminal tasks that the agent does not know are finished. The master asks about all others.
   std::erase_if(tasks_, [&](const auto& task) {

@@ -87,6 +87,7 @@ class LeaderBooks final : public Checker {
     std::vector<RegisterAgent::Running> tasks;
     Resources total;
     Ref<FrameworkInfo> info;
+    std::vector<PreemptedTask> preempted;
   };
   // An operation that was sent to an agent.
   struct Converted {

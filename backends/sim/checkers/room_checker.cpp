@@ -47,13 +47,22 @@ void RoomChecker::make_rooms(Time clock, Time now) {
   }
 }
 
-// A kill can be lost with its master, and an agent can forget. Several demands can share one room.
-void RoomChecker::inherit(const RegisterAgent& message, Time clock) {
-  Quantities free = books().leader().agents().at(message.agent).total.ordinary();
+// What no offer has, and no task that stays.
+Quantities RoomChecker::unclaimed(AgentId agent) const {
+  Quantities free = books().leader().agents().at(agent).total.ordinary();
   for (const auto& [id, task] : books().leader().tasks()) {
-    if (task.agent == message.agent && !is_terminal(task.latest) && !books().leaving().contains(id))
+    if (task.agent == agent && !is_terminal(task.latest) && !books().leaving().contains(id))
       free -= task.info->resources->ordinary();
   }
+  for (const auto& [id, copies] : books().offers()) {
+    if (copies.agent == agent) free -= books().leader().offers().at(id).resources.ordinary();
+  }
+  return free;
+}
+
+// A kill can be lost with its master, and an agent can forget. Several demands can share one room.
+void RoomChecker::inherit(const RegisterAgent& message, Time clock) {
+  Quantities free = unclaimed(message.agent);
   for (const Room& room : earlier_) {
     if (room.agent != message.agent) continue;
     bool reported = false;
@@ -71,7 +80,8 @@ void RoomChecker::inherit(const RegisterAgent& message, Time clock) {
                       .agent = room.agent,
                       .victim = room.victim,
                       .until = clock + books().policy().preemption.hold,
-                      .inherited = true});
+                      .inherited = true,
+                      .asked = false});
     await_leaving(rooms_.back());
   }
 }
@@ -92,17 +102,20 @@ bool RoomChecker::excused(Room& room, Time clock) const {
       books().leader().agents().at(room.agent).session != room.session)
     return true;
   if (!books().certain(key.framework) || books().news().lowered.contains(key)) return true;
-  if (clock >= room.until && room.reminders < 2) return true;
+  if (!books().leader().info(key.framework)) return true;
+  const bool full = room.inherited ? room.asked && room.awaited.empty() : room.reminders > 1;
+  if (clock >= room.until && !full) return true;
   std::erase_if(room.awaited, [&](const TaskId& task) { return books().live(task) == nullptr; });
   const auto wanted = books().shapes().find(key);
   if (wanted == books().shapes().end()) {
     // A first demand without the shape has withdrawn it.
-    return !room.inherited || std::ranges::any_of(books().shapes(), [&](const auto& other) {
-      return other.first.framework == key.framework;
-    });
+    return room.asked || std::ranges::any_of(books().shapes(), [&](const auto& other) {
+             return other.first.framework == key.framework;
+           });
   }
   if (!books().listens(key.framework, key.role) || !(*wanted->second.shape == *room.shape))
     return true;
+  room.asked = true;
   // A new leader can find other room first, and gives nothing beyond a limit.
   return room.inherited &&
          (books().waiting(key) < rooms_for(key) || !books().within_limits(key, true));
@@ -124,12 +137,20 @@ void RoomChecker::judge(const Handled& what, Time now) {
   if (news.registered.valid() && what.event.body.is<RegisterAgent>() &&
       what.event.body.as<RegisterAgent>().agent == news.registered)
     inherit(what.event.body.as<RegisterAgent>(), what.now);
-  std::erase_if(earlier_, [&](const Room& room) { return room.agent == news.registered; });
+  std::erase_if(earlier_, [&](const Room& room) {
+    const auto agent = books().leader().agents().find(room.agent);
+    return agent == books().leader().agents().end() ||
+           agent->second.standing != LeaderBooks::Standing::Awaited;
+  });
   for (const PreemptionBooks::Copies& offered : news.offered) settle(offered);
   std::vector<Room> open;
   for (Room& room : rooms_) {
     if (excused(room, what.now)) continue;
-    if (overdue(room, what.now)) {
+    if (room.inherited && !news.offered.empty() &&
+        !unclaimed(room.agent).contains(room.shape->resources.scalars())) {
+      broken(now, "in vain: task " + room.victim.name.str() + " was ended for " + room.key.str() +
+                      ", but the new leader has offered the room to others");
+    } else if (overdue(room, what.now)) {
       broken(now, "in vain: task " + room.victim.name.str() + " has ended for " + room.key.str() +
                       ", which is not offered the room on agent " + to_string(room.agent));
     } else {
