@@ -50,7 +50,8 @@ PROGRAMS: dict[str, list[str]] = {
 SHARED = ("tests/builders/", "tests/fakes/", "tests/oracles/", "tools/mutants/")
 CHECK = ["check", "scenarios/swarm.yaml", "--faults", "lose,crash,cut_off", "--fail-fast", "--out", "build/found"]
 # For mistakes by hand that are caught by `meseta`, and what that depends on.
-SWARM = ["check", "scenarios/preemption-swarm.yaml", "--seeds", "1..100", "--faults", "restart,hung_kills", "--jobs", "1", "--fail-fast"]
+SWARM = ["check", "scenarios/preemption-swarm.yaml", "--seeds", "1..300", "--faults", "restart,hung_kills,decline_all",
+         "--jobs", "1", "--fail-fast"]
 SWARM_FILES = (SWARM[1], "backends/sim/")
 ENVIRONMENT = {"RC_PARAMS": "seed=1 max_success=10 noshrink=1", "GTEST_FAIL_FAST": "1", "GTEST_BRIEF": "0"}
 
