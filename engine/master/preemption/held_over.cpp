@@ -1,7 +1,8 @@
 #include "engine/master/preemption/held_over.hpp"
 
 #include <algorithm>
-#include <iterator>
+#include <functional>
+#include <map>
 #include <optional>
 
 #include "engine/master/preemption/occupancy.hpp"
@@ -22,6 +23,21 @@ void learn_victim(State& m, Slot agent, const PreemptedTask& victim, bool awaite
   m.preemption->causes[task] = victim.cause;
   m.tasks[task].kill_wanted = true;
   note_killed(m, task, victim.cause->grace, now);
+}
+
+// A limit that demands share may not suffice for all their rooms.
+std::multimap<Priority, AgentId, std::greater<>> agents_by_priority(const State& m) {
+  std::multimap<Priority, AgentId, std::greater<>> order;
+  for (const auto& [agent, all] : m.preemption->held_over) {
+    Priority highest = kPriorityMin;
+    for (const HeldOver& room : all) {
+      for (const WaitingShape& waiting :
+           Allocator::Rooms(*m.allocator).shapes(room.framework, room.role))
+        highest = std::max(highest, waiting.priority());
+    }
+    order.emplace(highest, agent);
+  }
+  return order;
 }
 
 // A framework has as long to come back as an agent, and then some time to repeat its demand.
@@ -68,8 +84,9 @@ Time hand_over_room(State& m, const Turn& turn) {
   std::optional<RoomMaker> maker;
   Time next = kTimeMax;
   auto& agents = m.preemption->held_over;
-  for (auto at = agents.begin(); at != agents.end();) {
-    const AgentId id = at->first;
+  for (const auto& entry : agents_by_priority(m)) {
+    const AgentId id = entry.second;
+    const auto at = agents.find(id);
     const Slot agent = m.agents.find(id);
     for (HeldOver& room : at->second) prolong_wait(m, room, turn.now);
     std::erase_if(at->second, [&](const HeldOver& room) {
@@ -94,7 +111,7 @@ Time hand_over_room(State& m, const Turn& turn) {
       return true;
     });
     if (!at->second.empty()) rooms.close(id);
-    at = at->second.empty() ? agents.erase(at) : std::next(at);
+    if (at->second.empty()) agents.erase(at);
   }
   return next;
 }
