@@ -1,7 +1,6 @@
 #include "engine/master/preemption/held_over.hpp"
 
 #include <algorithm>
-#include <functional>
 #include <map>
 #include <optional>
 
@@ -26,8 +25,8 @@ void learn_victim(State& m, Slot agent, const PreemptedTask& victim, bool awaite
 }
 
 // A limit that demands share may not suffice for all their rooms.
-std::multimap<Priority, AgentId, std::greater<>> agents_by_priority(const State& m) {
-  std::multimap<Priority, AgentId, std::greater<>> order;
+std::multimap<Priority, AgentId> agents_by_priority(const State& m) {
+  std::multimap<Priority, AgentId> order;
   for (const auto& [agent, all] : m.preemption->held_over) {
     Priority highest = kPriorityMin;
     for (const HeldOver& room : all) {
@@ -35,7 +34,7 @@ std::multimap<Priority, AgentId, std::greater<>> agents_by_priority(const State&
            Allocator::Rooms(*m.allocator).shapes(room.framework, room.role))
         highest = std::max(highest, waiting.priority());
     }
-    order.emplace(highest, agent);
+    order.emplace(-highest, agent);  // The highest first.
   }
   return order;
 }
