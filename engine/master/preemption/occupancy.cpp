@@ -88,6 +88,9 @@ void note_killed(State& m, Slot task, std::optional<Duration> grace, Time now) {
   if (occupants.of(record.agent, task).standing != Occupant::Standing::Staying) return;
   Occupant occupant = occupants.take(record.agent, task);
   if (occupant.present) away_group_of(m, record).remove_running(true);
+  // The kill waits for the agent, so the task is overdue at once and frees no limit or headroom.
+  if (m.agents[record.agent].state != AgentState::Registered)
+    return let_leave(m, record.agent, std::move(occupant), now - m.options.preemption.hold);
   let_leave(m, record.agent, std::move(occupant),
             now + grace_of_victim(m, grace.value_or(record.info->kill_grace)));
 }
