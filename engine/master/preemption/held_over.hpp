@@ -13,6 +13,9 @@ namespace meseta::master {
 // Must be called after the agent's tasks were added. `awaited`: it is new to this leader.
 void learn_preemptions(State& m, Slot agent, const RegisterAgent& message, bool awaited, Time now);
 
+// Forgets the tasks that were away under earlier masters, if it is time. Else returns that time.
+Time end_doubts(State& m, Time now);
+
 // Gives the room to the demands that are back, and opens the agents that wait for no other.
 // Returns the time at which the next wait ends.
 Time hand_over_room(State& m, const Turn& turn);

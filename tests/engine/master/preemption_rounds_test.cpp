@@ -396,6 +396,35 @@ TEST_F(PreemptionRounds, ATaskIsAwayUntilAnotherRunsEvenAfterAFailover) {
   EXPECT_EQ(after(), "kill a; ");
 }
 
+struct ShrunkGroup : PreemptionRounds {
+  // The victim was replaced, but a new master cannot know that.
+  ShrunkGroup() {
+    begin();
+    const TaskInfo limited{.away = make_ref(AwayLimit{Text("web"), 1})};
+    run(kBatch, "abcd", "cpus:1", limited);
+    urge(1, "cpus:1");
+    after();
+    urge(0, "cpus:1");
+    end("d");
+    run(kBatch, "e", "cpus:1", limited);
+    update("e", TaskState::Finished);
+    fail_over(false);
+    join(kUrgent, "urgent");
+  }
+};
+
+TEST_F(ShrunkGroup, IsSparedForADay) {
+  urge(1, "cpus:2");
+  EXPECT_EQ(after(hours(23)), "");
+  EXPECT_THAT(after(hours(1) + seconds(1)), testing::StartsWith("kill"));
+}
+
+TEST_F(ShrunkGroup, IsSparedUntilAnotherTaskFinishes) {
+  update("a", TaskState::Finished);
+  urge(1, "cpus:3");
+  EXPECT_THAT(after(), testing::StartsWith("kill"));
+}
+
 TEST_F(PreemptionRounds, ANewMasterKeepsTheRoomForItsDemand) {
   begin();
   run(kBatch, "abcd", "cpus:1");
