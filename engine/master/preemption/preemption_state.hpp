@@ -22,7 +22,8 @@ namespace meseta::master {
 // The search for a shape that waits. It goes through the index of occupants, a part at a time.
 struct Attempt {
   Ref<DemandShape> shape;
-  std::uint64_t round = 0;  // The latest one in which it waited.
+  std::uint64_t round = 0;   // The latest one in which it waited.
+  std::uint64_t served = 0;  // The latest one in which it was searched for.
 
   struct Pass {
     Time begun;

@@ -60,6 +60,7 @@ void make_attempt(State& m, RoomMaker& maker, const WaitingShape& waiting, Attem
   const Preemption& p = *m.preemption;
   Allocator::Rooms rooms(*m.allocator);
   if (!attempt.pass) attempt.pass = {.begun = now, .events = p.events};
+  attempt.served = p.rounds;
   Attempt::Pass& pass = *attempt.pass;
   const std::uint32_t due = rooms.due(waiting);
   if (rooms.has_room(waiting)) {
@@ -81,6 +82,9 @@ void make_attempt(State& m, RoomMaker& maker, const WaitingShape& waiting, Attem
 Time serve_waiting(State& m, const Turn& turn) {
   Preemption& p = *m.preemption;
   std::optional<RoomMaker> maker;
+  // One shape that the work does not reach is served, too, or hopeless ones could keep it out.
+  WaitingShape left_out;
+  Attempt* its_attempt = nullptr;
   Time next = kTimeMax;
   for (const WaitingShape& waiting : Allocator::Rooms(*m.allocator).waiting()) {
     const Hindrance hindrance = hindrance_of(m, waiting, turn.now);
@@ -92,9 +96,14 @@ Time serve_waiting(State& m, const Turn& turn) {
     if (due_time(p, attempt) <= turn.now && !(maker && maker->exhausted())) {
       if (!maker) maker.emplace(m, turn);
       make_attempt(m, *maker, waiting, attempt, turn.now);
+    } else if (due_time(p, attempt) <= turn.now &&
+               (its_attempt == nullptr || attempt.served <= its_attempt->served)) {
+      left_out = waiting;
+      its_attempt = &attempt;
     }
     next = std::min(next, due_time(p, attempt));
   }
+  if (maker && its_attempt != nullptr) make_attempt(m, *maker, left_out, *its_attempt, turn.now);
   std::erase_if(p.attempts, [&](const auto& entry) { return entry.second.round != p.rounds; });
   return next;
 }

@@ -299,6 +299,31 @@ TEST_F(PreemptionRounds, HoldsAreLimitedAndAWaitingDemandSetsNoAlarm) {
   EXPECT_EQ(outlook().obstacle, Obstacle::TooManyHolds);
 }
 
+TEST_F(PreemptionRounds, HopelessShapesDoNotKeepALowerPriorityOut) {
+  begin();
+  run(kBatch, "a", "cpus:4");
+  after();
+  std::vector<CountedShape> shapes{copies(1, "cpus:1", {.priority = 1})};
+  for (int i = 0; i < 1000; ++i)
+    shapes.push_back(copies(1, "cpus:5", {.name = Text(std::to_string(i)), .priority = 2}));
+  ask(kUrgent, std::move(shapes));
+  EXPECT_EQ(after(milliseconds(1)), "kill a; ");
+}
+
+TEST_F(PreemptionRounds, NothingEndsForAShapeThatWouldNotBeOfferedOrHasRoom) {
+  options.allocator.max_offer = {{KnownName::Cpus, Quantity::whole(2)}};
+  begin();
+  run(kBatch, "a", "cpus:2");
+  urge(1, "cpus:3");
+  EXPECT_EQ(after(), "");
+  EXPECT_EQ(outlook().obstacle, Obstacle::NeverOffered);
+  urge(1, "cpus:2");
+  after();
+  m->say(kUrgent, Decline{{offer.id}, hours(1)});
+  EXPECT_EQ(after(), "");
+  EXPECT_EQ(outlook().obstacle, Obstacle::HasRoom);
+}
+
 TEST_F(PreemptionRounds, AtItsLimitARoleEndsOnlyItsOwnTasksAndWaitsForThem) {
   begin({{.role = Text("urgent"), .limits = cpus(1), .priority_max = 10}});
   run(kUrgent, "a", "cpus:1", {.priority = 5});
