@@ -1,7 +1,9 @@
 #include "planning/sweep/sweep_files.hpp"
 
+#include <algorithm>
 #include <array>
 #include <charconv>
+#include <numeric>
 #include <string_view>
 
 #include "model/results/csv.hpp"
@@ -85,18 +87,29 @@ void end_line(std::string& text) {
   if (!text.ends_with('\n')) text += '\n';
 }
 
+// The figures of preemption come last, for programs that read the others by their position.
+std::vector<std::size_t> order_in_csv(const std::vector<Column>& columns) {
+  std::vector<std::size_t> order(columns.size());
+  std::iota(order.begin(), order.end(), 0);
+  std::stable_partition(order.begin(), order.end(), [&](std::size_t i) {
+    return !columns[i].name.starts_with("preemptions") &&
+           !columns[i].name.starts_with("lost_work.");
+  });
+  return order;
+}
+
 }  // namespace
 
 std::string runs_csv(const SweepFindings& findings) {
   const SweepPlan& plan = findings.plan();
   std::string text = axes_as_csv(plan.grid) + "seed,digest,error";
-  for (const Column& column : plan.columns) text += "," + csv_field(column.name);
+  const std::vector<std::size_t> order = order_in_csv(plan.columns);
+  for (const std::size_t i : order) text += "," + csv_field(plan.columns[i].name);
   for (std::size_t run = 0; run < plan.runs(); ++run) {
     const Row& row = findings.rows()[run];
     text += "\n" + cell_as_csv(plan.grid, plan.cell_of(run)) + std::to_string(plan.seed_of(run)) +
             "," + row.digest + "," + csv_field(row.error);
-    for (std::size_t i = 0; i < plan.columns.size(); ++i)
-      text += "," + value_in_files(findings, run, i);
+    for (const std::size_t i : order) text += "," + value_in_files(findings, run, i);
   }
   return text + "\n";
 }

@@ -123,6 +123,8 @@ class LostWork(unittest.TestCase):
         self.assertGreaterEqual(float(cells["utilization.cpus"]["mean"]) - float(cells["lost_work.cpus"]["mean"]), 0.87)
         self.assertTrue(30 <= float(cells["waiting.max for reports"]["max"]) <= 35)
         self.assertGreater(float(cells["preemptions for etl"]["mean"]), 0)
+        columns = next(csv.reader(self.text("runs.csv").splitlines()))
+        self.assertEqual(columns, sorted(columns, key=lambda name: name.startswith(("preemptions", "lost_work."))))
 
 
 if __name__ == "__main__":
