@@ -43,6 +43,17 @@ void warn_of_high_priorities(const scenario::Framework& from, const FrameworkSpe
   look(recorded, from, "trace");
 }
 
+// Such a framework asks for all its jobs at once, and gives most of the room back.
+bool asks_for_too_much(const FrameworkSpec& framework, const PolicySpec& policy) {
+  if (!framework.trace || framework.trace->start == TraceLoad::Start::Apart ||
+      can_preempt(framework))
+    return false;
+  return std::ranges::any_of(policy.quotas, [&](const QuotaConfig& quota) {
+    return !quota.limits.empty() &&
+           (quota.role.view() == framework.role || is_ancestor(quota.role.view(), framework.role));
+  });
+}
+
 void warn_of_loan(const scenario::Policy::Quota& quota, const Scenario& made,
                   const Building& building) {
   const auto warn = [&](const std::string& what) {
@@ -53,10 +64,17 @@ void warn_of_loan(const scenario::Policy::Quota& quota, const Scenario& made,
   for (const FrameworkSpec& framework : made.frameworks) {
     const bool owner = framework.role == quota.role() || is_ancestor(quota.role(), framework.role);
     if (framework.count == 0 || (!owner && !framework.runs_services())) continue;
+    if (asks_for_too_much(framework, made.policy)) {
+      return building.refuse(quota, "lend",
+                             "under a limit, the parallel jobs of framework " +
+                                 meseta::quoted(framework.name) +
+                                 " would call loans back in vain; expected start: fcfs with "
+                                 "offers: on_demand, or no limit");
+    }
     if (!may_demand(framework)) {
-      return warn(" lends nothing while framework " + meseta::quoted(framework.name) +
-                  " takes offers, and no loan returns for it; that needs " +
-                  (framework.on_demand ? "start: fcfs or apart" : "offers: on_demand"));
+      warn(" lends nothing while framework " + meseta::quoted(framework.name) +
+           " takes offers, and no loan returns for it; that needs " +
+           (framework.on_demand ? "start: fcfs or apart" : "offers: on_demand"));
     }
     demanded = true;
   }

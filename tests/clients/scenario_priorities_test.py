@@ -243,6 +243,8 @@ class Warnings(ScenarioCase):
         self.assertIn("'r' has no framework", self.call([batch("other", 1, 0, 1, role="other")]).stderr)
         self.listed("a,1,0,1,0")
         self.assertIn("no task is preempted for jobs with start: easy", self.call([traced("easy")]).stderr)
+        self.quota["limits"] = "cpus:4"
+        self.assertIn("would call loans back in vain", self.call([traced("easy")]).stderr)
 
 
 if __name__ == "__main__":
