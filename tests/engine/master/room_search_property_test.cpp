@@ -1,4 +1,5 @@
 // The victims that a master chooses in small clusters, beside those of brute force.
+#include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>
 
 #include <cmath>
