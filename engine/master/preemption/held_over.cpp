@@ -101,6 +101,7 @@ Time hand_over_room(State& m, const Turn& turn) {
     const auto at = agents.find(id);
     const Slot agent = m.agents.find(id);
     for (HeldOver& room : at->second) prolong_wait(m, room, turn.now);
+    std::vector<WaitingShape> served;
     std::erase_if(at->second, [&](const HeldOver& room) {
       if (agent == kNoSlot || !m.agents[agent].accounted) return true;
       const std::vector<WaitingShape> shapes = rooms.shapes(room.framework, room.role);
@@ -112,16 +113,20 @@ Time hand_over_room(State& m, const Turn& turn) {
       if (!maker) maker.emplace(m, turn);
       Attempt::Pass pass;
       for (WaitingShape waiting : shapes) {
-        waiting.has_victims = true;
         const auto victims =
             static_cast<std::uint32_t>(std::ranges::count(room.shapes, waiting.shape().name));
-        if (can_be_offered(m, waiting.shape())) maker->fill(waiting, agent, pass, victims);
-      }
-      for (const WaitingShape& waiting : shapes) {
-        if (can_be_offered(m, waiting.shape())) maker->fill(waiting, agent, pass);
+        if (!can_be_offered(m, waiting.shape())) continue;
+        if (victims > 0 || has_claim(m, waiting)) served.push_back(waiting);
+        waiting.has_victims = true;
+        maker->fill(waiting, agent, pass, victims);
       }
       return true;
     });
+    // A victim can leave room for several copies. While others wait, the rest may be theirs.
+    for (const WaitingShape& waiting : served) {
+      Attempt::Pass pass;
+      if (maker && at->second.empty()) maker->fill(waiting, agent, pass);
+    }
     if (!at->second.empty()) rooms.close(id);
     if (at->second.empty()) agents.erase(at);
   }

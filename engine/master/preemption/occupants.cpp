@@ -76,6 +76,10 @@ std::span<const Occupant> Occupants::on(Slot agent) const {
   return agents_[agent];
 }
 
+Time Occupants::last_deadline() const {
+  return deadlines_.empty() ? Time{} : std::get<Time>(*deadlines_.rbegin());
+}
+
 Time Occupants::next_deadline() const {
   return deadlines_.empty() ? kTimeMax : std::get<Time>(*deadlines_.begin());
 }

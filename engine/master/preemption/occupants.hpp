@@ -64,6 +64,7 @@ class Occupants {
   [[nodiscard]] const RoleSums& overdue() const { return overdue_; }
   [[nodiscard]] const std::map<Slot, std::uint32_t>& leaving_by_agent() const { return by_agent_; }
   [[nodiscard]] Time next_deadline() const;
+  [[nodiscard]] Time last_deadline() const;
 
  private:
   // That of the staying tasks with this one's priority and role.

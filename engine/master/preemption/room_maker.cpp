@@ -67,6 +67,13 @@ void RoomMaker::carry_out(const WaitingShape& waiting, RoomPlan plan) {
     if (occupant.standing == Occupant::Standing::Leaving)
       until = std::max(until, occupant.deadline);
   }
+  // At its limit the role waits for its tasks on other agents, too.
+  const Quotas& quotas = m_.allocator->quotas();
+  const Quantities copy = plan.copy.ordinary();
+  quotas.for_each_over(waiting.role, [&](const Text& role, const Quota& quota) {
+    if (quota.limits.without(quotas.consumed(role)).cap(copy) == copy) return;
+    until = std::max(until, m_.preemption->occupants.last_deadline());
+  });
   rooms_.hold(waiting, m_.agents[plan.agent].id, std::move(plan.copy), until);
   ++m_.preemption->events;  // The next round grants it if it is full.
   --work_left_;

@@ -89,10 +89,12 @@ Time serve_waiting(State& m, const Turn& turn) {
   for (const WaitingShape& waiting : Allocator::Rooms(*m.allocator).waiting()) {
     const Hindrance hindrance = hindrance_of(m, waiting, turn.now);
     next = std::min(next, hindrance.until);
-    if (hindrance.obstacle != PreemptionObstacle::None) continue;
+    const bool crowded = hindrance.obstacle == PreemptionObstacle::TooManyHolds;
+    if (hindrance.obstacle != PreemptionObstacle::None && !crowded) continue;
     Attempt& attempt = p.attempts[{waiting.framework, waiting.role, waiting.shape().name}];
     if (!(attempt.shape == waiting.entry->shape)) attempt = {.shape = waiting.entry->shape};
     attempt.round = p.rounds;
+    if (crowded) continue;  // Its search goes on later from where it is.
     if (due_time(p, attempt) <= turn.now && !(maker && maker->exhausted())) {
       if (!maker) maker.emplace(m, turn);
       make_attempt(m, *maker, waiting, attempt, turn.now);
@@ -154,7 +156,10 @@ void make_round(State& m, const Turn& turn) {
   p.wake = std::min(p.wake, end_doubts(m, turn.now));
   if (rooms.take_lending_stopped()) rescind_for_guarantees(m, rooms.lenders(), turn);
   const AllocatorStats before = m.allocator->stats();
-  make_offers(m, turn);
+  // Demands without a claim wait for the usual runs.
+  const auto claims = [&](const WaitingShape& waiting) { return has_claim(m, waiting); };
+  if (!rooms.holds().by_agent.empty() || std::ranges::any_of(rooms.waiting(), claims))
+    make_offers(m, turn);
   const AllocatorStats after = m.allocator->stats();
   if (after.grants != before.grants || after.holds_dropped != before.holds_dropped) ++p.events;
   p.events_seen = p.events;

@@ -468,6 +468,35 @@ TEST_F(PreemptionRounds, ANewMasterKeepsTheRoomForItsDemand) {
   EXPECT_EQ(after(), "urgent gets cpus:2; ");
 }
 
+TEST_F(PreemptionRounds, ANewMasterGivesNoFrameworkTheRoomOfAnother) {
+  begin({{.role = Text("urgent"), .priority = 10}});
+  join(kThird, "urgent");
+  run(kBatch, "abcd", "cpus:1");
+  urge(1, "cpus:1");
+  ask(kThird, {copies(1, "cpus:1")});
+  after();
+  end("c");
+  end("d");
+  fail_over(true);
+  join(kUrgent, "urgent");
+  ask(kUrgent, {copies(1, "cpus:1"), copies(1, "cpus:0.5", {.priority = 0})});
+  EXPECT_EQ(after(), "urgent gets cpus:1; ");
+  join(kThird, "urgent");
+  ask(kThird, {copies(1, "cpus:1")});
+  EXPECT_EQ(after(), "urgent gets cpus:1; ");
+}
+
+TEST_F(PreemptionRounds, ADemandWithoutAClaimWaitsForTheUsualRun) {
+  options.allocator.batch = std::nullopt;
+  options.allocator.interval = hours(1);
+  begin();
+  run(kBatch, "a", "cpus:4");
+  urge(1, "cpus:4", 0);
+  after();
+  update("a", TaskState::Finished);
+  EXPECT_EQ(after(), "");
+}
+
 TEST_F(PreemptionRounds, ANewMasterDoesNotKeepTheRoomForEver) {
   begin();
   run(kBatch, "a", "cpus:4");
