@@ -5,6 +5,7 @@
 #include "engine/allocator/quota_check.hpp"
 #include "engine/resources/role.hpp"
 #include "model/components/unwrap.hpp"
+#include "model/scenario/priorities.hpp"
 
 namespace meseta::cli::planning {
 
@@ -13,7 +14,7 @@ std::vector<Text> lending_roles(const Scenario& scenario) {
   for (const QuotaConfig& config : scenario.policy.quotas) {
     if (!config.lend || unwrap(read_quota(config)).guarantee.empty()) continue;
     const auto keeps = [role = config.role.view()](const FrameworkSpec& spec) {
-      return spec.count > 0 && !spec.on_demand &&
+      return spec.count > 0 && !can_preempt(spec) &&
              (spec.role == role || is_ancestor(role, spec.role));
     };
     if (std::ranges::none_of(scenario.frameworks, keeps)) roles.push_back(config.role);
