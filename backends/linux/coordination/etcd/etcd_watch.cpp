@@ -12,8 +12,7 @@ namespace {
 
 constexpr std::size_t kEtcdEventBytesMax = 4U << 20U;
 constexpr Duration kEtcdWatchAnswerMax = seconds(10);
-// A watch that ends sooner wakes nobody. Otherwise a server that refuses all would cause a busy
-// loop.
+// The owner is not told of a watch that ends sooner. It would watch again at once, in a busy loop.
 constexpr auto kEtcdWatchLifeMin = std::chrono::seconds(1);
 
 }  // namespace
