@@ -31,7 +31,14 @@ MasterCandidate::MasterCandidate(Reactor& reactor, EventLog& log, const Master& 
       election_(election),
       options_(std::move(options)),
       writes_(std::make_shared<WriteWatch>(options_.timeout)) {
-  if (!alone()) review();
+  if (alone()) return;
+  // In a folder the first master leads before the reactor runs. A standby would take an earlier
+  // report of it for a resignation.
+  if (options_.remote_store) {
+    review();
+  } else {
+    reactor_.after({}, [this] { review(); });
+  }
 }
 
 void MasterCandidate::knock(const std::string& process) {
