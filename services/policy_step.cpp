@@ -101,6 +101,12 @@ std::uint32_t ServicesPolicy::launch_missing(Service& service, Time now) {
   const Version& version = *launched_version(service);
   const auto placed = offers_.place(service, version.task, count, state_.launches, now);
   for (const OfferPool::Placed& one : placed) launch(service, version, one, now);
+  constexpr std::string_view kNoDemand =
+      "; with spread or constraints, nothing is preempted for its role";
+  const bool compares = !version.task.constraints.empty() || !version.task.spread.empty();
+  if (compares && host_->master_preempts() && !service.obstacle.empty() &&
+      !service.obstacle.ends_with(kNoDemand))
+    service.obstacle += kNoDemand;
   if (!placed.empty() && now < service.compares_from)
     service.compares_from = now + OfferRequests::kPatience;
   return count - static_cast<std::uint32_t>(placed.size());

@@ -18,6 +18,8 @@ std::string services_hint(MasterQuery& master) {
   if (!id) return {};
   const auto answer = master.get("/why", "framework_id=" + percent_encoded(*id));
   if (!answer) return {};
+  // That is said of a role in which nothing waits.
+  if (text_in(*answer, "reason") == "demand_met") return ". If it is a service, see `meseta ps`.";
   return ". If it is a service, see `meseta ps`. " + without_controls(text_in(*answer, "sentence"));
 }
 
