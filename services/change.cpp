@@ -7,8 +7,10 @@
 #include "engine/base/closest.hpp"
 #include "engine/base/try.hpp"
 #include "services/change_facts.hpp"
+#include "services/data_changes.hpp"
 #include "services/listing_merge.hpp"
 #include "services/state.hpp"
+#include "services/version_history.hpp"
 
 namespace meseta::services {
 
@@ -79,6 +81,7 @@ std::string update_job(Service& job, const ServiceSpec& spec, const ImageChoice&
 std::string update_service(Service& service, const ServiceSpec& spec, const ImageChoice& image,
                            bool is_new) {
   const Terms before = std::exchange(service.terms, spec.terms);
+  if (spec.terms.everywhere) service.terms.instances = before.instances;
   const bool has_failed = service.stage == Service::Stage::Stopped;
   const bool repaired = has_failed && image.digest != service.target.image.digest;
   if (is_new || repaired || service.target.task != spec.task) {
@@ -91,10 +94,12 @@ std::string update_service(Service& service, const ServiceSpec& spec, const Imag
     return "tries " + version_text(service.target) + " again";
   }
   service.undone = 0;
-  if (before.instances != spec.terms.instances) {
+  service.target.task = spec.task;  // It may tell better which variables are secrets.
+  if (spec.terms.everywhere && !before.everywhere) return "scales to all agents";
+  if (before.instances != service.terms.instances) {
     return "scales to " + std::to_string(spec.terms.instances);
   }
-  return before == spec.terms ? "unchanged" : "changed";
+  return before == service.terms ? "unchanged" : "changed";
 }
 
 Result<std::string> update(State& state, const ServiceSpec& spec, const ChangeFacts& facts) {
@@ -110,11 +115,14 @@ Result<std::string> update(State& state, const ServiceSpec& spec, const ChangeFa
     return refuse("'" + spec.name + "' is a " + (service->terms.job ? "job" : "service") +
                   " already; remove it first with `meseta down " + spec.name + "`");
   }
+  TRY(check_same_data(*service, spec.task));
+  if (service->removed && service->has_data()) service->promoted = service->versions + 1;
   service->removed = false;
   const std::uint32_t versions = service->versions;
   const ImageChoice image = image_for(*service, spec.task, facts);
   const std::string done =
       (spec.terms.job ? update_job : update_service)(*service, spec, image, is_new);
+  if (service->versions != versions) note_version(*service, facts);
   return done + image_text(*service, image, service->versions != versions);
 }
 
@@ -136,6 +144,9 @@ Result<std::string> bring_up(State& state, const Stack& stack, const ChangeFacts
 
 Result<std::string> scale(Service& service, std::uint32_t instances) {
   if (service.terms.job) return refuse("'" + service.name + "' is a job, which cannot be scaled");
+  if (service.terms.everywhere) {
+    return refuse("'" + service.name + "' runs on all agents; change `instances` in its file");
+  }
   service.terms.instances = instances;
   return "scales to " + std::to_string(instances);
 }
@@ -147,32 +158,72 @@ std::string restart(Service& service, const std::optional<Behavior>& simulated,
   Version next{++service.versions, service.target.task, image};
   if (simulated) next.task.simulated = *simulated;
   service.aim_at(std::move(next));
+  note_version(service, facts);
   return (service.terms.job ? "runs now" : "restarts as " + version_text(service.target)) +
          image_text(service, image, true);
 }
 
-Result<std::string> roll_back(Service& service) {
+Result<std::string> return_to(Service& service, const Version& earlier) {
+  TRY(check_same_data(service, earlier.task));
+  service.aim_at(earlier);
+  service.promoted = service.target.number;
+  service.stage = Service::Stage::Rolling;  // A repair does not wait for other services.
+  return "rolls back to " + version_text(service.target);
+}
+
+Result<std::string> promote(Service& service) {
+  const std::string name = "'" + service.name + "'";
+  if (service.canaries() == 0) return refuse(name + " has no canary; see `meseta ps`");
+  const auto is_good = [&](const Instance& one) {
+    return one.version == service.target.number && one.listed() && one.proven;
+  };
+  if (std::count_if(service.instances.begin(), service.instances.end(), is_good) <
+      service.canaries()) {
+    return refuse("the canary of " + name + " is not healthy yet; wait, or use `meseta rollback " +
+                  service.name + "`");
+  }
+  service.promoted = service.target.number;
+  return "updates to " + version_text(service.target);
+}
+
+Result<std::string> roll_back(Service& service, std::uint32_t number) {
   if (service.terms.job) return refuse("'" + service.name + "' is a job, which has no rollback");
+  if (number != 0) {
+    if (const Version* const version = service.version(number)) return return_to(service, *version);
+    return refuse("'" + service.name + "' has no version " + std::to_string(number) +
+                  "; see `meseta history " + service.name + "`");
+  }
   const bool updating = service.stable && service.stable->number != service.target.number;
   if (!updating && service.stage != Service::Stage::Done && service.stable) {
     return "is rolling back to " + version_text(service.target) + " already";
   }
   const std::optional<Version>& earlier = updating ? service.stable : service.previous;
   if (!earlier) return refuse("'" + service.name + "' has no earlier version to roll back to");
-  service.aim_at(*earlier);
-  service.stage = Service::Stage::Rolling;  // A repair does not wait for other services.
-  return "rolls back to " + version_text(service.target);
+  return return_to(service, *earlier);
 }
 
 std::string take_down(Service& service) {
   service.removed = true;
   service.terms.instances = 0;
-  return "stops";
+  if (service.volumes.empty()) return "stops";
+  return "stops; its data stay until `meseta data delete " + service.name + "`";
+}
+
+// False if there is no unknown instance of this name.
+bool stop_stray(State& state, const std::string& name) {
+  bool found = false;
+  for (auto& [task, stray] : state.strays) {
+    if (instance_of(task).view() == name) found = stray.unwanted = true;
+  }
+  return found;
 }
 
 Result<std::string> change_one(Change::Kind kind, const Change::Subject& subject,
                                const ChangeFacts& facts, State& state) {
   Service* const service = state.find(subject.name);
+  if (kind == Change::Kind::Down && stop_stray(state, subject.name)) return "stops";
+  const bool of_data = kind == Change::Kind::DeleteData || kind == Change::Kind::ForgetData;
+  if (service != nullptr && of_data) return drop_data(*service, kind, subject);
   if (service == nullptr || (service->removed && kind != Change::Kind::Down)) {
     std::vector<std::string> names;
     for (const Service& other : state.services) {
@@ -188,7 +239,9 @@ Result<std::string> change_one(Change::Kind kind, const Change::Subject& subject
     case Change::Kind::Restart:
       return restart(*service, subject.simulated, facts);
     case Change::Kind::Rollback:
-      return roll_back(*service);
+      return roll_back(*service, subject.version);
+    case Change::Kind::Promote:
+      return promote(*service);
     default:
       return take_down(*service);
   }
@@ -208,11 +261,25 @@ Result<std::string> change_each(const Change& change, const ChangeFacts& facts, 
   return lines;
 }
 
-Result<void> check_whole(const State& state) {
+// A service that is not up yet can be used, so that the order of files does not matter.
+Result<void> check_uses(const State& before, const State& state, const Service& service) {
+  for (const std::string& name : service.target.task.uses) {
+    const Service* const other = state.find(name);
+    if (other == nullptr) continue;
+    const std::string uses = "'" + service.name + "' uses '" + name + "'";
+    if (other->terms.job) return refuse(uses + ", which is a job; expected it in depends_on");
+    if (other->removed && !before.find(name)->removed)
+      return refuse(uses + "; remove both, or neither");
+  }
+  return {};
+}
+
+Result<void> check_whole(const State& before, const State& state) {
   std::uint64_t instances = 0;
   for (const Service& service : state.services) {
     if (service.removed) continue;
-    if (!service.terms.job) instances += service.terms.instances;
+    TRY(check_uses(before, state, service));
+    if (!service.terms.job && !service.terms.everywhere) instances += service.terms.instances;
     for (const std::string& name : service.terms.depends_on) {
       const Service* const other = state.find(name);
       if (other != nullptr && !other->removed) continue;
@@ -241,7 +308,8 @@ Result<std::string> make_change(const Change& change, const ChangeFacts& facts, 
   auto lines = change.kind == Change::Kind::Up ? bring_up(next, change.stack, facts)
                                                : change_each(change, facts, next);
   if (!lines) return lines;
-  TRY(check_whole(next));
+  TRY(check_whole(state, next));
+  next.edited = true;
   state = std::move(next);
   return lines;
 }

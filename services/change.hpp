@@ -1,5 +1,5 @@
-// A Change is what a user asks of the scheduler of services: `meseta up`, `scale`, `restart`,
-// `rollback` or `down`. It changes what is wanted, and launches and kills nothing itself.
+// A Change is what a user asks of the scheduler of services: `meseta up`, `scale`, `restart`
+// and so on. It changes what is wanted, and launches and kills nothing itself.
 #pragma once
 
 #include <cstdint>
@@ -15,17 +15,29 @@ namespace meseta::services {
 struct State;
 
 struct Change {
-  enum class Kind : std::uint8_t { Up, Scale, Restart, Rollback, Down };
+  enum class Kind : std::uint8_t {
+    Up,
+    Scale,
+    Restart,
+    Rollback,
+    Down,
+    Promote,
+    DeleteData,
+    ForgetData,  // Gives a volume up whose agent is away, so that the instance gets a new one.
+  };
 
   struct Subject {
     std::string name;
-    std::uint32_t instances = 0;        // Of Scale.
-    std::optional<Behavior> simulated;  // Of Restart: what the new version does.
+    std::uint32_t instances = 0;         // Of Scale.
+    std::optional<Behavior> simulated;   // Of Restart: what the new version does.
+    std::uint32_t version = 0;           // Of Rollback. 0: the last good one.
+    std::optional<std::uint32_t> index;  // Of DeleteData and ForgetData. Nothing: all volumes.
 
     friend bool operator==(const Subject&, const Subject&) = default;
     template <class Self, class V>
     static void visit_fields(Self& self, V&& v) {
       visit_all(v, self.name, self.instances, self.simulated);
+      visit_later(v, self.version, self.index);
     }
   };
 

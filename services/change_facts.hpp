@@ -24,10 +24,13 @@ struct ChangeFacts {
 
   std::string file;  // The absolute path of the services file. Empty: it has none, as a pipe.
   std::vector<Image> images;
+  std::string author;  // The principal, or else the user.
+  Time at;             // By the wall clock.
 
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     visit_all(v, self.file, self.images);
+    visit_later(v, self.author, self.at);
   }
 };
 

@@ -1,5 +1,7 @@
 #include "services/instance.hpp"
 
+#include <charconv>
+
 namespace meseta::services {
 
 void Instance::hear(const StatusUpdate& status, Time now) {
@@ -7,6 +9,7 @@ void Instance::hear(const StatusUpdate& status, Time now) {
   if (phase == Phase::Lost) {
     phase = healthy ? Phase::Running : Phase::Launched;
     unchanged = now;
+    replaced = false;
   }
   // A repeated STARTING can follow the RUNNING that has answered a reconciliation.
   if (phase == Phase::Stopping || status.state != TaskState::Running) return;
@@ -31,6 +34,22 @@ std::string service_of(const Text& task) {
   const std::string_view name = task.view();
   const std::size_t dot = name.find('.');
   return dot == std::string_view::npos ? "" : std::string(name.substr(0, dot));
+}
+
+Text instance_of(const Text& task) {
+  const std::string_view name = task.view();
+  const std::size_t second = name.find('.', name.find('.') + 1);
+  return second == std::string_view::npos ? task : Text(name.substr(0, second));
+}
+
+std::uint64_t launch_number_of(const Text& task) {
+  const std::string_view name = task.view();
+  const std::size_t dot = name.find('.');
+  std::uint64_t number = 0;
+  if (dot != std::string_view::npos) {
+    std::from_chars(name.data() + dot + 1, name.data() + name.size(), number);
+  }
+  return number;
 }
 
 }  // namespace meseta::services

@@ -1,11 +1,11 @@
-// An Instance is one task of a service or a job.
+// An Instance is one task of a service or a job, with its sidecars and steps.
 //
 //     Launched --> Running --> Stopping --> (forgotten when it has ended)
 //          \        |   ^
 //           +-----> Lost                     its agent is unreachable, and may reregister
 //
-// The fields after `proven` are not stored: a restarted process begins with their defaults. So no
-// stored time depends on the clock of another process.
+// Only what visit_fields() names is stored: a restarted process begins with defaults for the rest.
+// So no stored time depends on the clock of another process.
 #pragma once
 
 #include <cstdint>
@@ -16,12 +16,14 @@
 
 #include "engine/base/id.hpp"
 #include "engine/event/info.hpp"
-#include "services/task_parts.hpp"
+#include "services/address.hpp"
 
 namespace meseta::services {
 
 struct Instance {
   enum class Phase : std::uint8_t { Launched, Running, Stopping, Lost };
+  // Why it is replaced although its version is right. A later one is more urgent.
+  enum class Move : std::uint8_t { None, Maintenance, Addresses, Drain };
 
   Text task;
   std::uint32_t version = 0;
@@ -44,10 +46,27 @@ struct Instance {
   bool pulls = false;             // Its agent asks the registry, even if it has the image.
   bool image_user = false;        // It is launched as root, and so runs as the user of its image.
 
+  std::uint32_t index = 0;          // Of its volume, or in the run of its job.
+  std::vector<Peer> peers;          // One for each of `uses`.
+  std::uint64_t filled = 0;         // A digest of the addresses in its templates without a signal.
+  std::uint64_t refilled = 0;       // The same for those with one.
+  std::vector<Text> members;        // Of a group: its tasks that have not ended.
+  std::optional<StatusUpdate> end;  // Of a group that ends unasked: why.
+  bool replaced = false;            // It is Lost, and its service has been complete without it.
+  Move move = Move::None;
+  Time stale_since = kTimeMax;      // Since when it has had addresses that are not current.
+  Time refill_at{INT64_MIN};        // When its agent is asked again to refill its templates.
+  std::uint64_t refill_ticket = 0;  // Of the latest such request,
+  std::uint64_t refill_digest = 0;  // and what it sets `refilled` to.
+
   // It counts as one of the wanted instances.
   [[nodiscard]] bool live() const { return phase == Phase::Launched || phase == Phase::Running; }
   // Clients are sent to it.
   [[nodiscard]] bool listed() const { return phase == Phase::Running && healthy && !draining; }
+  // Others may stop because of it.
+  [[nodiscard]] bool reliable() const {
+    return phase == Phase::Running && confirmed && healthy && proven;
+  }
 
   // Takes an update that says that the task is on an agent, and has not ended.
   void hear(const StatusUpdate& status, Time now);
@@ -58,6 +77,8 @@ struct Instance {
   static void visit_fields(Self& self, V&& v) {
     visit_all(v, self.task, self.version, self.agent, self.hostname, self.address, self.place,
               self.ports, self.docker, self.checked, self.phase, self.healthy, self.proven);
+    visit_later(v, self.index, self.peers, self.filled, self.refilled, self.members, self.end,
+                self.replaced);
   }
 };
 
@@ -65,6 +86,10 @@ struct Instance {
 [[nodiscard]] Text task_name(const std::string& service, std::uint64_t number);
 // `web` for `web.17`. Empty if the name has another form.
 [[nodiscard]] std::string service_of(const Text& task);
+// `web.17` for that task, and for its sidecar `web.17.logs`.
+[[nodiscard]] Text instance_of(const Text& task);
+// 17 for both. 0 if the name has another form.
+[[nodiscard]] std::uint64_t launch_number_of(const Text& task);
 
 // Whether a task in this state is on an agent that is known to be there.
 [[nodiscard]] constexpr bool is_present(TaskState state) {

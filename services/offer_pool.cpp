@@ -5,7 +5,8 @@
 #include <tuple>
 #include <utility>
 
-#include "engine/resources/text_form.hpp"
+#include "services/instance_launch.hpp"
+#include "services/misfits.hpp"
 #include "services/rollout.hpp"
 
 namespace meseta::services {
@@ -23,9 +24,16 @@ struct OfferPool::Crowds {
   };
 
   explicit Crowds(const Service& service) {
+    for (const DataVolume& volume : service.volumes) {
+      if (volume.index >= service.terms.instances) continue;
+      places[volume.place].add(true);
+      hosts[volume.hostname].add(true);
+    }
     for (const Instance& instance : service.instances) {
-      if (instance.phase == Instance::Phase::Lost) continue;
-      const bool stays = is_acceptable(service, instance);
+      if (instance.phase == Instance::Phase::Lost || service.has_data()) continue;
+      const bool acceptable = is_acceptable(service, instance);
+      if (acceptable && instance.move <= Instance::Move::Maintenance) ++serving;
+      const bool stays = acceptable && instance.move == Instance::Move::None;
       places[instance.place].add(stays);
       hosts[instance.hostname].add(stays);
     }
@@ -33,6 +41,7 @@ struct OfferPool::Crowds {
 
   std::map<std::string, Crowd> places;
   std::map<std::string, Crowd> hosts;
+  std::size_t serving = 0;
 };
 
 struct OfferPool::Candidate {
@@ -65,9 +74,18 @@ bool OfferPool::has_copies() const {
                      [](const Held& held) { return !held.offer.shape.empty(); });
 }
 
+bool OfferPool::admits(Service& service, const TaskSpec& task, const Offer& offer) {
+  for (const Constraint& constraint : task.constraints) {
+    if (filter_.holds(constraint, *offer.info)) continue;
+    note_misfit(service, offer.info->hostname.str(),
+                "does not meet '" + to_string(constraint) + "'");
+    return false;
+  }
+  return true;
+}
+
 std::vector<OfferPool::Candidate> OfferPool::candidates(Service& service, const TaskSpec& task,
                                                         Crowds& crowds) {
-  std::string& obstacle = service.obstacle;
   std::vector<Candidate> found;
   for (std::size_t i = 0; i < held_.size(); ++i) {
     const Offer& offer = held_[i].offer;
@@ -79,13 +97,10 @@ std::vector<OfferPool::Candidate> OfferPool::candidates(Service& service, const 
     }
     const AgentInfo& agent = *offer.info;
     const std::string host = agent.hostname.str();
-    const auto unmet = std::find_if(task.constraints.begin(), task.constraints.end(),
-                                    [&](const auto& one) { return !filter_.holds(one, agent); });
+    if (!admits(service, task, offer)) continue;
     const auto place = task.spread.empty() ? std::string() : property_of(agent, task.spread);
-    if (unmet != task.constraints.end()) {
-      obstacle = host + " does not meet '" + to_string(*unmet) + "'";
-    } else if (!place) {
-      obstacle = host + " has no " + task.spread + " to spread by";
+    if (!place) {
+      note_misfit(service, host, "has no " + task.spread + " to spread by");
     } else {
       found.push_back(
           {i, !offer.unavailability.empty(), *place, &crowds.places[*place], &crowds.hosts[host]});
@@ -97,7 +112,8 @@ std::vector<OfferPool::Candidate> OfferPool::candidates(Service& service, const 
 std::vector<OfferPool::Placed> OfferPool::place(Service& service, const TaskSpec& task,
                                                 std::uint32_t count, std::uint64_t turn, Time now) {
   if (held_.empty()) return {};
-  const Quantities amounts = parse_resources(task.resources).value_or(Resources()).scalars();
+  const Quantities amounts = resources_of(task).scalars();
+  const Resources disk = disk_of(task.data.megabytes);
   Crowds crowds(service);
   std::vector<Candidate> left = candidates(service, task, crowds);
   std::vector<Placed> placed;
@@ -105,26 +121,68 @@ std::vector<OfferPool::Placed> OfferPool::place(Service& service, const TaskSpec
     const auto best = std::min_element(
         left.begin(), left.end(), [](const auto& a, const auto& b) { return a.rank() < b.rank(); });
     Offer& offer = held_[best->offer].offer;
-    auto share = share_of(offer.resources, amounts, task.ports, turn + placed.size());
+    auto share = offer.resources.contains(disk)
+                     ? share_of(offer.resources - disk, amounts, task.ports, turn + placed.size())
+                     : refuse("unreserved disk for the data");
     const bool crowded = task.spread_max > 0 && best->in_place->all >= task.spread_max;
-    if (crowded || !share) {
-      service.obstacle = crowded ? best->place + " has the most instances that spread allows"
-                                 : offer.info->hostname.str() + " lacks " + share.error().message;
-      std::swap(*best, left.back());
-      left.pop_back();
-    } else if (!task.spread.empty() && best->in_place->staying > 0 && now < gathered_) {
+    const bool moves = !service.terms.job && crowds.serving + placed.size() >=
+                                                 service.terms.instances + service.canaries();
+    const bool no_better = moves && offer.unavailability.start <= horizon_;
+    // A volume of an earlier state may be in an offer that has not come yet.
+    const bool compares = !disk.empty() || (!task.spread.empty() && best->in_place->staying > 0);
+    if (crowded) {
+      note_misfit(service, best->place, "has the most instances that spread allows");
+    } else if (!share || no_better) {
+      note_misfit(service, offer.info->hostname.str(),
+                  share ? "has a maintenance" : "lacks " + share.error().message);
+    } else if (compares && now < gathered_) {
       gathers_ = true;
-      service.obstacle.clear();
+      service.misfits.clear();
       break;
     } else {
-      offer.resources -= share->resources;
+      offer.resources -= share->resources + disk;
       best->in_place->add(true);
       best->on_host->add(true);
       placed.push_back({best->offer, best->place, *std::move(share)});
+      continue;
     }
+    std::swap(*best, left.back());
+    left.pop_back();
   }
-  if (placed.size() == count) service.obstacle.clear();
+  placed.size() == count ? clear_misfits(service) : sum_up_misfits(service);
   return placed;
+}
+
+std::optional<OfferPool::Placed> OfferPool::place_on(std::size_t offer, Service& service,
+                                                     const TaskSpec& task,
+                                                     const std::vector<Port>& ports,
+                                                     std::uint64_t turn) {
+  Offer& from = held_[offer].offer;
+  if (from.role.view() != task.role || !admits(service, task, from)) return {};
+  const Quantities amounts = resources_of(task).scalars();
+  std::vector<Port> same = task.ports;
+  for (std::size_t i = 0; i < std::min(same.size(), ports.size()); ++i) {
+    if (same[i].host == 0) same[i].host = ports[i].host;
+  }
+  auto share = share_of(from.resources, amounts, same, turn);
+  if (!share) share = share_of(from.resources, amounts, task.ports, turn);
+  if (!share) {
+    note_misfit(service, from.info->hostname.str(), "lacks " + share.error().message);
+    return {};
+  }
+  service.misfits.erase(from.info->hostname.str());
+  from.resources -= share->resources;
+  return Placed{.offer = offer, .share = *std::move(share)};
+}
+
+void OfferPool::operate(std::size_t offer, Operation operation, const Resources& used) {
+  Held& held = held_[offer];
+  held.offer.resources -= used;
+  if (const auto* const plain = std::get_if<Operation::Launch>(&operation.content)) {
+    held.tasks.insert(held.tasks.end(), plain->tasks.begin(), plain->tasks.end());
+  } else {
+    held.operations.push_back(std::move(operation));
+  }
 }
 
 void OfferPool::launch(const Placed& placed, Ref<TaskInfo> task) {
@@ -136,8 +194,10 @@ Time OfferPool::answer(Calls& calls) {
   std::vector<Held> kept;
   Decline decline;
   for (Held& held : held_) {
-    if (!held.tasks.empty()) {
-      calls.accept(launch_on({held.offer.id}, std::move(held.tasks), Duration{}));
+    if (!held.tasks.empty())
+      held.operations.push_back({.content = Operation::Launch{std::move(held.tasks)}});
+    if (!held.operations.empty()) {
+      calls.accept({{held.offer.id}, std::move(held.operations), Duration{}});
     } else if (gathers) {
       kept.push_back(std::move(held));
     } else {

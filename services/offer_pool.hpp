@@ -39,9 +39,20 @@ class OfferPool {
   [[nodiscard]] bool has_copies() const;  // Whether an offer was made on demand.
 
   // Finds room for up to `count` instances, and sets the service's obstacle. launch() must follow
-  // for each. `turn` is that of the first instance, see share_of().
+  // for each. `turn` is that of the first instance, see share_of(). For a task with data it finds
+  // room for new volumes, and operate() must follow.
   [[nodiscard]] std::vector<Placed> place(Service& service, const TaskSpec& task,
                                           std::uint32_t count, std::uint64_t turn, Time now);
+  // The same on one offer. It takes `ports` if they are free.
+  [[nodiscard]] std::optional<Placed> place_on(std::size_t offer, Service& service,
+                                               const TaskSpec& task, const std::vector<Port>& ports,
+                                               std::uint64_t turn);
+  // An instance does not move for a maintenance to an agent whose own begins before this time.
+  void set_horizon(Time wall) { horizon_ = wall; }
+  [[nodiscard]] std::size_t size() const { return held_.size(); }
+  [[nodiscard]] const Offer& at(std::size_t offer) const { return held_[offer].offer; }
+  // `used` is no longer in the offer after it.
+  void operate(std::size_t offer, Operation operation, const Resources& used = {});
   [[nodiscard]] const Offer& offer(const Placed& placed) const { return held_[placed.offer].offer; }
   void launch(const Placed& placed, Ref<TaskInfo> task);
 
@@ -52,6 +63,7 @@ class OfferPool {
   struct Held {
     Offer offer;  // With the resources that are left.
     std::vector<Ref<TaskInfo>> tasks;
+    std::vector<Operation> operations;
   };
   struct Candidate;
   struct Crowds;
@@ -59,11 +71,14 @@ class OfferPool {
   [[nodiscard]] std::vector<Candidate> candidates(Service& service, const TaskSpec& task,
                                                   Crowds& crowds);
 
+  [[nodiscard]] bool admits(Service& service, const TaskSpec& task, const Offer& offer);
+
   AgentFilter filter_;
   std::vector<Held> held_;
   Time gathered_;         // When the offers have been collected for long enough.
   bool gathers_ = false;  // place() has held an instance back since the last answer().
   bool preemption_ = false;
+  Time horizon_{INT64_MIN};
 };
 
 }  // namespace meseta::services

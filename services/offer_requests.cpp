@@ -7,6 +7,7 @@
 
 #include "engine/demand/validation.hpp"
 #include "engine/resources/text_form.hpp"
+#include "services/instance_launch.hpp"
 #include "services/rollout.hpp"
 
 namespace meseta::services {
@@ -18,8 +19,8 @@ std::optional<CountedShape> copies_for(const Service& service, std::size_t count
   const TaskSpec& task = launched_version(service)->task;
   const bool compares = !task.constraints.empty() || !task.spread.empty();
   if (compares || count > OfferRequests::kCopiesMax) return {};
-  DemandShape shape{.name = Text(service.name),
-                    .resources = parse_resources(task.resources).value_or(Resources())};
+  DemandShape shape{
+      .name = Text(service.name), .resources = resources_of(task), .priority = task.priority};
   for (const Port& port : task.ports) {
     if (port.host == 0) {
       ++shape.ports;
@@ -37,6 +38,9 @@ bool OfferRequests::ask(std::span<const Need> needs, bool used, Time now, Calls&
   std::set<std::string> comparing;
   next_ = kTimeMax;
   for (const Need& need : needs) {
+    for (const std::string& role : need.whole)
+      demands[*comparing.insert(role).first].role = Text(role);
+    if (!need.whole.empty()) continue;
     const std::string& role = launched_version(*need.service)->task.role;
     RoleDemand& demand = demands[role];
     demand.role = Text(role);
@@ -66,7 +70,9 @@ bool OfferRequests::ask_for_room(std::span<const Text> roles, std::span<const Ne
   std::set<std::string> comparing;
   std::set<std::string> overdue;
   next_ = kTimeMax;
-  for (const auto& [service, missing] : needs) {
+  for (const auto& [service, missing, whole] : needs) {
+    comparing.insert(whole.begin(), whole.end());
+    if (!whole.empty()) continue;
     const std::string& role = launched_version(*service)->task.role;
     auto copies = copies_for(*service, std::min(missing, kCopiesMax));
     if (!copies) {

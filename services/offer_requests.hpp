@@ -32,6 +32,7 @@ class OfferRequests {
   struct Need {
     const Service* service;
     std::uint32_t missing;
+    std::vector<std::string> whole;  // Roles in which it needs all offers, instead of copies.
   };
 
   // Makes the calls for these needs. `used`: offers on demand were answered since the last call.

@@ -2,6 +2,8 @@
 
 #include <string>
 
+#include "services/data_volume.hpp"
+
 namespace meseta::services {
 
 namespace {
@@ -28,10 +30,25 @@ Resource port_resource(const Resources& offered, std::uint32_t port) {
 
 }  // namespace
 
+Resources disk_of(std::uint32_t megabytes) {
+  Resources disk;
+  if (megabytes > 0)
+    disk.add(Resource::of(KnownName::Disk, Quantity{std::int64_t{megabytes} * 1'000}));
+  return disk;
+}
+
+std::string_view volume_mark(const Resource& resource) {
+  if (!resource.reserved()) return {};
+  for (const Label& label : resource.reservations->back().labels) {
+    if (label.key.view() == kVolumeLabel && label.value) return label.value->view();
+  }
+  return {};
+}
+
 Result<Share> share_of(const Resources& offered, const Quantities& amounts,
                        const std::vector<Port>& ports, std::uint64_t turn) {
   const Resources usable = offered.filter([](const Resource& one) {
-    return one.kind == ValueKind::Scalar && !one.disk && !one.revocable;
+    return one.kind == ValueKind::Scalar && !one.disk && !one.revocable && volume_mark(one).empty();
   });
   Share share{.resources = usable.reserved().shrink_to(amounts), .ports = ports};
   share.resources += usable.unreserved().shrink_to(amounts - share.resources.quantities());

@@ -6,6 +6,9 @@
 #include <utility>
 
 #include "engine/event/decoder.hpp"
+#include "services/address_book.hpp"
+#include "services/agent_roster.hpp"
+#include "services/data_offers.hpp"
 #include "services/image_pulls.hpp"
 #include "services/job_runs.hpp"
 #include "services/status.hpp"
@@ -43,11 +46,74 @@ std::string reason_in(const StatusUpdate& status) {
   return std::string(status.message.view().substr(0, kReasonSizeMax));
 }
 
+// A task of an instance that stops was given up, and runs after all.
+void note_member(Instance& instance, const Text& task) {
+  std::vector<Text>& members = instance.members;
+  if (instance.phase != Instance::Phase::Stopping || members.empty()) return;
+  if (std::find(members.begin(), members.end(), task) != members.end()) return;
+  members.push_back(task);
+  instance.kill_at = kTimeMax;
+}
+
+// Whether the other tasks of its group go on after this end of a step or a sidecar.
+bool is_expected(const Service& service, const Instance& instance, const StatusUpdate& status) {
+  const Version* const version = service.version(instance.version);
+  if (status.task == instance.task || version == nullptr) return false;
+  const std::string_view name = status.task.view().substr(instance.task.size() + 1);
+  const auto& steps = version->task.before;
+  const bool may_end =
+      service.terms.job || std::any_of(steps.begin(), steps.end(),
+                                       [&](const Companion& step) { return step.name == name; });
+  // A master that has forgotten a finished task calls it gone.
+  return may_end && (status.state == TaskState::Finished || status.state == TaskState::Gone);
+}
+
 }  // namespace
 
 ServicesPolicy::ServicesPolicy(State state, std::shared_ptr<Host> host,
                                std::shared_ptr<TextMatchers> matchers)
-    : state_(std::move(state)), host_(std::move(host)), offers_(std::move(matchers)) {}
+    : state_(std::move(state)),
+      host_(std::move(host)),
+      offers_(matchers),
+      owner_(host_->owner()),
+      addresses_(std::make_unique<AddressBook>()),
+      agents_(std::make_unique<AgentRoster>(std::move(matchers))),
+      data_(std::make_unique<DataOffers>(owner_)) {
+  touch_all();
+}
+
+ServicesPolicy::~ServicesPolicy() = default;
+
+Result<std::string> ServicesPolicy::change(const Change& change, const ChangeFacts& facts) {
+  auto lines = make_change(change, facts, state_);
+  if (lines) touch_all();
+  return lines;
+}
+
+void ServicesPolicy::set_agents(std::span<const KnownAgent> agents) {
+  agents_->tell(agents);
+  for (Service& service : state_.services) {
+    if (service.has_seats()) touch(service);
+  }
+}
+
+void ServicesPolicy::refilled(const Text& task, std::uint64_t ticket) {
+  Service* const service = state_.find(service_of(task));
+  Instance* const instance = service == nullptr ? nullptr : service->find(task);
+  if (instance == nullptr || instance->refill_ticket != ticket) return;
+  instance->refilled = instance->refill_digest;
+  instance->stale_since = kTimeMax;
+  touch(*service);
+}
+
+void ServicesPolicy::touch(Service& service) {
+  service.due = {INT64_MIN};
+  service.revision = ++revisions_;
+}
+
+void ServicesPolicy::touch_all() {
+  for (Service& service : state_.services) touch(service);
+}
 
 // In the simulator this object outlives its process. It keeps only what is stored, so that faults
 // show if that is too little.
@@ -61,17 +127,22 @@ void ServicesPolicy::started(Time now, Calls& calls) {
   requests_ = {};
   without_docker_.clear();
   without_root_.clear();
+  *data_ = DataOffers(owner_);
+  touch_all();
   woken(now, calls);
 }
 
 void ServicesPolicy::subscribed(FrameworkId, Time now, Calls& calls) {
   requests_.forget();
+  agents_->reset();
+  touch_all();
   const bool preempts = host_->master_preempts();
   offers_.set_preemption(preempts);
   for (Service& service : state_.services) {
     if (!preempts) service.asked = false;  // Else it would withdraw a demand that has victims.
     for (Instance& instance : service.instances) {
       instance.confirmed = false;
+      instance.stale_since = kTimeMax;
       instance.unchanged.reset();  // The time without a master is not held against it.
     }
   }
@@ -82,6 +153,7 @@ void ServicesPolicy::disconnected(Time, Calls&) { offers_.clear(); }
 
 void ServicesPolicy::offered(std::span<const Offer> offers, Time now, Calls& calls) {
   offers_.add(offers, now);
+  agents_->note_offers(offers, now);
   wake_soon(now, calls);
 }
 
@@ -89,31 +161,111 @@ void ServicesPolicy::rescinded(std::span<const OfferId> offers, Time, Calls&) {
   offers_.remove(offers);
 }
 
+void ServicesPolicy::inverse_offered(std::span<const InverseOffer> offers, Time now, Calls& calls) {
+  if (!owner_.in_cluster) return;
+  agents_->note_leaving(offers);
+  touch_all();
+  wake_soon(now, calls);
+}
+
+void ServicesPolicy::inverse_rescinded(std::span<const OfferId> offers, Time now, Calls& calls) {
+  if (!owner_.in_cluster) return;
+  agents_->note_staying(offers);
+  touch_all();
+  wake_soon(now, calls);
+}
+
+void ServicesPolicy::operation_update(const OperationStatus& status, Time now, Calls& calls) {
+  if (Service* const service = DataOffers::hear(state_, status)) {
+    touch(*service);
+    wake_soon(now, calls);
+  }
+}
+
+void ServicesPolicy::agent_failed(AgentId agent, Time, Calls&) { agents_->note_failed(agent); }
+
 void ServicesPolicy::update(const StatusUpdate& status, Time now, Calls& calls) {
   Service* const service = state_.find(service_of(status.task));
-  Instance* const instance = service == nullptr ? nullptr : service->find(status.task);
+  Instance* const instance = service == nullptr ? nullptr : service->find(instance_of(status.task));
+  if (service != nullptr) touch(*service);
   if (!is_present(status.state)) {
+    state_.strays.erase(status.task);
     if (service != nullptr && status.reason == StatusReason::ContainerPreempted) {
       service->preemption = status.task.str() + ": " + reason_in(status);
       note_run_preempted(*service, status.task);
     }
-    if (instance != nullptr) on_absent(*service, *instance, status, now);
-  } else if (instance != nullptr) {
+    if (instance != nullptr && !instance->members.empty()) {
+      on_member_absent(*service, *instance, status, now);
+    } else if (instance != nullptr && instance->task == status.task) {
+      on_absent(*service, *instance, status, now);
+    }
+  } else if (instance == nullptr) {
+    on_given_up(service, status, calls);
+  } else if (instance->task == status.task && instance->version != 0) {
     instance->hear(status, now);
     if (status.state == TaskState::Running) note_pulled(*service, *instance);
-  } else if (service != nullptr) {  // It was given up, and its agent has reregistered.
-    service->instances.push_back(
-        {.task = status.task, .agent = status.agent, .phase = Instance::Phase::Stopping});
-  } else {
-    calls.kill(status.task, status.agent);
   }
+  if (instance != nullptr && is_present(status.state)) note_member(*instance, status.task);
   wake_soon(now, calls);
+}
+
+// A number above all launches shows that the state is from a backup.
+bool ServicesPolicy::is_stray(const Text& task) {
+  constexpr std::uint64_t kLaunchesMax = std::uint64_t{1} << 60U;
+  const std::uint64_t number = launch_number_of(task);
+  if (number > kLaunchesMax) return true;
+  if (number > state_.launches) {
+    const std::uint64_t known = std::exchange(state_.launches, number);
+    state_.note_restored();
+    state_.gaps.back().after = known;
+  }
+  return std::any_of(state_.gaps.begin(), state_.gaps.end(), [&](const LaunchGap& gap) {
+    return gap.after < number && number <= gap.last;
+  });
+}
+
+// The task runs, but is no instance. Mostly it was given up, and its agent has reregistered.
+void ServicesPolicy::on_given_up(Service* service, const StatusUpdate& status, Calls& calls) {
+  if (owner_.in_cluster && is_stray(status.task)) {
+    state_.strays[status.task].agent = status.agent;
+  } else if (service == nullptr) {
+    calls.kill(status.task, status.agent);
+  } else {
+    service->instances.push_back({.task = instance_of(status.task),
+                                  .agent = status.agent,
+                                  .phase = Instance::Phase::Stopping,
+                                  .index = UINT32_MAX,
+                                  .members = {status.task}});
+  }
+}
+
+// An instance has ended when all its tasks have. The first failure among them is the cause.
+void ServicesPolicy::on_member_absent(Service& service, Instance& instance,
+                                      const StatusUpdate& status, Time now) {
+  if (!is_terminal(status.state) && instance.phase != Instance::Phase::Stopping) {
+    if (status.task == instance.task) on_absent(service, instance, status, now);
+    return;
+  }
+  if (std::erase(instance.members, status.task) == 0) return;
+  if (!is_expected(service, instance, status)) {
+    if (instance.live() || (instance.end && !is_failure(*instance.end) && is_failure(status))) {
+      instance.end = status;
+      if (status.task != instance.task)
+        instance.end->message = Text(status.task.str() + ": " + reason_in(status));
+    }
+    if (instance.phase != Instance::Phase::Stopping) instance.stop();
+  }
+  if (!instance.members.empty()) return;
+  if (instance.end)
+    instance.phase = instance.healthy ? Instance::Phase::Running : Instance::Phase::Launched;
+  on_absent(service, instance, instance.end.value_or(status), now);
 }
 
 void ServicesPolicy::on_absent(Service& service, Instance& instance, const StatusUpdate& status,
                                Time now) {
   const bool may_return = !is_terminal(status.state);
   if (may_return && !service.terms.job && instance.phase != Instance::Phase::Stopping) {
+    agents_->note_failed(instance.agent);
     instance.phase = Instance::Phase::Lost;
     instance.draining = false;
     instance.kill_at = kTimeMax;
@@ -159,8 +311,9 @@ void ServicesPolicy::wake_soon(Time now, Calls& calls) {
 void ServicesPolicy::woken(Time now, Calls& calls) {
   next_change_ = host_->make_changes(state_, now);
   const Time next = std::min(next_change_, calls.subscribed() ? step(now, calls) : kTimeMax);
-  std::erase_if(state_.services,
-                [](const Service& one) { return one.removed && one.instances.empty(); });
+  std::erase_if(state_.services, [](const Service& one) {
+    return one.removed && one.instances.empty() && one.volumes.empty();
+  });
   wake_at_ = std::max(next, now + kStepDelay);
   next == kTimeMax ? calls.sleep() : calls.wake(wake_at_);
 }
@@ -169,10 +322,12 @@ std::vector<Reconcile::Claim> ServicesPolicy::claims() const {
   std::vector<Reconcile::Claim> claims;
   for (const Service& service : state_.services) {
     for (const Instance& instance : service.instances) {
-      if (instance.phase != Instance::Phase::Lost)
-        claims.push_back({instance.task, instance.agent});
+      if (instance.phase == Instance::Phase::Lost) continue;
+      if (instance.members.empty()) claims.push_back({instance.task, instance.agent});
+      for (const Text& member : instance.members) claims.push_back({member, instance.agent});
     }
   }
+  for (const auto& [task, stray] : state_.strays) claims.push_back({task, stray.agent});
   return claims;
 }
 
@@ -180,7 +335,8 @@ std::string ServicesPolicy::unsettled() const {
   if (next_change_ != kTimeMax) return "a change is still to be made";
   for (const Service& service : state_.services) {
     if (is_settled(state_, service)) continue;
-    const bool moves = service.obstacle.empty() && service.failure.empty();
+    const bool moves =
+        service.obstacle.empty() && service.failure.empty() && service.hindrance.empty();
     return to_string(status_of(state_, service)) +
            (moves ? "; if it only needs more time, raise the duration" : "");
   }

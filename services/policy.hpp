@@ -1,10 +1,11 @@
-// ServicesPolicy is the framework that keeps services running and runs jobs. `meseta up` and the
-// simulator use it unchanged; what differs between them is its Host.
+// ServicesPolicy is the framework that keeps services running and runs jobs. Masters,
+// `meseta up` and the simulator use it unchanged; what differs between them is its Host.
 //
 //     offers, updates, changes --> State --step--> launches and kills
 //
 // Callbacks only note what has happened. A step follows shortly after, so that a burst of updates
-// costs one walk through the instances. It acts only while the framework is subscribed.
+// costs one walk through the services that they are about. It acts only while the framework is
+// subscribed.
 //
 // The owner must store state() before the calls of a callback leave the process.
 #pragma once
@@ -15,6 +16,7 @@
 
 #include "engine/scheduler/policy.hpp"
 #include "services/change_facts.hpp"
+#include "services/host.hpp"
 #include "services/offer_pool.hpp"
 #include "services/offer_requests.hpp"
 #include "services/rollout.hpp"
@@ -22,35 +24,29 @@
 
 namespace meseta::services {
 
-class Host {
- public:
-  Host() = default;
-  Host(const Host&) = delete;
-  Host& operator=(const Host&) = delete;
-  virtual ~Host() = default;
+class AddressBook;
+class AgentRoster;
+class DataOffers;
 
-  // What the launcher needs to run the instance.
-  [[nodiscard]] virtual Text payload(const Service& service, const TaskSpec& task,
-                                     const Instance& instance) = 0;
-  // Makes the changes that are due, and returns when the next one is.
-  [[nodiscard]] virtual Time make_changes(State& /*state*/, Time /*now*/) { return kTimeMax; }
-  // The time that schedules follow. If it jumps, woken() must be called.
-  [[nodiscard]] virtual Time wall_time(Time now) const { return now; }
-  // When it changes, woken() must be called.
-  [[nodiscard]] virtual Publication publication() const { return Publication::Current; }
-  // Whether a demand can end other tasks. It can change with each subscription.
-  [[nodiscard]] virtual bool master_preempts() const { return false; }
+// An agent that is connected to the master.
+struct KnownAgent {
+  AgentId id;
+  Ref<AgentInfo> info;
+  bool offered = true;  // It is neither deactivated nor drained.
 };
 
 class ServicesPolicy final : public SchedulerPolicy {
  public:
   ServicesPolicy(State state, std::shared_ptr<Host> host, std::shared_ptr<TextMatchers> matchers);
+  ~ServicesPolicy() override;
 
   [[nodiscard]] const State& state() const { return state_; }
-  // woken() must be called after it.
-  [[nodiscard]] Result<std::string> change(const Change& change, const ChangeFacts& facts = {}) {
-    return make_change(change, facts, state_);
-  }
+  // woken() must be called after each of these three.
+  [[nodiscard]] Result<std::string> change(const Change& change, const ChangeFacts& facts = {});
+  // All agents, whenever they change. Without this call the policy knows those that it is offered.
+  void set_agents(std::span<const KnownAgent> agents);
+  // The answer to Host::refill().
+  void refilled(const Text& task, std::uint64_t ticket);
 
   void started(Time now, Calls& calls) override;
   void subscribed(FrameworkId framework, Time now, Calls& calls) override;
@@ -58,21 +54,37 @@ class ServicesPolicy final : public SchedulerPolicy {
   void offered(std::span<const Offer> offers, Time now, Calls& calls) override;
   void rescinded(std::span<const OfferId> offers, Time now, Calls& calls) override;
   void update(const StatusUpdate& status, Time now, Calls& calls) override;
+  void inverse_offered(std::span<const InverseOffer> offers, Time now, Calls& calls) override;
+  void inverse_rescinded(std::span<const OfferId> offers, Time now, Calls& calls) override;
+  void operation_update(const OperationStatus& status, Time now, Calls& calls) override;
+  void agent_failed(AgentId agent, Time now, Calls& calls) override;
   void woken(Time now, Calls& calls) override;
   [[nodiscard]] std::vector<Reconcile::Claim> claims() const override;
   [[nodiscard]] std::string unsettled() const override;
 
  private:
   void wake_soon(Time now, Calls& calls);
+  void touch(Service& service);
+  void touch_all();
+  [[nodiscard]] bool is_stray(const Text& task);
+  void on_given_up(Service* service, const StatusUpdate& status, Calls& calls);
+  void on_member_absent(Service& service, Instance& instance, const StatusUpdate& status, Time now);
   void on_absent(Service& service, Instance& instance, const StatusUpdate& status, Time now);
   // Whether the end shows that the next launch must be another, and so is no failure.
   [[nodiscard]] bool learn_from(Service& service, const Instance& ended,
                                 const StatusUpdate& status);
   [[nodiscard]] Time step(Time now, Calls& calls);
+  [[nodiscard]] std::vector<Service*> due_services(Time now);
   [[nodiscard]] Time advance(Service& service, Time now, Calls& calls);
-  // Returns how many instances still need offers.
-  [[nodiscard]] std::uint32_t launch_missing(Service& service, Time now);
-  void launch(Service& service, const Version& version, const OfferPool::Placed& placed, Time now);
+  [[nodiscard]] Time advance_service(Service& service, Time now);
+  void publish(const Service& service);
+  // Whether a service of `uses` has no address. That is the hindrance then.
+  [[nodiscard]] bool lacks_address(Service& service, const TaskSpec& task) const;
+  // Both return what still needs offers.
+  [[nodiscard]] OfferRequests::Need launch_missing(Service& service, Time now);
+  [[nodiscard]] OfferRequests::Need fill_seats(Service& service, Time now);
+  void launch(Service& service, const Version& version, const OfferPool::Placed& placed,
+              std::uint32_t index, Time now);
 
   State state_;
   std::shared_ptr<Host> host_;
@@ -82,6 +94,12 @@ class ServicesPolicy final : public SchedulerPolicy {
   std::set<AgentId> without_root_;
   Time wake_at_ = kTimeMax;
   Time next_change_ = kTimeMax;
+  Owner owner_;
+  std::unique_ptr<AddressBook> addresses_;
+  std::unique_ptr<AgentRoster> agents_;
+  std::unique_ptr<DataOffers> data_;
+  std::uint64_t revisions_ = 0;
+  Duration wall_offset_;
 };
 
 }  // namespace meseta::services

@@ -1,30 +1,23 @@
 // One step of the policy: each service advances, and the offers are answered.
 #include <algorithm>
+#include <cstdlib>
 #include <utility>
 
+#include "services/address_book.hpp"
+#include "services/agent_roster.hpp"
 #include "services/image_pulls.hpp"
+#include "services/instance_launch.hpp"
 #include "services/job_runs.hpp"
+#include "services/misfits.hpp"
 #include "services/policy.hpp"
+#include "services/seats.hpp"
 
 namespace meseta::services {
 
 namespace {
 
 constexpr Duration kKillRepeat = seconds(30);  // A master does not repeat a kill that is lost.
-constexpr Duration kFirstCheck = milliseconds(500);
-
-Ref<Supervision> supervision_of(const TaskSpec& task) {
-  Supervision terms{.completion_max = task.run_time_max};
-  if (const Health& health = task.health; health.kind != CheckKind::None) {
-    terms.health = {.kind = health.kind,
-                    .delay = std::min(kFirstCheck, health.interval),
-                    .interval = health.interval,
-                    .timeout = health.timeout};
-    terms.health_grace = health.grace;
-    terms.failures_max = health.failures_max;
-  }
-  return terms == Supervision() ? nullptr : make_ref(terms);
-}
+constexpr Duration kClockJumpMin = milliseconds(100);
 
 // In format 1, `root` meant the user of the image, and no user meant it only in Docker.
 bool runs_as_image_user(const Version& version, bool docker) {
@@ -39,7 +32,8 @@ Time send_kills(Service& service, Time now, Calls& calls) {
   for (Instance& instance : service.instances) {
     if (instance.phase != Instance::Phase::Stopping) continue;
     if (instance.kill_at == kTimeMax || now >= instance.kill_at) {
-      calls.kill(instance.task, instance.agent);
+      if (instance.members.empty()) calls.kill(instance.task, instance.agent);
+      for (const Text& member : instance.members) calls.kill(member, instance.agent);
       instance.kill_at = now + kKillRepeat;
     }
     next = std::min(next, instance.kill_at);
@@ -47,21 +41,73 @@ Time send_kills(Service& service, Time now, Calls& calls) {
   return next;
 }
 
+bool awaits_listings(const Service& service) {
+  return std::any_of(service.instances.begin(), service.instances.end(),
+                     [](const Instance& one) { return one.draining && one.kill_at == kTimeMax; });
+}
+
 }  // namespace
 
+// Those that cannot choose their agents come first, then the important ones.
+std::vector<Service*> ServicesPolicy::due_services(Time now) {
+  if (std::exchange(state_.edited, false)) {
+    addresses_->rebuild(state_);
+    touch_all();
+  }
+  const Duration offset = host_->wall_time(now) - now;
+  if (std::abs((offset - wall_offset_).ns) >= kClockJumpMin.ns) {
+    wall_offset_ = offset;
+    touch_all();
+  }
+  std::vector<Service*> due;
+  bool searches = false;
+  for (Service& service : state_.services) {
+    searches = searches || service.terms.everywhere;
+    if (service.due <= now) publish(service);
+  }
+  agents_->watch(searches, now);
+  for (Service& service : state_.services) {
+    if (service.watchful || service.due <= now) due.push_back(&service);
+  }
+  const auto rank = [](const Service* one) {
+    return std::pair(one->has_seats(), one->target.task.priority.value_or(0));
+  };
+  std::stable_sort(due.begin(), due.end(), [&](auto* a, auto* b) { return rank(a) > rank(b); });
+  return due;
+}
+
+void ServicesPolicy::publish(const Service& service) {
+  for (const std::string& name : addresses_->update(service)) {
+    if (Service* const user = state_.find(name)) touch(*user);
+  }
+}
+
 Time ServicesPolicy::step(Time now, Calls& calls) {
-  const std::uint64_t launches = state_.launches;
-  Time next = kTimeMax;
+  if (owner_.in_cluster) offers_.set_horizon(host_->wall_time(now) + AgentRoster::kMaintenanceLead);
   std::vector<OfferRequests::Need> needs;
   bool needs_new_ones = false;
-  for (Service& service : state_.services) {
-    next = std::min(next, advance(service, now, calls));
-    const bool backs_off = now < service.backoff.until();
-    if (backs_off) next = std::min(next, service.backoff.until());
-    const std::uint32_t missing = backs_off ? 0 : launch_missing(service, now);
-    if (missing > 0) needs.push_back({&service, missing});
-    needs_new_ones = (!std::exchange(service.asked, missing > 0) && missing > 0) || needs_new_ones;
+  for (Service* const due : due_services(now)) {
+    Service& service = *due;
+    service.revision = ++revisions_;
+    service.hindrance.clear();
+    service.due = advance(service, now, calls);
+    if (now < service.backoff.until()) service.due = std::min(service.due, service.backoff.until());
+    OfferRequests::Need need =
+        service.has_seats() ? fill_seats(service, now) : launch_missing(service, now);
+    const bool asks = need.missing > 0 || !need.whole.empty();
+    const bool more =
+        std::exchange(service.unplaced, need.missing) < need.missing && service.has_seats();
+    needs_new_ones = (!std::exchange(service.asked, asks) && asks) || more || needs_new_ones;
+    if (asks) needs.push_back(std::move(need));
+    service.watchful = asks || service.stage == Service::Stage::Waiting || awaits_listings(service);
+    publish(service);
   }
+  for (auto& [task, stray] : state_.strays) {
+    if (std::exchange(stray.unwanted, false)) calls.kill(task, stray.agent);
+  }
+  agents_->release(state_, calls);
+  Time next = kTimeMax;
+  for (const Service& service : state_.services) next = std::min(next, service.due);
   // Before the answers, so that what they return is not offered again.
   if (needs.empty()) calls.suppress();
   const bool used = offers_.has_copies();
@@ -70,8 +116,7 @@ Time ServicesPolicy::step(Time now, Calls& calls) {
                            ? requests_.ask_for_room(state_.roles(), needs, used, now, calls)
                            : requests_.ask(needs, used, now, calls);
   if (revives || needs_new_ones) calls.revive();
-  next = std::min(next, requests_.next());
-  return state_.launches == launches ? next : now;  // New instances have deadlines.
+  return std::min(next, requests_.next());
 }
 
 Time ServicesPolicy::advance(Service& service, Time now, Calls& calls) {
@@ -84,23 +129,56 @@ Time ServicesPolicy::advance(Service& service, Time now, Calls& calls) {
     const Time wall = host_->wall_time(now);
     if (const Time due = advance_job(service, wall); due != kTimeMax) next = now + (due - wall);
   } else {
-    next = advance_rollout(service, host_->publication(), now);
+    next = advance_service(service, now);
   }
   const Time repeat = send_kills(service, now, calls);
   // A service that has had its turn may wait for this one.
   return service.stage != before ? now : std::min(next, repeat);
 }
 
-std::uint32_t ServicesPolicy::launch_missing(Service& service, Time now) {
+Time ServicesPolicy::advance_service(Service& service, Time now) {
+  const Time wall = host_->wall_time(now);
+  const Time moves = agents_->mark_moves(service, wall);
+  Time next = moves == kTimeMax ? kTimeMax : now + std::min(moves - wall, days(1));
+  next = std::min(next, addresses_->follow(service, *host_, now));
+  Publication publication = host_->publication();
+  if (awaits_listings(service)) {
+    if (const auto [user, until] = addresses_->laggard(state_, service, now); !user.empty()) {
+      publication = Publication::Pending;
+      service.hindrance = "waits until " + user + " has the new addresses";
+      next = std::min(next, until);
+    }
+  }
+  if (!service.has_seats()) return std::min(next, advance_rollout(service, publication, now));
+  if (service.has_data()) return std::min(next, advance_seats(service, {}, publication, now));
+  if (now < agents_->complete_at() && !service.removed) {
+    service.hindrance = "looks for agents";
+    next = std::min(next, agents_->complete_at());
+  }
+  return std::min(next, advance_seats(service, agents_->matching(service, now), publication, now));
+}
+
+bool ServicesPolicy::lacks_address(Service& service, const TaskSpec& task) const {
+  const std::string other = addresses_->lacking(task);
+  if (other.empty()) return false;
+  const Service* const used = state_.find(other);
+  service.hindrance =
+      "uses " + other +
+      (used == nullptr || used->removed ? ", which is not up" : ", which has no healthy instance");
+  return true;
+}
+
+OfferRequests::Need ServicesPolicy::launch_missing(Service& service, Time now) {
+  if (now < service.backoff.until()) return {&service, 0};
   const std::uint32_t count = service.terms.job ? launchable_runs(service) : launchable(service);
-  if (count == 0) {
-    service.obstacle.clear();
-    return 0;
+  if (count == 0 || lacks_address(service, launched_version(service)->task)) {
+    clear_misfits(service);
+    return {&service, 0};
   }
   if (!service.asked) service.compares_from = now + OfferRequests::kPatience;
   const Version& version = *launched_version(service);
   const auto placed = offers_.place(service, version.task, count, state_.launches, now);
-  for (const OfferPool::Placed& one : placed) launch(service, version, one, now);
+  for (const OfferPool::Placed& one : placed) launch(service, version, one, 0, now);
   constexpr std::string_view kNoDemand =
       "; with spread or constraints, nothing is preempted for its role";
   const bool compares = !version.task.constraints.empty() || !version.task.spread.empty();
@@ -109,17 +187,18 @@ std::uint32_t ServicesPolicy::launch_missing(Service& service, Time now) {
     service.obstacle += kNoDemand;
   if (!placed.empty() && now < service.compares_from)
     service.compares_from = now + OfferRequests::kPatience;
-  return count - static_cast<std::uint32_t>(placed.size());
+  return {&service, count - static_cast<std::uint32_t>(placed.size())};
 }
 
 void ServicesPolicy::launch(Service& service, const Version& version,
-                            const OfferPool::Placed& placed, Time now) {
+                            const OfferPool::Placed& placed, std::uint32_t index, Time now) {
   const Offer& offer = offers_.offer(placed);
   const AgentInfo& agent = *offer.info;
   const TaskSpec& task = version.task;
-  const bool docker = task.containerizer == TaskSpec::Containerizer::Any
-                          ? !task.image.empty() && !without_docker_.contains(offer.agent)
-                          : task.containerizer == TaskSpec::Containerizer::Docker;
+  const bool docker =
+      task.containerizer == TaskSpec::Containerizer::Any
+          ? !task.image.empty() && !task.is_group() && !without_docker_.contains(offer.agent)
+          : task.containerizer == TaskSpec::Containerizer::Docker;
   service.instances.push_back({.task = task_name(service.name, ++state_.launches),
                                .version = version.number,
                                .agent = offer.agent,
@@ -130,18 +209,19 @@ void ServicesPolicy::launch(Service& service, const Version& version,
                                .docker = docker,
                                .checked = task.health.kind != CheckKind::None,
                                .confirmed = true,
-                               .unchanged = now});
+                               .unchanged = now,
+                               .index = index});
   Instance& instance = service.instances.back();
   choose_pull(service, version, instance);
   instance.image_user = runs_as_image_user(version, docker) && !without_root_.contains(offer.agent);
-  offers_.launch(placed, make_ref(TaskInfo{.name = instance.task,
-                                           .agent = offer.agent,
-                                           .resources = make_ref(placed.share.resources),
-                                           .role = offer.role,
-                                           .user = Text(task.user),
-                                           .kill_grace = task.stop_grace,
-                                           .payload = host_->payload(service, task, instance),
-                                           .supervision = supervision_of(task)}));
+  addresses_->equip(task, instance);
+  Operation operation = launch_of(task, instance, placed.share.resources,
+                                  host_->payloads({service, task, instance, addresses_->all()}));
+  if (const auto* const group = std::get_if<Operation::LaunchGroup>(&operation.content)) {
+    for (const Ref<TaskInfo>& member : group->tasks) instance.members.push_back(member->name);
+  }
+  offers_.operate(placed.offer, std::move(operation));
+  service.due = now;  // The new instance has a deadline.
 }
 
 }  // namespace meseta::services

@@ -1,11 +1,13 @@
 #include "services/rollout.hpp"
 
 #include <algorithm>
+#include <array>
 #include <map>
 #include <tuple>
 #include <utility>
 
-#include "engine/base/number_text.hpp"
+#include "services/rollout_parts.hpp"
+#include "services/version_history.hpp"
 
 namespace meseta::services {
 
@@ -16,32 +18,6 @@ bool keeps_stable(const Service& service) {
          (service.stage == Service::Stage::Waiting || service.stage == Service::Stage::Stopped);
 }
 
-bool is_reliable(const Instance& instance) {
-  return instance.phase == Instance::Phase::Running && instance.confirmed && instance.healthy &&
-         instance.proven;
-}
-
-// Proves healthy instances, and gives up on those that stay unhealthy.
-Time watch_health(Service& service, Time now) {
-  Time next = kTimeMax;
-  for (Instance& instance : service.instances) {
-    if (!instance.live() || (instance.healthy && instance.proven)) continue;
-    const UpdateTerms& update = service.terms.update;
-    if (!instance.unchanged) instance.unchanged = now;
-    const Time due = *instance.unchanged + (instance.healthy ? update.healthy_for : update.timeout);
-    if (now < due) {
-      next = std::min(next, due);
-    } else if (instance.healthy) {
-      instance.proven = true;
-    } else {
-      instance.stop();
-      note_failure(service, instance.version,
-                   "not healthy within " + print_duration(update.timeout.ns), now);
-    }
-  }
-  return next;
-}
-
 // The live instances, the one to keep longest first.
 std::vector<Instance*> by_worth(Service& service) {
   std::vector<Instance*> live;
@@ -49,7 +25,8 @@ std::vector<Instance*> by_worth(Service& service) {
     if (instance.live()) live.push_back(&instance);
   }
   const auto worth = [&](const Instance* one) {
-    return std::tuple(!is_acceptable(service, *one), !one->healthy, !one->proven, one->draining);
+    return std::tuple(!is_acceptable(service, *one), one->move, !one->healthy, !one->proven,
+                      one->draining);
   };
   std::stable_sort(live.begin(), live.end(),
                    [&](const Instance* a, const Instance* b) { return worth(a) < worth(b); });
@@ -69,67 +46,71 @@ std::vector<Instance*> by_worth(Service& service) {
   return ordered;
 }
 
-// The drain begins in a later step, when the listings without the instance are in use.
-Time drain(Instance& instance, const Terms& terms, Publication publication, Time now) {
-  if (!std::exchange(instance.draining, true)) return now;
-  const bool unlisted = publication == Publication::Current ||
-                        (publication == Publication::Failed && terms.instances == 0);
-  if (instance.kill_at == kTimeMax && unlisted) instance.kill_at = now + terms.update.drain;
-  if (now >= instance.kill_at) instance.stop();
-  return instance.kill_at;
+bool is_canary(const Service& service, const Instance& instance) {
+  return instance.version == service.target.number && service.canaries() > 0;
 }
 
-// The choice is made again in each step, so an instance that drains returns if it is needed.
+// Of the canary, or of the other instances.
+std::int64_t missing_of(const Service& service, bool canary) {
+  const auto stays = [&](const Instance& one) {
+    return is_acceptable(service, one) && one.move == Instance::Move::None &&
+           is_canary(service, one) == canary;
+  };
+  return std::int64_t{canary ? service.canaries() : service.terms.instances} -
+         std::count_if(service.instances.begin(), service.instances.end(), stays);
+}
+
+// If both versions lack instances they take turns, so that one without room does not stop the
+// other.
+Time choose_version(Service& service, Time now) {
+  constexpr Duration kTurn = seconds(2);
+  const bool lacks_stable = service.canaries() > 0 && missing_of(service, false) > 0;
+  const bool lacks_both = lacks_stable && missing_of(service, true) > 0;
+  const std::int64_t turn = now.ns / kTurn.ns;
+  const bool repairs = lacks_both ? turn % 2 == 0 : lacks_stable;
+  if (std::exchange(service.repairs, repairs) != repairs) service.asked = false;
+  return lacks_both ? Time{(turn + 1) * kTurn.ns} : kTimeMax;
+}
+
+// For each of `live`: whether it stays, even if `unavailable` would let it go.
+std::vector<bool> wanted_among(const Service& service, const std::vector<Instance*>& live) {
+  std::array<std::int64_t, 2> left{service.terms.instances, service.canaries()};
+  std::vector<bool> wanted;
+  for (const Instance* const one : live) {
+    const bool must_go = one->move == Instance::Move::Addresses ||
+                         (one->move == Instance::Move::Drain && !service.obstacle.empty());
+    wanted.push_back(is_acceptable(service, *one) && !must_go &&
+                     left[is_canary(service, *one) ? 1 : 0]-- > 0);
+  }
+  return wanted;
+}
+
+// The choice is made again in each step.
 Time retire(Service& service, Publication publication, Time now) {
   const Terms& terms = service.terms;
   const std::vector<Instance*> live = by_worth(service);
+  const std::vector<bool> wanted = wanted_among(service, live);
   const std::size_t least = terms.instances - std::min(terms.instances, terms.update.unavailable);
   auto reliable = static_cast<std::size_t>(
-      std::count_if(live.begin(), live.end(), [](const auto* one) { return is_reliable(*one); }));
+      std::count_if(live.begin(), live.end(), [](const auto* one) { return one->reliable(); }));
   Time next = kTimeMax;
   for (std::size_t rank = live.size(); rank-- > 0;) {
     Instance& instance = *live[rank];
-    const bool wanted = rank < terms.instances && is_acceptable(service, instance);
-    const std::size_t others = reliable - (is_reliable(instance) ? 1 : 0);
-    if (wanted || (instance.healthy && others < least)) {
-      instance.draining = false;
-      instance.kill_at = kTimeMax;
-    } else if (instance.healthy) {
-      reliable = others;
-      next = std::min(next, drain(instance, terms, publication, now));
+    const std::size_t others = reliable - (instance.reliable() ? 1 : 0);
+    if (wanted[rank] || (instance.healthy && others < least)) {
+      retain(instance);
     } else {
-      instance.stop();
+      reliable = others;
+      next = std::min(next, dismiss(instance, terms, publication, now));
     }
   }
   return next;
 }
 
-// Remembered instances can be used again when their agent reregisters. Others are killed then.
-void forget_lost(Service& service) {
-  const auto is_lost = [](const Instance& one) { return one.phase == Instance::Phase::Lost; };
-  auto surplus = std::count_if(service.instances.begin(), service.instances.end(), is_lost) -
-                 std::ptrdiff_t{service.terms.instances};
-  std::erase_if(service.instances,
-                [&](const Instance& one) { return is_lost(one) && surplus-- > 0; });
-}
-
-void finish_if_complete(Service& service) {
-  if (keeps_stable(service) || service.stage == Service::Stage::Waiting) return;
-  if (!is_complete(service)) return;
-  service.stage = Service::Stage::Done;
-  if (service.undone == 0) service.failure.clear();
-  // A restart with the same image must not take the place of the version that a rollback returns
-  // to.
-  const bool is_restart = service.stable && service.stable->task == service.target.task &&
-                          service.stable->image.digest == service.target.image.digest;
-  if (!is_restart) service.previous = std::move(service.stable);
-  service.stable = service.target;
-}
-
 }  // namespace
 
 const Version* launched_version(const Service& service) {
-  if (keeps_stable(service)) return &*service.stable;
+  if (keeps_stable(service) || (service.repairs && service.canaries() > 0)) return &*service.stable;
   return service.stage == Service::Stage::Waiting ? nullptr : &service.target;
 }
 
@@ -137,40 +118,54 @@ bool is_acceptable(const Service& service, const Instance& instance) {
   if (!instance.live()) return false;
   const Version* const launched = launched_version(service);
   if (launched == nullptr) return true;
-  return instance.version == launched->number || (keeps_stable(service) && instance.proven);
+  if (service.canaries() > 0) {
+    return instance.version == service.target.number || instance.version == service.stable->number;
+  }
+  const bool on_trial = service.terms.update.canary > 0 && instance.version != service.promoted;
+  return instance.version == launched->number ||
+         (keeps_stable(service) && instance.proven && !on_trial);
 }
 
 std::uint32_t launchable(const Service& service) {
   if (launched_version(service) == nullptr) return 0;
-  std::int64_t missing = service.terms.instances;
-  std::int64_t room = missing + service.terms.update.at_once;
+  const std::int64_t missing = missing_of(service, service.canaries() > 0 && !service.repairs);
+  std::int64_t room = service.terms.instances + service.canaries() + service.terms.update.at_once;
   for (const Instance& instance : service.instances) {
-    if (is_acceptable(service, instance)) --missing;
     if (instance.phase != Instance::Phase::Lost) --room;
   }
   return static_cast<std::uint32_t>(std::max<std::int64_t>(std::min(missing, room), 0));
 }
 
 bool is_complete(const Service& service) {
+  if (!service.hindrance.empty()) return false;
   std::uint32_t good = 0;
+  std::uint32_t canaries = 0;
   for (const Instance& instance : service.instances) {
     if (instance.phase == Instance::Phase::Lost) continue;
-    if (!is_acceptable(service, instance) || !is_reliable(instance)) return false;
+    if (!is_acceptable(service, instance) || !instance.reliable() || instance.draining)
+      return false;
+    if (instance.move >= Instance::Move::Addresses || instance.stale_since != kTimeMax)
+      return false;
+    if (is_canary(service, instance)) ++canaries;
     ++good;
   }
-  return good == service.terms.instances;
+  return canaries == service.canaries() &&
+         good == service.terms.instances + (service.has_seats() ? 0 : canaries);
 }
 
 void note_failure(Service& service, std::uint32_t version, std::string why, Time now) {
   const Version* const launched = launched_version(service);
-  if (launched == nullptr || launched->number != version) return;  // It was to go anyway.
+  if (!is_acceptable(service, {.version = version}) || launched == nullptr)
+    return;  // It was to go.
   service.backoff.fail(service.terms, now);
   const bool updating = !service.stable || service.stable->number != service.target.number;
   // Otherwise the reason for which an update has failed would be lost.
   if (version == service.target.number && service.undone == 0) service.failure = std::move(why);
-  if (service.stage != Service::Stage::Rolling || !updating) return;
+  if (service.stage != Service::Stage::Rolling || !updating || version != service.target.number)
+    return;
   if (++service.failures < service.terms.update.failures_max) return;
   service.stage = Service::Stage::Stopped;
+  note_outcome(service, PastVersion::Outcome::Failed);
   if (!service.stable) return;
   service.backoff = {};
   if (!service.terms.update.rolls_back) return;
@@ -183,7 +178,7 @@ Time advance_rollout(Service& service, Publication publication, Time now) {
   const Time watched = watch_health(service, now);
   const Time retired = retire(service, publication, now);
   finish_if_complete(service);
-  return std::min(watched, retired);
+  return std::min({watched, retired, choose_version(service, now)});
 }
 
 }  // namespace meseta::services

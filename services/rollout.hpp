@@ -11,6 +11,8 @@
 //  2. A healthy instance is killed only while `instances - unavailable` others are proven and
 //     healthy, as the master has confirmed during this subscription.
 //  3. A healthy instance is killed only after it has been in no listing for `drain`.
+//
+// A canary runs in addition to that. An instance that must move is replaced like an old one.
 #pragma once
 
 #include <cstdint>

@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "engine/resources/priority.hpp"
 #include "services/task_parts.hpp"
 
 namespace meseta::services {
@@ -41,6 +42,15 @@ struct TaskSpec {
   Duration stop_grace;
   Duration run_time_max;  // 0: no limit.
   Behavior simulated;
+  Data data;
+  std::vector<std::string> uses;
+  std::vector<Template> templates;
+  std::vector<Companion> sidecars;
+  std::vector<Companion> before;  // They run one after the other.
+  std::optional<Priority> priority;
+  std::vector<std::string> arguments;  // A command as a list, for which no shell is needed.
+
+  [[nodiscard]] bool is_group() const { return !sidecars.empty() || !before.empty(); }
 
   friend bool operator==(const TaskSpec&, const TaskSpec&) = default;
   template <class Self, class V>
@@ -49,6 +59,8 @@ struct TaskSpec {
               self.containerizer, self.environment, self.files, self.uris, self.ports, self.volumes,
               self.health, self.constraints, self.spread, self.spread_max, self.stop_grace,
               self.run_time_max, self.simulated);
+    visit_later(v, self.data, self.uses, self.templates, self.sidecars, self.before, self.priority,
+                self.arguments);
   }
 };
 
@@ -60,12 +72,14 @@ struct UpdateTerms {
   Duration healthy_for = seconds(3);
   Duration drain = seconds(1);
   Duration timeout = minutes(10);
+  std::uint32_t canary = 0;  // Instances of a new version before it is promoted. 0: it need not be.
 
   friend bool operator==(const UpdateTerms&, const UpdateTerms&) = default;
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     visit_all(v, self.at_once, self.unavailable, self.failures_max, self.rolls_back,
               self.healthy_for, self.drain, self.timeout);
+    visit_later(v, self.canary);
   }
 };
 
@@ -79,12 +93,17 @@ struct Terms {
   Duration backoff_max = minutes(1);
   std::string schedule;       // Of a job. Empty: it runs once for each version.
   std::uint32_t retries = 0;  // Of a job.
+  bool everywhere = false;    // One instance on each agent. The policy keeps `instances` current.
+  std::uint32_t at_once = 0;  // Of a job: the most instances that run together. 0: all.
+  std::string time_zone;      // Of the schedule. Empty: UTC.
+  std::string zone_rule;      // Its offsets, as the variable TZ of POSIX has them.
 
   friend bool operator==(const Terms&, const Terms&) = default;
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     visit_all(v, self.job, self.instances, self.depends_on, self.update, self.backoff,
               self.backoff_max, self.schedule, self.retries);
+    visit_later(v, self.everywhere, self.at_once, self.time_zone, self.zone_rule);
   }
 };
 
@@ -116,11 +135,13 @@ struct Listing {
 struct Stack {
   std::vector<ServiceSpec> services;             // With the jobs.
   std::optional<std::vector<Listing>> listings;  // Nothing: those that there are stay.
+  std::string space;  // The namespace. Empty: the scheduler of a folder runs it.
 
   friend bool operator==(const Stack&, const Stack&) = default;
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     visit_all(v, self.services, self.listings);
+    visit_later(v, self.space);
   }
 };
 

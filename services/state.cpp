@@ -4,7 +4,7 @@
 #include <set>
 #include <utility>
 
-#include "engine/resources/text_form.hpp"
+#include "services/instance_launch.hpp"
 
 namespace meseta::services {
 
@@ -33,6 +33,22 @@ void Service::aim_at(Version version) {
   lost_run = {};
   backoff = {};
   asked = false;
+  misfits.clear();
+}
+
+std::uint32_t Service::canaries() const {
+  const bool updates = stage == Stage::Rolling && stable && stable->number != target.number;
+  return updates && promoted != target.number ? std::min(terms.update.canary, terms.instances) : 0;
+}
+
+const Version* Service::version(std::uint32_t number) const {
+  if (target.number == number) return &target;
+  if (stable && stable->number == number) return &*stable;
+  if (previous && previous->number == number) return &*previous;
+  for (const PastVersion& past : history) {
+    if (past.version.number == number) return &past.version;
+  }
+  return nullptr;
 }
 
 const Service* State::find(std::string_view name) const {
@@ -46,10 +62,29 @@ Service* State::find(std::string_view name) {
   return const_cast<Service*>(std::as_const(*this).find(name));
 }
 
+// Services with data may name each other in templates, as their addresses outlast a restart.
+std::vector<std::string> State::used_by(const TaskSpec& task) const {
+  std::vector<std::string> names = task.uses;
+  for (const Template& one : task.templates) {
+    if (!one.signal.empty()) continue;
+    for (const std::string& name : one.services) {
+      const Service* const other = find(name);
+      if (other != nullptr && !other->has_data() && !other->terms.job) names.push_back(name);
+    }
+  }
+  return names;
+}
+
 const Service* State::awaited_by(const Service& service) const {
   for (const std::string& name : service.terms.depends_on) {
     const Service* const other = find(name);
     if (other != nullptr && other->stage != Service::Stage::Done) return other;
+  }
+  for (const std::string& name : used_by(service.target.task)) {
+    const Service* const other = find(name);
+    if (other == nullptr || other->removed) continue;
+    const bool changes = other->stage == Service::Stage::Rolling && other->canaries() == 0;
+    if (!other->stable || (changes && !service.terms.job)) return other;
   }
   return nullptr;
 }
@@ -57,6 +92,7 @@ const Service* State::awaited_by(const Service& service) const {
 std::vector<Text> State::roles() const {
   std::set<Text> roles;
   for (const Service& service : services) {
+    for (const DataVolume& volume : service.volumes) roles.emplace(volume.role);
     if (service.removed) continue;
     roles.emplace(service.target.task.role);
     if (service.stable) roles.emplace(service.stable->task.role);
@@ -66,11 +102,18 @@ std::vector<Text> State::roles() const {
 
 bool State::needs_gpus() const {
   const auto needs = [](const Version& version) {
-    return parse_resources(version.task.resources).value_or(Resources()).gpus() > Quantity{};
+    return resources_of(version.task).gpus() > Quantity{};
   };
   return std::any_of(services.begin(), services.end(), [&](const Service& service) {
-    return needs(service.target) || (service.stable && needs(*service.stable));
+    return service.terms.everywhere || needs(service.target) ||
+           (service.stable && needs(*service.stable));
   });
+}
+
+void State::note_restored() {
+  constexpr std::uint64_t kGap = 1'000'000;
+  gaps.push_back({launches, (launches / kGap + 2) * kGap});
+  launches = gaps.back().last;
 }
 
 }  // namespace meseta::services

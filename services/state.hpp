@@ -15,8 +15,10 @@
 #include <string_view>
 #include <vector>
 
+#include "services/data_volume.hpp"
 #include "services/image_choice.hpp"
 #include "services/instance.hpp"
+#include "services/job_record.hpp"
 #include "services/stack.hpp"
 
 namespace meseta::services {
@@ -33,6 +35,20 @@ struct Version {
   static void visit_fields(Self& self, V&& v) {
     visit_all(v, self.number, self.task);
     v.since(kFactsEncoding, "", self.image);
+  }
+};
+
+struct PastVersion {
+  enum class Outcome : std::uint8_t { Unproven, Good, Failed };
+
+  Version version;
+  std::string author;
+  Time at;  // By the wall clock. 0: unknown.
+  Outcome outcome = Outcome::Unproven;
+
+  template <class Self, class V>
+  static void visit_fields(Self& self, V&& v) {
+    visit_all(v, self.version, self.author, self.at, self.outcome);
   }
 };
 
@@ -58,7 +74,7 @@ struct Service {
   std::optional<Version> previous;  // The stable version before that, with another task.
   std::uint32_t versions = 0;       // The highest number so far.
   Stage stage = Stage::Waiting;
-  bool removed = false;             // It is forgotten when its last instance has ended.
+  bool removed = false;             // It is forgotten with its last instance and volume.
   std::uint32_t failures = 0;       // Of the target, since it began Rolling.
   std::uint32_t undone = 0;         // The version that has failed and was rolled back. 0: none.
   std::string failure;              // How the latest failed instance ended.
@@ -74,6 +90,25 @@ struct Service {
   std::string preemption;    // Why its latest victim has ended.
   Text lost_run;             // Of a job: its latest run, if that is gone for no known reason.
 
+  std::uint32_t promoted = 0;        // The version that needs no canary.
+  std::vector<PastVersion> history;  // The latest versions, the oldest first.
+  std::vector<DataVolume> volumes;   // Ordered by index.
+  JobRecord job;
+  bool repairs = false;        // Beside its canary it lacks instances of the stable version.
+  std::uint32_t unplaced = 0;  // Instances that wait for offers.
+  std::string hindrance;       // What it waits for other than room.
+  std::map<std::string, std::string> misfits;  // What `obstacle` sums up, by agent or place.
+  Time due{INT64_MIN};                         // Steps before this time leave it out,
+  bool watchful = false;       // unless it waits for offers, listings or other services.
+  std::uint64_t revision = 0;  // It gets a new one whenever it may have changed.
+
+  [[nodiscard]] bool has_data() const { return !target.task.data.empty(); }
+  // Each instance belongs to a volume or to an agent, see seats.hpp.
+  [[nodiscard]] bool has_seats() const { return has_data() || terms.everywhere; }
+  // The instances of the target that wait for a promotion. 0: it needs none.
+  [[nodiscard]] std::uint32_t canaries() const;
+  // Null if it has forgotten this version.
+  [[nodiscard]] const Version* version(std::uint32_t number) const;
   [[nodiscard]] Instance* find(const Text& task);
   // Begins to replace the instances by those of this version.
   void aim_at(Version version);
@@ -83,6 +118,7 @@ struct Service {
     visit_all(v, self.name, self.terms, self.target, self.stable, self.previous, self.versions,
               self.stage, self.removed, self.failures, self.undone, self.failure, self.scheduled,
               self.instances);
+    visit_later(v, self.promoted, self.history, self.volumes, self.job);
   }
 };
 
@@ -97,25 +133,50 @@ struct ListingOrigin {
   }
 };
 
+// Numbers of launches that a state may have lost: above `after`, up to `last`.
+struct LaunchGap {
+  std::uint64_t after = 0;
+  std::uint64_t last = 0;
+
+  template <class Self, class V>
+  static void visit_fields(Self& self, V&& v) {
+    visit_all(v, self.after, self.last);
+  }
+};
+
+// A task of the framework that this state has not launched.
+struct Stray {
+  AgentId agent;
+  bool unwanted = false;  // A user has asked for its end.
+};
+
 struct State {
   std::vector<Service> services;  // Ordered by name.
   std::vector<Listing> listings;
   std::uint64_t launches = 0;
   std::vector<ListingOrigin> origins;  // Listings from state of format 1 have none.
+  std::vector<LaunchGap> gaps;
+  std::map<Text, Stray> strays;  // Not stored.
+  bool edited = true;            // By a Change, since the latest step.
 
   // Null if there is none of this name.
   [[nodiscard]] Service* find(std::string_view name);
   [[nodiscard]] const Service* find(std::string_view name) const;
+  // The services whose addresses it needs to start. Some may not exist.
+  [[nodiscard]] std::vector<std::string> used_by(const TaskSpec& task) const;
   // The first dependency that is not Done, or null.
   [[nodiscard]] const Service* awaited_by(const Service& service) const;
   // The roles in which tasks can be launched, sorted.
   [[nodiscard]] std::vector<Text> roles() const;
   [[nodiscard]] bool needs_gpus() const;
+  // It is from a backup. Later tasks get other names than those that it may have lost.
+  void note_restored();
 
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     visit_all(v, self.services, self.listings, self.launches);
     v.since(kFactsEncoding, "", self.origins);
+    visit_later(v, self.gaps);
   }
 };
 

@@ -2,8 +2,11 @@
 
 #include <algorithm>
 
+#include "engine/resources/text_form.hpp"
+#include "services/instance_launch.hpp"
 #include "services/job_runs.hpp"
 #include "services/rollout.hpp"
+#include "services/version_history.hpp"
 
 namespace meseta::services {
 
@@ -27,11 +30,19 @@ const char* service_state(const Service& service) {
   if (service.stage == Service::Stage::Stopped) return service.stable ? "paused" : "failing";
   if (service.stage == Service::Stage::Done) return is_complete(service) ? "ready" : "adjusting";
   if (!service.stable) return "starting";
+  if (service.canaries() > 0 && is_complete(service)) return "canary";
   return service.target.number <= service.stable->number ? "reverting" : "updating";
 }
 
+// It is down, and only its volumes are left.
+bool keeps_data(const Service& service) {
+  const auto is_kept = [](const DataVolume& one) { return one.phase == DataVolume::Phase::Ready; };
+  return service.removed && service.instances.empty() && !service.volumes.empty() &&
+         std::all_of(service.volumes.begin(), service.volumes.end(), is_kept);
+}
+
 const char* state_word(const State& state, const Service& service) {
-  if (service.removed) return "stopping";
+  if (service.removed) return keeps_data(service) ? "down" : "stopping";
   const bool waits = service.terms.job || state.awaited_by(service) != nullptr;
   if (service.stage == Service::Stage::Waiting && waits) return "waiting";
   return service.terms.job ? job_state(service) : service_state(service);
@@ -40,45 +51,101 @@ const char* state_word(const State& state, const Service& service) {
 std::string lack_of_room(const Service& service) {
   if (service.obstacle.empty()) return "";
   const bool replaces = service.stable && service.stage == Service::Stage::Rolling &&
+                        !service.has_seats() && service.canaries() == 0 &&
                         service.terms.update.unavailable == 0;
+  const TaskSpec& task = service.target.task;
+  const bool one_each = task.spread == "hostname" && task.spread_max == 1 && !service.has_data() &&
+                        service.instances.size() < service.terms.instances &&
+                        service.obstacle.ends_with("spread allows");
+  if (one_each) return "no room: " + service.obstacle + "; `instances: all` runs one on each agent";
   return "no room: " + service.obstacle +
          (replaces ? "; update.unavailable lets old instances stop first" : "");
 }
 
+std::string moves_of(const Service& service) {
+  for (const Instance& one : service.instances) {
+    if (!one.live() || one.move == Instance::Move::None) continue;
+    if (one.move == Instance::Move::Addresses) return "restarts for new addresses";
+    if (one.move == Instance::Move::Drain)
+      return "leaves " + one.hostname + ", which is being drained";
+    if (!service.has_seats()) return "leaves " + one.hostname + " before its maintenance";
+  }
+  return "";
+}
+
+std::string joined(const std::string& first, const std::string& second) {
+  return first + (first.empty() || second.empty() ? "" : "; ") + second;
+}
+
+std::vector<VolumeStatus> volumes_of(const Service& service) {
+  std::vector<VolumeStatus> all;
+  for (const DataVolume& volume : service.volumes) {
+    const char* state = volume.index < service.terms.instances ? "used" : "kept";
+    if (volume.phase == DataVolume::Phase::Creating) state = "creating";
+    if (volume.phase == DataVolume::Phase::Deleting) state = "deleting";
+    all.push_back({volume.index, volume.id, state, volume.hostname, volume.megabytes});
+  }
+  return all;
+}
+
+InstanceStatus instance_status(const Service& service, const Instance& instance) {
+  InstanceStatus status{.task = instance.task.str(),
+                        .state = instance_state(service, instance),
+                        .version = instance.version,
+                        .hostname = instance.hostname,
+                        .address = instance.address,
+                        .ports = instance.ports};
+  const Version* const version = service.version(instance.version);
+  if (version == nullptr) return status;
+  if (service.has_data() || service.terms.job) status.index = instance.index;
+  for (const Companion* const one : companions_of(version->task))
+    status.companions.push_back(one->name);
+  return status;
+}
+
 std::string detail_of(const State& state, const Service& service) {
-  if (service.removed) return "";
+  if (keeps_data(service)) return "its data stay until `meseta data delete " + service.name + "`";
+  if (service.removed) return service.hindrance;
   const Service* const awaited = state.awaited_by(service);
   if (service.stage == Service::Stage::Waiting && awaited != nullptr) {
     return "depends on " + awaited->name;
   }
   if (service.undone != 0) {
-    return "version " + std::to_string(service.undone) + " was rolled back: " + service.failure;
+    return "version " + std::to_string(service.undone) +
+           " was rolled back: " + joined(service.failure, service.hindrance);
   }
-  if (service.stage == Service::Stage::Stopped) return service.failure;
-  if (std::string room = lack_of_room(service); !room.empty()) return room;
+  if (service.stage == Service::Stage::Stopped) return joined(service.failure, service.hindrance);
+  if (service.canaries() > 0 && is_complete(service))
+    return "waits for `meseta promote " + service.name + "`";
+  std::string wait = joined(joined(moves_of(service), service.hindrance), lack_of_room(service));
+  if (!wait.empty()) return wait;
+  if (service.terms.everywhere && service.terms.instances == 0) return "no agent matches";
   if (service.terms.job || !is_complete(service)) {
     if (!service.failure.empty()) return "latest failure: " + service.failure;
   }
   if (service.terms.job || service.stage != Service::Stage::Rolling || !service.stable) return "";
+  if (service.canaries() > 0) return "starts its canary";
   const auto replaced =
       std::count_if(service.instances.begin(), service.instances.end(),
                     [&](const Instance& one) { return is_acceptable(service, one) && one.proven; });
   return std::to_string(replaced) + " of " + std::to_string(service.terms.instances) + " replaced";
 }
 
-// It waits for a service that only a user can repair.
+// It waits for a service that only a user can repair or promote.
 bool is_blocked(const State& state, const Service& service) {
   const Service* awaited = &service;
   while (awaited != nullptr && awaited->stage == Service::Stage::Waiting) {
     awaited = state.awaited_by(*awaited);
   }
-  return awaited != nullptr && awaited != &service && awaited->stage == Service::Stage::Stopped;
+  return awaited != nullptr && awaited != &service &&
+         (awaited->stage == Service::Stage::Stopped ||
+          (awaited->canaries() > 0 && is_complete(*awaited)));
 }
 
 }  // namespace
 
 bool is_settled(const State& state, const Service& service) {
-  if (service.removed) return false;
+  if (service.removed) return keeps_data(service);
   if (service.stage == Service::Stage::Waiting) {
     return is_blocked(state, service) && (!service.stable || is_complete(service));
   }
@@ -87,7 +154,8 @@ bool is_settled(const State& state, const Service& service) {
            std::all_of(service.instances.begin(), service.instances.end(),
                        [](const Instance& run) { return run.phase == Instance::Phase::Running; });
   }
-  return service.stage != Service::Stage::Rolling && is_complete(service);
+  return (service.stage != Service::Stage::Rolling || service.canaries() > 0) &&
+         is_complete(service);
 }
 
 ServiceStatus status_of(const State& state, const Service& service) {
@@ -99,19 +167,21 @@ ServiceStatus status_of(const State& state, const Service& service) {
                        .detail = detail_of(state, service),
                        .settled = is_settled(state, service),
                        .failed = service.stage == Service::Stage::Stopped || service.undone != 0,
-                       .next_run = next_run(service)};
+                       .next_run = next_run(service),
+                       .waiting = service.unplaced,
+                       .role = service.target.task.role,
+                       .resources = meseta::to_string(resources_of(service.target.task)),
+                       .volumes = volumes_of(service),
+                       .history = history_of(service),
+                       .runs = service.job.runs};
   if (status.detail.empty() && !service.removed) status.detail = service.pull_warning;
   if (!service.preemption.empty() && !service.removed) {
     status.detail += (status.detail.empty() ? "" : "; ") + service.preemption;
   }
   for (const Instance& instance : service.instances) {
     if (instance.listed()) ++status.healthy;
-    status.instances.push_back({.task = instance.task.str(),
-                                .state = instance_state(service, instance),
-                                .version = instance.version,
-                                .hostname = instance.hostname,
-                                .address = instance.address,
-                                .ports = instance.ports});
+    if (instance.live() && instance.proven && instance.version == status.version) ++status.updated;
+    status.instances.push_back(instance_status(service, instance));
   }
   return status;
 }

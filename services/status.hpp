@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -16,10 +17,40 @@ struct InstanceStatus {
   std::string hostname;
   std::string address;
   std::vector<Port> ports;
+  std::optional<std::uint32_t> index;   // Of its volume, or in the run of its job.
+  std::vector<std::string> companions;  // The names of its steps and sidecars.
 
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     visit_all(v, self.task, self.state, self.version, self.hostname, self.address, self.ports);
+    visit_later(v, self.index, self.companions);
+  }
+};
+
+struct VolumeStatus {
+  std::uint32_t index = 0;
+  std::string id;
+  std::string state;  // creating, used, kept or deleting.
+  std::string hostname;
+  std::uint32_t megabytes = 0;
+
+  template <class Self, class V>
+  static void visit_fields(Self& self, V&& v) {
+    visit_all(v, self.index, self.id, self.state, self.hostname, self.megabytes);
+  }
+};
+
+struct VersionStatus {
+  std::uint32_t version = 0;
+  std::string outcome;  // good, failed or unproven.
+  std::string author;
+  Time at;                           // 0: unknown.
+  std::string image;                 // With its digest.
+  std::vector<std::string> changes;  // The keys in which it differs from the one before.
+
+  template <class Self, class V>
+  static void visit_fields(Self& self, V&& v) {
+    visit_all(v, self.version, self.outcome, self.author, self.at, self.image, self.changes);
   }
 };
 
@@ -35,11 +66,20 @@ struct ServiceStatus {
   bool failed = false;   // The latest update or run has failed.
   Time next_run = kTimeMax;
   std::vector<InstanceStatus> instances;
+  std::uint32_t waiting = 0;  // Instances that could be launched, but have no place.
+  std::uint32_t updated = 0;  // Proven instances of `version`.
+  std::string role;
+  std::string resources;  // Of one instance, with its sidecars and steps.
+  std::vector<VolumeStatus> volumes;
+  std::vector<VersionStatus> history;
+  std::vector<JobRun> runs;
 
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     visit_all(v, self.name, self.job, self.state, self.version, self.wanted, self.healthy,
               self.detail, self.settled, self.failed, self.next_run, self.instances);
+    visit_later(v, self.waiting, self.updated, self.role, self.resources, self.volumes,
+                self.history, self.runs);
   }
 };
 

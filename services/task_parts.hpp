@@ -1,8 +1,9 @@
-// The parts of a TaskSpec are its variables, files, ports, volumes, health check and constraints.
+// The parts of a TaskSpec are its variables, files, ports, volumes, sidecars and so on.
 #pragma once
 
 #include <cstdint>
 #include <string>
+#include <vector>
 
 #include "engine/base/time.hpp"
 #include "engine/event/supervision.hpp"
@@ -14,12 +15,18 @@ namespace meseta::services {
 struct NamedText {
   std::string name;
   std::string text;
-  std::string source;  // The file that has the text, until it is read. Simulations never read it.
+  std::string source;   // The file that has the text, until it is read. Simulations never read it.
+  bool secret = false;  // Earlier encodings lack it, so it does not make another version.
+  bool reference = false;  // The text is the name of a secret of the agents.
 
-  friend bool operator==(const NamedText&, const NamedText&) = default;
+  friend bool operator==(const NamedText& a, const NamedText& b) {
+    return a.name == b.name && a.text == b.text && a.source == b.source &&
+           a.reference == b.reference;
+  }
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     visit_all(v, self.name, self.text, self.source);
+    visit_later(v, self.secret, self.reference);
   }
 };
 
@@ -92,6 +99,51 @@ struct Behavior {
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     visit_all(v, self.outcome, self.after);
+  }
+};
+
+// The persistent volume of each instance.
+struct Data {
+  std::string path;  // Absolute: in the container. Otherwise in the sandbox. Empty: there is none.
+  std::uint32_t megabytes = 0;
+
+  [[nodiscard]] bool empty() const { return path.empty(); }
+  // Where the volume is in the sandbox.
+  [[nodiscard]] std::string folder() const { return path.starts_with('/') ? "data" : path; }
+
+  friend bool operator==(const Data&, const Data&) = default;
+  template <class Self, class V>
+  static void visit_fields(Self& self, V&& v) {
+    visit_all(v, self.path, self.megabytes);
+  }
+};
+
+// A file in the sandbox that is filled with the addresses of services.
+struct Template {
+  NamedText file;
+  std::vector<std::string> services;  // Those that its text names, sorted.
+  std::string signal;  // Such as `HUP`, sent when it is filled again. Empty: a restart.
+
+  friend bool operator==(const Template&, const Template&) = default;
+  template <class Self, class V>
+  static void visit_fields(Self& self, V&& v) {
+    visit_all(v, self.file, self.services, self.signal);
+  }
+};
+
+// A sidecar, or a step before the start. It shares sandbox and network with its instance.
+struct Companion {
+  std::string name;
+  std::string image;
+  std::string command;
+  std::string resources;
+  std::string user;
+  std::vector<NamedText> environment;  // In addition to that of the instance.
+
+  friend bool operator==(const Companion&, const Companion&) = default;
+  template <class Self, class V>
+  static void visit_fields(Self& self, V&& v) {
+    visit_all(v, self.name, self.image, self.command, self.resources, self.user, self.environment);
   }
 };
 

@@ -2,11 +2,23 @@
 // need no names. The order of the fields is the stored format.
 #pragma once
 
+#include <cstdint>
+
+#include "engine/base/visit_since.hpp"
+
 namespace meseta::services {
+
+inline constexpr std::uint32_t kNamespacesEncoding = 12;
 
 template <class V, class... Fields>
 void visit_all(V& v, Fields&... fields) {
   (v("", fields), ...);
+}
+
+// For the fields that encodings before kNamespacesEncoding lack.
+template <class V, class... Fields>
+void visit_later(V& v, Fields&... fields) {
+  (visit_since(kNamespacesEncoding, v, "", fields), ...);
 }
 
 }  // namespace meseta::services

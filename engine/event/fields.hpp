@@ -23,7 +23,7 @@
 namespace meseta {
 
 // Version of histories, stores and messages. All from kOldestEncoding on can be read and written.
-inline constexpr std::uint32_t kEncoding = 11;
+inline constexpr std::uint32_t kEncoding = 12;
 inline constexpr std::uint32_t kOldestEncoding = 4;
 inline constexpr std::uint32_t kClusterIdsEncoding = 8;   // From then on ids name their cluster.
 inline constexpr std::uint32_t kPrioritiesEncoding = 11;  // With priorities and preemption.

@@ -59,6 +59,7 @@ struct FrameworkInfo {
   Text payload;
   Text id;  // The framework's own id, if no master assigned it. FrameworkId is made of it.
   std::optional<Priority> priority = {};  // Absent: that of each role.
+  Duration drain_delay = {};  // A drain leaves its tasks so long to move. Only a master sets it.
 
   friend bool operator==(const FrameworkInfo&, const FrameworkInfo&) = default;
   template <class Self, class V>
@@ -76,6 +77,7 @@ struct FrameworkInfo {
     v("payload", self.payload);
     visit_since(8, v, "id", self.id);
     visit_since(11, v, "priority", self.priority);
+    visit_since(12, v, "drain_delay", self.drain_delay);
   }
 };
 

@@ -7,6 +7,7 @@
 #include "engine/base/id.hpp"
 #include "engine/base/text.hpp"
 #include "engine/base/time.hpp"
+#include "engine/base/visit_since.hpp"
 
 namespace meseta {
 
@@ -53,11 +54,14 @@ struct InverseOffer {
   OfferId id;
   AgentId agent;
   Unavailability unavailability;
+  bool drains =
+      false;  // The agent is being drained. Its tasks are killed when the downtime starts.
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     v("id", self.id);
     v("agent", self.agent);
     v("unavailability", self.unavailability);
+    visit_since(12, v, "drains", self.drains);
   }
 };
 

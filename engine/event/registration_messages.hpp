@@ -129,10 +129,12 @@ struct Drain {
   static constexpr const char* kName = "drain";
   DrainTerms terms;
   bool over = false;
+  std::vector<FrameworkId> spared = {};  // Their tasks run on, until a message without them.
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     v("terms", self.terms);
     v("over", self.over);
+    visit_since(12, v, "spared", self.spared);
   }
 };
 

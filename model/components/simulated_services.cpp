@@ -8,6 +8,8 @@ namespace meseta {
 
 namespace {
 
+constexpr Duration kLongerThanAnyRun = days(7'300);
+
 // Faults can delay the first version of a service until after its update. If that is to a broken
 // one, there would be nothing to return to, and no scheduler could recover.
 bool breaks_too_early(const services::Change& change, const services::State& state) {
@@ -23,7 +25,6 @@ bool breaks_too_early(const services::Change& change, const services::State& sta
 Text SimulatedServices::payload(const services::Service& service, const services::TaskSpec& task,
                                 const services::Instance&) {
   using Ending = services::Behavior::Outcome;
-  constexpr Duration kLongerThanAnyRun = days(7'300);
   const services::Behavior& behavior = task.simulated;
   switch (behavior.outcome) {
     case Ending::Fails:
@@ -35,6 +36,18 @@ Text SimulatedServices::payload(const services::Service& service, const services
   }
   // Unlike a task that hangs, it ends at once when it is killed.
   return encode({.runs = service.terms.job ? behavior.after : kLongerThanAnyRun});
+}
+
+services::Owner SimulatedServices::owner() const {
+  return space_.empty() ? services::Owner() : services::Owner{.name = space_, .in_cluster = true};
+}
+
+services::Payloads SimulatedServices::payloads(const services::InstanceFacts& facts) {
+  services::Payloads made = Host::payloads(facts);
+  made.companions.assign(facts.task.before.size(), encode({.runs = milliseconds(100)}));
+  made.companions.insert(made.companions.end(), facts.task.sidecars.size(),
+                         encode({.runs = kLongerThanAnyRun}));
+  return made;
 }
 
 Time SimulatedServices::make_changes(services::State& state, Time now) {

@@ -12,17 +12,23 @@ class SimulatedServices final : public services::Host {
  public:
   // `changes` are ordered by time, and must outlive this.
   explicit SimulatedServices(std::span<const services::Change> changes, bool preemption = false)
-      : left_(changes), preemption_(preemption) {}
+      : left_(changes),
+        preemption_(preemption),
+        space_(changes.empty() ? "" : changes.front().stack.space) {}
 
   [[nodiscard]] Text payload(const services::Service& service, const services::TaskSpec& task,
                              const services::Instance& instance) override;
   [[nodiscard]] Time make_changes(services::State& state, Time now) override;
   [[nodiscard]] bool master_preempts() const override { return preemption_; }
+  [[nodiscard]] services::Owner owner() const override;
+  [[nodiscard]] services::Payloads payloads(const services::InstanceFacts& facts) override;
+  [[nodiscard]] bool refill(const services::InstanceFacts&, std::uint64_t) override { return true; }
 
  private:
   std::span<const services::Change> left_;
   bool preemption_;
   Time start_ = kTimeMax;
+  std::string space_;
 };
 
 }  // namespace meseta

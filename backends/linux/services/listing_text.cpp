@@ -4,6 +4,8 @@
 #include <cctype>
 #include <kainjow/mustache.hpp>
 
+#include "services/address_book.hpp"
+
 namespace meseta {
 
 namespace {
@@ -18,10 +20,11 @@ std::string harmless(std::string text) {
   return text;
 }
 
-mustache::data listed_instance(const services::Instance& instance) {
+mustache::data listed_instance(const services::Address& instance) {
   mustache::data data;
-  data.set("task", instance.task.str());
+  data.set("task", instance.task);
   data.set("version", std::to_string(instance.version));
+  data.set("index", std::to_string(instance.index));
   data.set("hostname", harmless(instance.hostname));
   data.set("address", harmless(instance.address));
   mustache::data named;
@@ -38,13 +41,19 @@ mustache::data listed_instance(const services::Instance& instance) {
 }  // namespace
 
 Result<std::string> listing_text(const std::string& pattern, const services::State& state) {
-  mustache::data all;
+  services::Addresses addresses;
   for (const services::Service& service : state.services) {
+    addresses[service.name] = services::listed_addresses(service);
+  }
+  return filled_text(pattern, addresses);
+}
+
+Result<std::string> filled_text(const std::string& pattern, const services::Addresses& addresses) {
+  mustache::data all;
+  for (const auto& [name, listed] : addresses) {
     mustache::data instances(mustache::data::type::list);
-    for (const services::Instance& instance : service.instances) {
-      if (instance.listed()) instances.push_back(listed_instance(instance));
-    }
-    all.set(service.name, instances);
+    for (const services::Address& instance : listed) instances.push_back(listed_instance(instance));
+    all.set(name, instances);
   }
   mustache::mustache parsed(pattern);
   std::string text = parsed.render(all);

@@ -17,5 +17,7 @@ namespace meseta {
 
 [[nodiscard]] Result<std::string> listing_text(const std::string& pattern,
                                                const services::State& state);
+[[nodiscard]] Result<std::string> filled_text(const std::string& pattern,
+                                              const services::Addresses& addresses);
 
 }  // namespace meseta

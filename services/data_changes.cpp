@@ -1,0 +1,68 @@
+#include "services/data_changes.hpp"
+
+#include <algorithm>
+
+namespace meseta::services {
+
+Result<void> check_same_data(const Service& service, const TaskSpec& task) {
+  const TaskSpec& present = service.target.task;
+  const std::string name = "'" + service.name + "'";
+  const std::string down = "`meseta down " + service.name + "`";
+  if (service.versions == 0 || (task.data.empty() && present.data.empty())) return {};
+  if (present.data.empty())
+    return refuse(name + " runs without data; remove it first with " + down);
+  const auto refusal = [&](const std::string& what) {
+    return refuse(name + " has " + what + "; keep that, or begin anew with " + down +
+                  " and `meseta data delete " + service.name + "`");
+  };
+  if (task.data.empty()) return refusal("data");
+  if (service.volumes.empty() && !service.stable) return {};
+  if (task.role != present.role) return refusal("its data in the role " + present.role);
+  if (task.data.folder() != present.data.folder())
+    return refusal("its data at " + present.data.path);
+  const auto has_size = [&](const DataVolume& one) { return one.megabytes == task.data.megabytes; };
+  if (task.data.megabytes == present.data.megabytes ||
+      std::all_of(service.volumes.begin(), service.volumes.end(), has_size))
+    return {};
+  return refusal("volumes of " + std::to_string(present.data.megabytes) + " MB");
+}
+
+Result<std::string> drop_data(Service& service, Change::Kind kind, const Change::Subject& subject) {
+  const bool forgets = kind == Change::Kind::ForgetData;
+  const auto is_named = [&](const DataVolume& one) {
+    return subject.index.value_or(one.index) == one.index;
+  };
+  std::size_t count = 0;
+  for (DataVolume& volume : service.volumes) {
+    if (!is_named(volume)) continue;
+    const bool used =
+        std::any_of(service.instances.begin(), service.instances.end(),
+                    [&](const Instance& one) { return one.live() && one.index == volume.index; });
+    if (forgets ? used : volume.index < service.terms.instances) {
+      return refuse("volume " + std::to_string(volume.index) + " of '" + service.name +
+                    "' is in use; stop its instance first with `meseta down` or `meseta scale`");
+    }
+    ++count;
+    if (forgets)
+      std::erase_if(service.instances, [&](const Instance& one) {
+        return one.index == volume.index && one.phase == Instance::Phase::Lost;
+      });
+    if (volume.phase == DataVolume::Phase::Creating && !forgets) {
+      return refuse("volume " + std::to_string(volume.index) + " of '" + service.name +
+                    "' is still being made; try again soon");
+    }
+    volume.phase = DataVolume::Phase::Deleting;
+    volume.asked = kTimeMax;
+    volume.refusal.clear();
+  }
+  if (count == 0) {
+    return refuse("'" + service.name + "' has no " +
+                  (subject.index ? "volume " + std::to_string(*subject.index) : "data"));
+  }
+  if (forgets) std::erase_if(service.volumes, is_named);
+  service.asked = false;
+  return (forgets ? "forgets " : "deletes ") + std::to_string(count) +
+         (count == 1 ? " volume" : " volumes");
+}
+
+}  // namespace meseta::services

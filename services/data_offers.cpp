@@ -1,0 +1,173 @@
+#include "services/data_offers.hpp"
+
+#include <algorithm>
+#include <charconv>
+#include <utility>
+
+namespace meseta::services {
+
+namespace {
+
+constexpr Duration kDestroyRepeat = seconds(4);
+constexpr std::size_t kReleasedMax = 10'000;
+constexpr std::size_t kRefusalSizeMax = 500;
+
+Resources alone(const Resource& resource) {
+  Resources all;
+  all.add(resource);
+  return all;
+}
+
+auto place_of(Service& service, std::uint32_t index) {
+  return std::partition_point(service.volumes.begin(), service.volumes.end(),
+                              [&](const DataVolume& one) { return one.index < index; });
+}
+
+void locate(DataVolume& volume, const Offer& offer) {
+  volume.agent = offer.agent;
+  volume.hostname = offer.info->hostname.str();
+  volume.address = (offer.info->ip.empty() ? offer.info->hostname : offer.info->ip).str();
+}
+
+// As the name of a task, so that the answer shows the service and the index.
+Text operation_id(const Service& service, const DataVolume& volume, const char* verb, Time now) {
+  return Text(task_name(service.name, volume.index).str() + "." + verb + "." +
+              std::to_string(now.ns));
+}
+
+// The record of an offered volume. Null if it is none of this state.
+DataVolume* recognize(Service& service, std::uint32_t index, const Offer& offer,
+                      const Resource& disk) {
+  DataVolume* volume = volume_of(service, index);
+  if (volume == nullptr && index < service.terms.instances) {
+    volume = &*service.volumes.insert(place_of(service, index), {.index = index});
+  }
+  if (volume == nullptr) return nullptr;
+  if (volume->phase == DataVolume::Phase::Creating) {
+    *volume = {.index = index,
+               .id = disk.disk->persistence_id.str(),
+               .mark = std::string(volume_mark(disk)),
+               .phase = DataVolume::Phase::Ready,
+               .role = offer.role.str(),
+               .place = property_of(*offer.info, service.target.task.spread).value_or("")};
+  }
+  if (volume->mark != volume_mark(disk)) return nullptr;
+  volume->megabytes = static_cast<std::uint32_t>(disk.scalar.milli / 1'000);
+  locate(*volume, offer);
+  return volume;
+}
+
+}  // namespace
+
+DataVolume* volume_of(Service& service, std::uint32_t index) {
+  const auto found = place_of(service, index);
+  return found != service.volumes.end() && found->index == index ? &*found : nullptr;
+}
+
+std::map<std::uint32_t, DataOffers::Offered> DataOffers::tend(Service& service, OfferPool& offers,
+                                                              Time now) {
+  const std::string prefix = owner_.name + "." + service.name + ".";
+  std::map<std::uint32_t, Offered> usable;
+  for (std::size_t i = 0; i < offers.size(); ++i) {
+    const Offer& offer = offers.at(i);
+    if (offer.role.view() != service.target.task.role) continue;
+    for (const Resource& disk : offer.resources.reserved_to(offer.role.view()).list()) {
+      const std::string_view mark = volume_mark(disk);
+      if (!mark.starts_with(prefix) ||
+          disk.reservations->back().principal.view() != owner_.principal)
+        continue;
+      if (!disk.persistent_volume()) {
+        release(service, offers, i, disk);
+        continue;
+      }
+      std::uint32_t index = UINT32_MAX;
+      std::from_chars(mark.data() + prefix.size(), mark.data() + mark.size(), index);
+      DataVolume* const volume = recognize(service, index, offer, disk);
+      if (volume == nullptr) continue;
+      if (volume->phase == DataVolume::Phase::Ready) {
+        usable[index] = {i, alone(disk)};
+      } else if (volume->asked == kTimeMax || now - volume->asked >= kDestroyRepeat) {
+        volume->asked = now;
+        offers.operate(
+            i, {operation_id(service, *volume, "destroy", now), Operation::Destroy{alone(disk)}},
+            alone(disk));
+      }
+    }
+  }
+  for (DataVolume& volume : service.volumes) {
+    if (volume.phase == DataVolume::Phase::Creating) volume.asked = std::min(volume.asked, now);
+  }
+  std::erase_if(service.volumes, [&](const DataVolume& one) {
+    return one.phase == DataVolume::Phase::Creating && now - one.asked >= kCreationPatience;
+  });
+  return usable;
+}
+
+// Reserved disk without a volume is left when one was destroyed, or could not be made.
+void DataOffers::release(Service& service, OfferPool& offers, std::size_t offer,
+                         const Resource& disk) {
+  const std::string mark(volume_mark(disk));
+  const auto is_whole = [&](const DataVolume& one) {
+    return one.mark == mark && disk.scalar.milli / 1'000 >= one.megabytes;
+  };
+  const auto volume = std::find_if(service.volumes.begin(), service.volumes.end(), is_whole);
+  if (volume != service.volumes.end() && volume->phase == DataVolume::Phase::Ready) {
+    volume->refusal = "it was destroyed from outside";
+    return;
+  }
+  if (volume != service.volumes.end() && volume->phase == DataVolume::Phase::Deleting) {
+    service.volumes.erase(volume);
+  }
+  if (released_.size() == kReleasedMax) released_.clear();
+  if (!released_.insert(mark).second) return;
+  offers.operate(offer, {.content = Operation::Unreserve{alone(disk)}}, alone(disk));
+}
+
+void DataOffers::create(Service& service, const TaskSpec& task,
+                        std::span<const std::uint32_t> indexes, OfferPool& offers, Time now,
+                        Time wall) const {
+  const auto places =
+      offers.place(service, task, static_cast<std::uint32_t>(indexes.size()), 0, now);
+  for (std::size_t i = 0; i < places.size(); ++i) {
+    const std::string id = owner_.name + "." + service.name + "." + std::to_string(indexes[i]);
+    DataVolume volume{.index = indexes[i],
+                      .id = id,
+                      .mark = id + "/" + std::to_string(wall.ns),
+                      .role = task.role,
+                      .megabytes = task.data.megabytes,
+                      .place = places[i].place,
+                      .asked = now};
+    locate(volume, offers.offer(places[i]));
+    const Resources reserved =
+        disk_of(volume.megabytes)
+            .push_reservation({.type = ReservationType::Dynamic,
+                               .role = Text(task.role),
+                               .principal = Text(owner_.principal),
+                               .labels = {{Text(kVolumeLabel), Text(volume.mark)}}});
+    Resource disk = reserved.list().front();
+    disk.disk = make_ref(Disk{.persistence_id = Text(id),
+                              .persistence_principal = Text(owner_.principal),
+                              .container_path = Text(task.data.folder())});
+    offers.operate(places[i].offer, {operation_id(service, volume, "reserve", now),
+                                     Operation::Reserve{.resources = reserved}});
+    offers.operate(places[i].offer,
+                   {operation_id(service, volume, "create", now), Operation::Create{alone(disk)}});
+    service.volumes.insert(place_of(service, indexes[i]), std::move(volume));
+  }
+}
+
+Service* DataOffers::hear(State& state, const OperationStatus& status) {
+  if (status.state != OperationState::Error && status.state != OperationState::Failed)
+    return nullptr;
+  Service* const service = state.find(service_of(status.operation));
+  if (service == nullptr) return nullptr;
+  DataVolume* const volume =
+      volume_of(*service, static_cast<std::uint32_t>(launch_number_of(status.operation)));
+  // The first refusal is the cause of the others.
+  if (volume != nullptr && volume->phase != DataVolume::Phase::Ready && volume->refusal.empty()) {
+    volume->refusal = status.message.view().substr(0, kRefusalSizeMax);
+  }
+  return service;
+}
+
+}  // namespace meseta::services

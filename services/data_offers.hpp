@@ -1,0 +1,52 @@
+// DataOffers is how the volumes of services are made, found and deleted.
+//
+// Only offers count as evidence, because an operation or its answer can be lost. A master offers a
+// volume only while no task on its agent uses it. So an offer is also the proof that the instance
+// before has ended.
+//
+//  1. A volume is destroyed only if a user has asked for that, and only the one with its mark.
+//  2. An instance without a volume takes one with its id that is offered, rather than a new one.
+#pragma once
+
+#include <map>
+#include <set>
+#include <span>
+#include <string>
+
+#include "services/host.hpp"
+#include "services/offer_pool.hpp"
+
+namespace meseta::services {
+
+// Null if it has none.
+[[nodiscard]] DataVolume* volume_of(Service& service, std::uint32_t index);
+
+class DataOffers {
+ public:
+  static constexpr Duration kCreationPatience = seconds(20);
+
+  struct Offered {
+    std::size_t offer;
+    Resources volume;
+  };
+
+  explicit DataOffers(Owner owner) : owner_(std::move(owner)) {}
+
+  // Acts on the volumes and reservations of the service in the offers. Returns those that an
+  // instance can use, by index.
+  [[nodiscard]] std::map<std::uint32_t, Offered> tend(Service& service, OfferPool& offers,
+                                                      Time now);
+  // Begins to make volumes, as far as there is room. `wall` makes their marks.
+  void create(Service& service, const TaskSpec& task, std::span<const std::uint32_t> indexes,
+              OfferPool& offers, Time now, Time wall) const;
+  // Returns the service whose volume the operation was for, or null.
+  static Service* hear(State& state, const OperationStatus& status);
+
+ private:
+  void release(Service& service, OfferPool& offers, std::size_t offer, const Resource& disk);
+
+  Owner owner_;
+  std::set<std::string> released_;  // Marks. A master that refuses it would offer the disk at once.
+};
+
+}  // namespace meseta::services

@@ -1,0 +1,46 @@
+// A DataVolume is the persistent volume of one instance. It outlasts tasks, versions and `down`.
+//
+//     Creating --it is offered--> Ready --a user deletes it--> Deleting --its disk is offered-->
+//     gone
+//
+// No task uses it before it is Ready, so until then it can be made on another agent instead.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "engine/base/id.hpp"
+#include "services/task_parts.hpp"
+
+namespace meseta::services {
+
+// The reservation of a volume has this label, with its `mark`.
+inline constexpr const char* kVolumeLabel = "meseta.volume";
+
+struct DataVolume {
+  enum class Phase : std::uint8_t { Creating, Ready, Deleting };
+
+  std::uint32_t index = 0;
+  std::string id;    // NAMESPACE.SERVICE.INDEX
+  std::string mark;  // ID/NUMBER. It tells the volume from others that had this id.
+  Phase phase = Phase::Creating;
+  std::string role;
+  std::uint32_t megabytes = 0;
+  AgentId agent;
+  std::string hostname;
+  std::string address;
+  std::string place;
+  std::vector<Port> ports;  // Of its latest instance. The next one takes them if they are free.
+
+  Time asked = kTimeMax;  // When its latest operation was sent. Not stored.
+  std::string refusal;    // Why that has failed. Not stored.
+
+  template <class Self, class V>
+  static void visit_fields(Self& self, V&& v) {
+    visit_all(v, self.index, self.id, self.mark, self.phase, self.role, self.megabytes, self.agent,
+              self.hostname, self.address, self.place, self.ports);
+  }
+};
+
+}  // namespace meseta::services

@@ -1,0 +1,66 @@
+// A Host is what surrounds the policy of services: a master, `meseta up`, or the simulator.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "services/rollout.hpp"
+#include "services/state.hpp"
+
+namespace meseta::services {
+
+// The framework that runs the services.
+struct Owner {
+  std::string name = kFrameworkName;
+  std::string principal;
+  // It is a namespace: its instances leave agents in time, and unknown ones are not killed.
+  bool in_cluster = false;
+};
+
+// All that the tasks and the templates of an instance are made of.
+struct InstanceFacts {
+  const Service& service;
+  const TaskSpec& task;
+  const Instance& instance;
+  const Addresses& addresses;  // At least of the services that its templates name.
+};
+
+struct Payloads {
+  Text task;
+  Text executor;                 // Of a group.
+  std::vector<Text> companions;  // Its steps, then its sidecars.
+};
+
+class Host {
+ public:
+  Host() = default;
+  Host(const Host&) = delete;
+  Host& operator=(const Host&) = delete;
+  virtual ~Host() = default;
+
+  // What the launcher needs to run the instance.
+  [[nodiscard]] virtual Text payload(const Service& service, const TaskSpec& task,
+                                     const Instance& instance) = 0;
+  // Makes the changes that are due, and returns when the next one is.
+  [[nodiscard]] virtual Time make_changes(State& /*state*/, Time /*now*/) { return kTimeMax; }
+  // The time that schedules follow. If it jumps, woken() must be called.
+  [[nodiscard]] virtual Time wall_time(Time now) const { return now; }
+  // When it changes, woken() must be called.
+  [[nodiscard]] virtual Publication publication() const { return Publication::Current; }
+  // Whether a demand can end other tasks. It can change with each subscription.
+  [[nodiscard]] virtual bool master_preempts() const { return false; }
+  // It never changes.
+  [[nodiscard]] virtual Owner owner() const { return {}; }
+  // As payload(), for hosts that know templates and groups.
+  [[nodiscard]] virtual Payloads payloads(const InstanceFacts& facts) {
+    return {.task = payload(facts.service, facts.task, facts.instance)};
+  }
+  // Has the agent write the templates that have a signal, and send the signals. True if that is
+  // done. Otherwise refilled() of the policy can follow. Tickets grow; a repetition has the same.
+  [[nodiscard]] virtual bool refill(const InstanceFacts& /*facts*/, std::uint64_t /*ticket*/) {
+    return false;
+  }
+};
+
+}  // namespace meseta::services

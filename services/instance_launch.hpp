@@ -1,0 +1,21 @@
+// The launch of an instance is the operation that starts its task, or its group of tasks.
+#pragma once
+
+#include <vector>
+
+#include "engine/event/operation.hpp"
+#include "services/host.hpp"
+
+namespace meseta::services {
+
+// The scalars that one instance needs, with its steps and sidecars but without its volume.
+[[nodiscard]] Resources resources_of(const TaskSpec& task);
+// Its steps, then its sidecars.
+[[nodiscard]] std::vector<const Companion*> companions_of(const TaskSpec& task);
+
+// `resources`: all of the instance. The executor of a group gets the ports and the volume, so that
+// each of its tasks can use them.
+[[nodiscard]] Operation launch_of(const TaskSpec& task, const Instance& instance,
+                                  const Resources& resources, Payloads payloads);
+
+}  // namespace meseta::services

@@ -1,0 +1,41 @@
+// A JobRecord is how far the present run of a job has come, and how its past runs have ended.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "engine/base/time.hpp"
+#include "services/visit_all.hpp"
+
+namespace meseta::services {
+
+struct JobRun {
+  std::uint32_t number = 0;  // Counted from 1. 0: there is none.
+  std::uint32_t version = 0;
+  Time began;  // By the wall clock.
+  Time ended = kTimeMax;
+  std::uint32_t instances = 0;
+  std::uint32_t finished = 0;
+  std::string failure;  // Empty if it has not failed.
+
+  template <class Self, class V>
+  static void visit_fields(Self& self, V&& v) {
+    visit_all(v, self.number, self.version, self.began, self.ended, self.instances, self.finished,
+              self.failure);
+  }
+};
+
+struct JobRecord {
+  static constexpr std::uint32_t kFinished = UINT32_MAX;
+
+  std::vector<JobRun> runs;             // The latest ones, the oldest first.
+  std::vector<std::uint32_t> failures;  // Of each index in the latest run, or kFinished.
+
+  template <class Self, class V>
+  static void visit_fields(Self& self, V&& v) {
+    visit_all(v, self.runs, self.failures);
+  }
+};
+
+}  // namespace meseta::services

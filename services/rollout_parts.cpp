@@ -1,0 +1,78 @@
+#include "services/rollout_parts.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "engine/base/number_text.hpp"
+#include "services/version_history.hpp"
+
+namespace meseta::services {
+
+Time watch_health(Service& service, Time now) {
+  Time next = kTimeMax;
+  for (Instance& instance : service.instances) {
+    if (!instance.live() || (instance.healthy && instance.proven)) continue;
+    const UpdateTerms& update = service.terms.update;
+    if (!instance.unchanged) instance.unchanged = now;
+    const Time due = *instance.unchanged + (instance.healthy ? update.healthy_for : update.timeout);
+    if (now < due) {
+      next = std::min(next, due);
+    } else if (instance.healthy) {
+      instance.proven = true;
+    } else {
+      instance.stop();
+      note_failure(service, instance.version,
+                   "not healthy within " + print_duration(update.timeout.ns), now);
+    }
+  }
+  return next;
+}
+
+// The drain begins in a later step, when the listings without the instance are in use.
+Time dismiss(Instance& instance, const Terms& terms, Publication publication, Time now) {
+  if (!instance.healthy) {
+    instance.stop();
+    return kTimeMax;
+  }
+  if (!std::exchange(instance.draining, true)) return now;
+  const bool unlisted = publication == Publication::Current ||
+                        (publication == Publication::Failed && terms.instances == 0);
+  if (instance.kill_at == kTimeMax && unlisted) instance.kill_at = now + terms.update.drain;
+  if (now >= instance.kill_at) instance.stop();
+  return instance.kill_at;
+}
+
+void retain(Instance& instance) {
+  instance.draining = false;
+  instance.kill_at = kTimeMax;
+}
+
+void forget_lost(Service& service) {
+  const auto is_lost = [](const Instance& one) { return one.phase == Instance::Phase::Lost; };
+  constexpr std::ptrdiff_t kAgentsMax = 1'000;  // There `instances` falls with each that is lost.
+  const bool follows_agents = service.terms.everywhere && !service.removed;
+  auto surplus = std::count_if(service.instances.begin(), service.instances.end(), is_lost) -
+                 (follows_agents ? kAgentsMax : std::ptrdiff_t{service.terms.instances});
+  std::erase_if(service.instances,
+                [&](const Instance& one) { return is_lost(one) && surplus-- > 0; });
+}
+
+void finish_if_complete(Service& service) {
+  if (!is_complete(service)) return;
+  for (Instance& instance : service.instances) {
+    if (instance.phase == Instance::Phase::Lost && service.terms.instances > 0)
+      instance.replaced = true;
+  }
+  if (launched_version(service) != &service.target || service.canaries() > 0) return;
+  if (!service.removed) note_outcome(service, PastVersion::Outcome::Good);
+  service.stage = Service::Stage::Done;
+  if (service.undone == 0) service.failure.clear();
+  // A restart with the same image must not take the place of the version that a rollback returns
+  // to.
+  const bool is_restart = service.stable && service.stable->task == service.target.task &&
+                          service.stable->image.digest == service.target.image.digest;
+  if (!is_restart) service.previous = std::move(service.stable);
+  service.stable = service.target;
+}
+
+}  // namespace meseta::services
