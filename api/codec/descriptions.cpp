@@ -151,6 +151,7 @@ void write_inverse_offer(const std::string& framework, const InverseOffer& from,
   to.mutable_framework_id()->set_value(framework);
   to.mutable_agent_id()->set_value(to_string(from.agent));
   write_unavailability(from.unavailability, *to.mutable_unavailability());
+  if (from.drains) to.set_drains(true);
 }
 
 void write_master(const MasterAddress& master, wire::MasterInfo& to) {

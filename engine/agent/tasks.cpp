@@ -77,6 +77,7 @@ void on_drain(State& a, const Drain& message, const Turn& turn) {
   for (const Slot slot : a.tasks.ordered()) {
     HostedTask& task = a.tasks[slot];
     if (task.killed || task.phase == Phase::Ended) continue;
+    if (std::count(message.spared.begin(), message.spared.end(), task.framework) > 0) continue;
     task.drained = true;
     kill_task(a, slot, {}, turn);
   }
@@ -104,7 +105,7 @@ void kill_task(State& a, Slot slot, std::optional<Duration> grace, const Turn& t
   task.killed = true;
   a.supervisor.end(slot, turn.out);
   Duration span = grace.value_or(task.info->kill_grace);
-  if (task.drained && a.drain->grace_max) span = std::min(span, *a.drain->grace_max);
+  if (a.drain && a.drain->grace_max) span = std::min(span, *a.drain->grace_max);
   if (!has_custom_executor(task)) {
     report_transition(a, slot, TaskState::Killing, turn);
     return turn.out.kill(task.framework, task.name, span);

@@ -11,7 +11,7 @@ namespace meseta::agent {
 
 void on_kill_task(State& a, const KillTask& message, const Turn& turn);
 void on_shutdown_framework(State& a, const ShutdownFramework& message, const Turn& turn);
-// Kills all tasks and launches none, until the master says that draining has ended.
+// Kills all tasks but the spared ones, and launches none until the master ends the drain.
 void on_drain(State& a, const Drain& message, const Turn& turn);
 // The task has run for as long as it may.
 void on_deadline(State& a, Slot slot, const Turn& turn);

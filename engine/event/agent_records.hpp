@@ -58,10 +58,12 @@ struct AgentReactivated {
 struct AgentDraining {
   AgentId agent;
   DrainTerms terms;
+  Time since = {};  // Of the call. 0 if no framework had a delay for drains.
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     v("agent", self.agent);
     v("terms", self.terms);
+    visit_since(12, v, "since", self.since);
   }
 };
 

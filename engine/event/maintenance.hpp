@@ -54,8 +54,7 @@ struct InverseOffer {
   OfferId id;
   AgentId agent;
   Unavailability unavailability;
-  bool drains =
-      false;  // The agent is being drained. Its tasks are killed when the downtime starts.
+  bool drains = false;  // The agent is being drained. Its tasks are killed at the start.
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     v("id", self.id);

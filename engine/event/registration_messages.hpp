@@ -127,6 +127,7 @@ struct MissedTasks {
 // a message with `over`.
 struct Drain {
   static constexpr const char* kName = "drain";
+  static constexpr std::uint32_t kSparingEncoding = 12;  // Earlier agents would kill all tasks.
   DrainTerms terms;
   bool over = false;
   std::vector<FrameworkId> spared = {};  // Their tasks run on, until a message without them.
@@ -134,7 +135,7 @@ struct Drain {
   static void visit_fields(Self& self, V&& v) {
     v("terms", self.terms);
     v("over", self.over);
-    visit_since(12, v, "spared", self.spared);
+    visit_since(kSparingEncoding, v, "spared", self.spared);
   }
 };
 

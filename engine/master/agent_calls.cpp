@@ -1,5 +1,6 @@
 #include "engine/master/agent_calls.hpp"
 
+#include <algorithm>
 #include <string>
 #include <utility>
 
@@ -8,6 +9,7 @@
 #include "engine/master/leadership.hpp"
 #include "engine/master/offers.hpp"
 #include "engine/master/operator_calls.hpp"
+#include "engine/master/spared_tasks.hpp"
 
 namespace meseta::master {
 
@@ -36,9 +38,9 @@ void withhold(State& m, Slot slot, const Turn& turn) {
   m.allocator->deactivate_agent(m.agents[slot].id);
 }
 
-void send_drain(const State& m, Slot slot, const Turn& turn) {
-  const AgentRecord& agent = m.agents[slot];
-  turn.out.send(agent.session, Drain{*m.registry.agent(agent.id)->drain});
+// The clock of an earlier leader may have been ahead.
+Time start_of_drain(const Registry::Agent& known, Time now) {
+  return known.draining_since == Time{} ? now : std::min(known.draining_since, now);
 }
 
 }  // namespace
@@ -55,7 +57,8 @@ void on(State& m, const DrainAgent& call, const Turn& turn) {
   if (call.terms.grace_max && *call.terms.grace_max < Duration{}) {
     return refuse_call(m, call.call, "max_grace_period: negative; expected 0 or more", turn);
   }
-  stage_agent_call(m, call, AgentDraining{call.agent, call.terms}, turn);
+  const Time since = drains_can_spare(m) ? turn.now : Time{};
+  stage_agent_call(m, call, AgentDraining{call.agent, call.terms, since}, turn);
 }
 
 void on(State& m, const MarkAgentGone& call, const Turn& turn) {
@@ -73,6 +76,8 @@ void on_durable(State& m, const AgentReactivated& record, const Turn& turn) {
   if (slot == kNoSlot) return;
   AgentRecord& agent = m.agents[slot];
   agent.draining = false;
+  disarm_drain(m, slot, turn);
+  rescind_drain_offers(m, slot, turn);
   if (agent.state != AgentState::Registered) return;
   // A drained agent refuses tasks, too, until it gets this message.
   turn.out.send(agent.session, Drain{.over = true});
@@ -82,8 +87,13 @@ void on_durable(State& m, const AgentReactivated& record, const Turn& turn) {
 void on_durable(State& m, const AgentDraining& record, const Turn& turn) {
   const Slot slot = m.agents.find(record.agent);
   if (slot == kNoSlot) return;
+  const Registry::Agent* const known = m.registry.agent(record.agent);
+  if (known == nullptr) return;
+  if (!std::exchange(m.agents[slot].draining, true)) {
+    m.agents[slot].draining_since = start_of_drain(*known, turn.now);
+  }
+  ask_to_leave(m, slot, turn);  // Before the inverse offers for maintenance are rescinded.
   withhold(m, slot, turn);
-  m.agents[slot].draining = true;
   if (m.agents[slot].state != AgentState::Registered) return;
   drain_again(m, slot, turn);
 }
@@ -99,12 +109,14 @@ void recover_wishes(State& m, Slot slot, const Turn& turn) {
   AgentRecord& agent = m.agents[slot];
   const Registry::Agent& known = *m.registry.agent(agent.id);
   agent.draining = known.drain && !known.drained;
+  agent.draining_since = start_of_drain(known, turn.now);
   // The previous master did not complete this.
   if (known.drained && known.drain->mark_gone) persist(m, AgentGone{agent.id}, turn);
 }
 
 void drain_again(State& m, Slot slot, const Turn& turn) {
   if (!m.agents[slot].draining) return;
+  ask_to_leave(m, slot, turn);
   send_drain(m, slot, turn);
   check_drained(m, slot, turn);
 }
@@ -114,6 +126,7 @@ void check_drained(State& m, Slot slot, const Turn& turn) {
   if (!agent.draining || agent.state != AgentState::Registered) return;
   if (!agent.tasks.empty() || !agent.operations.empty()) return;
   agent.draining = false;
+  disarm_drain(m, slot, turn);
   persist(m, AgentDrained{agent.id}, turn);
 }
 

@@ -12,6 +12,7 @@
 #include "engine/master/lost_agents.hpp"
 #include "engine/master/offers.hpp"
 #include "engine/master/operations.hpp"
+#include "engine/master/spared_tasks.hpp"
 #include "engine/master/tasks.hpp"
 #include "engine/master/updates.hpp"
 
@@ -55,6 +56,7 @@ void remove_agent(State& m, Slot slot, const Fate& fate, const Turn& turn) {
   if (agent.watched) turn.out.unwatch(agent.node);
   agent.watched = false;
   remove_work(m, slot, fate, turn);
+  rescind_drain_offers(m, slot, turn);
   if (agent.accounted) m.allocator->remove_agent(agent.id, turn.now);
   agent.accounted = false;
   agent.unavailability = {};
@@ -143,6 +145,7 @@ void disarm_agent(State& m, Slot slot, const Turn& turn) {
   AgentRecord& agent = m.agents[slot];
   if (agent.armed) turn.disarm(AlarmKind::Agent, agent.id.word());
   agent.armed = false;
+  disarm_drain(m, slot, turn);
   spare(m, slot, turn);
 }
 

@@ -26,6 +26,7 @@
 #include "engine/master/quota_recovery.hpp"
 #include "engine/master/reconcile.hpp"
 #include "engine/master/registration.hpp"
+#include "engine/master/spared_tasks.hpp"
 #include "engine/master/tasks.hpp"
 #include "engine/master/updates.hpp"
 
@@ -58,6 +59,8 @@ void on(State& m, const Alarm& alarm, const Turn& turn) {
       return agent_overdue(m, AgentId::from_word(alarm.owner), turn);
     case AlarmKind::Doubt:
       return doubt_due(m, AgentId::from_word(alarm.owner), turn);
+    case AlarmKind::Drain:
+      return drain_delay_over(m, AgentId::from_word(alarm.owner), turn);
     case AlarmKind::Framework:
       return framework_overdue(m, FrameworkId::from_word(alarm.owner), turn);
     case AlarmKind::Recovery:

@@ -15,6 +15,7 @@
 #include "engine/master/offers.hpp"
 #include "engine/master/preemption/occupancy.hpp"
 #include "engine/master/readmission.hpp"
+#include "engine/master/spared_tasks.hpp"
 #include "engine/master/validation.hpp"
 
 namespace meseta::master {
@@ -127,6 +128,7 @@ void connect(State& m, Slot slot, const Turn& turn) {
   m.allocator->activate_framework(framework.id);
   ++m.stats.frameworks_subscribed;
   turn.out.send(framework.session, Subscribed{framework.id});
+  tell_of_drains(m, slot, turn);
 }
 
 void stage_framework(State& m, Slot slot, const Turn& turn) {
@@ -163,6 +165,7 @@ void complete_update(State& m, Slot slot, const Turn& turn) {
   m.allocator->update_framework(terms(framework, subscription.as<Subscribe>().suppressed_roles));
   announce_framework(m, MasterNews::Kind::FrameworkUpdated, slot);
   if (framework.session.valid()) turn.out.send(framework.session, Subscribed{framework.id});
+  tell_of_drains(m, slot, turn);
 }
 
 void subscribe_new(State& m, FrameworkId id, const Subscribe& call, const Turn& turn) {

@@ -8,6 +8,15 @@ namespace meseta::master {
 
 namespace {
 
+Slot add_inverse_offer(State& m, Slot agent, Slot framework) {
+  const Slot offer = m.inverse_offers.make(agent, framework);
+  append<&InverseOfferRecord::of_agent>(m.inverse_offers, m.agents[agent].inverse_offers, offer);
+  append<&InverseOfferRecord::of_framework>(m.inverse_offers,
+                                            m.frameworks[framework].inverse_offers, offer);
+  ++m.stats.inverse_offers_made;
+  return offer;
+}
+
 void release_inverse_offer(State& m, Slot offer) {
   const InverseOfferRecord& record = m.inverse_offers[offer];
   unlink<&InverseOfferRecord::of_agent>(m.inverse_offers, m.agents[record.agent].inverse_offers,
@@ -32,6 +41,10 @@ void answer(State& m, const Call& call, Slot framework, std::uint64_t& counter, 
       continue;
     }
     ++counter;
+    if (m.inverse_offers[offer].drain_deadline) {
+      release_inverse_offer(m, offer);
+      continue;
+    }
     const AgentId agent = m.agents[m.inverse_offers[offer].agent].id;
     m.allocator->answer_inverse(m.frameworks[framework].id, agent, turn.now, call.refuse);
     m.maintenance.answers[agent][m.frameworks[framework].id] = {std::is_same_v<Call, AcceptInverse>,
@@ -46,6 +59,21 @@ void await_answer(State& m, const InverseGrant& grant, Time now) {
   std::erase_if(answers, [&](const auto& one) { return m.frameworks.find(one.first) == kNoSlot; });
 }
 
+template <class Chosen>
+void rescind_inverse_if(State& m, std::span<const Slot> agents, Chosen chosen, const Turn& turn) {
+  Batches<RescindInverse> batches(m);
+  for (const Slot agent : agents) {
+    for_each<&InverseOfferRecord::of_agent>(
+        m.inverse_offers, m.agents[agent].inverse_offers, [&](Slot offer) {
+          if (!chosen(m.inverse_offers[offer])) return;
+          ++m.stats.inverse_offers_taken_back;
+          batches.add(m.inverse_offers[offer].framework, m.inverse_offers[offer].id);
+          release_inverse_offer(m, offer);
+        });
+  }
+  batches.send(turn.out);
+}
+
 }  // namespace
 
 void make_inverse_offers(State& m, const Turn& turn) {
@@ -55,12 +83,8 @@ void make_inverse_offers(State& m, const Turn& turn) {
   for (const InverseGrant& grant : grants) {
     const Slot agent = m.agents.find(grant.agent);
     const Slot framework = m.frameworks.find(grant.framework);
-    const Slot offer = m.inverse_offers.make(agent, framework);
+    const Slot offer = add_inverse_offer(m, agent, framework);
     await_answer(m, grant, turn.now);
-    append<&InverseOfferRecord::of_agent>(m.inverse_offers, m.agents[agent].inverse_offers, offer);
-    append<&InverseOfferRecord::of_framework>(m.inverse_offers,
-                                              m.frameworks[framework].inverse_offers, offer);
-    ++m.stats.inverse_offers_made;
     batches.add(framework, {.id = m.inverse_offers[offer].id,
                             .agent = grant.agent,
                             .unavailability = m.agents[agent].unavailability});
@@ -77,16 +101,33 @@ void on(State& m, const DeclineInverse& call, Slot framework, const Turn& turn) 
 }
 
 void rescind_inverse_offers_of_agents(State& m, std::span<const Slot> agents, const Turn& turn) {
-  Batches<RescindInverse> batches(m);
-  for (const Slot agent : agents) {
-    for_each<&InverseOfferRecord::of_agent>(
-        m.inverse_offers, m.agents[agent].inverse_offers, [&](Slot offer) {
-          ++m.stats.inverse_offers_taken_back;
-          batches.add(m.inverse_offers[offer].framework, m.inverse_offers[offer].id);
-          release_inverse_offer(m, offer);
-        });
+  rescind_inverse_if(
+      m, agents, [](const auto& offer) { return !offer.drain_deadline; }, turn);
+}
+
+void make_drain_offer(State& m, Slot agent, Slot framework, Time deadline, const Turn& turn) {
+  for (Slot slot = m.agents[agent].inverse_offers.first; slot != kNoSlot;
+       slot = m.inverse_offers[slot].of_agent.next) {
+    const InverseOfferRecord& made = m.inverse_offers[slot];
+    if (made.framework == framework && made.drain_deadline == deadline) return;
   }
-  batches.send(turn.out);
+  InverseOfferRecord& record = m.inverse_offers[add_inverse_offer(m, agent, framework)];
+  record.drain_deadline = deadline;
+  const InverseOffer offer{.id = record.id,
+                           .agent = m.agents[agent].id,
+                           .unavailability = {.start = deadline},
+                           .drains = true};
+  turn.out.send(m.frameworks[framework].session, InverseOffers{.offers = {offer}});
+  // Only now, so that the framework never believes that it can stay.
+  const auto replaced = [&](const InverseOfferRecord& other) {
+    return other.framework == framework && other.drain_deadline && other.id != offer.id;
+  };
+  rescind_inverse_if(m, {&agent, 1}, replaced, turn);
+}
+
+void rescind_drain_offers(State& m, Slot agent, const Turn& turn) {
+  rescind_inverse_if(
+      m, {&agent, 1}, [](const auto& offer) { return offer.drain_deadline.has_value(); }, turn);
 }
 
 void withdraw_inverse_offers(State& m, Slot framework) {

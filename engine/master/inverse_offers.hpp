@@ -27,4 +27,8 @@ void on(State& m, const DeclineInverse& call, Slot framework, const Turn& turn);
 void rescind_inverse_offers_of_agents(State& m, std::span<const Slot> agents, const Turn& turn);
 void withdraw_inverse_offers(State& m, Slot framework);
 
+// For drains: see spared_tasks.hpp. rescind_inverse_offers_of_agents() leaves these alone.
+void make_drain_offer(State& m, Slot agent, Slot framework, Time deadline, const Turn& turn);
+void rescind_drain_offers(State& m, Slot agent, const Turn& turn);
+
 }  // namespace meseta::master

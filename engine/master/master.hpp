@@ -24,6 +24,7 @@
 //     operator_calls       weights, whitelist       quota_calls        quotas
 //     maintenance          maintenance schedule     inverse_offers     inverse offers
 //     oversubscription     revocable resources      quota_recovery     pause after an election
+//     spared_tasks         delays of drains
 //     agent_calls          drain, deactivate        call_limits        rate limits
 //     demands              offers on demand         preemption/        ends tasks to make room
 #pragma once

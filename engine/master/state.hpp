@@ -52,6 +52,7 @@ enum class AlarmKind : std::uint32_t {
   LostAgent,   // The next lost agent is to be marked unreachable.
   Doubt,       // An agent in doubt may be lost now. The owner is its id.
   Preemption,  // The next round of preemption is due.
+  Drain,       // A drain spares a framework no longer. The owner is the id of the agent.
   Removal [[deprecated("use LostAgent")]] = LostAgent
 };
 

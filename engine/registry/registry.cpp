@@ -70,12 +70,16 @@ void Registry::on(const AgentReactivated& record) {
   found->second.deactivated = false;
   found->second.drained = false;
   found->second.drain.reset();
+  found->second.draining_since = {};
 }
 
 void Registry::on(const AgentDraining& record) {
   const auto found = agents_.find(record.agent);
   if (found == agents_.end()) return;
   found->second.deactivated = true;
+  if (found->second.drained || found->second.draining_since == Time{}) {
+    found->second.draining_since = record.since;
+  }
   found->second.drained = false;
   found->second.drain = record.terms;
 }

@@ -40,6 +40,7 @@ class Registry {
     std::optional<DrainTerms> drain;  // The terms of that call. Then it is deactivated, too.
     Time unreachable_since;           // Valid if it is not reachable.
     bool shut_down = false;           // It was told to shut down, but may have missed the message.
+    Time draining_since = {};         // Of the first call of the present drain. 0: unknown.
   };
 
   explicit Registry(Options options) : options_(options) {}

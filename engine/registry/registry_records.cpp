@@ -15,7 +15,7 @@ std::vector<Record> Registry::records() const {
       all.emplace_back(AgentUnreachable{id, agent.unreachable_since, agent.shut_down});
     }
     if (agent.drain) {
-      all.emplace_back(AgentDraining{id, *agent.drain});
+      all.emplace_back(AgentDraining{id, *agent.drain, agent.draining_since});
     } else if (agent.deactivated) {
       all.emplace_back(AgentDeactivated{id});
     }

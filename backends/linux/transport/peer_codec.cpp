@@ -21,6 +21,8 @@ bool is_one_of(std::uint64_t kind, TypeList<Messages...>) {
 
 std::string encode_message(const Body& message, std::uint32_t encoding) {
   if (message.is<AgentRefused>() && encoding < 8) return {};
+  const bool spares = message.is<Drain>() && !message.as<Drain>().spared.empty();
+  if (spares && encoding < Drain::kSparingEncoding) return {};
   std::string bytes;
   Encoder encoder(bytes, encoding);
   encoder.put_word(message.kind());

@@ -1,6 +1,7 @@
 #include "backends/linux/transport/remote_master.hpp"
 
 #include <algorithm>
+#include <optional>
 #include <utility>
 
 #include "backends/linux/coordination/master_watch.hpp"
@@ -15,12 +16,15 @@ namespace {
 
 constexpr std::size_t kRedirectsMax = 5;
 constexpr std::size_t kRememberedTextsMax = 100;
-constexpr std::uint32_t kOlderMasterEncoding = 10;
+constexpr std::uint32_t kOldestMasterEncoding = 10;
 
-// Such a master names its encoding only in the text of its refusal.
-bool is_of_older_master(const std::string& refusal) {
-  return refusal.starts_with("The agent's protocol version is '" + peer_version() + "'; expected " +
-                             std::to_string(kOlderMasterEncoding) + ",");
+// An older master names its encoding only in the text of its refusal.
+std::optional<std::uint32_t> encoding_of_older_master(const std::string& refusal) {
+  const std::string start = "The agent's protocol version is '" + peer_version() + "'; expected ";
+  for (std::uint32_t older = kOldestMasterEncoding; older < kEncoding; ++older) {
+    if (refusal.starts_with(start + std::to_string(older) + ",")) return older;
+  }
+  return std::nullopt;
 }
 
 // Whether the text is new.
@@ -88,9 +92,8 @@ void RemoteMaster::dial_at(NodeId from, const std::string& address, std::size_t 
       [=, this, &link](Result<std::shared_ptr<FrameStream>> stream, const std::string& redirect) {
         link.give_up = nullptr;
         if (stream) return begin_session(from, *std::move(stream), encoding);
-        if (encoding == kEncoding && is_of_older_master(stream.error().message)) {
-          return dial_at(from, address, redirects, kOlderMasterEncoding);
-        }
+        const auto older = encoding_of_older_master(stream.error().message);
+        if (encoding == kEncoding && older) return dial_at(from, address, redirects, *older);
         if (!redirect.empty() && redirects < kRedirectsMax) {
           return dial_at(from, redirect, redirects + 1);
         }
@@ -152,7 +155,7 @@ void RemoteMaster::search() {
     });
   };
   search_ = std::make_shared<LeaderSearch>(
-      reactor_, LeaderSearch::Options{caller_, query_ + std::to_string(kOlderMasterEncoding),
+      reactor_, LeaderSearch::Options{caller_, query_ + std::to_string(kOldestMasterEncoding),
                                       is_awaited, std::bind_front(&RemoteMaster::hear, this)});
   search_->add(leader_);
   for (const std::string& address : addresses_) search_->add(address);

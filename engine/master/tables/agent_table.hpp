@@ -57,6 +57,8 @@ struct AgentRecord {
   Unavailability unavailability;      // The planned downtime, if it is `accounted`.
   std::uint64_t described_bytes = 0;  // Of its tasks and executors.
   bool reached = false;               // It counts in LostAgents::reached.
+  bool sparing = false;               // Its drain alarm is set.
+  Time draining_since = {};           // Valid while it is `draining`.
 
   // Whether the state of its tasks is unknown but will be known soon, so none should be reported.
   [[nodiscard]] bool in_transition() const {

@@ -4,11 +4,13 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 
 #include "engine/base/check.hpp"
 #include "engine/base/id.hpp"
 #include "engine/base/lookup.hpp"
 #include "engine/base/slots.hpp"
+#include "engine/base/time.hpp"
 #include "engine/master/tables/list.hpp"
 
 namespace meseta {
@@ -19,6 +21,7 @@ struct InverseOfferRecord {
   Slot framework = kNoSlot;
   Link of_agent;
   Link of_framework;
+  std::optional<Time> drain_deadline = {};  // Absent: it is for maintenance.
 };
 
 class InverseOfferTable {

@@ -152,6 +152,8 @@ std::string MasterSubject::alarm(std::uint32_t kind, std::uint64_t owner) {
       return "agent " + names_.of(AgentId::from_word(owner));
     case master::AlarmKind::Doubt:
       return "doubt " + names_.of(AgentId::from_word(owner));
+    case master::AlarmKind::Drain:
+      return "drain " + names_.of(AgentId::from_word(owner));
     case master::AlarmKind::Framework:
       return "framework " + names_.of(FrameworkId::from_word(owner));
     case master::AlarmKind::LostAgent:

@@ -1,0 +1,102 @@
+#include "engine/master/spared_tasks.hpp"
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <utility>
+
+#include "engine/event/messages.hpp"
+#include "engine/master/inverse_offers.hpp"
+
+namespace meseta::master {
+
+namespace {
+
+// `next`, as a registry of an earlier encoding has lost the delay of `info`.
+Duration drain_delay_of(const FrameworkRecord& framework) {
+  return framework.next ? framework.next->drain_delay : Duration{};
+}
+
+// When the tasks of frameworks with a delay are killed.
+std::map<FrameworkId, Time> drain_deadlines(const State& m, const AgentRecord& agent) {
+  const auto& grace_max = m.registry.agent(agent.id)->drain->grace_max;
+  std::map<FrameworkId, Time> deadlines;
+  m.tasks.for_each(agent.tasks, [&](Slot task) {
+    const FrameworkRecord& framework = m.frameworks[m.tasks[task].framework];
+    const Duration delay = drain_delay_of(framework);
+    if (delay <= Duration{} || is_terminal(m.tasks[task].state)) return;
+    deadlines[framework.id] = agent.draining_since + std::min(delay, grace_max.value_or(delay));
+  });
+  return deadlines;
+}
+
+// An agent of an earlier encoding cannot spare, so the transport keeps such a Drain from it.
+void kill_unspared(const State& m, const AgentRecord& agent, const Drain& drain, const Turn& turn) {
+  m.tasks.for_each(agent.tasks, [&](Slot slot) {
+    const TaskRecord& task = m.tasks[slot];
+    const FrameworkId framework = m.frameworks[task.framework].id;
+    if (is_terminal(task.state)) return;
+    if (std::binary_search(drain.spared.begin(), drain.spared.end(), framework)) return;
+    KillTask kill{.framework = framework, .task = task.info->name};
+    if (drain.terms.grace_max) kill.grace = std::min(task.info->kill_grace, *drain.terms.grace_max);
+    turn.out.send(agent.session, std::move(kill));
+  });
+}
+
+}  // namespace
+
+bool drains_can_spare(const State& m) {
+  const auto& all = m.frameworks.ordered();
+  return std::any_of(all.begin(), all.end(),
+                     [&](Slot slot) { return drain_delay_of(m.frameworks[slot]) > Duration{}; });
+}
+
+void send_drain(State& m, Slot slot, const Turn& turn) {
+  AgentRecord& agent = m.agents[slot];
+  Drain drain{*m.registry.agent(agent.id)->drain};
+  Time next = kTimeMax;
+  for (const auto& [framework, deadline] : drain_deadlines(m, agent)) {
+    if (deadline <= turn.now) continue;
+    drain.spared.push_back(framework);
+    next = std::min(next, deadline);
+  }
+  turn.out.send(agent.session, Drain(drain));
+  if (drain.spared.empty()) return disarm_drain(m, slot, turn);
+  kill_unspared(m, agent, drain, turn);
+  agent.sparing = true;
+  turn.arm(AlarmKind::Drain, agent.id.word(), next);
+}
+
+void drain_delay_over(State& m, AgentId id, const Turn& turn) {
+  const Slot slot = m.agents.find(id);
+  if (slot == kNoSlot || !std::exchange(m.agents[slot].sparing, false)) return;
+  if (m.agents[slot].state == AgentState::Registered) send_drain(m, slot, turn);
+}
+
+void disarm_drain(State& m, Slot slot, const Turn& turn) {
+  AgentRecord& agent = m.agents[slot];
+  if (std::exchange(agent.sparing, false)) turn.disarm(AlarmKind::Drain, agent.id.word());
+}
+
+void ask_to_leave(State& m, Slot agent, const Turn& turn) {
+  for (const auto& [id, deadline] : drain_deadlines(m, m.agents[agent])) {
+    const Slot framework = m.frameworks.find(id);
+    if (m.frameworks[framework].state != FrameworkState::Connected) continue;
+    make_drain_offer(m, agent, framework, deadline, turn);
+  }
+}
+
+void tell_of_drains(State& m, Slot framework, const Turn& turn) {
+  if (drain_delay_of(m.frameworks[framework]) <= Duration{}) return;
+  std::set<Slot> agents;
+  m.tasks.for_each(m.frameworks[framework].tasks, [&](Slot task) {
+    if (m.agents[m.tasks[task].agent].draining) agents.insert(m.tasks[task].agent);
+  });
+  for (const Slot agent : agents) {
+    ask_to_leave(m, agent, turn);
+    // The delay may have changed.
+    if (m.agents[agent].state == AgentState::Registered) send_drain(m, agent, turn);
+  }
+}
+
+}  // namespace meseta::master
