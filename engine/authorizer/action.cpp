@@ -90,6 +90,9 @@ constexpr std::array<Row, kActions> kRows = {{
      kWhole},
     {Action::ViewResourceProviders, "view_resource_providers", "resource_providers", kWhole},
     {Action::PruneImages, "prune_images", "images", kWhole},
+
+    {Action::ViewNamespaces, "view_namespaces", "namespaces", ObjectKind::Namespace},
+    {Action::ChangeNamespaces, "change_namespaces", "namespaces", ObjectKind::Namespace},
 }};
 
 constexpr bool in_order() {

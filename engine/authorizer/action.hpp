@@ -77,9 +77,13 @@ enum class Action : std::uint8_t {
   MarkResourceProvidersGone,
   ViewResourceProviders,
   PruneImages,
+
+  // Mesos has neither. See Authorizer::grants().
+  ViewNamespaces,
+  ChangeNamespaces,
 };
 
-inline constexpr std::size_t kActions = static_cast<std::size_t>(Action::PruneImages) + 1;
+inline constexpr std::size_t kActions = static_cast<std::size_t>(Action::ChangeNamespaces) + 1;
 
 enum class ObjectKind : std::uint8_t {
   Role,       // A value that ends in `/%` means all roles below.
@@ -87,6 +91,7 @@ enum class ObjectKind : std::uint8_t {
   Principal,  // The principal of a framework, a reservation or a volume.
   Path,       // The path of an endpoint. See is_endpoint().
   Whole,      // The action has no values. It is allowed for ANY or for NONE.
+  Namespace,  // Of services.
 };
 
 [[nodiscard]] std::string_view name_of(Action action);

@@ -29,6 +29,12 @@ bool Authorizer::permits(const Subject& subject, Action action, const Object& ob
          PolicyQuestion{policy_, subject.principal, action}.permits(object.value);
 }
 
+bool Authorizer::grants(const Subject& subject, Action action, const Object& object) const {
+  Approver strict = approver(subject, action);
+  strict.permissive_ = false;
+  return strict.permits(object);
+}
+
 bool Authorizer::acls_permit(const Subject& subject, Action action, const Object& object) const {
   for (const Ref<Rule>& rule : rules_[static_cast<std::size_t>(action)]) {
     if (rule->principals.match(subject.principal) && rule->objects.match(object.value)) {

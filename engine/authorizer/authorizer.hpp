@@ -40,6 +40,8 @@ class Authorizer {
   [[nodiscard]] Result<void> set(const Acls& acls);
 
   [[nodiscard]] bool permits(const Subject& subject, Action action, const Object& object) const;
+  // As permits(), but an ACL must match, whatever `permissive` is.
+  [[nodiscard]] bool grants(const Subject& subject, Action action, const Object& object) const;
 
   [[nodiscard]] Approver approver(const Subject& subject, Action action) const;
 

@@ -84,6 +84,8 @@ TEST(AuthorizerAction, AreThoseOfMesos) {
     const auto action = static_cast<Action>(i);
     ours.insert(std::string(name_of(action)) + " " + std::string(object_field(action)));
   }
+  EXPECT_EQ(ours.erase("view_namespaces namespaces"), 1U);
+  EXPECT_EQ(ours.erase("change_namespaces namespaces"), 1U);
   EXPECT_EQ(ours, of_mesos);
 }
 
