@@ -1,0 +1,22 @@
+// The JSON of a ServiceStatus is what `meseta ps --json` prints, and what a master answers.
+// docs/services/http_api.md lists its keys.
+#pragma once
+
+#include "services/status.hpp"
+#include "text/json_writer.hpp"
+#include "text/page_values.hpp"
+
+namespace meseta {
+
+// Without `instances` it also leaves out the history and the runs.
+void write_status(const services::ServiceStatus& status, JsonWriter& json, bool instances = true);
+// Missing keys keep their defaults. Times are whole seconds.
+[[nodiscard]] services::ServiceStatus status_from(cli::Json object);
+
+// An object with a list of instances for each service.
+void write_addresses(const services::Addresses& addresses, JsonWriter& json);
+[[nodiscard]] services::Addresses addresses_from(cli::Json object);
+
+void write_texts(const std::vector<std::string>& texts, JsonWriter& json);
+
+}  // namespace meseta
