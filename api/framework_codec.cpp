@@ -21,6 +21,7 @@ using WireEvent = mesos::v1::scheduler::Event;
 constexpr const char* kMarkTask = "meseta-pacing-mark";
 // With an id of another form, a master does not answer while any agent may still reregister.
 constexpr AgentId kMarkAgent{.epoch = 1, .number = UINT32_MAX};
+constexpr std::size_t kInverseOffersMax = 8;  // Of one agent.
 
 template <class Id>
 Id hashed_id(std::string_view text) {
@@ -86,6 +87,23 @@ class FrameworkCodec::Reader {
       }
       case WireEvent::UPDATE:
         return update(event.update().status());
+      case WireEvent::UPDATE_OPERATION_STATUS:
+        return operation_update(event.update_operation_status().status());
+      case WireEvent::INVERSE_OFFERS:
+        return inverse_offers(event.inverse_offers());
+      case WireEvent::RESCIND_INVERSE_OFFER: {
+        const auto id =
+            hashed_id<OfferId>(event.rescind_inverse_offer().inverse_offer_id().value());
+        codec_.inverse_offers_.erase(id);
+        return RescindInverse{{id}};
+      }
+      case WireEvent::FAILURE:
+        if (event.failure().has_executor_id()) return Message();
+        return AgentFailure{agent_id_of(event.failure().agent_id().value())};
+      case WireEvent::MESSAGE:
+        return MessageToFramework{
+            id_of(codec_.framework_), agent_id_of(event.message().agent_id().value()),
+            Text(event.message().executor_id().value()), Text(event.message().data())};
       case WireEvent::ERROR:
         return FrameworkError{Text(event.error().message())};
       default:
@@ -100,6 +118,42 @@ class FrameworkCodec::Reader {
     return texts.emplace(hashed_id<Id>(text), text).first->first;
   }
 
+  Uuid remember_uuid(const std::string& bytes) {
+    if (bytes.empty()) return {};
+    const Digest digest = Text(bytes).digest();
+    return codec_.uuids_.emplace(Uuid{digest.high(), digest.low() | 1U}, bytes).first->first;
+  }
+
+  Message inverse_offers(const WireEvent::InverseOffers& from) {
+    InverseOffers made;
+    for (const mesos::v1::InverseOffer& offer : from.inverse_offers()) {
+      const mesos::v1::Unavailability& away = offer.unavailability();
+      made.offers.push_back(
+          {.id = remember(codec_.inverse_offers_, offer.id().value()),
+           .agent = remember(codec_.agents_, offer.agent_id().value()),
+           .unavailability = {{away.start().nanoseconds()}, {away.duration().nanoseconds()}},
+           .drains = offer.drains()});
+      std::vector<OfferId>& latest = codec_.latest_inverse_[made.offers.back().agent];
+      std::erase_if(latest, [&](OfferId id) {
+        return id == made.offers.back().id || !codec_.inverse_offers_.contains(id);
+      });
+      latest.push_back(made.offers.back().id);
+      if (latest.size() > kInverseOffersMax) codec_.inverse_offers_.erase(latest.front());
+    }
+    return made;
+  }
+
+  Message operation_update(const mesos::v1::OperationStatus& from) {
+    return OperationUpdateForward{
+        {.framework = id_of(codec_.framework_),
+         .agent = remember(codec_.agents_, from.agent_id().value()),
+         .operation = Text(from.operation_id().value()),
+         .uuid = remember_uuid(from.uuid().value()),
+         .state = static_cast<OperationState>(from.state()),
+         .converted = resources(from.converted_resources()).value_or(Resources()),
+         .message = Text(from.message())}};
+  }
+
   Message offers(const WireEvent::Offers& from) {
     Offers made;
     for (const mesos::v1::Offer& offer : from.offers()) {
@@ -112,6 +166,8 @@ class FrameworkCodec::Reader {
                              .shape = Text(offer.shape())});
       if (!offer.has_unavailability()) continue;
       made.offers.back().unavailability.start = {offer.unavailability().start().nanoseconds()};
+      made.offers.back().unavailability.duration = {
+          offer.unavailability().duration().nanoseconds()};
     }
     return made;
   }
@@ -127,11 +183,7 @@ class FrameworkCodec::Reader {
                         .message = Text(from.message())};
     if (from.has_reason()) status.reason = static_cast<StatusReason>(from.reason());
     if (from.has_healthy()) status.details = make_ref(StatusDetails{.healthy = from.healthy()});
-    if (!from.uuid().empty()) {
-      const Digest digest = Text(from.uuid()).digest();
-      status.uuid = {digest.high(), digest.low() | 1U};
-      codec_.uuids_[status.uuid] = from.uuid();
-    }
+    status.uuid = remember_uuid(from.uuid());
     return UpdateForward{std::move(status)};
   }
 
@@ -150,6 +202,9 @@ class FrameworkCodec::Writer {
     if (message.is<Decline>()) return decline(message.as<Decline>());
     if (message.is<Kill>()) return kill(message.as<Kill>());
     if (message.is<Ack>()) return acknowledge(message.as<Ack>());
+    if (message.is<OperationAck>()) return acknowledge(message.as<OperationAck>());
+    if (message.is<AcceptInverse>()) return accept(message.as<AcceptInverse>());
+    if (message.is<MessageToExecutor>()) return tell(message.as<MessageToExecutor>());
     if (message.is<Reconcile>()) return reconcile(message.as<Reconcile>());
     if (message.is<RequestOffers>()) {
       api::write(message.as<RequestOffers>().demand, *call_.mutable_request()->mutable_demand());
@@ -163,6 +218,8 @@ class FrameworkCodec::Writer {
   }
 
  private:
+  using WireOperation = mesos::v1::Offer::Operation;
+
   bool typed(WireCall::Type type) {
     call_.set_type(type);
     return true;
@@ -220,21 +277,80 @@ class FrameworkCodec::Writer {
     return typed(WireCall::SUBSCRIBE);
   }
 
+  void write_task(const TaskInfo& task, mesos::v1::TaskInfo& to) const {
+    static_cast<void>(to.ParsePartialFromString(task.payload.str()));
+    name_task(task.name, task.agent, to);
+    write_priorities(task, to);
+    if (!task.resources) return;
+    api::write(*task.resources, {.role = task.role, .refined = true}, *to.mutable_resources());
+    to.mutable_kill_policy()->mutable_grace_period()->set_nanoseconds(task.kill_grace.ns);
+    if (task.supervision) write_supervision(*task.supervision, to);
+  }
+
+  void write_group(const Operation::LaunchGroup& from, WireOperation::LaunchGroup& to) const {
+    mesos::v1::ExecutorInfo& executor = *to.mutable_executor();
+    static_cast<void>(executor.ParsePartialFromString(from.executor->payload.str()));
+    executor.set_type(mesos::v1::ExecutorInfo::DEFAULT);
+    executor.mutable_executor_id()->set_value(from.executor->name.str());
+    executor.mutable_framework_id()->set_value(codec_.framework_);
+    const Text role = from.tasks.empty() ? Text() : from.tasks.front()->role;
+    api::write(from.executor->resources, {.role = role, .refined = true},
+               *executor.mutable_resources());
+    auto& group = *to.mutable_task_group();
+    for (const Ref<TaskInfo>& task : from.tasks) write_task(*task, *group.add_tasks());
+  }
+
+  // Masters add the role of the offer to resources that name none.
+  void write_operation(const Operation& from, WireOperation& to) const {
+    const ResourceForm form{.refined = true};
+    if (!from.id.empty()) to.mutable_id()->set_value(from.id.str());
+    if (const auto* const launch = std::get_if<Operation::Launch>(&from.content)) {
+      to.set_type(WireOperation::LAUNCH);
+      auto& tasks = *to.mutable_launch();
+      for (const Ref<TaskInfo>& task : launch->tasks) write_task(*task, *tasks.add_task_infos());
+    } else if (const auto* const group = std::get_if<Operation::LaunchGroup>(&from.content)) {
+      to.set_type(WireOperation::LAUNCH_GROUP);
+      write_group(*group, *to.mutable_launch_group());
+    } else if (const auto* const reserve = std::get_if<Operation::Reserve>(&from.content)) {
+      to.set_type(WireOperation::RESERVE);
+      api::write(reserve->source, form, *to.mutable_reserve()->mutable_source());
+      api::write(reserve->resources, form, *to.mutable_reserve()->mutable_resources());
+    } else if (const auto* const unreserve = std::get_if<Operation::Unreserve>(&from.content)) {
+      to.set_type(WireOperation::UNRESERVE);
+      api::write(unreserve->resources, form, *to.mutable_unreserve()->mutable_resources());
+    } else if (const auto* const create = std::get_if<Operation::Create>(&from.content)) {
+      to.set_type(WireOperation::CREATE);
+      api::write(create->volumes, form, *to.mutable_create()->mutable_volumes());
+    } else if (const auto* const destroy = std::get_if<Operation::Destroy>(&from.content)) {
+      to.set_type(WireOperation::DESTROY);
+      api::write(destroy->volumes, form, *to.mutable_destroy()->mutable_volumes());
+    }
+  }
+
   bool accept(const Accept& from) {
     answer_offers(from, *call_.mutable_accept());
-    auto& operation = *call_.mutable_accept()->add_operations();
-    operation.set_type(mesos::v1::Offer::Operation::LAUNCH);
-    for_each_task(from.operations, [&](const Ref<TaskInfo>& task) {
-      mesos::v1::TaskInfo& to = *operation.mutable_launch()->add_task_infos();
-      static_cast<void>(to.ParsePartialFromString(task->payload.str()));
-      name_task(task->name, task->agent, to);
-      write_priorities(*task, to);
-      if (!task->resources) return;
-      api::write(*task->resources, {.role = task->role, .refined = true}, *to.mutable_resources());
-      to.mutable_kill_policy()->mutable_grace_period()->set_nanoseconds(task->kill_grace.ns);
-      if (task->supervision) write_supervision(*task->supervision, to);
-    });
+    for (const Operation& operation : from.operations) {
+      write_operation(operation, *call_.mutable_accept()->add_operations());
+    }
     return typed(WireCall::ACCEPT);
+  }
+
+  bool accept(const AcceptInverse& from) {
+    auto& to = *call_.mutable_accept_inverse_offers();
+    for (const OfferId id : from.offers) {
+      const auto known = codec_.inverse_offers_.extract(id);
+      if (known) to.add_inverse_offer_ids()->set_value(known.mapped());
+    }
+    if (from.refuse) to.mutable_filters()->set_refuse_seconds(in_seconds(*from.refuse));
+    return to.inverse_offer_ids_size() > 0 && typed(WireCall::ACCEPT_INVERSE_OFFERS);
+  }
+
+  bool tell(const MessageToExecutor& from) {
+    auto& to = *call_.mutable_message();
+    to.mutable_agent_id()->set_value(codec_.agent(from.agent));
+    to.mutable_executor_id()->set_value(from.executor.str());
+    to.set_data(from.data.str());
+    return !to.agent_id().value().empty() && typed(WireCall::MESSAGE);
   }
 
   bool decline(const Decline& from) {
@@ -255,6 +371,16 @@ class FrameworkCodec::Writer {
     return typed(WireCall::ACKNOWLEDGE);
   }
 
+  bool acknowledge(const OperationAck& from) {
+    const auto uuid = codec_.uuids_.extract(from.uuid);
+    if (!uuid || !from.agent.valid()) return false;
+    auto& to = *call_.mutable_acknowledge_operation_status();
+    to.mutable_agent_id()->set_value(codec_.agent(from.agent));
+    to.mutable_operation_id()->set_value(from.operation.str());
+    to.set_uuid(uuid.mapped());
+    return typed(WireCall::ACKNOWLEDGE_OPERATION_STATUS);
+  }
+
   bool reconcile(const Reconcile& from) {
     auto& to = *call_.mutable_reconcile();
     for (const Reconcile::Claim& claim : from.tasks) {
@@ -270,6 +396,8 @@ class FrameworkCodec::Writer {
 FrameworkId FrameworkCodec::id_of(std::string_view framework) {
   return hashed_id<FrameworkId>(framework);
 }
+
+AgentId FrameworkCodec::agent_id_of(std::string_view agent) { return hashed_id<AgentId>(agent); }
 
 std::string FrameworkCodec::agent(AgentId id) const {
   const auto known = agents_.find(id);

@@ -1,52 +1,78 @@
 #include "api/service_task.hpp"
 
+#include <cctype>
 #include <map>
 
 #include "api/container.hpp"
+#include "api/refill.hpp"
 #include "mesos/v1/mesos.pb.h"
 
 namespace meseta::api {
 
 namespace {
 
+constexpr const char* kDockerHost = "host.docker.internal";
+constexpr const char* kDataInImage = "/mnt/data";
+constexpr std::size_t kCopiedBytesMax = 32'768;  // The kernel limits the size of variables.
+
+std::string network_for(const services::TaskSpec& task, const services::Instance& instance) {
+  if (task.network.empty()) return instance.docker && !task.ports.empty() ? "bridge" : "host";
+  return task.network == "bridge" && !instance.docker ? "host" : task.network;
+}
+
+// `MAIN_DB` for `main-db`.
+std::string as_variable(std::string name) {
+  for (char& letter : name) {
+    const auto code = static_cast<unsigned char>(letter);
+    letter = std::isalnum(code) != 0 ? static_cast<char>(std::toupper(code)) : '_';
+  }
+  return name;
+}
+
+// A secret has a plain `value`, as agents of 0.1.0 read only that.
+void write_variable(const services::NamedText& from, mesos::v1::Environment::Variable& to) {
+  to.set_name(from.name);
+  if (from.secret || from.reference) to.set_type(mesos::v1::Environment::Variable::SECRET);
+  if (!from.reference) return to.set_value(from.text);
+  to.mutable_secret()->set_type(mesos::v1::Secret::REFERENCE);
+  to.mutable_secret()->mutable_reference()->set_name(from.text);
+}
+
 // Knows the ports as the program of one instance sees them.
 class ServiceTaskWriter {
  public:
   ServiceTaskWriter(const services::TaskSpec& task, const services::Instance& instance)
-      : task_(task), instance_(instance), network_(task.network) {
-    if (network_.empty()) network_ = instance.docker && !task.ports.empty() ? "bridge" : "host";
-    if (network_ == "bridge" && !instance.docker) network_ = "host";
-  }
+      : task_(task), instance_(instance), network_(network_for(task, instance)) {}
 
-  void write_command(const std::string& service, mesos::v1::CommandInfo& to) const {
-    std::map<std::string, std::string> variables{
-        {"SERVICE_NAME", service},
-        {"SERVICE_VERSION", std::to_string(instance_.version)},
-        {"SERVICE_HOST", instance_.hostname}};
-    for (std::size_t i = 0; i < instance_.ports.size(); ++i) {
-      variables["PORT" + std::to_string(i)] = std::to_string(listens_on(instance_.ports[i]));
+  void write_command(const std::string& service, bool job, mesos::v1::CommandInfo& to) const {
+    std::map<std::string, std::string> variables = standard_variables(service, job);
+    mesos::v1::Environment& environment = *to.mutable_environment();
+    for (const services::NamedText& own : task_.environment) {
+      variables.erase(own.name);
+      write_variable(own, *environment.add_variables());
     }
-    if (!instance_.ports.empty()) variables["PORT"] = variables["PORT0"];
-    for (const services::NamedText& own : task_.environment) variables[own.name] = own.text;
-    const std::string line = copy_files(variables) + task_.command;
-    line.empty() ? to.set_shell(false) : to.set_value(line);
+    std::string preamble = add_files(variables, environment);
+    if (variables.contains("DATA_DIR") && !data_path().starts_with('/')) {
+      preamble += "DATA_DIR=\"$MESOS_SANDBOX/$DATA_DIR\"\n";
+    }
+    for (const auto& [name, value] : variables)
+      write_variable({name, value}, *environment.add_variables());
+    task_.command.empty() ? write_arguments(to) : to.set_value(preamble + task_.command);
     if (!task_.user.empty()) to.set_user(task_.user);
     if (instance_.image_user) to.set_user("root");
-    for (const auto& [name, value] : variables) {
-      auto& variable = *to.mutable_environment()->add_variables();
-      variable.set_name(name);
-      variable.set_value(value);
-    }
     for (const std::string& uri : task_.uris) to.add_uris()->set_value(uri);
   }
 
   [[nodiscard]] bool needs_container() const {
-    return !task_.image.empty() || !task_.volumes.empty() || network_ != "host";
+    return !task_.image.empty() || !task_.volumes.empty() || network_ != "host" ||
+           data_path().starts_with('/');
   }
 
   void write_container(mesos::v1::ContainerInfo& to) const {
     instance_.docker ? write_docker(to) : write_mesos(to);
-    for (const services::Volume& volume : task_.volumes) {
+    std::vector<services::Volume> volumes = task_.volumes;
+    if (data_path().starts_with('/')) volumes.push_back({task_.data.folder(), data_path()});
+    for (const services::Volume& volume : volumes) {
       auto& mount = *to.add_volumes();
       mount.set_host_path(volume.host);
       mount.set_container_path(volume.inner);
@@ -86,14 +112,64 @@ class ServiceTaskWriter {
     return network_ == "host" || port.inner == 0 ? port.host : port.inner;
   }
 
-  // The API has no field for the content of a file, so it travels in a variable.
-  [[nodiscard]] std::string copy_files(std::map<std::string, std::string>& variables) const {
+  // An image has a working folder of its own, and only the agent knows where the sandbox is.
+  [[nodiscard]] std::string data_path() const {
+    const bool in_sandbox = !task_.data.empty() && !task_.data.path.starts_with('/');
+    return in_sandbox && !task_.image.empty() ? kDataInImage : task_.data.path;
+  }
+
+  [[nodiscard]] std::map<std::string, std::string> standard_variables(const std::string& service,
+                                                                      bool job) const {
+    std::map<std::string, std::string> variables{
+        {"SERVICE_NAME", service},
+        {"SERVICE_VERSION", std::to_string(instance_.version)},
+        {"SERVICE_HOST", instance_.hostname}};
+    for (std::size_t i = 0; i < instance_.ports.size(); ++i) {
+      variables["PORT" + std::to_string(i)] = std::to_string(listens_on(instance_.ports[i]));
+    }
+    if (!instance_.ports.empty()) variables["PORT"] = variables["PORT0"];
+    if (job || !task_.data.empty()) variables["INDEX"] = std::to_string(instance_.index);
+    if (!task_.data.empty()) variables["DATA_DIR"] = data_path();
+    for (const services::Peer& peer : instance_.peers) {
+      const std::string name = as_variable(peer.service);
+      variables[name + "_HOST"] = address_for(task_, instance_, peer.at.address);
+      for (const services::Port& port : peer.at.ports) {
+        variables.emplace(name + "_PORT", std::to_string(port.host));
+        if (!port.name.empty())
+          variables[name + "_PORT_" + as_variable(port.name)] = std::to_string(port.host);
+      }
+    }
+    return variables;
+  }
+
+  // Without a value they are for the entrypoint of the image.
+  void write_arguments(mesos::v1::CommandInfo& to) const {
+    to.set_shell(false);
+    if (task_.image.empty() && !task_.arguments.empty()) to.set_value(task_.arguments.front());
+    for (const std::string& argument : task_.arguments) to.add_arguments(argument);
+  }
+
+  // The API has no field for the content of a file, so it travels in a variable. The lines that are
+  // returned let the shell write it, which works on any agent. Otherwise the agent does.
+  [[nodiscard]] std::string add_files(std::map<std::string, std::string>& variables,
+                                      mesos::v1::Environment& environment) const {
     std::string lines;
-    for (std::size_t i = 0; i < task_.files.size(); ++i) {
+    for (std::size_t i = 0; i < task_.files.size() + task_.templates.size(); ++i) {
+      const bool is_template = i >= task_.files.size();
+      const services::NamedText& file =
+          is_template ? task_.templates[i - task_.files.size()].file : task_.files[i];
+      if (task_.command.empty() || (is_template && file.text.size() > kCopiedBytesMax)) {
+        auto& variable = *environment.add_variables();
+        variable.set_name(std::string(kFileVariable) + file.name);
+        variable.set_type(mesos::v1::Environment::Variable::SECRET);
+        variable.mutable_secret()->set_type(mesos::v1::Secret::VALUE);
+        variable.mutable_secret()->mutable_value()->set_data(file.text);
+        continue;
+      }
       const std::string text = "SERVICE_FILE_" + std::to_string(i);
       const std::string name = text + "_NAME";
-      variables[text] = task_.files[i].text;
-      variables[name] = task_.files[i].name;
+      variables[text] = file.text;
+      variables[name] = file.name;
       const std::string path = "\"$MESOS_SANDBOX/$" + name + "\"";
       lines += "printf %s \"$" + text + "\" > " + path + " && chmod +x " + path + " || exit\n" +
                "unset " + text + " " + name + "\n";
@@ -126,6 +202,10 @@ class ServiceTaskWriter {
     docker.set_network(network_ == "bridge" ? Docker::BRIDGE : Docker::USER);
     if (network_ != "bridge") to.add_network_infos()->set_name(network_);
     map_ports(*docker.mutable_port_mappings());
+    if (task_.uses.empty() && task_.templates.empty()) return;
+    mesos::v1::Parameter& host = *docker.add_parameters();
+    host.set_key("add-host");
+    host.set_value(std::string(kDockerHost) + ":host-gateway");
   }
 
   void write_mesos(mesos::v1::ContainerInfo& to) const {
@@ -149,12 +229,19 @@ class ServiceTaskWriter {
 
 }  // namespace
 
+std::string address_for(const services::TaskSpec& task, const services::Instance& instance,
+                        const std::string& address) {
+  const bool is_loopback = address.starts_with("127.") || address == "localhost";
+  return is_loopback && instance.docker && network_for(task, instance) != "host" ? kDockerHost
+                                                                                 : address;
+}
+
 Text service_payload(const std::string& service, const services::TaskSpec& task,
-                     const services::Instance& instance) {
+                     const services::Instance& instance, bool job) {
   const ServiceTaskWriter writer(task, instance);
   mesos::v1::TaskInfo info;
   info.set_name(service);
-  writer.write_command(service, *info.mutable_command());
+  writer.write_command(service, job, *info.mutable_command());
   if (writer.needs_container()) writer.write_container(*info.mutable_container());
   if (task.health.kind != CheckKind::None) writer.write_health(*info.mutable_health_check());
   writer.write_discovery(service, *info.mutable_discovery());

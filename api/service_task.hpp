@@ -9,8 +9,15 @@
 
 namespace meseta::api {
 
-// As protobuf, without agent and resources, which FrameworkCodec adds.
+// As protobuf, without agent and resources, which FrameworkCodec adds. The templates of `task`
+// are filled already.
 [[nodiscard]] Text service_payload(const std::string& service, const services::TaskSpec& task,
-                                   const services::Instance& instance);
+                                   const services::Instance& instance, bool job = false);
+
+// The address of an agent as this instance reaches it. In a network of Docker, a loopback address
+// would be the container's own.
+[[nodiscard]] std::string address_for(const services::TaskSpec& task,
+                                      const services::Instance& instance,
+                                      const std::string& address);
 
 }  // namespace meseta::api

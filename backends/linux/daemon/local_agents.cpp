@@ -8,6 +8,7 @@
 
 #include "api/command.hpp"
 #include "backends/linux/container/task_folder.hpp"
+#include "backends/linux/daemon/refilling_agent.hpp"
 #include "backends/linux/launcher/container_launcher.hpp"
 #include "backends/linux/launcher/service_unit.hpp"
 #include "backends/linux/os/folder_tree.hpp"
@@ -184,8 +185,9 @@ Result<std::string> LocalAgents::add(const DaemonInfo& info) {
   chosen.executor_grace = api::grace_of;
   chosen.keeps_volumes = true;
   Loop& loop = services_.reactor.loop();
-  Agent& agent = *agents_.emplace_back(std::make_unique<Agent>(std::move(chosen)));
-  const NodeId node = nodes_.emplace_back(loop.add(agent));
+  auto made = std::make_unique<RefillingAgent>(std::move(chosen), services_, *launcher_);
+  const NodeId node = nodes_.emplace_back(made->node());
+  Agent& agent = *agents_.emplace_back(std::move(made));
   const std::uint32_t openings = (*log)->openings();
   services_.store.join(node, *std::move(log));
   services_.store.insist(node);

@@ -4,6 +4,7 @@
 
 #include "backends/linux/container/framework_file.hpp"
 #include "backends/linux/launcher/ended_sandboxes.hpp"
+#include "backends/linux/launcher/sandbox_files.hpp"
 #include "backends/linux/os/fault_point.hpp"
 #include "backends/linux/secrets/container_secrets.hpp"
 #include "backends/linux/secrets/executor_secrets.hpp"
@@ -36,6 +37,7 @@ Result<TaskLaunch::Ready> TaskLaunch::prepare_in(const std::string& sandbox,
                                                  ContainerLaunch ready) const {
   ready.container.id = container_name(sandbox);
   ready.container.sandbox = sandbox;
+  TRY(take_sandbox_files(sandbox, ready.command));
   // No master has checked the role of a standalone container.
   auto files = resolve_secrets(ready.sandboxes, place.framework.empty() ? "" : ready.container.role,
                                ready.container, ready.command);

@@ -74,6 +74,12 @@ void RemoteFramework::flush() {
   for (std::string& call : unsent_.take(codec_.write_mark())) subscription_->send(std::move(call));
 }
 
+void RemoteFramework::send_message(MessageToExecutor message) {
+  if (!subscribed() || !subscription_) return;
+  std::string call = codec_.write(reactor_.loop().dispatcher().bodies().make(std::move(message)));
+  if (!call.empty()) unsent_.add_once(std::move(call));
+}
+
 // Not by the Driver, which would close the subscription before the call has left.
 void RemoteFramework::tear_down() {
   if (!subscribed() || !subscription_ || std::exchange(tearing_down_, true)) return;
@@ -133,6 +139,8 @@ void RemoteFramework::receive(const std::string& record) {
     problem_ = error->message.str();
     unsent_.hear_error(problem_);
   }
+  if (const auto* const told = std::get_if<MessageToFramework>(&*message); told != nullptr && hear_)
+    return hear_(*told);
   if (api::FrameworkCodec::answers_mark(*message)) {
     unsent_.mark_answered();
     return reactor_.turn();

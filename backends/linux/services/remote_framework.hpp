@@ -34,6 +34,9 @@ class RemoteFramework final : private Component, private Transport, private Stor
   // Calls woken() of the policy in the next turn.
   void wake();
   void flush();
+  // Framework messages, which the Driver does not know. One is lost without a subscription.
+  void send_message(MessageToExecutor message);
+  void on_message(std::function<void(const MessageToFramework&)> hear) { hear_ = std::move(hear); }
   // Asks the master to remove the framework, once in each subscription.
   void tear_down();
   [[nodiscard]] bool tearing_down() const { return tearing_down_ && subscribed(); }
@@ -68,6 +71,7 @@ class RemoteFramework final : private Component, private Transport, private Stor
   Reactor& reactor_;
   Open open_;
   std::size_t lost_ = 0;
+  std::function<void(const MessageToFramework&)> hear_;
   SchedulerPolicy* policy_ = nullptr;
   std::optional<Driver> driver_;
   NodeId node_;

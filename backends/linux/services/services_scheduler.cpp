@@ -3,12 +3,11 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <chrono>
 #include <utility>
 
-#include "api/service_task.hpp"
 #include "backends/linux/election/folder_election.hpp"
 #include "backends/linux/os/machine.hpp"
+#include "backends/linux/services/real_host.hpp"
 #include "engine/base/try.hpp"
 #include "text/re2_matchers.hpp"
 
@@ -47,32 +46,14 @@ RemoteFramework::Open at_found_leader(const std::shared_ptr<MasterFinder>& maste
 
 }  // namespace
 
-class ServicesScheduler::RealHost final : public services::Host {
- public:
-  RealHost(const ListingWriter& listings, const RemoteFramework& framework)
-      : listings_(listings), framework_(framework) {}
-
-  Text payload(const services::Service& service, const services::TaskSpec& task,
-               const services::Instance& instance) override {
-    return api::service_payload(service.name, task, instance);
-  }
-  [[nodiscard]] Time wall_time(Time) const override {
-    return {std::chrono::nanoseconds(std::chrono::system_clock::now().time_since_epoch()).count()};
-  }
-  [[nodiscard]] services::Publication publication() const override {
-    return listings_.publication();
-  }
-  [[nodiscard]] bool master_preempts() const override { return framework_.preemption().enabled; }
-
- private:
-  const ListingWriter& listings_;
-  const RemoteFramework& framework_;
-};
-
 ServicesScheduler::ServicesScheduler(StateFolder folder, Options options)
     : folder_(std::move(folder)),
       options_(std::move(options)),
-      framework_(reactor_, at_found_leader(options_.masters)) {}
+      framework_(reactor_, at_found_leader(options_.masters)) {
+  framework_.on_message([this](const MessageToFramework& message) {
+    if (tenure_ && RealHost::hear(message, *tenure_->policy)) framework_.wake();
+  });
+}
 
 Result<void> ServicesScheduler::run() {
   auto membership = folder_.join();
@@ -131,8 +112,13 @@ void ServicesScheduler::resign() {
 void ServicesScheduler::adopt(services::State state) {
   framework_.stop();
   tenure_->info = nullptr;
+  RealHost::Options host{
+      .owner = {.name = options_.name, .principal = options_.principal},
+      .publication = [this] { return tenure_->listings->publication(); },
+      .master_preempts = [this] { return framework_.preemption().enabled; },
+      .send = [this](MessageToExecutor message) { framework_.send_message(std::move(message)); }};
   tenure_->policy = std::make_unique<services::ServicesPolicy>(
-      std::move(state), std::make_shared<RealHost>(*tenure_->listings, framework_),
+      std::move(state), std::make_shared<RealHost>(std::move(host)),
       std::make_shared<Re2Matchers>());
 }
 
@@ -244,7 +230,14 @@ void ServicesScheduler::follow_refusal() {
     log_.write(LogLevel::Warning, "services_removed", {{"framework", tenure_->framework.id}});
   }
   for (services::Service& service : state.services) service.instances.clear();
-  if (tenure_->was_subscribed) state.services.clear();
+  if (tenure_->was_subscribed) {
+    std::erase_if(state.services, [](const services::Service& one) { return one.volumes.empty(); });
+    for (services::Service& with_data : state.services) {
+      with_data.removed = true;
+      with_data.terms.instances = 0;
+    }
+  }
+  state.edited = true;
   adopt(std::move(state));
   forget_framework();
 }

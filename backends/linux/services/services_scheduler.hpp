@@ -2,8 +2,8 @@
 //
 //     requests, events, timers --> a turn of the policy --> store --> calls, listings, report
 //
-// Of the schedulers on one state folder, one leads. It is subscribed while there are services, and
-// removes its framework after the last one.
+// Of the schedulers on one state folder, one leads. It is subscribed while there are services or
+// their data, and removes its framework after the last one.
 #pragma once
 
 #include <map>
@@ -41,7 +41,6 @@ class ServicesScheduler {
   [[nodiscard]] Result<void> run();
 
  private:
-  class RealHost;
   // What exists while this scheduler leads.
   struct Tenure {
     std::unique_ptr<ListingWriter> listings;

@@ -15,6 +15,7 @@
 #include "backends/linux/os/owner.hpp"
 #include "backends/linux/os/read_file.hpp"
 #include "backends/linux/os/secret.hpp"
+#include "backends/linux/services/later_features.hpp"
 #include "engine/base/crc32c.hpp"
 #include "engine/base/try.hpp"
 #include "engine/event/decoder.hpp"
@@ -30,6 +31,20 @@ struct ServicesFormat {
 };
 constexpr ServicesFormat kServicesFormat1{"meseta services 1\n", 8};
 constexpr ServicesFormat kServicesFormat2{"meseta services 2\n", services::kFactsEncoding};
+constexpr ServicesFormat kServicesFormat3{"meseta services 3\n", 12};
+
+// The latest one if the text begins with no other.
+ServicesFormat services_format_in(std::string_view text) {
+  if (text.starts_with(kServicesFormat1.line)) return kServicesFormat1;
+  return text.starts_with(kServicesFormat2.line) ? kServicesFormat2 : kServicesFormat3;
+}
+
+// That of the scheduler that has led last.
+ServicesFormat format_of_state(const std::string& folder) {
+  std::string line(kServicesFormat3.line.size(), '\0');
+  std::ifstream(folder + "/state", std::ios::binary).read(line.data(), std::ssize(line));
+  return services_format_in(line);
+}
 
 template <class... Values>
 std::string sealed(const ServicesFormat& format, const Values&... values) {
@@ -45,7 +60,7 @@ Result<void> unseal(const std::string& path, Values&... values) {
   const std::optional<std::string> text = read_file(path);
   if (!text) return errno == ENOENT ? Result<void>() : refuse(path + ": " + strerror(errno));
   std::string_view rest = *text;
-  const auto format = rest.starts_with(kServicesFormat1.line) ? kServicesFormat1 : kServicesFormat2;
+  const auto format = services_format_in(rest);
   if (!rest.starts_with(format.line) && rest.starts_with("meseta services ")) {
     return refuse(path + ": written by another version of meseta; use that version");
   }
@@ -64,6 +79,14 @@ Result<void> unseal(const std::string& path, Values&... values) {
 Result<void> write_named(const std::string& path, const std::string& bytes) {
   const auto written = write_durably(path, bytes);
   return written ? written : refuse(path + ": " + written.error().message);
+}
+
+// Not synced: the next scheduler writes it again.
+Result<void> replace_report(const std::string& path, const std::string& bytes) {
+  const std::string fresh = path + ".new";
+  const bool written = (std::ofstream(fresh, std::ios::binary) << bytes).flush().good();
+  if (written && rename(fresh.c_str(), path.c_str()) == 0) return {};
+  return refuse(path + ": " + strerror(errno));
 }
 
 }  // namespace
@@ -118,8 +141,7 @@ bool StateFolder::has_scheduler() const {
 }
 
 bool StateFolder::has_older_scheduler() const {
-  return has_scheduler() &&
-         read_file(path_ + "/state").value_or("").starts_with(kServicesFormat1.line);
+  return has_scheduler() && format_of_state(path_).line == kServicesFormat1.line;
 }
 
 Result<StoredServices> StateFolder::load() const {
@@ -130,30 +152,28 @@ Result<StoredServices> StateFolder::load() const {
 
 Result<ServicesReport> StateFolder::report() const {
   ServicesReport report;
-  TRY(unseal(path_ + "/report", report));
+  const std::string status = path_ + "/status";
+  const bool is_whole =
+      format_of_state(path_).line == kServicesFormat3.line && access(status.c_str(), F_OK) == 0;
+  TRY(unseal(is_whole ? status : path_ + "/report", report));
   return report;
 }
 
 Result<void> StateFolder::store(const Enrollment& framework,
                                 const std::vector<ChangeAnswer>& answers,
                                 const services::State& state) {
-  std::string bytes = sealed(kServicesFormat2, framework, answers, state);
+  std::string bytes = sealed(kServicesFormat3, framework, answers, state);
   if (bytes == stored_) return {};
   TRY(write_named(path_ + "/state", bytes));
   stored_ = std::move(bytes);
   return {};
 }
 
-// Not synced: the next scheduler writes it again.
 Result<void> StateFolder::publish(const ServicesReport& report) {
-  std::string bytes = sealed(kServicesFormat1, report);  // Older commands can read it.
+  std::string bytes = sealed(kServicesFormat3, report);
   if (bytes == published_) return {};
-  const std::string path = path_ + "/report";
-  const std::string fresh = path + ".new";
-  const bool written = (std::ofstream(fresh, std::ios::binary) << bytes).flush().good();
-  if (!written || rename(fresh.c_str(), path.c_str()) != 0) {
-    return refuse(path + ": " + strerror(errno));
-  }
+  TRY(replace_report(path_ + "/report", sealed(kServicesFormat1, report)));
+  TRY(replace_report(path_ + "/status", bytes));
   published_ = std::move(bytes);
   return {};
 }
@@ -166,7 +186,13 @@ void StateFolder::forget() {
 Result<std::string> StateFolder::submit(const ChangeRequest& request) const {
   const auto now = std::chrono::system_clock::now().time_since_epoch();
   std::string id = std::to_string(now.count()) + "-" + new_secret();
-  const auto format = has_older_scheduler() ? kServicesFormat1 : kServicesFormat2;
+  const auto format = has_scheduler() ? format_of_state(path_) : kServicesFormat3;
+  const std::string feature =
+      format.line == kServicesFormat3.line ? "" : later_feature(request.change);
+  if (!feature.empty()) {
+    return refuse("the scheduler in " + path_ + " is too old for " + feature +
+                  "; restart it with this version of meseta, which restarts no instance");
+  }
   TRY(write_named(path_ + "/requests/" + id, sealed(format, request)));
   return id;
 }

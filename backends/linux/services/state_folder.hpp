@@ -1,7 +1,8 @@
 // A StateFolder is where the scheduler of services keeps its state, and where commands reach it.
 //
 //     state          StoredServices, replaced as a whole, and durable before the master is called
-//     report         ServicesReport, for `meseta ps` and for commands that wait
+//     status         ServicesReport, for `meseta ps` and for commands that wait
+//     report         the same in format 1, which is all that older programs write and read
 //     requests/ID    a change that a command asks for, until its answer is in the state
 //     schedulers     locked for reading by each scheduler, whether it leads or waits
 //     daemon*.lock   the lease of the scheduler that leads (election/folder_election.hpp)
@@ -101,7 +102,7 @@ class StateFolder {
   [[nodiscard]] Result<void> publish(const ServicesReport& report);
   void forget();
 
-  // Returns the id of the request.
+  // Returns the id of the request. Refuses what the scheduler that runs is too old for.
   [[nodiscard]] Result<std::string> submit(const ChangeRequest& request) const;
   // The ids, the oldest first.
   [[nodiscard]] std::vector<std::string> requests() const;

@@ -1,0 +1,13 @@
+// A later feature is a part of a change that a scheduler of state format 1 or 2 would not see.
+#pragma once
+
+#include <string>
+
+#include "services/change.hpp"
+
+namespace meseta {
+
+// The first one, as users write it: `meseta promote`, or a key of services files. Empty: none.
+[[nodiscard]] std::string later_feature(const services::Change& change);
+
+}  // namespace meseta

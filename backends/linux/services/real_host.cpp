@@ -1,0 +1,76 @@
+#include "backends/linux/services/real_host.hpp"
+
+#include <chrono>
+
+#include "api/refill.hpp"
+#include "api/service_task.hpp"
+#include "backends/linux/services/listing_text.hpp"
+
+namespace meseta {
+
+namespace {
+
+// The reader of services files has refused a template that cannot be filled.
+std::string filled_for(const services::InstanceFacts& facts, const services::Template& pattern) {
+  services::Addresses named;
+  for (const std::string& service : pattern.services) {
+    std::vector<services::Address>& all = named[service];
+    if (const auto found = facts.addresses.find(service); found != facts.addresses.end())
+      all = found->second;
+    for (services::Address& one : all)
+      one.address = api::address_for(facts.task, facts.instance, one.address);
+  }
+  return filled_text(pattern.file.text, named).value_or("");
+}
+
+// The scheduler of a folder also serves Mesos, which has another form for secret variables than
+// agents of 0.1.0 understand. Neither shows plain variables of tasks on its pages.
+void make_secrets_plain(services::TaskSpec& task) {
+  const auto make_plain = [](std::vector<services::NamedText>& variables) {
+    for (services::NamedText& variable : variables) variable.secret = false;
+  };
+  make_plain(task.environment);
+  for (services::Companion& step : task.before) make_plain(step.environment);
+  for (services::Companion& sidecar : task.sidecars) make_plain(sidecar.environment);
+}
+
+}  // namespace
+
+bool RealHost::hear(const MessageToFramework& message, services::ServicesPolicy& policy) {
+  const auto answer = api::read_refill(message.data.view());
+  if (answer) policy.refilled(message.executor, answer->ticket);
+  return answer.has_value();
+}
+
+Text RealHost::payload(const services::Service& service, const services::TaskSpec& task,
+                       const services::Instance& instance) {
+  return api::service_payload(service.name, task, instance, service.terms.job);
+}
+
+services::Payloads RealHost::payloads(const services::InstanceFacts& facts) {
+  services::TaskSpec task = facts.task;
+  for (services::Template& one : task.templates) one.file.text = filled_for(facts, one);
+  if (!options_.owner.in_cluster) make_secrets_plain(task);
+  return {.task = payload(facts.service, task, facts.instance)};
+}
+
+bool RealHost::refill(const services::InstanceFacts& facts, std::uint64_t ticket) {
+  api::Refill request{.ticket = ticket};
+  for (const services::Template& one : facts.task.templates) {
+    if (!one.signal.empty())
+      request.files.push_back({one.file.name, filled_for(facts, one), one.signal});
+  }
+  if (request.files.empty()) return true;
+  // A call that the master refuses would end the subscription.
+  if (const std::string data = api::write_refill(request); data.size() <= api::kRefillBytesMax) {
+    options_.send(
+        {.agent = facts.instance.agent, .executor = facts.instance.task, .data = Text(data)});
+  }
+  return false;
+}
+
+Time RealHost::wall_time(Time) const {
+  return {std::chrono::nanoseconds(std::chrono::system_clock::now().time_since_epoch()).count()};
+}
+
+}  // namespace meseta

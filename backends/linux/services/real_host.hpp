@@ -1,0 +1,43 @@
+// RealHost is the Host of the policy of services on a real cluster, in a master or in `meseta up`.
+#pragma once
+
+#include <functional>
+#include <utility>
+
+#include "engine/event/executor_messages.hpp"
+#include "services/policy.hpp"
+
+namespace meseta {
+
+class RealHost final : public services::Host {
+ public:
+  struct Options {
+    services::Owner owner;
+    std::function<services::Publication()> publication;
+    std::function<bool()> master_preempts;
+    // Makes the call MESSAGE. It is called within a step of the policy.
+    std::function<void(MessageToExecutor)> send;
+  };
+
+  explicit RealHost(Options options) : options_(std::move(options)) {}
+
+  // For each event MESSAGE. True if it answers a refill: woken() of the policy must follow.
+  [[nodiscard]] static bool hear(const MessageToFramework& message,
+                                 services::ServicesPolicy& policy);
+
+  [[nodiscard]] Text payload(const services::Service& service, const services::TaskSpec& task,
+                             const services::Instance& instance) override;
+  [[nodiscard]] services::Payloads payloads(const services::InstanceFacts& facts) override;
+  [[nodiscard]] bool refill(const services::InstanceFacts& facts, std::uint64_t ticket) override;
+  [[nodiscard]] Time wall_time(Time now) const override;
+  [[nodiscard]] services::Publication publication() const override {
+    return options_.publication();
+  }
+  [[nodiscard]] bool master_preempts() const override { return options_.master_preempts(); }
+  [[nodiscard]] services::Owner owner() const override { return options_.owner; }
+
+ private:
+  Options options_;
+};
+
+}  // namespace meseta
