@@ -6,8 +6,10 @@
 #include <yaml-cpp/parser.h>
 
 #include <algorithm>
+#include <map>
 #include <optional>
 #include <set>
+#include <span>
 #include <sstream>
 #include <utility>
 
@@ -23,6 +25,13 @@ struct Stop {
   TextPlace place;
   std::string message;
 };
+
+std::size_t depth_of(const YamlNode& node) {
+  std::size_t below = 0;
+  for (const YamlNode& item : node.items) below = std::max(below, depth_of(item));
+  for (const YamlEntry& entry : node.entries) below = std::max(below, depth_of(entry.value));
+  return node.kind == YamlNode::Kind::List || node.kind == YamlNode::Kind::Map ? below + 1 : 0;
+}
 
 // Builds the tree from the events of the parser, with a stack of open maps and lists.
 class TreeBuilder final : public YAML::EventHandler {
@@ -42,29 +51,32 @@ class TreeBuilder final : public YAML::EventHandler {
   void OnDocumentEnd() override {}
 
   void OnNull(const YAML::Mark& mark, YAML::anchor_t anchor) override {
-    add(make(YamlNode::Kind::Null, mark, "", anchor));
+    add(make(YamlNode::Kind::Null, mark, ""), anchor);
   }
-  void OnAlias(const YAML::Mark& mark, YAML::anchor_t) override {
-    throw Stop{place(mark),
-               "YAML aliases are not supported; expected the value itself (a text that begins with "
-               "'*' needs quotes)"};
+  void OnAlias(const YAML::Mark& mark, YAML::anchor_t anchor) override {
+    const auto found = anchored_.find(anchor);
+    if (found == anchored_.end()) {
+      throw Stop{place(mark), "the alias is part of its own value; expected it after that value"};
+    }
+    check_depth(depth_of(found->second), place(mark));
+    add(copy_of(found->second, place(mark)), 0);
   }
   void OnScalar(const YAML::Mark& mark, const std::string& tag, YAML::anchor_t anchor,
                 const std::string& value) override {
     // The parser marks plain scalars by the tag `?` and quoted ones by `!`.
-    YamlNode node = make(YamlNode::Kind::Scalar, mark, tag == "!" ? "" : tag, anchor);
+    YamlNode node = make(YamlNode::Kind::Scalar, mark, tag == "!" ? "" : tag);
     node.text = value;
     node.quoted = tag == "!";
-    add(std::move(node));
+    add(std::move(node), anchor);
   }
   void OnSequenceStart(const YAML::Mark& mark, const std::string& tag, YAML::anchor_t anchor,
                        YAML::EmitterStyle::value) override {
-    open(make(YamlNode::Kind::List, mark, tag, anchor));
+    open(make(YamlNode::Kind::List, mark, tag), anchor);
   }
   void OnSequenceEnd() override { close(); }
   void OnMapStart(const YAML::Mark& mark, const std::string& tag, YAML::anchor_t anchor,
                   YAML::EmitterStyle::value) override {
-    open(make(YamlNode::Kind::Map, mark, tag, anchor));
+    open(make(YamlNode::Kind::Map, mark, tag), anchor);
   }
   void OnMapEnd() override { close(); }
 
@@ -73,6 +85,8 @@ class TreeBuilder final : public YAML::EventHandler {
     YamlNode node;
     bool key_is_next = true;  // In a map: the last entry is complete.
     std::set<std::string> keys;
+    YAML::anchor_t anchor = 0;
+    bool merges = false;
   };
 
   TextPlace place(const YAML::Mark& mark) const {
@@ -81,12 +95,7 @@ class TreeBuilder final : public YAML::EventHandler {
             .override_index = override_index_};
   }
 
-  YamlNode make(YamlNode::Kind kind, const YAML::Mark& mark, const std::string& tag,
-                YAML::anchor_t anchor) const {
-    if (anchor != 0)
-      throw Stop{place(mark),
-                 "YAML anchors are not supported; expected only the value (a text that begins with "
-                 "'&' needs quotes)"};
+  YamlNode make(YamlNode::Kind kind, const YAML::Mark& mark, const std::string& tag) const {
     if (!tag.empty() && tag != "?") {
       throw Stop{place(mark), "YAML tags such as " + meseta::quoted(tag) +
                                   " are not supported; expected only the value"};
@@ -97,22 +106,50 @@ class TreeBuilder final : public YAML::EventHandler {
     return node;
   }
 
-  void open(YamlNode node) {
-    if (stack_.size() >= kYamlDepthMax) {
-      throw Stop{node.place, "maps and lists are nested too deeply; expected at most " +
-                                 std::to_string(kYamlDepthMax) + " levels"};
-    }
+  void check_depth(std::size_t added, TextPlace at) const {
+    if (stack_.size() + added <= kYamlDepthMax) return;
+    throw Stop{at, "maps and lists are nested too deeply; expected at most " +
+                       std::to_string(kYamlDepthMax) + " levels"};
+  }
+
+  YamlNode copy_of(const YamlNode& node, TextPlace at) {
+    copied_bytes_ += bytes_of(node);
+    if (copied_bytes_ <= kYamlCopiedBytesMax) return node;
+    throw Stop{at, "the aliases repeat too much; expected at most " +
+                       std::to_string(kYamlCopiedBytesMax >> 20U) + " MB of copies"};
+  }
+
+  void open(YamlNode node, YAML::anchor_t anchor) {
+    check_depth(1, node.place);
     check_no_key(node);
-    stack_.push_back({.node = std::move(node)});
+    stack_.push_back({.node = std::move(node), .anchor = anchor});
   }
 
   void close() {
-    YamlNode node = std::move(stack_.back().node);
+    Open last = std::move(stack_.back());
     stack_.pop_back();
-    add(std::move(node));
+    if (last.merges) merge(last);
+    add(std::move(last.node), last.anchor);
   }
 
-  void add(YamlNode node) {
+  // The map's own keys win, and then those of the earlier map.
+  static void merge(Open& map) {
+    YamlNode value = std::move(*map.node.find("<<"));
+    std::erase_if(map.node.entries, [](const YamlEntry& entry) { return entry.key == "<<"; });
+    const bool many = value.kind == YamlNode::Kind::List;
+    for (YamlNode& other : many ? std::span(value.items) : std::span(&value, 1)) {
+      if (other.kind != YamlNode::Kind::Map) {
+        throw Stop{other.place,
+                   "'<<' merges " + describe(other) + "; expected a map, as in <<: *defaults"};
+      }
+      for (YamlEntry& entry : other.entries) {
+        if (map.keys.insert(entry.key).second) map.node.entries.push_back(std::move(entry));
+      }
+    }
+  }
+
+  void add(YamlNode node, YAML::anchor_t anchor) {
+    if (anchor != 0) anchored_[anchor] = copy_of(node, node.place);
     if (stack_.empty()) {
       root_ = std::move(node);
       return;
@@ -140,6 +177,7 @@ class TreeBuilder final : public YAML::EventHandler {
                                  " is given twice, first in line " +
                                  std::to_string(first->place.line) + "; expected each key once"};
     }
+    if (node.text == "<<" && !node.quoted) parent.merges = true;
     parent.node.entries.push_back({.key = std::move(node.text), .place = node.place});
     parent.key_is_next = false;
   }
@@ -156,6 +194,8 @@ class TreeBuilder final : public YAML::EventHandler {
   int documents_ = 0;
   YamlNode root_;
   std::vector<Open> stack_;
+  std::map<YAML::anchor_t, YamlNode> anchored_;
+  std::size_t copied_bytes_ = 0;
 };
 
 TextPlace place_of(const YAML::Exception& error) {
@@ -206,6 +246,12 @@ Stop explain(const YAML::Exception& error, const YamlNode* unclosed, std::string
   if (unclosed != nullptr && (is(messages::END_OF_SEQ_FLOW) || is(messages::END_OF_MAP_FLOW))) {
     const char* const bracket = is(messages::END_OF_SEQ_FLOW) ? "']'" : "'}'";
     return {unclosed->place, describe(*unclosed) + " is not closed; expected " + bracket};
+  }
+  if (error.msg.starts_with(messages::UNKNOWN_ANCHOR) || is(messages::ALIAS_NOT_FOUND) ||
+      is(messages::CHAR_IN_ALIAS)) {
+    return {place,
+            "the text begins with '*', but repeats no earlier '&name'; expected quotes around it, "
+            "as in \"*/5 * * * *\""};
   }
   if (const auto mistake = invisible_mistake(text, place.line)) return *mistake;
   if (is(messages::END_OF_MAP) || is(messages::END_OF_SEQ)) {
@@ -276,6 +322,14 @@ const YamlNode* YamlNode::find(std::string_view key) const {
 
 YamlNode* YamlNode::find(std::string_view key) {
   return const_cast<YamlNode*>(std::as_const(*this).find(key));
+}
+
+std::size_t bytes_of(const YamlNode& node) {
+  constexpr std::size_t kNodeBytes = 128;
+  std::size_t bytes = kNodeBytes + node.text.size();
+  for (const YamlNode& item : node.items) bytes += bytes_of(item);
+  for (const YamlEntry& entry : node.entries) bytes += entry.key.size() + bytes_of(entry.value);
+  return bytes;
 }
 
 std::string describe(const YamlNode& node) {

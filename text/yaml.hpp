@@ -1,6 +1,7 @@
 // YamlNode is a strictly read YAML text: a tree of maps, lists and scalars with their places.
 //
-// It is one document without anchors, aliases, tags and duplicate keys, of limited size and depth.
+// It is one document without tags and duplicate keys, of limited size and depth. Aliases and merge
+// keys (`<<`) are replaced by copies, which keep the places of their originals.
 // Flow style (`{a: 1}`) is allowed, because the JSON of Mesos flags is written in it.
 #pragma once
 
@@ -18,6 +19,7 @@ namespace meseta {
 
 inline constexpr std::size_t kYamlBytesMax = 4 << 20;
 inline constexpr std::size_t kYamlDepthMax = 32;
+inline constexpr std::size_t kYamlCopiedBytesMax = 32 << 20;  // For anchors, by bytes_of().
 
 struct YamlEntry;
 
@@ -41,6 +43,9 @@ struct YamlEntry {
   TextPlace place;  // Place of the key.
   YamlNode value;
 };
+
+// About the memory that a copy takes.
+[[nodiscard]] std::size_t bytes_of(const YamlNode& node);
 
 // For error messages: `a map`, `a list`, `empty` or `'text'`.
 std::string describe(const YamlNode& node);

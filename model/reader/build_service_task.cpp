@@ -4,6 +4,7 @@
 
 #include "engine/resources/text_cursor.hpp"
 #include "engine/resources/text_form.hpp"
+#include "model/reader/build_service_parts.hpp"
 #include "model/reader/build_services.hpp"
 #include "model/reader/scalar_reader.hpp"
 #include "services/agent_filter.hpp"
@@ -15,6 +16,9 @@ namespace {
 
 using services::TaskSpec;
 
+// The program of a service that consists of its sidecars.
+constexpr const char* kIdleCommand = "exec sleep 2147483647";
+
 // Resources drop an amount of 0, so only the text shows that it was named.
 bool names_resource(std::string text, std::string_view name) {
   const auto separates = [](char c) {
@@ -24,15 +28,17 @@ bool names_resource(std::string text, std::string_view name) {
   return (" " + text + " ").find(" " + std::string(name) + " ") != std::string::npos;
 }
 
-Resources unnamed_defaults(const scenario::ServiceOrJob& from) {
-  const auto* const field = scenario::ServiceOrJob::descriptor()->FindFieldByName("resources");
+template <class Program>
+Resources unnamed_defaults(const Program& from) {
+  const auto* const field = Program::descriptor()->FindFieldByName("resources");
   const Resources all = parse_resources(rule_of(*field).preset()).value_or(Resources());
   return all.filter(
       [&](const Resource& one) { return !names_resource(from.resources(), one.name.view()); });
 }
 
 // In canonical form, so that another way to write them is no new version.
-std::string build_amounts(const scenario::ServiceOrJob& from, const Building& building) {
+template <class Program>
+std::string build_amounts(const Program& from, const Building& building) {
   const Resources resources = parse_resources(from.resources()).value_or(Resources());
   bool plain = !resources.empty();
   resources.for_each([&](const Resource& one) {
@@ -61,12 +67,14 @@ bool is_variable_name(std::string_view name) {
                      [&](char c) { return is_letter(c) || ('0' <= c && c <= '9'); });
 }
 
-std::vector<services::NamedText> build_environment(const scenario::ServiceOrJob& from,
-                                                   const Building& building) {
+template <class Program>
+std::vector<services::NamedText> build_environment(const Program& from, const Building& building) {
   std::vector<services::NamedText> made;
   std::set<std::string> names;
-  for (const bool secret : {false, true}) {
-    for (const scenario::Variable& one : secret ? from.secrets() : from.environment()) {
+  for (const auto* const list : {&from.environment(), &from.secrets(), &from.agent_secrets()}) {
+    const bool secret = list == &from.secrets();
+    const bool reference = list == &from.agent_secrets();
+    for (const scenario::Variable& one : *list) {
       const std::string variable = "the variable " + meseta::quoted(one.name());
       if (!is_variable_name(one.name())) {
         building.refuse(one, {}, variable + " has an invalid name; expected letters, digits and _");
@@ -74,8 +82,10 @@ std::vector<services::NamedText> build_environment(const scenario::ServiceOrJob&
         building.refuse(one, {}, variable + " is set twice; expected it in environment or secrets");
       } else if (secret && one.value().empty()) {
         building.refuse(one, {}, variable + " has no file; expected the path of its secret");
+      } else if (reference && one.value().empty()) {
+        building.refuse(one, {}, variable + " has no secret; expected its name on the agents");
       }
-      made.push_back({.name = one.name()});
+      made.push_back({.name = one.name(), .reference = reference});
       (secret ? made.back().source : made.back().text) = one.value();
     }
   }
@@ -94,7 +104,7 @@ std::vector<services::NamedText> build_files(const scenario::ServiceOrJob& from,
                     "two files have the name " + meseta::quoted(made.back().name) +
                         "; expected unique names, as all are put into the sandbox");
   }
-  if (!made.empty() && from.command().empty()) {
+  if (!made.empty() && from.command().empty() && from.arguments().empty()) {
     building.refuse(from, "files", "files is given without command; expected both");
   }
   return made;
@@ -199,7 +209,53 @@ TaskSpec::Containerizer build_containerizer(const scenario::ServiceOrJob& from,
   if (from.image().empty()) {
     building.refuse(from, "containerizer", "containerizer is docker without image; expected both");
   }
+  if (!from.sidecars().empty() || !from.before().empty()) {
+    building.refuse(from, "containerizer",
+                    std::string("containerizer is docker, which cannot run ") +
+                        (from.sidecars().empty() ? "the steps of before" : "sidecars") +
+                        "; expected mesos or any");
+  }
   return TaskSpec::Containerizer::Docker;
+}
+
+template <class Program>
+void refuse_idle(const Program& from, const Building& building) {
+  building.refuse(
+      from, {},
+      meseta::quoted(from.name()) + " has nothing to run; expected image, command, or both");
+}
+
+std::string build_command(const scenario::ServiceOrJob& from, const Building& building) {
+  if (!from.command().empty() && !from.arguments().empty()) {
+    building.refuse(from, "arguments", "arguments is given with command; expected one of them");
+  }
+  if (has_own_program(from)) return from.command();
+  if (from.sidecars().empty()) refuse_idle(from, building);
+  return kIdleCommand;
+}
+
+void add_companions(const scenario::ServiceOrJob& from, const Building& building, TaskSpec& task) {
+  std::set<std::string> names;
+  for (const bool step : {true, false}) {
+    for (const scenario::Companion& one : step ? from.before() : from.sidecars()) {
+      const std::string name = meseta::quoted(one.name());
+      if (!is_label(one.name())) {
+        building.refuse(one, "name",
+                        "name is " + name + "; expected lower-case letters, digits and '-'");
+      } else if (!names.insert(one.name()).second) {
+        building.refuse(one, "name",
+                        "two sidecars or steps have the name " + name + "; expected unique names");
+      }
+      if (one.image().empty() && one.command().empty()) refuse_idle(one, building);
+      (step ? task.before : task.sidecars)
+          .push_back({.name = one.name(),
+                      .image = one.image(),
+                      .command = one.command(),
+                      .resources = build_amounts(one, building),
+                      .user = one.user(),
+                      .environment = build_environment(one, building)});
+    }
+  }
 }
 
 }  // namespace
@@ -219,31 +275,33 @@ services::Behavior build_behavior(const scenario::Behavior& from, const scenario
 }
 
 TaskSpec build_service_task(const scenario::ServiceOrJob& from, const Building& building) {
-  if (from.image().empty() && from.command().empty()) {
-    building.refuse(
-        from, {},
-        meseta::quoted(from.name()) + " has nothing to run; expected image, command, or both");
-  }
-  return {.image = from.image(),
-          .command = from.command(),
-          .resources = build_amounts(from, building),
-          .role = from.role(),
-          .user = from.user(),
-          .network = from.network(),
-          .containerizer = build_containerizer(from, building),
-          .environment = build_environment(from, building),
-          .files = build_files(from, building),
-          .uris = {from.uris().begin(), from.uris().end()},
-          .ports = build_ports(from, building),
-          .volumes = build_volumes(from, building),
-          .health = build_health(from, building),
-          .constraints = build_agent_constraints(from, building),
-          .spread = from.spread().by(),
-          .spread_max = from.spread().max(),
-          .stop_grace = nanoseconds(from.stop_grace()),
-          .run_time_max = nanoseconds(from.timeout()),
-          .simulated = from.has_simulate() ? build_behavior(from.simulate(), from, building)
-                                           : services::Behavior()};
+  TaskSpec made{.image = from.image(),
+                .command = build_command(from, building),
+                .resources = build_amounts(from, building),
+                .role = from.role(),
+                .user = from.user(),
+                .network = from.network(),
+                .containerizer = build_containerizer(from, building),
+                .environment = build_environment(from, building),
+                .files = build_files(from, building),
+                .uris = {from.uris().begin(), from.uris().end()},
+                .ports = build_ports(from, building),
+                .volumes = build_volumes(from, building),
+                .health = build_health(from, building),
+                .constraints = build_agent_constraints(from, building),
+                .spread = from.spread().by(),
+                .spread_max = from.spread().max(),
+                .stop_grace = nanoseconds(from.stop_grace()),
+                .run_time_max = nanoseconds(from.timeout()),
+                .simulated = from.has_simulate() ? build_behavior(from.simulate(), from, building)
+                                                 : services::Behavior(),
+                .data = build_data(from, building),
+                .uses = sorted_names(from.uses()),
+                .arguments = {from.arguments().begin(), from.arguments().end()}};
+  if (from.has_priority()) made.priority = static_cast<Priority>(from.priority());
+  add_templates(from, building, made);
+  add_companions(from, building, made);
+  return made;
 }
 
 }  // namespace meseta

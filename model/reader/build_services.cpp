@@ -6,6 +6,8 @@
 
 #include "engine/resources/text_cursor.hpp"
 #include "engine/resources/text_form.hpp"
+#include "model/reader/build_service_parts.hpp"
+#include "model/reader/services_file.hpp"
 #include "services/schedule.hpp"
 #include "services/state.hpp"
 #include "text/known_names.hpp"
@@ -24,8 +26,8 @@ std::vector<std::string> defined_names(const Definitions& definitions) {
 }
 
 void refuse_keys_of_the_other(const Definition& from, bool job, const Building& building) {
-  const std::vector<const char*> of_services{"instances", "ports", "health", "update", "spread"};
-  const std::vector<const char*> of_jobs{"schedule", "retries", "timeout"};
+  const std::vector<const char*> of_services{"data", "ports", "health", "update", "spread"};
+  const std::vector<const char*> of_jobs{"schedule", "retries", "timeout", "at_once", "time_zone"};
   for (const char* const key : job ? of_services : of_jobs) {
     if (!building.places.given(from, key)) continue;
     building.refuse(from, key,
@@ -41,7 +43,10 @@ services::Terms build_service_terms(const Definition& from, bool job, const Buil
                        .backoff = nanoseconds(from.backoff()),
                        .backoff_max = nanoseconds(from.backoff_max()),
                        .schedule = from.schedule(),
-                       .retries = from.retries()};
+                       .retries = from.retries(),
+                       .everywhere = building.places.given(from, "instances: all"),
+                       .at_once = from.at_once(),
+                       .time_zone = from.time_zone()};
   if (!building.places.given(from, "backoff_max")) {
     made.backoff_max = std::max(made.backoff_max, made.backoff);
   } else if (made.backoff_max < made.backoff) {
@@ -55,7 +60,8 @@ services::Terms build_service_terms(const Definition& from, bool job, const Buil
                    .rolls_back = update.on_failure() == scenario::Update::ROLLBACK,
                    .healthy_for = nanoseconds(update.healthy_for()),
                    .drain = nanoseconds(update.drain()),
-                   .timeout = nanoseconds(update.timeout())};
+                   .timeout = nanoseconds(update.timeout()),
+                   .canary = update.canary()};
   }
   if (const auto valid = services::Schedule::parse(made.schedule);
       !made.schedule.empty() && !valid) {
@@ -94,7 +100,10 @@ void check_dependencies(Definitions left, const Building& building) {
 
 services::Stack build_stack(const scenario::Scenario& from, const Building& building,
                             Definitions& definitions) {
-  services::Stack stack;
+  services::Stack stack{.space = from.namespace_()};
+  if (!is_label(stack.space)) {
+    building.refuse(from, "namespace", check_namespace(stack.space).error().message);
+  }
   std::uint64_t instances = 0;
   for (const bool job : {false, true}) {
     for (const Definition& one : job ? from.jobs() : from.services()) {
@@ -116,9 +125,14 @@ services::Stack build_stack(const scenario::Scenario& from, const Building& buil
       refuse_keys_of_the_other(one, job, building);
       stack.services.push_back(
           {one.name(), build_service_task(one, building), build_service_terms(one, job, building)});
+      check_combinations(one, stack.services.back().terms, building);
+      if (one.has_data())
+        stack.services.back().task.role = role_of_data(one, stack.space, building);
+      if (building.findings.any()) return stack;
     }
   }
   if (!building.findings.any()) check_dependencies(definitions, building);
+  if (!building.findings.any()) check_uses(from, building);
   if (building.places.given(from, "listings")) stack.listings.emplace();
   for (const scenario::Listing& listing : from.listings()) {
     stack.listings->push_back({.file = {.name = listing.file(), .source = listing.template_()},
@@ -133,7 +147,9 @@ services::Change build_change(const scenario::Change& from, const Definitions& d
   const std::map<int, Kind> kinds{{scenario::Change::UPDATE, Kind::Restart},
                                   {scenario::Change::SCALE, Kind::Scale},
                                   {scenario::Change::ROLLBACK, Kind::Rollback},
-                                  {scenario::Change::DOWN, Kind::Down}};
+                                  {scenario::Change::DOWN, Kind::Down},
+                                  {scenario::Change::PROMOTE, Kind::Promote},
+                                  {scenario::Change::DELETE_DATA, Kind::DeleteData}};
   services::Change made{.kind = kinds.at(from.kind()),
                         .subjects = {{.name = from.service(), .instances = from.instances()}},
                         .at = nanoseconds(from.at())};
@@ -148,14 +164,29 @@ services::Change build_change(const scenario::Change& from, const Definitions& d
   if (from.has_simulate() && made.kind != Kind::Restart) {
     building.refuse(from, "simulate", "expected simulate only if the kind is update");
   }
-  if (from.has_simulate() && definitions.contains(from.service())) {
-    made.subjects.front().simulated =
-        build_behavior(from.simulate(), *definitions.at(from.service()), building);
+  if (from.has_version() && made.kind != Kind::Rollback) {
+    building.refuse(from, "version", "expected version only if the kind is rollback");
   }
+  if (from.has_index() && made.kind != Kind::DeleteData) {
+    building.refuse(from, "index", "expected index only if the kind is delete_data");
+  }
+  if (building.findings.any()) return made;
+  const Definition& service = *definitions.at(from.service());
+  const std::string name = meseta::quoted(from.service());
+  if (made.kind == Kind::Promote && service.update().canary() == 0) {
+    building.refuse(from, "kind", name + " has no canary to promote; expected update.canary");
+  }
+  if (made.kind == Kind::DeleteData && !service.has_data()) {
+    building.refuse(from, "kind", name + " has nothing to delete; expected a service with data");
+  }
+  services::Change::Subject& subject = made.subjects.front();
+  subject.version = from.version();
+  if (from.has_index()) subject.index = from.index();
+  if (from.has_simulate()) subject.simulated = build_behavior(from.simulate(), service, building);
   return made;
 }
 
-// Tries each change, except rollbacks: whether one is possible depends on the run.
+// Tries each change, except those that are possible only in some runs.
 void add_changes(const scenario::Scenario& from, const Definitions& definitions,
                  const Building& building, std::vector<services::Change>& changes) {
   std::vector<const scenario::Change*> ordered;
@@ -166,7 +197,11 @@ void add_changes(const scenario::Scenario& from, const Definitions& definitions,
   static_cast<void>(services::make_change(changes.front(), state));
   for (const scenario::Change* const change : ordered) {
     changes.push_back(build_change(*change, definitions, building));
-    if (change->kind() == scenario::Change::ROLLBACK) continue;
+    if (change->kind() == scenario::Change::ROLLBACK ||
+        change->kind() == scenario::Change::PROMOTE ||
+        change->kind() == scenario::Change::DELETE_DATA) {
+      continue;
+    }
     const auto made = services::make_change(changes.back(), state);
     if (!made) return building.refuse(*change, {}, made.error().message);
   }
@@ -180,7 +215,33 @@ void add_usual_ports(std::vector<AgentClass>& cluster) {
   }
 }
 
+// Agents that name no disk, and those of the default cluster, have room for all data.
+void add_disk_for_data(const scenario::Scenario& from, const Building& building,
+                       std::vector<AgentClass>& cluster) {
+  constexpr std::uint64_t kUsualDisk = 1U << 20U;
+  std::uint64_t needed = 0;
+  for (const Definition& one : from.services()) {
+    needed += std::uint64_t{one.data().size()} * std::max(one.instances(), 1U);
+  }
+  if (needed == 0) return;
+  const std::string disk =
+      ";disk:" + std::to_string(std::min(kUsualDisk + needed, 1000 * kUsualDisk));
+  for (const scenario::AgentClass& given : from.cluster()) {
+    const bool is_default = building.places.of(given, "resources") == TextPlace();
+    const std::string& text = given.resources();
+    if (text.starts_with('[') || (!is_default && text.find("disk") != std::string::npos)) continue;
+    for (AgentClass& agents : cluster) {
+      if (agents.name == given.name()) agents.resources = text.substr(0, text.find(";disk")) + disk;
+    }
+  }
+}
+
 }  // namespace
+
+services::Stack build_stack(const scenario::Scenario& from, const Building& building) {
+  Definitions definitions;
+  return build_stack(from, building, definitions);
+}
 
 bool is_label(std::string_view name) {
   return !name.ends_with('-') &&
@@ -190,15 +251,17 @@ bool is_label(std::string_view name) {
 std::optional<FrameworkSpec> build_services(const scenario::Scenario& from,
                                             const Building& building, Scenario& within) {
   if (from.services().empty() && from.jobs().empty()) {
-    if (from.changes().empty() && from.listings().empty()) return std::nullopt;
+    if (from.changes().empty() && from.listings().empty() && from.namespace_().empty())
+      return std::nullopt;
     building.refuse(from, from.changes().empty() ? "listings" : "changes",
                     "the file has neither services nor jobs; expected at least one of them");
     return std::nullopt;
   }
-  FrameworkSpec made{.name = services::kFrameworkName,
-                     .failover_timeout = services::kFailoverTimeout,
-                     .checkpoint = true,
-                     .policy = FrameworkSpec::kServices};
+  FrameworkSpec made{
+      .name = from.namespace_().empty() ? services::kFrameworkName : from.namespace_(),
+      .failover_timeout = services::kFailoverTimeout,
+      .checkpoint = true,
+      .policy = FrameworkSpec::kServices};
   made.capabilities.revocable_resources = made.capabilities.shared_resources = false;
   Definitions definitions;
   made.changes = {{.stack = build_stack(from, building, definitions)}};
@@ -207,8 +270,11 @@ std::optional<FrameworkSpec> build_services(const scenario::Scenario& from,
   for (const FrameworkSpec& other : within.frameworks) {
     if (other.name != made.name) continue;
     building.refuse(from, "frameworks",
-                    "the framework 'services' runs the services and jobs; expected another name");
+                    "the framework " + meseta::quoted(made.name) +
+                        " runs the services and jobs; expected another name");
   }
+  warn_of_absent_services(from, building);
+  add_disk_for_data(from, building, within.cluster);
   add_usual_ports(within.cluster);
   return made;
 }

@@ -12,6 +12,7 @@ namespace meseta {
                                                           const Building& building,
                                                           Scenario& within);
 
+[[nodiscard]] services::Stack build_stack(const scenario::Scenario& from, const Building& building);
 [[nodiscard]] services::TaskSpec build_service_task(const scenario::ServiceOrJob& from,
                                                     const Building& building);
 [[nodiscard]] services::Behavior build_behavior(const scenario::Behavior& from,

@@ -96,6 +96,8 @@ class MessageReader {
     places_.set(message, key_of(field), node.place);
     if (node.kind == YamlNode::Kind::Null) {
       read_nothing(node, message, field);
+    } else if (!node.text.empty() && node.text == rule_of(field).word()) {
+      places_.set(message, key_of(field) + ": " + node.text, node.place);
     } else if (rule_of(field).keyed()) {
       read_keyed(node, message, field);
     } else if (field.is_repeated()) {

@@ -29,6 +29,7 @@ class Places {
   [[nodiscard]] TextPlace of(const Message& message, std::string_view field) const;
   // Place of an item of a repeated field.
   [[nodiscard]] TextPlace of_item(const Message& message, std::string_view field, int index) const;
+  // `field` can also be a field with the word of its rule: `instances: all`.
   [[nodiscard]] bool given(const Message& message, std::string_view field) const;
 
   void set(const Message& message, TextPlace place);

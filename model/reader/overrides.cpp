@@ -2,6 +2,7 @@
 
 #include <fnmatch.h>
 
+#include <algorithm>
 #include <cstddef>
 #include <optional>
 #include <string>
@@ -28,14 +29,19 @@ bool name_matches(std::string_view pattern, std::string_view name) {
 // null after an error.
 class Override {
  public:
-  Override(std::string_view path, std::int32_t index, Findings& findings)
-      : rest_(path), findings_(findings) {
+  Override(std::string_view path, std::int32_t index, Findings& findings, std::size_t& work_left)
+      : rest_(path), findings_(findings), work_left_(work_left) {
     place_.override_index = index;
   }
 
   // Returns the number of places that got the value.
   std::size_t set(YamlNode* node, const YamlNode& value) {
     do {
+      if (++depth_ > kYamlDepthMax) {
+        refuse("the path is too long; expected at most " + std::to_string(kYamlDepthMax) +
+               " parts");
+      }
+      if (!spend(node->entries.size() + node->items.size())) return 0;
       if (node->kind != YamlNode::Kind::List) {
         node = value_of_key(*node);
       } else if (front().find('*') != std::string_view::npos) {
@@ -44,7 +50,7 @@ class Override {
         node = rest_.starts_with('[') ? item_by_index(*node) : item_by_name(*node);
       }
     } while (node != nullptr && !rest_.empty());
-    if (node == nullptr) return 0;
+    if (node == nullptr || !spend(bytes_of(value))) return 0;
     *node = value;
     return 1;
   }
@@ -53,6 +59,14 @@ class Override {
   YamlNode* refuse(const std::string& message) {
     findings_.refuse(place_, message);
     return nullptr;
+  }
+
+  // False after any error.
+  bool spend(std::size_t work) {
+    if (work > work_left_)
+      refuse("the overrides change too much; expected these values in the file");
+    work_left_ -= std::min(work, work_left_);
+    return !findings_.any();
   }
 
   [[nodiscard]] std::string_view front() const {
@@ -67,11 +81,14 @@ class Override {
     std::size_t changed = 0;
     for (YamlNode& item : list.items) {
       const YamlNode* const name = item.find("name");
+      const std::size_t compared =
+          rest_.size() + pattern.size() * (name == nullptr ? 1 : name->text.size() + 1);
+      if (!spend(item.entries.size() + compared)) return 0;
       if (!name_matches(pattern, name == nullptr ? "" : name->text)) continue;
       ++matched;
       Override inner = *this;
       inner.creates_maps_ = false;
-      if (rest_.empty()) item = value;
+      if (rest_.empty() && spend(bytes_of(value))) item = value;
       changed += rest_.empty() ? 1 : inner.set(&item, value);
     }
     if (changed > 0 || !creates_maps_) return changed;
@@ -112,6 +129,7 @@ class Override {
     std::size_t taken = 0;
     for (YamlNode& item : list.items) {
       const YamlNode* const name = item.find("name");
+      if (!spend(item.entries.size())) return nullptr;
       if (name == nullptr || name->text.size() < taken || name->text.empty()) continue;
       if (!rest_.starts_with(name->text)) continue;
       const std::string_view after = rest_.substr(name->text.size());
@@ -167,13 +185,15 @@ class Override {
 
   std::string_view rest_;
   Findings& findings_;
+  std::size_t& work_left_;
+  std::size_t depth_ = 0;
   TextPlace place_;
   bool creates_maps_ = true;  // False behind a wildcard.
 };
 
 }  // namespace
 
-Result<void> apply_overrides(YamlNode& root, const Sources& sources) {
+Result<void> apply_overrides(YamlNode& root, const Sources& sources, std::size_t work_max) {
   Findings findings(sources);
   for (std::size_t i = 0; i < sources.overrides.size(); ++i) {
     const std::string_view text = sources.overrides[i];
@@ -193,7 +213,7 @@ Result<void> apply_overrides(YamlNode& root, const Sources& sources) {
     }
     auto value = parse_override(text.substr(equals + 1), index, sources);
     TRY(value);
-    Override(text.substr(0, equals), index, findings).set(&root, *value);
+    Override(text.substr(0, equals), index, findings, work_max).set(&root, *value);
     if (findings.any()) break;
   }
   if (findings.any()) return tl::unexpected(*findings.error());

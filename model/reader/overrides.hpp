@@ -17,7 +17,9 @@
 
 namespace meseta {
 
-// Applies all overrides of `sources`, in order.
-[[nodiscard]] Result<void> apply_overrides(YamlNode& root, const Sources& sources);
+// Applies all overrides of `sources`, in order. `work_max` bounds the bytes that are compared and
+// copied.
+[[nodiscard]] Result<void> apply_overrides(YamlNode& root, const Sources& sources,
+                                           std::size_t work_max = SIZE_MAX);
 
 }  // namespace meseta

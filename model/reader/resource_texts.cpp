@@ -1,7 +1,9 @@
 #include "model/reader/resource_texts.hpp"
 
+#include <algorithm>
 #include <string>
 
+#include "engine/base/number_text.hpp"
 #include "engine/base/try.hpp"
 #include "engine/resources/attributes.hpp"
 #include "engine/resources/quantities.hpp"
@@ -56,6 +58,23 @@ std::pair<std::uint32_t, std::string> split_column(const std::string& message) {
   const auto column =
       read_number(std::string_view(message).substr(kPrefix.size(), colon - kPrefix.size()));
   return {static_cast<std::uint32_t>(column.value_or(1)), message.substr(colon + 2)};
+}
+
+std::optional<std::int64_t> parse_megabytes(std::string_view text) {
+  const std::size_t end = std::min(text.find_first_not_of("0123456789."), text.size());
+  const auto milli = parse_thousandths(text.substr(0, end));
+  std::string unit(text.substr(end));
+  if (unit.starts_with(' ')) unit.erase(0, 1);
+  if (unit.empty()) unit = "m";
+  for (char& c : unit) c = static_cast<char>(c | 0x20);
+  const std::size_t power = std::string_view("bkmgt").find(unit.front());
+  const std::string rest = unit.substr(1);
+  const bool known = rest.empty() || (power > 0 && (rest == "b" || rest == "i" || rest == "ib"));
+  if (!milli || power == std::string_view::npos || !known) return std::nullopt;
+  const std::int64_t factor = std::int64_t{1} << (power > 2 ? 10 * (power - 2) : 0);
+  const std::int64_t divisor = std::int64_t{1000} << (power < 2 ? 10 * (2 - power) : 0);
+  if (*milli > INT64_MAX / 2 / factor) return std::nullopt;
+  return (*milli * factor + divisor - 1) / divisor;
 }
 
 std::int64_t gpus_milli(std::string_view resources) {

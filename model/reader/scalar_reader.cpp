@@ -46,8 +46,10 @@ std::string number_in_words(const scenario::Rule& rule) {
       return "a probability such as 0.5% or 1 in 200";
     case scenario::THOUSANDTHS:
       return "a number" + bounds + ", with at most three decimals";
+    case scenario::SIZE:
+      return "a size" + bounds;
     default:
-      return "an integer" + bounds;
+      return "an integer" + bounds + (rule.word().empty() ? "" : ", or " + rule.word());
   }
 }
 
@@ -87,6 +89,8 @@ std::optional<std::int64_t> parse_number(std::string_view text, scenario::Form f
       return parse_odds(text);
     case scenario::THOUSANDTHS:
       return parse_thousandths(text);
+    case scenario::SIZE:
+      return parse_megabytes(text);
     default: {
       std::int64_t value = 0;
       const char* const end = text.data() + text.size();

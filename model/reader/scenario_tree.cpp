@@ -6,7 +6,9 @@
 
 #include "engine/base/time.hpp"
 #include "engine/base/try.hpp"
+#include "model/reader/foreign_format.hpp"
 #include "model/reader/overrides.hpp"
+#include "model/reader/short_forms.hpp"
 #include "model/scenario/forms.hpp"
 
 namespace meseta {
@@ -51,6 +53,12 @@ std::string name_in(const YamlNode& item) {
   return name != nullptr && is_name(name->text) ? name->text : "";
 }
 
+bool has_canary(const YamlNode& service) {
+  const YamlNode* const update = service.find("update");
+  const YamlNode* const canary = update == nullptr ? nullptr : update->find("canary");
+  return canary != nullptr && canary->text.find_first_not_of('0') != std::string::npos;
+}
+
 void add_default_events(YamlNode& root) {
   const auto duration = parse_duration(root.find("duration")->text);
   if (!duration || *duration < seconds(4).ns) return;
@@ -59,8 +67,14 @@ void add_default_events(YamlNode& root) {
   if (const YamlNode* const services = root.find("services")) {
     for (const YamlNode& service : services->items) {
       if (name_in(service).empty()) continue;
-      updates += "{at: " + print_duration(quarter) + ", kind: update, service: '" +
-                 name_in(service) + "'},";
+      const auto add = [&](std::int64_t at, const std::string& kind) {
+        updates += "{at: " + print_duration(at) + ", kind: " + kind + ", service: '" +
+                   name_in(service) + "'},";
+      };
+      add(quarter, "update");
+      if (!has_canary(service)) continue;
+      add(quarter + quarter / 2, "promote");
+      add(3 * quarter + quarter / 2, "promote");  // If it was not healthy the first time.
     }
   }
   add_default(root, "changes", "[" + updates + "]");
@@ -80,20 +94,32 @@ void add_default_events(YamlNode& root) {
                   "', for: " + print_duration(quarter) + "}]");
 }
 
-}  // namespace
-
-Result<YamlNode> scenario_tree(std::string_view yaml, const Sources& sources) {
+Result<YamlNode> overridden_tree(std::string_view yaml, const Sources& sources,
+                                 std::size_t work_max, bool with_events) {
   auto root = parse_yaml(yaml, sources);
+  TRY(check_own_format(root ? format_of(*root) : format_of_text(yaml), sources.file));
   if (!root) return root;
   const bool has_services = root->find("services") != nullptr || root->find("jobs") != nullptr;
   if (has_services) add_default_cluster(*root);
-  TRY(apply_overrides(*root, sources));
+  TRY(expand_short_lists(*root, sources));
+  TRY(apply_overrides(*root, sources, work_max));
+  TRY(expand_short_forms(*root, sources));
   // With its last item commented out, the key must not remove the listings of all files.
   std::erase_if(root->entries, [](const YamlEntry& entry) {
     return entry.key == "listings" && entry.value.kind == YamlNode::Kind::Null;
   });
-  if (has_services) add_default_events(*root);
+  if (has_services && with_events) add_default_events(*root);
   return root;
+}
+
+}  // namespace
+
+Result<YamlNode> scenario_tree(std::string_view yaml, const Sources& sources) {
+  return overridden_tree(yaml, sources, SIZE_MAX, true);
+}
+
+Result<YamlNode> stack_tree(std::string_view yaml, const Sources& sources, std::size_t work_max) {
+  return overridden_tree(yaml, sources, work_max, false);
 }
 
 }  // namespace meseta

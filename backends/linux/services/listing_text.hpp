@@ -9,6 +9,7 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
 #include "engine/base/result.hpp"
 #include "services/state.hpp"
@@ -17,7 +18,12 @@ namespace meseta {
 
 [[nodiscard]] Result<std::string> listing_text(const std::string& pattern,
                                                const services::State& state);
+// Refuses a text that would grow beyond about 64 MB, as sections within sections can.
 [[nodiscard]] Result<std::string> filled_text(const std::string& pattern,
                                               const services::Addresses& addresses);
+
+// The services whose sections the template of an instance has, sorted. Refuses tags that would
+// always be empty.
+[[nodiscard]] Result<std::vector<std::string>> services_in_template(const std::string& pattern);
 
 }  // namespace meseta

@@ -1,15 +1,27 @@
-// read_stack() reads a services file for a real cluster, with the secrets, files and templates that
-// it names. The result does not depend on any of them, nor on the current folder.
+// A StackFile is a services file that was read for a real cluster, with the secrets, files and
+// templates that it names. It does not depend on any of them, nor on the current folder.
 #pragma once
 
 #include <string>
 #include <vector>
 
+#include "backends/linux/services/stack_sources.hpp"
 #include "engine/base/result.hpp"
+#include "model/reader/services_file.hpp"
 #include "services/stack.hpp"
 
 namespace meseta::cli {
 
+struct StackFile {
+  services::Stack stack;
+  // From these a master makes the same services.
+  ServicesFile file;
+  SourceTexts sources;  // Without those of listings.
+  std::string folder;
+};
+
+// `file.name` is the path from which the text is read, once.
+[[nodiscard]] Result<StackFile> read_stack_file(ServicesFile file);
 [[nodiscard]] Result<services::Stack> read_stack(const std::string& path,
                                                  const std::vector<std::string>& overrides);
 // What identifies the file from one `meseta up` to the next. Empty for a pipe.

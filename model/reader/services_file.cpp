@@ -1,0 +1,89 @@
+#include "model/reader/services_file.hpp"
+
+#include "engine/base/try.hpp"
+#include "engine/resources/text_cursor.hpp"
+#include "model/reader/build_services.hpp"
+#include "model/reader/scenario_tree.hpp"
+#include "model/scenario/forms.hpp"
+
+namespace meseta {
+
+namespace {
+
+// The limits of a file that is not trusted.
+constexpr std::size_t kSentBytesMax = 1U << 20U;
+constexpr std::size_t kSentOverrideWorkMax = 32U << 20U;
+constexpr std::size_t kSentResourcesBytesMax = 512;
+constexpr std::size_t kSentPatternBytesMax = 65'536;
+
+Result<void> check_sent_size(const ServicesFile& file) {
+  std::size_t bytes = file.text.size();
+  for (const std::string& one : file.overrides) bytes += one.size();
+  if (bytes <= kSentBytesMax) return {};
+  return refuse(file.name + ": the text and its overrides have " + std::to_string(bytes) +
+                " bytes; expected at most " + std::to_string(kSentBytesMax) + ", or several files");
+}
+
+// Resources and regular expressions take much longer to read than other texts of their size.
+void check_costly_texts(const YamlNode& map, std::size_t& pattern_bytes, Findings& findings) {
+  for (const YamlEntry& entry : map.entries) {
+    if (entry.key == "resources" && entry.value.text.size() > kSentResourcesBytesMax) {
+      findings.refuse(entry.place, "resources is too long; expected at most " +
+                                       std::to_string(kSentResourcesBytesMax) + " bytes");
+    }
+    for (const YamlNode& item : entry.value.items) {
+      check_costly_texts(item, pattern_bytes, findings);
+      if (entry.key != "constraints" || item.text.find('~') == std::string::npos) continue;
+      pattern_bytes += item.text.size();
+      if (pattern_bytes <= kSentPatternBytesMax) continue;
+      return findings.refuse(item.place,
+                             "too many constraints have regular expressions; expected at most " +
+                                 std::to_string(kSentPatternBytesMax) + " bytes of them in a file");
+    }
+  }
+}
+
+bool is_of_simulations(const YamlEntry& entry) {
+  for (const char* const key : {"name", "namespace", "services", "jobs", "listings"}) {
+    if (entry.key == key) return false;
+  }
+  return scenario::Scenario::descriptor()->FindFieldByName(entry.key) != nullptr;
+}
+
+}  // namespace
+
+Result<void> check_namespace(const std::string& name) {
+  if (is_name(name) && is_label(name)) return {};
+  return refuse("the namespace is " + meseta::quoted(name) +
+                "; expected a name such as shop, of at most 63 lower-case letters, digits and '-'");
+}
+
+Result<services::Stack> parse_stack(const ServicesFile& file) {
+  if (!file.trusted) TRY(check_sent_size(file));
+  const Sources sources{.file = file.name, .overrides = file.overrides};
+  auto root = stack_tree(file.text, sources, file.trusted ? SIZE_MAX : kSentOverrideWorkMax);
+  TRY(root);
+  std::erase_if(root->entries, is_of_simulations);
+  Findings findings(sources);
+  std::size_t pattern_bytes = 0;
+  if (!file.trusted) check_costly_texts(*root, pattern_bytes, findings);
+  Places places;
+  scenario::Scenario message;
+  places.set(message, "name", {});  // Only a simulation needs one.
+  if (!findings.any()) read_message(*root, message, places, findings);
+  if (findings.any()) return tl::unexpected(*findings.error());
+  if (message.services().empty() && message.jobs().empty()) {
+    return refuse(file.name + ": no services and no jobs; expected for example " +
+                  "`services: [{name: web, image: nginx}]`");
+  }
+  const bool has_none = file.space.empty() && message.namespace_().empty();
+  if (const std::string& space = has_none ? file.default_space : file.space; !space.empty()) {
+    TRY(check_namespace(space));
+    message.set_namespace_(space);
+  }
+  services::Stack stack = build_stack(message, {places, findings});
+  if (findings.any()) return tl::unexpected(*findings.error());
+  return stack;
+}
+
+}  // namespace meseta
