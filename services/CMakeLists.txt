@@ -1,4 +1,5 @@
 meseta_library(services
-  INTERNAL address_book agent_roster data_changes data_offers image_pulls instance_launch listing_merge misfits
-           rollout_parts seats version_history
+  INTERNAL address_book agent_roster data_changes data_offers dependency_graph image_pulls instance_launch listing_merge misfits
+           rollout_parts seats time_zone version_history
+  COLD dependency_graph
   DEPS engine_scheduler)

@@ -8,6 +8,8 @@
 #include "engine/base/try.hpp"
 #include "services/change_facts.hpp"
 #include "services/data_changes.hpp"
+#include "services/dependency_graph.hpp"
+#include "services/job_runs.hpp"
 #include "services/listing_merge.hpp"
 #include "services/state.hpp"
 #include "services/version_history.hpp"
@@ -62,20 +64,30 @@ Version version_for(Service& service, const TaskSpec& task, const ImageChoice& i
   return {++service.versions, task, image};
 }
 
-std::string update_job(Service& job, const ServiceSpec& spec, const ImageChoice& image,
-                       bool is_new) {
+std::string update_job(Service& job, const ServiceSpec& spec, const ImageChoice& image, bool is_new,
+                       bool follows) {
+  const bool recurred = recurs(job);
   const Terms before = std::exchange(job.terms, spec.terms);
+  const bool followed = std::exchange(job.job.follows, follows);
   const bool changed = is_new || job.target.task != spec.task;
-  if (is_new || before.schedule != spec.terms.schedule) job.scheduled = kTimeMax;
-  const bool is_due = changed || !before.schedule.empty() || job.stage == Service::Stage::Stopped;
-  if (is_due && spec.terms.schedule.empty()) {
+  if (is_new || before.schedule != spec.terms.schedule || before.zone_rule != spec.terms.zone_rule)
+    job.scheduled = kTimeMax;
+  const bool is_due = changed || recurred || job.stage == Service::Stage::Stopped ||
+                      before.instances != spec.terms.instances;
+  if (is_due && !recurs(job)) {
     job.aim_at({++job.versions, spec.task, image});
     return "runs once";
   }
   if (changed) job.target = {++job.versions, spec.task, image};
-  if (is_new) job.stage = Service::Stage::Done;
-  if (!changed && before == spec.terms) return "unchanged";
-  return spec.terms.schedule.empty() ? "changed" : "runs at '" + spec.terms.schedule + "'";
+  if (is_new) {
+    job.stage = Service::Stage::Done;
+    job.job.unrun = true;
+  }
+  if (!changed && before == spec.terms && followed == follows) return "unchanged";
+  if (follows) return following_text(job);
+  if (spec.terms.schedule.empty()) return "changed";
+  return "runs at '" + spec.terms.schedule + "'" +
+         (spec.terms.time_zone.empty() ? "" : " in " + spec.terms.time_zone);
 }
 
 std::string update_service(Service& service, const ServiceSpec& spec, const ImageChoice& image,
@@ -102,7 +114,13 @@ std::string update_service(Service& service, const ServiceSpec& spec, const Imag
   return before == service.terms ? "unchanged" : "changed";
 }
 
-Result<std::string> update(State& state, const ServiceSpec& spec, const ChangeFacts& facts) {
+Result<std::string> update(State& state, const ServiceSpec& spec, const ChangeFacts& facts,
+                           const std::set<std::string>& followers) {
+  for (const std::string& name : spec.terms.depends_on) {
+    if (spec.terms.job || !followers.contains(name)) continue;
+    return refuse("'" + spec.name + "' depends on '" + name +
+                  "', which follows a schedule; expected a service, or a job that runs once");
+  }
   Service* service = state.find(spec.name);
   const bool is_new = service == nullptr || service->removed;
   if (service == nullptr) {
@@ -121,7 +139,8 @@ Result<std::string> update(State& state, const ServiceSpec& spec, const ChangeFa
   const std::uint32_t versions = service->versions;
   const ImageChoice image = image_for(*service, spec.task, facts);
   const std::string done =
-      (spec.terms.job ? update_job : update_service)(*service, spec, image, is_new);
+      spec.terms.job ? update_job(*service, spec, image, is_new, followers.contains(spec.name))
+                     : update_service(*service, spec, image, is_new);
   if (service->versions != versions) note_version(*service, facts);
   return done + image_text(*service, image, service->versions != versions);
 }
@@ -129,14 +148,17 @@ Result<std::string> update(State& state, const ServiceSpec& spec, const ChangeFa
 Result<std::string> bring_up(State& state, const Stack& stack, const ChangeFacts& facts) {
   std::string lines;
   std::set<std::string> named;
+  const std::set<std::string> followers = followers_with(state, stack);
   for (const ServiceSpec& spec : stack.services) {
-    const auto done = update(state, spec, facts);
+    const auto done = update(state, spec, facts, followers);
     TRY(done);
     lines += spec.name + ": " + *done + "\n";
     named.insert(spec.name);
   }
-  for (const Service& other : state.services) {
+  for (Service& other : state.services) {
     if (other.removed || named.contains(other.name)) continue;
+    other.job.follows = followers.contains(other.name);
+    if (other.job.unrun && !recurs(other)) other.aim_at(other.target);
     lines += other.name + ": not in the file; it stays until `meseta down " + other.name + "`\n";
   }
   return lines + merge_listings(stack, facts.file, state);
@@ -151,9 +173,20 @@ Result<std::string> scale(Service& service, std::uint32_t instances) {
   return "scales to " + std::to_string(instances);
 }
 
-std::string restart(Service& service, const std::optional<Behavior>& simulated,
-                    const ChangeFacts& facts) {
+Result<std::string> restart(State& state, Service& service,
+                            const std::optional<Behavior>& simulated, const ChangeFacts& facts) {
   if (service.terms.job && service.stage == Service::Stage::Rolling) return "is running already";
+  const std::vector<Service*> followers = followers_of(state, service);
+  if (const Service* const busy = busy_among(state, followers)) {
+    return refuse("'" + busy->name + "' follows '" + service.name +
+                  "' and has not ended; wait for it");
+  }
+  if (const Service* const first = state.awaited_by(service);
+      first != nullptr && first->job.unrun && first->stage == Service::Stage::Done) {
+    return refuse("'" + service.name + "' depends on '" + first->name +
+                  "', which has not run yet; use `meseta restart " + first->name + "`");
+  }
+  for (Service* const follower : followers) follower->aim_at(follower->target);
   const ImageChoice image = image_for(service, service.target.task, facts);
   Version next{++service.versions, service.target.task, image};
   if (simulated) next.task.simulated = *simulated;
@@ -237,7 +270,7 @@ Result<std::string> change_one(Change::Kind kind, const Change::Subject& subject
     case Change::Kind::Scale:
       return scale(*service, subject.instances);
     case Change::Kind::Restart:
-      return restart(*service, subject.simulated, facts);
+      return restart(state, *service, subject.simulated, facts);
     case Change::Kind::Rollback:
       return roll_back(*service, subject.version);
     case Change::Kind::Promote:
@@ -276,9 +309,11 @@ Result<void> check_uses(const State& before, const State& state, const Service& 
 
 Result<void> check_whole(const State& before, const State& state) {
   std::uint64_t instances = 0;
+  std::uint64_t of_jobs = 0;
   for (const Service& service : state.services) {
     if (service.removed) continue;
     TRY(check_uses(before, state, service));
+    if (service.terms.job) of_jobs += service.terms.instances;
     if (!service.terms.job && !service.terms.everywhere) instances += service.terms.instances;
     for (const std::string& name : service.terms.depends_on) {
       const Service* const other = state.find(name);
@@ -290,11 +325,15 @@ Result<void> check_whole(const State& before, const State& state) {
     return refuse("the services would have " + std::to_string(instances) +
                   " instances together; expected at most " + std::to_string(kInstancesMax));
   }
+  if (of_jobs > kInstancesMax) {
+    return refuse("the jobs would have " + std::to_string(of_jobs) +
+                  " instances together; expected at most " + std::to_string(kInstancesMax));
+  }
   if (state.services.size() > kServicesMax) {
     return refuse("there would be " + std::to_string(state.services.size()) +
                   " services and jobs; expected at most " + std::to_string(kServicesMax));
   }
-  return {};
+  return check_no_cycle(state);
 }
 
 }  // namespace

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -28,13 +29,18 @@ struct JobRun {
 
 struct JobRecord {
   static constexpr std::uint32_t kFinished = UINT32_MAX;
+  static constexpr std::uint32_t kFailed = UINT32_MAX - 1;  // It has used up its retries.
 
   std::vector<JobRun> runs;             // The latest ones, the oldest first.
-  std::vector<std::uint32_t> failures;  // Of each index in the latest run, or kFinished.
+  std::vector<std::uint32_t> failures;  // Of each index in the latest run, or one of the above.
+  bool follows = false;                 // See dependency_graph.hpp.
+  bool unrun = false;                   // It is Done only because its first time has not come.
+  std::map<std::string, std::uint32_t>
+      lost;  // Tasks that are gone for no known reason: their indexes.
 
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
-    visit_all(v, self.runs, self.failures);
+    visit_all(v, self.runs, self.failures, self.follows, self.unrun);
   }
 };
 

@@ -1,8 +1,9 @@
 #include "services/job_runs.hpp"
 
+#include <algorithm>
 #include <utility>
 
-#include "services/schedule.hpp"
+#include "services/time_zone.hpp"
 
 namespace meseta::services {
 
@@ -11,44 +12,165 @@ namespace {
 // After the clock is set back by less, no time is run twice. A larger step is a correction.
 constexpr Duration kClockStepMax = hours(3);
 
+bool has_open_run(const Service& job) {
+  return !job.job.runs.empty() && job.job.runs.back().ended == kTimeMax;
+}
+
+bool index_has_ended(std::uint32_t failures) { return failures >= JobRecord::kFailed; }
+
+// Instances of earlier versions are left from a run that was replaced. A state of an earlier format
+// has no record of its run, which a new version does not replace if the job has a schedule.
+std::uint32_t first_version_of_run(const Service& job) {
+  if (has_open_run(job)) return job.job.runs.back().version;
+  const bool goes_on = job.job.runs.empty() && !job.terms.schedule.empty() &&
+                       !job.instances.empty() && job.instances.front().live();
+  return goes_on ? job.instances.front().version : job.target.number;
+}
+
+JobRun& open_run(Service& job) {
+  JobRecord& record = job.job;
+  if (has_open_run(job)) return record.runs.back();
+  record.runs.push_back({.number = record.runs.empty() ? 1 : record.runs.back().number + 1,
+                         .version = first_version_of_run(job),
+                         .began = kTimeMax,
+                         .instances = job.terms.instances});
+  if (record.runs.size() > kJobRunsMax) record.runs.erase(record.runs.begin());
+  record.failures.assign(job.terms.instances, job.failures);
+  record.unrun = false;
+  record.lost.clear();
+  return record.runs.back();
+}
+
+void end_run(Service& job, const JobRun& run) {
+  const std::uint32_t failed = run.instances - run.finished;
+  job.stage = failed == 0 ? Service::Stage::Done : Service::Stage::Stopped;
+  job.failure = run.failure;
+  if (failed == 0) {
+    job.job.failures.clear();
+    job.job.lost.clear();
+  } else if (run.instances > 1) {
+    job.failure =
+        std::to_string(failed) + " of " + std::to_string(run.instances) + " failed; " + run.failure;
+  }
+}
+
 }  // namespace
 
+bool recurs(const Service& job) { return !job.terms.schedule.empty() || job.job.follows; }
+
+std::uint32_t run_width(const Service& job) {
+  const std::uint32_t all = has_open_run(job) ? job.job.runs.back().instances : job.terms.instances;
+  return job.terms.at_once == 0 ? all : std::min(all, job.terms.at_once);
+}
+
+std::vector<std::uint32_t> launchable_indexes(const Service& job) {
+  const std::uint32_t width = run_width(job);
+  if (job.stage != Service::Stage::Rolling || job.removed || job.instances.size() >= width)
+    return {};
+  std::vector<std::uint32_t> failures =
+      has_open_run(job) ? job.job.failures : std::vector<std::uint32_t>(job.terms.instances);
+  const std::uint32_t version = first_version_of_run(job);
+  for (const Instance& one : job.instances) {
+    if (one.version < version || one.index >= failures.size()) return {};
+    failures[one.index] = JobRecord::kFinished;
+  }
+  std::vector<std::uint32_t> indexes;
+  const std::size_t room = width - job.instances.size();
+  for (std::uint32_t index = 0; index < failures.size() && indexes.size() < room; ++index) {
+    if (!index_has_ended(failures[index])) indexes.push_back(index);
+  }
+  return indexes;
+}
+
 std::uint32_t launchable_runs(const Service& job) {
-  return job.stage == Service::Stage::Rolling && !job.removed && job.instances.empty() ? 1 : 0;
+  return static_cast<std::uint32_t>(launchable_indexes(job).size());
 }
 
 Time next_run(const Service& job) {
   if (job.terms.schedule.empty() || job.scheduled == kTimeMax) return kTimeMax;
   const auto schedule = Schedule::parse(job.terms.schedule);
-  return schedule ? schedule->next_after(job.scheduled) : kTimeMax;
+  const auto zone = TimeZone::parse(job.terms.zone_rule);
+  return schedule && zone ? zone->next_after(*schedule, job.scheduled) : kTimeMax;
+}
+
+std::string run_progress(const Service& job) {
+  if (job.stage != Service::Stage::Rolling || job.removed || !has_open_run(job)) return "";
+  const JobRun& run = job.job.runs.back();
+  if (run.instances == 1) return "";
+  const auto failed =
+      std::count(job.job.failures.begin(), job.job.failures.end(), JobRecord::kFailed);
+  return std::to_string(run.finished) + " of " + std::to_string(run.instances) + " finished" +
+         (failed == 0 ? "" : ", " + std::to_string(failed) + " failed");
+}
+
+std::string following_text(const Service& job) {
+  std::string text;
+  for (const std::string& name : job.terms.depends_on)
+    text += (text.empty() ? "runs after " : ", ") + name;
+  return text;
 }
 
 void note_run_end(Service& job, const Instance& run, TaskState state, std::string why, Time now) {
-  // A job without a schedule runs once for each version.
-  if (job.terms.schedule.empty() && run.version != job.target.number) return;
+  if (job.stage != Service::Stage::Rolling) return;
+  const bool unrecorded = job.job.runs.empty() && !job.terms.schedule.empty();
+  if (run.version < first_version_of_run(job) && !unrecorded) return;
   const bool unseen = state == TaskState::Gone || state == TaskState::Unknown;
   if (state == TaskState::Dropped || (unseen && run.phase == Instance::Phase::Launched)) return;
-  job.lost_run = unseen ? run.task : Text();
-  if (state == TaskState::Finished) {
-    job.stage = Service::Stage::Done;
-    job.failure.clear();
-    return;
+  JobRun& whole = open_run(job);
+  std::vector<std::uint32_t>& all = job.job.failures;
+  if (run.index >= all.size() || index_has_ended(all[run.index])) return;
+  std::erase_if(job.job.lost, [&](const auto& one) { return one.second == run.index; });
+  if (unseen) {
+    job.job.lost[run.task.str()] = run.index;
+    job.lost_run = run.task;
   }
-  job.failure = std::move(why);
-  job.backoff.fail(job.terms, now);
-  if (++job.failures > job.terms.retries) job.stage = Service::Stage::Stopped;
+  std::uint32_t& failures = all[run.index];
+  if (state == TaskState::Finished) {
+    failures = JobRecord::kFinished;
+    ++whole.finished;
+  } else {
+    job.failure =
+        all.size() == 1 ? std::move(why) : "index " + std::to_string(run.index) + ": " + why;
+    ++job.failures;
+    if (++failures > job.terms.retries) {
+      failures = JobRecord::kFailed;
+      whole.failure = job.failure;
+    }
+    // An index that is not repeated delays no other.
+    if (failures != JobRecord::kFailed || all.size() == 1) job.backoff.fail(job.terms, now);
+  }
+  if (std::all_of(all.rbegin(), all.rend(), index_has_ended)) end_run(job, whole);
 }
 
 void note_run_preempted(Service& job, const Text& run) {
-  if (job.lost_run != run) return;
-  job.lost_run = {};
-  job.failure.clear();
+  const auto lost = job.job.lost.extract(run.str());
+  if (!lost || job.lost_run.empty() || job.stage == Service::Stage::Done) return;
+  std::vector<std::uint32_t>& all = job.job.failures;
+  std::uint32_t& failures = all[lost.mapped()];
+  failures = failures == JobRecord::kFailed ? job.terms.retries : failures - 1;
+  JobRun& whole = job.job.runs.back();
+  whole.ended = kTimeMax;
+  if (std::find(all.begin(), all.end(), JobRecord::kFailed) == all.end()) whole.failure.clear();
+  job.failure = whole.failure;
   job.backoff = {};
   --job.failures;
   job.stage = Service::Stage::Rolling;
 }
 
+void record_run(Service& job, Time wall) {
+  const bool runs = job.stage == Service::Stage::Rolling && !job.removed;
+  if (!runs && !has_open_run(job)) return;
+  JobRun& run = open_run(job);
+  if (run.began == kTimeMax) run.began = wall;
+  if (runs) return;
+  run.ended = std::max(wall, run.began);
+  if (run.finished < run.instances && run.failure.empty()) {
+    run.failure = job.removed ? "the job was removed" : "a new version has replaced it";
+  }
+}
+
 Time advance_job(Service& job, Time now) {
+  record_run(job, now);
   if (job.removed) {
     for (Instance& run : job.instances) {
       if (run.live()) run.stop();

@@ -1,28 +1,44 @@
-// The runs of a job are the rule that says when it is launched.
+// The runs of a job are the rule that says when its instances are launched.
 //
 //  1. A job has one run at a time. A time of its schedule that comes during a run is skipped.
 //  2. Times that were missed while no scheduler ran lead to one run.
-//  3. A run that fails or is lost is repeated `retries` times. One that never began does not count.
-//  4. A run that is preempted is always repeated.
+//  3. In a run, each index finishes once. One that fails or is lost is repeated `retries` times. A
+//     launch that never began does not count.
+//  4. An instance that is preempted is always repeated.
+//  5. A run ends when each index has finished or used up its retries. It has failed if one has.
 #pragma once
 
 #include <cstdint>
 #include <string>
+#include <vector>
 
 #include "services/state.hpp"
 
 namespace meseta::services {
 
-// 1 if a run is to be launched as soon as offers and the backoff allow it, else 0.
+inline constexpr std::size_t kJobRunsMax = 20;  // That a job remembers.
+
+// It has a schedule, or follows a job with one.
+[[nodiscard]] bool recurs(const Service& job);
+// The indexes to launch as soon as offers and the backoff allow it, and their number.
+[[nodiscard]] std::vector<std::uint32_t> launchable_indexes(const Service& job);
 [[nodiscard]] std::uint32_t launchable_runs(const Service& job);
+// The most instances that may run together.
+[[nodiscard]] std::uint32_t run_width(const Service& job);
 // The next time of its schedule. kTimeMax if it has none.
 [[nodiscard]] Time next_run(const Service& job);
+// Such as `40 of 200 finished, 1 failed`. Empty unless a run with several instances is under way.
+[[nodiscard]] std::string run_progress(const Service& job);
+// Such as `runs after left, right`.
+[[nodiscard]] std::string following_text(const Service& job);
 
-// The task of a run has ended in this state, or cannot be reached.
+// The task of an instance has ended in this state, or cannot be reached.
 void note_run_end(Service& job, const Instance& run, TaskState state, std::string why, Time now);
-// A reconciliation can say that a run is gone before its agent says why.
+// A reconciliation can say that an instance is gone before its agent says why.
 void note_run_preempted(Service& job, const Text& run);
 
+// Notes when the latest run has begun or ended. It must see the job Waiting between two runs.
+void record_run(Service& job, Time wall);
 // Follows the schedule, by the wall clock. Returns when it must be called again.
 [[nodiscard]] Time advance_job(Service& job, Time now);
 

@@ -280,6 +280,9 @@ void ServicesPolicy::on_absent(Service& service, Instance& instance, const Statu
     why += ", which the user of an image needs; set `user` in the file";
   }
   if (service.terms.job) {
+    const bool drained =
+        status.reason == StatusReason::AgentDraining && status.state != TaskState::Finished;
+    if (drained && owner_.in_cluster) return;
     note_run_end(service, ended, status.state, std::move(why), now);
   } else if (is_failure(status)) {
     note_failure(service, ended.version, std::move(why), now);

@@ -76,6 +76,7 @@ class ServicesPolicy final : public SchedulerPolicy {
   [[nodiscard]] Time step(Time now, Calls& calls);
   [[nodiscard]] std::vector<Service*> due_services(Time now);
   [[nodiscard]] Time advance(Service& service, Time now, Calls& calls);
+  [[nodiscard]] Time advance_runs(Service& job, Time now);
   [[nodiscard]] Time advance_service(Service& service, Time now);
   void publish(const Service& service);
   // Whether a service of `uses` has no address. That is the hindrance then.

@@ -5,6 +5,7 @@
 
 #include "services/address_book.hpp"
 #include "services/agent_roster.hpp"
+#include "services/dependency_graph.hpp"
 #include "services/image_pulls.hpp"
 #include "services/instance_launch.hpp"
 #include "services/job_runs.hpp"
@@ -17,6 +18,7 @@ namespace meseta::services {
 namespace {
 
 constexpr Duration kKillRepeat = seconds(30);  // A master does not repeat a kill that is lost.
+constexpr Duration kFollowersCheck = seconds(1);
 constexpr Duration kClockJumpMin = milliseconds(100);
 
 // In format 1, `root` meant the user of the image, and no user meant it only in Docker.
@@ -120,20 +122,34 @@ Time ServicesPolicy::step(Time now, Calls& calls) {
 }
 
 Time ServicesPolicy::advance(Service& service, Time now, Calls& calls) {
+  if (service.terms.job) record_run(service, host_->wall_time(now));
   if (service.stage == Service::Stage::Waiting && state_.awaited_by(service) == nullptr) {
     service.stage = Service::Stage::Rolling;
   }
   const Service::Stage before = service.stage;
-  Time next = kTimeMax;
-  if (service.terms.job) {
-    const Time wall = host_->wall_time(now);
-    if (const Time due = advance_job(service, wall); due != kTimeMax) next = now + (due - wall);
-  } else {
-    next = advance_service(service, now);
-  }
+  const Time next = service.terms.job ? advance_runs(service, now) : advance_service(service, now);
   const Time repeat = send_kills(service, now, calls);
   // A service that has had its turn may wait for this one.
   return service.stage != before ? now : std::min(next, repeat);
+}
+
+// A run is put off while jobs that follow it still work with the results of the one before.
+Time ServicesPolicy::advance_runs(Service& job, Time now) {
+  const Time wall = host_->wall_time(now);
+  const bool rests = job.stage == Service::Stage::Done || job.stage == Service::Stage::Stopped;
+  if (rests && !job.removed && next_run(job) <= wall) {
+    const std::vector<Service*> followers = followers_of(state_, job);
+    if (const Service* const busy = busy_among(state_, followers)) {
+      job.hindrance = "its next run waits until " + busy->name + " has ended";
+      return now + kFollowersCheck;
+    }
+    for (Service* const follower : followers) {
+      follower->aim_at(follower->target);
+      touch(*follower);
+    }
+  }
+  const Time due = advance_job(job, wall);
+  return due == kTimeMax ? kTimeMax : now + (due - wall);
 }
 
 Time ServicesPolicy::advance_service(Service& service, Time now) {
@@ -178,7 +194,10 @@ OfferRequests::Need ServicesPolicy::launch_missing(Service& service, Time now) {
   if (!service.asked) service.compares_from = now + OfferRequests::kPatience;
   const Version& version = *launched_version(service);
   const auto placed = offers_.place(service, version.task, count, state_.launches, now);
-  for (const OfferPool::Placed& one : placed) launch(service, version, one, 0, now);
+  const auto indexes =
+      service.terms.job ? launchable_indexes(service) : std::vector<std::uint32_t>(placed.size());
+  for (std::size_t i = 0; i < placed.size(); ++i)
+    launch(service, version, placed[i], indexes[i], now);
   constexpr std::string_view kNoDemand =
       "; with spread or constraints, nothing is preempted for its role";
   const bool compares = !version.task.constraints.empty() || !version.task.spread.empty();

@@ -128,6 +128,8 @@ bool Schedule::has_day(std::int64_t days_since_1970) const {
          (either_day_ ? by_day || by_weekday : by_day && by_weekday);
 }
 
+bool Schedule::has_every_hour() const { return fields_[Hour] == (1U << 24U) - 1; }
+
 Time Schedule::next_after(Time time) const {
   const std::int64_t first = floor_divide(time.ns, minutes(1).ns) + 1;
   const std::int64_t today = floor_divide(first, kMinutesADay);

@@ -1,4 +1,4 @@
-// A Schedule is the set of minutes in which a job runs, as a line of a crontab names them, in UTC.
+// A Schedule is the set of minutes in which a job runs, as a line of a crontab names them.
 //
 //     minute  hour  day  month  weekday          */15 8-18 * * mon-fri
 //
@@ -21,8 +21,9 @@ class Schedule {
   // never comes, such as 30 February.
   [[nodiscard]] static Result<Schedule> parse(std::string_view text);
 
-  // The beginning of the first such minute after `time`.
+  // The beginning of the first such minute after `time`, in UTC.
   [[nodiscard]] Time next_after(Time time) const;
+  [[nodiscard]] bool has_every_hour() const;
 
  private:
   [[nodiscard]] bool has_day(std::int64_t days_since_1970) const;

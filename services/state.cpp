@@ -78,7 +78,8 @@ std::vector<std::string> State::used_by(const TaskSpec& task) const {
 const Service* State::awaited_by(const Service& service) const {
   for (const std::string& name : service.terms.depends_on) {
     const Service* const other = find(name);
-    if (other != nullptr && other->stage != Service::Stage::Done) return other;
+    if (other != nullptr && (other->stage != Service::Stage::Done || other->job.unrun))
+      return other;
   }
   for (const std::string& name : used_by(service.target.task)) {
     const Service* const other = find(name);

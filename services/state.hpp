@@ -88,7 +88,7 @@ struct Service {
   std::map<AgentId, std::uint32_t> pulled;  // The highest version whose tag an agent has asked for.
   std::string pull_warning;  // Why instances may not have the present image of the tag.
   std::string preemption;    // Why its latest victim has ended.
-  Text lost_run;             // Of a job: its latest run, if that is gone for no known reason.
+  Text lost_run;             // Of a job: the latest task in `job.lost`.
 
   std::uint32_t promoted = 0;        // The version that needs no canary.
   std::vector<PastVersion> history;  // The latest versions, the oldest first.

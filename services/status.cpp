@@ -23,7 +23,28 @@ const char* instance_state(const Service& service, const Instance& instance) {
 const char* job_state(const Service& job) {
   if (job.stage == Service::Stage::Rolling) return job.instances.empty() ? "waiting" : "running";
   if (job.stage == Service::Stage::Stopped) return "failed";
-  return job.terms.schedule.empty() ? "finished" : "scheduled";
+  return recurs(job) ? "scheduled" : "finished";
+}
+
+// The end of the chain of services that it waits for, or null.
+const Service* blocker_of(const State& state, const Service& service) {
+  const Service* awaited = &service;
+  while (awaited != nullptr && awaited->stage == Service::Stage::Waiting) {
+    awaited = state.awaited_by(*awaited);
+  }
+  return awaited == &service ? nullptr : awaited;
+}
+
+bool awaits_first_run(const Service* job) {
+  return job != nullptr && job->job.unrun && job->stage == Service::Stage::Done;
+}
+
+std::string dependency_text(const Service& awaited, const Service* blocker) {
+  std::string text = "depends on " + awaited.name;
+  if (blocker == nullptr || !blocker->terms.job || blocker->stage == Service::Stage::Rolling)
+    return text;
+  if (blocker != &awaited) text += " and thus on " + blocker->name;
+  return text + (awaits_first_run(blocker) ? ", which has not run yet" : ", which has failed");
 }
 
 const char* service_state(const Service& service) {
@@ -43,6 +64,7 @@ bool keeps_data(const Service& service) {
 
 const char* state_word(const State& state, const Service& service) {
   if (service.removed) return keeps_data(service) ? "down" : "stopping";
+  if (service.terms.job && awaits_first_run(blocker_of(state, service))) return "scheduled";
   const bool waits = service.terms.job || state.awaited_by(service) != nullptr;
   if (service.stage == Service::Stage::Waiting && waits) return "waiting";
   return service.terms.job ? job_state(service) : service_state(service);
@@ -108,8 +130,9 @@ std::string detail_of(const State& state, const Service& service) {
   if (service.removed) return service.hindrance;
   const Service* const awaited = state.awaited_by(service);
   if (service.stage == Service::Stage::Waiting && awaited != nullptr) {
-    return "depends on " + awaited->name;
+    return dependency_text(*awaited, blocker_of(state, service));
   }
+  if (service.job.follows && service.stage == Service::Stage::Done) return following_text(service);
   if (service.undone != 0) {
     return "version " + std::to_string(service.undone) +
            " was rolled back: " + joined(service.failure, service.hindrance);
@@ -131,14 +154,11 @@ std::string detail_of(const State& state, const Service& service) {
   return std::to_string(replaced) + " of " + std::to_string(service.terms.instances) + " replaced";
 }
 
-// It waits for a service that only a user can repair or promote.
+// It waits for a service that only a user can repair or promote, or for the time of a job.
 bool is_blocked(const State& state, const Service& service) {
-  const Service* awaited = &service;
-  while (awaited != nullptr && awaited->stage == Service::Stage::Waiting) {
-    awaited = state.awaited_by(*awaited);
-  }
-  return awaited != nullptr && awaited != &service &&
-         (awaited->stage == Service::Stage::Stopped ||
+  const Service* const awaited = blocker_of(state, service);
+  return awaited != nullptr &&
+         (awaited->stage == Service::Stage::Stopped || awaits_first_run(awaited) ||
           (awaited->canaries() > 0 && is_complete(*awaited)));
 }
 
@@ -164,7 +184,7 @@ ServiceStatus status_of(const State& state, const Service& service) {
                        .state = state_word(state, service),
                        .version = service.target.number,
                        .wanted = service.terms.instances,
-                       .detail = detail_of(state, service),
+                       .detail = joined(run_progress(service), detail_of(state, service)),
                        .settled = is_settled(state, service),
                        .failed = service.stage == Service::Stage::Stopped || service.undone != 0,
                        .next_run = next_run(service),

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "services/job_runs.hpp"
+
 namespace meseta {
 
 EventFilter ServiceChecker::watched() const {
@@ -60,7 +62,8 @@ void ServiceChecker::launches(const TaskInfo& info, Time now) {
                     "services: task " + info.name.str() + " is launched, but not wanted");
   }
   const services::Terms& terms = service->terms;
-  const std::int64_t most = terms.job ? 1 : terms.instances + terms.update.at_once;
+  const std::int64_t most =
+      terms.job ? services::run_width(*service) : terms.instances + terms.update.at_once;
   const std::int64_t count = std::count_if(tasks.begin(), tasks.end(), [](const auto& one) {
     return one.second.present && !one.second.doubled;
   });

@@ -1,0 +1,161 @@
+#include "services/dependency_graph.hpp"
+
+#include <algorithm>
+#include <boost/graph/adjacency_list.hpp>
+#include <boost/graph/depth_first_search.hpp>
+#include <map>
+#include <string_view>
+
+#include "services/job_runs.hpp"
+
+namespace meseta::services {
+
+namespace {
+
+// Vertices and edges are in vectors, so the order of a search depends on no address.
+using NumberGraph = boost::adjacency_list<boost::vecS, boost::vecS, boost::directedS>;
+
+struct GraphWalk {
+  std::vector<std::size_t> reached;
+  std::vector<std::size_t> path;
+  std::vector<std::size_t> cycle;  // The first one. It ends with the vertex that it begins with.
+};
+
+struct GraphWalker : boost::default_dfs_visitor {
+  explicit GraphWalker(GraphWalk& notes) : walk(&notes) {}
+
+  void discover_vertex(std::size_t vertex, const NumberGraph&) const {
+    walk->reached.push_back(vertex);
+    walk->path.push_back(vertex);
+  }
+  void finish_vertex(std::size_t, const NumberGraph&) const { walk->path.pop_back(); }
+  void back_edge(NumberGraph::edge_descriptor edge, const NumberGraph& graph) const {
+    if (!walk->cycle.empty()) return;
+    const std::size_t first = boost::target(edge, graph);
+    walk->cycle.assign(std::find(walk->path.begin(), walk->path.end(), first), walk->path.end());
+    walk->cycle.push_back(first);
+  }
+
+  GraphWalk* walk;
+};
+
+// The empty name is the root, from which a walk begins.
+class NameGraph {
+ public:
+  NameGraph() { vertex(""); }
+
+  void link(const std::string& from, const std::string& to) {
+    const std::size_t source = vertex(from);
+    boost::add_edge(source, vertex(to), graph_);
+  }
+
+  [[nodiscard]] const std::string& name(std::size_t number) const { return names_[number]; }
+
+  [[nodiscard]] GraphWalk walk() const {
+    GraphWalk notes;
+    std::vector<boost::default_color_type> colours(names_.size(), boost::white_color);
+    boost::depth_first_visit(graph_, 0, GraphWalker(notes), colours.data());
+    notes.reached.erase(notes.reached.begin());
+    return notes;
+  }
+
+ private:
+  std::size_t vertex(const std::string& text) {
+    const auto [found, is_new] = numbers_.try_emplace(text, names_.size());
+    if (is_new) {
+      names_.push_back(text);
+      boost::add_vertex(graph_);
+    }
+    return found->second;
+  }
+
+  NumberGraph graph_;
+  std::vector<std::string> names_;
+  std::map<std::string, std::size_t> numbers_;
+};
+
+std::string link_text(const State& state, const Service& from, const std::string& to) {
+  const auto has = [&](const std::vector<std::string>& names) {
+    return std::find(names.begin(), names.end(), to) != names.end();
+  };
+  if (has(from.terms.depends_on)) return from.name + " depends on " + to;
+  if (has(from.target.task.uses)) return from.name + " uses " + to;
+  if (has(state.used_by(from.target.task))) {
+    return from.name + " names " + to + " in a template without a signal";
+  }
+  return from.name + " uses " + to + " until its update is complete";
+}
+
+}  // namespace
+
+Result<void> check_no_cycle(const State& state) {
+  NameGraph graph;
+  for (const Service& service : state.services) {
+    if (service.removed) continue;
+    const auto link_all = [&](const std::vector<std::string>& names) {
+      if (!names.empty()) graph.link("", service.name);
+      for (const std::string& name : names) {
+        if (state.find(name) != nullptr) graph.link(service.name, name);
+      }
+    };
+    link_all(service.terms.depends_on);
+    link_all(state.used_by(service.target.task));
+    if (service.stable) link_all(state.used_by(service.stable->task));
+  }
+  const std::vector<std::size_t> cycle = graph.walk().cycle;
+  if (cycle.empty()) return {};
+  std::string path;
+  for (std::size_t i = 1; i < cycle.size(); ++i) {
+    if (i > 1) path += ", ";
+    path += link_text(state, *state.find(graph.name(cycle[i - 1])), graph.name(cycle[i]));
+  }
+  return refuse("the dependencies contain a cycle: " + path +
+                "; expected an order in which all can start");
+}
+
+std::set<std::string> followers_with(const State& state, const Stack& stack) {
+  std::map<std::string, const Terms*> jobs;
+  for (const Service& one : state.services) {
+    if (one.terms.job && !one.removed) jobs[one.name] = &one.terms;
+  }
+  for (const ServiceSpec& one : stack.services) {
+    if (one.terms.job) jobs[one.name] = &one.terms;
+  }
+  NameGraph graph;
+  for (const auto& [name, terms] : jobs) {
+    if (!terms->schedule.empty()) continue;
+    for (const std::string& other : terms->depends_on) {
+      const auto found = jobs.find(other);
+      if (found != jobs.end()) graph.link(found->second->schedule.empty() ? other : "", name);
+    }
+  }
+  std::set<std::string> names;
+  for (const std::size_t number : graph.walk().reached) names.insert(graph.name(number));
+  return names;
+}
+
+std::vector<Service*> followers_of(State& state, const Service& job) {
+  if (!recurs(job)) return {};
+  NameGraph graph;
+  for (const Service& one : state.services) {
+    if (!one.job.follows || one.removed) continue;
+    for (const std::string& other : one.terms.depends_on) {
+      graph.link(other == job.name ? "" : other, one.name);
+    }
+  }
+  std::vector<Service*> followers;
+  for (const std::size_t number : graph.walk().reached) {
+    followers.push_back(state.find(graph.name(number)));
+  }
+  return followers;
+}
+
+const Service* busy_among(const State& state, const std::vector<Service*>& followers) {
+  for (const Service* const one : followers) {
+    if (one->stage == Service::Stage::Rolling) return one;
+    if (one->stage == Service::Stage::Waiting && state.awaited_by(*one) == nullptr) return one;
+  }
+  return nullptr;
+}
+
+}  // namespace meseta::services
