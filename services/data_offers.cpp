@@ -57,7 +57,23 @@ DataVolume* recognize(Service& service, std::uint32_t index, const Offer& offer,
   return volume;
 }
 
+Resources reserved_disk(const Owner& owner, const DataVolume& volume) {
+  return disk_of(volume.megabytes)
+      .push_reservation({.type = ReservationType::Dynamic,
+                         .role = Text(volume.role),
+                         .principal = Text(owner.principal),
+                         .labels = {{Text(kVolumeLabel), Text(volume.mark)}}});
+}
+
 }  // namespace
+
+Resources disk_with_volume(const Owner& owner, const TaskSpec& task, const DataVolume& volume) {
+  Resource disk = reserved_disk(owner, volume).list().front();
+  disk.disk = make_ref(Disk{.persistence_id = Text(volume.id),
+                            .persistence_principal = Text(owner.principal),
+                            .container_path = Text(task.data.folder())});
+  return alone(disk);
+}
 
 DataVolume* volume_of(Service& service, std::uint32_t index) {
   const auto found = place_of(service, index);
@@ -138,20 +154,11 @@ void DataOffers::create(Service& service, const TaskSpec& task,
                       .place = places[i].place,
                       .asked = now};
     locate(volume, offers.offer(places[i]));
-    const Resources reserved =
-        disk_of(volume.megabytes)
-            .push_reservation({.type = ReservationType::Dynamic,
-                               .role = Text(task.role),
-                               .principal = Text(owner_.principal),
-                               .labels = {{Text(kVolumeLabel), Text(volume.mark)}}});
-    Resource disk = reserved.list().front();
-    disk.disk = make_ref(Disk{.persistence_id = Text(id),
-                              .persistence_principal = Text(owner_.principal),
-                              .container_path = Text(task.data.folder())});
+    const Resources reserved = reserved_disk(owner_, volume);
     offers.operate(places[i].offer, {operation_id(service, volume, "reserve", now),
                                      Operation::Reserve{.resources = reserved}});
-    offers.operate(places[i].offer,
-                   {operation_id(service, volume, "create", now), Operation::Create{alone(disk)}});
+    offers.operate(places[i].offer, {operation_id(service, volume, "create", now),
+                                     Operation::Create{disk_with_volume(owner_, task, volume)}});
     service.volumes.insert(place_of(service, indexes[i]), std::move(volume));
   }
 }

@@ -20,6 +20,9 @@ namespace meseta::services {
 
 // Null if it has none.
 [[nodiscard]] DataVolume* volume_of(Service& service, std::uint32_t index);
+// The volume as it is offered.
+[[nodiscard]] Resources disk_with_volume(const Owner& owner, const TaskSpec& task,
+                                         const DataVolume& volume);
 
 class DataOffers {
  public:

@@ -8,6 +8,8 @@
 
 namespace meseta::services {
 
+inline constexpr const char* kHasMaintenance = "has a maintenance";
+
 // `reason` follows the name, as in `lacks mem`.
 void note_misfit(Service& service, const std::string& name, std::string reason);
 // Sets the obstacle, such as `each of 3 agents lacks mem, node-4 lacks ports`.

@@ -5,44 +5,13 @@
 #include <tuple>
 #include <utility>
 
+#include "services/crowds.hpp"
 #include "services/instance_launch.hpp"
+#include "services/instance_shape.hpp"
 #include "services/misfits.hpp"
 #include "services/rollout.hpp"
 
 namespace meseta::services {
-
-// The instances of one service in each place and on each host.
-struct OfferPool::Crowds {
-  struct Crowd {
-    std::uint32_t staying = 0;
-    std::uint32_t all = 0;  // With those that are being replaced.
-
-    void add(bool stays) {
-      staying += stays ? 1 : 0;
-      ++all;
-    }
-  };
-
-  explicit Crowds(const Service& service) {
-    for (const DataVolume& volume : service.volumes) {
-      if (volume.index >= service.terms.instances) continue;
-      places[volume.place].add(true);
-      hosts[volume.hostname].add(true);
-    }
-    for (const Instance& instance : service.instances) {
-      if (instance.phase == Instance::Phase::Lost || service.has_data()) continue;
-      const bool acceptable = is_acceptable(service, instance);
-      if (acceptable && instance.move <= Instance::Move::Maintenance) ++serving;
-      const bool stays = acceptable && instance.move == Instance::Move::None;
-      places[instance.place].add(stays);
-      hosts[instance.hostname].add(stays);
-    }
-  }
-
-  std::map<std::string, Crowd> places;
-  std::map<std::string, Crowd> hosts;
-  std::size_t serving = 0;
-};
 
 struct OfferPool::Candidate {
   std::size_t offer;
@@ -125,8 +94,7 @@ std::vector<OfferPool::Placed> OfferPool::place(Service& service, const TaskSpec
                      ? share_of(offer.resources - disk, amounts, task.ports, turn + placed.size())
                      : refuse("unreserved disk for the data");
     const bool crowded = task.spread_max > 0 && best->in_place->all >= task.spread_max;
-    const bool moves = !service.terms.job && crowds.serving + placed.size() >=
-                                                 service.terms.instances + service.canaries();
+    const bool moves = crowds.only_moves(service, placed.size());
     const bool no_better = moves && offer.unavailability.start <= horizon_;
     // A volume of an earlier state may be in an offer that has not come yet.
     const bool compares = !disk.empty() || (!task.spread.empty() && best->in_place->staying > 0);
@@ -134,8 +102,8 @@ std::vector<OfferPool::Placed> OfferPool::place(Service& service, const TaskSpec
       note_misfit(service, best->place, "has the most instances that spread allows");
     } else if (!share || no_better) {
       note_misfit(service, offer.info->hostname.str(),
-                  share ? "has a maintenance" : "lacks " + share.error().message);
-    } else if (compares && now < gathered_) {
+                  share ? kHasMaintenance : "lacks " + share.error().message);
+    } else if (compares && now < gathered_ && (!preemption_ || offer.shape.empty())) {
       gathers_ = true;
       service.misfits.clear();
       break;
@@ -158,13 +126,10 @@ std::optional<OfferPool::Placed> OfferPool::place_on(std::size_t offer, Service&
                                                      const std::vector<Port>& ports,
                                                      std::uint64_t turn) {
   Offer& from = held_[offer].offer;
+  if (!from.shape.empty() && !from.shape.view().starts_with(service.name + kSeatMark)) return {};
   if (from.role.view() != task.role || !admits(service, task, from)) return {};
   const Quantities amounts = resources_of(task).scalars();
-  std::vector<Port> same = task.ports;
-  for (std::size_t i = 0; i < std::min(same.size(), ports.size()); ++i) {
-    if (same[i].host == 0) same[i].host = ports[i].host;
-  }
-  auto share = share_of(from.resources, amounts, same, turn);
+  auto share = share_of(from.resources, amounts, same_ports(task.ports, ports), turn);
   if (!share) share = share_of(from.resources, amounts, task.ports, turn);
   if (!share) {
     note_misfit(service, from.info->hostname.str(), "lacks " + share.error().message);

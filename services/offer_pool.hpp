@@ -19,6 +19,8 @@
 
 namespace meseta::services {
 
+struct Crowds;
+
 class OfferPool {
  public:
   static constexpr Duration kGathering = milliseconds(1'200);  // An allocation interval, and more.
@@ -66,7 +68,6 @@ class OfferPool {
     std::vector<Operation> operations;
   };
   struct Candidate;
-  struct Crowds;
 
   [[nodiscard]] std::vector<Candidate> candidates(Service& service, const TaskSpec& task,
                                                   Crowds& crowds);

@@ -7,7 +7,7 @@
 
 #include "engine/demand/validation.hpp"
 #include "engine/resources/text_form.hpp"
-#include "services/instance_launch.hpp"
+#include "services/instance_shape.hpp"
 #include "services/rollout.hpp"
 
 namespace meseta::services {
@@ -19,16 +19,24 @@ std::optional<CountedShape> copies_for(const Service& service, std::size_t count
   const TaskSpec& task = launched_version(service)->task;
   const bool compares = !task.constraints.empty() || !task.spread.empty();
   if (compares || count > OfferRequests::kCopiesMax) return {};
-  DemandShape shape{
-      .name = Text(service.name), .resources = resources_of(task), .priority = task.priority};
-  for (const Port& port : task.ports) {
-    if (port.host == 0) {
-      ++shape.ports;
-    } else {
-      shape.resources.add(Resource::of(KnownName::Ports, Ranges({{port.host, port.host}})));
-    }
+  return CountedShape{make_ref(shape_of(service.name, task, task.ports)),
+                      static_cast<std::uint32_t>(count)};
+}
+
+std::vector<std::string> roles_of_need(const OfferRequests::Need& need) {
+  return need.whole.empty() ? std::vector{launched_version(*need.service)->task.role} : need.whole;
+}
+
+// Leaves out the lowest priorities, as far as the limits of a demand need it. Returns whether any.
+bool cut_to_limits(RoleDemand& demand) {
+  if (validate_demand(demand)) return false;
+  std::stable_sort(demand.shapes.begin(), demand.shapes.end(), [](const auto& a, const auto& b) {
+    return a.shape->priority.value_or(0) > b.shape->priority.value_or(0);
+  });
+  while (!demand.shapes.empty() && !validate_demand(demand)) {
+    demand.shapes.resize(demand.shapes.size() * 3 / 4);
   }
-  return CountedShape{make_ref(std::move(shape)), static_cast<std::uint32_t>(count)};
+  return true;
 }
 
 }  // namespace
@@ -62,6 +70,42 @@ bool OfferRequests::ask(std::span<const Need> needs, bool used, Time now, Calls&
   return send(std::move(demands), comparing, used, calls) && !needs.empty();
 }
 
+bool OfferRequests::awaits(Time at, Time now) {
+  if (now < at) next_ = std::min(next_, at);
+  return now < at;
+}
+
+void OfferRequests::note_waits(std::span<const Need> needs, Time now) {
+  if (std::exchange(interrupted_, false)) {
+    for (const std::string& role : looking_) looks_[role].until = now + kLook;
+  }
+  std::map<std::string, Wait> before = std::exchange(waits_, {});
+  std::set<std::string> curious;
+  for (const Need& need : needs) {
+    const Wait& last = before[need.service->name];
+    Time since = need.missing == last.missing ? last.since : now;
+    for (const std::string& role : roles_of_need(need)) {
+      if (need.unseen > 0 || need.reviews) curious.insert(role);
+      if (need.unseen > last.unseen) since = looks_[role].until = now + kLook;
+    }
+    if (need.unseen > 0) since = std::max(since, last.since);
+    waits_[need.service->name] = {need.missing, need.unseen, since};
+  }
+  for (auto& [role, look] : looks_) {
+    if (!curious.contains(role) && !look.repeated) look.until = std::min(look.until, now);
+  }
+}
+
+bool OfferRequests::looks(const std::string& role, bool asks, bool reviews, Time now) {
+  Look& look = looks_[role];
+  if (!look.repeated || (asks && !look.asks)) look.calm_since = now;
+  look.asks = asks;
+  look.repeated = reviews;
+  const Time due = std::max(look.calm_since, look.until) + (asks ? kLookPauseMax : kLookPauseMin);
+  if (reviews && !awaits(due, now)) look.until = now + kLook;
+  return awaits(look.until, now);
+}
+
 bool OfferRequests::ask_for_room(std::span<const Text> roles, std::span<const Need> needs,
                                  bool used, Time now, Calls& calls) {
   std::map<std::string, RoleDemand> demands;
@@ -69,35 +113,36 @@ bool OfferRequests::ask_for_room(std::span<const Text> roles, std::span<const Ne
   for (const auto& [role, asked] : asked_) demands.try_emplace(role);
   std::set<std::string> comparing;
   std::set<std::string> overdue;
+  std::set<std::string> reviewed;
   next_ = kTimeMax;
-  for (const auto& [service, missing, whole] : needs) {
-    comparing.insert(whole.begin(), whole.end());
-    if (!whole.empty()) continue;
-    const std::string& role = launched_version(*service)->task.role;
-    auto copies = copies_for(*service, std::min(missing, kCopiesMax));
-    if (!copies) {
-      comparing.insert(role);
-      continue;
+  note_waits(needs, now);
+  for (const Need& need : needs) {
+    const bool patient = need.missing > 0 && awaits(need.service->compares_from, now);
+    for (const std::string& role : roles_of_need(need)) {
+      demands.try_emplace(role);
+      if (need.reviews) reviewed.insert(role);
+      if (patient) comparing.insert(role);
     }
-    demands[role].shapes.push_back(*std::move(copies));
-    if (now < service->compares_from) {
-      next_ = std::min(next_, service->compares_from);
-    } else {
-      overdue.insert(role);
+    const Time since = waits_[need.service->name].since;
+    for (const Room& room : need.rooms) {
+      CountedShape& copies = demands[room.role].shapes.emplace_back(room.copies);
+      if (room.preferred && awaits(since + room.preferred_for, now)) copies.shape = room.preferred;
+      if (!patient) overdue.insert(room.role);
     }
   }
+  looking_.clear();
   // A role that needs nothing has a demand too, or it could not lend while another one waits.
   const auto idle = make_ref(
       DemandShape{.name = Text("-"), .resources = parse_resources("cpus:1").value_or(Resources())});
   for (auto& [role, demand] : demands) {
     demand.role = Text(role);
     demand.placement = PreferredPlacement::Spread;
-    if (demand.shapes.empty()) {
-      demand.shapes.push_back({idle, 0});
-    } else if (!overdue.contains(role)) {
-      comparing.insert(role);
-    }
+    const bool reviews = cut_to_limits(demand) || reviewed.contains(role);
+    if (overdue.contains(role)) comparing.erase(role);
+    if (looks(role, !demand.shapes.empty(), reviews, now)) looking_.insert(role);
+    if (demand.shapes.empty()) demand.shapes.push_back({idle, 0});
   }
+  comparing.insert(looking_.begin(), looking_.end());
   return send(std::move(demands), comparing, used, calls) && !needs.empty();
 }
 
@@ -122,6 +167,7 @@ bool OfferRequests::send(std::map<std::string, RoleDemand> demands,
 }
 
 void OfferRequests::forget() {
+  interrupted_ = true;
   for (auto& [role, asked] : asked_) asked.current = false;
 }
 

@@ -11,6 +11,7 @@
 #include "services/data_offers.hpp"
 #include "services/image_pulls.hpp"
 #include "services/job_runs.hpp"
+#include "services/room_shapes.hpp"
 #include "services/status.hpp"
 
 namespace meseta::services {
@@ -77,6 +78,7 @@ ServicesPolicy::ServicesPolicy(State state, std::shared_ptr<Host> host,
       offers_(matchers),
       owner_(host_->owner()),
       addresses_(std::make_unique<AddressBook>()),
+      rooms_(std::make_unique<RoomShapes>(owner_, matchers)),
       agents_(std::make_unique<AgentRoster>(std::move(matchers))),
       data_(std::make_unique<DataOffers>(owner_)) {
   touch_all();
@@ -92,6 +94,7 @@ Result<std::string> ServicesPolicy::change(const Change& change, const ChangeFac
 
 void ServicesPolicy::set_agents(std::span<const KnownAgent> agents) {
   agents_->tell(agents);
+  rooms_->tell(agents);
   for (Service& service : state_.services) {
     if (service.has_seats()) touch(service);
   }
@@ -154,6 +157,7 @@ void ServicesPolicy::disconnected(Time, Calls&) { offers_.clear(); }
 void ServicesPolicy::offered(std::span<const Offer> offers, Time now, Calls& calls) {
   offers_.add(offers, now);
   agents_->note_offers(offers, now);
+  if (host_->master_preempts()) rooms_->note_offers(offers);
   wake_soon(now, calls);
 }
 
@@ -182,7 +186,10 @@ void ServicesPolicy::operation_update(const OperationStatus& status, Time now, C
   }
 }
 
-void ServicesPolicy::agent_failed(AgentId agent, Time, Calls&) { agents_->note_failed(agent); }
+void ServicesPolicy::agent_failed(AgentId agent, Time, Calls&) {
+  agents_->note_failed(agent);
+  rooms_->note_failed(agent);
+}
 
 void ServicesPolicy::update(const StatusUpdate& status, Time now, Calls& calls) {
   Service* const service = state_.find(service_of(status.task));

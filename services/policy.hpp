@@ -27,6 +27,7 @@ namespace meseta::services {
 class AddressBook;
 class AgentRoster;
 class DataOffers;
+class RoomShapes;
 
 // An agent that is connected to the master.
 struct KnownAgent {
@@ -97,6 +98,7 @@ class ServicesPolicy final : public SchedulerPolicy {
   Time next_change_ = kTimeMax;
   Owner owner_;
   std::unique_ptr<AddressBook> addresses_;
+  std::unique_ptr<RoomShapes> rooms_;  // Used only with a master that preempts.
   std::unique_ptr<AgentRoster> agents_;
   std::unique_ptr<DataOffers> data_;
   std::uint64_t revisions_ = 0;

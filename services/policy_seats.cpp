@@ -7,6 +7,7 @@
 #include "services/data_offers.hpp"
 #include "services/misfits.hpp"
 #include "services/policy.hpp"
+#include "services/room_shapes.hpp"
 #include "services/seats.hpp"
 
 namespace meseta::services {
@@ -103,6 +104,14 @@ OfferRequests::Need ServicesPolicy::fill_seats(Service& service, Time now) {
   need.whole = {service.target.task.role};
   if (service.stable && !service.has_data()) need.whole.push_back(service.stable->task.role);
   service.due = std::min(service.due, now + kSeatReview);
+  if (!host_->master_preempts()) return need;
+  if (service.unplaced == 0) service.compares_from = now + OfferRequests::kPatience;
+  rooms_->add_seats(need, empty);
+  std::erase_if(without_volume, [&](auto index) { return volume_of(service, index) != nullptr; });
+  if (stray == nullptr && !without_volume.empty()) {
+    const auto count = static_cast<std::uint32_t>(without_volume.size());
+    rooms_->add_free(need, empty.back().version->task, count, now);
+  }
   return need;
 }
 

@@ -11,6 +11,7 @@
 #include "services/job_runs.hpp"
 #include "services/misfits.hpp"
 #include "services/policy.hpp"
+#include "services/room_shapes.hpp"
 #include "services/seats.hpp"
 
 namespace meseta::services {
@@ -198,15 +199,12 @@ OfferRequests::Need ServicesPolicy::launch_missing(Service& service, Time now) {
       service.terms.job ? launchable_indexes(service) : std::vector<std::uint32_t>(placed.size());
   for (std::size_t i = 0; i < placed.size(); ++i)
     launch(service, version, placed[i], indexes[i], now);
-  constexpr std::string_view kNoDemand =
-      "; with spread or constraints, nothing is preempted for its role";
-  const bool compares = !version.task.constraints.empty() || !version.task.spread.empty();
-  if (compares && host_->master_preempts() && !service.obstacle.empty() &&
-      !service.obstacle.ends_with(kNoDemand))
-    service.obstacle += kNoDemand;
   if (!placed.empty() && now < service.compares_from)
     service.compares_from = now + OfferRequests::kPatience;
-  return {&service, count - static_cast<std::uint32_t>(placed.size())};
+  OfferRequests::Need need{&service, count - static_cast<std::uint32_t>(placed.size())};
+  if (need.missing > 0 && host_->master_preempts())
+    rooms_->add_free(need, version.task, need.missing, now);
+  return need;
 }
 
 void ServicesPolicy::launch(Service& service, const Version& version,

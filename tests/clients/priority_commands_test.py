@@ -87,11 +87,6 @@ class Services(PriorityCase):
         self.start("up", self.file(jobs=[{"name": "job", "command": "exec sleep 600", "resources": WHOLE}]))
         self.preempt_and_await("job.1", "job.2")
 
-    def test_a_service_that_cannot_preempt_says_so(self) -> None:
-        self.running(task("low", 2))
-        self.start("up", self.file(service(role="urgent", spread="hostname")))
-        self.until(lambda: "with spread or constraints, nothing is preempted" in self.meseta("ps", status=None))
-
     def test_a_preemption_rolls_no_update_back(self) -> None:
         self.up(service(resources=WHOLE))
         slow = {"healthy_for": "10m", "timeout": "20m", "unavailable": 1, "failures": 1}

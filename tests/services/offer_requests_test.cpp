@@ -46,6 +46,9 @@ class OfferRequestsTest : public testing::Test {
       for (const auto& [shape, count] : call.demand.shapes) {
         all += std::to_string(count) + " " + to_string(shape->resources) + " +" +
                std::to_string(shape->ports) + " ";
+        for (const ConstraintGroup& group : shape->constraints) {
+          for (const auto& one : group.constraints) all += "(" + meseta::to_string(one) + ") ";
+        }
       }
     }
     return all + (stage_.said<Revive>().empty() ? "" : "revive");
@@ -103,6 +106,34 @@ TEST_F(OfferRequestsTest, AMasterThatPreemptsIsAskedForWhatIsMissingUntilItComes
   offer_copy("web", {.start = Time{} + days(1)});
   EXPECT_EQ(calls(), "0 cpus:1 +0 ");
   EXPECT_EQ(stage_.said<Accept>().size(), 1);
+}
+
+TEST_F(OfferRequestsTest, RoomIsAskedForInEmptyPlacesFirstAndNeverInFullOnes) {
+  host_->preempts = true;
+  ServiceSpec spec = spec_of("web", 3);
+  spec.task.spread = "rack";
+  spec.task.spread_max = 2;
+  State state;
+  Service& web = ready_service(state, spec);
+  web.terms.instances = 6;
+  web.instances[0].place = web.instances[1].place = "a";
+  web.instances[2].place = "b";
+  begin(std::move(state));
+  EXPECT_EQ(calls(), "revive");
+  const std::string open = "1 cpus:1 +0 (rack exists) (rack text_not_equals 'a') ";
+  EXPECT_EQ(calls(OfferRequests::kLook), open + "(rack text_not_equals 'b') revive");
+  EXPECT_EQ(calls(seconds(5)), open + "revive");
+}
+
+TEST_F(OfferRequestsTest, WhatNoShapeCanSayGetsLooksAndLendsBetweenThem) {
+  host_->preempts = true;
+  ServiceSpec spec = spec_of("web", 1);
+  spec.task.constraints = {{.property = "domain"}};
+  begin(spec);
+  EXPECT_EQ(calls(), "revive");
+  EXPECT_EQ(calls(OfferRequests::kLook), "0 cpus:1 +0 ");
+  EXPECT_EQ(calls(OfferRequests::kLookPauseMin), "all revive");
+  EXPECT_EQ(calls(OfferRequests::kLook), "0 cpus:1 +0 ");
 }
 
 TEST_F(OfferRequestsTest, AThousandInstancesAreOfferedOnDemand) {
