@@ -15,6 +15,7 @@ constexpr std::uint32_t kPreviousEncoding = 7;
 
 Body in_previous_release(const Body& message, Bodies& bodies) {
   if (message.is<AgentRefused>()) return {};
+  if (message.is<Drain>() && !message.as<Drain>().spared.empty()) return {};
   std::string bytes;
   Encoder encoder(bytes, kPreviousEncoding);
   encode_body(encoder, message);

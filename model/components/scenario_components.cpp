@@ -113,6 +113,8 @@ void ScenarioComponents::add_frameworks(const FrameworkSpec& spec) {
     unwrap(services::make_change(spec.changes.front(), wanted));
     info.roles = wanted.roles();
     info.capabilities.gpu_resources = wanted.needs_gpus();
+    constexpr Duration kDrainDelay = minutes(5);  // The default of a real master.
+    if (!spec.changes.front().stack.space.empty()) info.drain_delay = kDrainDelay;
   }
   info.failover_timeout = spec.failover_timeout;
   info.checkpoint = spec.checkpoint;

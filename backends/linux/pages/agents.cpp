@@ -37,6 +37,35 @@ void write_standing(const api::AgentDescription& agent, JsonWriter& json) {
   if (agent.times.first != Time{}) write_time("estimated_drain_start_time_seconds", since, json);
 }
 
+// The tasks that a drain leaves time to move.
+void write_service_tasks(const Page& page, const AgentRecord& agent) {
+  constexpr std::size_t kNamedMax = 10;
+  std::uint64_t count = 0;
+  std::vector<std::pair<Text, Text>> named;
+  page.master.task_table().for_each(agent.tasks, [&](Slot slot) {
+    const TaskRecord& task = page.master.task_table()[slot];
+    const FrameworkRecord& owner = page.master.frameworks()[task.framework];
+    if (is_terminal(task.state) || owner.info->drain_delay == Duration{}) return;
+    ++count;
+    if (named.size() < kNamedMax && page.view.sees(owner) && page.view.sees(owner, *task.info)) {
+      named.emplace_back(owner.info->name, task.info->name);
+    }
+  });
+  if (count == 0) return;
+  JsonWriter& json = page.json;
+  json.key("service_tasks").open_object(JsonWriter::Shape::Flat);
+  json.key("count").number(count);
+  json.key("first").open_array();
+  for (const auto& [space, task] : named) {
+    json.open_object();
+    json.key("namespace").text(space.view());
+    json.key("id").text(task.view());
+    json.close();
+  }
+  json.close();
+  json.close();
+}
+
 }  // namespace
 
 void write_agent_capabilities(JsonWriter& json) {
@@ -101,6 +130,7 @@ void write_slaves(const Page& page, bool full) {
     if (!is_listed(agent) || !page.wants("slave_id", to_string(agent.id))) return;
     page.json.open_object();
     write_slave_fields(page, agent, full);
+    if (!page.request.parameter("slave_id").empty()) write_service_tasks(page, agent);
     page.json.close();
   });
   end(page);

@@ -15,10 +15,10 @@ namespace {
 auto registry_facts(const std::vector<Record>& records) {
   Registry registry({});
   for (const Record& record : records) registry.apply(record);
-  std::vector<std::tuple<AgentId, Ref<AgentInfo>, bool, bool, bool, bool>> agents;
+  std::vector<std::tuple<AgentId, Ref<AgentInfo>, bool, bool, bool, bool, Time>> agents;
   for (const auto& [id, agent] : registry.agents()) {
     agents.emplace_back(id, agent.info, agent.deactivated, agent.drained, agent.drain.has_value(),
-                        !agent.reachable && agent.shut_down);
+                        !agent.reachable && agent.shut_down, agent.draining_since);
   }
   return std::tuple(agents, registry.unreachable(), registry.frameworks(), registry.weights(),
                     registry.quotas(), registry.rate_limits(), registry.maintenance().schedule(),

@@ -1,10 +1,10 @@
 // `meseta drain`, `deactivate` and `reactivate`: take an agent out of service, and back.
-#include <chrono>
 #include <set>
 #include <thread>
 
 #include "backends/linux/os/percent.hpp"
 #include "cli/linux/cluster/cluster.hpp"
+#include "cli/linux/cluster/drain_progress.hpp"
 #include "cli/linux/cluster/known_agent.hpp"
 #include "cli/linux/cluster/master_command.hpp"
 #include "engine/base/number_text.hpp"
@@ -16,13 +16,12 @@ namespace meseta::cli {
 
 namespace {
 
-constexpr const char* kDrainTimeout = "10m";
-constexpr std::chrono::milliseconds kDrainPoll(200);
 constexpr Duration kPageAgeMax = seconds(2);  // So long a page may still show the state before.
 
 // The next leader continues a drain, so a master that does not answer is no reason to stop.
 Result<void> await_drained(MasterQuery& master, const KnownAgent& agent, Duration timeout,
                            bool gone) {
+  DrainProgress progress;
   for (const Stopwatch watch;; std::this_thread::sleep_for(kDrainPoll)) {
     const bool fresh = watch.elapsed() > kPageAgeMax;
     const auto page = master.get("/slaves", "slave_id=" + percent_encoded(agent.id));
@@ -34,6 +33,7 @@ Result<void> await_drained(MasterQuery& master, const KnownAgent& agent, Duratio
         return refuse("the agent " + agent.hostname + " was " +
                       (found.empty() ? "removed" : "reactivated") + " while it was draining");
       }
+      progress.waits_for(found.front());
     }
     if (watch.elapsed() < timeout) continue;
     TRY(page);
@@ -105,10 +105,12 @@ std::vector<Command> drain_commands() {
            .argument = "AGENT",
            .summary = "Stop offering an agent, and kill its tasks.",
            .about = "AGENT is an id or a hostname. The command waits until the tasks have ended "
-                    "and their frameworks have acknowledged that. `meseta reactivate` undoes it.",
+                    "and their frameworks have acknowledged that. Instances of a namespace are "
+                    "replaced first. `meseta reactivate` undoes it.",
            .flags = {{.name = "max-grace-period",
                       .value = std::string(kDuration),
-                      .help = "Longest time for a task to end by itself.",
+                      .help = "Longest time for a task to end by itself, and before that for an "
+                              "instance of a namespace to move. 0s kills all at once.",
                       .range = "0s to 7d",
                       .standard = "the grace period of each task"},
                      {.name = "mark-gone",

@@ -4,14 +4,18 @@
 #include <algorithm>
 #include <map>
 #include <set>
+#include <thread>
 
+#include "backends/linux/os/percent.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/linux/cluster/cluster.hpp"
+#include "cli/linux/cluster/drain_progress.hpp"
 #include "cli/linux/cluster/known_agent.hpp"
 #include "cli/linux/cluster/master_command.hpp"
 #include "engine/base/number_text.hpp"
 #include "engine/base/try.hpp"
 #include "engine/resources/compact_json.hpp"
+#include "planning/run/stopwatch.hpp"
 #include "text/screen.hpp"
 #include "text/utc_time.hpp"
 
@@ -77,12 +81,26 @@ std::string window_json(const std::vector<std::string>& machines, const std::str
   return json_object({{"machine_ids", json_array(machines)}, {"unavailability", time}});
 }
 
+struct AgentAddress {
+  std::string id;
+  std::string hostname;
+  std::string pid;
+
+  [[nodiscard]] bool is_on(Json machine) const {
+    const std::string name = text_in(machine, "hostname");
+    const std::string ip = text_in(machine, "ip");
+    return (name.empty() || same_name(name, hostname)) &&
+           (ip.empty() || pid.find("@" + ip + ":") != std::string::npos);
+  }
+};
+
 // The schedule, cut in two by the machines that the user has named.
 struct SplitSchedule {
   std::vector<std::string> named;          // JSON of those machines, as the schedule has them.
   std::vector<std::string> other_windows;  // JSON of the windows, without those machines.
   std::set<std::string> unscheduled;       // Names that the schedule does not have.
   std::set<std::string> without_agent;     // Names that are not the hostname of an agent.
+  std::set<std::string> agents;  // Ids of the connected agents on the machines of `named`.
 };
 
 Result<SplitSchedule> split_schedule(MasterQuery& master, const Flags& flags) {
@@ -90,6 +108,11 @@ Result<SplitSchedule> split_schedule(MasterQuery& master, const Flags& flags) {
   TRY(names);
   const auto page = master.get("/slaves");
   TRY(page);
+  std::vector<AgentAddress> connected;
+  for (const Json agent : list_in(*page, "slaves")) {
+    if (!is_set(agent, "connected")) continue;
+    connected.push_back({text_in(agent, "id"), text_in(agent, "hostname"), text_in(agent, "pid")});
+  }
   SplitSchedule split;
   for (std::string& name : *names) {
     const std::vector<KnownAgent> agents = agents_named(*page, name);
@@ -108,6 +131,10 @@ Result<SplitSchedule> split_schedule(MasterQuery& master, const Flags& flags) {
       const bool named = std::any_of(names->begin(), names->end(), is_its);
       (named ? split.named : others).push_back(simdjson::minify(machine));
       std::erase_if(split.unscheduled, is_its);
+      if (!named) continue;
+      for (const AgentAddress& agent : connected) {
+        if (agent.is_on(machine)) split.agents.insert(agent.id);
+      }
     }
     if (others.empty()) continue;
     split.other_windows.push_back(
@@ -180,8 +207,57 @@ Result<void> change_machines(MasterQuery& master, const Flags& flags, const std:
   return master.change(call, json_object({{"machines", json_array(split->named)}}), Repeat::Never);
 }
 
+// Drains those of the agents that have instances of a namespace, until these have left. Returns the
+// calls that make them active again.
+Result<std::vector<std::string>> move_instances(MasterQuery& master,
+                                                const std::set<std::string>& agents,
+                                                Duration timeout) {
+  DrainProgress progress;
+  std::set<std::string> occupied;
+  std::vector<std::string> undo;
+  for (const Stopwatch watch; watch.elapsed() < timeout; std::this_thread::sleep_for(kDrainPoll)) {
+    for (const std::string& id : agents) {
+      const auto page = master.get("/slaves", "slave_id=" + percent_encoded(id));
+      if (!page && !occupied.empty()) continue;  // The next leader continues the drain.
+      TRY(page);
+      const std::vector<KnownAgent> found = agents_named(*page, id);
+      if (!text_in(*page, "/recovered_slaves/0/id").empty()) continue;
+      if (found.empty() || !progress.waits_for(found.front())) {
+        occupied.erase(id);
+        continue;
+      }
+      const std::string state = state_of_agent(found.front().entry);
+      if (!occupied.insert(id).second || state == "draining") continue;
+      const std::string call = json_object({{"agent_id", found.front().id_json()}});
+      if (const auto done = master.change("DRAIN_AGENT", call, Repeat::Harmless); !done) {
+        return refuse("cannot drain " + found.front().hostname + ": " + done.error().message +
+                      "; --force ends its instances at once");
+      }
+      if (state == "active") undo.push_back(call);
+    }
+    if (occupied.empty()) return undo;
+  }
+  return refuse("instances are still moving after " + print_duration(timeout.ns) +
+                "; see `meseta ps`, or end them with --force. Their agents are drained until "
+                "`meseta reactivate`");
+}
+
 Result<std::string> take_down(MasterQuery& master, const Flags& flags) {
-  TRY(change_machines(master, flags, "START_MAINTENANCE"));
+  const auto timeout = duration_in(flags, "timeout", kDrainTimeout, {"1s", "7d"});
+  TRY(timeout);
+  auto split = scheduled_machines(master, flags);
+  TRY(split);
+  if (flags.has("force")) split->agents.clear();
+  const auto undo = move_instances(master, split->agents, *timeout);
+  TRY(undo);
+  const auto started = change_machines(master, flags, "START_MAINTENANCE");
+  for (const std::string& call : *undo) {
+    if (const auto done = master.change("REACTIVATE_AGENT", call, Repeat::Harmless); !done) {
+      complain("warning: an agent stays drained until `meseta reactivate`: " +
+               done.error().message);
+    }
+  }
+  TRY(started);
   return report_line("Started the maintenance of " + flags.argument());
 }
 
@@ -219,8 +295,16 @@ std::vector<Command> maintenance_commands() {
             .range = "1s to 3650d",
             .standard = "no end"}})),
       command_of<cancel_machines>(machines_line("cancel", "Remove machines from the schedule.")),
-      command_of<take_down>(
-          machines_line("down", "Shut down the agents of scheduled machines, with their tasks.")),
+      command_of<take_down>(machines_line(
+          "down", "Shut down the agents of scheduled machines, with their tasks.",
+          {{.name = "force",
+            .help = "Do not drain agents first that have instances of a namespace."},
+           {.name = "timeout",
+            .value = std::string(kDuration),
+            .help =
+                "Time to wait for those instances. Then the command fails, but draining continues.",
+            .range = "1s to 7d",
+            .standard = kDrainTimeout}})),
       command_of<bring_up>(machines_line("up", "Admit agents of these machines again."))};
 }
 

@@ -56,7 +56,11 @@ class Former {
     }
     return join(tasks, " ");
   }
-  std::string operator()(const Drain& m) { return m.over ? "over" : without(form(m.terms), " "); }
+  std::string operator()(const Drain& m) {
+    std::string text = form(m.terms);
+    for (const FrameworkId spared : m.spared) text += " spared=" + names_.of(spared);
+    return m.over ? "over" : without(text, " ");
+  }
   std::string operator()(const ShutdownAgent& m) {
     return quoted(m.reason) + (m.gone ? " gone" : "");
   }
@@ -136,7 +140,9 @@ class Former {
 
   std::string operator()(const InverseOffers& m) {
     std::vector<std::string> offers;
-    for (const InverseOffer& offer : m.offers) offers.push_back(form(offer, names_));
+    for (const InverseOffer& offer : m.offers) {
+      offers.push_back(form(offer, names_) + (offer.drains ? " drains" : ""));
+    }
     return join(offers, ", ");
   }
   std::string operator()(const RescindInverse& m) { return of(m.offers); }

@@ -189,7 +189,9 @@ void StateSnapshot::write_offers(const FrameworkRecord& framework) {
   std::deque<InverseOffer> requests;
   for_each<&InverseOfferRecord::of_framework>(inverse, framework.inverse_offers, [&](Slot slot) {
     const AgentRecord& agent = master_.agents()[inverse[slot].agent];
-    requests.push_back({inverse[slot].id, agent.id, agent.unavailability});
+    const std::optional<Time>& drain = inverse[slot].drain_deadline;
+    const Unavailability away = drain ? Unavailability{.start = *drain} : agent.unavailability;
+    requests.push_back({inverse[slot].id, agent.id, away, drain.has_value()});
   });
   add_list("inverse_offers", std::move(requests),
            [this, name](const InverseOffer& offer) { api::add_inverse_offer(name, offer, text_); });

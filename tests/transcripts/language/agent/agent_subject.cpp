@@ -21,7 +21,8 @@ std::span<const Command<AgentSubject>> AgentSubject::commands() {
        &S::run_group, "all of these, or none"},
       {"kill-task TASK [grace=TIME]", &S::kill_task, "the master wants it ended"},
       {"missed FRAMEWORK TASK RESOURCES", &S::missed, "the master thought that it had this task"},
-      {"drain [over] [grace=TIME]", &S::drain, "the master wants all tasks ended, or no more"},
+      {"drain [over] [grace=TIME] [spared=FRAMEWORK]", &S::drain,
+       "the master wants all tasks ended, or no more"},
       {"shutdown-framework FRAMEWORK", &S::shutdown_framework, "the framework is over"},
       {"ack TASK [uuid=UUID]", &S::ack, "the last update sent of it, or another, is acknowledged"},
 

@@ -36,6 +36,7 @@ void AgentSubject::missed(Words& words) {
 void AgentSubject::drain(Words& words) {
   Drain message{.over = words.flag("over")};
   message.terms.grace_max = words.span_option("grace");
+  if (const auto spared = words.option("spared")) message.spared = {framework_id(*spared)};
   words.finish();
   hear_leader(std::move(message));
 }

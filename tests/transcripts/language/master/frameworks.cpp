@@ -7,7 +7,7 @@ std::span<const Command<MasterSubject>> MasterSubject::framework_commands() {
   using S = MasterSubject;
   static constexpr Command<S> kCommands[] = {
       {"subscribe FRAMEWORK [role=ROLE|roles=ROLE,...|no-roles] [suppressed=ROLE,...] "
-       "[failover=TIME] "
+       "[failover=TIME] [drain_delay=TIME] "
        "[principal=NAME] [user=NAME] [partition_aware=no] [id=FRAMEWORK|none] "
        "[session=new|SESSION] "
        "[capabilities=NAME,...|none] [constraints=CONSTRAINTS] [smallest=ROLE=ALTERNATIVES+...]",
@@ -37,6 +37,7 @@ void MasterSubject::subscribe(Words& words) {
   if (const auto roles = words.texts_option("roles"); !roles.empty()) peer.info.roles = roles;
   if (words.flag("no-roles")) peer.info.roles = {};
   if (const auto span = words.span_option("failover")) peer.info.failover_timeout = *span;
+  if (const auto span = words.span_option("drain_delay")) peer.info.drain_delay = *span;
   if (const auto principal = words.option("principal")) peer.info.principal = Text(*principal);
   if (const auto user = words.option("user")) peer.info.user = Text(*user);
   if (const auto aware = words.option("partition_aware"))

@@ -1,0 +1,27 @@
+#include "cli/linux/cluster/drain_progress.hpp"
+
+#include <utility>
+
+#include "cli/flags/exit_status.hpp"
+#include "text/screen.hpp"
+
+namespace meseta::cli {
+
+bool DrainProgress::waits_for(const KnownAgent& agent) {
+  std::int64_t unnamed = integer_in(agent.entry, "/service_tasks/count").value_or(0);
+  if (unnamed == 0) return false;
+  std::string names;
+  for (const Json task : list_in(agent.entry, "/service_tasks/first")) {
+    names += (names.empty() ? "" : ", ") + text_in(task, "namespace") + "/" + text_in(task, "id");
+    --unnamed;
+  }
+  if (unnamed > 0) {
+    names += (names.empty() ? "" : " and ") + std::to_string(unnamed) + " not shown";
+  }
+  if (std::exchange(said_[agent.id], names) != names) {
+    complain(without_controls("waiting for instances to leave " + agent.hostname + ": " + names));
+  }
+  return true;
+}
+
+}  // namespace meseta::cli
