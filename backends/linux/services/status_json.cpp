@@ -187,10 +187,8 @@ services::ServiceStatus status_from(cli::Json object) {
   return status;
 }
 
-void write_addresses(const services::Addresses& addresses, JsonWriter& json) {
-  json.open_object();
-  for (const auto& [name, listed] : addresses) write_objects(listed, json.key(name));
-  json.close();
+void write_addresses(const std::vector<services::Address>& listed, JsonWriter& json) {
+  write_objects(listed, json);
 }
 
 services::Addresses addresses_from(cli::Json object) {

@@ -13,8 +13,8 @@ void write_status(const services::ServiceStatus& status, JsonWriter& json, bool 
 // Missing keys keep their defaults. Times are whole seconds.
 [[nodiscard]] services::ServiceStatus status_from(cli::Json object);
 
-// An object with a list of instances for each service.
-void write_addresses(const services::Addresses& addresses, JsonWriter& json);
+void write_addresses(const std::vector<services::Address>& listed, JsonWriter& json);
+// An object with such a list for each service.
 [[nodiscard]] services::Addresses addresses_from(cli::Json object);
 
 void write_texts(const std::vector<std::string>& texts, JsonWriter& json);

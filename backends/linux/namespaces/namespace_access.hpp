@@ -1,0 +1,51 @@
+// NamespaceAccess is what one caller may do in one namespace.
+//
+// The master authorizes each launch and each operation for the owner, as for any framework. That
+// says nothing about other callers, and comes too late for a clear answer. So a change is checked
+// before it is made, for both.
+#pragma once
+
+#include <string>
+#include <utility>
+
+#include "engine/authorizer/authorizer.hpp"
+#include "services/change.hpp"
+#include "services/state.hpp"
+
+namespace meseta {
+
+class NamespaceAccess {
+ public:
+  struct Parties {
+    std::string space;
+    std::string owner;   // A principal. Empty: the namespace is open to all.
+    std::string user;    // Of tasks that name none.
+    std::string caller;  // A principal, or empty.
+  };
+
+  NamespaceAccess(const Authorizer& authorizer, Parties parties)
+      : authorizer_(authorizer), parties_(std::move(parties)) {}
+
+  [[nodiscard]] bool may_see() const;
+  [[nodiscard]] bool may_change() const;
+  // `state` is that before the change.
+  [[nodiscard]] Result<void> check(const services::Change& change,
+                                   const services::State& state) const;
+  // For all that this service can launch without a further change.
+  [[nodiscard]] Result<void> check_running(const services::Service& service) const;
+
+ private:
+  [[nodiscard]] bool is_granted(Action action) const;
+  [[nodiscard]] Result<void> need(Action action, const std::string& object,
+                                  const std::string& service, const std::string& deed) const;
+  [[nodiscard]] Result<void> need_role(const std::string& service, const std::string& role) const;
+  [[nodiscard]] Result<void> check_task(const std::string& service,
+                                        const services::TaskSpec& task) const;
+  [[nodiscard]] Result<void> check_subject(services::Change::Kind kind, std::uint32_t version,
+                                           const services::Service& service) const;
+
+  const Authorizer& authorizer_;
+  Parties parties_;
+};
+
+}  // namespace meseta

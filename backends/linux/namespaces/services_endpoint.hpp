@@ -1,0 +1,43 @@
+// ServicesEndpoint is the HTTP API of namespaces, below /services. docs/services/http_api.md
+// describes it.
+#pragma once
+
+#include <memory>
+#include <string_view>
+
+#include "backends/linux/net/http_server.hpp"
+#include "backends/linux/net/security.hpp"
+
+namespace meseta {
+
+class ClusterServices;
+class Master;
+
+class ServicesEndpoint {
+ public:
+  // All arguments must outlive it.
+  ServicesEndpoint(Reactor& reactor, ClusterServices& cluster, const Master& master,
+                   const Security& security);
+  ~ServicesEndpoint();
+  ServicesEndpoint(const ServicesEndpoint&) = delete;
+  ServicesEndpoint& operator=(const ServicesEndpoint&) = delete;
+
+  [[nodiscard]] static bool serves(std::string_view path) {
+    return path == "/services" || path.starts_with("/services/");
+  }
+  // Refuses all that the head alone shows to be wrong. handle() relies on that.
+  [[nodiscard]] HttpServer::Admission admission(std::string_view path,
+                                                const HttpRequest& head) const;
+  void handle(std::string_view path, const HttpRequest& request,
+              const std::shared_ptr<HttpExchange>& exchange);
+
+ private:
+  struct Requests;
+
+  ClusterServices& cluster_;
+  const Master& master_;
+  const Security& security_;
+  std::unique_ptr<Requests> requests_;
+};
+
+}  // namespace meseta
