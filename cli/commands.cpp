@@ -62,6 +62,9 @@ void add_command(const Command& command) { known().insert(known().end() - 2, com
 std::string unknown_subcommand(const std::string& name) {
   std::vector<std::string> names;
   for (const Command& command : commands()) names.push_back(command.line->command);
+  if (name == "stop" && std::count(names.begin(), names.end(), "down") > 0) {
+    return "unknown subcommand 'stop'; `meseta down` stops services, and `meseta kill` a task";
+  }
   const std::string_view near = closest(name, names);
   const std::size_t blank = name.find(' ');
   const std::string group = blank == std::string::npos ? "" : " " + name.substr(0, blank);

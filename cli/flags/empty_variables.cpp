@@ -14,6 +14,9 @@ constexpr std::array kDestructiveCommands{"down",
                                           "scale",
                                           "restart",
                                           "rollback",
+                                          "promote",
+                                          "data delete",
+                                          "data forget",
                                           "kill",
                                           "teardown",
                                           "drain",
@@ -36,21 +39,31 @@ bool is_set_but_empty(const char* variable) {
   return value != nullptr && *value == '\0';
 }
 
+std::string slip_of(const std::string& variable, const std::string& flag) {
+  return variable + " is empty; is a variable of the shell not set? Unset it, or add --" + flag;
+}
+
 // Empty: no default takes the place of an empty variable.
 std::string slip_in(const CommandLine& line, const Flags& flags) {
-  const std::string advice = " is empty; is a variable of the shell not set? Unset it, or add ";
-  if (line.find("state-dir") != nullptr && !flags.has("state-dir") &&
-      is_set_but_empty("MESETA_STATE_DIR")) {
-    return "MESETA_STATE_DIR" + advice + "--state-dir";
+  const bool of_services = line.find("state-dir") != nullptr;
+  if (of_services && !flags.has("state-dir") && !flags.has("namespace")) {
+    if (is_set_but_empty("MESETA_STATE_DIR")) return slip_of("MESETA_STATE_DIR", "state-dir");
+    if (is_set_but_empty("MESETA_NAMESPACE")) return slip_of("MESETA_NAMESPACE", "namespace");
   }
-  if (line.find("master") == nullptr || flags.has("master")) return "";
-  for (const char* const variable : {"MESETA_MASTER", "MESOS_MASTER", "MESETA_CONFIG"}) {
-    if (is_set_but_empty(variable)) return variable + advice + "--master";
-  }
-  return "";
+  if (line.find("master") == nullptr || (of_services && line.command != "up")) return "";
+  const auto meant = check_empty_master(flags);
+  return meant ? "" : meant.error().message;
 }
 
 }  // namespace
+
+Result<void> check_empty_master(const Flags& flags) {
+  for (const char* const variable : {"MESETA_MASTER", "MESOS_MASTER", "MESETA_CONFIG"}) {
+    if (!flags.has("master") && is_set_but_empty(variable))
+      return refuse(slip_of(variable, "master"));
+  }
+  return {};
+}
 
 Result<void> check_empty_variables(const CommandLine& line, const Flags& flags) {
   const std::string slip = slip_in(line, flags);

@@ -3,6 +3,7 @@
 
 #include <cstdio>
 #include <cstdlib>
+#include <map>
 #include <thread>
 #include <utility>
 
@@ -14,6 +15,9 @@
 #include "cli/linux/cluster/cluster.hpp"
 #include "cli/linux/cluster/exec_input.hpp"
 #include "cli/linux/cluster/known_task.hpp"
+#include "cli/linux/cluster/service_tasks.hpp"
+#include "cli/linux/services/named_service.hpp"
+#include "cli/linux/services/namespace_client.hpp"
 #include "engine/base/try.hpp"
 #include "text/raw_terminal.hpp"
 #include "text/screen.hpp"
@@ -33,6 +37,7 @@ CommandLine exec_line() {
           "The command has the files, network, limits and environment of the task. It ends when "
           "this program or the task does. The exit status is that of the command, or 128 plus the "
           "signal that ended it. "
+          "TASK can also be a service, for one of its instances, or SERVICE.NAME for a sidecar. "
           "Example: meseta exec web -it -- sh",
       .flags = {{.name = "interactive",
                  .help = "Pass the standard input on to the command.",
@@ -42,6 +47,7 @@ CommandLine exec_line() {
                  .value = "NAME",
                  .help = "User to run the command as.",
                  .standard = "that of the task"},
+                namespace_flag(),
                 framework_flag()},
       .takes_command = true};
 }
@@ -89,10 +95,36 @@ struct ExecSession {
   }
 };
 
+// Of a service: the oldest healthy instance, or else one that runs.
+Result<KnownTask> task_to_enter(MasterQuery& master, const Flags& flags) {
+  const std::string& name = flags.argument();
+  const auto framework = framework_of_task(master, flags);
+  TRY(framework);
+  auto task = find_task(master, name, *framework);
+  if (task || !task.error().message.starts_with("unknown task")) return task;
+  const auto service = find_service(master, flags);
+  TRY(service);
+  const auto tasks = service_tasks(master, service->framework, name);
+  TRY(tasks);
+  const auto status = service->status.value_or(services::ServiceStatus());
+  if (tasks->empty() && status.name != name) return task;
+  std::map<std::string, std::string> running;  // By instance.
+  for (const ServiceTask& one : *tasks) {
+    const bool is_meant = one.id == one.instance || name.find('.') != std::string::npos;
+    if (one.running && is_meant) running[one.instance] = one.id;
+  }
+  if (running.empty()) return refuse("no instance of '" + name + "' runs; see `meseta ps`");
+  for (const services::InstanceStatus& one : status.instances) {
+    if (one.state != "healthy" || !running.contains(one.task)) continue;
+    return find_task(master, running[one.task], service->framework);
+  }
+  return find_task(master, running.begin()->second, service->framework);
+}
+
 Result<ExecSession> exec_session(const Flags& flags) {
   auto master = MasterQuery::of(flags);
   TRY(master);
-  auto task = find_task(*master, flags.argument(), flags.get("framework").value_or(""));
+  auto task = task_to_enter(*master, flags);
   TRY(task);
   if (task->started && !task->ended && task->container.empty()) {
     return refuse(

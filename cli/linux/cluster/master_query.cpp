@@ -82,11 +82,15 @@ CommandLine MasterQuery::line(CommandLine line) {
 }
 
 Result<MasterQuery> MasterQuery::of(const Flags& flags) {
+  return of(flags, flags.get("master").value_or(std::string(kLocalMaster)));
+}
+
+Result<MasterQuery> MasterQuery::of(const Flags& flags, const std::string& addresses) {
   const auto caller = caller_of(flags);
   if (!caller) return refuse(flags.placed(caller.error().message));
   const auto timeout = request_timeout(flags);
   TRY(timeout);
-  const auto masters = parse_master_flag(flags.get("master").value_or(std::string(kLocalMaster)));
+  const auto masters = parse_master_flag(addresses);
   if (!masters) return refuse(flags.placed(masters.error().message));
   const auto store = store_access(flags, masters->store);
   if (!store) return refuse(flags.placed(store.error().message));
@@ -123,6 +127,7 @@ Result<std::unique_ptr<RecordStream>> MasterQuery::listen(const HttpRequest& req
 
 Result<void> MasterQuery::try_masters(const Attempt& attempt, Repeat repeat, bool patient) {
   const Duration timeout = finder_->options().timeout;
+  status_ = 0;
   for (const Stopwatch watch;; std::this_thread::sleep_for(kElectionPause)) {
     const Duration left = std::max(timeout - watch.elapsed(), std::min(timeout, kLastSearch));
     const auto leader = leader_.empty() ? finder_->leader(left) : std::exchange(leader_, "");
@@ -131,6 +136,7 @@ Result<void> MasterQuery::try_masters(const Attempt& attempt, Repeat repeat, boo
       auto answer = attempt(finder_->leader_client(*leader));
       if (answer && answer->status != 503) {
         leader_ = *leader;
+        status_ = static_cast<int>(answer->status);
         if (answer->status / 100 != 2) return refuse(refusal_in(*answer));
         body_ = std::move(answer->body);
         return {};

@@ -42,6 +42,7 @@ class MasterQuery {
   [[nodiscard]] static CommandLine line(CommandLine line);
   // For the masters of --master, or else the one of `meseta local`.
   [[nodiscard]] static Result<MasterQuery> of(const Flags& flags);
+  [[nodiscard]] static Result<MasterQuery> of(const Flags& flags, const std::string& addresses);
   [[nodiscard]] static MasterQuery at(const std::string& address);
   // Another connection to the same masters, for another thread.
   [[nodiscard]] MasterQuery copy() const;
@@ -50,6 +51,10 @@ class MasterQuery {
   [[nodiscard]] Result<Json> get(const std::string& path, const std::string& query = "");
   // Makes a call of the operator API, such as GET_QUOTA.
   [[nodiscard]] Result<Json> read(const std::string& type);
+  // For any request that can be repeated, and is answered with JSON.
+  [[nodiscard]] Result<Json> fetch(const HttpRequest& request);
+  // That of the latest request. 0: no leader has answered it.
+  [[nodiscard]] int status() const { return status_; }
   // The last answer as text.
   [[nodiscard]] const std::string& body() const { return body_; }
   // The events of the operator API, in JSON.
@@ -82,11 +87,11 @@ class MasterQuery {
   explicit MasterQuery(std::shared_ptr<MasterFinder> finder) : finder_(std::move(finder)) {}
   [[nodiscard]] Result<void> try_masters(const Attempt& attempt, Repeat repeat, bool patient);
   [[nodiscard]] Result<void> send(const HttpRequest& request, Repeat repeat);
-  [[nodiscard]] Result<Json> fetch(const HttpRequest& request);
 
   std::shared_ptr<MasterFinder> finder_;
   std::string leader_;  // It has answered the latest request. Empty: none has.
   std::string body_;
+  int status_ = 0;
   simdjson::dom::parser parser_;
   std::string agent_path_;
 };

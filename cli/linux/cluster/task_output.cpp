@@ -1,5 +1,6 @@
 #include "cli/linux/cluster/task_output.hpp"
 
+#include <algorithm>
 #include <chrono>
 #include <cstdlib>
 #include <thread>
@@ -35,29 +36,52 @@ Result<HttpResponse> TaskOutput::ask(const std::string& framework, const std::st
   return at("");
 }
 
+Result<TaskOutput::Part> TaskOutput::read(File file, const std::string& range) const {
+  const auto part = ask((file == File::Stdout ? "stdout&" : "stderr&") + range);
+  TRY(part);
+  if (part->status != 200) return refuse(part->body.substr(0, part->body.find('\n')));
+  const auto answer = parse_json(part->body);
+  const JsonValue* const data = answer ? answer->find("data") : nullptr;
+  const JsonValue* const offset = answer ? answer->find("offset") : nullptr;
+  if (data == nullptr || offset == nullptr)
+    return refuse("invalid answer from the agent: no data or offset");
+  return Part{std::strtoull(offset->text.c_str(), nullptr, 10), data->text};
+}
+
 Result<void> TaskOutput::print(File file, std::FILE* to) {
-  const bool out = file == File::Stdout;
-  std::size_t& printed = printed_[out ? 0 : 1];
+  std::size_t& printed = printed_[file == File::Stdout ? 0 : 1];
   for (;;) {
-    const auto part = ask((out ? "stdout" : "stderr") + ("&offset=" + std::to_string(printed)));
+    const auto part = read(file, "offset=" + std::to_string(printed));
     TRY(part);
-    if (part->status != 200) return refuse(part->body.substr(0, part->body.find('\n')));
-    const auto answer = parse_json(part->body);
-    const JsonValue* const data = answer ? answer->find("data") : nullptr;
-    const JsonValue* const offset = answer ? answer->find("offset") : nullptr;
-    if (data == nullptr || offset == nullptr)
-      return refuse("invalid answer from the agent: no data or offset");
-    const std::size_t begin = std::strtoull(offset->text.c_str(), nullptr, 10);
-    if (data->text.empty() && begin >= printed) return {};
-    if (data->text.empty()) {  // The task has emptied the file, for example by `> stdout`.
+    if (part->data.empty() && part->offset >= printed) return {};
+    if (part->data.empty()) {  // The task has emptied the file, for example by `> stdout`.
       printed = 0;
       continue;
     }
-    std::fwrite(data->text.data(), 1, data->text.size(), to);
+    std::fwrite(part->data.data(), 1, part->data.size(), to);
     std::fflush(to);
     // The agent may have removed the beginning of a long output.
-    printed = begin + data->text.size();
+    printed = part->offset + part->data.size();
   }
+}
+
+Result<void> TaskOutput::skip_to_tail(File file, std::size_t lines) {
+  constexpr std::size_t kStep = 32'768;
+  const auto end = read(file, "offset=-1");
+  TRY(end);
+  std::size_t& from = printed_[file == File::Stdout ? 0 : 1];
+  for (from = end->offset; from > 0 && lines > 0;) {
+    const std::size_t length = std::min(from, kStep);
+    const auto part =
+        read(file, "offset=" + std::to_string(from - length) + "&length=" + std::to_string(length));
+    TRY(part);
+    if (part->offset >= from) break;  // The agent has removed all before it.
+    for (from = std::min(from, part->offset + part->data.size()); from > part->offset; --from) {
+      const bool begins_line = from < end->offset && part->data[from - part->offset - 1] == '\n';
+      if (begins_line && --lines == 0) break;
+    }
+  }
+  return {};
 }
 
 void TaskOutput::follow(const std::atomic<bool>& ended) {

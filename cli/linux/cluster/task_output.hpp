@@ -28,12 +28,20 @@ class TaskOutput {
 
   // Copies the output since the last call to `to`. Refused if the agent does not send it.
   [[nodiscard]] Result<void> print(File file, std::FILE* to);
+  // Lets print() begin with the last `lines` lines that the file has now.
+  [[nodiscard]] Result<void> skip_to_tail(File file, std::size_t lines);
   // Copies both files to the stdout and stderr of this process while they grow, until `ended`.
   void follow(const std::atomic<bool>& ended);
   // The same until the framework has no container on the agent, or `patience` is over.
   void follow_executor(const std::string& agent_path, Duration patience);
 
  private:
+  struct Part {
+    std::size_t offset = 0;
+    std::string data;
+  };
+
+  [[nodiscard]] Result<Part> read(File file, const std::string& range) const;
   void follow_until(const std::function<bool()>& ended);
   [[nodiscard]] Result<HttpResponse> ask(const std::string& file) const;
   [[nodiscard]] Result<HttpResponse> ask(const std::string& framework,

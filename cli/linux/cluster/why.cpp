@@ -1,9 +1,12 @@
-// `meseta why`: the master's reason why a task, a framework or a role receives nothing.
+// `meseta why`: the master's reason why a task, a service, a framework or a role receives nothing.
 #include "backends/linux/os/percent.hpp"
+#include "backends/linux/services/status_json.hpp"
 #include "cli/linux/cluster/cluster.hpp"
 #include "cli/linux/cluster/known_task.hpp"
 #include "cli/linux/cluster/master_command.hpp"
-#include "cli/linux/cluster/service_logs.hpp"
+#include "cli/linux/cluster/service_tasks.hpp"
+#include "cli/linux/services/named_service.hpp"
+#include "cli/linux/services/namespace_client.hpp"
 #include "engine/base/try.hpp"
 #include "services/stack.hpp"
 #include "text/screen.hpp"
@@ -23,26 +26,74 @@ std::string services_hint(MasterQuery& master) {
   return ". If it is a service, see `meseta ps`. " + without_controls(text_in(*answer, "sentence"));
 }
 
+// About its demand. Else about its framework while it lacks room, and else its newest instance.
+Result<Json> allocators_reason(MasterQuery& master, const NamedService& service,
+                               const std::string& name) {
+  const std::string framework = "framework_id=" + percent_encoded(service.framework);
+  auto demand = master.get("/why", framework + "&task_id=" + percent_encoded(name));
+  if (demand) return demand;
+  if (service.status && service.status->waiting > 0) return master.get("/why", framework);
+  const auto tasks = service_tasks(master, service.framework, name);
+  TRY(tasks);
+  for (const ServiceTask& task : *tasks) {
+    if (task.id == task.instance)
+      return master.get("/why", framework + "&task_id=" + percent_encoded(task.id));
+  }
+  return demand;
+}
+
+std::string service_reason_json(const services::ServiceStatus& status, const Result<Json>& reason) {
+  std::string text;
+  JsonWriter json(text);
+  json.open_object();
+  if (reason) {
+    for (const auto& [key, value] : members_in(*reason, ""))
+      json.key(key).raw(simdjson::minify(value));
+  }
+  write_status(status, json.key("service"), false);
+  json.close();
+  return shown_json(text + "\n");
+}
+
+// Empty if there is no such service.
+Result<std::string> explain_service(MasterQuery& master, const Flags& flags) {
+  const auto service = find_service(master, flags);
+  TRY(service);
+  const auto reason = allocators_reason(master, *service, flags.argument());
+  const std::string sentence = reason ? report_line(text_in(*reason, "sentence")) : "";
+  const auto& status = service->status;
+  if (!status || status->name != flags.argument()) {
+    return reason && flags.has("json") ? shown_json(master.body()) : sentence;
+  }
+  if (flags.has("json")) return service_reason_json(*status, reason);
+  std::string text = report_line(to_string(*status));
+  for (const std::string& problem : service->problems) text += report_line(problem);
+  return text + sentence;
+}
+
 Result<std::string> explain(MasterQuery& master, const Flags& flags) {
   const std::string& task = flags.argument();
   const auto role = flags.get("role");
-  const auto framework = flags.get("framework");
-  if (role.has_value() == (framework || !task.empty())) {
+  if (role.has_value() == (flags.has("framework") || flags.has("namespace") || !task.empty())) {
     return refuse("expected one of TASK, --framework FRAMEWORK and --role ROLE");
+  }
+  const auto framework = role ? "" : framework_of_task(master, flags);
+  TRY(framework);
+  if (!task.empty() && !find_task(master, task, *framework) && master.status() == 200) {
+    auto text = explain_service(master, flags);
+    if (!text || !text->empty()) return text;
   }
   std::vector<std::string> query;
   if (role) query.push_back("role=" + percent_encoded(*role));
   if (!task.empty()) query.push_back("task_id=" + percent_encoded(task));
-  if (framework) {
+  if (!framework->empty()) {
     const auto id = find_framework(master, *framework);
     TRY(id);
     query.push_back("framework_id=" + percent_encoded(*id));
   }
-  auto answer = master.get("/why", separated(query, "&"));
+  const auto answer = master.get("/why", separated(query, "&"));
   if (!answer && answer.error().message.starts_with("Unknown task")) {
-    const std::string instance = newest_instance_query(master, services::kFrameworkName, task);
-    if (instance.empty()) return refuse(answer.error().message + services_hint(master));
-    answer = master.get("/why", instance);
+    return refuse(answer.error().message + services_hint(master));
   }
   TRY(answer);
   return flags.has("json") ? shown_json(master.body()) : report_line(text_in(*answer, "sentence"));
@@ -56,11 +107,13 @@ Command why_command() {
        .argument = "TASK",
        .argument_optional = true,
        .summary = "Explain why a task, a framework or a role receives nothing.",
-       .about = "TASK can also be a service of `meseta up`, or a shape that a framework asks for.",
+       .about = "TASK can also be a service of `meseta up`, or a shape that a framework asks for. "
+                "For a service, its own reason comes first.",
        .flags = {{.name = "framework",
                   .value = "FRAMEWORK",
                   .help = "Id or name of the framework to explain, or of the task's framework."},
                  {.name = "role", .value = "ROLE", .help = "Role to explain."},
+                 namespace_flag(),
                  json_flag()}},
       Purpose::Inspect);
 }

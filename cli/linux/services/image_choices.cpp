@@ -29,12 +29,12 @@ Result<std::string> registry_in(const Flags& flags) {
   return registry ? registry : refuse("--docker-registry: " + registry.error().message);
 }
 
-std::vector<ChosenImage> images_of(const services::Change& change, const services::State& state) {
+std::vector<ChosenImage> images_of(const services::Change& change, const PresentImages& present) {
   std::vector<ChosenImage> images;
   for (const auto& spec : change.stack.services) images.push_back({spec.name, spec.task.image});
   for (const auto& subject : change.subjects) {
-    const services::Service* const service = state.find(subject.name);
-    if (service != nullptr) images.push_back({subject.name, service->target.task.image});
+    if (present.contains(subject.name))
+      images.push_back({subject.name, present.at(subject.name).name});
   }
   std::erase_if(images, [](const ChosenImage& image) { return image.name.empty(); });
   return images;
@@ -49,19 +49,9 @@ std::string registry_named_by(const std::string& name) {
   return !image || image->registry == none ? "" : image->registry;
 }
 
-bool keeps_its_version(const services::Service* service, const services::Stack& stack) {
-  if (service == nullptr || service->removed || service->stage == services::Service::Stage::Stopped)
-    return false;
-  return std::any_of(stack.services.begin(), stack.services.end(), [&](const auto& spec) {
-    return spec.name == service->name && spec.task == service->target.task &&
-           spec.terms.schedule == service->terms.schedule;
-  });
-}
-
-bool pulls_only_if_missing(const Flags& flags, const services::Service* service) {
+bool pulls_only_if_missing(const Flags& flags, const PresentImage& present) {
   if (flags.has("pull")) return flags.get("pull") == "missing";
-  return service != nullptr && service->target.image.kind == ChoiceKind::Kept &&
-         !has_digest(service->target.task.image);
+  return present.only_if_missing && !has_digest(present.name);
 }
 
 // A silent registry is awaited once, whatever the number of its images.
@@ -91,9 +81,8 @@ std::map<std::string, Result<std::string>> digests_of(const std::set<std::string
 }
 
 void warn_unresolved(const ChosenImage& image, const std::string& why,
-                     const services::Service* service) {
-  const bool stays = service != nullptr && service->target.task.image == image.name &&
-                     !service->target.image.digest.empty();
+                     const PresentImage& present) {
+  const bool stays = present.name == image.name && !present.digest.empty();
   complain(without_controls("warning: " + image.service + ": cannot resolve the tag of " +
                             image.name + " (" + why + "); " +
                             (stays ? "it keeps its image, which may be old"
@@ -118,32 +107,31 @@ CommandLine with_image_flags(CommandLine line) {
   return line;
 }
 
-Result<std::vector<ChosenImage>> choose_images(const Flags& flags, const StateFolder& folder,
-                                               const services::Change& change) {
+Result<void> choose_images(const Flags& flags, SchedulerLink& link, AskedChange& asked) {
   if (const auto when = flags.get("pull"); when && when != "always" && when != "missing") {
     return invalid_value("--pull", *when, "always or missing");
   }
   const auto registry = registry_in(flags);
   TRY(registry);
-  if (folder.has_older_scheduler()) {
+  if (!link.takes_digests()) {
     complain(
         "warning: the scheduler is an older program, which neither resolves tags nor merges "
         "listings; end it, and run `meseta up -d`");
     return {};
   }
-  const auto stored = folder.load();
-  TRY(stored);
-  std::vector<ChosenImage> images = images_of(change, stored->state);
+  auto present = link.images(asked);
+  TRY(present);
+  std::vector<ChosenImage> images = images_of(asked.change, *present);
   std::set<std::string> needed;
   std::set<std::string> hints;
   for (ChosenImage& image : images) {
-    const services::Service* const service = stored->state.find(image.service);
-    const bool kept = has_digest(image.name) || pulls_only_if_missing(flags, service);
+    const PresentImage& old = (*present)[image.service];
+    const bool kept = has_digest(image.name) || pulls_only_if_missing(flags, old);
     image.choice.kind = kept ? ChoiceKind::Kept : ChoiceKind::Tag;
     if (kept) continue;
-    if (!keeps_its_version(service, change.stack)) {
+    if (!old.keeps_version) {
       needed.insert(image.name);
-    } else if (!service->target.image.digest.empty()) {
+    } else if (!old.digest.empty()) {
       hints.insert(image.name);
     }
   }
@@ -152,14 +140,15 @@ Result<std::vector<ChosenImage>> choose_images(const Flags& flags, const StateFo
   digests.merge(digests_of(hints, *registry, kHintTimeout));
   for (ChosenImage& image : images) {
     if (image.choice.kind != ChoiceKind::Tag || !digests.contains(image.name)) continue;
-    const services::Service* const service = stored->state.find(image.service);
+    const PresentImage& old = (*present)[image.service];
     if (const Result<std::string>& digest = digests.at(image.name)) {
       image.choice = {ChoiceKind::Digest, *digest, registry_named_by(image.name).empty()};
-    } else if (!keeps_its_version(service, change.stack)) {
-      warn_unresolved(image, digest.error().message, service);
+    } else if (!old.keeps_version) {
+      warn_unresolved(image, digest.error().message, old);
     }
   }
-  return images;
+  asked.facts.images = std::move(images);
+  return {};
 }
 
 }  // namespace meseta::cli

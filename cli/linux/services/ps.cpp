@@ -1,128 +1,111 @@
-// `meseta ps`: shows the services and jobs, or the instances of one.
-#include <algorithm>
-
+// `meseta ps`, `history` and `data list`: show the services and jobs, or one of them.
 #include "cli/flags/exit_status.hpp"
-#include "cli/linux/services/scheduler_client.hpp"
+#include "cli/linux/services/other_scheduler.hpp"
+#include "cli/linux/services/scheduler_choice.hpp"
+#include "cli/linux/services/service_tables.hpp"
 #include "cli/linux/services/services.hpp"
 #include "engine/base/try.hpp"
-#include "text/json_writer.hpp"
-#include "text/page_values.hpp"
 #include "text/screen.hpp"
-#include "text/utc_time.hpp"
 
 namespace meseta::cli {
 
 namespace {
 
-using Statuses = std::vector<services::ServiceStatus>;
+enum class ServiceTable : std::uint8_t { Services, History, Data };
 
-const CommandLine kPsLine{.command = "ps",
-                          .argument = "SERVICE",
-                          .argument_optional = true,
-                          .summary = "List the services and jobs, or the instances of one.",
-                          .flags = {{.name = "json", .help = "Print JSON, with all instances."}}};
-
-Rows service_rows(const Statuses& all) {
-  Rows rows{{"NAME", "STATE", "VERSION", "HEALTHY", "DETAIL"}};
-  for (const services::ServiceStatus& one : all) {
-    std::vector<std::string> details;
-    if (!one.detail.empty()) details.push_back(one.detail);
-    if (one.next_run != kTimeMax) details.push_back("next run at " + utc_text(one.next_run.ns));
-    rows.push_back({one.name, one.state, std::to_string(one.version),
-                    one.job ? "-" : std::to_string(one.healthy) + "/" + std::to_string(one.wanted),
-                    separated(details, "; ")});
-  }
-  return rows;
+Result<std::vector<ServicesView>> views_to_show(const Flags& flags, bool of_cluster) {
+  const std::string& name = flags.argument();
+  const Detail detail = flags.has("json") || !name.empty() ? Detail::Full : Detail::Brief;
+  if (of_cluster) return views_of_cluster(flags, detail);
+  const auto link = chosen_scheduler(flags, {.services = {name}});
+  TRY(link);
+  auto view = (*link)->look(detail, name);
+  TRY(view);
+  std::vector<ServicesView> views;
+  views.push_back(*std::move(view));
+  return views;
 }
 
-Rows instance_rows(const services::ServiceStatus& service) {
-  Rows rows{{"TASK", "STATE", "VERSION", "AGENT", "PORTS"}};
-  for (const services::InstanceStatus& one : service.instances) {
-    std::vector<std::string> ports;
-    ports.reserve(one.ports.size());
-    for (const services::Port& port : one.ports) {
-      ports.push_back(one.address + ":" + std::to_string(port.host) + (port.udp ? "/udp" : ""));
-    }
-    rows.push_back(
-        {one.task, one.state, std::to_string(one.version), one.hostname, separated(ports, ",")});
-  }
-  return rows;
-}
-
-void write_instance(const services::InstanceStatus& instance, JsonWriter& json) {
-  json.open_object(JsonWriter::Shape::Flat);
-  json.key("task").text(instance.task);
-  json.key("state").text(instance.state);
-  json.key("version").number(instance.version);
-  json.key("hostname").text(instance.hostname);
-  json.key("address").text(instance.address);
-  json.key("ports").open_array();
-  for (const services::Port& port : instance.ports) json.number(port.host);
-  json.close();
-  json.close();
-}
-
-std::string report_json(const ServicesReport& report) {
+std::string views_json(const std::vector<ServicesView>& views, bool of_cluster) {
   std::string text;
   JsonWriter json(text);
-  json.open_object();
-  json.key("framework_id").text(report.framework.id);
-  json.key("problems").open_array();
-  for (const std::string& problem : report.problems) json.text(problem);
-  json.close();
-  json.key("services").open_array();
-  for (const services::ServiceStatus& one : report.services) {
+  if (of_cluster) {
     json.open_object();
-    json.key("name").text(one.name);
-    json.key("job").boolean(one.job);
-    json.key("state").text(one.state);
-    json.key("version").number(one.version);
-    json.key("wanted").number(one.wanted);
-    json.key("healthy").number(one.healthy);
-    json.key("detail").text(one.detail);
-    if (one.next_run != kTimeMax) json.key("next_run").text(utc_text(one.next_run.ns));
-    json.key("instances").open_array();
-    for (const services::InstanceStatus& instance : one.instances) write_instance(instance, json);
+    json.key("namespaces").open_array();
+    for (const ServicesView& view : views) write_view(view, json);
     json.close();
     json.close();
+  } else {
+    write_view(views.front(), json);
   }
-  json.close();
-  json.close();
-  return text + "\n";
+  return shown_json(text + "\n");
 }
 
-Result<std::string> ps_text(const Flags& flags) {
-  const auto folder = state_folder_in(flags);
-  TRY(folder);
-  auto report = folder->report();
-  TRY(report);
-  if (!report->services.empty() && !folder->has_scheduler()) {
-    report->problems = {
-        "no scheduler runs, so this may be out of date; start it with `meseta up -d`"};
-  }
-  const std::string& name = flags.argument();
-  if (!name.empty()) {
-    std::erase_if(report->services, [&](const auto& one) { return one.name != name; });
-    if (report->services.empty()) return refuse("unknown service '" + name + "'; see `meseta ps`");
-  }
-  if (flags.has("json")) return shown_json(report_json(*report));
-  for (const std::string& problem : report->problems) complain(without_controls(problem));
-  constexpr std::size_t kColumns = 5;
-  return shown_table(
-      name.empty() ? service_rows(report->services) : instance_rows(report->services.front()),
-      kColumns);
+// An empty list must not suggest that nothing runs.
+void mention_other_scheduler(const Flags& flags) {
+  const auto master = MasterQuery::of(flags);
+  const std::string other = master ? other_scheduler(*master, services::kFrameworkName) : "";
+  if (!other.empty()) complain(other);
 }
 
-int ps(const Flags& flags) {
-  const auto text = ps_text(flags);
-  return text ? print_out(*text, Met) : bad_input(without_controls(text.error().message));
+Result<std::string> ps_text(const Flags& flags, ServiceTable table) {
+  const bool of_all = flags.argument().empty();
+  const bool of_cluster = of_all && means_whole_cluster(flags);
+  const auto views = views_to_show(flags, of_cluster);
+  TRY(views);
+  if (flags.has("json")) return views_json(*views, of_cluster);
+  if (views->empty()) mention_other_scheduler(flags);
+  for (const ServicesView& view : *views) {
+    const std::string prefix = of_cluster && !view.space.empty() ? view.space + ": " : "";
+    for (const std::string& problem : view.problems) complain(without_controls(prefix + problem));
+  }
+  if (table == ServiceTable::Data) return data_table(*views, of_cluster);
+  if (of_all) return services_table(*views, of_cluster);
+  const services::ServiceStatus* const service = views->front().find(flags.argument());
+  if (service == nullptr)
+    return refuse("the answer of the master lacks '" + flags.argument() + "'");
+  return table == ServiceTable::History ? history_table(*service) : instances_table(*service);
+}
+
+template <ServiceTable Table>
+Command table_command(CommandLine line) {
+  line.flags.push_back(
+      {.name = "json", .help = "Print JSON, with all instances, volumes, versions and runs."});
+  static const CommandLine kLine = with_scheduler_choice(std::move(line));
+  return {Purpose::Services, &kLine, [](const Flags& flags) {
+            const auto text = ps_text(flags, Table);
+            return text ? print_out(*text, Met) : bad_input(without_controls(text.error().message));
+          }};
 }
 
 }  // namespace
 
 Command ps_command() {
-  static const CommandLine kLine = with_state_folder(kPsLine);
-  return {Purpose::Services, &kLine, ps};
+  return table_command<ServiceTable::Services>(
+      {.command = "ps",
+       .argument = "SERVICE",
+       .argument_optional = true,
+       .summary = "List the services and jobs, or the instances and runs of one.",
+       .about =
+           "With --master and without a namespace, it lists all namespaces that you may see."});
+}
+
+Command history_command() {
+  return table_command<ServiceTable::History>(
+      {.command = "history",
+       .argument = "SERVICE",
+       .summary = "List the latest versions of a service.",
+       .about =
+           "A star marks the present one. `meseta rollback SERVICE --to N` returns to another."});
+}
+
+Command data_command() {
+  return table_command<ServiceTable::Data>(
+      {.command = "data",
+       .argument = "SERVICE",
+       .argument_optional = true,
+       .summary = "List the volumes with the data of services.",
+       .about = "For those of one service: meseta data list SERVICE"});
 }
 
 }  // namespace meseta::cli

@@ -1,5 +1,4 @@
-// The scheduler's client is the part of a command that asks the scheduler of services for a change,
-// and follows it until it is complete.
+// The client of a scheduler with a state folder is a command that finds this folder by its flags.
 #pragma once
 
 #include <string>
@@ -9,11 +8,11 @@
 
 namespace meseta::cli {
 
-// The line with --framework and --state-dir. The second one adds --wait, too.
+// The line with --framework and --state-dir.
 [[nodiscard]] CommandLine with_state_folder(CommandLine line);
-[[nodiscard]] CommandLine with_wait(CommandLine line);
 
 [[nodiscard]] Result<std::string> framework_name_in(const Flags& flags);
+[[nodiscard]] Result<std::string> state_path_in(const Flags& flags);
 // Refuses a folder that is in use by a framework of another name than --framework.
 [[nodiscard]] Result<StateFolder> state_folder_in(const Flags& flags, bool create = false);
 // Whether two lists of addresses have one in common.
@@ -21,11 +20,5 @@ namespace meseta::cli {
 // If the default folder's services use no address of MESETA_MASTER. That is no error, because a
 // cluster has many addresses: aliases, proxies and standby masters.
 void warn_of_other_master(const Flags& flags, const StateFolder& folder);
-[[nodiscard]] Result<Duration> wait_in(const Flags& flags);
-
-// Prints the answer to the request, and then each change of the services that it is about. Returns
-// the exit status: Missed if one of them has failed, or if the time to `wait` is over.
-[[nodiscard]] int follow_request(const StateFolder& folder, const std::string& request,
-                                 const services::Change& change, Duration wait);
 
 }  // namespace meseta::cli

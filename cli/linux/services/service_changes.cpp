@@ -1,12 +1,15 @@
-// `meseta scale`, `restart`, `rollback` and `down`: changes of services that run.
+// `meseta scale`, `restart`, `rollback`, `promote`, `down`, `data delete` and `data forget`:
+// changes of services that run.
 #include <algorithm>
 
 #include "cli/flags/exit_status.hpp"
 #include "cli/linux/cluster/master_command.hpp"
+#include "cli/linux/services/follow_change.hpp"
 #include "cli/linux/services/image_choices.hpp"
-#include "cli/linux/services/scheduler_client.hpp"
+#include "cli/linux/services/scheduler_choice.hpp"
 #include "cli/linux/services/services.hpp"
 #include "engine/base/try.hpp"
+#include "text/file.hpp"
 #include "text/screen.hpp"
 
 namespace meseta::cli {
@@ -41,44 +44,111 @@ Result<services::Change> change_in(const std::string& argument, ChangeKind kind)
   return change;
 }
 
-Result<void> confirm_removal_of_all(const StateFolder& folder) {
+// --to and --index.
+Result<void> add_number(const Flags& flags, services::Change& change) {
+  const bool of_version = change.kind == ChangeKind::Rollback;
+  const std::string name = of_version ? "to" : "index";
+  const auto text = flags.get(name);
+  if (!text) return {};
+  if (change.subjects.size() != 1)
+    return refuse("--" + name + " is for one service, not for several");
+  const auto number = parse_number("--" + name, *text, of_version ? 1 : 0, UINT32_MAX);
+  TRY(number);
+  services::Change::Subject& subject = change.subjects.front();
+  (of_version ? subject.version : subject.index.emplace()) = static_cast<std::uint32_t>(*number);
+  return {};
+}
+
+Result<void> confirm_removal_of_all(SchedulerLink& link) {
   if (!can_ask()) return {};
-  const auto report = folder.report();
-  TRY(report);
-  if (report->services.empty()) return {};
-  const std::string question = "Remove all services and jobs (" +
-                               std::to_string(report->services.size()) + ") of the cluster at " +
-                               report->framework.masters + "?";
-  if (agrees(question)) return {};
+  const auto view = link.look(Detail::Brief, "");
+  TRY(view);
+  if (view->services.empty() || view->abandoned) return {};
+  const std::string count = std::to_string(view->services.size());
+  if (agrees("Remove all services and jobs (" + count + ") of " + link.shown() + "?")) return {};
   return refuse("nothing was removed");
 }
 
+Result<void> confirm_loss_of_data(const Flags& flags, SchedulerLink& link, ChangeKind kind) {
+  const auto index = flags.get("index");
+  const std::string what = (index ? "volume " + *index : "all volumes") + " of " +
+                           flags.argument() + " in " + link.shown();
+  const bool deletes = kind == ChangeKind::DeleteData;
+  if (!can_ask()) {
+    return refuse((deletes ? "this deletes " : "this gives up ") + what +
+                  " for good; confirm it with --yes");
+  }
+  if (agrees((deletes ? "Delete " : "Give up ") + what + " for good?")) return {};
+  return refuse("nothing was changed");
+}
+
+// No service has a slash or a dot in its name, and an instance has a number after its dot.
+bool names_services_file(const std::string& argument) {
+  if (argument.find('/') != std::string::npos) return true;
+  const std::size_t dot = argument.find('.');
+  return dot != std::string::npos && argument.find(',') == std::string::npos &&
+         argument.find_first_not_of("0123456789", dot + 1) != std::string::npos;
+}
+
+// The secrets and scripts that the file names need not exist.
+Result<int> take_file_down(const Flags& flags, Duration wait) {
+  const auto space = default_namespace(flags);
+  TRY(space);
+  const auto text = DiskFiles().read(flags.argument());
+  TRY(text);
+  const auto stack = parse_stack({.name = flags.argument(),
+                                  .text = *text,
+                                  .overrides = flags.all("set"),
+                                  .default_space = *space});
+  TRY(stack);
+  const auto link = chosen_scheduler(flags, {.of_file = stack->space, .changes = true});
+  TRY(link);
+  const auto view = (*link)->look(Detail::Brief, "");
+  TRY(view);
+  services::Change change{.kind = ChangeKind::Down};
+  for (const services::ServiceSpec& spec : stack->services) {
+    if (view->find(spec.name) != nullptr) change.subjects.push_back({.name = spec.name});
+  }
+  if (!change.subjects.empty()) return follow_change(**link, {change}, wait);
+  for (const std::string& problem : view->problems) complain(without_controls(problem));
+  return print_out(report_line("found nothing of " + flags.argument() + " in " + (*link)->shown()),
+                   Met);
+}
+
 Result<int> request_change(const Flags& flags, ChangeKind kind) {
-  const auto change = change_in(flags.argument(), kind);
-  TRY(change);
   const auto wait = wait_in(flags);
   TRY(wait);
-  const auto folder = state_folder_in(flags);
-  TRY(folder);
-  if (!folder->has_scheduler()) {
-    return refuse("no scheduler runs in " + folder->path() + "; start it with `meseta up -d`");
-  }
-  warn_of_other_master(flags, *folder);
-  if (change->subjects.empty() && !flags.has("yes")) TRY(confirm_removal_of_all(*folder));
-  ChangeRequest asked{.change = *change};
-  if (kind == ChangeKind::Restart) {
-    auto images = choose_images(flags, *folder, *change);
-    TRY(images);
-    asked.facts.images = *std::move(images);
-  }
-  const auto request = folder->submit(asked);
-  TRY(request);
-  return follow_request(*folder, *request, *change, *wait);
+  if (kind == ChangeKind::Down && names_services_file(flags.argument()))
+    return take_file_down(flags, *wait);
+  if (flags.has("set")) return refuse("--set needs a file");
+  auto change = change_in(flags.argument(), kind);
+  TRY(change);
+  TRY(add_number(flags, *change));
+  SoughtScheduler sought{.changes = true};
+  for (const auto& subject : change->subjects) sought.services.push_back(subject.name);
+  const auto link = chosen_scheduler(flags, sought);
+  TRY(link);
+  const bool of_data = kind == ChangeKind::DeleteData || kind == ChangeKind::ForgetData;
+  if (of_data && !flags.has("yes")) TRY(confirm_loss_of_data(flags, **link, kind));
+  if (change->subjects.empty() && !flags.has("yes")) TRY(confirm_removal_of_all(**link));
+  AskedChange asked{*std::move(change)};
+  if (kind == ChangeKind::Restart) TRY(choose_images(flags, **link, asked));
+  return follow_change(**link, asked, *wait);
+}
+
+std::vector<Flag> data_change_flags() {
+  return {{.name = "index",
+           .value = "N",
+           .help = "Number of the volume, as in `meseta data list`.",
+           .standard = "all volumes of the service"},
+          {.name = "yes",
+           .help = "Do it without a question. Required if this is no terminal.",
+           .letter = "y"}};
 }
 
 template <ChangeKind Kind>
 Command change_command(CommandLine line) {
-  static const CommandLine kLine = with_wait(std::move(line));
+  static const CommandLine kLine = with_scheduler_choice(with_wait(std::move(line)));
   return {Purpose::Services, &kLine, [](const Flags& flags) {
             const auto status = request_change(flags, Kind);
             return status ? *status : bad_input(without_controls(status.error().message));
@@ -101,20 +171,50 @@ std::vector<Command> service_change_commands() {
                             .summary = "Replace the instances of a service, or run a job now.",
                             .about = "Several are separated by commas. Instances are replaced as "
                                      "in an update, and get the present image of their tag."})),
+      change_command<ChangeKind::Promote>(
+          {.command = "promote",
+           .argument = "SERVICE",
+           .summary = "Update all instances of a service to the version of its canary.",
+           .about =
+               "Several are separated by commas. `meseta rollback` removes the canary instead."}),
+      history_command(),
       change_command<ChangeKind::Rollback>(
           {.command = "rollback",
            .argument = "SERVICE",
            .summary = "Return a service to its last good version.",
-           .about = "After a complete update, that is the version before it."}),
+           .about = "After a complete update, that is the version before it.",
+           .flags = {{.name = "to",
+                      .value = "N",
+                      .help = "Version to return to, as in `meseta history`.",
+                      .standard = "the last good one"}}}),
       change_command<ChangeKind::Down>(
           {.command = "down",
            .argument = "SERVICE",
            .argument_optional = true,
            .summary = "Stop and remove services and jobs.",
-           .about = "Several are separated by commas. Without a name all are removed, after a "
-                    "question if this is a terminal. The "
-                    "scheduler ends with the last one, unless it has --standby.",
-           .flags = {{.name = "yes", .help = "Remove all without a question.", .letter = "y"}}})};
+           .about = "Their data stay. Several are separated by commas. SERVICE can also be a "
+                    "services file, or an unknown instance of `meseta ps`. Without a name all are "
+                    "removed, after a question if this is a terminal. The scheduler of a folder "
+                    "ends with the last one, unless it has --standby.",
+           .flags = {{.name = "yes", .help = "Remove all without a question.", .letter = "y"},
+                     {.name = "set",
+                      .value = "PATH=VALUE",
+                      .help = "Change a value of the file, as for `meseta up`.",
+                      .repeatable = true}}}),
+      data_command(),
+      change_command<ChangeKind::DeleteData>(
+          {.command = "data delete",
+           .argument = "SERVICE",
+           .summary = "Delete the data of a service for good.",
+           .about = "Stop its instances first, with `meseta down` or `meseta scale`.",
+           .flags = data_change_flags()}),
+      change_command<ChangeKind::ForgetData>(
+          {.command = "data forget",
+           .argument = "SERVICE",
+           .summary = "Give up the data of a service on an agent that is lost.",
+           .about =
+               "The instance starts again with an empty volume. Nothing is deleted on the agent.",
+           .flags = data_change_flags()})};
 }
 
 }  // namespace meseta::cli

@@ -7,6 +7,8 @@
 
 namespace meseta::cli {
 
+Command data_command();
+Command history_command();
 Command up_command();
 Command ps_command();
 std::vector<Command> service_change_commands();

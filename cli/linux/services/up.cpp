@@ -1,4 +1,5 @@
-// `meseta up`: gives a services file to the scheduler, and becomes the scheduler if none runs.
+// `meseta up`: gives a services file to a namespace, or to the scheduler of a folder. It becomes
+// that scheduler if none runs.
 #include <fcntl.h>
 #include <unistd.h>
 
@@ -11,7 +12,11 @@
 #include "backends/linux/services/services_scheduler.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/linux/cluster/master_command.hpp"
+#include "cli/linux/services/dry_run.hpp"
+#include "cli/linux/services/follow_change.hpp"
 #include "cli/linux/services/image_choices.hpp"
+#include "cli/linux/services/other_scheduler.hpp"
+#include "cli/linux/services/scheduler_choice.hpp"
 #include "cli/linux/services/scheduler_client.hpp"
 #include "cli/linux/services/services.hpp"
 #include "cli/linux/services/stack_file.hpp"
@@ -30,11 +35,13 @@ const CommandLine kUpLine{
     .argument_optional = true,
     .summary = "Run the services and jobs of a file, and keep them running.",
     .about =
-        "The first `up` is the scheduler, and runs until `meseta down` or Ctrl-C. Services run on "
-        "after Ctrl-C, and `meseta up` without a file continues to watch them. While a scheduler "
-        "runs, `up` gives it the file and follows the update. The exit status is 1 if that fails. "
-        "docs/services/README.md has an example.",
+        "With a namespace, the cluster keeps the services, and `up` follows the change until it is "
+        "complete. The exit status is 1 if that fails. Without one, the first `up` is the "
+        "scheduler, and runs until `meseta down` or Ctrl-C; with --detach or --wait in the "
+        "background. Services run on after Ctrl-C, and `meseta up` without a file continues to "
+        "watch them. docs/services/README.md has an example.",
     .flags = {
+        {.name = "dry-run", .help = "Print what the file would change, and change nothing."},
         {.name = "detach",
          .help = "Start the scheduler in the background, with its log in the state folder.",
          .letter = "d"},
@@ -70,6 +77,16 @@ Result<void> check_same_cluster(const StateFolder& folder, const Enrollment& kno
   return refuse(other + ", whose leader does not know them" + advice);
 }
 
+Result<void> check_name_is_free(const MasterQuery& masters, const std::string& name) {
+  const std::string other = other_scheduler(masters, name);
+  if (other.empty()) return {};
+  return refuse(other + ". For separate services, choose another --namespace or --framework");
+}
+
+bool is_unused(const StoredServices& stored) {
+  return stored.framework.id.empty() && stored.state.services.empty();
+}
+
 // A folder that is in use has the defaults of --framework and --master.
 Result<ServicesScheduler::Options> scheduler_options(Flags flags, const StateFolder& folder) {
   const auto stored = folder.load();
@@ -93,6 +110,10 @@ Result<ServicesScheduler::Options> scheduler_options(Flags flags, const StateFol
                                      .standby = flags.has("standby"),
                                      .lease = *lease};
   if (is_bound) TRY(check_same_cluster(folder, known, *query));
+  if (flags.argument().empty() || !is_unused(*stored)) return options;
+  // The framework can be this folder's own, if another `up` has been faster.
+  const auto is_free = check_name_is_free(*query, *name);
+  if (!is_free && is_unused(folder.load().value_or(StoredServices()))) TRY(is_free);
   return options;
 }
 
@@ -129,35 +150,71 @@ Result<void> detach_scheduler(const StateFolder& folder, ServicesScheduler::Opti
   be_scheduler(folder, std::move(options));
 }
 
+// A dry run makes no folder.
+Result<std::unique_ptr<SchedulerLink>> link_to_new_folder(const Flags& flags) {
+  const auto masters = MasterQuery::of(flags);
+  TRY(masters);
+  TRY(check_name_is_free(*masters, flags.get("framework").value_or(services::kFrameworkName)));
+  return folder_link(state_folder_in(flags));
+}
+
+Result<std::unique_ptr<SchedulerLink>> link_for_up(const Flags& flags, const std::string& of_file) {
+  auto client = chosen_namespace(flags, of_file);
+  TRY(client);
+  if (std::optional<NamespaceClient>& space = *client) return namespace_link(*std::move(space));
+  const auto path = state_path_in(flags);
+  TRY(path);
+  if (flags.has("dry-run") && access(path->c_str(), F_OK) != 0) return link_to_new_folder(flags);
+  const auto folder = state_folder_in(flags, !flags.has("dry-run"));
+  TRY(folder);
+  auto options = scheduler_options(flags, *folder);
+  TRY(options);
+  const bool returns = flags.has("detach") || flags.has("wait");
+  return folder_link(folder, [=](const std::string& request) mutable {
+    options->own_request = request;
+    if (!returns) be_scheduler(*folder, *std::move(options));
+    return detach_scheduler(*folder, *std::move(options));
+  });
+}
+
 Result<int> up_with_file(const Flags& flags) {
   if (flags.has("standby")) {
     return refuse("--standby takes no file, as the services may have changed when it takes over");
   }
   const auto wait = wait_in(flags);
   TRY(wait);
-  auto stack = read_stack(flags.argument(), flags.all("set"));
-  TRY(stack);
-  const services::Change change{.stack = *std::move(stack)};
-  const auto folder = state_folder_in(flags, true);
-  TRY(folder);
-  auto options = scheduler_options(flags, *folder);
-  TRY(options);
-  const auto images = choose_images(flags, *folder, change);
-  TRY(images);
-  const auto request = folder->submit({change, {origin_of_stack(flags.argument()), *images}});
-  TRY(request);
-  if (!folder->has_scheduler()) {
-    options->own_request = *request;
-    if (!flags.has("detach")) be_scheduler(*folder, *std::move(options));
-    TRY(detach_scheduler(*folder, *std::move(options)));
-  }
-  return follow_request(*folder, *request, change, *wait);
+  const auto space = default_namespace(flags);
+  TRY(space);
+  auto read = read_stack_file(
+      {.name = flags.argument(), .overrides = flags.all("set"), .default_space = *space});
+  TRY(read);
+  const auto link = link_for_up(flags, read->stack.space);
+  TRY(link);
+  AskedChange asked{.change = {.stack = std::move(read->stack)},
+                    .facts = {.file = origin_of_stack(flags.argument())},
+                    .file = std::move(read->file),
+                    .sources = std::move(read->sources)};
+  TRY(choose_images(flags, **link, asked));
+  return flags.has("dry-run") ? dry_run(**link, asked) : follow_change(**link, asked, *wait);
+}
+
+// The unit of a folder that was handed over must end without an error, or it is started again.
+Result<int> up_without_scheduler(const Flags& flags, const std::string& space) {
+  const std::string source = namespace_in(flags).value_or(NamedNamespace()).source;
+  if (!source.empty()) return refuse("`up` needs a file, as " + source + " names a namespace");
+  complain("the folder was handed over, and needs no scheduler: the masters run the namespace " +
+           space);
+  return Met;
 }
 
 Result<int> up_without_file(const Flags& flags) {
-  for (const std::string name : {"set", "pull", "docker-registry"}) {
+  for (const std::string name : {"set", "pull", "docker-registry", "dry-run"}) {
     if (flags.has(name)) return refuse("--" + name + " needs a file");
   }
+  const auto client = chosen_namespace(flags, "");
+  TRY(client);
+  if (const auto& space = *client) return up_without_scheduler(flags, space->space());
+  if (flags.has("wait")) complain("warning: --wait needs a file; there is no change to wait for");
   const auto folder = state_folder_in(flags, flags.has("standby"));
   TRY(folder);
   auto options = scheduler_options(flags, *folder);
@@ -167,7 +224,7 @@ Result<int> up_without_file(const Flags& flags) {
                   " already; give it a file, or add --standby");
   }
   const StoredServices stored = folder->load().value_or(StoredServices());
-  if (!options->standby && stored.state.services.empty() && stored.framework.id.empty()) {
+  if (!options->standby && is_unused(stored)) {
     return refuse("there are no services in " + folder->path() +
                   "; start some with `meseta up FILE`");
   }
@@ -184,7 +241,7 @@ int up(const Flags& flags) {
 }  // namespace
 
 Command up_command() {
-  static const CommandLine kLine = MasterQuery::connected(with_wait(with_image_flags(kUpLine)));
+  static const CommandLine kLine = with_scheduler_choice(with_wait(with_image_flags(kUpLine)));
   return {Purpose::Services, &kLine, up};
 }
 

@@ -1,0 +1,152 @@
+#include "cli/linux/services/change_goal.hpp"
+
+#include <algorithm>
+#include <cstdlib>
+#include <set>
+#include <sstream>
+
+namespace meseta::cli {
+
+namespace {
+
+using GoalKind = services::Change::Kind;
+
+bool is_taken_down(const services::ServiceStatus& service) {
+  return service.state == "stopping" || service.state == "down";
+}
+
+// The service itself, or one that it waits for. Null if that has no canary.
+const services::ServiceStatus* canary_before(const services::ServiceStatus* service,
+                                             const ServicesView& view) {
+  constexpr std::string_view kDepends = "depends on ";
+  for (std::size_t step = 0; service != nullptr && step < view.services.size(); ++step) {
+    if (service->state == "canary") return service;
+    if (!service->detail.starts_with(kDepends)) break;
+    service =
+        view.find(service->detail.substr(0, service->detail.find(';')).substr(kDepends.size()));
+  }
+  return nullptr;
+}
+
+std::string advice_on_failure(const services::ServiceStatus& failed) {
+  const std::string& name = failed.name;
+  if (failed.state == "waiting")
+    return name + " waits for a service or job that has failed; see `meseta ps`";
+  return name + " has failed; see `meseta logs " + name + " --stderr`" +
+         (failed.state == "paused" ? ", and `meseta rollback " + name + "`" : "");
+}
+
+std::string advice_on_canaries(const std::set<std::string>& services) {
+  if (services.empty()) return "";
+  const std::string names = separated({services.begin(), services.end()}, ",");
+  return "the canary runs; go on with `meseta promote " + names +
+         "`, or return with `meseta rollback " + names + "`";
+}
+
+}  // namespace
+
+ChangeEnd ChangeEnd::overtaken(const std::string& service, const std::string& how) {
+  return {false,
+          "another change has overtaken this one: " + service + " " + how + "; see `meseta ps`"};
+}
+
+ChangeGoal::ChangeGoal(const services::Change& change, const std::string& answer)
+    : kind_(change.kind) {
+  for (const services::ServiceSpec& spec : change.stack.services) {
+    Aim& aim = aims_[spec.name];
+    if (!spec.terms.everywhere && !spec.terms.job) aim.instances = spec.terms.instances;
+  }
+  for (const services::Change::Subject& subject : change.subjects) {
+    Aim& aim = aims_[subject.name];
+    if (kind_ == GoalKind::Scale) aim.instances = subject.instances;
+  }
+  constexpr std::string_view kVersion = " version ";
+  const bool of_all = aims_.empty();
+  std::istringstream lines(answer);
+  for (std::string line; std::getline(lines, line);) {
+    const std::string name = line.substr(0, line.find(':'));
+    if (!of_all && !aims_.contains(name)) continue;
+    Aim& aim = aims_[name];
+    const std::size_t at = line.find(kVersion);
+    if (at == std::string::npos) continue;
+    aim.version =
+        static_cast<std::uint32_t>(std::strtoul(&line[at + kVersion.size()], nullptr, 10));
+  }
+}
+
+std::vector<const services::ServiceStatus*> ChangeGoal::subjects_in(
+    const ServicesView& view) const {
+  std::vector<const services::ServiceStatus*> subjects;
+  for (const services::ServiceStatus& service : view.services) {
+    if (aims_.contains(service.name)) subjects.push_back(&service);
+  }
+  return subjects;
+}
+
+std::optional<ChangeEnd> ChangeGoal::judge(const ServicesView& view) {
+  if (view.silent) return std::nullopt;
+  if (kind_ == GoalKind::Down || kind_ == GoalKind::DeleteData || kind_ == GoalKind::ForgetData) {
+    return judge_removal(view);
+  }
+  bool complete = view.listed;
+  const services::ServiceStatus* failed = nullptr;
+  std::set<std::string> canaries;
+  for (auto& [name, aim] : aims_) {
+    const services::ServiceStatus* const service = view.find(name);
+    if (const std::string how = deviation(service, aim); !how.empty())
+      return ChangeEnd::overtaken(name, how);
+    // A run that the schedule has begun is no part of the change.
+    if (kind_ == GoalKind::Up && service->next_run != kTimeMax) continue;
+    complete = complete && service->settled && service->state != "running";
+    if (const auto* const canary = canary_before(service, view)) {
+      canaries.insert(canary->name);
+    } else if (has_failed(*service) && (failed == nullptr || service->failed)) {
+      failed = service;  // The cause comes before those that wait for it.
+    }
+  }
+  if (failed != nullptr) return ChangeEnd{false, advice_on_failure(*failed)};
+  if (!complete) return std::nullopt;
+  return ChangeEnd{true, advice_on_canaries(canaries)};
+}
+
+std::optional<ChangeEnd> ChangeGoal::judge_removal(const ServicesView& view) const {
+  // After the last service, the next `meseta up` must not meet a scheduler that is ending.
+  bool complete = !view.ending;
+  for (const auto& [name, aim] : aims_) {
+    complete = complete && !view.has_unknown_instance(name);
+    const services::ServiceStatus* const service = view.find(name);
+    if (service == nullptr) continue;
+    if (kind_ == GoalKind::Down && !is_taken_down(*service))
+      return ChangeEnd::overtaken(name, "is up again");
+    const bool deletes = kind_ == GoalKind::DeleteData &&
+                         std::any_of(service->volumes.begin(), service->volumes.end(),
+                                     [](const auto& volume) { return volume.state == "deleting"; });
+    complete = complete && !deletes && service->state != "stopping";
+  }
+  return complete ? std::optional(ChangeEnd{true}) : std::nullopt;
+}
+
+std::string ChangeGoal::deviation(const services::ServiceStatus* service, Aim& aim) {
+  if (service == nullptr || is_taken_down(*service)) return "was taken down";
+  if (aim.instances.value_or(service->wanted) != service->wanted) {
+    return "was scaled to " + std::to_string(service->wanted);
+  }
+  if (kind_ == GoalKind::Scale) return "";
+  if (aim.version == 0) {
+    aim.version = service->version;
+    assumes_versions_ = true;
+  }
+  const bool is_undone = service->failed && service->version < aim.version;
+  if (service->version == aim.version || is_undone) return "";
+  return "has version " + std::to_string(service->version) + " now, not " +
+         std::to_string(aim.version);
+}
+
+bool ChangeGoal::has_failed(const services::ServiceStatus& service) const {
+  // An update that has failed earlier does not keep a service from scaling.
+  if (kind_ == GoalKind::Scale) return service.state == "failing";
+  if (service.state == "waiting") return service.settled;
+  return service.failed && service.state != "reverting";
+}
+
+}  // namespace meseta::cli

@@ -1,0 +1,160 @@
+// The link to a scheduler that has a state folder.
+#include <algorithm>
+#include <chrono>
+#include <thread>
+
+#include "backends/linux/os/owner.hpp"
+#include "cli/linux/services/scheduler_link.hpp"
+#include "engine/base/try.hpp"
+#include "planning/run/stopwatch.hpp"
+#include "services/version_history.hpp"
+#include "text/utc_time.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+constexpr std::chrono::milliseconds kReportPause{50};
+constexpr Duration kAnswerTimeout = minutes(1);  // A scheduler that hangs is replaced by then.
+constexpr Duration kTakeoverTimeout = seconds(5);
+
+bool keeps_its_version(const services::Service& service, const services::Stack& stack) {
+  if (service.removed || service.stage == services::Service::Stage::Stopped) return false;
+  return std::any_of(stack.services.begin(), stack.services.end(), [&](const auto& spec) {
+    return spec.name == service.name && spec.task == service.target.task &&
+           spec.terms.schedule == service.terms.schedule;
+  });
+}
+
+class FolderLink final : public SchedulerLink {
+ public:
+  FolderLink(Result<StateFolder> folder, SchedulerStart start)
+      : folder_(std::move(folder)), start_(std::move(start)) {}
+
+  std::string shown() override {
+    return "the cluster at " + stored().value_or(StoredServices()).framework.masters;
+  }
+
+  Result<ServicesView> look(Detail, const std::string& service) override {
+    auto view = read();
+    TRY(view);
+    if (view->abandoned && !view->services.empty()) {
+      view->problems = {
+          "no scheduler runs, so this may be out of date; start it with `meseta up -d`"};
+    }
+    if (service.empty()) return view;
+    std::erase_if(view->services, [&](const auto& one) { return one.name != service; });
+    if (view->services.empty()) return refuse("unknown service '" + service + "'; see `meseta ps`");
+    return view;
+  }
+
+  Result<ServicesView> watch() override {
+    TRY(folder_);
+    if (std::exchange(watches_, true)) std::this_thread::sleep_for(kReportPause);
+    const bool runs = scheduler_runs();
+    auto view = read();
+    if (view) view->abandoned = !runs;
+    return view;
+  }
+
+  [[nodiscard]] bool takes_digests() const override {
+    return !folder_ || !folder_->has_older_scheduler();
+  }
+
+  Result<PresentImages> images(const AskedChange& asked) override {
+    const auto present = stored();
+    TRY(present);
+    PresentImages all;
+    for (const services::Service& service : present->state.services) {
+      const services::Version& target = service.target;
+      all[service.name] = {
+          .name = target.task.image,
+          .digest = target.image.digest,
+          .only_if_missing = target.image.kind == services::ImageChoice::Kind::Kept,
+          .keeps_version = keeps_its_version(service, asked.change.stack)};
+    }
+    return all;
+  }
+
+  Result<ChangePreview> preview(const AskedChange& asked) override {
+    const auto present = stored();
+    TRY(present);
+    services::State after = present->state;
+    const auto lines = services::make_change(asked.change, asked.facts, after);
+    TRY(lines);
+    ChangePreview preview{.lines = *lines, .before = present->state, .after = std::move(after)};
+    for (const services::ServiceSpec& spec : asked.change.stack.services) {
+      const services::Service* const old = present->state.find(spec.name);
+      if (old == nullptr || old->removed) continue;
+      preview.keys[spec.name] = services::changed_keys(old->target.task, spec.task);
+    }
+    return preview;
+  }
+
+  Result<std::string> submit(const AskedChange& asked) override {
+    TRY(folder_);
+    if (!start_ && !folder_->has_scheduler()) {
+      return refuse("no scheduler runs in " + folder_->path() + "; start it with `meseta up -d`");
+    }
+    ChangeRequest request{asked.change, asked.facts};
+    request.facts.author = own_user();
+    request.facts.at = {utc_now()};
+    const auto id = folder_->submit(request);
+    TRY(id);
+    if (start_ && !folder_->has_scheduler()) TRY(start_(*id));
+    seen_ = Stopwatch();
+    return await_answer(*id);
+  }
+
+ private:
+  [[nodiscard]] Result<StoredServices> stored() const {
+    return folder_ ? folder_->load() : StoredServices();
+  }
+
+  [[nodiscard]] Result<ServicesView> read() const {
+    TRY(folder_);
+    auto report = folder_->report();
+    TRY(report);
+    const bool runs = folder_->has_scheduler();
+    return ServicesView{.framework_id = report->framework.id,
+                        .listed = report->listed,
+                        .ending = report->services.empty() &&
+                                  (!report->framework.id.empty() || (report->ends && runs)),
+                        .abandoned = !runs,
+                        .problems = std::move(report->problems),
+                        .services = std::move(report->services)};
+  }
+
+  Result<std::string> await_answer(const std::string& request) {
+    for (const Stopwatch watch;; std::this_thread::sleep_for(kReportPause)) {
+      // A crash of the computer can leave a damaged report, until a scheduler writes the next.
+      for (const ChangeAnswer& answer : folder_->report().value_or(ServicesReport()).answers) {
+        if (answer.request != request) continue;
+        return answer.refused ? refuse(answer.text) : Result<std::string>(answer.text);
+      }
+      if (scheduler_runs() && watch.elapsed() < kAnswerTimeout) continue;
+      return refuse("no answer from a scheduler in " + folder_->path() +
+                    (folder_->remove_request(request) ? "; nothing was changed"
+                                                      : "; see `meseta ps` for what was changed"));
+    }
+  }
+
+  // Also for a short time without one: it may be starting, or be restarted.
+  bool scheduler_runs() {
+    if (folder_->has_scheduler()) seen_ = Stopwatch();
+    return seen_.elapsed() < kTakeoverTimeout;
+  }
+
+  Result<StateFolder> folder_;
+  SchedulerStart start_;
+  Stopwatch seen_;
+  bool watches_ = false;
+};
+
+}  // namespace
+
+std::unique_ptr<SchedulerLink> folder_link(Result<StateFolder> folder, SchedulerStart start) {
+  return std::make_unique<FolderLink>(std::move(folder), std::move(start));
+}
+
+}  // namespace meseta::cli

@@ -1,0 +1,88 @@
+#include "cli/linux/services/follow_change.hpp"
+
+#include <set>
+
+#include "cli/flags/exit_status.hpp"
+#include "cli/linux/cluster/master_command.hpp"
+#include "cli/linux/services/change_goal.hpp"
+#include "cli/linux/services/progress_lines.hpp"
+#include "engine/base/try.hpp"
+#include "planning/run/stopwatch.hpp"
+#include "text/screen.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+constexpr const char* kUsualWait = "10m";
+
+// The services are those of the file if the same file would change none of them.
+ChangeEnd confirmed_end(SchedulerLink& link, const AskedChange& asked, ChangeEnd end) {
+  const auto preview = link.preview(asked);
+  if (!preview) return {false, "cannot confirm that the change holds: " + preview.error().message};
+  for (const auto& [name, keys] : preview->keys) {
+    if (!keys.empty()) return ChangeEnd::overtaken(name, "differs in " + separated(keys, ", "));
+  }
+  return end;
+}
+
+// So that the commands in an advice work when the file has named the namespace.
+std::string with_namespace_in_commands(std::string advice, const std::string& space) {
+  for (std::size_t at = 0;
+       !space.empty() && (at = advice.find("`meseta ", at)) != std::string::npos;) {
+    at = std::min(advice.find('`', at + 1), advice.size());
+    advice.insert(at, " -n " + space);
+  }
+  return advice;
+}
+
+}  // namespace
+
+CommandLine with_wait(CommandLine line) {
+  line.flags.push_back({.name = "wait",
+                        .value = std::string(kDuration),
+                        .help = "Time to wait until the change is complete. 0s: only until the "
+                                "scheduler has stored it.",
+                        .range = "0s to 7d",
+                        .standard = kUsualWait});
+  return line;
+}
+
+Result<Duration> wait_in(const Flags& flags) {
+  return duration_in(flags, "wait", kUsualWait, {"0s", "7d"});
+}
+
+Result<int> follow_change(SchedulerLink& link, const AskedChange& asked, Duration wait) {
+  const auto answer = link.submit(asked);
+  TRY(answer);
+  const int printed = print_out(folded_lines(*answer), Met);
+  if (printed != Met || wait == Duration{}) return printed;
+  ChangeGoal goal(asked.change, *answer);
+  ProgressLines progress;
+  std::set<std::string> problems;
+  for (const Stopwatch watch;;) {
+    const auto view = link.watch();
+    TRY(view);
+    for (const std::string& problem : view->problems) {
+      if (problems.insert(problem).second) std::fputs(report_line(problem).c_str(), stderr);
+    }
+    std::optional<ChangeEnd> end = goal.judge(*view);
+    if (end && end->complete && goal.assumes_versions() && !asked.change.stack.services.empty()) {
+      end = confirmed_end(link, asked, *end);
+    }
+    if (!end && view->abandoned)
+      return refuse("the scheduler has ended; continue with `meseta up`");
+    if (!end && watch.elapsed() >= wait) {
+      end = {false, "not complete within --wait; the scheduler goes on, see `meseta ps`"};
+    }
+    const std::string news =
+        progress.next(goal.subjects_in(*view), watch.elapsed(), end.has_value());
+    if (print_out(news, Met) != Met) return BadInput;
+    if (!end) continue;
+    if (!end->message.empty())
+      complain(without_controls(with_namespace_in_commands(end->message, view->space)));
+    return end->complete ? Met : Missed;
+  }
+}
+
+}  // namespace meseta::cli

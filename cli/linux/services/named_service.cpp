@@ -1,0 +1,95 @@
+#include "cli/linux/services/named_service.hpp"
+
+#include "cli/linux/cluster/known_task.hpp"
+#include "cli/linux/cluster/service_tasks.hpp"
+#include "cli/linux/services/scheduler_choice.hpp"
+#include "cli/linux/services/scheduler_client.hpp"
+#include "engine/base/try.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+// A framework whose state folder was lost keeps its name until its failover timeout.
+Result<std::string> find_scheduler(MasterQuery& master, const std::string& name) {
+  const auto page = master.get("/state-summary");
+  TRY(page);
+  std::vector<std::string> connected;
+  for (const Json framework : list_in(*page, "frameworks")) {
+    if (text_in(framework, "name") != name || !is_set(framework, "connected")) continue;
+    connected.push_back(text_in(framework, "id"));
+  }
+  return connected.size() == 1 ? connected.front() : find_framework(master, name);
+}
+
+// `web` for `web.17` and for the sidecar `web.logs`.
+std::string service_in_argument(const Flags& flags) {
+  return flags.argument().substr(0, flags.argument().find('.'));
+}
+
+// --framework counts more than MESETA_NAMESPACE, as these commands are for all tasks.
+Result<std::string> namespace_of_task(const Flags& flags) {
+  if (!flags.has("framework"))
+    return namespace_in(flags).map([](const auto& one) { return one.name; });
+  if (flags.has("namespace")) return refuse("expected --namespace or --framework, not both");
+  return "";
+}
+
+NamedService named_in(const ServicesView& view, const std::string& name) {
+  NamedService named{.framework = view.framework_id.empty() ? view.space : view.framework_id,
+                     .problems = view.problems};
+  if (const auto* const status = view.find(name)) named.status = *status;
+  return named;
+}
+
+Result<NamedService> named_in(const MasterQuery& master, const std::string& space,
+                              const std::string& name) {
+  NamespaceClient client(master.copy(), space);
+  auto page = client.get(name);
+  if (client.unknown()) page = client.get("", "instances=false");  // Its tasks outlast it.
+  TRY(page);
+  return named_in(view_from(*page), name);
+}
+
+}  // namespace
+
+Result<std::string> framework_of_task(MasterQuery& master, const Flags& flags) {
+  const auto space = namespace_of_task(flags);
+  TRY(space);
+  if (space->empty()) return flags.get("framework").value_or("");
+  const auto named = named_in(master, *space, service_in_argument(flags));
+  const bool is_instance = services::launch_number_of(Text(flags.argument())) != 0;
+  if (!flags.has("namespace") && !is_instance && !(named && named->status)) return "";
+  TRY(named);
+  return named->framework;
+}
+
+Result<NamedService> find_service(MasterQuery& master, const Flags& flags) {
+  const std::string name = service_in_argument(flags);
+  const auto space = namespace_of_task(flags);
+  TRY(space);
+  if (!space->empty()) return named_in(master, *space, name);
+  const auto framework =
+      find_scheduler(master, flags.get("framework").value_or(services::kFrameworkName));
+  TRY(framework);
+  const auto own = folder_link(state_folder_in(flags))->look(Detail::Full, name);
+  if (own && own->framework_id == *framework) return named_in(*own, name);
+  const auto tasks = service_tasks(master, *framework, name);
+  TRY(tasks);
+  const std::string handed_over =
+      flags.has("framework") ? "" : default_namespace(flags).value_or("");
+  std::vector<std::string> spaces;
+  for (const ServicesView& view :
+       all_namespaces(master, Detail::Brief).value_or(std::vector<ServicesView>())) {
+    if (view.find(name) == nullptr) continue;
+    if (view.framework_id == *framework || view.space == handed_over)
+      return named_in(master, view.space, name);
+    spaces.push_back(view.space);
+  }
+  if (spaces.empty() || flags.has("framework") || !tasks->empty()) return NamedService{*framework};
+  if (spaces.size() == 1) return named_in(master, spaces.front(), name);
+  return refuse("several namespaces have '" + name + "'; add --namespace " +
+                separated(spaces, " or "));
+}
+
+}  // namespace meseta::cli

@@ -1,0 +1,25 @@
+// A NamedService is the service that the argument of `meseta logs`, `exec` or `why` refers to.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "cli/linux/cluster/master_query.hpp"
+#include "services/status.hpp"
+
+namespace meseta::cli {
+
+struct NamedService {
+  std::string framework;  // Its id. A name, if the master knows no such framework.
+  std::optional<services::ServiceStatus> status;  // Nothing: only tasks can tell of it.
+  std::vector<std::string> problems;              // Of its scheduler.
+};
+
+// The id or name of the framework among whose tasks the argument is sought. Empty: any.
+[[nodiscard]] Result<std::string> framework_of_task(MasterQuery& master, const Flags& flags);
+
+// Without a namespace: in the framework of a folder, or else in the only namespace that has it.
+[[nodiscard]] Result<NamedService> find_service(MasterQuery& master, const Flags& flags);
+
+}  // namespace meseta::cli

@@ -1,0 +1,63 @@
+#include "cli/linux/services/namespace_client.hpp"
+
+#include <chrono>
+#include <cstdlib>
+#include <thread>
+
+#include "backends/linux/coordination/master_finder.hpp"
+#include "backends/linux/os/percent.hpp"
+#include "model/reader/services_file.hpp"
+#include "planning/run/stopwatch.hpp"
+
+namespace meseta::cli {
+
+Flag namespace_flag() {
+  return {
+      .name = "namespace",
+      .value = "NAME",
+      .help = "Namespace in which the cluster keeps the services. MESETA_NAMESPACE sets it, too.",
+      .letter = "n",
+      .standard = "none"};
+}
+
+Result<NamedNamespace> namespace_in(const Flags& flags) {
+  const char* const set = std::getenv("MESETA_NAMESPACE");
+  const auto given = flags.get("namespace");
+  if (!given && (set == nullptr || *set == '\0')) return NamedNamespace();
+  NamedNamespace named =
+      given ? NamedNamespace{*given, "--namespace"} : NamedNamespace{set, "MESETA_NAMESPACE"};
+  const auto valid = check_namespace(named.name);
+  if (!valid) return refuse(named.source + ": " + valid.error().message);
+  return named;
+}
+
+Result<Json> NamespaceClient::get(const std::string& service, const std::string& query) {
+  return ask({.method = "GET", .query = query}, service);
+}
+
+Result<Json> NamespaceClient::post(const std::string& action, const std::string& json) {
+  return ask({.method = "POST", .headers = {{"Content-Type", "application/json"}}, .body = json},
+             action);
+}
+
+Result<Json> NamespaceClient::ask(HttpRequest request, const std::string& last) {
+  constexpr std::chrono::milliseconds kPause{200};
+  request.path = "/services";
+  for (const std::string& part : {space_, last}) {
+    if (!part.empty()) request.path += "/" + percent_encoded(part);
+  }
+  const Duration timeout = master_.finder()->options().timeout;
+  for (const Stopwatch watch;; std::this_thread::sleep_for(kPause)) {
+    auto answer = master_.fetch(request);
+    if (unanswered() && reached_ && watch.elapsed() < timeout) continue;
+    reached_ = reached_ || !unanswered();
+    const bool missing = master_.status() == 404;
+    unknown_ = missing && (answer.error().message.starts_with("unknown namespace") ||
+                           answer.error().message.starts_with("unknown service"));
+    if (!missing || unknown_) return answer;
+    return refuse("the master at " + master_.finder()->shown() +
+                  " has no namespaces; with Mesos or an earlier Meseta, use a state folder");
+  }
+}
+
+}  // namespace meseta::cli

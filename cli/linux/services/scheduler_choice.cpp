@@ -1,0 +1,176 @@
+#include "cli/linux/services/scheduler_choice.hpp"
+
+#include <algorithm>
+
+#include "cli/flags/empty_variables.hpp"
+#include "cli/flags/exit_status.hpp"
+#include "cli/linux/options/master_flag.hpp"
+#include "cli/linux/services/handover_mark.hpp"
+#include "cli/linux/services/scheduler_client.hpp"
+#include "engine/base/try.hpp"
+#include "text/screen.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+using ChosenLink = Result<std::unique_ptr<SchedulerLink>>;
+
+bool is_typed(const Flags& flags, const std::string& name) {
+  return flags.has(name) && flags.source(name).empty();
+}
+
+bool names_masters(const Flags& flags) {
+  return is_typed(flags, "master") || (is_typed(flags, "config") && flags.has("master"));
+}
+
+bool names_folder(const Flags& flags) { return flags.has("state-dir") || flags.has("framework"); }
+
+std::string shown_masters(const Flags& flags) {
+  return parse_master_flag(flags.get("master").value_or("")).value_or(MasterFlag()).shown;
+}
+
+Result<std::optional<HandoverMark>> mark_in(const Flags& flags) {
+  const auto path = state_path_in(flags);
+  return path ? read_handover_mark(*path) : std::nullopt;
+}
+
+// A folder keeps its cluster after the handover, whatever MESETA_MASTER says.
+Result<MasterQuery> marked_masters(const Flags& flags, const HandoverMark& mark, bool is_named) {
+  if (!flags.has("master")) return MasterQuery::of(flags, mark.masters);
+  if (is_named || names_masters(flags) || share_a_master(mark.masters, shown_masters(flags))) {
+    return MasterQuery::of(flags);
+  }
+  complain(without_controls("warning: the state folder was handed over to " + mark.masters +
+                            ", so " + flags.source("master") +
+                            " does not count; --master or --namespace does"));
+  return MasterQuery::of(flags, mark.masters);
+}
+
+Result<StateFolder> folder_at_masters(const Flags& flags) {
+  auto folder = state_folder_in(flags);
+  TRY(folder);
+  const auto report = folder->report();
+  TRY(report);
+  if (share_a_master(report->framework.masters, shown_masters(flags))) return folder;
+  return refuse("--master: the services of " + folder->path() + " use the master " +
+                report->framework.masters + ", not " + shown_masters(flags));
+}
+
+ChosenLink chosen_folder(const Flags& flags, const SoughtScheduler& sought) {
+  for (const Flag& flag : MasterQuery::connected({}).flags) {
+    if (names_masters(flags) || !is_typed(flags, flag.name)) continue;
+    return refuse("--" + flag.name + " is not for a state folder; add --namespace or --master");
+  }
+  auto folder = names_masters(flags) ? folder_at_masters(flags) : state_folder_in(flags);
+  if (!folder && !names_folder(flags) && folder.error().message.starts_with("there are no")) {
+    const std::string masters = shown_masters(flags);
+    return refuse(folder.error().message + ". For those of the cluster add --namespace, or see " +
+                  "`meseta ps --master " + (masters.empty() ? "HOST:PORT" : masters) + "`");
+  }
+  TRY(folder);
+  if (sought.changes) warn_of_other_master(flags, *folder);
+  return folder_link(std::move(folder));
+}
+
+ChosenLink only_scheduler_of(const Flags& flags, const std::vector<std::string>& names) {
+  if (names.empty())
+    return refuse("--master needs --namespace here; `meseta ps --master` lists them");
+  auto views = views_of_cluster(flags, Detail::Brief);
+  TRY(views);
+  std::erase_if(*views, [&](const ServicesView& view) {
+    return std::none_of(names.begin(), names.end(), [&](const std::string& name) {
+      return view.find(name) != nullptr || view.has_unknown_instance(name);
+    });
+  });
+  const std::string quoted = "'" + separated(names, ",") + "'";
+  if (views->empty()) {
+    return refuse("unknown service " + quoted + "; see `meseta ps --master " +
+                  shown_masters(flags) + "`");
+  }
+  if (views->size() > 1) {
+    std::vector<std::string> choices;
+    for (const ServicesView& view : *views) {
+      choices.push_back(view.space.empty() ? "--state-dir " + state_path_in(flags).value_or("")
+                                           : "--namespace " + view.space);
+    }
+    return refuse("several schedulers have " + quoted + "; add " + separated(choices, " or "));
+  }
+  if (views->front().space.empty()) return folder_link(state_folder_in(flags));
+  auto master = MasterQuery::of(flags);
+  TRY(master);
+  return namespace_link({*std::move(master), views->front().space});
+}
+
+}  // namespace
+
+CommandLine with_scheduler_choice(CommandLine line) {
+  line.flags.push_back(namespace_flag());
+  return MasterQuery::connected(with_state_folder(std::move(line)));
+}
+
+Result<std::string> default_namespace(const Flags& flags) {
+  const auto named = namespace_in(flags);
+  TRY(named);
+  if (!named->name.empty()) return named->name;
+  return mark_in(flags).value_or(std::nullopt).value_or(HandoverMark()).space;
+}
+
+Result<std::optional<NamespaceClient>> chosen_namespace(const Flags& flags,
+                                                        const std::string& of_file) {
+  const auto named = namespace_in(flags);
+  TRY(named);
+  if (!named->name.empty() && !of_file.empty() && named->name != of_file) {
+    return refuse("the file has `namespace: " + of_file + "`, but " + named->source + " is " +
+                  named->name + "; remove one, or add --set namespace=" + named->name);
+  }
+  const std::string space = of_file.empty() ? named->name : of_file;
+  const auto read = mark_in(flags);
+  if (space.empty() || names_folder(flags)) TRY(read);
+  const std::optional<HandoverMark> mark = read.value_or(std::nullopt);
+  if (mark && (space.empty() || space == mark->space)) {
+    auto master = marked_masters(flags, *mark, !named->name.empty());
+    TRY(master);
+    return NamespaceClient(*std::move(master), mark->space);
+  }
+  if (space.empty()) return std::nullopt;
+  for (const std::string name : {"state-dir", "framework", "detach", "standby", "leader-timeout"}) {
+    if (!flags.has(name)) continue;
+    return refuse("--" + name + " is for a scheduler with a state folder, but " +
+                  (named->name.empty() ? "the file" : named->source) + " names the namespace " +
+                  space + ", which the masters run; remove one of them");
+  }
+  auto master = MasterQuery::of(flags);
+  TRY(master);
+  return NamespaceClient(*std::move(master), space);
+}
+
+bool means_whole_cluster(const Flags& flags) {
+  const auto named = namespace_in(flags);
+  return named && named->name.empty() && names_masters(flags) && !names_folder(flags);
+}
+
+ChosenLink chosen_scheduler(const Flags& flags, const SoughtScheduler& sought) {
+  if (sought.of_file.empty() && means_whole_cluster(flags))
+    return only_scheduler_of(flags, sought.services);
+  auto client = chosen_namespace(flags, sought.of_file);
+  TRY(client);
+  std::optional<NamespaceClient>& space = *client;
+  if (!space) return chosen_folder(flags, sought);
+  if (sought.changes) TRY(check_empty_master(flags));
+  return namespace_link(*std::move(space));
+}
+
+Result<std::vector<ServicesView>> views_of_cluster(const Flags& flags, Detail detail) {
+  const auto master = MasterQuery::of(flags);
+  TRY(master);
+  auto views = all_namespaces(*master, detail);
+  auto own = folder_link(folder_at_masters(flags))->look(detail, "");
+  if (!own || own->services.empty()) return views;
+  if (!views && views.error().message.find("has no namespaces") != std::string::npos)
+    views.emplace();
+  if (views) views->push_back(*std::move(own));
+  return views;
+}
+
+}  // namespace meseta::cli

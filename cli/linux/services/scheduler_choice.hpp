@@ -1,0 +1,36 @@
+// The choice of a scheduler is what a command makes of its flags, its environment and its file:
+// a namespace, or a state folder. docs/services/service_scheduler.md has the rules.
+#pragma once
+
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "cli/linux/services/scheduler_link.hpp"
+
+namespace meseta::cli {
+
+// The line with --namespace, and the flags of a connection and of a state folder.
+[[nodiscard]] CommandLine with_scheduler_choice(CommandLine line);
+
+// The namespace for a file that names none. Empty: there is none.
+[[nodiscard]] Result<std::string> default_namespace(const Flags& flags);
+// Nothing: the command means a folder. `of_file`: the namespace of its file, or empty.
+[[nodiscard]] Result<std::optional<NamespaceClient>> chosen_namespace(const Flags& flags,
+                                                                      const std::string& of_file);
+// The command line names masters, and nothing names a namespace or a folder.
+[[nodiscard]] bool means_whole_cluster(const Flags& flags);
+
+struct SoughtScheduler {
+  std::vector<std::string> services;  // In a whole cluster, they tell the scheduler.
+  std::string of_file;
+  bool changes = false;
+};
+// For all commands but `up`.
+[[nodiscard]] Result<std::unique_ptr<SchedulerLink>> chosen_scheduler(
+    const Flags& flags, const SoughtScheduler& sought);
+// The namespaces at --master, and the user's own folder if it has services there.
+[[nodiscard]] Result<std::vector<ServicesView>> views_of_cluster(const Flags& flags, Detail detail);
+
+}  // namespace meseta::cli

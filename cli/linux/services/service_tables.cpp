@@ -1,0 +1,132 @@
+#include "cli/linux/services/service_tables.hpp"
+
+#include "text/utc_time.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+using ViewRows = Rows (*)(const ServicesView&);
+
+std::string left_table(Rows rows) {
+  const std::size_t columns = rows.front().size();
+  return shown_table(std::move(rows), columns);
+}
+
+std::string further_table(Rows rows) {
+  return rows.size() > 1 ? "\n" + left_table(std::move(rows)) : "";
+}
+
+std::string time_cell(Time time) {
+  return time.ns == 0 || time == kTimeMax ? "-" : utc_text(time.ns);
+}
+
+Rows rows_of_all(const std::vector<ServicesView>& views, bool name_spaces, ViewRows rows_of) {
+  Rows all = rows_of({});
+  if (name_spaces) all.front().insert(all.front().begin(), "NAMESPACE");
+  for (const ServicesView& view : views) {
+    Rows rows = rows_of(view);
+    for (auto row = rows.begin() + 1; row != rows.end(); ++row) {
+      if (name_spaces) row->insert(row->begin(), view.space.empty() ? "(folder)" : view.space);
+      all.push_back(std::move(*row));
+    }
+  }
+  return all;
+}
+
+Rows service_rows(const ServicesView& view) {
+  Rows rows{{"NAME", "STATE", "VERSION", "HEALTHY", "DETAIL"}};
+  for (const services::ServiceStatus& one : view.services) {
+    std::vector<std::string> details;
+    if (!one.detail.empty()) details.push_back(one.detail);
+    if (one.next_run != kTimeMax) details.push_back("next run at " + utc_text(one.next_run.ns));
+    rows.push_back({one.name, one.state, std::to_string(one.version),
+                    one.job ? "-" : std::to_string(one.healthy) + "/" + std::to_string(one.wanted),
+                    separated(details, "; ")});
+  }
+  return rows;
+}
+
+Rows instance_rows(const services::ServiceStatus& service) {
+  Rows rows{{"TASK", "STATE", "VERSION", "AGENT", "PORTS"}};
+  for (const services::InstanceStatus& one : service.instances) {
+    std::vector<std::string> ports;
+    ports.reserve(one.ports.size());
+    for (const services::Port& port : one.ports) {
+      ports.push_back(one.address + ":" + std::to_string(port.host) + (port.udp ? "/udp" : ""));
+    }
+    rows.push_back(
+        {one.task, one.state, std::to_string(one.version), one.hostname, separated(ports, ",")});
+  }
+  return rows;
+}
+
+Rows data_rows(const ServicesView& view) {
+  Rows rows{{"DATA OF", "INDEX", "STATE", "SIZE", "AGENT", "VOLUME"}};
+  for (const services::ServiceStatus& service : view.services) {
+    for (const services::VolumeStatus& one : service.volumes) {
+      rows.push_back({service.name, std::to_string(one.index), one.state,
+                      readable_amount("disk", one.megabytes), one.hostname, one.id});
+    }
+  }
+  for (const auto& one : view.unknown_volumes)
+    rows.push_back({"-", "-", "unknown", "-", one.agent, one.id});
+  return rows;
+}
+
+Rows unknown_instance_rows(const ServicesView& view) {
+  Rows rows{{"UNKNOWN INSTANCE", "AGENT", "DETAIL"}};
+  for (const auto& one : view.unknown_instances) {
+    rows.push_back({one.id, one.agent,
+                    "runs until `meseta down " + services::instance_of(Text(one.id)).str() + "`"});
+  }
+  return rows;
+}
+
+Rows job_run_rows(const services::ServiceStatus& job) {
+  Rows rows{{"RUN", "VERSION", "BEGAN", "ENDED", "FINISHED", "FAILURE"}};
+  for (const services::JobRun& run : job.runs) {
+    rows.push_back({std::to_string(run.number), std::to_string(run.version), time_cell(run.began),
+                    time_cell(run.ended),
+                    std::to_string(run.finished) + "/" + std::to_string(run.instances),
+                    run.failure});
+  }
+  return rows;
+}
+
+}  // namespace
+
+std::string services_table(const std::vector<ServicesView>& views, bool name_spaces) {
+  return left_table(rows_of_all(views, name_spaces, service_rows)) +
+         further_table(rows_of_all(views, name_spaces, data_rows)) +
+         further_table(rows_of_all(views, name_spaces, unknown_instance_rows));
+}
+
+std::string data_table(const std::vector<ServicesView>& views, bool name_spaces) {
+  return left_table(rows_of_all(views, name_spaces, data_rows));
+}
+
+std::string instances_table(const services::ServiceStatus& service) {
+  Rows rows = instance_rows(service);
+  if (!service.volumes.empty() || (service.job && service.wanted > 1)) {
+    rows.front().emplace_back("INDEX");
+    for (std::size_t i = 0; i < service.instances.size(); ++i) {
+      const auto index = service.instances[i].index;
+      rows[i + 1].push_back(index ? std::to_string(*index) : "-");
+    }
+  }
+  return left_table(std::move(rows)) + further_table(data_rows({.services = {service}})) +
+         further_table(job_run_rows(service));
+}
+
+std::string history_table(const services::ServiceStatus& service) {
+  Rows rows{{"VERSION", "OUTCOME", "AT", "AUTHOR", "CHANGES", "IMAGE"}};
+  for (const services::VersionStatus& one : service.history) {
+    rows.push_back({std::to_string(one.version) + (one.version == service.version ? "*" : ""),
+                    one.outcome, time_cell(one.at), one.author.empty() ? "-" : one.author,
+                    one.changes.empty() ? "-" : separated(one.changes, ","), one.image});
+  }
+  return left_table(std::move(rows));
+}
+
+}  // namespace meseta::cli
