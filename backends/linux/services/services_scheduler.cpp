@@ -18,7 +18,8 @@ namespace {
 constexpr Duration kRequestPoll = milliseconds(100);
 constexpr std::uint64_t kPollsPerClockCheck = 100;  // The wall clock can jump at any time.
 constexpr Duration kRefusalPause = seconds(5);
-constexpr std::size_t kAnswersMax = 32;  // Half of them can be new in one poll.
+constexpr std::size_t kAnswersMax = 32;     // Half of them can be new in one poll.
+constexpr std::size_t kLoggedRunsMax = 10;  // Of more jobs, only the ends are logged.
 
 bool mentions(const std::string& text, std::string_view words) {
   return text.find(words) != std::string::npos;
@@ -293,6 +294,10 @@ Result<void> ServicesScheduler::report() {
   for (const services::Service& service : state.services) {
     report.services.push_back(services::status_of(state, service));
     const std::string& line = lines[service.name] = to_string(report.services.back());
+    const bool of_many =
+        state.services.size() > kLoggedRunsMax || service.terms.instances > kLoggedRunsMax;
+    const std::string& word = report.services.back().state;
+    if (service.terms.job && of_many && (word == "waiting" || word == "running")) continue;
     if (line != logged_[service.name]) log_.write(LogLevel::Info, "service", {{"status", line}});
   }
   logged_ = std::move(lines);
