@@ -31,7 +31,9 @@ Result<Json> allocators_reason(MasterQuery& master, const NamedService& service,
                                const std::string& name) {
   const std::string framework = "framework_id=" + percent_encoded(service.framework);
   auto demand = master.get("/why", framework + "&task_id=" + percent_encoded(name));
-  if (demand) return demand;
+  if (!demand ||
+      text_in(*demand, "sentence").find("is not known to the master") == std::string::npos)
+    return demand;
   if (service.status && service.status->waiting > 0) return master.get("/why", framework);
   const auto tasks = service_tasks(master, service.framework, name);
   TRY(tasks);
@@ -39,7 +41,7 @@ Result<Json> allocators_reason(MasterQuery& master, const NamedService& service,
     if (task.id == task.instance)
       return master.get("/why", framework + "&task_id=" + percent_encoded(task.id));
   }
-  return demand;
+  return refuse("it has neither a demand nor a task");
 }
 
 std::string service_reason_json(const services::ServiceStatus& status, const Result<Json>& reason) {

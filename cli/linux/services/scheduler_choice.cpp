@@ -36,14 +36,16 @@ Result<std::optional<HandoverMark>> mark_in(const Flags& flags) {
 }
 
 // A folder keeps its cluster after the handover, whatever MESETA_MASTER says.
-Result<MasterQuery> marked_masters(const Flags& flags, const HandoverMark& mark, bool is_named) {
+Result<MasterQuery> marked_masters(const Flags& flags, const HandoverMark& mark, bool has_file) {
   if (!flags.has("master")) return MasterQuery::of(flags, mark.masters);
-  if (is_named || names_masters(flags) || share_a_master(mark.masters, shown_masters(flags))) {
+  if (names_masters(flags) || share_a_master(mark.masters, shown_masters(flags)))
     return MasterQuery::of(flags);
-  }
-  complain(without_controls("warning: the state folder was handed over to " + mark.masters +
-                            ", so " + flags.source("master") +
-                            " does not count; --master or --namespace does"));
+  const std::string conflict =
+      without_controls("the services of the state folder use the master " + mark.masters +
+                       ", but " + flags.source("master") + " is " + shown_masters(flags) +
+                       "; only --master and --namespace choose another cluster");
+  if (has_file) return refuse(conflict);
+  complain("warning: " + conflict);
   return MasterQuery::of(flags, mark.masters);
 }
 
@@ -129,7 +131,9 @@ Result<std::optional<NamespaceClient>> chosen_namespace(const Flags& flags,
   if (space.empty() || names_folder(flags)) TRY(read);
   const std::optional<HandoverMark> mark = read.value_or(std::nullopt);
   if (mark && (space.empty() || space == mark->space)) {
-    auto master = marked_masters(flags, *mark, !named->name.empty());
+    auto master = named->name.empty()
+                      ? marked_masters(flags, *mark, !of_file.empty())
+                      : MasterQuery::of(flags, flags.get("master").value_or(mark->masters));
     TRY(master);
     return NamespaceClient(*std::move(master), mark->space);
   }
