@@ -8,6 +8,7 @@
 #include "engine/resources/text_form.hpp"
 #include "model/reader/build_service_parts.hpp"
 #include "model/reader/services_file.hpp"
+#include "model/reader/zone_rule.hpp"
 #include "services/schedule.hpp"
 #include "services/state.hpp"
 #include "text/known_names.hpp"
@@ -47,6 +48,15 @@ services::Terms build_service_terms(const Definition& from, bool job, const Buil
                        .everywhere = building.places.given(from, "instances: all"),
                        .at_once = from.at_once(),
                        .time_zone = from.time_zone()};
+  if (!made.time_zone.empty()) {
+    const auto rule = zone_rule_of(made.time_zone);
+    made.zone_rule = rule.value_or("");
+    if (!rule) {
+      building.refuse(
+          from, "time_zone",
+          "time_zone is " + meseta::quoted(made.time_zone) + ": " + rule.error().message);
+    }
+  }
   if (!building.places.given(from, "backoff_max")) {
     made.backoff_max = std::max(made.backoff_max, made.backoff);
   } else if (made.backoff_max < made.backoff) {
