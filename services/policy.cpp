@@ -345,6 +345,10 @@ std::string ServicesPolicy::unsettled() const {
   if (next_change_ != kTimeMax) return "a change is still to be made";
   for (const Service& service : state_.services) {
     if (is_settled(state_, service)) continue;
+    // A graph of jobs may never rest. What it waits for has its own turn here.
+    if (recurs(service) && service.stage == Service::Stage::Waiting &&
+        state_.awaited_by(service) != nullptr)
+      continue;
     const bool moves =
         service.obstacle.empty() && service.failure.empty() && service.hindrance.empty();
     return to_string(status_of(state_, service)) +

@@ -9,6 +9,7 @@
 #include "model/reader/build_service_parts.hpp"
 #include "model/reader/services_file.hpp"
 #include "model/reader/zone_rule.hpp"
+#include "services/dependency_graph.hpp"
 #include "services/schedule.hpp"
 #include "services/state.hpp"
 #include "text/known_names.hpp"
@@ -82,12 +83,17 @@ services::Terms build_service_terms(const Definition& from, bool job, const Buil
 }
 
 // Removes all that depend on nothing that is left. What remains is part of a cycle, or behind one.
-void check_dependencies(Definitions left, const Building& building) {
+void check_dependencies(Definitions left, const services::Stack& stack, const Building& building) {
+  services::State state;
+  for (const auto& entry : left) state.services.push_back({.name = entry.first});
+  for (const services::ServiceSpec& spec : stack.services)
+    state.find(spec.name)->terms = spec.terms;
   for (const auto& [name, from] : left) {
+    const bool job = state.find(name)->terms.job;
     for (int i = 0; i < from->depends_on_size(); ++i) {
       const std::string& other = from->depends_on(i);
       const auto found = left.find(other);
-      if (found != left.end() && found->second->schedule().empty()) continue;
+      if (found != left.end() && (job || found->second->schedule().empty())) continue;
       return building.findings.refuse(
           building.places.of_item(*from, "depends_on", i),
           found == left.end() ? "the file has no service or job " + meseta::quoted(other) +
@@ -104,8 +110,7 @@ void check_dependencies(Definitions left, const Building& building) {
   while (std::erase_if(left, is_free) > 0) continue;
   if (left.empty()) return;
   building.refuse(*left.begin()->second, "depends_on",
-                  "the dependencies of " + meseta::quoted(left.begin()->first) +
-                      " contain a cycle; expected an order in which all can start");
+                  services::check_no_cycle(state).error().message);
 }
 
 services::Stack build_stack(const scenario::Scenario& from, const Building& building,
@@ -141,7 +146,7 @@ services::Stack build_stack(const scenario::Scenario& from, const Building& buil
       if (building.findings.any()) return stack;
     }
   }
-  if (!building.findings.any()) check_dependencies(definitions, building);
+  if (!building.findings.any()) check_dependencies(definitions, stack, building);
   if (!building.findings.any()) check_uses(from, building);
   if (building.places.given(from, "listings")) stack.listings.emplace();
   for (const scenario::Listing& listing : from.listings()) {
