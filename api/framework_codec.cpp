@@ -280,6 +280,7 @@ class FrameworkCodec::Writer {
   void write_task(const TaskInfo& task, mesos::v1::TaskInfo& to) const {
     static_cast<void>(to.ParsePartialFromString(task.payload.str()));
     name_task(task.name, task.agent, to);
+    if (!to.has_name()) to.set_name(task.name.str());
     write_priorities(task, to);
     if (!task.resources) return;
     api::write(*task.resources, {.role = task.role, .refined = true}, *to.mutable_resources());

@@ -50,10 +50,10 @@ Reception reception_of(int pid, int signal) {
     // A shell catches SIGINT without a trap, and blocks all signals while it forks.
     return has("SigCgt") && signal != SIGINT ? Reception::Handles : Reception::Unprepared;
   }
+  if (has("SigIgn")) return Reception::Ignores;  // A program may do so while it reloads.
   // During sigwait(3) the signals that it waits for are not shown as blocked.
   const bool waits = proc_text(pid, "wchan").find("sigtimedwait") != std::string::npos;
-  if (has("SigCgt") || has("SigBlk") || waits) return Reception::Handles;
-  return has("SigIgn") ? Reception::Ignores : Reception::Unprepared;
+  return has("SigCgt") || has("SigBlk") || waits ? Reception::Handles : Reception::Unprepared;
 }
 
 Result<std::vector<int>> find_receivers(const HostLauncher::StartedContainer& container,

@@ -10,8 +10,8 @@ namespace meseta {
 
 namespace {
 
-// The reader of services files has refused a template that cannot be filled.
-std::string filled_for(const services::InstanceFacts& facts, const services::Template& pattern) {
+Result<std::string> filled_for(const services::InstanceFacts& facts,
+                               const services::Template& pattern) {
   services::Addresses named;
   for (const std::string& service : pattern.services) {
     std::vector<services::Address>& all = named[service];
@@ -20,7 +20,13 @@ std::string filled_for(const services::InstanceFacts& facts, const services::Tem
     for (services::Address& one : all)
       one.address = api::address_for(facts.task, facts.instance, one.address);
   }
-  return filled_text(pattern.file.text, named).value_or("");
+  return filled_text(pattern.file.text, named);
+}
+
+// A launch cannot be refused here, so the instance fails and its log says why.
+void fail_at_start(services::TaskSpec& task, std::string why) {
+  task.environment = {{.name = "FAILURE", .text = std::move(why)}};
+  task.command = R"(printf '%s\n' "$FAILURE" >&2; exit 1)";
 }
 
 // The scheduler of a folder also serves Mesos, which has another form for secret variables than
@@ -49,7 +55,11 @@ Text RealHost::payload(const services::Service& service, const services::TaskSpe
 
 services::Payloads RealHost::payloads(const services::InstanceFacts& facts) {
   services::TaskSpec task = facts.task;
-  for (services::Template& one : task.templates) one.file.text = filled_for(facts, one);
+  for (services::Template& one : task.templates) {
+    auto text = filled_for(facts, one);
+    if (!text) fail_at_start(task, "template " + one.file.name + ": " + text.error().message);
+    one.file.text = std::move(text).value_or("");
+  }
   if (!options_.owner.in_cluster) make_secrets_plain(task);
   return {.task = payload(facts.service, task, facts.instance)};
 }
@@ -57,8 +67,10 @@ services::Payloads RealHost::payloads(const services::InstanceFacts& facts) {
 bool RealHost::refill(const services::InstanceFacts& facts, std::uint64_t ticket) {
   api::Refill request{.ticket = ticket};
   for (const services::Template& one : facts.task.templates) {
-    if (!one.signal.empty())
-      request.files.push_back({one.file.name, filled_for(facts, one), one.signal});
+    if (one.signal.empty()) continue;
+    auto text = filled_for(facts, one);
+    if (!text) return false;
+    request.files.push_back({one.file.name, *std::move(text), one.signal});
   }
   if (request.files.empty()) return true;
   // A call that the master refuses would end the subscription.
