@@ -1,5 +1,6 @@
 #include "cli/commands.hpp"
 #include "cli/linux/cluster/cluster.hpp"
+#include "cli/linux/convert/convert.hpp"
 #include "cli/linux/daemons/serve.hpp"
 #include "cli/linux/mesos/mesos_programs.hpp"
 #include "cli/linux/registry/registry_commands.hpp"
@@ -22,7 +23,7 @@ int main(int argc, char** argv) {
         cli::logs_command(), cli::exec_command(), cli::kill_command(), cli::state_command(),
         cli::masters_command(), cli::agents_command(), cli::frameworks_command(),
         cli::tasks_command(), cli::roles_command(), cli::containers_command(), cli::up_command(),
-        cli::ps_command()}) {
+        cli::ps_command(), cli::convert_command()}) {
     cli::add_command(command);
   }
   for (const std::vector<cli::Command>& group :

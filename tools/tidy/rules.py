@@ -29,6 +29,7 @@ _PLANNING = ["report", "run", "trials", "sweep", "questions", "import", "calibra
 _CLI = [
     "flags", "manual", "run", "replay", "trace", "check", "sweep", "plan", "module",
     "linux/options", "linux/cluster", "linux/registry", "linux/services", "linux/daemons", "linux/scenarios", "linux/mesos",
+    "linux/convert",
 ]
 
 

@@ -39,7 +39,7 @@ Result<std::vector<std::string>> files_in(const fs::path& folder) {
   return files ? files : refuse(folder.string() + ": " + files.error().message);
 }
 
-Result<std::string> text_in(const fs::path& file) {
+Result<std::string> setting_text_in(const fs::path& file) {
   return flag_text(file.filename().string(), "file://" + file.string()).map([](std::string text) {
     boost::trim(text);
     return text;
@@ -52,7 +52,7 @@ Result<void> read_entries(const fs::path& folder, MesosSettings& to) {
   TRY(files);
   std::string entries;
   for (const fs::path file : *files) {
-    const auto text = text_in(file);
+    const auto text = setting_text_in(file);
     TRY(text);
     if (text->empty()) continue;
     entries.append(entries.empty() ? "" : ";").append(file.filename()).append(":").append(*text);
@@ -70,7 +70,7 @@ Result<void> read_flag_folder(const fs::path& folder, MesosSettings& to) {
       to.push_back(without_value(name.substr(1), file));
       continue;
     }
-    const auto text = text_in(file);
+    const auto text = setting_text_in(file);
     TRY(text);
     to.push_back({name, *text, file});
   }

@@ -1,0 +1,213 @@
+#include "cli/linux/convert/compose_service.hpp"
+
+#include <algorithm>
+
+#include "engine/resources/text_cursor.hpp"
+#include "model/reader/resource_texts.hpp"
+#include "text/shell_word.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+constexpr std::uint64_t kPortRangeSizeMax = 100;
+
+// Compose splits a text at blanks outside quotes, and no shell sees it.
+std::vector<std::string> compose_words(const ForeignValue& from) {
+  std::vector<std::string> words = from.texts();
+  const std::string text = from.text();
+  char quote = 0;
+  bool in_word = false;
+  for (std::size_t i = 0; i < text.size(); ++i) {
+    const char c = text[i];
+    const bool blank = quote == 0 && (c == ' ' || c == '\t' || c == '\n' || c == '\r');
+    if (!blank && !in_word) words.emplace_back();
+    in_word = !blank;
+    if (c == '\\' && quote != '\'' && i + 1 < text.size()) {
+      words.back() += text[++i];
+    } else if (quote == 0 ? c == '"' || c == '\'' : c == quote) {
+      quote = quote == 0 ? c : '\0';
+    } else if (!blank) {
+      words.back() += c;
+    }
+  }
+  if (quote != 0) from.note("a quote is not closed");
+  return words;
+}
+
+void convert_compose_command(const ForeignValue& from, ServiceDraft& to) {
+  const std::vector<std::string> words = compose_words(from["command"]);
+  const ForeignValue entrypoint = from["entrypoint"];
+  const std::string line = shell_words(compose_words(entrypoint)) + shell_words(words);
+  if (line.empty()) return;
+  if (!entrypoint.given()) {
+    to.set("command", list_node(words), from["command"]);
+    return;
+  }
+  const std::string folder = from["working_dir"].text();
+  to.set("command",
+         text_node((folder.empty() ? "" : "cd " + shell_word(folder) + " && ") + "exec" + line),
+         entrypoint);
+  entrypoint.note("is part of `command`, which needs /bin/sh in the image");
+}
+
+ServiceDraft::Port compose_port(const ForeignValue& from) {
+  if (!from.is_text()) {
+    from["mode"].skip_if("host");
+    return {.inner = from["target"].text(),
+            .host = from["published"].text(),
+            .name = from["name"].given() ? label_like(from["name"].text()) : "",
+            .protocol = from["protocol"].text("tcp")};
+  }
+  const std::vector<std::string> halves = parts_between('/', from.text());
+  const std::vector<std::string> parts = parts_between(':', halves.front());
+  if (parts.size() > 2 && parts.front() != "0.0.0.0")
+    from.note("is open on all addresses of its agent");
+  return {.inner = parts.back(),
+          .host = parts.size() > 1 ? parts[parts.size() - 2] : "",
+          .protocol = halves.size() > 1 ? halves.back() : "tcp"};
+}
+
+void convert_compose_ports(const ForeignValue& from, ServiceDraft& to) {
+  std::set<std::string> known;
+  for (const bool exposed : {false, true}) {
+    for (const ForeignValue& item : from[exposed ? "expose" : "ports"].items()) {
+      ServiceDraft::Port port = compose_port(item);
+      const std::vector<std::string> range = parts_between('-', port.inner);
+      const auto first = read_number(range.front());
+      const auto last = read_number(range.back());
+      if (!first || !last || *last < *first || *last - *first >= kPortRangeSizeMax) {
+        item.leave_out("expected a port, or a range of at most 100");
+        continue;
+      }
+      for (std::uint64_t i = 0; i <= *last - *first; ++i) {
+        port.inner = std::to_string(*first + i);
+        if (!known.insert(port.inner + port.protocol).second && exposed) continue;
+        if (!to.add_port(port, item)) break;
+        if (exposed) from["expose"].note("gets ports of its agent, which other machines can reach");
+      }
+    }
+  }
+  if (from["network_mode"].is("host")) {
+    to.copy("network", from["network_mode"]);
+  } else if (!to.has("ports") && !to.is_job()) {
+    from.note("has no ports, so it shares the network of its agent; add `ports` if it listens");
+  }
+  from["network_mode"].skip_if("bridge");
+}
+
+void convert_compose_health(const ForeignValue& from, ServiceDraft& to) {
+  if (!from.given()) return;
+  std::vector<std::string> words = from["test"].texts();
+  if (from["test"].is_text()) words = {"CMD-SHELL", from["test"].text()};
+  if (from["disable"].is_true() || (!words.empty() && words.front() == "NONE")) return from.skip();
+  if (words.size() < 2 || (words.front() != "CMD" && words.front() != "CMD-SHELL")) {
+    return from.leave_out("expected a test with CMD or CMD-SHELL");
+  }
+  std::string line;
+  for (std::size_t i = 1; i < words.size(); ++i) {
+    line += (i == 1 ? "" : " ") + (words.front() == "CMD" ? shell_word(words[i]) : words[i]);
+  }
+  if (!to.set("health", map_node({{"command", line}, {"timeout", "30s"}}), from))
+    return from.skip();
+  to.copy("health.interval", from["interval"]);
+  to.copy("health.timeout", from["timeout"]);
+  to.copy("health.grace", from["start_period"]);
+  to.copy("health.failures", from["retries"]);
+}
+
+void convert_compose_resources(const ForeignValue& from, ServiceDraft& to) {
+  const ForeignValue limits = from["deploy"]["resources"]["limits"];
+  const ForeignValue reserved = from["deploy"]["resources"]["reservations"];
+  const ForeignValue memory = limits["memory"]
+                                  .otherwise(from["mem_limit"])
+                                  .otherwise(reserved["memory"])
+                                  .otherwise(from["mem_reservation"]);
+  to.copy("resources.cpus", reserved["cpus"].otherwise(limits["cpus"]).otherwise(from["cpus"]));
+  const std::int64_t megabytes =
+      parse_megabytes(memory.peek() + (read_number(memory.peek()) ? "b" : "")).value_or(0);
+  if (megabytes == 0) {
+    from.note("has no limit of memory, and gets 512MB; change `resources` if it needs more");
+  } else {
+    memory.skip();
+  }
+  to.set("resources.mem", text_node(std::to_string(megabytes == 0 ? 512 : megabytes) + "MB"),
+         memory);
+  for (const ForeignValue& device : reserved["devices"].items()) {
+    const std::vector<ForeignValue> wanted = device["capabilities"].items();
+    if (!read_number(device["count"].peek()) ||
+        std::none_of(wanted.begin(), wanted.end(), [](const auto& one) { return one.is("gpu"); }))
+      continue;
+    device["driver"].skip_if("nvidia");
+    to.copy("resources.gpus", device["count"]);
+  }
+}
+
+// `node.labels.disk == ssd` becomes `disk == ssd`. Empty if agents have no such property.
+std::string of_agent(const ForeignValue& from) {
+  if (from.peek().starts_with("node.labels.")) return from.text().substr(sizeof("node.labels"));
+  return from.peek().starts_with("node.hostname") ? from.text().substr(sizeof("node")) : "";
+}
+
+void convert_compose_placement(const ForeignValue& from, ServiceDraft& to) {
+  for (const ForeignValue& item : from["constraints"].items()) {
+    if (const std::string text = of_agent(item); !text.empty())
+      to.append("constraints", text_node(text), item);
+  }
+  if (const ForeignValue most = from["max_replicas_per_node"]; most.is_text()) {
+    to.set("spread", map_node({{"by", "hostname"}, {"max", most.text()}}), most);
+  }
+  for (const ForeignValue& item : from["preferences"].items()) {
+    if (to.has("spread")) return;
+    if (const std::string by = of_agent(item["spread"]); !by.empty())
+      to.set("spread", text_node(by), item);
+  }
+}
+
+void convert_compose_update(const ForeignValue& from, ServiceDraft& to) {
+  to.copy("update.at_once", from["parallelism"]);
+  to.copy("update.healthy_for", from["monitor"].otherwise(from["delay"]));
+  to.copy("update.on_failure", from["failure_action"]);
+  from["order"].skip_if("start-first");
+  if (from["order"].is("stop-first")) {
+    to.set("update.unavailable", text_node(from["parallelism"].text("1")), from["order"]);
+  }
+}
+
+void convert_compose_restart(const ForeignValue& from, ServiceDraft& to) {
+  const ForeignValue policy = from["deploy"]["restart_policy"];
+  const ForeignValue when = policy["condition"].otherwise(from["restart"]);
+  to.copy("backoff", policy["delay"]);
+  if (to.is_job()) {
+    when.skip_if("no");
+    when.skip_if("none");
+    to.copy("retries", policy["max_attempts"]);
+  } else if (when.given() && !when.is("always") && !when.is("unless-stopped") && !when.is("any")) {
+    when.leave_out("a service always starts again; move it to `jobs` if it is meant to end");
+  }
+}
+
+}  // namespace
+
+void convert_compose_service(const ForeignValue& from, ServiceDraft& to) {
+  convert_compose_command(from, to);
+  const ForeignValue deploy = from["deploy"];
+  deploy["mode"].skip_if("replicated");
+  if (deploy["mode"].is("global")) {
+    to.set("instances", text_node("all"), deploy["mode"]);
+  } else {
+    to.copy("instances", deploy["replicas"].otherwise(from["scale"]));
+  }
+  convert_compose_resources(from, to);
+  to.copy("user", from["user"]);
+  if (to.has("user") && !from["user"].is("root"))
+    from["user"].note("must be the name of a user of the agents");
+  convert_compose_ports(from, to);
+  convert_compose_health(from["healthcheck"], to);
+  convert_compose_placement(deploy["placement"], to);
+  convert_compose_update(deploy["update_config"], to);
+  convert_compose_restart(from, to);
+  to.copy("stop_grace", from["stop_grace_period"]);
+}
+
+}  // namespace meseta::cli

@@ -1,0 +1,12 @@
+// The keys of a Compose service that concern no other service and no file are its program, ports,
+// health check, resources and placement.
+#pragma once
+
+#include "cli/linux/convert/service_draft.hpp"
+
+namespace meseta::cli {
+
+// `to` must have its image.
+void convert_compose_service(const ForeignValue& from, ServiceDraft& to);
+
+}  // namespace meseta::cli

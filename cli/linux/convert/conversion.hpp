@@ -1,0 +1,31 @@
+// A Conversion is the services file for a file of Compose or Marathon, with notes on all that it
+// lacks or does otherwise. docs/services/convert.md has the rules.
+#pragma once
+
+#include <map>
+#include <string>
+#include <vector>
+
+#include "engine/base/result.hpp"
+#include "text/file.hpp"
+
+namespace meseta::cli {
+
+struct ForeignFile {
+  std::string name;
+  std::string text;
+  FileReader& files;          // For `.env` and `env_file`.
+  std::string folder;         // Absolute. Relative paths of the file begin there,
+  std::string result_folder;  // and those of the result here.
+  std::string space;          // Empty: it is named after the project or the group.
+  std::map<std::string, std::string> variables;  // Of the user's shell.
+};
+
+struct Conversion {
+  std::string text;
+  std::vector<std::string> notes;  // `FILE:LINE: key: what`
+};
+
+[[nodiscard]] Result<Conversion> convert_file(const ForeignFile& file);
+
+}  // namespace meseta::cli

@@ -1,0 +1,64 @@
+// A ForeignValue is a part of another program's file, which knows whether it has been read.
+//
+// All that no converter reads is listed for the user, also unknown keys and values of a wrong type.
+#pragma once
+
+#include <cstdint>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "text/yaml.hpp"
+
+namespace meseta::cli {
+
+struct ForeignNotes {
+  std::set<const YamlNode*> read;                            // With all below them.
+  std::vector<std::pair<std::uint32_t, std::string>> lines;  // With their lines in the file.
+};
+
+class ForeignValue {
+ public:
+  // Both must outlive all values.
+  ForeignValue(const YamlNode& root, ForeignNotes& notes) : node_(&root), notes_(&notes) {}
+
+  // A key that is missing gives a value that is not given.
+  [[nodiscard]] ForeignValue operator[](const std::string& key) const;
+  [[nodiscard]] std::vector<ForeignValue> items() const;
+  [[nodiscard]] std::vector<ForeignValue> entries() const;
+  [[nodiscard]] const std::string& key() const { return key_; }
+
+  [[nodiscard]] bool given() const { return node_->kind != YamlNode::Kind::Null; }
+  [[nodiscard]] bool is_text() const { return node_->kind == YamlNode::Kind::Scalar; }
+  [[nodiscard]] const std::string& peek() const { return node_->text; }
+  [[nodiscard]] ForeignValue otherwise(const ForeignValue& other) const {
+    return given() ? *this : other;
+  }
+
+  // These count as reading it. is() does only if it is true.
+  [[nodiscard]] std::string text(const std::string& standard = "") const;
+  [[nodiscard]] std::vector<std::string> texts() const;
+  [[nodiscard]] bool is(const std::string& text) const;
+  [[nodiscard]] bool is_true() const;
+  void skip() const { notes_->read.insert(node_); }
+  void skip_if(const std::string& text) const;
+  void leave_out(const std::string& why) const;
+
+  void note(const std::string& what) const;
+  // Values that are empty or false ask for nothing.
+  void note_unread() const;
+
+ private:
+  [[nodiscard]] ForeignValue part(const YamlNode& node, const std::string& step,
+                                  std::uint32_t line) const;
+  [[nodiscard]] ForeignValue part(const YamlEntry& entry) const;
+
+  const YamlNode* node_;
+  ForeignNotes* notes_;
+  std::string key_;
+  std::string path_;
+  std::uint32_t line_ = 1;
+};
+
+}  // namespace meseta::cli

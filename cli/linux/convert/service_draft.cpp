@@ -1,0 +1,189 @@
+#include "cli/linux/convert/service_draft.hpp"
+
+#include <algorithm>
+#include <cctype>
+
+#include "engine/resources/text_cursor.hpp"
+#include "model/reader/services_file.hpp"
+#include "text/yaml_text.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+constexpr std::size_t kDraftNameBytesMax = 57;  // Leaves room for a number.
+
+YamlNode& value_at(YamlNode& map, const std::string& key) {
+  map.kind = YamlNode::Kind::Map;
+  if (map.find(key) == nullptr) map.entries.push_back({.key = key});
+  return *map.find(key);
+}
+
+void append_at(YamlNode& map, const std::string& key, YamlNode item) {
+  YamlNode& list = value_at(map, key);
+  list.kind = YamlNode::Kind::List;
+  list.items.push_back(std::move(item));
+}
+
+}  // namespace
+
+YamlNode text_node(const std::string& text) {
+  const bool plain = std::all_of(text.begin(), text.end(), [](unsigned char c) {
+    return std::isalnum(c) != 0 ||
+           std::string_view("_-./:=").find(static_cast<char>(c)) != std::string_view::npos;
+  });
+  return {.kind = YamlNode::Kind::Scalar,
+          .text = text,
+          .quoted = !plain || text.ends_with(':') || text.ends_with('-')};
+}
+
+YamlNode list_node(const std::vector<std::string>& texts) {
+  YamlNode list{.kind = YamlNode::Kind::List};
+  for (const std::string& text : texts) list.items.push_back(text_node(text));
+  return list;
+}
+
+YamlNode map_node(const std::vector<std::pair<std::string, std::string>>& texts) {
+  YamlNode map{.kind = YamlNode::Kind::Map};
+  for (const auto& [key, text] : texts) {
+    if (!text.empty()) value_at(map, key) = text_node(text);
+  }
+  return map;
+}
+
+std::string label_like(const std::string& name) {
+  std::string label;
+  for (const char c : name.substr(0, kDraftNameBytesMax)) {
+    if (std::isalnum(static_cast<unsigned char>(c)) != 0) {
+      label += static_cast<char>(std::tolower(c));
+    } else if (!label.empty()) {
+      label += '-';
+    }
+  }
+  label.erase(label.find_last_not_of('-') + 1);
+  return label.empty() ? "app" : label;
+}
+
+std::vector<std::string> parts_between(char separator, const std::string& text) {
+  std::vector<std::string> parts(1);
+  for (const char c : text) {
+    if (c == separator) {
+      parts.emplace_back();
+    } else {
+      parts.back() += c;
+    }
+  }
+  return parts;
+}
+
+bool ServiceDraft::is_valid(const YamlNode& service, const ForeignValue& from) const {
+  YamlNode root = map_node({{"namespace", "draft"}});
+  value_at(root, "cluster") = list_node({});  // The default one would take most of the time.
+  append_at(root, job_ ? "jobs" : "services", service);
+  const auto read = parse_stack({.text = yaml_text(root)});
+  if (read) return true;
+  const std::string& error = read.error().message;
+  from.note("left out: " + error.substr(error.find(' ') + 1));  // Without the place.
+  return false;
+}
+
+bool ServiceDraft::set(const std::string& path, YamlNode value, const ForeignValue& from) {
+  YamlNode next = node_;
+  const std::size_t dot = path.find('.');
+  YamlNode& outer = value_at(next, path.substr(0, dot));
+  (dot == std::string::npos ? outer : value_at(outer, path.substr(dot + 1))) = std::move(value);
+  if (!is_valid(next, from)) return false;
+  node_ = std::move(next);
+  return true;
+}
+
+bool ServiceDraft::append(const std::string& key, YamlNode item, const ForeignValue& from) {
+  YamlNode list = has(key) ? *node_.find(key) : list_node({});
+  list.items.push_back(std::move(item));
+  return set(key, std::move(list), from);
+}
+
+void ServiceDraft::copy(const std::string& path, const ForeignValue& from,
+                        const std::string& unit) {
+  if (!from.peek().empty()) set(path, text_node(from.text() + unit), from);
+}
+
+void ServiceDraft::set_variable(const std::string& name, const std::string& value,
+                                const ForeignValue& from) {
+  YamlNode alone = map_node({{"name", "draft"}, {"image", "draft"}});
+  value_at(value_at(alone, "environment"), name) = text_node(value);
+  if (is_valid(alone, from)) variables_.push_back(name + "=" + value);
+}
+
+bool ServiceDraft::add_port(Port port, const ForeignValue& from) {
+  const std::uint64_t host = read_number(port.host).value_or(0);
+  if (host < 31'000 || host > 32'000) {
+    if (!port.host.empty() && port.host != "0" && !job_) {
+      from.note("gets any port of its agent, not " + port.host +
+                "; add `host` if the agents offer that one");
+    }
+    port.host.clear();
+  }
+  YamlNode map = map_node({{"port", port.inner},
+                           {"host", port.host},
+                           {"name", port.name},
+                           {"protocol", port.protocol == "tcp" ? "" : port.protocol}});
+  return append("ports", map.entries.size() == 1 ? text_node(port.inner) : std::move(map), from);
+}
+
+std::string StackDraft::free_name(const std::string& name) const {
+  std::string label = label_like(name);
+  for (int number = 2; services_.contains(label); ++number) {
+    label = label_like(name) + "-" + std::to_string(number);
+  }
+  return label;
+}
+
+void StackDraft::add(const std::string& id, ServiceDraft service) {
+  ids_.push_back(id);
+  names_[id] = service.name();
+  services_.emplace(names_[id], std::move(service));
+}
+
+ServiceDraft* StackDraft::find(const std::string& id) {
+  return names_.contains(id) ? &services_.at(names_[id]) : nullptr;
+}
+
+bool StackDraft::let_wait(ServiceDraft& service, const std::string& id, bool wants_address,
+                          const ForeignValue& from) {
+  const ServiceDraft* const other = find(id);
+  if (other == nullptr) {
+    from.leave_out(meseta::quoted(id) + " is not among the converted services");
+    return false;
+  }
+  std::set<std::string> reached{other->name()};
+  for (std::vector<const ServiceDraft*> left{other}; !left.empty();) {
+    const ServiceDraft* const next = left.back();
+    left.pop_back();
+    for (const auto& [name, used] : next->awaited_) {
+      if (reached.insert(name).second) left.push_back(&services_.at(name));
+    }
+  }
+  if (reached.contains(service.name())) {
+    from.note("cannot wait for " + meseta::quoted(id) + ", as that would be a cycle");
+    return false;
+  }
+  service.awaited_[other->name()] = wants_address && !other->is_job();
+  return true;
+}
+
+std::string StackDraft::text() const {
+  YamlNode root = map_node({{"namespace", space}});
+  for (const std::string& id : ids_) {
+    const ServiceDraft& service = services_.at(names_.at(id));
+    YamlNode node = service.node_;
+    if (!service.variables_.empty()) value_at(node, "environment") = list_node(service.variables_);
+    for (const auto& [name, used] : service.awaited_) {
+      append_at(node, used ? "uses" : "depends_on", text_node(name));
+    }
+    append_at(root, service.job_ ? "jobs" : "services", std::move(node));
+  }
+  return yaml_text(root);
+}
+
+}  // namespace meseta::cli

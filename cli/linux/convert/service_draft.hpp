@@ -1,0 +1,79 @@
+// A ServiceDraft is a service or a job that is being converted.
+//
+// The reader of services files sees each value that is added. One that it refuses is left out with
+// a note, so converters need not know the bounds, and their result can be read.
+#pragma once
+
+#include <map>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "cli/linux/convert/foreign_value.hpp"
+
+namespace meseta::cli {
+
+[[nodiscard]] YamlNode text_node(const std::string& text);
+[[nodiscard]] YamlNode list_node(const std::vector<std::string>& texts);
+// Without the keys whose texts are empty.
+[[nodiscard]] YamlNode map_node(const std::vector<std::pair<std::string, std::string>>& texts);
+
+// `My_App` becomes `my-app`.
+[[nodiscard]] std::string label_like(const std::string& name);
+// With the empty ones.
+[[nodiscard]] std::vector<std::string> parts_between(char separator, const std::string& text);
+
+class ServiceDraft {
+ public:
+  struct Port {
+    std::string inner, host, name, protocol;
+  };
+
+  ServiceDraft(const std::string& name, bool job) : node_(map_node({{"name", name}})), job_(job) {}
+
+  [[nodiscard]] const std::string& name() const { return node_.entries.front().value.text; }
+  [[nodiscard]] bool is_job() const { return job_; }
+  [[nodiscard]] bool has(const std::string& key) const { return node_.find(key) != nullptr; }
+
+  // `path` is a key, or two as in `health.grace`. Image or command must be first. False: left out.
+  bool set(const std::string& path, YamlNode value, const ForeignValue& from);
+  bool append(const std::string& key, YamlNode item, const ForeignValue& from);
+  // Does nothing unless `from` is a text.
+  void copy(const std::string& path, const ForeignValue& from, const std::string& unit = "");
+  void set_variable(const std::string& name, const std::string& value, const ForeignValue& from);
+  bool add_port(Port port, const ForeignValue& from);
+
+ private:
+  friend class StackDraft;
+
+  [[nodiscard]] bool is_valid(const YamlNode& service, const ForeignValue& from) const;
+
+  YamlNode node_;
+  bool job_;
+  std::vector<std::string> variables_;
+  std::map<std::string, bool> awaited_;  // True: it is also used.
+};
+
+class StackDraft {
+ public:
+  std::string space;
+
+  // A label like `name` that no service has yet.
+  [[nodiscard]] std::string free_name(const std::string& name) const;
+  // `id` is its name in the other program.
+  void add(const std::string& id, ServiceDraft service);
+  [[nodiscard]] ServiceDraft* find(const std::string& id);
+  [[nodiscard]] const std::vector<std::string>& ids() const { return ids_; }
+  // By `uses` if the address is wanted and there is one, else by `depends_on`. False: left out.
+  bool let_wait(ServiceDraft& service, const std::string& id, bool wants_address,
+                const ForeignValue& from);
+
+  [[nodiscard]] std::string text() const;
+
+ private:
+  std::vector<std::string> ids_;
+  std::map<std::string, std::string> names_;      // By id.
+  std::map<std::string, ServiceDraft> services_;  // By name.
+};
+
+}  // namespace meseta::cli
