@@ -10,7 +10,7 @@ program=build/tests/fuzz/$name out=build/fuzz/$name
 mkdir -p "$out/corpus"
 case $name in
   json | protobuf) cp tests/fuzz/seeds/calls/* "$out/corpus" ;;
-  yaml) cp scenarios/*.yaml "$out/corpus" ;;
+  yaml) cp scenarios/*.yaml tests/fuzz/seeds/yaml/* "$out/corpus" ;;
   traces) cp scenarios/traces/*.{csv,json,swf} "$out/corpus" ;;
   *) cp "tests/fuzz/seeds/$name"/* "$out/corpus" ;;
 esac

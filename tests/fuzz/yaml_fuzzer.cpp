@@ -1,9 +1,12 @@
-// Fuzzes the reader of YAML, which scenarios and configuration files share, and that of scenarios.
+// Fuzzes the reader of YAML, which scenarios and configuration files share, and those of scenarios,
+// services files and the files of other programs.
 #include <string>
 #include <tuple>
 #include <vector>
 
+#include "cli/linux/convert/conversion.hpp"
 #include "model/reader/reader.hpp"
+#include "model/reader/services_file.hpp"
 #include "tests/fuzz/fuzzer.hpp"
 
 namespace meseta {
@@ -22,6 +25,8 @@ void fuzz(std::string_view input) {
   NoFiles files;
   std::vector<std::string> warnings;
   std::ignore = parse_scenario(input, "input", {}, files, &warnings);
+  std::ignore = parse_stack({.text = std::string(input)});
+  std::ignore = cli::convert_file({.text = std::string(input), .files = files});
 }
 
 }  // namespace meseta

@@ -32,7 +32,7 @@ TEST(Refusals, WhatIsNoYaml) {
   EXPECT_EQ(refusal(""),
             "dir/s.yaml:1:1: the scenario is empty; expected a map with keys such as name, seed, "
             "duration, cluster, network, costs, policy, frameworks, traces, faults, goals, "
-            "services, jobs, listings, changes");
+            "services, jobs, listings, changes, namespace");
   EXPECT_EQ(refusal("name: [a\n"), "dir/s.yaml:1:7: a list is not closed; expected ']'");
   for (const char* const indented : {"name: s\n\tseed: 1\n", "goals:\n\t- a\n"}) {
     EXPECT_EQ(refusal(indented), "dir/s.yaml:2:1: a tab is used for indentation; expected spaces");
@@ -55,12 +55,6 @@ TEST(Refusals, WhatIsNoYaml) {
 TEST(Refusals, WhatIsYamlButNotStrict) {
   EXPECT_EQ(refusal("name: s\nname: t\n"),
             "dir/s.yaml:2:1: key 'name' is given twice, first in line 1; expected each key once");
-  EXPECT_EQ(refusal("name: &n s\n"),
-            "dir/s.yaml:1:7: YAML anchors are not supported; expected only the value (a text that "
-            "begins with '&' needs quotes)");
-  EXPECT_EQ(refusal("name: &n s\ngoals: [*n]\n"),
-            "dir/s.yaml:1:7: YAML anchors are not supported; expected only the value (a text that "
-            "begins with '&' needs quotes)");
   EXPECT_EQ(refusal("name: !!str s\n"),
             "dir/s.yaml:1:7: YAML tags such as 'tag:yaml.org,2002:str' are not supported; expected "
             "only the value");

@@ -94,7 +94,7 @@ TEST(ServicesFiles, RefusalsNameThePlaceAndTheCause) {
            {job("schedule: '0 25 * * *'"), "invalid hour"},
            {web("resources: 'ports:[80]'"), "the keys ports and role are for the rest"},
            {web("resources: 'gpus:0.5'"), "with whole gpus"},
-           {web("environment: [A=1]"), "expected a map such as {NAME: value}"},
+           {web("environment: A=1"), "expected a map such as {NAME: value}"},
            {web("environment: {A-B: 1}"), "has an invalid name"},
            {web("environment: {A: 1}, secrets: {A: a.txt}"), "is set twice"},
            {web("files: [a.sh]"), "files is given without command"},
