@@ -1,8 +1,8 @@
 // A ServicesFile is the text of a services file, with what the command line adds to it.
 //
-// parse_stack() is safe for a text from anybody: it opens no file, loads no module and no trace,
-// and its time and memory are bounded. The parts that only a simulation uses are not read.
-// Files that the text names are left in NamedText::source.
+// parse_stack() is safe for a text from anybody: it opens no file except the system's time zones,
+// loads no module and no trace, and its time and memory are bounded. The parts that only a
+// simulation uses are not read. Files that the text names are left in NamedText::source.
 #pragma once
 
 #include <string>

@@ -60,6 +60,11 @@ class ConvertTest(unittest.TestCase):
         self.has(text, "namespace: mine", "depends_on: - a-b-2 - name: a-b-2 command: - y")
         self.has(notes, "would be a cycle")
 
+    def test_json_as_programs_write_it(self) -> None:
+        text, notes = self.meseta("convert", self.write(r'{"id": "\/a", "cmd": "echo \ud83d\ude00", "instances": 2.0}'))
+        self.has(text, 'command: "echo \U0001f600" instances: 2 ')
+        self.assertEqual(notes, "")
+
     def test_variables_come_from_the_shell_and_from_files(self) -> None:
         self.write("\ufeff# note\r\nexport A = file\r\nB=b # note\r\nEMPTY=\r\n", ".env")
         self.write("C='$A'\nD=\"$B\n\\$B\"\nE=loses\n", "web.env")

@@ -1,6 +1,7 @@
 #include "cli/linux/convert/conversion.hpp"
 
 #include <algorithm>
+#include <charconv>
 
 #include "cli/linux/convert/compose_project.hpp"
 #include "cli/linux/convert/marathon_group.hpp"
@@ -11,8 +12,48 @@
 
 namespace meseta::cli {
 
+namespace {
+
+// 0 unless `text` begins with an escape such as `\ud83d`.
+std::uint32_t escaped_unit(std::string_view text) {
+  std::uint32_t unit = 0;
+  if (text.size() >= 6 && text.starts_with("\\u"))
+    std::from_chars(text.data() + 2, text.data() + 6, unit, 16);
+  return unit;
+}
+
+// JSON is YAML, except that it has two escapes for a character above U+FFFF.
+std::string without_surrogates(std::string_view text) {
+  std::string made;
+  while (!text.empty()) {
+    const std::uint32_t high = escaped_unit(text) - 0xD800;
+    const std::uint32_t low = high < 0x400 ? escaped_unit(text.substr(6)) - 0xDC00 : high;
+    const std::string_view front = text.substr(0, text.starts_with('\\') ? 2 : 1);
+    made += low < 0x400 ? "\\U" : front;
+    for (int shift = 28; low < 0x400 && shift >= 0; shift -= 4) {
+      made += "0123456789abcdef"[((0x10000 + high * 0x400 + low) >> shift) % 16];
+    }
+    text.remove_prefix(low < 0x400 ? 12 : front.size());
+  }
+  return made;
+}
+
+// In JSON, 80.0 is 80.
+void shorten_whole_numbers(YamlNode& node) {
+  const std::size_t end = node.text.find_first_not_of("0123456789");
+  if (!node.quoted && node.text.ends_with(".0") && end + 2 == node.text.size())
+    node.text.resize(end);
+  for (YamlNode& item : node.items) shorten_whole_numbers(item);
+  for (YamlEntry& entry : node.entries) {
+    if (entry.key != "env") shorten_whole_numbers(entry.value);
+  }
+}
+
+}  // namespace
+
 Result<Conversion> convert_file(const ForeignFile& file) {
   auto root = parse_yaml(file.text, {.file = file.name});
+  if (!root) root = parse_yaml(without_surrogates(file.text), {.file = file.name});
   const ForeignFormat format = root ? format_of(*root) : format_of_text(file.text);
   const std::string expected =
       "; expected a Compose file whose `services` have images, or an app or a group of Marathon";
@@ -26,6 +67,7 @@ Result<Conversion> convert_file(const ForeignFile& file) {
                   (own ? ": this is a services file already" : ": unknown kind of file") +
                   expected);
   }
+  if (format == ForeignFormat::Marathon) shorten_whole_numbers(*root);
   ForeignNotes notes;
   auto stack = format == ForeignFormat::Compose ? convert_compose(*root, file, notes)
                                                 : convert_marathon({*root, notes});

@@ -56,7 +56,7 @@ std::string label_like(const std::string& name) {
   for (const char c : name.substr(0, kDraftNameBytesMax)) {
     if (std::isalnum(static_cast<unsigned char>(c)) != 0) {
       label += static_cast<char>(std::tolower(c));
-    } else if (!label.empty()) {
+    } else if (!label.empty() && (c == '-' || !label.ends_with('-'))) {
       label += '-';
     }
   }
