@@ -28,7 +28,8 @@ std::string prefix_of_used(std::string name) {
 
 // As in `redis://db/0` and `db:5432`, or alone in a variable such as `PGHOST`.
 bool names_host(const std::string& variable, const std::string& value, const std::string& host) {
-  for (const char* const word : {"HOST", "HOSTS", "HOSTNAME", "SERVER", "ADDR", "ADDRESS", "URL", "URI"}) {
+  for (const char* const word :
+       {"HOST", "HOSTS", "HOSTNAME", "SERVER", "ADDR", "ADDRESS", "URL", "URI"}) {
     if (value == host && variable.ends_with(word)) return true;
   }
   const auto is_inner = [](char c) {
