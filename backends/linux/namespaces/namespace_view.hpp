@@ -1,0 +1,56 @@
+// A NamespaceView is a namespace as readers see it. It has only what is stored already, and no
+// secrets. It never changes, so any thread may read it.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "services/status.hpp"
+
+namespace meseta {
+
+// Later views share it for as long as it is right.
+struct ServiceView {
+  services::ServiceStatus status;
+  std::vector<services::Address> addresses;  // See listed_addresses().
+  std::string image;                         // Of its present version.
+  services::ImageChoice image_choice;
+};
+
+struct UnknownInstance {
+  std::string task;
+  std::string agent_id;
+
+  friend bool operator==(const UnknownInstance&, const UnknownInstance&) = default;
+};
+
+struct UnknownVolume {
+  std::string id;
+  std::string hostname;
+
+  friend bool operator==(const UnknownVolume&, const UnknownVolume&) = default;
+};
+
+struct NamespaceView {
+  std::string name;
+  std::string principal;     // Its owner, or empty.
+  std::string user;          // Of tasks that name none.
+  std::string framework_id;  // Empty until it has subscribed.
+  // Neither revision is ever used again, also by another leader.
+  std::string revision;
+  std::string addresses_revision;  // Changes only with the names or addresses of `services`.
+  bool listed = true;              // No client of listings lags behind.
+  // False: its state is lost or cannot be read, as `problems` says. So `services` is not all.
+  bool whole = true;
+  std::vector<std::string> problems;
+  std::vector<UnknownInstance> unknown_instances;
+  std::vector<UnknownVolume> unknown_volumes;
+  std::vector<std::shared_ptr<const ServiceView>> services;  // Ordered by name.
+};
+
+using NamespaceViews = std::map<std::string, std::shared_ptr<const NamespaceView>, std::less<>>;
+
+}  // namespace meseta
