@@ -15,7 +15,7 @@ endforeach()
 meseta_library(backends_linux DEPS netlink api model_components model_reader model_results PkgConfig::sqlite3
                                    PkgConfig::libacl PkgConfig::libcap PkgConfig::libcrypt PkgConfig::libjwt PkgConfig::libseccomp OpenSSL::SSL ZLIB::ZLIB spdlog::spdlog
                EXCEPT ${not_built}
-               COLD coordination/* election/* scenario/* secrets/* volumes/* web/* log/log_toggle container/persistent_volume
+               COLD coordination/* election/* namespaces/* scenario/* secrets/* volumes/* web/* log/log_toggle container/persistent_volume
                     daemon/* !daemon/daemon !daemon/local_master !daemon/agent_transport !daemon/task_changes
                     endpoints/agent/* !endpoints/agent/*_feed endpoints/operators/*setting* endpoints/operators/obstacle_words
                     endpoints/operators/preemption_* metrics/preemption_metrics
@@ -24,7 +24,7 @@ meseta_library(backends_linux DEPS netlink api model_components model_reader mod
                     os/access_list os/machine os/network_namespace os/signal_name os/temporary_folder
                     services/* !services/services_scheduler !services/state_folder
                     store/* !store/batching_store !store/record_log !store/registry_bytes
-                    transport/leader_search transport/registration_size transport/remote_master
+                    transport/leader_search transport/registration_size transport/remote_master transport/security_watch
                     # What each start and end of a task runs is hot.
                     container/container_namespace container/image_reference container/kept_files
                     container/leftover_processes container/network_folder container/registry_login

@@ -35,6 +35,8 @@ Ref<FrameworkInfo> changed(const Ref<FrameworkInfo>& old, const Ref<FrameworkInf
 
 void arm(State& m, Slot slot, Duration timeout, const Turn& turn) {
   FrameworkRecord& framework = m.frameworks[slot];
+  // The master's own frameworks ask for more than it grants, and must never time out.
+  if (timeout > m.options.failover_timeout_max && framework.next->drain_delay > Duration{}) return;
   framework.armed = true;
   turn.arm(AlarmKind::Framework, framework.id.word(),
            turn.now + std::min(timeout, m.options.failover_timeout_max));

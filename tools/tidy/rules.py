@@ -23,7 +23,7 @@ _MODEL = ["traces", "workload", "scenario", "components"]
 _LINUX = [
     "os", "reactor", "net", "coordination", "store", "netlink", "container", "fetch", "pull", "volumes", "secrets", "devices",
     "isolators", "init", "containerizers", "hooks", "launcher", "log", "election", "metrics", "pages", "transport", "endpoints",
-    "web", "daemon", "scenario", "services",
+    "web", "services", "namespaces", "daemon", "scenario",
 ]
 _PLANNING = ["report", "run", "trials", "sweep", "questions", "import", "calibrate"]
 _CLI = [

@@ -11,6 +11,7 @@
 
 #include "backends/linux/launcher/cgroup_delegation.hpp"
 #include "backends/linux/log/request_log.hpp"
+#include "backends/linux/namespaces/services_endpoint.hpp"
 #include "backends/linux/net/address.hpp"
 #include "backends/linux/os/machine.hpp"
 #include "backends/linux/os/percent.hpp"
@@ -383,6 +384,8 @@ HttpServer::Admission Daemon::admission(const HttpRequest& head) {
   }
   if (local_master_ && path == "/api/v1/scheduler")
     return {.refusal = local_master_->refusal(head)};
+  if (local_master_ && ServicesEndpoint::serves(path))
+    return local_master_->services_api().admission(path, head);
   if (local_master_ && local_master_->operators().takes_long_body(path, head)) {
     return {.refusal = {}, .body = OperatorEndpoint::kBodyMax};
   }

@@ -17,7 +17,6 @@
 #include "backends/linux/daemon/local_agents.hpp"
 #include "backends/linux/daemon/local_master.hpp"
 #include "backends/linux/daemon/network_upkeep.hpp"
-#include "backends/linux/daemon/security_watch.hpp"
 #include "backends/linux/endpoints/agent/agent_api.hpp"
 #include "backends/linux/endpoints/daemon_calls.hpp"
 #include "backends/linux/hooks/lost_agent_hook.hpp"
@@ -29,6 +28,7 @@
 #include "backends/linux/pages/daemon_pages.hpp"
 #include "backends/linux/transport/pending_updates.hpp"
 #include "backends/linux/transport/remote_master.hpp"
+#include "backends/linux/transport/security_watch.hpp"
 
 namespace meseta {
 

@@ -78,6 +78,9 @@ struct DaemonOptions {
   // Where others reach this daemon, if something forwards their connections.
   std::string advertise_ip;          // Empty: at `ip`.
   std::uint16_t advertise_port = 0;  // 0: at `port`.
+
+  std::string secrets_key;  // A file, see namespaces/secrets_key.hpp. Empty: one in `work`.
+  Duration services_drain_timeout = minutes(5);  // So long a drain spares instances of namespaces.
 };
 
 }  // namespace meseta

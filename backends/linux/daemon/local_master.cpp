@@ -7,6 +7,8 @@
 
 #include "api/payload_priorities.hpp"
 #include "backends/linux/election/master_candidate.hpp"
+#include "backends/linux/namespaces/master_namespaces.hpp"
+#include "backends/linux/namespaces/services_endpoint.hpp"
 #include "backends/linux/net/redirect.hpp"
 #include "backends/linux/store/cluster_identity.hpp"
 #include "engine/base/try.hpp"
@@ -33,6 +35,25 @@ MasterCandidate::Options candidate_options(const DaemonOptions& options,
           .remote_store = remote,
           .timeout = remote ? options.store.session_timeout : options.leader_timeout,
           .tls = options.security.caller.tls};
+}
+
+// Masters that share a folder also share the key that a single one has made there.
+SecretsKey secrets_key_of(const DaemonOptions& options) {
+  const bool remote = !options.store.url.servers.empty();
+  const bool in_work = options.secrets_key.empty() && !remote;
+  return SecretsKey({.file = in_work ? options.work + "/secrets.key" : options.secrets_key,
+                     .creates = !remote && !options.standby});
+}
+
+// A standby must not keep the registry open.
+MasterNamespaces::Put watched_put(std::weak_ptr<RegistryStore> claimed,
+                                  std::shared_ptr<WriteWatch> writes) {
+  return [claimed = std::move(claimed),
+          writes = std::move(writes)](std::span<const EntryChange> changes) -> Result<void> {
+    const auto registry = claimed.lock();
+    if (!registry) return refuse("this master no longer leads");
+    return writes->watch([&] { return registry->put(changes); });
+  };
 }
 
 }  // namespace
@@ -70,6 +91,7 @@ LocalMaster::LocalMaster(const DaemonServices& services, const DaemonOptions& op
       web_(daemon_calls.logins().readers, WebFiles(services.reactor, options.webui_dir),
            AgentFiles(services.reactor, master, pages, options.security.caller.tls)) {
   pages.chronicle().follow_news(master);
+  add_namespaces();
   services_.store.on_step_down([this](NodeId) { election_.resign(); });
   services_.reactor.before_turns([this] {
     if (!election_.holds()) election_.resign();
@@ -87,6 +109,25 @@ LocalMaster::LocalMaster(const DaemonServices& services, const DaemonOptions& op
 
 LocalMaster::~LocalMaster() = default;
 
+void LocalMaster::add_namespaces() {
+  // After a failed write to ZooKeeper or etcd, only a new claim can write again.
+  const auto goes_on = [this](bool written) {
+    if (election_.holds() && (written || options_.store.url.servers.empty())) return true;
+    election_.resign();
+    return false;
+  };
+  namespaces_ = std::make_unique<MasterNamespaces>(
+      MasterNamespaces::Options{.reactor = services_.reactor,
+                                .log = services_.log,
+                                .master = master_,
+                                .endpoint = schedulers_,
+                                .drain_timeout = options_.services_drain_timeout,
+                                .record_writes = [this] { return services_.store.writes(node_); },
+                                .goes_on = goes_on});
+  services_api_ = std::make_unique<ServicesEndpoint>(services_.reactor, *namespaces_, master_,
+                                                     options_.security);
+}
+
 MasterStatus LocalMaster::status() const {
   return {.why_no_leader = candidate_->why_no_leader(),
           .knows_leader = !candidate_->leader().empty(),
@@ -98,6 +139,10 @@ MasterStatus LocalMaster::status() const {
 
 Result<void> LocalMaster::run(std::function<void(Epoch)> elected) {
   elected_ = std::move(elected);
+  if (!options_.secrets_key.empty()) {
+    const auto key = secrets_key_of(options_).provide();
+    if (!key) return refuse("--secrets-key: " + key.error().message);
+  }
   return election_.run(
       address_,
       {.elected =
@@ -139,6 +184,8 @@ Result<Election::Tenure> LocalMaster::lead() {
   const auto [cluster, epoch] = content->identity;
   services_.store.join(node_, candidate_->alone() ? registry : watched);
   services_.store.elect(node_, epoch, [this] { return election_.holds(); });
+  namespaces_->begin(*content, watched_put(registry, candidate_->writes()),
+                     secrets_key_of(options_));
   services_.reactor.loop().post(
       node_, Elected{epoch, std::move(content->records), cluster, plain_ids}, now);
   deposed_ = false;
@@ -154,6 +201,7 @@ void LocalMaster::step_down() {
   services_.reactor.loop().post(node_, Deposed{},
                                 master_.leading() ? Time{} : services_.reactor.clock().now());
   services_.reactor.turn();
+  namespaces_->end();
   services_.store.leave(node_);
   claim_.reset();
   deposed_ = true;
@@ -179,6 +227,7 @@ bool LocalMaster::handle(std::string_view path, const HttpRequest& request,
                          const std::shared_ptr<HttpExchange>& exchange) {
   if (path == "/api/v1/scheduler") return schedulers_.handle(request, exchange), true;
   if (path == "/peer") return agents_.handle(request, exchange), true;
+  if (ServicesEndpoint::serves(path)) return services_api_->handle(path, request, exchange), true;
   if (path == "/masters") {
     const Login::Identity reader = readers_.authenticate(request);
     return exchange->answer(reader ? with_callback(candidate_->page(), ScriptCallback(request))

@@ -26,6 +26,8 @@
 namespace meseta {
 
 class MasterCandidate;
+class MasterNamespaces;
+class ServicesEndpoint;
 
 class LocalMaster {
  public:
@@ -43,6 +45,7 @@ class LocalMaster {
   // The answer to a framework that must authenticate and has not, before its call is read.
   [[nodiscard]] std::optional<HttpResponse> refusal(const HttpRequest& head) const;
   [[nodiscard]] const OperatorEndpoint& operators() const { return operators_; }
+  [[nodiscard]] ServicesEndpoint& services_api() const { return *services_api_; }
   // False if the path is not one of the master's endpoints.
   [[nodiscard]] bool handle(std::string_view path, const HttpRequest& request,
                             const std::shared_ptr<HttpExchange>& exchange);
@@ -60,6 +63,7 @@ class LocalMaster {
 
   [[nodiscard]] std::function<void()> prepare(const Election::Mandate& mandate);
   [[nodiscard]] Result<Election::Tenure> lead();
+  void add_namespaces();
   void step_down();
 
   DaemonServices services_;
@@ -78,6 +82,8 @@ class LocalMaster {
   OperatorEndpoint operators_;
   AgentEndpoint agents_;
   WebEndpoint web_;
+  std::unique_ptr<MasterNamespaces> namespaces_;
+  std::unique_ptr<ServicesEndpoint> services_api_;
   std::unique_ptr<WhitelistWatch> whitelist_;  // Null if the whitelist never changes.
   std::function<void(Epoch)> elected_;
   Duration registry_read_;

@@ -8,6 +8,7 @@
 #include "api/preemption_notice.hpp"
 #include "api/record_io.hpp"
 #include "api/status_executor.hpp"
+#include "backends/linux/endpoints/namespace_mark.hpp"
 #include "backends/linux/hooks/task_hooks.hpp"
 #include "backends/linux/log/refused_operations.hpp"
 #include "backends/linux/net/media_types.hpp"
@@ -215,15 +216,58 @@ std::optional<HttpResponse> SchedulerEndpoint::refusal(const HttpRequest& head) 
 
 void SchedulerEndpoint::handle(const HttpRequest& request,
                                const std::shared_ptr<HttpExchange>& exchange) {
-  HttpResponse response = respond(request, exchange);
+  HttpResponse response = respond(request, exchange, std::nullopt);
   if (response.status != 200) exchange->answer(std::move(response));
+}
+
+void SchedulerEndpoint::handle_namespace(const HttpRequest& request,
+                                         const std::shared_ptr<HttpExchange>& exchange,
+                                         Duration drain_delay) {
+  HttpResponse response = respond(request, exchange, drain_delay);
+  if (response.status != 200) exchange->answer(std::move(response));
+}
+
+bool SchedulerEndpoint::tear_down(FrameworkId framework) {
+  struct Unheard final : RemoteSession {
+    void send(const Body& /*message*/) override {}
+    void closed() override {}
+  };
+  const Slot slot = master_.frameworks().find(framework);
+  if (slot == kNoSlot) return true;
+  const FrameworkRecord& record = master_.frameworks()[slot];
+  if (record.state != FrameworkState::Disconnected) return false;
+  Unheard unheard;
+  const SessionId session = router_.accept(unheard, node_);
+  deliver(session, Subscribe{record.id, record.info, record.info->roles});
+  deliver(session, Teardown{});
+  router_.end_session(session);
+  return true;
+}
+
+HttpResponse SchedulerEndpoint::check_origin(Subscribe& call,
+                                             std::optional<Duration> drain_delay) const {
+  if (drain_delay) {
+    FrameworkInfo info = *call.info;
+    info.drain_delay = *drain_delay;
+    call.info = make_ref(std::move(info));
+    return {};
+  }
+  const Slot slot = call.framework.valid() ? master_.frameworks().find(call.framework) : kNoSlot;
+  if (slot != kNoSlot && is_namespace(master_.frameworks()[slot].next)) {
+    return refused(
+        403, "The framework is a namespace, which only the master runs; see `meseta ps --master`");
+  }
+  if (!is_namespace(call.info)) return {};
+  return refused(
+      400, "framework_info.failover_timeout: this value marks namespaces; expected any other");
 }
 
 // Status 200: the exchange has become a stream or is answered later, so this answer is not sent.
 HttpResponse SchedulerEndpoint::respond(const HttpRequest& request,
-                                        const std::shared_ptr<HttpExchange>& exchange) {
+                                        const std::shared_ptr<HttpExchange>& exchange,
+                                        std::optional<Duration> drain_delay) {
   if (request.method != "POST") return wrong_method(request, "POST");
-  const Login::Identity identity = login_.authenticate(request);
+  const Login::Identity identity = drain_delay ? Login::Identity() : login_.authenticate(request);
   if (!identity) return identity.error();
   const std::optional<std::string>& principal = *identity;
   const auto encoding = encoding_of(request);
@@ -241,6 +285,10 @@ HttpResponse SchedulerEndpoint::respond(const HttpRequest& request,
   if (subscription != nullptr && !set_principal(*subscription, principal)) {
     return refused(400, "framework_info.principal: differs from the authenticated principal '" +
                             *principal + "'");
+  }
+  if (subscription != nullptr) {
+    if (HttpResponse origin = check_origin(*subscription, drain_delay); origin.status != 200)
+      return origin;
   }
   if (subscription == nullptr || call->is_update) {
     const auto caller = caller_of(call->framework, stream_id, principal);

@@ -39,12 +39,22 @@ class SchedulerEndpoint {
   // The answer to a framework that must authenticate and has not, before its call is read.
   [[nodiscard]] std::optional<HttpResponse> refusal(const HttpRequest& head) const;
   void handle(const HttpRequest& request, const std::shared_ptr<HttpExchange>& exchange);
+  // For a namespace of this master, which is authenticated as the principal that it names.
+  void handle_namespace(const HttpRequest& request, const std::shared_ptr<HttpExchange>& exchange,
+                        Duration drain_delay);
+  // Makes the last call of a namespace that has ended. False: earlier ones still wait.
+  [[nodiscard]] bool tear_down(FrameworkId framework);
 
  private:
   class Subscription;
 
+  // Only a namespace has a `drain_delay`.
   [[nodiscard]] HttpResponse respond(const HttpRequest& request,
-                                     const std::shared_ptr<HttpExchange>& exchange);
+                                     const std::shared_ptr<HttpExchange>& exchange,
+                                     std::optional<Duration> drain_delay);
+  // Keeps the frameworks of namespaces and those of clients apart: 200, 400 or 403.
+  [[nodiscard]] HttpResponse check_origin(Subscribe& call,
+                                          std::optional<Duration> drain_delay) const;
   // Sets the framework's principal to the authenticated one. False if it names another.
   [[nodiscard]] static bool set_principal(Subscribe& call,
                                           const std::optional<std::string>& principal);

@@ -10,13 +10,13 @@
 #include <memory>
 #include <string>
 
-#include "api/preemption_notice.hpp"
 #include "backends/linux/net/http_client.hpp"
 #include "backends/linux/reactor/reactor.hpp"
+#include "backends/linux/services/master_link.hpp"
 
 namespace meseta {
 
-class MasterStream {
+class MasterStream final : public MasterLink {
  public:
   struct Opened {
     std::unique_ptr<RecordStream> events;
@@ -31,15 +31,13 @@ class MasterStream {
 
   // `subscribe` and all calls are protobuf. `pause` follows each call.
   MasterStream(Reactor& reactor, std::string subscribe, Callbacks callbacks, Duration pause = {});
-  ~MasterStream();
+  ~MasterStream() override;
   MasterStream(const MasterStream&) = delete;
   MasterStream& operator=(const MasterStream&) = delete;
 
-  void send(std::string call);
-  // All calls were accepted.
-  [[nodiscard]] bool idle() const;
-  // Only after the first event.
-  [[nodiscard]] const api::PreemptionNotice& preemption() const;
+  void send(std::string call) override;
+  [[nodiscard]] bool idle() const override;
+  [[nodiscard]] const api::PreemptionNotice& preemption() const override;
 
  private:
   struct Shared;

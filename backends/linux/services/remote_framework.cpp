@@ -22,15 +22,44 @@ class NoLauncher final : public Launcher {
 }  // namespace
 
 RemoteFramework::RemoteFramework(Reactor& reactor, Open open)
-    : reactor_(reactor), open_(std::move(open)) {
-  static NoLauncher launcher;
-  reactor.loop().attach(*this, *this, launcher);
+    : reactor_(reactor), own_ports_(std::make_unique<Ports>(reactor)), ports_(*own_ports_) {
+  connect_ = [this, open = std::move(open)](std::string call, MasterLink::Listener listener,
+                                            Duration pause) {
+    const auto ask = [open, lost = lost_](const auto& request) { return open(request, lost); };
+    return std::make_unique<MasterStream>(
+        reactor_, std::move(call),
+        MasterStream::Callbacks{ask, std::move(listener.received), std::move(listener.ended)},
+        pause);
+  };
 }
+
+RemoteFramework::RemoteFramework(Reactor& reactor, Ports& ports, Connect connect)
+    : reactor_(reactor), ports_(ports), connect_(std::move(connect)) {}
 
 template <EventType T>
 void RemoteFramework::post(T report) {
   reactor_.loop().post(node_, std::move(report), reactor_.clock().now());
   reactor_.turn();
+}
+
+RemoteFramework::Ports::Ports(Reactor& reactor) {
+  static NoLauncher launcher;
+  reactor.loop().attach(*this, *this, launcher);
+}
+
+void RemoteFramework::Ports::open(NodeId from, NodeId peer) { frameworks_.at(from)->open(peer); }
+
+void RemoteFramework::Ports::send(NodeId from, SessionId session, Body message) {
+  frameworks_.at(from)->send(session, message);
+}
+
+void RemoteFramework::Ports::close(NodeId from, SessionId session) {
+  frameworks_.at(from)->close(session);
+}
+
+// The owner stores id() before the next flush().
+void RemoteFramework::Ports::persist(NodeId from, std::uint64_t ticket, Ref<Record>) {
+  frameworks_.at(from)->post(Stored{ticket});
 }
 
 void RemoteFramework::start(SchedulerPolicy& policy, Ref<FrameworkInfo> info, std::string id) {
@@ -42,6 +71,7 @@ void RemoteFramework::start(SchedulerPolicy& policy, Ref<FrameworkInfo> info, st
                                   .reconciliation_backoff = seconds(1)},
                   policy);
   node_ = reactor_.loop().add(*this);
+  ports_.frameworks_[node_] = this;
   Boot boot{.role = Boot::Role::Scheduler};
   if (!id.empty()) boot.records.emplace_back(FrameworkIdentity{api::FrameworkCodec::id_of(id)});
   codec_ = api::FrameworkCodec(std::move(id));
@@ -51,7 +81,8 @@ void RemoteFramework::start(SchedulerPolicy& policy, Ref<FrameworkInfo> info, st
 
 void RemoteFramework::stop() {
   if (!driver_) return;
-  close(node_, session_);
+  close(session_);
+  ports_.frameworks_.erase(node_);
   reactor_.loop().remove(node_);
   driver_.reset();
   tearing_down_ = false;
@@ -62,6 +93,7 @@ void RemoteFramework::wake() {
 }
 
 void RemoteFramework::handle(const Event& event, Time now, Outbox& out) {
+  active_ = true;
   if (!event.body.is<Alarm>() || event.as<Alarm>().kind != kWakeAlarm) {
     return driver_->handle(event, now, out);
   }
@@ -80,6 +112,12 @@ void RemoteFramework::send_message(MessageToExecutor message) {
   if (!call.empty()) unsent_.add_once(std::move(call));
 }
 
+void RemoteFramework::reconcile(Reconcile call) {
+  if (!subscribed() || !subscription_) return;
+  send(session_, reactor_.loop().dispatcher().bodies().make(std::move(call)));
+  active_ = true;
+}
+
 // Not by the Driver, which would close the subscription before the call has left.
 void RemoteFramework::tear_down() {
   if (!subscribed() || !subscription_ || std::exchange(tearing_down_, true)) return;
@@ -92,13 +130,13 @@ bool RemoteFramework::torn_down() const {
          (refused() || (subscribed() && subscription_ && unsent_.empty() && subscription_->idle()));
 }
 
-void RemoteFramework::open(NodeId from, NodeId peer) {
-  session_ = reactor_.loop().new_session(from, peer);
+void RemoteFramework::open(NodeId peer) {
+  session_ = reactor_.loop().new_session(node_, peer);
   codec_ = api::FrameworkCodec(id());
   post(SessionOpened{peer, session_});
 }
 
-void RemoteFramework::send(NodeId, SessionId session, Body message) {
+void RemoteFramework::send(SessionId session, const Body& message) {
   if (session != session_) return;
   if (!message.is<Subscribe>()) {
     std::string call = codec_.write(message);
@@ -106,26 +144,20 @@ void RemoteFramework::send(NodeId, SessionId session, Body message) {
     const bool is_repeated = message.is<Ack>() || message.is<Kill>() || message.is<Reconcile>();
     is_repeated ? unsent_.add_once(std::move(call)) : unsent_.add(std::move(call));
   } else if (!subscription_) {  // The Driver repeats it while the master is slow.
-    const auto ask = [open = open_, lost = lost_](const auto& call) { return open(call, lost); };
-    subscription_ = std::make_unique<MasterStream>(
-        reactor_, codec_.write(message),
-        MasterStream::Callbacks{.open = ask,
-                                .received = [this](const std::string& record) { receive(record); },
-                                .ended = [this](const std::string& why) { lose(why); }},
-        unsent_.pause());
+    subscription_ = connect_(codec_.write(message),
+                             {.received = [this](const std::string& record) { receive(record); },
+                              .ended = [this](const std::string& why) { lose(why); }},
+                             unsent_.pause());
   }
 }
 
-void RemoteFramework::close(NodeId from, SessionId session) {
+void RemoteFramework::close(SessionId session) {
   if (!session.valid() || session != session_) return;
-  reactor_.loop().mute(session, from);
+  reactor_.loop().mute(session, node_);
   session_ = {};
   subscription_.reset();
   unsent_.clear();
 }
-
-// The owner stores id() before the next flush().
-void RemoteFramework::persist(NodeId, std::uint64_t ticket, Ref<Record>) { post(Stored{ticket}); }
 
 void RemoteFramework::receive(const std::string& record) {
   auto message = codec_.read(record);
@@ -143,6 +175,7 @@ void RemoteFramework::receive(const std::string& record) {
     return hear_(*told);
   if (api::FrameworkCodec::answers_mark(*message)) {
     unsent_.mark_answered();
+    active_ = true;
     return reactor_.turn();
   }
   Loop& loop = reactor_.loop();
@@ -163,11 +196,12 @@ void RemoteFramework::lose(const std::string& why) {
   unsent_.clear();
   ++lost_;
   // The Driver first handles what has come before. A refusal says more than the end after it.
-  reactor_.after({}, [this, why, session = std::exchange(session_, {}), node = node_] {
-    if (node != node_ || !driver_ || refused()) return;
-    problem_ = why.substr(0, why.find('\n'));
-    post(SessionClosed{kAnyMaster, session});
-  });
+  reactor_.after({},
+                 [this, &ports = ports_, why, session = std::exchange(session_, {}), node = node_] {
+                   if (!ports.frameworks_.contains(node) || refused()) return;
+                   problem_ = why.substr(0, why.find('\n'));
+                   post(SessionClosed{kAnyMaster, session});
+                 });
 }
 
 }  // namespace meseta

@@ -12,13 +12,13 @@
 #include <vector>
 
 #include "backends/linux/coordination/master_finder.hpp"
-#include "backends/linux/daemon/security_watch.hpp"
 #include "backends/linux/election/election.hpp"
 #include "backends/linux/log/event_log.hpp"
 #include "backends/linux/services/listing_writer.hpp"
 #include "backends/linux/services/remote_framework.hpp"
 #include "backends/linux/services/scheduler_candidate.hpp"
 #include "backends/linux/services/state_folder.hpp"
+#include "backends/linux/transport/security_watch.hpp"
 #include "services/policy.hpp"
 
 namespace meseta {

@@ -76,6 +76,7 @@ void BatchingStore::written(NodeId id, const std::shared_ptr<const Transaction>&
     });
   }
   node.obstacle.clear();
+  if (stored) ++node.writes;
   report(id, transaction->tickets, stored.has_value());
   if (!stored) {  // Later records are refused, too, so that the log has no gaps.
     failed_(node.log->path(), stored.error().message);

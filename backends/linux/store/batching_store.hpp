@@ -27,6 +27,8 @@ class BatchingStore final : public Store {
   void insist(NodeId node) { nodes_.at(node).insists = true; }
   // Why the records of such a node wait. Empty if they do not.
   [[nodiscard]] const std::string& obstacle(NodeId node) const { return nodes_.at(node).obstacle; }
+  // How many of its transactions were stored since it has joined.
+  [[nodiscard]] std::uint64_t writes(NodeId node) const { return nodes_.at(node).writes; }
   // Abandons the present write, or waits for it. Later records of the node are refused.
   void leave(NodeId node);
   // The master writes in this epoch from now on. What it has written counts only if it is still the
@@ -51,6 +53,7 @@ class BatchingStore final : public Store {
     std::uint64_t transaction = 0;          // Its number.
     bool insists = false;
     std::string obstacle;
+    std::uint64_t writes = 0;
   };
   struct Transaction {
     std::vector<std::string> records;

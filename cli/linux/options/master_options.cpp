@@ -188,11 +188,28 @@ OptionFlags preemption_options() {
   };
 }
 
+OptionFlags namespace_options() {
+  return {
+      text_flag({.name = "secrets-key",
+                 .value = "FILE",
+                 .help = "File with the key that encrypts the secrets of services in the registry: "
+                         "a line of at least 32 random characters. All masters need the same one. "
+                         "A single master creates the file.",
+                 .standard = "secrets.key in --work-dir; with --store, none"},
+                [](Options& to) -> std::string& { return to.secrets_key; }),
+      duration_flag("services-drain-timeout",
+                    "Longest time that a drain waits for instances of namespaces to move.",
+                    [](Options& to) -> Duration& { return to.services_drain_timeout; },
+                    {seconds(1), days(1)}),
+  };
+}
+
 }  // namespace
 
 OptionFlags master_options() {
   return joined({in_group("Master", general_options_of_master()), offer_options(),
                  in_group("Preemption", preemption_options()),
+                 in_group("Services", namespace_options()),
                  in_group("Agent health", agent_health_options())});
 }
 

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "backends/linux/endpoints/operators/settings_json.hpp"
+#include "backends/linux/namespaces/entry_format.hpp"
 #include "backends/linux/store/backup_file.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/linux/options/store_flags.hpp"
@@ -99,6 +100,7 @@ Result<std::string> restore_registry(const Flags& flags) {
   TRY(content);
   auto places = RegistryPlace::all_of(flags.command(), flags);
   TRY(places);
+  mark_namespaces_restored(content->entries);
   TRY(fill_target(places->front(), *content, flags));
   return "Restored " + registry_summary(*content) + " to " + places->front().name();
 }

@@ -90,6 +90,8 @@ const std::vector<Bounds> kBounds{
     {"leader-timeout", {"1secs", "1days"}, {"999ms", "25hrs"}},
     {"heartbeat-interval", {"100ms", "15secs"}, {"99ms", "16secs"}},
     {"event-stream-timeout", {"1secs", "1hrs"}, {"999ms", "61mins"}},
+    {"secrets-key", {"/etc/meseta/secrets.key"}, {"a\nb"}},
+    {"services-drain-timeout", {"1secs", "1days"}, {"999ms", "25hrs"}},
     {"master-silence-timeout", {"1secs", "30secs"}, {"999ms", "31secs"}},
     {"agent-ping-timeout", {"1ms", "1days"}, {"999us", "25hrs"}},
     {"max-agent-ping-timeouts", {"1", "1000000"}, {"0", "1000001"}},

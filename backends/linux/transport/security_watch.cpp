@@ -1,4 +1,4 @@
-#include "backends/linux/daemon/security_watch.hpp"
+#include "backends/linux/transport/security_watch.hpp"
 
 #include <sys/stat.h>
 
