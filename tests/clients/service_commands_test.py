@@ -1,0 +1,259 @@
+"""Tests the commands of services in both forms, and how they choose between these."""
+
+import http.client
+import http.server
+import json
+import re
+import signal
+import subprocess
+import threading
+import unittest
+from collections.abc import Callable
+
+from cluster import closed_port
+from namespace_case import NamespaceCase, credentials
+from service_case import service
+
+
+class InAFolder(NamespaceCase):
+    def setUp(self) -> None:
+        super().setUp()
+        self.local()
+        self.choose_form()
+
+    def choose_form(self) -> None:
+        del self.variables["MESETA_NAMESPACE"]
+        self.scheduler()
+
+    def test_a_canary_is_promoted_and_an_earlier_version_returns(self) -> None:
+        def up(word: str) -> str:
+            return self.up(service(command=f"echo {word}; exec sleep 600", instances=2, update={"canary": 1}),
+                           service("front", environment={"A": word}, depends_on=["web"]))
+
+        up("one")
+        for word in ("two", "three"):
+            self.assertIn("go on with `meseta promote web", up(word))
+            self.assertIn("web: ready", self.meseta("promote", "web"))
+        self.assertRegex(self.meseta("history", "web"), r"\n1 +good .*\n2 +good .* command.*\n3\* +good +20")
+        self.assertIn("has no version 9", self.meseta("rollback", "web", "--to", "9", status=2))
+        self.assertIn("--to", self.meseta("rollback", "web", "--to", "0", status=2))
+        self.meseta("rollback", "web", "--to", "1")
+        self.assertEqual(self.output(lines=2), ["one", "one"])
+
+    def test_a_change_that_is_overtaken_is_not_complete(self) -> None:
+        def overtake(*other: str) -> None:
+            before = self.log().count("updates to version")
+            waits = self.start("up", self.file(service(resources=f"mem:{9000 + before}")))
+            self.until(lambda: self.log().count("updates to version") > before)
+            self.meseta(*other)
+            self.assertEqual(waits.wait(90), 1)
+
+        self.up(service())
+        for other, how in (("rollback web", "has version 1 now"), ("scale web=0", "was scaled to 0"), ("down web", "was taken down")):
+            overtake(*other.split())
+            self.assertIn(f"overtaken this one: web {how}", self.log())
+
+    def test_a_dry_run_changes_nothing(self) -> None:
+        self.assertIn("web: starts with version 1", self.meseta("up", self.file(service()), "--dry-run"))
+        self.assertEqual(json.loads(self.meseta("ps", "--json"))["services"], [])
+        self.up(service())
+        told = self.meseta("up", self.file(service(instances=3, environment={"A": "hidden"})), "--dry-run")
+        self.assertIn("web: updates to version 2; changes environment, instances (1 -> 3)", told)
+        self.assertNotIn("hidden", told)
+        self.assertIn("web: unchanged", self.up(service()))
+
+    def test_down_with_a_file_removes_only_its_services(self) -> None:
+        self.up(service(), service("other"))
+        file = self.file(service(secrets={"KEY": "missing"}), service("never"))
+        self.assertIn("web: stops", self.meseta("down", file))
+        self.assertIn("found nothing", self.meseta("down", file))
+        self.assertEqual([one["name"] for one in json.loads(self.meseta("ps", "--json"))["services"]], ["other"])
+
+    def test_data_are_deleted_only_when_that_is_confirmed(self) -> None:
+        self.up(service("db", instances=2, role="shop", data={"path": "data", "size": "10MB"}))
+        self.assertRegex(self.meseta("ps"), r"\ndb +1 +used +10MB")
+        self.assertIn("db: down", self.meseta("down"))
+        for verb in ("delete", "forget"):
+            self.assertIn("--yes", self.meseta("data", verb, "db", status=2))
+        self.meseta("data", "delete", "db", "--index", "1", "--yes")
+        self.assertEqual(re.findall(r"\ndb +(\d) +kept", self.meseta("data", "list", "db")), ["0"])
+        self.meseta("data", "forget", "db", "--yes")
+        self.assertNotIn("kept", self.meseta("data", "list"))
+
+    def test_many_jobs_print_few_lines(self) -> None:
+        job = {"command": "true", "resources": "cpus:0.5;mem:32"}
+        told = self.up(jobs=[{"name": f"j{number}", **job} for number in range(200)])
+        self.assertIn("j0 and 199 more: runs once", told)
+        self.assertIn("200 finished", told)
+        told += self.up(jobs=[{"name": "render", "instances": 200, **job}])
+        self.assertLess(told.count("\n"), 50, told)
+        self.assertLess(self.log().count("\n"), 220)
+        self.assertRegex(self.meseta("ps", "render"), r"\nRUN .*\n1 +1 +20.* 200/200")
+
+    def test_exec_why_and_tail_take_a_service(self) -> None:
+        self.up(service(command="seq 20000; exec sleep 600"))
+        self.output(lines=20000)
+        self.assertEqual(self.meseta("logs", "web", "--tail", "2"), "web.1 | 19999\nweb.1 | 20000\n")
+        for lines in (0, 1, 15000, 30000):
+            self.assertEqual(self.meseta("logs", "web.1", "--tail", str(lines)).count("\n"), min(lines, 20000))
+        self.assertEqual(self.meseta("exec", "web", "--", "printenv", "SERVICE_NAME"), "web\n")
+        self.assertRegex(self.meseta("why", "web"), "web: ready.*\nTask 'web.1' ")
+        self.meseta("why", "other", status=2)
+        self.up(service("big", resources="mem:9999"), wait="0s")
+        self.until(lambda: re.match(r"big: starting.*no room.*mem.*\n.+\n", self.meseta("why", "big")))
+        self.assertLess({"sentence", "service"}, set(json.loads(self.meseta("why", "big", "--json"))))
+        self.assertIn("no instance of 'big' runs", self.meseta("exec", "big", "--", "true", status=2))
+
+    def test_logs_and_exec_reach_sidecars_and_steps(self) -> None:
+        self.up(service(command="echo main; exec sleep 600", before=[{"name": "first", "command": "echo step"}],
+                        sidecars=[{"name": "ship", "command": "echo side; exec sleep 600", "environment": {"WHO": "ship"}}]))
+        self.assertEqual(sorted(self.output(lines=3)), ["main", "side", "step"])
+        self.assertEqual(self.meseta("logs", "web.ship"), "web.1.ship | side\n")
+        self.assertEqual(self.meseta("logs", "web.1.first"), "step\n")
+        self.assertEqual(self.meseta("exec", "web.ship", "--", "printenv", "WHO"), "ship\n")
+
+    def test_followed_logs_have_the_last_line(self) -> None:
+        self.up(service(command="trap 'sleep 1; printf bye; exit' TERM; echo hello; sleep 600 & wait"))
+        self.start("logs", "-f", "web")
+        self.until(lambda: "web.1 | hello" in self.log())
+        self.meseta("teardown", self.variables.get("MESETA_NAMESPACE", "services"))
+        self.until(lambda: "web.1 | bye" in self.log())
+
+
+class InANamespace(InAFolder):
+    def choose_form(self) -> None:
+        """It is that of NamespaceCase."""
+
+
+class Choice(NamespaceCase):
+    def test_contradictions_are_refused_by_name(self) -> None:
+        self.masters = f"127.0.0.1:{closed_port(self)}"
+        self.assertIn("`namespace: other`, but MESETA_NAMESPACE is shop", self.up(service(), namespace="other", status=2))
+        file = self.file(service())
+        for line, why in ((f"up {file} -d", "--detach is for"), ("up --standby", "--standby is for"), ("up", "needs a file"),
+                          ("ps --state-dir x", "--state-dir is for"), ("down --framework x", "--framework is for"),
+                          ("ps -n ../x", "--namespace: "), ("logs web -n a --framework b", "not both"), ("stop", "`meseta down`"),
+                          ("scale web=1", "no answer from the master")):
+            self.assertIn(why, self.meseta(*line.split(), status=2))
+        self.variables["MESETA_NAMESPACE"] = ""
+        self.assertIn("MESETA_NAMESPACE is empty", self.meseta("down", status=2))
+        self.assertIn("--credential is not for a state folder", self.meseta("ps", "--credential", "x", status=2))
+        self.meseta("up", file, "--dry-run")
+        self.assertFalse((self.folder / "home").exists())
+
+    def test_a_second_folder_is_refused_and_the_first_up_waits(self) -> None:
+        self.local()
+        del self.variables["MESETA_NAMESPACE"]
+        self.addCleanup(self.meseta, "down", "--state-dir", str(self.folder / "home/meseta/services"))
+        self.assertIn("web: ready", self.up(service()))
+        self.assertRegex(self.meseta("ps", "--master", self.masters), r"\(folder\) +web +ready")
+        self.variables["XDG_STATE_HOME"] = str(self.folder / "other")
+        self.assertIn(f"`meseta ps --master {self.masters}`", self.meseta("ps", status=2))
+        self.assertIn("another scheduler runs 'services'", self.up(service(), status=2))
+        self.assertIn("another scheduler runs 'services'", self.meseta("ps", "--master", self.masters))
+        self.assertEqual(len(self.cluster.page("/state")["frameworks"]), 1)
+
+    def test_a_master_and_a_name_find_the_only_namespace(self) -> None:
+        self.local()
+        del self.variables["MESETA_NAMESPACE"]
+        self.addCleanup(self.take_down, "blog")
+        self.up(service(), service("db"), namespace="shop")
+        self.up(service(), namespace="blog")
+        master = ("--master", self.masters)
+        self.assertRegex(self.meseta("ps", *master), r"\nblog +web .*\nshop +db .*\nshop +web ")
+        self.assertIn("there are no services", self.meseta("scale", "db=2", status=2))
+        self.assertIn("2/2 healthy", self.meseta("scale", "db=2", *master))
+        self.assertIn("db: ready", self.meseta("why", "db"))
+        for command in ("down", "logs"):
+            self.assertIn("add --namespace blog or", self.meseta(command, "web", *master, status=2))
+        self.assertIn("needs --namespace", self.meseta("down", "--yes", *master, status=2))
+        self.assertIn("reach it with --namespace shop", self.meseta("up", self.file(service()), "--framework", "shop", status=2))
+
+    def test_a_folder_that_was_handed_over_keeps_its_cluster(self) -> None:
+        self.local()
+        self.up(service())
+        folder = self.folder / "home/meseta/services"
+        folder.mkdir(parents=True, mode=0o700)
+        (folder / "namespace").write_text(f"shop\n{self.masters}\n")
+        del self.variables["MESETA_NAMESPACE"]
+        self.assertIn("web: unchanged", self.meseta("up", "-d", self.file(service())))
+        self.assertIn("needs no scheduler", self.meseta("up", "--standby"))
+        self.variables["MESETA_MASTER"] = f"127.0.0.1:{closed_port(self)}"
+        self.addCleanup(self.variables.pop, "MESETA_MASTER")
+        self.assertIn("2/2 healthy", self.meseta("scale", "web=2"))
+        self.assertIn("but MESETA_MASTER is", self.up(service(), status=2))
+
+
+class Connection(NamespaceCase):
+    def lose_first_answer(self, meanwhile: Callable[[], object]) -> str:
+        """The address of a proxy, which drops the connection when the master has made the first change."""
+        port, pending = self.cluster.port, [meanwhile]
+
+        class Proxy(http.server.BaseHTTPRequestHandler):
+            def do_GET(self) -> None:
+                body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
+                master = http.client.HTTPConnection("127.0.0.1", port)
+                master.request(self.command, self.path, body, {"Content-Type": "application/json"})
+                answer = master.getresponse()
+                text = answer.read()
+                master.close()
+                if b"request_id" in body and pending:
+                    pending.pop()()
+                    return
+                self.send_response_only(answer.status)
+                self.send_header("Content-Length", str(len(text)))
+                self.end_headers()
+                self.wfile.write(text)
+
+            def do_POST(self) -> None:
+                self.do_GET()
+
+        server = self.enterContext(http.server.HTTPServer(("127.0.0.1", 0), Proxy))
+        threading.Thread(target=server.serve_forever).start()
+        self.addCleanup(server.shutdown)
+        return f"127.0.0.1:{server.server_port}"
+
+    def test_a_change_whose_answer_is_lost_is_made_once(self) -> None:
+        self.local()
+        self.up(service())
+        self.assertIn("ready, version 2", self.meseta("restart", "web", "--master", self.lose_first_answer(lambda: None)))
+
+    def test_a_change_can_be_overtaken_before_its_answer_arrives(self) -> None:
+        self.local()
+        self.up(service())
+        proxy = self.lose_first_answer(lambda: self.up(service(command="exec sleep 601")))
+        self.assertIn("web differs in command", self.meseta("up", self.file(service()), "--master", proxy, status=1))
+
+    def follow_through_a_crash(self, masters: int) -> None:
+        self.start_masters(masters)
+        self.agent()
+        waits = self.start("up", self.file(jobs=[{"name": "j", "command": f"until test -e {self.folder}/go; do sleep 0.1; done"}]))
+        self.until(lambda: "j: running" in self.log() and "running" in self.meseta("ps", "j"))
+        leader = self.leader()
+        leader.stop(signal.SIGKILL)
+        if masters == 1:
+            leader.start()
+        (self.folder / "go").touch()
+        self.assertEqual(waits.wait(200), 0, self.log())
+        self.assertIn("j: finished", self.log())
+
+    def test_up_follows_through_a_failover(self) -> None:
+        self.follow_through_a_crash(2)
+
+    def test_up_follows_through_a_restart_of_the_only_master(self) -> None:
+        self.follow_through_a_crash(1)
+
+    def test_with_a_credential_and_tls(self) -> None:
+        key, cert = str(self.folder / "key"), str(self.folder / "pem")
+        subprocess.run(["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes", "-subj", "/CN=t",
+                        "-addext", "subjectAltName=IP:127.0.0.1", "-keyout", key, "-out", cert], check=True, capture_output=True)
+        self.local("--ssl-enabled", "--ssl-key-file", key, "--ssl-cert-file", cert, "--ssl-ca-file", cert, *credentials("alice"))
+        self.variables |= {"MESETA_SSL_ENABLED": "true", "MESETA_SSL_CA_FILE": cert}
+        self.assertIn("check --credential", self.up(service(), status=2))
+        self.act_as("alice")
+        self.up(service())
+        self.assertIn("alice", self.meseta("history", "web"))
+
+
+if __name__ == "__main__":
+    unittest.main()
