@@ -8,8 +8,6 @@
 namespace meseta::cli {
 
 Command execute_command();
-Command exec_command();
-Command logs_command();
 Command kill_command();
 Command state_command();
 Command agents_command();
@@ -20,7 +18,6 @@ Command masters_command();
 Command containers_command();
 Command top_command();
 Command events_command();
-Command why_command();
 Command volumes_command();
 Command teardown_command();
 std::vector<Command> quota_commands();

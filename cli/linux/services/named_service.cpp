@@ -1,9 +1,9 @@
 #include "cli/linux/services/named_service.hpp"
 
 #include "cli/linux/cluster/known_task.hpp"
-#include "cli/linux/cluster/service_tasks.hpp"
 #include "cli/linux/services/scheduler_choice.hpp"
 #include "cli/linux/services/scheduler_client.hpp"
+#include "cli/linux/services/service_tasks.hpp"
 #include "engine/base/try.hpp"
 
 namespace meseta::cli {

@@ -1,4 +1,4 @@
-// The subcommands that keep services running: `up`, `ps`, `scale`, `restart`, `rollback`, `down`.
+// The subcommands that keep services running, and those that take a service or a task.
 #pragma once
 
 #include <vector>
@@ -8,6 +8,9 @@
 namespace meseta::cli {
 
 Command data_command();
+Command exec_command();
+Command logs_command();
+Command why_command();
 Command history_command();
 Command up_command();
 Command ps_command();

@@ -1,4 +1,4 @@
-#include "cli/linux/cluster/service_tasks.hpp"
+#include "cli/linux/services/service_tasks.hpp"
 
 #include "backends/linux/os/percent.hpp"
 #include "cli/linux/cluster/known_task.hpp"

@@ -3,13 +3,13 @@
 #include <thread>
 
 #include "cli/flags/exit_status.hpp"
-#include "cli/linux/cluster/cluster.hpp"
 #include "cli/linux/cluster/known_task.hpp"
 #include "cli/linux/cluster/master_query.hpp"
-#include "cli/linux/cluster/service_logs.hpp"
 #include "cli/linux/cluster/task_output.hpp"
 #include "cli/linux/services/named_service.hpp"
 #include "cli/linux/services/namespace_client.hpp"
+#include "cli/linux/services/service_logs.hpp"
+#include "cli/linux/services/services.hpp"
 #include "engine/base/try.hpp"
 #include "text/screen.hpp"
 

@@ -1,4 +1,4 @@
-#include "cli/linux/cluster/exec_input.hpp"
+#include "cli/linux/services/exec_input.hpp"
 
 #include <poll.h>
 #include <sys/eventfd.h>

@@ -1,4 +1,4 @@
-#include "cli/linux/cluster/service_logs.hpp"
+#include "cli/linux/services/service_logs.hpp"
 
 #include <chrono>
 #include <cstdlib>
@@ -8,7 +8,7 @@
 #include <thread>
 
 #include "cli/flags/exit_status.hpp"
-#include "cli/linux/cluster/service_tasks.hpp"
+#include "cli/linux/services/service_tasks.hpp"
 #include "engine/base/try.hpp"
 #include "text/screen.hpp"
 
