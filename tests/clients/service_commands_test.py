@@ -4,6 +4,7 @@ import http.client
 import http.server
 import json
 import re
+import shutil
 import signal
 import subprocess
 import threading
@@ -242,6 +243,23 @@ class Connection(NamespaceCase):
 
     def test_up_follows_through_a_restart_of_the_only_master(self) -> None:
         self.follow_through_a_crash(1)
+
+    def test_what_a_restored_registry_lacks_is_shown_and_can_be_stopped(self) -> None:
+        master, = self.start_masters()
+        self.agent()
+        self.up(service(role="shop"))
+        master.stop()
+        shutil.copytree(master.folder.name, self.folder / "backup")
+        master.start()
+        self.up(service("db", data={"path": "data", "size": "10MB"}))
+        task, = self.tasks("db")
+        master.stop()
+        shutil.rmtree(master.folder.name)
+        shutil.copytree(self.folder / "backup", master.folder.name)
+        master.start()
+        self.until(lambda: re.search(rf"(?s) unknown .*shop.db.0.*UNKNOWN INSTANCE.*down {task}`", self.meseta("ps")))
+        self.meseta("down", task)
+        self.assertNotIn("UNKNOWN INSTANCE", self.meseta("ps"))
 
     def test_with_a_credential_and_tls(self) -> None:
         key, cert = str(self.folder / "key"), str(self.folder / "pem")
