@@ -166,7 +166,8 @@ Time ServicesPolicy::advance_service(Service& service, Time now) {
       next = std::min(next, until);
     }
   }
-  if (!service.has_seats()) return std::min(next, advance_rollout(service, publication, now));
+  if (!service.has_seats())
+    return std::min(next, advance_rollout(service, publication, now, owner_.in_cluster));
   if (service.has_data()) return std::min(next, advance_seats(service, {}, publication, now));
   if (now < agents_->complete_at() && !service.removed) {
     service.hindrance = "looks for agents";

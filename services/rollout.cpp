@@ -73,23 +73,30 @@ Time choose_version(Service& service, Time now) {
 }
 
 // For each of `live`: whether it stays, even if `unavailable` would let it go.
-std::vector<bool> wanted_among(const Service& service, const std::vector<Instance*>& live) {
+std::vector<bool> wanted_among(const Service& service, const std::vector<Instance*>& live,
+                               bool may_move) {
   std::array<std::int64_t, 2> left{service.terms.instances, service.canaries()};
   std::vector<bool> wanted;
+  std::uint32_t spare = may_move ? service.terms.update.at_once : 0;
   for (const Instance* const one : live) {
     const bool must_go = one->move == Instance::Move::Addresses ||
                          (one->move == Instance::Move::Drain && !service.obstacle.empty());
     wanted.push_back(is_acceptable(service, *one) && !must_go &&
                      left[is_canary(service, *one) ? 1 : 0]-- > 0);
+    // A new master tells of a drain only when the agent is back. Until then a replacement stays.
+    if (wanted.back() && !one->confirmed && spare > 0) {
+      --spare;
+      ++left[is_canary(service, *one) ? 1 : 0];
+    }
   }
   return wanted;
 }
 
 // The choice is made again in each step.
-Time retire(Service& service, Publication publication, Time now) {
+Time retire(Service& service, Publication publication, Time now, bool may_move) {
   const Terms& terms = service.terms;
   const std::vector<Instance*> live = by_worth(service);
-  const std::vector<bool> wanted = wanted_among(service, live);
+  const std::vector<bool> wanted = wanted_among(service, live, may_move);
   const std::size_t least = terms.instances - std::min(terms.instances, terms.update.unavailable);
   auto reliable = static_cast<std::size_t>(
       std::count_if(live.begin(), live.end(), [](const auto* one) { return one->reliable(); }));
@@ -173,10 +180,10 @@ void note_failure(Service& service, std::uint32_t version, std::string why, Time
   service.stage = Service::Stage::Rolling;
 }
 
-Time advance_rollout(Service& service, Publication publication, Time now) {
+Time advance_rollout(Service& service, Publication publication, Time now, bool may_move) {
   forget_lost(service);
   const Time watched = watch_health(service, now);
-  const Time retired = retire(service, publication, now);
+  const Time retired = retire(service, publication, now, may_move);
   finish_if_complete(service);
   return std::min({watched, retired, choose_version(service, now)});
 }

@@ -39,6 +39,8 @@ void note_failure(Service& service, std::uint32_t version, std::string why, Time
 
 // Moves to the next stage, and stops instances. Returns when it must be called again, unless
 // something changes before.
-[[nodiscard]] Time advance_rollout(Service& service, Publication publication, Time now);
+// `may_move`: instances leave agents on inverse offers.
+[[nodiscard]] Time advance_rollout(Service& service, Publication publication, Time now,
+                                   bool may_move = false);
 
 }  // namespace meseta::services
