@@ -3,7 +3,8 @@ meseta_library(model_traces FOLDER traces DEPS text engine_event)
 meseta_library(model_workload FOLDER workload DEPS model_traces engine_allocator engine_scheduler COLD workload/job_runner_demand workload/volume_churn)
 meseta_library(model_scenario FOLDER scenario DEPS model_workload services INTERNAL priorities)
 meseta_library(model_results FOLDER results DEPS text engine_event)
-meseta_library(model_components FOLDER components DEPS model_scenario modules_loader engine_loop engine_master engine_agent)
+meseta_library(model_components FOLDER components INTERNAL simulated_team COLD *simulated_team
+  DEPS model_scenario modules_loader engine_loop engine_master engine_agent)
 
 # The simulator knows only the plain structs of a scenario, so it builds without the reader and protobuf.
 meseta_wants(reader all)

@@ -207,7 +207,7 @@ void ServicesPolicy::update(const StatusUpdate& status, Time now, Calls& calls) 
       on_absent(*service, *instance, status, now);
     }
   } else if (instance == nullptr) {
-    on_given_up(service, status, calls);
+    on_given_up(service, status, now, calls);
   } else if (instance->task == status.task && instance->version != 0) {
     instance->hear(status, now);
     if (status.state == TaskState::Running) note_pulled(*service, *instance);
@@ -217,13 +217,13 @@ void ServicesPolicy::update(const StatusUpdate& status, Time now, Calls& calls) 
 }
 
 // A number above all launches shows that the state is from a backup.
-bool ServicesPolicy::is_stray(const Text& task) {
+bool ServicesPolicy::is_stray(const Text& task, Time now) {
   constexpr std::uint64_t kLaunchesMax = std::uint64_t{1} << 60U;
   const std::uint64_t number = launch_number_of(task);
   if (number > kLaunchesMax) return true;
   if (number > state_.launches) {
     const std::uint64_t known = std::exchange(state_.launches, number);
-    state_.note_restored();
+    state_.note_restored(host_->wall_time(now));
     state_.gaps.back().after = known;
   }
   return std::any_of(state_.gaps.begin(), state_.gaps.end(), [&](const LaunchGap& gap) {
@@ -232,8 +232,9 @@ bool ServicesPolicy::is_stray(const Text& task) {
 }
 
 // The task runs, but is no instance. Mostly it was given up, and its agent has reregistered.
-void ServicesPolicy::on_given_up(Service* service, const StatusUpdate& status, Calls& calls) {
-  if (owner_.in_cluster && is_stray(status.task)) {
+void ServicesPolicy::on_given_up(Service* service, const StatusUpdate& status, Time now,
+                                 Calls& calls) {
+  if (owner_.in_cluster && is_stray(status.task, now)) {
     state_.strays[status.task].agent = status.agent;
   } else if (service == nullptr) {
     calls.kill(status.task, status.agent);

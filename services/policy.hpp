@@ -42,6 +42,7 @@ class ServicesPolicy final : public SchedulerPolicy {
   ~ServicesPolicy() override;
 
   [[nodiscard]] const State& state() const { return state_; }
+  [[nodiscard]] Host& host() const { return *host_; }
   // woken() must be called after each of these three.
   [[nodiscard]] Result<std::string> change(const Change& change, const ChangeFacts& facts = {});
   // All agents, whenever they change. Without this call the policy knows those that it is offered.
@@ -67,8 +68,8 @@ class ServicesPolicy final : public SchedulerPolicy {
   void wake_soon(Time now, Calls& calls);
   void touch(Service& service);
   void touch_all();
-  [[nodiscard]] bool is_stray(const Text& task);
-  void on_given_up(Service* service, const StatusUpdate& status, Calls& calls);
+  [[nodiscard]] bool is_stray(const Text& task, Time now);
+  void on_given_up(Service* service, const StatusUpdate& status, Time now, Calls& calls);
   void on_member_absent(Service& service, Instance& instance, const StatusUpdate& status, Time now);
   void on_absent(Service& service, Instance& instance, const StatusUpdate& status, Time now);
   // Whether the end shows that the next launch must be another, and so is no failure.

@@ -111,9 +111,11 @@ bool State::needs_gpus() const {
   });
 }
 
-void State::note_restored() {
-  constexpr std::uint64_t kGap = 1'000'000;
-  gaps.push_back({launches, (launches / kGap + 2) * kGap});
+// Numbers go on from the milliseconds of the clock, as one backup can be restored twice.
+void State::note_restored(Time wall) {
+  constexpr std::uint64_t kGap = 10'000;
+  const auto clock = static_cast<std::uint64_t>(std::max<std::int64_t>(wall.ns, 0) / 1'000'000);
+  gaps.push_back({launches, std::max(launches + kGap, clock)});
   launches = gaps.back().last;
 }
 

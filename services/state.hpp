@@ -170,7 +170,7 @@ struct State {
   [[nodiscard]] std::vector<Text> roles() const;
   [[nodiscard]] bool needs_gpus() const;
   // It is from a backup. Later tasks get other names than those that it may have lost.
-  void note_restored();
+  void note_restored(Time wall);
 
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {

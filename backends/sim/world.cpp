@@ -9,6 +9,7 @@
 #include "backends/sim/master_totals.hpp"
 #include "backends/sim/sim_handover.hpp"
 #include "engine/base/check.hpp"
+#include "model/components/simulated_team.hpp"
 #include "model/components/volume_use.hpp"
 #include "model/scenario/leadership.hpp"
 
@@ -221,6 +222,9 @@ void World::resume(Boot::Role role, std::span<const std::uint32_t> indices) {
 void World::reformat(Boot::Role role, std::uint32_t index) {
   store_.reformat(place(role, index));
   if (volumes_) volumes_->reformat(place(role, index));
+  SimulatedTeam* const team = SimulatedTeam::of(cast());
+  if (team != nullptr && role == Boot::Role::Agent)
+    team->note_erased(cast().agent(index)->hostname.str());
 }
 
 // What is the same however a process ended. Nothing, if it had ended before.

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "model/components/simulated_team.hpp"
 #include "model/workload/task_script.hpp"
 
 namespace meseta {
@@ -21,6 +22,12 @@ bool breaks_too_early(const services::Change& change, const services::State& sta
 }
 
 }  // namespace
+
+SimulatedServices::SimulatedServices(std::span<const services::Change> changes, bool preemption)
+    : left_(changes),
+      preemption_(preemption),
+      space_(changes.empty() ? "" : changes.front().stack.space),
+      team_(std::make_shared<SimulatedTeam>()) {}
 
 Text SimulatedServices::payload(const services::Service& service, const services::TaskSpec& task,
                                 const services::Instance&) {
@@ -52,13 +59,13 @@ services::Payloads SimulatedServices::payloads(const services::InstanceFacts& fa
 
 Time SimulatedServices::make_changes(services::State& state, Time now) {
   start_ = std::min(start_, now);  // A fault can set the clock back.
+  const Time attended = team_->attend(state, now);
   for (; !left_.empty(); left_ = left_.subspan(1)) {
-    if (now < start_ + left_.front().at) return start_ + left_.front().at;
+    if (now < start_ + left_.front().at) return std::min(attended, start_ + left_.front().at);
     if (breaks_too_early(left_.front(), state)) continue;
-    // A change can be refused, as for a user: a rollback needs an earlier version.
-    static_cast<void>(services::make_change(left_.front(), state));
+    team_->ask(left_.front(), state);
   }
-  return kTimeMax;
+  return attended;
 }
 
 }  // namespace meseta

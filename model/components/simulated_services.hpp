@@ -2,19 +2,22 @@
 // the changes of the scenario take the place of a user.
 #pragma once
 
+#include <memory>
 #include <span>
+#include <string>
 
 #include "services/policy.hpp"
 
 namespace meseta {
 
+class SimulatedTeam;
+
 class SimulatedServices final : public services::Host {
  public:
   // `changes` are ordered by time, and must outlive this.
-  explicit SimulatedServices(std::span<const services::Change> changes, bool preemption = false)
-      : left_(changes),
-        preemption_(preemption),
-        space_(changes.empty() ? "" : changes.front().stack.space) {}
+  explicit SimulatedServices(std::span<const services::Change> changes, bool preemption = false);
+
+  [[nodiscard]] SimulatedTeam& team() { return *team_; }
 
   [[nodiscard]] Text payload(const services::Service& service, const services::TaskSpec& task,
                              const services::Instance& instance) override;
@@ -29,6 +32,7 @@ class SimulatedServices final : public services::Host {
   bool preemption_;
   Time start_ = kTimeMax;
   std::string space_;
+  std::shared_ptr<SimulatedTeam> team_;
 };
 
 }  // namespace meseta

@@ -10,6 +10,12 @@
 namespace meseta {
 
 [[nodiscard]] inline bool keeps_volumes(const Scenario& scenario) {
+  if (!scenario.frameworks.empty() && !scenario.frameworks.back().changes.empty()) {
+    for (const services::ServiceSpec& spec :
+         scenario.frameworks.back().changes.front().stack.services) {
+      if (!spec.task.data.empty()) return true;
+    }
+  }
   return std::any_of(scenario.frameworks.begin(), scenario.frameworks.end(),
                      [](const FrameworkSpec& one) { return one.policy == VolumeChurn::kName; });
 }

@@ -14,7 +14,9 @@ ServiceWatch::ServiceWatch(const Scenario& scenario, const Census& census, Time 
   using Kind = services::Change::Kind;
   for (const services::Change& change : scenario.frameworks.back().changes) {
     for (const services::ServiceSpec& spec : change.stack.services) {
-      if (!spec.terms.job) steps_[spec.name] = {{.at = start, .wanted = spec.terms.instances}};
+      // An instance that goes with its agent is no outage of `instances: all`.
+      const std::uint32_t wanted = spec.terms.everywhere ? 0 : spec.terms.instances;
+      if (!spec.terms.job) steps_[spec.name] = {{.at = start, .wanted = wanted}};
     }
     for (const services::Change::Subject& subject : change.subjects) {
       const bool scales = change.kind == Kind::Scale || change.kind == Kind::Down;
@@ -28,6 +30,7 @@ ServiceWatch::ServiceWatch(const Scenario& scenario, const Census& census, Time 
 std::vector<ServiceWatch::Step>* ServiceWatch::steps_of(const Run& run) {
   const std::uint32_t* const framework = census_.find(run.framework);
   if (!run.starts || framework == nullptr || *framework != framework_) return nullptr;
+  if (services::instance_of(run.task.name) != run.task.name) return nullptr;
   const auto script = decode_task_script(run.task.payload);
   if (script && script->outcome == TaskScript::Outcome::Unhealthy) return nullptr;
   const auto found = steps_.find(services::service_of(run.task.name));
@@ -81,11 +84,13 @@ ServiceWatch::Course ServiceWatch::follow(std::vector<Step> steps, Time end) {
 
 std::vector<ServiceSummary> ServiceWatch::summaries(const services::State* state, Time end) const {
   std::vector<ServiceSummary> all;
-  for (const auto& [name, steps] : steps_) {
-    ServiceSummary& summary = all.emplace_back(follow(steps, end).summary);
+  for (auto [name, steps] : steps_) {
+    const services::Service* const service = state == nullptr ? nullptr : state->find(name);
+    if (service != nullptr && service->terms.everywhere)
+      steps.front().wanted = service->terms.instances;
+    ServiceSummary& summary = all.emplace_back(follow(std::move(steps), end).summary);
     summary.name = name;
     summary.state = "down";
-    const services::Service* const service = state == nullptr ? nullptr : state->find(name);
     if (service == nullptr) continue;
     const services::ServiceStatus status = services::status_of(*state, *service);
     summary.state = status.state;

@@ -38,7 +38,7 @@ void HostedNamespace::load(const RegistryEntries& entries) {
     lock_ = state.error().message;
     return run({});
   }
-  if (entries_.restored()) state->note_restored();
+  if (entries_.restored()) state->note_restored(shared_.reactor.clock().now());
   if (head_.has_listing_clients) clients_awaited_until_ = now() + kListingClientsWait;
   create(head_, *std::move(state));
 }
@@ -51,7 +51,7 @@ void HostedNamespace::create(NamespaceHead head, services::State state) {
         left->user != head_.user)
       continue;
     head_.framework_id = left->id;
-    state.note_restored();
+    state.note_restored(shared_.reactor.clock().now());
   }
   run(std::move(state));
 }

@@ -112,7 +112,7 @@ void NamespaceScheduler::find_lost_ones() {
     for (const SeenFramework* const one : shared_.cluster.frameworks(name)) {
       if (!one->has_tasks || members_.contains(name) || !check_namespace(name)) continue;
       services::State state;
-      state.note_restored();
+      state.note_restored(shared_.reactor.clock().now());
       add(name).space->create({.principal = one->principal,
                                .user = one->user,
                                .volume_name = name,

@@ -6,6 +6,7 @@
 #include "backends/sim/checkers/capacity_checker.hpp"
 #include "backends/sim/checkers/conservation_checker.hpp"
 #include "backends/sim/checkers/cycle_checker.hpp"
+#include "backends/sim/checkers/data_checker.hpp"
 #include "backends/sim/checkers/drain_checker.hpp"
 #include "backends/sim/checkers/loan_checker.hpp"
 #include "backends/sim/checkers/memory_checker.hpp"
@@ -66,8 +67,11 @@ void Checkers::watch(Dispatcher& dispatcher, const SimClock& clock, const Scenar
   own(std::make_unique<PresenceChecker>(
       dispatcher, books,
       PresenceChecker::Options{.first = {policy.masters}, .patience = patience_with(scenario)}));
-  if (cast_.services_index()) own(std::make_unique<ServiceChecker>(cast_));
-  if (cast_.services_index()) own(std::make_unique<DrainChecker>());
+  if (cast_.services_index()) {
+    own(std::make_unique<ServiceChecker>(cast_));
+    own(std::make_unique<DataChecker>(cast_));
+    own(std::make_unique<DrainChecker>());
+  }
   if (policy.preemption.enabled) {
     auto more = std::make_unique<PreemptionBooks>(books, policy);
     const PreemptionBooks& preemption = *more;

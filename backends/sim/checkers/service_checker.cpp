@@ -2,9 +2,31 @@
 
 #include <algorithm>
 
+#include "model/components/simulated_team.hpp"
 #include "services/job_runs.hpp"
 
 namespace meseta {
+
+namespace {
+
+// With seats an instance stops before its successor starts.
+std::int64_t fewest_healthy(const services::Service& service) {
+  const services::UpdateTerms& update = service.terms.update;
+  return std::int64_t{service.terms.instances} -
+         std::max(update.unavailable, service.has_seats() ? update.at_once : 0);
+}
+
+// Its seat is no longer wanted, so it goes whatever the others do.
+bool is_surplus(const services::Service& service, const Text& task) {
+  for (const services::Instance& one : service.instances) {
+    if (one.task != task) continue;
+    if (service.has_data()) return one.index >= service.terms.instances;
+    return service.terms.everywhere && one.move == services::Instance::Move::Drain;
+  }
+  return false;
+}
+
+}  // namespace
 
 EventFilter ServiceChecker::watched() const {
   return EventFilter::heard<Boot, Subscribed, UpdateForward>() | EventFilter::sent<Accept, Kill>();
@@ -35,11 +57,24 @@ void ServiceChecker::handled(const Handled& what, std::span<const Want> wants, T
   }
 }
 
+// The state of a namespace goes back with the registry.
+void ServiceChecker::restored(std::size_t, Time) {
+  const SimulatedTeam* const team = SimulatedTeam::of(cast_);
+  if (team == nullptr || !team->has_namespace()) return;
+  for (auto& [service, tasks] : tasks_) {
+    for (auto& [name, task] : tasks) task = {.doubled = true};
+  }
+}
+
 void ServiceChecker::heard(const StatusUpdate& status) {
   auto& tasks = tasks_[services::service_of(status.task)];
-  const auto found = tasks.find(status.task);
+  const auto found = tasks.find(services::instance_of(status.task));
   if (found == tasks.end()) return;
   Task& task = found->second;
+  if (found->first != status.task) {  // The end of a sidecar or a failed step ends the instance.
+    if (is_terminal(status.state) && status.state != TaskState::Finished) task.written_off = true;
+    return;
+  }
   task.confirmed = true;
   task.present = services::is_present(status.state);
   task.written_off = task.written_off || !task.present;
@@ -51,9 +86,11 @@ void ServiceChecker::heard(const StatusUpdate& status) {
 void ServiceChecker::launches(const TaskInfo& info, Time now) {
   const std::string name = services::service_of(info.name);
   if (name.empty()) return;  // Of a fault.
+  if (services::instance_of(info.name) != info.name) return;
   auto& tasks = tasks_[name];
   const bool checked = info.supervision && info.supervision->health.kind != CheckKind::None;
-  const auto [task, is_new] = tasks.try_emplace(info.name, Task{.checked = checked});
+  const auto [task, is_new] =
+      tasks.try_emplace(info.name, Task{.agent = info.agent, .checked = checked});
   task->second.doubled = !is_new;
   if (!is_new) return;
   const services::Service* const service = cast_.services()->find(name);
@@ -62,10 +99,13 @@ void ServiceChecker::launches(const TaskInfo& info, Time now) {
                     "services: task " + info.name.str() + " is launched, but not wanted");
   }
   const services::Terms& terms = service->terms;
-  const std::int64_t most =
-      terms.job ? services::run_width(*service) : terms.instances + terms.update.at_once;
-  const std::int64_t count = std::count_if(tasks.begin(), tasks.end(), [](const auto& one) {
-    return one.second.present && !one.second.doubled;
+  if (service->has_data()) return;  // See DataChecker.
+  std::int64_t most = terms.job ? services::run_width(*service)
+                                : terms.instances + terms.update.at_once + service->canaries();
+  if (terms.everywhere) most = 1;
+  const std::int64_t count = std::count_if(tasks.begin(), tasks.end(), [&](const auto& one) {
+    return one.second.present && !one.second.doubled &&
+           (!terms.everywhere || one.second.agent == info.agent);
   });
   if (count <= most) return;
   violated(now, node_,
@@ -80,9 +120,8 @@ void ServiceChecker::kills(const Text& name, Time now) {
   Task& task = found->second;
   if (std::exchange(task.killed, true) || !task.healthy || task.written_off || task.doubled) return;
   const services::Service* const service = cast_.services()->find(services::service_of(name));
-  if (service == nullptr || service->terms.job) return;
-  const std::int64_t least =
-      std::int64_t{service->terms.instances} - service->terms.update.unavailable;
+  if (service == nullptr || service->terms.job || is_surplus(*service, name)) return;
+  const std::int64_t least = fewest_healthy(*service);
   const std::int64_t count = std::count_if(tasks.begin(), tasks.end(), [](const auto& one) {
     const Task& other = one.second;
     return !other.killed && (other.doubled || (other.present && other.healthy && other.confirmed));
@@ -100,15 +139,20 @@ std::string unconverged(const services::State& state, const std::set<Text>& runn
     const std::string name = services::service_of(task);
     if (name.empty()) continue;  // Of a fault.
     if (state.find(name) == nullptr) return "task " + task.str() + " runs, but is not wanted";
-    ++counts[name];
+    if (services::instance_of(task) == task)
+      ++counts[name];
+    else if (!running.contains(services::instance_of(task)))
+      return "task " + task.str() + " runs without its instance";
   }
   for (const services::Service& service : state.services) {
     if (service.terms.job) continue;
     const bool never_began = service.stage == Stage::Waiting && !service.stable;
     const std::uint32_t count = counts[service.name];
-    if (!never_began && count != service.terms.instances) {
+    const std::uint32_t wanted =
+        service.terms.instances + (service.has_seats() ? 0 : service.canaries());
+    if (!never_began && count != wanted) {
       return "service " + service.name + " runs " + std::to_string(count) + " instances, not " +
-             std::to_string(service.terms.instances);
+             std::to_string(wanted);
     }
     for (const services::Instance& instance : service.instances) {
       const bool outdated =

@@ -4,6 +4,9 @@
 //   2. after a launch a service has at most `instances + at_once` tasks, and a job has one;
 //   3. after the kill of a healthy task, `instances - unavailable` others are healthy.
 //
+// A canary comes on top. `instances: all` has one task on an agent, and with seats `at_once` may be
+// unavailable, too.
+//
 // It takes only these numbers from the policy. Tasks are counted from the framework's messages: a
 // task may run from its ACCEPT until an update says that it has ended or cannot be reached. A task
 // behind a partition is beyond any scheduler. Health counts if the present master has reported it.
@@ -26,16 +29,18 @@ class ServiceChecker final : public Checker {
 
   [[nodiscard]] EventFilter watched() const override;
   void handled(const Handled& what, std::span<const Want> wants, Time now) override;
+  void restored(std::size_t records, Time now) override;
 
  private:
   struct Task {
+    AgentId agent;
     bool checked = false;
     bool present = true;
     bool healthy = false;
     bool confirmed = false;
     bool killed = false;
     bool written_off = false;  // Once it was not present. The framework may have forgotten it.
-    bool doubled = false;      // A fault has launched another task of this name.
+    bool doubled = false;      // A fault has reused its name, or restored the state.
   };
 
   void heard(const StatusUpdate& status);

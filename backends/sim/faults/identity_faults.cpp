@@ -6,6 +6,7 @@
 
 #include "backends/sim/checkers/checkers.hpp"
 #include "backends/sim/sim_store.hpp"
+#include "model/components/simulated_team.hpp"
 #include "model/scenario/fault_kinds.hpp"
 
 namespace meseta {
@@ -47,6 +48,10 @@ void IdentityFaults::restore_registry(const Fault& fault, Time now) {
   processes_.restart_all(Boot::Role::Master, cast_.count(Boot::Role::Master),
                          [&] { checkers_.restored(store_.restore_registry(backup), now); });
   operators_.look_soon(now);  // The backup has their policies of then.
+  SimulatedTeam* const team = SimulatedTeam::of(cast_);
+  if (team == nullptr || !team->has_namespace()) return;
+  team->restore(backup == Time{} ? std::nullopt : std::optional(now - backup));
+  processes_.restart(Boot::Role::Scheduler, *cast_.services_index());
 }
 
 // The disk is like that of the next agent, so ids and names of tasks are in use in both clusters.

@@ -1,0 +1,138 @@
+#include "model/components/simulated_team.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "engine/event/decoder.hpp"
+#include "model/components/scenario_components.hpp"
+#include "model/components/simulated_services.hpp"
+
+namespace meseta {
+
+namespace {
+
+constexpr Duration kBackupInterval = seconds(30);
+constexpr std::size_t kBackupsMax = 32;
+
+// By mark.
+std::map<std::string, services::DataVolume::Phase> volume_phases(const services::State& state) {
+  std::map<std::string, services::DataVolume::Phase> phases;
+  for (const services::Service& service : state.services) {
+    for (const services::DataVolume& volume : service.volumes) phases[volume.mark] = volume.phase;
+  }
+  return phases;
+}
+
+}  // namespace
+
+SimulatedTeam::Receipt SimulatedTeam::Receipt::of(const services::Service& service) {
+  return {service.versions, service.terms.everywhere ? 0 : service.terms.instances,
+          service.promoted};
+}
+
+SimulatedTeam* SimulatedTeam::of(const ScenarioComponents& cast) {
+  if (cast.services() == nullptr) return nullptr;
+  const auto& policy =
+      static_cast<const services::ServicesPolicy&>(*cast.policy(*cast.services_index()));
+  return &static_cast<SimulatedServices&>(policy.host()).team();
+}
+
+void SimulatedTeam::take_receipts(const services::State& state) {
+  receipts_.clear();
+  for (const services::Service& service : state.services) {
+    if (!service.removed) receipts_[service.name] = Receipt::of(service);
+  }
+}
+
+void SimulatedTeam::ask(const services::Change& change, services::State& state) {
+  using Asked = services::Change::Kind;
+  if (!first_) first_ = change;
+  std::set<std::string> marks;
+  for (const services::Change::Subject& subject : change.subjects) {
+    const services::Service* const service = state.find(subject.name);
+    if (service == nullptr) continue;
+    for (const services::DataVolume& volume : service->volumes) {
+      if (subject.index.value_or(volume.index) == volume.index) marks.insert(volume.mark);
+    }
+  }
+  if (!services::make_change(change, state)) return;
+  take_receipts(state);
+  if (change.kind == Asked::DeleteData) deleted_.merge(marks);
+  if (change.kind == Asked::ForgetData) lost_.merge(marks);
+  for (const services::Change::Subject& subject : change.subjects)
+    unknown_.erase(Text(subject.name));
+}
+
+void SimulatedTeam::restore(std::optional<Duration> age) {
+  restores_ = true;
+  const Time limit = age && !backups_.empty() ? backups_.back().at - *age : Time{INT64_MIN};
+  while (!backups_.empty() && backups_.back().at > limit) backups_.pop_back();
+}
+
+void SimulatedTeam::return_to_backup(services::State& state, Time now) {
+  const services::State lost = std::exchange(state, {});
+  if (!backups_.empty()) {
+    Decoder decoder;
+    decoder.feed(backups_.back().state);
+    decoder.decode(state);
+  }
+  for (const services::Service& service : lost.services) {
+    for (const services::Instance& instance : service.instances) {
+      if (services::launch_number_of(instance.task) > state.launches)
+        unknown_.insert(instance.task);
+    }
+  }
+  auto kept = volume_phases(state);
+  for (const auto& [mark, phase] : volume_phases(lost)) {
+    if (kept[mark] == services::DataVolume::Phase::Creating) lost_.insert(mark);
+  }
+  // Faults set this clock back by weeks, which no operator would leave so during a restore.
+  state.note_restored(
+      std::max(now, Time{milliseconds(static_cast<std::int64_t>(lost.launches)).ns}));
+  state.services.empty() ? ask(*first_, state) : take_receipts(state);
+}
+
+std::map<std::string, services::Change> SimulatedTeam::repairs(const services::State& state) const {
+  using Asked = services::Change::Kind;
+  std::map<std::string, services::Change> needed;
+  for (const auto& [task, stray] : state.strays) {
+    const std::string name = services::instance_of(task).str();
+    needed[name] = {.kind = Asked::Down, .subjects = {{name}}};
+  }
+  for (const services::Service& service : state.services) {
+    for (const services::DataVolume& volume : service.volumes) {
+      const bool is_restored = !state.gaps.empty() && deleted_.contains(volume.mark);
+      if (!erased_.contains(volume.hostname) && !is_restored) continue;
+      const auto uses = [&](const auto& one) { return one.live() && one.index == volume.index; };
+      if (std::any_of(service.instances.begin(), service.instances.end(), uses)) continue;
+      needed[volume.mark] = {.kind = Asked::ForgetData,
+                             .subjects = {{.name = service.name, .index = volume.index}}};
+    }
+  }
+  return needed;
+}
+
+Time SimulatedTeam::attend(services::State& state, Time now) {
+  if (std::exchange(restores_, false)) return_to_backup(state, now);
+  if (has_namespace() && (backups_.empty() || now - backups_.back().at >= kBackupInterval)) {
+    if (backups_.size() == kBackupsMax) backups_.pop_front();
+    backups_.push_back({.at = now});
+    Encoder(backups_.back().state).encode(state);
+  }
+  if (erased_.empty() && state.gaps.empty()) return kTimeMax;
+  const auto needed = repairs(state);
+  std::erase_if(noticed_,
+                [&](const auto& one) { return !needed.contains(one.first) || one.second > now; });
+  Time next = kTimeMax;
+  for (const auto& [name, change] : needed) {
+    Time& noticed = noticed_.try_emplace(name, now).first->second;
+    if (now - noticed >= kPatience) {
+      noticed = now;
+      ask(change, state);
+    }
+    next = std::min(next, noticed + kPatience);
+  }
+  return next;
+}
+
+}  // namespace meseta
