@@ -23,7 +23,8 @@ int main(int argc, char** argv) {
         cli::logs_command(), cli::exec_command(), cli::kill_command(), cli::state_command(),
         cli::masters_command(), cli::agents_command(), cli::frameworks_command(),
         cli::tasks_command(), cli::roles_command(), cli::containers_command(), cli::up_command(),
-        cli::ps_command(), cli::convert_command()}) {
+        cli::ps_command(), cli::listings_command(), cli::handover_command(),
+        cli::convert_command()}) {
     cli::add_command(command);
   }
   for (const std::vector<cli::Command>& group :

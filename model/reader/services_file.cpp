@@ -72,7 +72,7 @@ Result<services::Stack> parse_stack(const ServicesFile& file) {
   places.set(message, "name", {});  // Only a simulation needs one.
   if (!findings.any()) read_message(*root, message, places, findings);
   if (findings.any()) return tl::unexpected(*findings.error());
-  if (message.services().empty() && message.jobs().empty()) {
+  if (message.services().empty() && message.jobs().empty() && !file.listings_suffice) {
     return refuse(file.name + ": no services and no jobs; expected for example " +
                   "`services: [{name: web, image: nginx}]`");
   }

@@ -19,7 +19,8 @@ struct ServicesFile {
   std::vector<std::string> overrides;  // `path=value`
   std::string space;                   // Replaces the file's `namespace`, unless it is empty.
   std::string default_space;           // For a file that has no namespace otherwise.
-  bool trusted = false;  // It is the user's own, and has only the limits of any scenario.
+  bool trusted = false;           // It is the user's own, and has only the limits of any scenario.
+  bool listings_suffice = false;  // It need not have services or jobs.
 };
 
 [[nodiscard]] Result<services::Stack> parse_stack(const ServicesFile& file);

@@ -37,9 +37,9 @@ class Units(unittest.TestCase):
         return unit["Service"]
 
     def test_they_start_the_program_that_was_installed_with_them(self):
-        for name in ("master", "agent", "up"):
+        for name in ("master", "agent", "up", "listings@"):
             program, command, *_ = self.service(name)["ExecStart"].split()
-            self.assertEqual((program, command), (f"{self.prefix}/bin/meseta", name))
+            self.assertEqual((program, command), (f"{self.prefix}/bin/meseta", name.rstrip("@")))
             self.assertTrue(os.access(program, os.X_OK))
 
     def test_a_reload_sends_sighup_to_the_main_process(self) -> None:
@@ -58,7 +58,7 @@ class Units(unittest.TestCase):
 
     @unittest.skipUnless(shutil.which("systemd-analyze"), "needs systemd-analyze (package systemd)")
     def test_systemd_understands_them(self):
-        checked = subprocess.run(["systemd-analyze", "verify", "--man=no", *map(self.path, ("master", "agent", "up"))],
+        checked = subprocess.run(["systemd-analyze", "verify", "--man=no", *map(self.path, ("master", "agent", "up", "listings@"))],
                                  capture_output=True, text=True, check=False)
         # It also reports mistakes in other units of this computer.
         told = [line for line in checked.stderr.splitlines() if "meseta" in line]

@@ -153,6 +153,10 @@ void ChangeRequests::hand_over(const Job& job) {
   const ServicesCaller& caller = job->caller;
   for (const auto& [name, view] : cluster_.views()) {
     if (view->framework_id != handed.framework_id) continue;
+    // The client would remove what may be the only copy of the state.
+    if (!view->whole)
+      return finish(job, namespaces_unavailable(
+                             "the namespace of this framework lacks its state; see `meseta ps`"));
     return finish(job, caller.refusal(name, view->principal).value_or(handover_answer(name)));
   }
   const Slot slot = master_.frameworks().find(api::framework_id(handed.framework_id));

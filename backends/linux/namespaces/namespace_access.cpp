@@ -1,5 +1,7 @@
 #include "backends/linux/namespaces/namespace_access.hpp"
 
+#include <algorithm>
+
 #include "engine/base/try.hpp"
 #include "services/instance_launch.hpp"
 
@@ -105,6 +107,13 @@ Result<void> NamespaceAccess::check(const services::Change& change,
   }
   if (subjects.empty()) {
     for (const services::Service& one : state.services) subjects.push_back({.name = one.name});
+  }
+  // Nothing tells which rights it would take to run what the state does not have.
+  const auto is_instance = [](const auto& one) { return one.name.find('.') != std::string::npos; };
+  if (change.kind == services::Change::Kind::Down && !parties_.owner.empty() &&
+      parties_.caller != parties_.owner &&
+      (subjects.empty() || std::any_of(subjects.begin(), subjects.end(), is_instance))) {
+    return refuse("only the namespace's owner '" + parties_.owner + "' may stop unknown instances");
   }
   for (const services::Change::Subject& subject : subjects) {
     const services::Service* const service = state.find(subject.name);

@@ -10,6 +10,7 @@
 #include "backends/linux/os/spawn.hpp"
 #include "backends/linux/services/listing_text.hpp"
 #include "engine/base/try.hpp"
+#include "services/address_book.hpp"
 
 namespace meseta {
 
@@ -46,10 +47,24 @@ std::function<void()> ListingWriter::guarded(std::function<void()> work) const {
 }
 
 void ListingWriter::update(const services::State& state) {
+  services::Addresses addresses;
+  for (const services::Service& service : state.services) {
+    if (!state.listings.empty()) addresses[service.name] = services::listed_addresses(service);
+  }
+  update(state.listings, addresses);
+}
+
+void ListingWriter::update(const std::vector<services::Listing>& listings,
+                           const services::Addresses& addresses) {
   wanted_.clear();
-  for (services::Listing listing : state.listings) {
-    // `meseta up` has refused templates that are invalid.
-    listing.file.text = listing_text(listing.file.text, state).value_or("");
+  unfilled_.clear();
+  for (services::Listing listing : listings) {
+    auto text = filled_text(listing.file.text, addresses);
+    if (!text) {
+      unfilled_ = listing.file.name + ": " + text.error().message;
+      continue;
+    }
+    listing.file.text = *std::move(text);
     wanted_.emplace(listing.file.name, listing);
   }
   const auto is_unwanted = [&](const auto& entry) { return !wanted_.contains(entry.first); };
@@ -59,13 +74,15 @@ void ListingWriter::update(const services::State& state) {
 }
 
 services::Publication ListingWriter::publication() const {
+  if (!unfilled_.empty()) return services::Publication::Failed;
   if (wanted_ == current_) return services::Publication::Current;
   return failures_.empty() ? services::Publication::Pending : services::Publication::Failed;
 }
 
 // In turns, so that a file that always fails does not keep the others out of date.
 void ListingWriter::write_next() {
-  problem_ = failures_.empty() ? "" : failures_.begin()->first + ": " + failures_.begin()->second;
+  problem_ =
+      failures_.empty() ? unfilled_ : failures_.begin()->first + ": " + failures_.begin()->second;
   auto next = wanted_.upper_bound(last_tried_);
   for (std::size_t left = wanted_.size(); left > 0 && !busy_; --left, ++next) {
     if (next == wanted_.end()) next = wanted_.begin();

@@ -23,6 +23,7 @@ class ListingWriter {
 
   // Call it after each change of the state.
   void update(const services::State& state);
+  void update(const std::vector<services::Listing>& listings, const services::Addresses& addresses);
 
   [[nodiscard]] services::Publication publication() const;
   // Why a file is not current. Empty if nothing has failed.
@@ -41,6 +42,7 @@ class ListingWriter {
   std::map<std::string, services::Listing> wanted_;
   std::map<std::string, services::Listing> current_;
   std::map<std::string, std::string> failures_;
+  std::string unfilled_;  // Why a template gives no text. Its file stays as it is.
   std::string last_tried_;
   bool busy_ = false;
   std::string problem_;

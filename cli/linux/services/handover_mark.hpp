@@ -9,7 +9,7 @@
 
 namespace meseta::cli {
 
-// The state of a folder has this name from the start of a handover until its end.
+// This folder has the state from the start of a handover until its end.
 inline constexpr const char* kLeavingState = "/state.handover";
 
 struct HandoverMark {

@@ -1,0 +1,129 @@
+// `meseta handover`: gives the services of a state folder to the cluster, while they run.
+#include "backends/linux/coordination/master_finder.hpp"
+#include "backends/linux/namespaces/handed_state.hpp"
+#include "cli/flags/exit_status.hpp"
+#include "cli/linux/services/handover_folder.hpp"
+#include "cli/linux/services/namespace_client.hpp"
+#include "cli/linux/services/scheduler_client.hpp"
+#include "cli/linux/services/services.hpp"
+#include "engine/base/try.hpp"
+#include "engine/event/encoder.hpp"
+#include "model/reader/services_file.hpp"
+#include "text/base64.hpp"
+#include "text/json_writer.hpp"
+#include "text/screen.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+const CommandLine kHandoverLine{
+    .command = "handover",
+    .summary = "Hand the services of a state folder over to the cluster.",
+    .about =
+        "The folder's schedulers end, and the leading master continues their framework as a "
+        "namespace. No instance is restarted. Afterwards commands on the folder use the namespace. "
+        "If it is interrupted, run it again. docs/services/handover.md has the details.",
+    .flags = {{.name = "namespace",
+               .value = "NAME",
+               .help = "Name of the new namespace.",
+               .letter = "n",
+               .standard = "the name of the framework"},
+              {.name = "undo",
+               .help = "Give an unfinished handover up, so that `meseta up` can use the folder "
+                       "again. Refused if the cluster has the services."}}};
+
+// The namespace that runs the framework. Empty after a dry run, unless it was handed over before.
+Result<std::string> offer_services(NamespaceClient& masters, const StoredServices& stored,
+                                   bool dry_run) {
+  std::string body;
+  JsonWriter json(body);
+  json.open_object();
+  json.key("framework_id").text(stored.framework.id);
+  json.key("framework_name").text(stored.framework.name);
+  json.key("encoding").number(kEncoding);
+  json.key("state").text(to_base64(handed_state_bytes(stored.state)));
+  json.key("dry_run").boolean(dry_run);
+  json.close();
+  return masters.post("handover", body).map([](Json page) { return text_in(page, "namespace"); });
+}
+
+Result<std::string> undo_handover(const HandoverFolder& folder, const Result<std::string>& trial,
+                                  int status) {
+  if (!folder.begun()) return refuse("no handover of " + folder.path() + " has begun");
+  // Only these refusals show that the cluster does not have the services.
+  if (!trial && status != 400 && status != 409) return trial;
+  if (trial && !trial->empty()) {
+    return refuse("the namespace '" + *trial + "' has the services; run `meseta handover`");
+  }
+  TRY(folder.thaw());
+  return folder.path() + " has its services again; start its scheduler with `meseta up -d`\n";
+}
+
+Result<std::string> move_services(const HandoverFolder& folder, NamespaceClient& masters) {
+  TRY(folder.freeze());
+  if (!folder.end_schedulers()) {
+    complain("warning: a scheduler of " + folder.path() + " has not ended; stop its process");
+  }
+  TRY(folder.seal());
+  const auto stored = folder.load();
+  TRY(stored);
+  const auto space = offer_services(masters, *stored, false);
+  TRY(space);
+  TRY(folder.finish({*space, masters.master().finder()->shown()}));
+  std::string lines =
+      "the cluster runs the services of " + folder.path() + " as the namespace '" + *space + "'\n";
+  for (const services::Listing& listing : stored->state.listings) {
+    lines += listing.file.name +
+             " is not updated until you run `meseta listings FILE --namespace " + *space + "`\n";
+  }
+  return lines;
+}
+
+Result<std::string> hand_over(Flags flags) {
+  const auto folder = state_folder_in(flags).and_then(HandoverFolder::lock);
+  TRY(folder);
+  if (const auto mark = read_handover_mark(folder->path()).value_or(std::nullopt)) {
+    TRY(folder->finish(*mark));
+    const std::string done =
+        folder->path() + " was handed over to the namespace '" + mark->space + "' already";
+    const bool same = flags.get("namespace").value_or(mark->space) == mark->space;
+    return same && !flags.has("undo") ? Result<std::string>(done + "\n") : refuse(done);
+  }
+  const auto stored = folder->load();
+  TRY(stored);
+  if (!folder->begun() && (stored->state.services.empty() || stored->framework.id.empty())) {
+    return refuse("no services run from " + folder->path() +
+                  "; start them with `meseta up FILE --namespace NAME`");
+  }
+  const std::string space = flags.get("namespace").value_or(stored->framework.name);
+  if (const auto valid = check_namespace(space); !valid) {
+    return refuse(valid.error().message + "; choose it with --namespace");
+  }
+  TRY(flags.add({.name = "master", .value = "HOST:PORT"}, stored->framework.masters,
+                folder->path()));
+  auto masters = MasterQuery::of(flags);
+  TRY(masters);
+  NamespaceClient client(*std::move(masters), space);
+  const auto trial = offer_services(client, *stored, true);
+  if (flags.has("undo")) return undo_handover(*folder, trial, client.master().status());
+  auto lines = trial ? move_services(*folder, client) : trial;
+  if (lines || !folder->begun()) return lines;
+  return refuse(lines.error().message +
+                "; the instances run on without a scheduler, so run `meseta handover` again, or "
+                "with --undo");
+}
+
+int handover(const Flags& flags) {
+  const auto lines = hand_over(flags);
+  return lines ? print_out(*lines, Met) : bad_input(without_controls(lines.error().message));
+}
+
+}  // namespace
+
+Command handover_command() {
+  static const CommandLine kLine = MasterQuery::connected(with_state_folder(kHandoverLine));
+  return {Purpose::Services, &kLine, handover};
+}
+
+}  // namespace meseta::cli

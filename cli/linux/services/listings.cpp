@@ -1,0 +1,160 @@
+// `meseta listings`: keeps the listings of a file current with the instances of a namespace.
+#include <unistd.h>
+
+#include <algorithm>
+#include <cstdlib>
+#include <filesystem>
+
+#include "backends/linux/log/event_log.hpp"
+#include "backends/linux/os/machine.hpp"
+#include "backends/linux/os/secret.hpp"
+#include "backends/linux/services/listing_writer.hpp"
+#include "backends/linux/services/stack_sources.hpp"
+#include "backends/linux/services/status_json.hpp"
+#include "cli/flags/exit_status.hpp"
+#include "cli/linux/services/namespace_client.hpp"
+#include "cli/linux/services/services.hpp"
+#include "engine/base/try.hpp"
+#include "model/reader/services_file.hpp"
+#include "planning/run/stopwatch.hpp"
+#include "text/file.hpp"
+#include "text/screen.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+constexpr Duration kListingsRetry = milliseconds(500);
+constexpr Duration kListingsStep = milliseconds(10);
+constexpr Duration kListingsRenewal = seconds(1);  // Of the lease, while a reload takes long.
+constexpr std::size_t kListingsProblemMax = 1000;
+
+const CommandLine kListingsLine{
+    .command = "listings",
+    .argument = "FILE",
+    .summary = "Write the listings of a file, and reload the proxy when they change.",
+    .about =
+        "Run it where the proxy is. It runs until it is stopped. A healthy instance is killed only "
+        "after each such client has reloaded without it. While no master answers, the files stay "
+        "as they are. docs/services/listings.md has an example.",
+    .flags = {{.name = "namespace",
+               .value = "NAME",
+               .help = "Namespace whose instances are listed.",
+               .letter = "n",
+               .standard = "that of the file, or else MESETA_NAMESPACE"}}};
+
+std::string listing_client_name() {
+  std::string host = machine_hostname();
+  std::erase_if(host, [](unsigned char c) { return std::isalnum(c) == 0 && c != '-' && c != '.'; });
+  return host + "-" + std::to_string(getpid()) + "-" + new_secret().substr(0, 8);
+}
+
+class ListingsClient {
+ public:
+  ListingsClient(NamespaceClient masters, std::vector<services::Listing> listings)
+      : masters_(std::move(masters)), listings_(std::move(listings)) {}
+
+  // Returns only if the first answer is a refusal. Later ones may be an operator's mistake.
+  Refusal run() {
+    for (;;) {
+      const Result<Json> taken = masters_.post("listings", claim());
+      if (taken) {
+        take(*taken);
+      } else if (seen_.empty() && !masters_.unanswered() && !masters_.unknown()) {
+        return taken.error();
+      }
+      const Stopwatch watch;
+      do {
+        reactor_.run_for(taken ? kListingsStep : kListingsRetry);
+      } while (taken && !is_current() && watch.elapsed() < kListingsRenewal);
+      report(taken ? writer_.problem() : taken.error().message);
+    }
+  }
+
+ private:
+  [[nodiscard]] bool is_current() const {
+    return writer_.publication() == services::Publication::Current;
+  }
+
+  [[nodiscard]] std::string claim() const {
+    std::string body;
+    JsonWriter json(body);
+    json.open_object();
+    json.key("client").text(name_);
+    json.key("seen").text(seen_);
+    json.key("applied").text(is_current() ? seen_ : "");
+    json.key("problem").text(writer_.problem().substr(0, kListingsProblemMax));
+    json.close();
+    return body;
+  }
+
+  void take(Json page) {
+    if (const auto addresses = json_at(page, "addresses")) {
+      seen_ = text_in(page, "revision");
+      writer_.update(listings_, addresses_from(*addresses));
+    }
+  }
+
+  void report(const std::string& problem) {
+    if (std::exchange(problem_, problem) != problem && !problem.empty()) {
+      log_.write(LogLevel::Warning, "listings_not_current", {{"why", problem}});
+      logged_.clear();
+    }
+    if (problem.empty() && is_current() && std::exchange(logged_, seen_) != seen_) {
+      log_.write(LogLevel::Info, "listings_current",
+                 {{"namespace", masters_.space()}, {"revision", seen_}});
+    }
+  }
+
+  NamespaceClient masters_;
+  std::vector<services::Listing> listings_;
+  std::string name_ = listing_client_name();
+  Reactor reactor_;
+  EventLog log_{LogLevel::Info};
+  ListingWriter writer_{reactor_, [] {}};
+  std::string seen_;
+  std::string logged_;
+  std::string problem_;
+};
+
+// The secrets and files of the services are not read, so the proxy's computer need not have them.
+Result<void> keep_listings(const Flags& flags) {
+  const std::string& path = flags.argument();
+  const auto text = DiskFiles().read(path);
+  TRY(text);
+  const char* const usual = std::getenv("MESETA_NAMESPACE");
+  auto stack = parse_stack({.name = path,
+                            .text = *text,
+                            .space = flags.get("namespace").value_or(""),
+                            .default_space = usual == nullptr ? "" : usual,
+                            .trusted = true,
+                            .listings_suffice = true});
+  TRY(stack);
+  if (stack->space.empty()) {
+    return refuse(path + ": no namespace; expected `namespace` in the file, or --namespace");
+  }
+  std::error_code ignored;
+  const auto whole =
+      complete_listings(*stack, std::filesystem::absolute(path, ignored).lexically_normal());
+  if (!whole) return refuse(path + ": " + whole.error().message);
+  if (!stack->listings || stack->listings->empty()) {
+    return refuse(path + ": no listings; expected `listings` with file, template and reload");
+  }
+  auto masters = MasterQuery::of(flags);
+  TRY(masters);
+  return tl::unexpected(
+      ListingsClient({*std::move(masters), stack->space}, *stack->listings).run());
+}
+
+int listings(const Flags& flags) {
+  return bad_input(without_controls(keep_listings(flags).error().message));
+}
+
+}  // namespace
+
+Command listings_command() {
+  static const CommandLine kLine = MasterQuery::connected(kListingsLine);
+  return {Purpose::Services, &kLine, listings};
+}
+
+}  // namespace meseta::cli
