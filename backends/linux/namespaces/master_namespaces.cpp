@@ -42,7 +42,6 @@ class MasterNamespaces::Tenure : public std::enable_shared_from_this<Tenure> {
     if (leads()) {
       const bool is_first = !thread_;
       if (thread_ || !owner_.ready_ || survey_.finds_remains()) pass_news();
-      std::erase_if(teardowns_, [&](FrameworkId id) { return options_.endpoint.tear_down(id); });
       const Duration spent = is_first && thread_ ? Duration{} : reactor_.clock().now() - begun;
       pause = std::clamp(spent * kPausePerSurvey, thread_ ? kSurveyPause : kIdleSurveyPause,
                          kIdleSurveyPause * 2);
@@ -152,12 +151,18 @@ class MasterNamespaces::Tenure : public std::enable_shared_from_this<Tenure> {
     }
   }
 
+  void tear_down(FrameworkId framework, Duration pause) {
+    if (options_.endpoint.tear_down(framework)) return;
+    const Duration longer = std::min(pause * 2, kIdleSurveyPause);
+    reactor_.after(pause, guarded([this, framework, longer] { tear_down(framework, longer); }));
+  }
+
   void act_on(NamespaceBatch& batch) {
     thread_->post([](NamespaceScheduler& all) { all.confirm(); });
     trouble_.clear();
     batch.views.merge(std::exchange(untroubled_, {}));
     for (SubscriptionCall& call : batch.calls) subscriptions_.send(std::move(call));
-    for (const std::string& id : batch.teardowns) teardowns_.push_back(api::framework_id(id));
+    for (const std::string& id : batch.teardowns) tear_down(api::framework_id(id), milliseconds(1));
     if (!std::exchange(owner_.ready_, true) || !batch.views.empty()) owner_.publish(batch.views);
     for (auto& [ticket, outcome] : batch.answers) {
       if (const auto waiting = changes_.extract(ticket)) waiting.mapped()(std::move(outcome));
@@ -175,7 +180,6 @@ class MasterNamespaces::Tenure : public std::enable_shared_from_this<Tenure> {
   std::uint64_t tickets_ = 0;
   std::map<std::uint64_t, std::function<void(ChangeOutcome)>> changes_;
   std::map<std::uint64_t, std::function<void(Result<NamespaceCopy>)>> copies_;
-  std::vector<FrameworkId> teardowns_;
   std::string trouble_;
   NamespaceViews untroubled_;
   LocalSubscriptions subscriptions_{

@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <system_error>
 
+#include "cli/flags/exit_status.hpp"
 #include "cli/flags/json_flag.hpp"
 #include "cli/linux/options/option_flags.hpp"
 #include "engine/base/try.hpp"
@@ -188,15 +189,32 @@ OptionFlags preemption_options() {
   };
 }
 
+// Here `file://PATH` is that path. Its content would appear in errors.
+Result<void> read_secrets_key(const std::string& value, Options& to) {
+  const std::string path = value.starts_with("file://") ? value.substr(7) : value;
+  if (path.empty() || path.find('\n') != std::string::npos) {
+    return refuse("--secrets-key: expected the path of a file");
+  }
+  std::error_code error;
+  const auto others =
+      std::filesystem::status(path, error).permissions() & std::filesystem::perms::others_read;
+  if (!error && others != std::filesystem::perms::none) {
+    complain("warning: --secrets-key: other users can read the key; run `chmod o= " + path + "`");
+  }
+  to.secrets_key = path;
+  return {};
+}
+
 OptionFlags namespace_options() {
   return {
-      text_flag({.name = "secrets-key",
-                 .value = "FILE",
-                 .help = "File with the key that encrypts the secrets of services in the registry: "
-                         "a line of at least 32 random characters. All masters need the same one. "
-                         "A single master creates the file.",
-                 .standard = "secrets.key in --work-dir; with --store, none"},
-                [](Options& to) -> std::string& { return to.secrets_key; }),
+      {{.name = "secrets-key",
+        .value = "FILE",
+        .help = "File with the key that encrypts the secrets of services in the registry: "
+                "a line of at least 32 random characters. All masters need the same one. "
+                "A single master creates the file.",
+        .standard = "secrets.key in --work-dir; with --store, none"},
+       read_secrets_key,
+       [](const Options& options) { return options.secrets_key; }},
       duration_flag("services-drain-timeout",
                     "Longest time that a drain waits for instances of namespaces to move.",
                     [](Options& to) -> Duration& { return to.services_drain_timeout; },
