@@ -98,7 +98,7 @@ class Files(OnACluster):
     def test_a_service_waits_for_its_job(self) -> None:
         done, web = self.folder / "done", service(depends_on=["migrate"])
         self.assertIn("migrate has failed", self.up(web, jobs=[{"name": "migrate", "command": "exit 3"}], status=1))
-        self.assertEqual((self.ps()["detail"], self.tasks()), ("depends on migrate", []))
+        self.assertEqual((self.ps()["detail"], self.tasks()), ("depends on migrate, which has failed", []))
         self.assertIn("web waits for a service or job that has failed", self.meseta("restart", "web", status=1))
         self.up({**web, "command": f"cat {done}; exec sleep 600"}, jobs=[{"name": "migrate", "command": f"sleep 0.3; echo ok > {done}"}])
         self.assertEqual(self.output(), ["ok"])
