@@ -97,7 +97,7 @@ struct Container {
   std::string seccomp;              // Name of a profile. Empty: the default of the agent.
   bool seccomp_unconfined = false;
   Docker docker;
-  std::vector<Network> networks;  // For a task of a group, also those of its executor.
+  std::vector<Network> networks;  // For a task of a group that names none, those of its executor.
   bool maps_ports = false;  // Outside of these networks, a port of the host leads to another one.
   std::string impossible;   // Why no agent can make this container; empty: some can.
   // Limits above the requested resources, in thousandths. INT64_MAX: no limit.
@@ -105,6 +105,8 @@ struct Container {
   std::optional<std::int64_t> mem_max;
   std::optional<WindowSize> terminal;  // Its first size. None: the task has no terminal.
   bool ignores_image_user = false;
+  bool shares_networks = false;  // `networks` are those of its executor.
+  std::string executor_hostname;
 };
 
 // Reads a ContainerInfo in JSON. Errors name the field.

@@ -30,7 +30,8 @@ struct ContainerFacts {
   std::optional<std::uint32_t> pid;
   std::string ip;                       // Address of the container, or empty.
   std::vector<NetworkStatus> networks;  // If there are any, they are reported instead of `ip`.
-  std::string warning;  // About the fields that the container runs without, or empty.
+  std::string warning;         // About the fields that the container runs without, or empty.
+  std::string health_failure;  // Of the latest health check that has failed, or empty.
 };
 
 // Adds what is missing to `known`, see StatusDetails. Custom executors may have set some of it.

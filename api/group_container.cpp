@@ -74,7 +74,7 @@ void complete(const Container& second, Container& first) {
   }
   first.own_pid_namespace |= second.own_pid_namespace;
   first.own_ipc_namespace |= second.own_ipc_namespace;
-  first.networks.insert(first.networks.end(), second.networks.begin(), second.networks.end());
+  if (first.networks.empty()) first.networks = second.networks;
   first.maps_ports |= second.maps_ports;
   if (!first.terminal) first.terminal = second.terminal;
   if (first.impossible.empty()) first.impossible = second.impossible;
@@ -93,8 +93,12 @@ void inherit(const Container& executor, bool described, Container& task) {
   // That an executor shares the agent's namespaces does not give them to its tasks.
   group.share_pid_namespace = false;
   group.share_ipc_namespace = false;
+  const bool shares = !executor.networks.empty() && (!described || task.networks.empty());
+  if (shares && !described) task.hostname.clear();
   if (!described) std::swap(group, task);
   complete(group, task);
+  task.shares_networks = shares;
+  task.executor_hostname = executor.hostname;
 }
 
 }  // namespace meseta::api

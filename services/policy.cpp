@@ -42,7 +42,12 @@ bool is_failure(const StatusUpdate& status) {
 }
 
 std::string reason_in(const StatusUpdate& status) {
-  if (failed_its_check(status)) return "the health check failed";
+  if (failed_its_check(status)) {
+    constexpr std::string_view kFailed = "the health check failed";  // Not all agents say how.
+    const std::string_view text = status.message.view();
+    const std::size_t at = text.find(kFailed);
+    return std::string(at == std::string_view::npos ? kFailed : text.substr(at, kReasonSizeMax));
+  }
   if (status.message.empty()) return std::string(meseta::to_string(status.state));
   return std::string(status.message.view().substr(0, kReasonSizeMax));
 }

@@ -27,7 +27,7 @@ meseta_library(backends_linux DEPS netlink api model_components model_reader mod
                     transport/leader_search transport/registration_size transport/remote_master transport/security_watch
                     # What each start and end of a task runs is hot.
                     container/container_namespace container/image_reference container/kept_files
-                    container/leftover_processes container/network_folder container/registry_login
+                    container/leftover_processes container/network_folder container/network_members container/registry_login
                     containerizers/checks containerizers/docker/* containerizers/fetch_command containerizers/known_isolators
                     containerizers/module_containerizer containerizers/port_watch devices/*
                     isolators/* !isolators/cpu_cgroup !isolators/memory_cgroup !isolators/own_file_system

@@ -219,9 +219,9 @@ class Networks(CniTest):
             self.assertIn("hostname: expected", self.failure({**joining("blue"), "hostname": hostname}))
         labels = {"labels": [{"key": "k" * 600_000}]}  # Each plugin gets a copy.
         self.assertIn("with the task's NetworkInfo", self.failure(joining("blue", labels=labels)))
-        pod = {"executor_id": {"value": "pod"}, "type": "DEFAULT", "container": joining("blue"),
+        pod = {"executor_id": {"value": "pod"}, "type": "DEFAULT", "container": joining("blue", **MAPPED),
                "resources": [scalar("cpus", 0.1), scalar("mem", 32), scalar("disk", 1)]}
-        self.assertIn("task groups cannot join", self.failure({"type": "MESOS"}, pod))
+        self.assertIn("the executor does not own port 31000", self.failure({"type": "MESOS"}, pod))
         self.assertEqual(leftovers(), [])
 
 

@@ -47,6 +47,13 @@ struct ContainerConfig {
   std::vector<std::string> variables;  // Of the command: `NAME=value`.
   bool checks_by_command = false;      // A health check or a check of the task runs a command.
   bool has_secrets = false;            // Modules are not shown them.
+
+  // The folder that the task sees as its sandbox, if it shares one with its group. `sandbox` then
+  // has only its output.
+  std::string shared_sandbox;
+  [[nodiscard]] const std::string& working_sandbox() const {
+    return shared_sandbox.empty() ? sandbox : shared_sandbox;
+  }
 };
 
 // The resources that a container can be limited to.

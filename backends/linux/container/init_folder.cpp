@@ -1,6 +1,7 @@
 #include "backends/linux/container/init_folder.hpp"
 
 #include <fcntl.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -77,6 +78,10 @@ std::optional<int> InitFolder::pid() const {
 }
 
 bool InitFolder::runs() const {
+  for (const char* const link : {protocol::kAfterLink, protocol::kStartingLink}) {
+    struct stat about {};
+    if (lstat((path_ + link).c_str(), &about) == 0) return false;
+  }
   return plan().docker.socket.empty() || read_file(path_ + protocol::kDockerFile).has_value();
 }
 

@@ -20,6 +20,9 @@
 //   image    what was pulled for the container: `layer` and `image_...` lines of a plan
 //   docker   `PROCESS ADDRESS` of a Docker container that runs: the id of its first process on the
 //            host, and its address, if it has one of its own. Written by meseta-docker only
+//   after    a link whose text says which task of its group it waits for. While it is there, the
+//            init does no more than pull the image. The agent renames it to `starting`
+//   starting removed by the init when the program runs
 //   input    a named pipe to the container's terminal, if it has one
 //   window   a named pipe for changes of that terminal's size, each a `winsize` of ioctl_tty(2)
 //
@@ -56,6 +59,8 @@ inline constexpr const char* kPidFile = "/pid";
 inline constexpr const char* kStatusFile = "/status";
 inline constexpr const char* kImageFile = "/image";
 inline constexpr const char* kDockerFile = "/docker";
+inline constexpr const char* kAfterLink = "/after";
+inline constexpr const char* kStartingLink = "/starting";
 inline constexpr const char* kInputFile = "/input";
 inline constexpr const char* kWindowFile = "/window";
 inline constexpr const char* kDraft = ".new";  // Follows the name of a file that is being written.

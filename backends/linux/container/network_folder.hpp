@@ -24,6 +24,7 @@ class NetworkFolder {
   explicit NetworkFolder(std::string path) : path_(std::move(path)) {}
   [[nodiscard]] static NetworkFolder of(const std::string& container);
   // Folders that the agent in `work` has made, and whose container it has no record of.
+  // Those of groups are always among them: see NetworkMembers.
   [[nodiscard]] static std::vector<NetworkFolder> orphans(const std::string& work);
   // Makes kNetworkFolders, which only root can enter.
   [[nodiscard]] static Result<void> make_parent();

@@ -39,6 +39,7 @@ struct NetworkUsage {
   std::optional<Range> ephemeral_ports;
   std::optional<Limit> egress;
   std::optional<Limit> ingress;
+  bool shared = false;  // Other tasks of its group have the same network.
 };
 
 }  // namespace meseta

@@ -77,6 +77,8 @@ Mount read_mount(std::size_t kind, Words& words) {
 bool read_network(std::string_view name, Words& words, ContainerPlan::Network& network) {
   if (name == "network") {
     network.folder = words.text();
+  } else if (name == "network_member") {
+    network.member = words.text();
   } else if (name == "port_mapping") {
     network.port_mapping = true;
   } else if (name == "network_resources") {
@@ -91,6 +93,7 @@ bool read_network(std::string_view name, Words& words, ContainerPlan::Network& n
 std::string network_text(const ContainerPlan::Network& network) {
   std::string text;
   if (!network.folder.empty()) text += "network " + percent_encoded(network.folder) + "\n";
+  if (!network.member.empty()) text += "network_member " + percent_encoded(network.member) + "\n";
   if (network.port_mapping) text += "port_mapping\n";
   if (!network.ports.empty()) {
     text += "network_resources " + std::to_string(network.cpus_milli) + " " +
@@ -189,6 +192,8 @@ void read_line(ContainerPlan& plan, Words& words) {
   if (name == "persistent") return plan.volumes.push_back(read_volume(words));
   if (name == "module_sandbox") {
     plan.module_sandbox = words.text();
+  } else if (name == "shared_sandbox") {
+    plan.shared_sandbox = words.text();
   } else if (name == "scratch") {
     plan.scratch = words.text();
   } else if (name == "namespaces") {
@@ -263,6 +268,7 @@ std::string to_text(const ContainerPlan& plan) {
   word("image_use", plan.image_use);
   if (plan.by_image) line("by_image", "");
   word("module_sandbox", plan.module_sandbox);
+  word("shared_sandbox", plan.shared_sandbox);
   word("scratch", plan.scratch);
   line("namespaces", std::to_string(plan.namespaces));
   for (const ContainerPlan::Cgroup& cgroup : plan.cgroups) {

@@ -111,6 +111,7 @@ struct ContainerPlan {
     // The container's resources. They follow its updates.
     std::string ports;  // Such as `[31000-31009]` or `[]`. Empty: no isolator needs the resources.
     std::uint64_t cpus_milli = 0;
+    std::string member;  // The container's id, if it shares the network with its group.
     friend bool operator==(const Network&, const Network&) = default;
   };
   Network network;
@@ -152,6 +153,8 @@ struct ContainerPlan {
   std::vector<std::string> modules;    // The modules that have prepared the container.
   std::string module_sandbox;          // The sandbox, as these modules know it.
   std::vector<std::string> variables;  // The modules add these `NAME=value`. Not stored.
+
+  std::string shared_sandbox;  // As in ContainerConfig.
 
   friend bool operator==(const ContainerPlan&, const ContainerPlan&) = default;
 };

@@ -137,6 +137,14 @@ Result<std::string> make_member_sandbox(const std::string& executor, const std::
   return sandbox.string();
 }
 
+Result<void> make_shared_sandbox(const std::string& path, const std::optional<Owner>& owner) {
+  const std::scoped_lock lock(members_mutex());
+  if (mkdir(path.c_str(), 0700) == 0 && chmod(path.c_str(), 0777) == 0)
+    return give_to_owner(path, owner);
+  if (errno == EEXIST) return {};
+  return refuse("cannot make the sandbox " + path + ": " + strerror(errno));
+}
+
 void remove_dead_links(const std::string& executor) {
   const std::scoped_lock lock(members_mutex());
   std::error_code error;

@@ -8,6 +8,7 @@
 //
 //     .../runs/RUN/containers/RUN
 //                 /tasks/TASK               a link to it
+//                 /sandbox                  where those tasks work that share their sandbox
 //
 // That of a standalone container, which has no framework, is WORK/containers/ID/runs/RUN.
 //
@@ -70,6 +71,7 @@ struct SandboxOptions {
 // Folders in the sandbox of a group's executor, beside those that its tasks share.
 inline constexpr const char* kMemberSandboxes = "containers";
 inline constexpr const char* kMemberLinks = "tasks";
+inline constexpr const char* kSharedSandbox = "sandbox";
 
 // Makes the sandbox of a task of a group inside that of its executor, which is made if it is
 // missing. Several threads may do so at once.
@@ -77,6 +79,9 @@ inline constexpr const char* kMemberLinks = "tasks";
                                                       const std::string& task,
                                                       const std::optional<Owner>& owner,
                                                       const std::string& container = {});
+// Makes it if it is missing. All users that can pass the executor's sandbox can write there.
+[[nodiscard]] Result<void> make_shared_sandbox(const std::string& path,
+                                               const std::optional<Owner>& owner);
 // Removes links to tasks of a group whose sandboxes have been removed.
 void remove_dead_links(const std::string& executor);
 // The id of the container whose sandbox this is.

@@ -67,7 +67,7 @@ struct ContainerEnd {
   How how = How::Unknown;
   int code = 0;                          // The exit code, or the signal.
   bool killed = false;                   // The end was asked for.
-  std::string message;                   // Why it could not be launched.
+  std::string message;                   // Why it could not be launched, or was killed.
   std::optional<Limitation> limitation;  // The limit by which it had to end.
   ContainerSteps steps;                  // Already done to remove it.
 };

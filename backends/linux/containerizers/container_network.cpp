@@ -5,6 +5,7 @@
 #include <fstream>
 
 #include "backends/linux/container/network_folder.hpp"
+#include "backends/linux/container/network_members.hpp"
 #include "backends/linux/isolators/network/cni/cni_networks.hpp"
 #include "backends/linux/isolators/network/port_mapping/port_mapping.hpp"
 
@@ -26,8 +27,14 @@ Result<void> remove_network(const ContainerPlan& plan) {
 }  // namespace
 
 Result<void> disconnect_network(const ContainerPlan& plan) {
+  if (plan.network.folder.empty()) return {};
+  return disconnect_network(plan, NetworkMembers(plan.network.folder));
+}
+
+Result<void> disconnect_network(const ContainerPlan& plan, const NetworkMembers& members) {
+  if (!members.remove(plan.network.member)) return {};
   Result<void> removed = remove_network(plan);
-  if (!removed && !plan.network.folder.empty()) {
+  if (!removed) {
     std::ofstream(plan.network.folder + kStuckFile) << removed.error().message << '\n';
   }
   return removed;

@@ -113,6 +113,7 @@ Result<void> InitStart::write_plan() {
       fetch_command(programs, launch.command.files, launch.sandboxes, launch.container.owner);
   plan.program = launch.command.program;
   plan.secrets = launch.secrets.folder;
+  plan.shared_sandbox = launch.container.shared_sandbox;
   if (!launch.container.persistent.empty()) plan_persistent_volumes(launch.container, plan);
   hide_secrets_folder(launch.sandboxes.secrets_folder, launch.container, plan);
   if (const auto& size = launch.container.wants.terminal) {
@@ -178,10 +179,11 @@ Result<InitStart::Process> InitStart::run(const Isolation& isolation) {
   if (!files.complete()) return refuse("too many open files");
   TRY(isolation.connect(plan, launch.folder.path()));
   Spawn spawn;
-  hand_over(launch.container.sandbox, files, spawn);
+  const std::string& sandbox = launch.container.working_sandbox();
+  hand_over(sandbox, files, spawn);
   const Result<int> pid = spawn.run(
-      arguments(), wrapped_variables(environment_of(
-                       launch, plan.folder.empty() ? launch.container.sandbox : plan.folder)));
+      arguments(),
+      wrapped_variables(environment_of(launch, plan.folder.empty() ? sandbox : plan.folder)));
   TRY(pid);
   fault_point("start: init spawned");
   return Process{*pid, report.release()};

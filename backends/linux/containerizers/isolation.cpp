@@ -12,6 +12,7 @@
 
 #include "backends/linux/container/kill_cgroup.hpp"
 #include "backends/linux/container/network_folder.hpp"
+#include "backends/linux/container/network_members.hpp"
 #include "backends/linux/container/secret_files.hpp"
 #include "backends/linux/containerizers/container_network.hpp"
 #include "backends/linux/containerizers/known_isolators.hpp"
@@ -188,6 +189,8 @@ Result<ContainerPlan> Isolation::prepare(const ContainerConfig& container) const
 
 Result<void> Isolation::connect(const ContainerPlan& plan, const std::string& task) const {
   TRY(connect_network(plan, task));
+  // The bandwidth of a group follows the CPUs of all its tasks.
+  if (plan.network.port_mapping && !plan.network.member.empty()) TRY(reconnect(plan));
   for (const Named& each : isolators_) {
     if (auto made = each.isolator->create(plan); !made) {
       static_cast<void>(disconnect_network(plan));
@@ -212,18 +215,29 @@ Result<void> Isolation::clean_up(const ContainerPlan& plan) const {
 
 Result<void> Isolation::connect_network(const ContainerPlan& plan, const std::string& task) const {
   if (plan.network.folder.empty()) return {};
-  TRY(NetworkFolder(plan.network.folder).make(task));
-  for (const Named& each : isolators_) {
-    if (auto connected = each.isolator->connect(plan); !connected) {
-      static_cast<void>(disconnect_network(plan));
-      return refuse(each.name + ": " + connected.error().message);
+  const NetworkFolder folder(plan.network.folder);
+  const NetworkMembers members(folder.path());
+  if (!members.connected()) {
+    if (folder.exists()) TRY(disconnect_network(plan, members));  // An earlier member has left it.
+    TRY(folder.make(task));
+    for (const Named& each : isolators_) {
+      if (auto connected = each.isolator->connect(plan); !connected) {
+        static_cast<void>(disconnect_network(plan, members));
+        return refuse(each.name + ": " + connected.error().message);
+      }
     }
   }
-  return {};
+  return plan.network.member.empty() ? Result<void>() : members.add(plan.network.member, task);
 }
 
 Result<void> Isolation::reconnect(const ContainerPlan& plan) const {
-  for (const Named& each : isolators_) TRY(each.isolator->reconnect(plan));
+  ContainerPlan whole = plan;
+  std::optional<NetworkMembers> members;
+  if (!plan.network.member.empty()) {
+    if (!members.emplace(plan.network.folder).connected()) return {};
+    whole.network.cpus_milli = members->cpus_milli();
+  }
+  for (const Named& each : isolators_) TRY(each.isolator->reconnect(whole));
   return {};
 }
 

@@ -54,7 +54,9 @@ class Measurement {
       if (!containers_[i]) continue;
       ContainerUsage& usage = usages_[i].emplace();
       usage.network = std::move(networks[i - begin]);
-      isolation_->measure(containers_[i]->folder.plan(), usage);
+      const ContainerPlan plan = containers_[i]->folder.plan();
+      if (usage.network) usage.network->shared = !plan.network.member.empty();
+      isolation_->measure(plan, usage);
       if (lacks_cgroups(usage) && !reads_processes_.exchange(true)) {
         processes_ = ProcessUsage::read();
       }

@@ -25,6 +25,7 @@ const char* unseen_wish(const ContainerConfig& container) {
   if (std::any_of(wants.volumes.begin(), wants.volumes.end(), is_other)) {
     return "volumes that are not from the host";
   }
+  if (!container.shared_sandbox.empty()) return "a shared sandbox";
   if (!wants.networks.empty()) return "networks";
   if (!wants.limits.empty()) return "limits";
   if (wants.capabilities || wants.bounding) return "capabilities";

@@ -16,6 +16,7 @@ void AgentTransport::send(NodeId from, SessionId session, Body message) {
     status.details =
         completed({from, {status.framework, status.task}}, status.state, status.details, executor);
     add_warning(from, status);
+    add_health_failure(from, status);
     changes_.note(from, status);
     message = bodies_.make(Update{std::move(status)});
   } else if (message.is<RegisterAgent>()) {
@@ -58,6 +59,14 @@ void AgentTransport::add_warning(NodeId agent, StatusUpdate& status) const {
   const auto known = tasks_.find({agent, {status.framework, status.task}});
   if (known == tasks_.end() || known->second.facts.warning.empty()) return;
   status.message = Text(api::kWarningPrefix + known->second.facts.warning);
+}
+
+void AgentTransport::add_health_failure(NodeId agent, StatusUpdate& status) const {
+  if (status.reason != StatusReason::TaskHealthCheckStatusUpdated || !status.message.empty() ||
+      !status.details || status.details->healthy.value_or(true))
+    return;
+  const auto known = tasks_.find({agent, {status.framework, status.task}});
+  if (known != tasks_.end()) status.message = Text(known->second.facts.health_failure);
 }
 
 void AgentTransport::forget_later(const Key& task) {

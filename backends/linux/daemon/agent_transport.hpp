@@ -54,6 +54,7 @@ class AgentTransport final : public Transport {
                                              const Ref<StatusDetails>& details,
                                              const std::string& executor);
   void add_warning(NodeId agent, StatusUpdate& status) const;
+  void add_health_failure(NodeId agent, StatusUpdate& status) const;
   void forget_later(const Key& task);
 
   Transport& next_;

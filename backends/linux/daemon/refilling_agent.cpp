@@ -4,6 +4,7 @@
 #include <fstream>
 #include <memory>
 
+#include "backends/linux/container/init_folder.hpp"
 #include "backends/linux/launcher/program_signal.hpp"
 #include "backends/linux/launcher/sandbox_files.hpp"
 #include "backends/linux/os/read_file.hpp"
@@ -31,8 +32,9 @@ Result<void> refill_container(const HostLauncher::StartedContainer& container,
     signals.emplace(*signal, file.signal);
   }
   std::ofstream(note) << ticket;
+  const std::string shared = InitFolder(container.folder).plan().shared_sandbox;
   for (const api::Refill::File& file : refill.files)
-    TRY(write_sandbox_file(container.sandbox, file.name, file.text));
+    TRY(write_sandbox_file(shared.empty() ? container.sandbox : shared, file.name, file.text));
   for (const auto& [signal, name] : signals) {
     const auto sent = signal_program(container, signal);
     if (!sent) return refuse("signal " + name + ": " + sent.error().message);

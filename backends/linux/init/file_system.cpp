@@ -72,7 +72,11 @@ int open_in_sandbox(const ContainerPlan& plan, const Mount& mount, int root) {
   const int above = make_as({.uid = sandbox.st_uid, .gid = sandbox.st_gid, .groups = {}}, AT_FDCWD,
                             path.substr(0, slash));
   const std::string name = path.substr(slash + 1);
-  if (above < 0 || mkdirat(above, name.c_str(), 0700) != 0) return -1;
+  if (above < 0) return -1;
+  if (mkdirat(above, name.c_str(), 0700) != 0) {  // A task that shares the sandbox can be first.
+    return errno == EEXIST ? open_beneath(Descriptor(above).get(), name.c_str(), O_PATH, kThere)
+                           : -1;
+  }
   const int made = open_beneath(above, name.c_str(), O_RDONLY | O_DIRECTORY, kThere);
   close(above);
   const bool alike = made >= 0 && fchown(made, like.st_uid, like.st_gid) == 0 &&

@@ -114,6 +114,19 @@ void pull(Task& task, const ErrorPipe& errors) {
   close(sandbox);
 }
 
+// It looks again and again, because a user can have only 128 instances of inotify.
+void await_turn(const Task& task, const ErrorPipe& errors) {
+  constexpr useconds_t kPauseMax = 50'000;
+  const std::string link = task.folder + protocol::kAfterLink;
+  AgentWatch agent(task.life);
+  struct stat about {};
+  for (useconds_t pause = 1'000; lstat(link.c_str(), &about) == 0;
+       pause = std::min(pause + 1'000, kPauseMax)) {
+    if (agent.expired()) errors.fail("the agent was away for too long while the task waited");
+    usleep(pause);
+  }
+}
+
 // As the task's user, with the files of the host and without the limits of the container.
 void fetch(const Task& task, const Membership& cgroups, const ErrorPipe& errors) {
   if (task.plan.fetch.empty()) return;
@@ -163,6 +176,7 @@ void add_console(Task& task) {
     task.progress.enter(Progress::Step::Pull);
     pull(task, errors);
   }
+  await_turn(task, errors);
   task.progress.enter(Progress::Step::Fetch);
   fetch(task, cgroups, errors);
   task.progress.enter(Progress::Step::Execute);
@@ -229,6 +243,7 @@ std::string run_container(Task task) {
                  : status_text(protocol::kKilled, end_text(SIGKILL));
   }
   task.progress.enter(Progress::Step::Done);
+  unlink((task.folder + protocol::kStartingLink).c_str());
   terminal.start();
   setpgid(first, first);  // The child does so, too, as either may be first.
   report(task.progress.text() + protocol::kStarted);

@@ -1,5 +1,6 @@
 #include "backends/linux/init/persistent_volumes.hpp"
 
+#include <dirent.h>
 #include <fcntl.h>
 #include <linux/openat2.h>
 #include <sched.h>
@@ -19,6 +20,28 @@ namespace meseta::init {
 
 namespace {
 
+// Another task may have made the entry. To remove a folder would unmount the volume of that task.
+bool make_shared_entry(const ContainerPlan& plan, const std::string& source, bool of_folder,
+                       int above, const std::string& name) {
+  if (links_volumes(plan)) {
+    if (symlinkat(source.c_str(), above, name.c_str()) == 0) return true;
+    if (errno != EEXIST) return false;
+    std::string text(source.size() + 1, '\0');
+    const ssize_t size = readlinkat(above, name.c_str(), text.data(), text.size());
+    errno = ENOTEMPTY;
+    return size == std::ssize(source) && text.starts_with(source);
+  }
+  const Descriptor entry(make_beneath(above, name, of_folder, 0755));
+  if (entry.get() < 0) return false;
+  DIR* const folder = fdopendir(openat(entry.get(), ".", O_RDONLY | O_DIRECTORY | O_CLOEXEC));
+  if (folder == nullptr) return !of_folder;
+  int names = 0;  // With `.` and `..`.
+  while (names <= 2 && readdir(folder) != nullptr) ++names;
+  closedir(folder);
+  errno = ENOTEMPTY;
+  return names <= 2;
+}
+
 // The volume would hide what is there, unless that is an empty folder.
 bool make_volume_entry(const ContainerPlan& plan, const PlannedVolume& volume, bool of_folder,
                        int sandbox) {
@@ -28,6 +51,8 @@ bool make_volume_entry(const ContainerPlan& plan, const PlannedVolume& volume, b
   const std::string path = "./" + volume.target;
   const std::string name = path.substr(path.rfind('/') + 1);
   const Descriptor above(make_beneath(sandbox, path.substr(0, path.rfind('/')), true, 0755));
+  if (above.get() >= 0 && !plan.shared_sandbox.empty())
+    return make_shared_entry(plan, volume.source(), of_folder, above.get(), name);
   if (above.get() < 0 ||
       (unlinkat(above.get(), name.c_str(), AT_REMOVEDIR) != 0 && errno != ENOENT)) {
     return false;

@@ -16,6 +16,7 @@ constexpr std::uint64_t kBlock = 512;  // The unit of stat(2), whatever the bloc
 std::uint64_t used_by(const ContainerPlan& plan) {
   std::set<std::string> folders{plan.disk_folder};
   if (!plan.scratch.empty()) folders.insert(plan.scratch);
+  if (!plan.shared_sandbox.empty()) folders.insert(plan.shared_sandbox);
   for (const ContainerPlan::Mount& mount : plan.mounts) {
     // Counts for each task that shares it, but once: such a folder may be inside another.
     if (mount.kind != ContainerPlan::Mount::Kind::Parent) continue;

@@ -8,6 +8,7 @@
 
 #include "api/command.hpp"
 #include "api/framework_file.hpp"
+#include "api/group_labels.hpp"
 #include "api/task_limits.hpp"
 #include "backends/linux/containerizers/container_network.hpp"
 #include "backends/linux/devices/gpus.hpp"
@@ -118,6 +119,9 @@ void ContainerLauncher::launch(NodeId agent, const RunTask& run) {
   container.id = new_secret();
   ParentSandboxes& parents = agents_.at(agent).parents;
   container.parent = parents.enter(run, launch->place);
+  if (const auto joined = join_group(agent, run, launch->launch); !joined) {
+    return report(key, {.how = ContainerEnd::How::Unlaunchable, .message = joined.error().message});
+  }
   if (run.task->executor) {
     Result<void> claimed;
     if (!container.parent.empty()) {
@@ -149,6 +153,18 @@ void ContainerLauncher::launch(NodeId agent, const RunTask& run) {
     });
   }
   prepare(key, number, *std::move(launch));
+}
+
+Result<void> ContainerLauncher::join_group(NodeId agent, const RunTask& run,
+                                           ContainerLaunch& launch) {
+  ContainerConfig& container = launch.container;
+  const auto terms = GroupTerms::of(*run.task, container);
+  TRY(terms);
+  if (container.parent.empty() || !run.task->group) return {};
+  if (terms->shares_sandbox) container.shared_sandbox = container.parent + "/" + kSharedSandbox;
+  std::erase_if(launch.command.files,
+                [](const auto& file) { return file.uri == api::kGroupLabelsUri; });
+  return agents_.at(agent).order.enter(run, *terms);
 }
 
 Result<void> ContainerLauncher::join_executor(const Key& key, TaskLaunch& launch) {
@@ -227,6 +243,17 @@ void ContainerLauncher::begin(const Key& key, Task& task, TaskLaunch::Ready read
     if (task.killed) return end_unlaunched(key, task, killed_early());
     return mount_volumes(key, std::move(ready));
   }
+  if (!task.parent.empty() && ready.containerizer->name() != "docker") {
+    const auto held =
+        agents_.at(key.agent).order.hold({key.framework, key.task}, task.folder.path());
+    if (!held) {  // Later, as the agent may be leaving.
+      return reactor_.after(
+          {}, [this, key, container = task.container, why = held.error().message] {
+            if (Task* const its = find(key, container))
+              end_unlaunched(key, *its, {.how = ContainerEnd::How::Unlaunchable, .message = why});
+          });
+    }
+  }
   task.containerizer = ready.containerizer;
   task.warnings = std::move(ready.warnings);
   for (const std::string& warning : task.warnings) {
@@ -284,6 +311,7 @@ void ContainerLauncher::started(const Key& key, const std::string& container) {
   Task* const task = find(key, container);
   if (task == nullptr) return;
   task->started = true;
+  agents_.at(key.agent).order.reach({key.framework, key.task}, TaskOrder::Stage::Started);
   task->since = reactor_.clock().now();
   if (listener_.started && listener_.started(key.agent, {key.framework, key.task})) return;
   reactor_.loop().post(key.agent, TaskStarted{key.framework, key.task}, task->since);
@@ -308,6 +336,7 @@ void ContainerLauncher::ended(const Key& key, const std::string& container, Cont
   }
   Task task = std::move(tasks_.extract(key).mapped());
   if (task.eviction && end.killed) end.limitation = task.eviction;
+  if (task.unhealthy && end.killed) end.message = task.health_failure;
   if (task.started) {
     const Duration ran = reactor_.clock().now() - task.since;
     report_steps(key, container, {.container = {}, .list = {{"wait", ran, end_failure(end)}}});
@@ -334,6 +363,10 @@ void ContainerLauncher::remove_and_report(const Key& key, const Task& task,
 void ContainerLauncher::report(const Key& key, const ContainerEnd& end) {
   agents_.at(key.agent).parents.ended({key.framework, key.task});
   TaskEnded told = task_report(key.framework, key.task, end);
+  TaskOrder& order = agents_.at(key.agent).order;
+  order.forget({key.framework, key.task});
+  if (told.state == TaskState::Finished)
+    order.reach({key.framework, key.task}, TaskOrder::Stage::Finished);
   if (listener_.ended && listener_.ended(key.agent, told)) return;
   reactor_.loop().post(key.agent, std::move(told), reactor_.clock().now());
   reactor_.turn();
@@ -344,13 +377,19 @@ void ContainerLauncher::check(NodeId agent, const RunTask& run, CheckPurpose pur
   const auto task = tasks_.find(key);
   if (task == tasks_.end() || task->second.containerizer == nullptr) return;
   const std::string& container = task->second.container;
-  const auto answer = [this, key, container, purpose](std::optional<std::int32_t> value) {
-    if (find(key, container) == nullptr) return;
+  auto check = api::check_of(*run.task, purpose);
+  const auto answer = [this, key, container, purpose,
+                       info = run.task](std::optional<std::int32_t> value) {
+    Task* const its = find(key, container);
+    if (its == nullptr) return;
+    if (purpose == CheckPurpose::Health && !its->killed) {
+      its->unhealthy = !CheckResult{info->supervision->health.kind, value}.healthy();
+      if (its->unhealthy) its->health_failure = health_failure(*info, value);
+    }
     reactor_.loop().post(key.agent, TaskChecked{key.framework, key.task, purpose, value},
                          reactor_.clock().now());
     reactor_.turn();
   };
-  auto check = api::check_of(*run.task, purpose);
   if (!check) return answer(std::nullopt);
   if (!check->command.secrets.empty()) {
     add_check_secrets(task->second.folder.path(), purpose, check->command.environment);
@@ -364,10 +403,10 @@ void ContainerLauncher::kill(NodeId agent, FrameworkId framework, const Text& ta
   const auto found = tasks_.find({agent, framework, task});
   if (found == tasks_.end()) return;
   Task& its = found->second;
+  its.killed = std::min(its.killed.value_or(grace), grace);
   if (its.containerizer != nullptr) return its.containerizer->kill(its.container, grace);
   if (agents_.at(agent).mounts->has(its.container))
-    return end_unlaunched({agent, framework, task}, its, killed_early());
-  its.killed = std::min(its.killed.value_or(grace), grace);
+    end_unlaunched({agent, framework, task}, its, killed_early());
 }
 
 bool ContainerLauncher::evict(NodeId agent, const TaskId& task, const std::string& container,
@@ -404,6 +443,18 @@ void ContainerLauncher::recover(NodeId agent, FrameworkId framework, const Text&
   const Task& its = tasks_.insert_or_assign(key, std::move(known)).first->second;
   its.containerizer->recover(folder, callbacks(key, its.container));
   watch(key, its);
+  if (!its.parent.empty()) recover_order(key, its);
+}
+
+// The earlier process can have ended between the failure of a task and the kill of its group.
+void ContainerLauncher::recover_order(const Key& key, const Task& task) {
+  agents_.at(key.agent).order.recover({key.framework, key.task}, task.folder.path());
+  reactor_.after({}, [this, key, container = task.container] {
+    if (find(key, container) == nullptr) return;
+    const auto awaited = agents_.at(key.agent).order.awaited_by({key.framework, key.task});
+    if (awaited && !tasks_.contains({key.agent, key.framework, *awaited}))
+      kill(key.agent, key.framework, key.task, {});
+  });
 }
 
 void ContainerLauncher::reap(NodeId agent, FrameworkId framework, const Text& task) {
@@ -466,8 +517,10 @@ std::optional<api::ContainerFacts> ContainerLauncher::find_container(
     return over == warned_.end() ? std::nullopt : std::optional(over->second);
   }
   const Task& its = found->second;
-  api::ContainerFacts facts{
-      .executor = its.executor, .container = its.container, .parent = its.parent};
+  api::ContainerFacts facts{.executor = its.executor,
+                            .container = its.container,
+                            .parent = its.parent,
+                            .health_failure = its.health_failure};
   for (const std::string& warning : its.warnings) {
     facts.warning.append(facts.warning.empty() ? "" : "; ").append(warning);
   }

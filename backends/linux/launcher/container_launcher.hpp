@@ -18,6 +18,7 @@
 #include "backends/linux/launcher/host_launcher.hpp"
 #include "backends/linux/launcher/parent_sandboxes.hpp"
 #include "backends/linux/launcher/task_launch.hpp"
+#include "backends/linux/launcher/task_order.hpp"
 #include "backends/linux/reactor/reactor.hpp"
 #include "modules/hook.hpp"
 
@@ -90,29 +91,34 @@ class ContainerLauncher final : public HostLauncher {
     int lock = -1;  // Descriptor of the lock by which containers know that the agent is there.
     ParentSandboxes parents;
     std::shared_ptr<PluginMounts> mounts;
+    TaskOrder order;
   };
   struct Task {
     TaskFolder folder;
     bool outlives = false;                         // It goes on without the agent's process.
     std::uint64_t launch = 0;                      // Its number among all launches.
     std::future<Result<TaskLaunch::Ready>> ready;  // Valid while another thread prepares it.
-    std::optional<Duration> killed;                // Grace of a kill that came during that time.
-    Containerizer* containerizer = nullptr;        // Null while it is prepared.
-    std::string container;                         // Id of the container,
-    std::string parent;                            // and of that of its group's executor.
-    std::string executor;                          // Id; empty if the task was recovered.
-    Time since;                                    // When the program started, or was recovered.
-    bool started = false;                          // Whether its program runs.
+    std::optional<Duration> killed;          // Grace of a kill, which can come during that time.
+    Containerizer* containerizer = nullptr;  // Null while it is prepared.
+    std::string container;                   // Id of the container,
+    std::string parent;                      // and of that of its group's executor.
+    std::string executor;                    // Id; empty if the task was recovered.
+    Time since;                              // When the program started, or was recovered.
+    bool started = false;                    // Whether its program runs.
     bool had_cpus_max = false;
     std::optional<Limitation> eviction;
     bool may_have_volumes = true;       // Persistent ones.
     std::vector<std::string> warnings;  // About ignored fields; none if the task was recovered.
     std::shared_ptr<ExecutorSecrets> secrets;  // As in TaskLaunch.
+    std::string health_failure;                // Of the latest health check that has failed.
+    bool unhealthy = false;                    // None has passed since then.
   };
 
   [[nodiscard]] Result<TaskLaunch> describe_launch(NodeId agent, const RunTask& run) const;
   // Sets `launch.secrets`. Refused: the executor has secrets of another role.
   [[nodiscard]] Result<void> join_executor(const Key& key, TaskLaunch& launch);
+  [[nodiscard]] Result<void> join_group(NodeId agent, const RunTask& run, ContainerLaunch& launch);
+  void recover_order(const Key& key, const Task& task);
   void prepare(const Key& key, std::uint64_t number, TaskLaunch launch);
   void prepared(const Key& key, std::uint64_t launch, const ContainerSteps& steps);
   void begin(const Key& key, Task& task, TaskLaunch::Ready ready);

@@ -37,7 +37,9 @@ Result<TaskLaunch::Ready> TaskLaunch::prepare_in(const std::string& sandbox,
                                                  ContainerLaunch ready) const {
   ready.container.id = container_name(sandbox);
   ready.container.sandbox = sandbox;
-  TRY(take_sandbox_files(sandbox, ready.command));
+  if (!ready.container.shared_sandbox.empty())
+    TRY(make_shared_sandbox(ready.container.shared_sandbox, ready.container.owner));
+  TRY(take_sandbox_files(ready.container.working_sandbox(), ready.command));
   // No master has checked the role of a standalone container.
   auto files = resolve_secrets(ready.sandboxes, place.framework.empty() ? "" : ready.container.role,
                                ready.container, ready.command);

@@ -13,4 +13,7 @@ namespace meseta {
 // Why the container did not end as it should; empty: it ended by itself, or was killed.
 [[nodiscard]] std::string end_failure(const ContainerEnd& end);
 
+// What the task's health check has tried, and what came of it. `value`: as in CheckResult.
+[[nodiscard]] std::string health_failure(const TaskInfo& task, std::optional<std::int32_t> value);
+
 }  // namespace meseta

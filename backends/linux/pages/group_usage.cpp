@@ -29,7 +29,7 @@ void add_usage_counters(const ContainerUsage& from, ContainerUsage& to) {
                    &U::mem_low_pressure_counter, &U::mem_medium_pressure_counter,
                    &U::mem_critical_pressure_counter, &U::blkio_read_bytes, &U::blkio_write_bytes,
                    &U::blkio_reads, &U::blkio_writes);
-  if (!from.network) return;
+  if (!from.network || from.network->shared) return;
   if (!to.network) to.network = NetworkUsage();
   add_link_counters(from.network->received, to.network->received);
   add_link_counters(from.network->sent, to.network->sent);
@@ -47,7 +47,7 @@ void add_usage_gauges(const ContainerUsage& from, ContainerUsage& to) {
     };
     if (std::none_of(to.volumes.begin(), to.volumes.end(), same)) to.volumes.push_back(its);
   }
-  if (!from.network || !to.network) return;
+  if (!from.network || from.network->shared || !to.network) return;
   to.network->tcp_active += from.network->tcp_active;
   to.network->tcp_time_wait += from.network->tcp_time_wait;
 }
@@ -113,6 +113,7 @@ void GroupUsage::merge(Group& group, const std::vector<std::size_t>& places, Con
   HostLauncher::RunningContainer sum{
       .id = group.container, .status = {}, .usage = with_limits(group.ended, executor)};
   for (const auto& [id, usage] : group.members) add_usage_counters(usage, sum.usage);
+  ContainerUsage once;  // Only the network that the tasks share.
   for (const std::size_t place : places) {
     const auto member = std::exchange(page.containers[place], std::nullopt);
     if (!member) continue;
@@ -120,10 +121,17 @@ void GroupUsage::merge(Group& group, const std::vector<std::size_t>& places, Con
     add_usage_gauges(usage, sum.usage);
     add_usage_limit(usage.cpus_limit, sum.usage.cpus_limit);
     add_usage_limit(usage.mem_limit_bytes, sum.usage.mem_limit_bytes);
-    if (!sum.usage.network) sum.usage.network = usage.network;  // The reason.
+    if (usage.network && usage.network->shared) {
+      once.network = usage.network;
+      once.network->shared = false;
+    } else if (!sum.usage.network) {
+      sum.usage.network = usage.network;  // The reason.
+    }
     if (!sum.status.pid) sum.status = member->status;
     if (sum.id.empty()) sum.id = member->id;
   }
+  add_usage_counters(once, sum.usage);
+  add_usage_gauges(once, sum.usage);
   executor.resources = nullptr;  // The limits are complete.
   first.task = make_ref(std::move(executor));
   page.containers[places.front()] = std::move(sum);

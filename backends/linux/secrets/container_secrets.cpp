@@ -27,7 +27,7 @@ const char* field_of_check(CheckPurpose purpose) {
   return purpose == CheckPurpose::Health ? "health_check" : "check";
 }
 
-// The sandbox is new and belongs to the agent's user.
+// The sandbox belongs to the agent's user.
 Result<void> link_secret(const std::string& file, const std::string& sandbox,
                          const std::filesystem::path& target) {
   if (target.is_absolute()) {
@@ -84,7 +84,7 @@ struct SecretPlanner {
                        .content = *std::move(content),
                        .mode = volume.read_only ? 0444U : 0644U});
     if (geteuid() != 0 && container.wants.type != api::Container::Type::Docker) {
-      return link_secret(volume.path, container.sandbox, volume.target);
+      return link_secret(volume.path, container.working_sandbox(), volume.target);
     }
     volume.from = api::Container::Volume::From::Provided;
     return {};

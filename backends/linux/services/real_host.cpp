@@ -3,6 +3,7 @@
 #include <chrono>
 
 #include "api/refill.hpp"
+#include "api/service_group.hpp"
 #include "api/service_task.hpp"
 #include "backends/linux/services/listing_text.hpp"
 
@@ -61,6 +62,8 @@ services::Payloads RealHost::payloads(const services::InstanceFacts& facts) {
     one.file.text = std::move(text).value_or("");
   }
   if (!options_.owner.in_cluster) make_secrets_plain(task);
+  if (task.is_group())
+    return api::group_payloads(facts.service.name, task, facts.instance, facts.service.terms.job);
   return {.task = payload(facts.service, task, facts.instance)};
 }
 

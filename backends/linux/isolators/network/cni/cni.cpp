@@ -4,6 +4,7 @@
 #include <set>
 #include <sstream>
 
+#include "backends/linux/container/network_members.hpp"
 #include "backends/linux/isolators/network/cni/cni_names.hpp"
 #include "backends/linux/isolators/network/cni/cni_networks.hpp"
 #include "backends/linux/isolators/network/cni/cni_plugin.hpp"
@@ -43,9 +44,11 @@ Result<CniConfig> network_named(const std::string& name, const CniConfigs& confi
   return refuse("unknown network " + meseta::quoted(name) + known + unusable);
 }
 
-Result<void> check_port_mapping(const api::Container::Docker::Port& port, const Ranges& owned) {
+Result<void> check_port_mapping(const api::Container::Docker::Port& port, const Ranges& owned,
+                                const std::string& owner) {
   if (!owned.contains(port.host)) {
-    return refuse("port_mappings: the task does not own port " + std::to_string(port.host));
+    return refuse("port_mappings: the " + owner + " does not own port " +
+                  std::to_string(port.host));
   }
   if (port.container == 0 || port.container > UINT16_MAX) {
     return refuse("port_mappings: container_port " + std::to_string(port.container) +
@@ -85,20 +88,22 @@ Result<std::unique_ptr<const Isolator>> Cni::make(CniOptions options) {
 
 Result<void> Cni::prepare(const ContainerConfig& container, ContainerPlan& plan) const {
   if (container.wants.networks.empty()) return {};
-  // The tasks of a group expect one network, but their executor has no container to hold it.
-  if (!container.parent.empty()) {
+  const bool shared = container.wants.shares_networks;
+  if (shared && container.wants.hostname != container.wants.executor_hostname) {
     return refuse(
-        "task groups cannot join a network; launch single tasks, or use a custom executor");
+        "container.hostname: the task shares the network of its executor; expected the hostname "
+        "there");
   }
   const CniConfigs configs = CniConfigs::read(options_.config_folder);
-  const Ranges owned(container.ports);
+  const Ranges owned(shared ? container.executor_ports : container.ports);
   std::set<std::string> names;
   for (const api::Container::Network& request : container.wants.networks) {
     auto config = network_named(request.name, configs);
     TRY(config);
     if (!names.insert(request.name).second)
       return refuse("network '" + request.name + "' is named twice");
-    for (const auto& port : request.ports) TRY(check_port_mapping(port, owned));
+    for (const auto& port : request.ports)
+      TRY(check_port_mapping(port, owned, shared ? "executor" : "task"));
     TRY(config->add_request(request));
     plan.cni.networks.push_back({.config = config->text(), .info = request.info});
     // Labels can make it too large to be read again.
@@ -110,6 +115,7 @@ Result<void> Cni::prepare(const ContainerConfig& container, ContainerPlan& plan)
   plan.cni.plugins = options_.plugin_folders;
   plan.cni.timeout_ms = static_cast<std::uint64_t>(options_.plugin_timeout / milliseconds(1));
   plan.network.folder = NetworkFolder::of(container.id).path();
+  if (shared) plan_shared_network(container, plan.network);
   return plan_names(container, plan);
 }
 

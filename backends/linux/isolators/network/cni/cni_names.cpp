@@ -9,6 +9,7 @@
 #include <filesystem>
 #include <fstream>
 
+#include "backends/linux/container/network_folder.hpp"
 #include "backends/linux/isolators/network/cni/host_resolver.hpp"
 #include "backends/linux/isolators/uts_namespace.hpp"
 #include "engine/base/try.hpp"
@@ -44,6 +45,8 @@ Result<void> write_for_all_users(const std::string& path, const std::string& tex
 
 Result<void> plan_names(const ContainerConfig& container, ContainerPlan& plan) {
   TRY(plan_hostname(container, plan));
+  if (container.wants.hostname.empty())
+    plan.hostname = NetworkFolder(plan.network.folder).container();
   for (const char* const name : {"hostname", "hosts", "resolv.conf"}) {
     mount_name_file(name, container.wants, plan);
   }

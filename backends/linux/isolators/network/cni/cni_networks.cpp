@@ -35,9 +35,10 @@ Result<void> store_cni_file(const std::string& path, const std::string& text) {
 
 CniNetworks::CniNetworks(const ContainerPlan& plan)
     : folder_(plan.network.folder), plan_(plan.cni) {
-  if (!plan_.networks.empty() || folder_.path().empty()) return;
+  // A shared network has the configuration that its first member has found.
+  if ((!plan_.networks.empty() && plan.network.member.empty()) || folder_.path().empty()) return;
   const auto copy = parse_container_plan(read_file(folder_.path() + kCniPlanFile).value_or(""));
-  if (copy) plan_ = copy->cni;
+  if (copy && !copy->cni.networks.empty()) plan_ = copy->cni;
 }
 
 Result<std::vector<CniResult>> CniNetworks::add() const {

@@ -4,6 +4,7 @@
 #include <system_error>
 #include <utility>
 
+#include "backends/linux/container/network_members.hpp"
 #include "backends/linux/isolators/network/port_mapping/requirements.hpp"
 #include "backends/linux/isolators/network/port_mapping/shared_address.hpp"
 
@@ -52,7 +53,11 @@ Result<void> PortMapping::prepare(const ContainerConfig& container, ContainerPla
   plan.network.folder = NetworkFolder::of(container.id).path();
   plan.network.port_mapping = true;
   plan_network_resources(container, plan.network);
-  return check_managed(Ranges(container.ports));
+  const bool together = !container.executor_ports.empty() || !container.shared_sandbox.empty();
+  if (!together || !container.ports.empty()) return check_managed(Ranges(container.ports));
+  plan_shared_network(container, plan.network);
+  plan.network.ports = to_string(Ranges(container.executor_ports));
+  return check_managed(Ranges(container.executor_ports));
 }
 
 // Other ports belong to the host, or are the ephemeral ones of containers.

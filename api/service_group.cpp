@@ -1,0 +1,132 @@
+#include "api/service_group.hpp"
+
+#include <filesystem>
+
+#include "api/group_labels.hpp"
+#include "api/refill.hpp"
+#include "api/service_task.hpp"
+#include "mesos/v1/mesos.pb.h"
+
+namespace meseta::api {
+
+namespace {
+
+void add_group_label(const char* key, const std::string& value, mesos::v1::TaskInfo& to) {
+  mesos::v1::Label& label = *to.mutable_labels()->add_labels();
+  label.set_key(key);
+  label.set_value(value);
+}
+
+// The agent writes it, so it is there when the task counts as started.
+void add_group_file(const services::NamedText& file, mesos::v1::CommandInfo& to) {
+  auto& variable = *to.mutable_environment()->add_variables();
+  variable.set_name(std::string(kFileVariable) + file.name);
+  variable.set_type(mesos::v1::Environment::Variable::SECRET);
+  variable.mutable_secret()->set_type(mesos::v1::Secret::VALUE);
+  variable.mutable_secret()->mutable_value()->set_data(file.text);
+}
+
+// A task has the executor's volume only where it asks for it.
+void reach_group_data(const std::string& folder, mesos::v1::ContainerInfo& to) {
+  using Source = mesos::v1::Volume::Source;
+  const auto normal = [](const std::string& path) {
+    return std::filesystem::path(path + "/").lexically_normal().string();
+  };
+  to.set_type(mesos::v1::ContainerInfo::MESOS);
+  mesos::v1::Volume& in_sandbox = *to.add_volumes();
+  in_sandbox.set_mode(mesos::v1::Volume::RW);
+  in_sandbox.set_host_path(folder);
+  in_sandbox.set_container_path(folder);
+  for (mesos::v1::Volume& volume : *to.mutable_volumes()) {
+    if (!normal(volume.host_path()).starts_with(normal(folder))) continue;
+    Source& source = *volume.mutable_source();
+    source.set_type(Source::SANDBOX_PATH);
+    source.mutable_sandbox_path()->set_type(Source::SandboxPath::PARENT);
+    source.mutable_sandbox_path()->set_path(volume.host_path());
+    volume.clear_host_path();
+  }
+}
+
+// Turns the spec and the instance of the program into those of a step or a sidecar.
+void become_companion(const services::Companion& one, services::TaskSpec& task,
+                      services::Instance& instance) {
+  task.command = one.command;
+  task.arguments.clear();
+  task.health = {};
+  if (!one.image.empty() && one.image != task.image) {
+    task.image = one.image;
+    instance.digest.clear();
+    instance.pulls = false;
+    instance.image_user = task.user.empty();
+  }
+  if (!one.user.empty()) {
+    task.user = one.user;
+    instance.image_user = false;
+  }
+  for (const services::NamedText& own : one.environment) {
+    std::erase_if(task.environment, [&](const auto& other) { return other.name == own.name; });
+    task.environment.push_back(own);
+  }
+}
+
+struct ServiceGroupWriter {
+  const std::string& service;
+  const services::TaskSpec& task;
+  const services::Instance& instance;
+  bool job;
+  mesos::v1::ExecutorInfo executor;
+
+  // `companion`: null for the program. `after`: the value of the label `order`; empty for the
+  // first.
+  Text member(const services::Companion* companion, const char* order, const std::string& after) {
+    services::TaskSpec spec = task;
+    services::Instance its = instance;
+    spec.files.clear();
+    spec.templates.clear();
+    spec.uris = {kGroupLabelsUri};
+    if (after.empty()) spec.uris.insert(spec.uris.end(), task.uris.begin(), task.uris.end());
+    if (companion != nullptr) become_companion(*companion, spec, its);
+    mesos::v1::TaskInfo info;
+    static_cast<void>(info.ParsePartialFromString(service_payload(service, spec, its, job).str()));
+    if (companion != nullptr) {
+      info.set_name(service + "." + companion->name);
+      info.clear_discovery();
+    }
+    add_group_label(kSharedSandboxLabel, "true", info);
+    if (after.empty()) {
+      for (const auto& file : task.files) add_group_file(file, *info.mutable_command());
+      for (const auto& one : task.templates) add_group_file(one.file, *info.mutable_command());
+    } else {
+      add_group_label(order, after, info);
+    }
+    if (!task.data.empty()) reach_group_data(task.data.folder(), *info.mutable_container());
+    if (!info.container().network_infos().empty()) {
+      executor.mutable_container()->set_type(mesos::v1::ContainerInfo::MESOS);
+      *executor.mutable_container()->mutable_network_infos() = info.container().network_infos();
+      info.mutable_container()->clear_network_infos();
+    }
+    return Text(info.SerializePartialAsString());
+  }
+};
+
+}  // namespace
+
+services::Payloads group_payloads(const std::string& service, const services::TaskSpec& task,
+                                  const services::Instance& instance, bool job) {
+  ServiceGroupWriter writer{service, task, instance, job, {}};
+  services::Payloads all;
+  std::string last;
+  for (const services::Companion& step : task.before) {
+    all.companions.push_back(writer.member(&step, kAfterLabel, last));
+    last = instance.task.str() + "." + step.name;
+  }
+  all.task = writer.member(nullptr, kAfterLabel, last);
+  for (const services::Companion& sidecar : task.sidecars) {
+    all.companions.push_back(writer.member(&sidecar, kAfterStartLabel, instance.task.str()));
+  }
+  writer.executor.set_name(service);
+  all.executor = Text(writer.executor.SerializePartialAsString());
+  return all;
+}
+
+}  // namespace meseta::api
