@@ -132,9 +132,9 @@ class Networks(cni_test.CniTest, GroupCase):
         cni_test.setUpModule()
 
     def test_tasks_share_the_network_until_the_last_has_ended(self) -> None:
-        self.network("blue", bridge(0), PORTMAP, self.plugin("note"))
+        self.network("blue", bridge(0), self.plugin("note"), PORTMAP)
         self.network("red", bridge(1))
-        self.start(*self.flags, checkpoint=True)
+        self.start(*self.flags, "--container-admins=*", checkpoint=True)
         pod = {"container": joining("blue", **MAPPED), "resources": with_port(31000)}
         self.group(member("first", f"echo $({NETWORK}) $(uname -n); {self.until_file('go')}"),
                    member("web", listen(80), health_check=check("tcp", 1000, port=80)), member("own", container=joining("red")), **pod)
@@ -145,15 +145,16 @@ class Networks(cni_test.CniTest, GroupCase):
         (self.folder / "go").touch()
         self.agent.start()
         self.update("first", "TASK_FINISHED")
+        wait_until(lambda: "CHECK note" in self.calls())
         socket.create_connection(("10.88.0.1", 31000), timeout=30).close()
         self.group(member("late", f"bash -c ': < /dev/tcp/127.0.0.1/80' && echo $({NETWORK}) $(uname -n)"), **pod)
         self.update("late", "TASK_FINISHED")
         self.assertEqual(self.line("late"), self.line("first"))
         inside = meseta("exec", "--master", f"127.0.0.1:{self.master.port}", "web", "--", *NETWORK.split())
-        self.assertEqual(inside.stdout.strip(), self.line("first").split()[0])
+        self.assertEqual(inside.stdout.strip(), self.line("first").split()[0], inside.stderr)
         self.kill("web")
         self.assert_nothing_left()
-        self.assertEqual(self.calls(), ["ADD note", "CHECK note", "DEL note"])
+        self.assertEqual(self.calls(), ["ADD note", "CHECK note", "DEL note"], self.log.read_text())
 
     def test_the_next_agent_removes_the_network_of_tasks_that_have_not_survived(self) -> None:
         self.start(*self.flags)

@@ -89,9 +89,13 @@ class Plain(SidecarCase):
         with unittest.mock.patch("cluster.MESETA", self.released()):
             self.add_agent("a")
         never = f"touch {self.folder}/ran"
-        self.assertIn("sidecars-and-steps-need-a-newer-agent",
-                      self.up(service(command=never, before=[{"name": "step", "command": never}]), status=1))
+        self.up(service(command=never, before=[{"name": "step", "command": never}]), status=1)
+        self.until(lambda: "sidecars-and-steps-need-a-newer-agent" in self.meseta("logs", "web", "--stderr", status=None))
         self.assertFalse((self.folder / "ran").exists())
+
+
+class InNamespace(Plain):
+    NAMESPACE = "shop"
 
 
 class WithImages(SidecarCase):
@@ -101,7 +105,7 @@ class WithImages(SidecarCase):
         tell = 'echo $(id -u) $(cat /kind "$MESOS_SANDBOX/given" /rows/row)'
         ask = "; until busybox wget -qO- 127.0.0.1:$PORT/page; do sleep 0.1; done" + SLEEP
         Image(shell(), layer(("kind", b"app\n")), Env=["PATH=/bin"], User="web").push(registry, "app")
-        Image(shell(), layer(("kind", b"tool\n")), Env=["PATH=/bin"], WorkingDir="/tmp", Cmd=["sh", "-c", tell + ask]).push(registry, "tool")
+        Image(shell(), layer(("kind", b"tool\n")), Env=["PATH=/bin"], WorkingDir="/etc", Cmd=["sh", "-c", tell + ask]).push(registry, "tool")
         (self.folder / "blue.conflist").write_text(
             json.dumps({"cniVersion": "1.0.0", "name": "blue", "plugins": [cni_test.bridge(0), cni_test.PORTMAP]}))
         (self.folder / "given").write_text("file\n")
