@@ -12,6 +12,7 @@
 #include "api/codec/descriptions.hpp"
 #include "api/codec/framework.hpp"
 #include "api/json/json.hpp"
+#include "engine/base/utf8.hpp"
 #include "engine/resources/compact_json.hpp"
 
 namespace meseta::api {
@@ -145,6 +146,13 @@ Text with_preemption(const Text& known, const PreemptionCause& cause) {
   wire::TaskStatus more;
   more.set_reason(wire::TaskStatus::REASON_CONTAINER_PREEMPTED);
   more.set_message(cause.message().str());
+  return Text(known.str() + more.SerializePartialAsString());
+}
+
+Text with_message(const Text& known, const Text& message) {
+  constexpr std::size_t kMessageSizeMax = 300;
+  wire::TaskStatus more;
+  more.set_message(std::string(whole_characters(message.view(), kMessageSizeMax)));
   return Text(known.str() + more.SerializePartialAsString());
 }
 

@@ -30,6 +30,8 @@ using JsonFields = std::vector<JsonField>;
 [[nodiscard]] JsonFields status_fields(const Text& known);
 // `known` with the reason and the message of a preemption.
 [[nodiscard]] Text with_preemption(const Text& known, const PreemptionCause& cause);
+// `known` with the beginning of this message.
+[[nodiscard]] Text with_message(const Text& known, const Text& message);
 
 // Always the `name`, `type` and `command`, and `labels`. The command is without its environment and
 // its URIs, which can have secrets.

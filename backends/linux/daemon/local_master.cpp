@@ -8,6 +8,7 @@
 #include "api/payload_priorities.hpp"
 #include "backends/linux/election/master_candidate.hpp"
 #include "backends/linux/namespaces/master_namespaces.hpp"
+#include "backends/linux/namespaces/service_source.hpp"
 #include "backends/linux/namespaces/services_endpoint.hpp"
 #include "backends/linux/net/redirect.hpp"
 #include "backends/linux/store/cluster_identity.hpp"
@@ -92,6 +93,7 @@ LocalMaster::LocalMaster(const DaemonServices& services, const DaemonOptions& op
            AgentFiles(services.reactor, master, pages, options.security.caller.tls)) {
   pages.chronicle().follow_news(master);
   add_namespaces();
+  pages.follow_services(service_source_of(*namespaces_, master));
   services_.store.on_step_down([this](NodeId) { election_.resign(); });
   services_.reactor.before_turns([this] {
     if (!election_.holds()) election_.resign();

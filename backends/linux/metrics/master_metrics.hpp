@@ -7,6 +7,7 @@
 #include <functional>
 
 #include "backends/linux/metrics/master_counters.hpp"
+#include "backends/linux/metrics/service_metrics.hpp"
 
 namespace meseta {
 
@@ -22,6 +23,7 @@ struct MasterMetrics {
   bool knows_leader = false;
   bool reaches_store = true;
   std::function<void(MetricWriter&)> security = [](MetricWriter&) {};
+  ServiceSource::Statuses statuses{};  // That the reader may see. write() leaves them to the page.
 
   void write(MetricWriter& out) const;
 };

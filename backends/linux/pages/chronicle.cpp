@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <variant>
 
+#include "api/page_fields.hpp"
+
 namespace meseta {
 
 namespace {
@@ -222,8 +224,11 @@ void Chronicle::note_update(const StatusUpdate& status, Time at) {
     gone.reason = StatusReason::ContainerPreempted;
     return note_update(gone, at);
   }
-  const bool ended =
-      note_state({status.framework, status.task}, change_of(status.state, at, status.details));
+  StateChange change = change_of(status.state, at, status.details);
+  const bool failed = status.state == TaskState::Failed || status.state == TaskState::Error ||
+                      (status.state == TaskState::Killed && !change.healthy.value_or(true));
+  if (failed) change.known = api::with_message(change.known, status.message);
+  const bool ended = note_state({status.framework, status.task}, change);
   // A framework that asks for an unknown task can be told that it is lost.
   const bool answer =
       status.source == StatusSource::Master && status.reason == StatusReason::Reconciliation;

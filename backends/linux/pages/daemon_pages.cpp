@@ -142,7 +142,8 @@ std::optional<AnyPage> DaemonPages::find(std::string_view path, std::optional<st
                                          const HttpRequest& request, const Subject& reader) {
   if (path.ends_with(".json")) path.remove_suffix(5);  // Their former names.
   const Authorizer& authorizer = observed_.authorizer();
-  const std::string_view endpoint = path == "/metrics" ? "/metrics/snapshot" : path;
+  const std::string_view endpoint =
+      path == "/metrics" || path == "/timeline" ? "/metrics/snapshot" : path;
   if (is_endpoint(endpoint) && !authorizer.permits(reader, Action::GetEndpoints,
                                                    {.value = Text(endpoint), .container = {}})) {
     return refused(403, "Not authorized to get " + std::string(path));

@@ -67,6 +67,7 @@ class DaemonPages {
   }
 
   [[nodiscard]] Chronicle& chronicle() { return master_->chronicle(); }  // After add_master().
+  void follow_services(ServiceSource source) { master_->follow(reactor_, std::move(source)); }
 
   void show(const HttpRequest& request, const Subject& reader,
             const std::shared_ptr<HttpExchange>& exchange);

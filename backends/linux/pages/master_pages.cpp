@@ -6,6 +6,7 @@
 #include "api/version.hpp"
 #include "backends/linux/net/redirect.hpp"
 #include "backends/linux/os/percent.hpp"
+#include "backends/linux/pages/cluster_timeline.hpp"
 #include "backends/linux/pages/metrics_page.hpp"
 #include "backends/linux/pages/walks.hpp"
 
@@ -39,6 +40,8 @@ std::optional<HttpResponse> MasterPages::get(std::string_view path, const HttpRe
   shared_.drop_old_parts();
   if (const auto format = metric_format_of(path)) {
     const MasterStatus status = info_.master_status();
+    auto statuses = format == MetricFormat::Prometheus ? source_.all() : ServiceSource::Statuses();
+    std::erase_if(statuses, [&](const auto& one) { return !source_.shows(one.first, reader); });
     return metrics_page({.master = master_,
                          .counters = counters_,
                          .uptime = clock_.now() - since_,
@@ -49,7 +52,8 @@ std::optional<HttpResponse> MasterPages::get(std::string_view path, const HttpRe
                          .tasks_unreachable = chronicle_.removed().in_state_unreachable(),
                          .knows_leader = status.knows_leader,
                          .reaches_store = status.reaches_store,
-                         .security = info_.security_metrics},
+                         .security = info_.security_metrics,
+                         .statuses = std::move(statuses)},
                         chronicle_.removed(), *format, reader, clock_);
   }
   if (path == "/readyz" || path == "/leaderz") {
@@ -62,10 +66,20 @@ std::optional<HttpResponse> MasterPages::get(std::string_view path, const HttpRe
     const std::string place = "//" + info_.hostname + ":" + std::to_string(info_.port);
     return HttpResponse{.status = 307, .headers = {{"Location", place}}};
   }
+  if (path == "/timeline" && timeline_) {
+    if (!master_.leading()) return refused(503, "This master is not the leader");
+    return timeline_->page(request, reader, clock_.now());
+  }
   if (std::find(kPages.begin(), kPages.end(), path) == kPages.end()) return std::nullopt;
   if (!master_.leading()) return refused(503, "This master is not the leader");
   const bool large = master_.tasks() + master_.registry().agents().size() >= kSharedFrom;
   return large ? shared_page(path, request, reader) : own_page(path, request, reader);
+}
+
+void MasterPages::follow(Reactor& reactor, ServiceSource source) {
+  source_ = std::move(source);
+  timeline_ = std::make_shared<ClusterTimeline>(master_, chronicle_.removed(), source_);
+  timeline_->keep(reactor);
 }
 
 bool MasterPages::make_room() {

@@ -8,6 +8,7 @@
 //     /state-summary      agents and frameworks, with the number of tasks in each state
 //     /metrics/snapshot   counters and gauges, with the names of Mesos
 //     /metrics            the same for Prometheus
+//     /timeline           totals over the last hour                   ?since=
 //     /readyz             whether it is the leader or knows the leader
 //     /leaderz            whether it is the leader
 //     /redirect           redirects to the leading master
@@ -28,6 +29,7 @@
 #include <vector>
 
 #include "backends/linux/metrics/master_counters.hpp"
+#include "backends/linux/metrics/service_metrics.hpp"
 #include "backends/linux/net/http_message.hpp"
 #include "backends/linux/pages/chronicle.hpp"
 #include "backends/linux/pages/daemon_info.hpp"
@@ -35,6 +37,9 @@
 #include "backends/linux/pages/shared_answers.hpp"
 
 namespace meseta {
+
+class ClusterTimeline;
+class Reactor;
 
 class MasterPages {
  public:
@@ -58,6 +63,8 @@ class MasterPages {
                                                 const Subject& reader);
 
   [[nodiscard]] Chronicle& chronicle() { return chronicle_; }
+  // Begins the timeline, and adds the services to it and to the metrics.
+  void follow(Reactor& reactor, ServiceSource source);
 
  private:
   struct OpenPage {
@@ -83,6 +90,8 @@ class MasterPages {
   Chronicle chronicle_;
   SharedAnswers shared_{clock_, {}};
   std::vector<std::weak_ptr<OpenPage>> writers_;
+  ServiceSource source_;
+  std::shared_ptr<ClusterTimeline> timeline_;
 };
 
 }  // namespace meseta

@@ -20,11 +20,13 @@ class MetricsPageWriter {
       : master_(metrics.master),
         counters_(metrics.counters.frameworks()),
         removed_(removed),
+        statuses_(metrics.statuses),
         out_(format) {
     metrics.write(out_);
     write_preemption_metrics(master_, out_);
     out_.flush(text_);
     if (master_.leading()) add_frameworks(view_.emplace(master_, reader));
+    add_services();
     steps_.once([this] { out_.finish(text_); });
   }
 
@@ -53,6 +55,20 @@ class MetricsPageWriter {
     });
   }
 
+  void add_services() {
+    steps_.once([this] { out_.flush(text_); });
+    for (std::size_t metric = 0; metric < kServiceMetrics; ++metric) {
+      for (const auto& space : statuses_) {
+        steps_.add([this, metric, &space, next = space.second.begin()]() mutable {
+          if (next == space.second.end()) return false;
+          write_service_metric(metric, space.first.first, **next++, out_);
+          out_.flush(text_);
+          return true;
+        });
+      }
+    }
+  }
+
   // Each in a step of its own, if it still exists.
   void for_each_framework(std::function<void(const FrameworkRecord&)> visit) {
     steps_.add([this, visit = std::move(visit), next = frameworks_.begin()]() mutable {
@@ -66,6 +82,7 @@ class MetricsPageWriter {
   const Master& master_;
   const FrameworkCounters& counters_;
   const RemovedTasks& removed_;
+  ServiceSource::Statuses statuses_;
   MetricWriter out_;
   std::optional<View> view_;  // With the ACLs at the time of the request.
   std::vector<FrameworkId> frameworks_;
