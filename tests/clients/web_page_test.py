@@ -60,17 +60,23 @@ class Page(BrowserCase):
         file = Path(master.folder.name, "shop.json")
         for count in range(1 if pause else len(SHOP), len(SHOP) + 1):
             time.sleep(pause)
-            file.write_text(json.dumps({"services": [
+            file.write_text(json.dumps({"namespace": "shop", "services": [
                 {"name": name, "instances": instances, "command": "exec sleep 600", "resources": resources, "spread": "hostname",
                  "health": {"command": "true", "interval": "2s"}} for name, instances, resources in SHOP[:count]]}), encoding="utf-8")
             self.background(master, "up", str(file))
             self.until(lambda: self.figure("Running tasks"), str(sum(instances for _, instances, _ in SHOP[:count])))
         time.sleep(pause)
         self.until(lambda: self.figure("CPUs"), "16")
-        self.picture("overview", 681)
+        self.picture("overview", 890)
         self.go("services")
-        self.until(lambda: sorted(self.rows("All services", "Service", "Healthy")), sorted([name, str(count)] for name, count, _ in SHOP))
-        self.picture("services", 345)
+        self.until(lambda: self.rows("Services and jobs", "State"), [["ready"]] * len(SHOP))
+        file.write_text(json.dumps({"namespace": "shop", "services": [
+            {"name": "web", "instances": 4, "command": "exec sleep 601", "resources": SHOP[0][2], "update": {"canary": 1}},
+            {"name": "search", "instances": 2, "command": "exec sleep 600", "resources": "cpus:1;mem:20000"}], "jobs": [
+            {"name": "backup", "command": "true", "schedule": "0 3 1 1 *"}]}), encoding="utf-8")
+        self.background(master, "up", str(file))
+        self.until(lambda: self.rows("Services and jobs", "State"), [["ready"], ["scheduled"], ["ready"], ["starting"], ["canary"]])
+        self.picture("services", 420)
         self.go("agents")
         self.until(lambda: sorted(self.rows("All agents", "Agent")), [[f"node-{number}"] for number in range(1, 5)])
         self.picture("agents", 415)
@@ -185,7 +191,7 @@ class Page(BrowserCase):
         self.open(cluster)
         self.press("?")
         self.shows("dialog", "Filter the table")
-        self.press(ESCAPE, "2")
+        self.press(ESCAPE, "3")
         self.until(lambda: len(self.rows("All agents", "Agent")), 3)
         self.press("j", "j", "j", "k")
         time.sleep(2.5)  # The table is drawn again meanwhile.
@@ -214,8 +220,8 @@ class Page(BrowserCase):
                                      "health": {"command": "true", "interval": "200ms"}}]}, out)
         self.open(master, "services")
         self.background(master, "up", file)
-        self.until(lambda: self.rows("All services", "Service", "State", "Instances", "Healthy", "Versions"),
-                   [["web", "running", "2", "2", "1"]])
+        self.until(lambda: self.rows("Services of other schedulers", "Service", "Launched", "Healthy", "Versions"),
+                   [["web", "2", "2", "1"]])
         self.click("web")
         self.until(lambda: sorted(self.rows("Present tasks", "Task")), sorted([task["id"]] for task in master.page("/tasks")["tasks"]))
 
@@ -259,7 +265,7 @@ class Page(BrowserCase):
         wait_until(lambda: leads(first))
         second = started(self, Daemon("master", "--standby", beside=first))
         self.open(first, "agents")
-        self.expected_errors = ["/api/v1 - Failed to load", "/slaves - Failed to load"]
+        self.expected_errors = ["/api/v1 - Failed to load", "/slaves - Failed to load", "/services?instances=false - Failed to load"]
         first.stop(signal.SIGKILL)
         self.until(lambda: self.text("#connection"), "offline")
         wait_until(lambda: leads(second))

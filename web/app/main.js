@@ -4,6 +4,7 @@ import {element, fill} from './common/dom.js';
 import {Cluster} from './data/cluster.js';
 import {Connection} from './data/connection.js';
 import {Explanations} from './data/explanations.js';
+import {Namespaces} from './data/namespaces.js';
 import {SAMPLE_MS, Timeline} from './data/timeline.js';
 import {onKey, showKeys} from './parts/keys.js';
 import {address, badge} from './parts/widgets.js';
@@ -16,7 +17,9 @@ const byId = id => document.getElementById(id);
 const main = document.querySelector('main');
 const links = SECTIONS.map(section => element('a', {href: address(section.name)}, section.title));
 const cluster = new Cluster();
-const app = {cluster, connection: new Connection(cluster, changed), explanations: new Explanations(changed), timeline: new Timeline()};
+const namespaces = new Namespaces(changed);
+const app = {cluster, namespaces, connection: new Connection(cluster, namespaces, changed), explanations: new Explanations(changed),
+  timeline: new Timeline(cluster, namespaces)};
 
 let shown = null;
 let drawTimer = 0;
@@ -33,7 +36,6 @@ function draw() {
   drawFrame();
   if (!cluster.known) return;
   if (!shown || shown.hash !== location.hash) openView();
-  if (app.timeline.tasks.length === 0) app.timeline.sample(cluster.totals());
   app.explanations.begin();
   shown.view.update();
   const now = performance.now();
@@ -74,7 +76,7 @@ addEventListener('keydown', onKey);
 addEventListener('hashchange', draw);
 setInterval(() => {
   if (!app.connection.live) return;
-  app.timeline.sample(cluster.totals());
+  app.timeline.sampleIfRefused();
   changed();
 }, SAMPLE_MS);
 draw();

@@ -8,17 +8,18 @@ import {framework, frameworks} from './views/frameworks.js';
 import {maintenance} from './views/maintenance.js';
 import {overview} from './views/overview.js';
 import {roles} from './views/roles.js';
-import {service, services} from './views/services.js';
+import {service} from './views/service.js';
+import {services} from './views/services.js';
 import {task, tasks} from './views/tasks.js';
 import {waiting} from './views/waiting.js';
 
 // `views`: by the number of ids.
 export const SECTIONS = [
+  {name: 'services', title: 'Services', views: {0: services, 2: service}},
   {name: '', title: 'Overview', views: {0: overview}},
   {name: 'agents', title: 'Agents', views: {0: agents, 1: agent}},
   {name: 'frameworks', title: 'Frameworks', views: {0: frameworks, 1: framework}},
   {name: 'roles', title: 'Roles', views: {0: roles}},
-  {name: 'services', title: 'Services', views: {0: services, 2: service}},
   {name: 'tasks', title: 'Tasks', views: {0: tasks, 2: task}},
   {name: 'waiting', title: 'Waiting', views: {0: waiting}},
   {name: 'maintenance', title: 'Maintenance', views: {0: maintenance}},

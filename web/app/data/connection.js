@@ -11,8 +11,8 @@ const POLL_MS_PER_AGENT = 6;
 const HIDDEN_MAX_MS = 10000;
 
 export class Connection {
-  constructor(cluster, changed) {
-    Object.assign(this, {cluster, changed, live: false, problem: ''});
+  constructor(cluster, namespaces, changed) {
+    Object.assign(this, {cluster, namespaces, changed, live: false, problem: ''});
   }
 
   async run() {
@@ -59,6 +59,7 @@ export class Connection {
   subscribed(signal) {
     Object.assign(this, {live: true, problem: ''});
     repeat(signal, () => Math.max(POLL_MIN_MS, POLL_MS_PER_AGENT * this.cluster.agents.size), () => this.poll());
+    repeat(signal, () => this.namespaces.pause(), () => this.namespaces.poll());
   }
 
   async poll() {

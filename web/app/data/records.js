@@ -4,9 +4,13 @@ export const RESOURCES = ['cpus', 'mem', 'disk', 'gpus'];
 
 const LIVE_STATES = new Set(['staging', 'starting', 'running', 'killing']);
 const STATUSES_MAX = 20;
+const FAILOVER_OF_SERVICES_SECONDS = 7 * 86400; // By which their schedulers are told from most other frameworks.
 
 export const isLive = task => LIVE_STATES.has(task.state);
 export const hasEnded = task => !isLive(task) && task.state !== 'unreachable';
+export const hasFailed = task => task.state === 'failed' || task.state === 'error' || (task.state === 'killed' && task.healthy === false);
+export const sinceOf = task => task.since || task.added || 0;
+export const lastMessage = ({statuses}) => statuses.length > 0 ? statuses[statuses.length - 1].message : '';
 export const waits = task => (task.state !== 'running' || task.preempted) && !hasEnded(task);
 export const taskKey = (framework, id) => `${framework}/${id}`;
 export const seconds = time => time ? Number(time.nanoseconds) / 1e9 : 0;
@@ -66,6 +70,7 @@ export function frameworkOf(framework) {
     user: info.user,
     principal: info.principal || '',
     labels: labelsOf(info),
+    keepsServices: info.failover_timeout === FAILOVER_OF_SERVICES_SECONDS,
     registered: seconds(framework.registered_time),
   };
 }
@@ -84,6 +89,7 @@ export function taskOf(message) {
     ports: resources.filter(one => one.name === 'ports' && one.ranges).map(one => rangesText(one.ranges)).join(', '),
     labels: labelsOf(message),
     discovery: message.discovery,
+    checked: Boolean(message.health_check),
     statuses: [],
     since: 0,
     preempted: false,

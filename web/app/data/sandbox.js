@@ -8,7 +8,7 @@ export const baseName = path => path.slice(path.lastIndexOf('/') + 1);
 export class Sandbox {
   static async of(task) {
     const sandbox = new Sandbox(task.agent, `/frameworks/${task.framework}/executors/${task.executor || task.id}/runs/latest`);
-    if (task.executor && task.executor !== task.id) {
+    if (task.executor) {
       // Each task of a group has its own folder. Tasks of other executors share one.
       const names = (await sandbox.list('')).map(file => file.name);
       if (names.includes('tasks') && names.includes('containers')) sandbox.root += `/tasks/${task.id}`;

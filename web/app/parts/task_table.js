@@ -1,15 +1,12 @@
 // The table of tasks, which many views have.
 import {time} from '../common/format.js';
-import {hasEnded, isLive, waits} from '../data/records.js';
+import {hasEnded, isLive, lastMessage, sinceOf, waits} from '../data/records.js';
 import {agentLink, amount, badge, frameworkLink, link, RESOURCE_TITLES, sentence, stack, table} from './widgets.js';
 
 export function taskState(task) {
   if (task.preempted && task.state !== 'unreachable') return isLive(task) ? 'being preempted' : 'preempted';
   return task.state === 'running' && task.healthy === false ? 'unhealthy' : task.state;
 }
-
-const since = task => task.since || task.added || 0;
-const lastMessage = ({statuses}) => statuses.length > 0 ? statuses[statuses.length - 1].message : '';
 
 // `without`: titles of columns that say nothing in this view. `more`: further columns.
 export function taskTable({cluster, explanations}, {without = [], more = [], ...options}) {
@@ -27,7 +24,7 @@ export function taskTable({cluster, explanations}, {without = [], more = [], ...
     resource('cpus'),
     resource('mem'),
     ...more,
-    {title: 'Since', number: true, minor: true, value: since, cell: task => time(since(task))},
+    {title: 'Since', number: true, minor: true, value: sinceOf, cell: task => time(sinceOf(task))},
     {title: 'Why', minor: !without.includes('Agent'), cell: why},
   ];
   return table({key: task => task.key, sort: '-Since', empty: 'No tasks.',

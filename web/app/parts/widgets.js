@@ -6,10 +6,10 @@ import {Table} from '../common/table.js';
 export const RESOURCE_TITLES = {cpus: 'CPUs', mem: 'Memory', disk: 'Disk', gpus: 'GPUs'};
 
 const TONES = {
-  good: ['active', 'running', 'live'],
+  good: ['active', 'running', 'live', 'healthy', 'good', 'used'],
   warn: ['staging', 'starting', 'killing', 'draining', 'drained', 'deactivated', 'inactive', 'scheduled', 'connecting',
-    'not reregistered', 'degraded', 'being preempted', 'preempted'],
-  muted: ['finished', 'killed', 'completed', 'stopped'],
+    'not reregistered', 'degraded', 'being preempted', 'preempted', 'stopping', 'creating', 'deleting', 'under way'],
+  muted: ['finished', 'killed', 'completed', 'kept', 'unproven'],
 };
 const tableStates = new Map();
 
@@ -21,8 +21,7 @@ export const stack = (...children) => element('div', {class: 'stack'}, children)
 export const heading = (text, ...more) => element('div', {class: 'row'}, element('h1', {}, text), more);
 export const notice = (tone = 'bad') => element('p', {class: `notice ${tone}`, role: 'status'});
 
-export function badge(state) {
-  const tone = Object.keys(TONES).find(name => TONES[name].includes(state)) || 'bad';
+export function badge(state, tone = Object.keys(TONES).find(name => TONES[name].includes(state)) || 'bad') {
   return element('span', {class: `badge ${tone}`}, state);
 }
 

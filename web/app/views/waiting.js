@@ -1,11 +1,13 @@
-// What waits, and why. The master knows a task only after its launch, so before that its framework stands for it.
+// What waits, and why. Outside of namespaces the master knows a task only after its launch, so before that its framework stands for it.
+import {fill} from '../common/dom.js';
 import {waits} from '../data/records.js';
+import {serviceTable, unknownWaits} from '../parts/service_table.js';
 import {taskTable} from '../parts/task_table.js';
-import {frameworkLink, heading, sentence, stack, table} from '../parts/widgets.js';
+import {frameworkLink, heading, notice, sentence, stack, table} from '../parts/widgets.js';
 
 // `withTasks`: whether to list frameworks that have tasks too, and may want more.
 export function waitingTables(app, {withTasks = false, ...options}) {
-  const {cluster, explanations} = app;
+  const {cluster, explanations, namespaces} = app;
   const tasks = taskTable(app, {title: 'Waiting tasks', sort: 'Since', empty: 'No launched task waits.',
     without: ['Name', 'Agent', 'CPUs', 'Memory'], ...options});
   const tasksOf = framework => cluster.usageOfFramework(framework.id).tasks;
@@ -19,12 +21,23 @@ export function waitingTables(app, {withTasks = false, ...options}) {
     tables: [tasks, frameworks],
     update() {
       tasks.show(cluster.tasksWhere(waits));
-      frameworks.show([...cluster.frameworks.values()].filter(one => one.state !== 'completed' && (withTasks || tasksOf(one) === 0)));
+      const isIdle = one => tasksOf(one) === 0 && !namespaces.hasFramework(one.id);
+      frameworks.show([...cluster.frameworks.values()].filter(one => one.state !== 'completed' && (withTasks || isIdle(one))));
     },
   };
 }
 
 export function waiting(app) {
   const {tables, update} = waitingTables(app, {withTasks: true, pageSize: 20});
-  return {title: 'Waiting', node: stack(heading('Waiting'), tables.map(one => one.node)), update};
+  const unknown = notice('warn');
+  const services = serviceTable({title: 'Waiting services', pageSize: 20, empty: 'No service of a namespace waits.'});
+  return {
+    title: 'Waiting',
+    node: stack(heading('Waiting'), unknown, services.node, tables.map(one => one.node)),
+    update() {
+      fill(unknown, unknownWaits(app));
+      services.show(app.namespaces.services.filter(one => one.waiting > 0 || one.state === 'waiting'));
+      update();
+    },
+  };
 }

@@ -1,0 +1,38 @@
+// The table of the services and jobs of namespaces, with the columns of `meseta ps`.
+import {element} from '../common/dom.js';
+import {time} from '../common/format.js';
+import {askingSchedulers} from '../data/other_services.js';
+import {badge, bar, link, table} from './widgets.js';
+
+const TONES = {ready: 'good', running: 'good', scheduled: 'muted', finished: 'muted', down: 'muted',
+  failing: 'bad', failed: 'bad', paused: 'bad'};
+
+const toneOf = service => TONES[service.state] || 'warn';
+
+export const localTime = text => time(Date.parse(text) / 1000);
+export const serviceBadge = service => badge(service.state, toneOf(service));
+export const healthText = service => service.job ? '-' : `${service.healthy}/${service.wanted}`;
+export const isUpdating = service => ['updating', 'reverting', 'canary', 'paused'].includes(service.state);
+export const progress = (done, all, word) => element('span', {class: 'usage progress'}, `${done} of ${all} ${word}`, bar(done, all));
+// 0: it has failed. 1: it is changing or waiting. 2: all is well.
+export const calmOf = service => service.failed ? 0 : toneOf(service) === 'warn' ? 1 : 2;
+
+const detailOf = ({detail, next_run: next}) => [detail, next && `next run at ${localTime(next)}`].filter(Boolean).join('; ');
+
+export function serviceTable(options) {
+  return table({key: service => `${service.namespace}/${service.name}`, ...options, columns: [
+    {title: 'Service', value: service => service.name, cell: service => link(service.name, 'services', service.namespace, service.name)},
+    {title: 'Namespace', minor: true, value: service => service.namespace},
+    {title: 'State', value: service => service.state, cell: serviceBadge},
+    {title: 'Version', number: true, minor: true, value: service => service.version},
+    {title: 'Healthy', number: true, value: service => service.healthy, cell: healthText},
+    {title: 'Waiting', number: true, minor: true, value: service => service.waiting},
+    {title: 'Detail', value: detailOf},
+  ]});
+}
+
+export function unknownWaits(app) {
+  const names = askingSchedulers(app).map(one => `'${one.name}'`);
+  return names.length > 0 && `More instances may wait: ${names.join(', ')} ${names.length === 1 ? 'asks' : 'ask'} for offers. ` +
+    'Only the scheduler knows for what; see meseta ps.';
+}

@@ -1,0 +1,132 @@
+// One service or job: of a namespace, or the tasks with its name of another scheduler.
+import {element, fill} from '../common/dom.js';
+import {duration, megabytes} from '../common/format.js';
+import {serviceName} from '../data/other_services.js';
+import {hasEnded} from '../data/records.js';
+import {repeat} from '../data/repeat.js';
+import {serviceActions} from '../parts/service_actions.js';
+import {serviceLog} from '../parts/service_log.js';
+import {healthText, isUpdating, localTime, progress, serviceBadge} from '../parts/service_table.js';
+import {signInButton} from '../parts/sign_in.js';
+import {taskTable, taskTables} from '../parts/task_table.js';
+import {badge, heading, link, notice, showFacts, stack, table} from '../parts/widgets.js';
+
+const POLL_MIN_MS = 1000; // Or a millisecond for each instance.
+
+const numberColumn = (title, key, minor = false) => ({title, number: true, minor, value: row => row[key]});
+const stateColumn = (title, value) => ({title, value, cell: row => badge(value(row))});
+const portsOf = ({address, ports, port_details: details}) =>
+  ports.map((port, at) => `${address}:${port}${details[at].udp ? '/udp' : ''}`).join(', ');
+
+// By the keys of a service that have their rows.
+function tablesOf(framework) {
+  return {
+    instances: table({title: 'Instances', key: one => one.task, pageSize: 20, columns: [
+      {title: 'Task', value: one => one.task, cell: one => link(one.task, 'tasks', framework(), one.task)},
+      stateColumn('State', one => one.state),
+      numberColumn('Version', 'version'),
+      {title: 'Index', number: true, minor: true, value: one => one.index === undefined ? '' : `${one.index}`},
+      {title: 'Agent', value: one => one.hostname},
+      {title: 'Ports', minor: true, value: portsOf},
+    ]}),
+    volumes: table({title: 'Volumes', key: one => one.id, pageSize: 10, filtered: false, columns: [
+      {title: 'Volume', minor: true, value: one => one.id},
+      numberColumn('Index', 'index'),
+      stateColumn('State', one => one.state),
+      {title: 'Agent', value: one => one.hostname},
+      {...numberColumn('Size', 'megabytes'), cell: one => megabytes(one.megabytes)},
+    ]}),
+    runs: table({title: 'Runs', key: run => run.number, sort: '-Run', pageSize: 10, filtered: false, columns: [
+      {title: 'Run', value: run => run.number},
+      stateColumn('Outcome', run => !run.ended ? 'under way' : run.failure ? 'failed' : 'finished'),
+      numberColumn('Version', 'version', true),
+      {title: 'Began', number: true, minor: true, value: run => localTime(run.began)},
+      {title: 'Took', number: true, minor: true,
+        cell: run => run.ended && duration((Date.parse(run.ended) - Date.parse(run.began)) / 1000)},
+      {title: 'Finished', number: true, cell: run => `${run.finished}/${run.instances}`},
+      {title: 'Failure', value: run => run.failure},
+    ]}),
+    history: table({title: 'Versions', key: one => one.version, sort: '-Version', pageSize: 10, filtered: false, columns: [
+      {title: 'Version', value: one => one.version},
+      stateColumn('Outcome', one => one.outcome),
+      {title: 'Changes', value: one => one.changes.join(', ')},
+      {title: 'Image', minor: true, value: one => one.image},
+      {title: 'Author', minor: true, value: one => one.author},
+      {title: 'Time', number: true, minor: true, value: one => localTime(one.at)},
+    ]}),
+  };
+}
+
+function factsOf(space, found) {
+  const run = found.runs.find(one => !one.ended);
+  return {
+    State: serviceBadge(found),
+    Detail: found.detail,
+    Version: `${found.version}`,
+    Healthy: !found.job && healthText(found),
+    Waiting: found.waiting,
+    Progress: run ? progress(run.finished, run.instances, 'finished') :
+      isUpdating(found) && progress(found.updated, found.wanted, 'updated'),
+    'Next run': localTime(found.next_run),
+    Namespace: space.framework_id ? link(space.namespace, 'frameworks', space.framework_id) : space.namespace,
+    Owner: space.principal,
+    Role: found.role,
+    Resources: found.resources,
+  };
+}
+
+function ofNamespace(app, namespace, name) {
+  const {cluster, namespaces} = app;
+  let space = null;
+  let error = '';
+  const signIn = signInButton(app);
+  const actions = serviceActions(app, namespace, name);
+  const problem = notice('warn');
+  const facts = element('dl', {class: 'card'});
+  const tables = tablesOf(() => space.framework_id);
+  const log = serviceLog(app.signal);
+  const ended = taskTable(app, {title: 'Ended tasks', pageSize: 10, without: ['Name', 'Framework', 'CPUs', 'Memory']});
+  const details = stack(facts, tables.instances.node, tables.volumes.node, tables.runs.node, log.node, tables.history.node, ended.node);
+
+  function update() {
+    const exists = namespaces.find(namespace, name);
+    const found = exists && space && space.services[0];
+    fill(problem, exists ? error : namespaces.problem || namespaces.known && 'No namespace that you may see has this service.');
+    actions.update(found && space.may_change && found);
+    signIn.update();
+    signIn.node.hidden = Boolean(exists && (!space || space.may_change));
+    details.hidden = !found;
+    if (!found) return;
+    showFacts(facts, factsOf(space, found));
+    const tasks = cluster.tasksWhere(task => task.framework === space.framework_id && task.id.startsWith(`${name}.`));
+    log.update(tasks);
+    ended.show(tasks.filter(hasEnded));
+    for (const [key, one] of Object.entries(tables)) one.show(found[key]);
+    for (const one of [ended, ...Object.values(tables)]) one.node.hidden = one.rows.length === 0;
+  }
+
+  repeat(app.signal, () => Math.max(POLL_MIN_MS, tables.instances.rows.length), async () => {
+    if (!namespaces.find(namespace, name)) await namespaces.poll();
+    if (!namespaces.find(namespace, name)) return;
+    try {
+      space = await namespaces.detailsOf(namespace, name);
+      error = '';
+    } catch ({message}) {
+      error = message;
+    }
+    if (!app.signal.aborted) update();
+  });
+  return {title: `${namespace}/${name}`, update,
+    node: stack(heading(`${namespace}/${name}`, actions.nodes, signIn.node), problem, actions.answer, details)};
+}
+
+function ofFramework(app, framework, name) {
+  const tasks = taskTables(app, task => task.framework === framework && serviceName(task) === name, {without: ['Name'], more: [
+    {title: 'Version', minor: true, value: task => task.discovery.version || ''},
+    {title: 'Ports', minor: true, value: task => task.ports},
+  ]});
+  return {title: `Service ${name}`, node: stack(heading(`Service ${name}`), tasks.node), update: tasks.update};
+}
+
+// `owner`: the id of a framework, or the name of a namespace.
+export const service = (app, owner, name) => (app.cluster.frameworks.has(owner) ? ofFramework : ofNamespace)(app, owner, name);
