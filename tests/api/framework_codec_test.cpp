@@ -116,5 +116,41 @@ TEST_F(FrameworkCodecTest, AnAgentOfAnEarlierSubscriptionIsLeftOut) {
   EXPECT_FALSE(write(Kill{Text("web.1"), agent}).kill().has_agent_id());
 }
 
+TEST_F(FrameworkCodecTest, AnOperationIsAcknowledgedWithItsOwnUuid) {
+  const auto [status] = read<OperationUpdateForward>(R"({"type": "UPDATE_OPERATION_STATUS",
+    "update_operation_status": {"status": {"operation_id": {"value": "make"}, "agent_id": {"value": "S1"},
+      "state": "OPERATION_FAILED", "uuid": {"value": "MDEyMzQ1Njc4OWFiY2RlZg=="}}}})");
+  EXPECT_EQ(status.state, OperationState::Failed);
+  const Call call = write(OperationAck{status.agent, status.operation, status.uuid});
+  EXPECT_EQ(call.acknowledge_operation_status().uuid(), "0123456789abcdef");
+  EXPECT_EQ(call.acknowledge_operation_status().agent_id().value(), "S1");
+}
+
+TEST_F(FrameworkCodecTest, OnlyTheLatestInverseOffersOfAnAgentCanBeAccepted) {
+  AcceptInverse all;
+  for (int i = 0; i < 20; ++i) {
+    const auto [offers] =
+        read<InverseOffers>(R"({"type": "INVERSE_OFFERS", "inverse_offers": {"inverse_offers": [{
+      "framework_id": {"value": "f"}, "agent_id": {"value": "S1"}, "drains": true,
+      "unavailability": {"start": {"nanoseconds": 7}}, "id": {"value": "O)" +
+                            std::to_string(i) + R"("}}]}})");
+    EXPECT_TRUE(offers.at(0).drains);
+    EXPECT_EQ(offers.at(0).unavailability.start.ns, 7);
+    all.offers.push_back(offers.at(0).id);
+  }
+  const auto [rescinded] = read<RescindInverse>(R"({"type": "RESCIND_INVERSE_OFFER",
+    "rescind_inverse_offer": {"inverse_offer_id": {"value": "O19"}}})");
+  EXPECT_EQ(rescinded.at(0), all.offers.back());
+  const auto ids = write(all).accept_inverse_offers().inverse_offer_ids();
+  ASSERT_EQ(ids.size(), 7);
+  EXPECT_EQ(ids[0].value(), "O12");
+}
+
+TEST_F(FrameworkCodecTest, TheEndOfAnExecutorIsNoFailureOfItsAgent) {
+  const std::string failure = R"({"type": "FAILURE", "failure": {"agent_id": {"value": "S1"})";
+  EXPECT_EQ(read<AgentFailure>(failure + "}}").agent, FrameworkCodec::agent_id_of("S1"));
+  read<std::monostate>(failure + R"(, "executor_id": {"value": "web.1"}}})");
+}
+
 }  // namespace
 }  // namespace meseta::api::framework_codec_test

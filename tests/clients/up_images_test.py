@@ -39,7 +39,7 @@ class Images(StackCase):
     def setUp(self) -> None:
         super().setUp()
         self.registry = started(self, DockerRegistry()).address
-        Image(shell(), layer(("start", START, {"mode": 0o755})), Env=["PATH=/bin"], User="web", WorkingDir="/tmp",
+        Image(shell(), layer(("start", START, {"mode": 0o755})), Env=["PATH=/bin"], User="web", WorkingDir="/srv",
               Entrypoint=["/start"], Cmd=["default"]).push(self.registry, "app")
         self.docker = ("--containerizers", "docker,mesos", "--docker-socket", self.engine.socket)
         self.cluster(agents="")
@@ -53,13 +53,13 @@ class Images(StackCase):
         both = {"templates": [{"file": "list", "signal": "USR1"}], "depends_on": ["web"], "role": "shop"}
         self.up(service(), self.app("plain", command=None, data={"path": "/var/lib/rows", "size": "10MB"}, **both),
                 self.app("listed", command=["word"], data={"path": "rows", "size": "10MB"}, **both),
-                self.app("shell", command="/start line; exit 1", data={"path": "/tmp", "size": "10MB"}, **both))
+                self.app("shell", command="/start line; exit 1", data={"path": "/srv", "size": "10MB"}, **both))
         for change, end in (((), "1 x"), (("scale", "web=2"), "1 xx"), (("restart", "plain,listed,shell"), "2 xx")):
             if change:
                 self.meseta(*change)
             self.says("plain", "default 1234 /var/lib/rows " + end)
             self.says("listed", "word 1234 /mnt/data " + end)
-            self.says("shell", "line 1234 /tmp " + end)
+            self.says("shell", "line 1234 /srv " + end)
 
     def test_docker(self) -> None:
         self.add_agent("a", *self.docker)
@@ -76,7 +76,8 @@ class Images(StackCase):
             folder.chmod(0o711)
         shutil.chown(self.engine.socket, 65534)
         wrapper = self.folder / "as-nobody"  # Its third argument is the work folder.
-        wrapper.write_text(f'#!/bin/sh\nchown 65534 "$3"\nexec setpriv --reuid 65534 --regid 65534 --clear-groups {self.folder}/meseta "$@"\n')
+        wrapper.write_text('#!/bin/sh\nchown 65534 "$3"\n'
+                           f'exec setpriv --reuid 65534 --regid 65534 --clear-groups {self.folder}/meseta "$@"\n')
         wrapper.chmod(0o755)
         with unittest.mock.patch("cluster.MESETA", str(wrapper)):
             self.add_agent("a", *self.docker)
@@ -94,7 +95,7 @@ class Images(StackCase):
         self.add_agent("a", *self.docker)
         (self.folder / "url").write_text("{{#db}}http://{{address}}:{{port}}{{/db}}")
         ask = "until busybox wget -qO- $DB_HOST:$DB_PORT $(cat $MESOS_SANDBOX/url); do sleep 0.1; done; exec sleep 600"
-        self.up(self.app("db", command="echo -n hello > index.html; exec busybox httpd -f -p 8080", ports=[8080]),
+        self.up(self.app("db", command="cd $MESOS_SANDBOX; echo -n hello > index.html; exec busybox httpd -f -p 8080", ports=[8080]),
                 self.app("web", command=ask, ports=[8080], uses=["db"], templates=["url"]))
         self.says("web", "hellohello")
 
