@@ -2,6 +2,7 @@
 #
 #     build/meseta run scenarios/shop.yaml
 #     build/meseta check scenarios/shop.yaml    # under random faults, also the loss of the registry
+name: shop
 namespace: shop
 services:
   - name: db

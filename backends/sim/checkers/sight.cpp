@@ -12,6 +12,11 @@ Sight::Leader sight_of(NodeId node, const Master& leading) {
       const TaskRecord& task = tasks[slot];
       if (!is_terminal(task.state)) seen.tasks += task.info->resources->non_shared().quantities();
     });
+    const ExecutorTable& executors = leading.executor_table();
+    for_each<&ExecutorRecord::of_agent>(
+        executors, leading.agents()[agent].executors, [&](Slot slot) {
+          seen.tasks += executors[slot].info->resources.non_shared().quantities();
+        });
   }
   seen.known = {.agents = leading.agents().size(),
                 .frameworks = leading.frameworks().size(),
