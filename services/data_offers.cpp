@@ -49,7 +49,8 @@ DataVolume* recognize(Service& service, std::uint32_t index, const Offer& offer,
                .mark = std::string(volume_mark(disk)),
                .phase = DataVolume::Phase::Ready,
                .role = offer.role.str(),
-               .place = property_of(*offer.info, service.target.task.spread).value_or("")};
+               .place = property_of(*offer.info, service.target.task.spread).value_or(""),
+               .proven = volume->proven && volume->mark == volume_mark(disk)};
   }
   if (volume->mark != volume_mark(disk)) return nullptr;
   volume->megabytes = static_cast<std::uint32_t>(disk.scalar.milli / 1'000);
@@ -93,7 +94,7 @@ std::map<std::uint32_t, DataOffers::Offered> DataOffers::tend(Service& service, 
           disk.reservations->back().principal.view() != owner_.principal)
         continue;
       if (!disk.persistent_volume()) {
-        release(service, offers, i, disk);
+        release(service, offers, i, disk, now);
         continue;
       }
       std::uint32_t index = UINT32_MAX;
@@ -111,7 +112,11 @@ std::map<std::uint32_t, DataOffers::Offered> DataOffers::tend(Service& service, 
     }
   }
   for (DataVolume& volume : service.volumes) {
-    if (volume.phase == DataVolume::Phase::Creating) volume.asked = std::min(volume.asked, now);
+    if (volume.phase == DataVolume::Phase::Creating) {
+      volume.asked = std::min(volume.asked, now);
+    } else if (!volume.proven && !usable.contains(volume.index)) {
+      repeat_creation(service, volume, offers, now);
+    }
   }
   std::erase_if(service.volumes, [&](const DataVolume& one) {
     return one.phase == DataVolume::Phase::Creating && now - one.asked >= kCreationPatience;
@@ -119,19 +124,47 @@ std::map<std::uint32_t, DataOffers::Offered> DataOffers::tend(Service& service, 
   return usable;
 }
 
+void DataOffers::repeat_creation(Service& service, DataVolume& volume, OfferPool& offers,
+                                 Time now) const {
+  for (const Instance& instance : service.instances) {
+    if (instance.index != volume.index || instance.phase == Instance::Phase::Lost) continue;
+    volume.asked = kTimeMax;
+    return;
+  }
+  volume.asked = std::min(volume.asked, now);
+  if (now - volume.asked < kCreationPatience) return;
+  const Resources reserved = reserved_disk(owner_, volume);
+  const Resources plain = disk_of(volume.megabytes);
+  for (std::size_t i = 0; i < offers.size(); ++i) {
+    const Offer& offer = offers.at(i);
+    if (offer.agent != volume.agent || offer.role.view() != volume.role) continue;
+    const bool is_reserved = offer.resources.contains(reserved);
+    if (!is_reserved && !offer.resources.contains(plain)) continue;
+    if (!is_reserved) offers.operate(i, {.content = Operation::Reserve{.resources = reserved}});
+    offers.operate(i,
+                   {operation_id(service, volume, "create", now),
+                    Operation::Create{disk_with_volume(owner_, service.target.task, volume)}},
+                   is_reserved ? reserved : plain);
+    volume.asked = now;
+    return;
+  }
+}
+
 // Reserved disk without a volume is left when one was destroyed, or could not be made.
 void DataOffers::release(Service& service, OfferPool& offers, std::size_t offer,
-                         const Resource& disk) {
+                         const Resource& disk, Time now) {
   const std::string mark(volume_mark(disk));
   const auto is_whole = [&](const DataVolume& one) {
     return one.mark == mark && disk.scalar.milli / 1'000 >= one.megabytes;
   };
   const auto volume = std::find_if(service.volumes.begin(), service.volumes.end(), is_whole);
   if (volume != service.volumes.end() && volume->phase == DataVolume::Phase::Ready) {
-    volume->refusal = "it was destroyed from outside";
+    if (volume->proven) volume->refusal = "it was destroyed from outside";
     return;
   }
   if (volume != service.volumes.end() && volume->phase == DataVolume::Phase::Deleting) {
+    // The agent may still be removing the files.
+    if (volume->asked != kTimeMax && now - volume->asked < kCreationPatience) return;
     service.volumes.erase(volume);
   }
   if (released_.size() == kReleasedMax) released_.clear();
@@ -164,14 +197,25 @@ void DataOffers::create(Service& service, const TaskSpec& task,
 }
 
 Service* DataOffers::hear(State& state, const OperationStatus& status) {
-  if (status.state != OperationState::Error && status.state != OperationState::Failed)
-    return nullptr;
   Service* const service = state.find(service_of(status.operation));
   if (service == nullptr) return nullptr;
   DataVolume* const volume =
       volume_of(*service, static_cast<std::uint32_t>(launch_number_of(status.operation)));
+  if (volume == nullptr) return nullptr;
+  const auto is = [&](const char* verb) {
+    return status.operation.view().find(verb) != std::string_view::npos;
+  };
+  if (status.state == OperationState::Finished && status.agent == volume->agent) {
+    if (is(".create.") || is(".destroy.")) volume->proven = true;
+    if (is(".destroy.")) {
+      volume->asked = kTimeMax;
+      service->asked = false;
+    }
+  }
+  const bool failed =
+      status.state == OperationState::Error || status.state == OperationState::Failed;
   // The first refusal is the cause of the others.
-  if (volume != nullptr && volume->phase != DataVolume::Phase::Ready && volume->refusal.empty()) {
+  if (failed && volume->refusal.empty()) {
     volume->refusal = status.message.view().substr(0, kRefusalSizeMax);
   }
   return service;

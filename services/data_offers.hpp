@@ -6,6 +6,8 @@
 //
 //  1. A volume is destroyed only if a user has asked for that, and only the one with its mark.
 //  2. An instance without a volume takes one with its id that is offered, rather than a new one.
+//  3. A volume that was offered but never proven is made again, with the same id on the same agent.
+//     The master refuses that if it exists after all.
 #pragma once
 
 #include <map>
@@ -46,7 +48,9 @@ class DataOffers {
   static Service* hear(State& state, const OperationStatus& status);
 
  private:
-  void release(Service& service, OfferPool& offers, std::size_t offer, const Resource& disk);
+  void repeat_creation(Service& service, DataVolume& volume, OfferPool& offers, Time now) const;
+  void release(Service& service, OfferPool& offers, std::size_t offer, const Resource& disk,
+               Time now);
 
   Owner owner_;
   std::set<std::string> released_;  // Marks. A master that refuses it would offer the disk at once.

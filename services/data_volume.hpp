@@ -1,7 +1,6 @@
 // A DataVolume is the persistent volume of one instance. It outlasts tasks, versions and `down`.
 //
-//     Creating --it is offered--> Ready --a user deletes it--> Deleting --its disk is offered-->
-//     gone
+//     Creating --is offered--> Ready --a user deletes it--> Deleting --its disk is free--> gone
 //
 // No task uses it before it is Ready, so until then it can be made on another agent instead.
 #pragma once
@@ -32,14 +31,15 @@ struct DataVolume {
   std::string address;
   std::string place;
   std::vector<Port> ports;  // Of its latest instance. The next one takes them if they are free.
+  bool proven = false;      // Its agent has made it. A master offers it before that.
 
-  Time asked = kTimeMax;  // When its latest operation was sent. Not stored.
+  Time asked = kTimeMax;  // When its open operation was sent. Not stored.
   std::string refusal;    // Why that has failed. Not stored.
 
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     visit_all(v, self.index, self.id, self.mark, self.phase, self.role, self.megabytes, self.agent,
-              self.hostname, self.address, self.place, self.ports);
+              self.hostname, self.address, self.place, self.ports, self.proven);
   }
 };
 

@@ -215,7 +215,10 @@ void ServicesPolicy::update(const StatusUpdate& status, Time now, Calls& calls) 
     on_given_up(service, status, now, calls);
   } else if (instance->task == status.task && instance->version != 0) {
     instance->hear(status, now);
-    if (status.state == TaskState::Running) note_pulled(*service, *instance);
+    if (status.state == TaskState::Running) {
+      note_pulled(*service, *instance);
+      if (DataVolume* const volume = volume_of(*service, instance->index)) volume->proven = true;
+    }
   }
   if (instance != nullptr && is_present(status.state)) note_member(*instance, status.task);
   wake_soon(now, calls);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "services/data_offers.hpp"
 #include "services/rollout_parts.hpp"
 
 namespace meseta::services {
@@ -29,7 +30,9 @@ Time retire_from_seats(Service& service, std::span<const AgentId> agents, Public
   for (Instance& instance : service.instances) {
     if (!instance.live()) continue;
     const std::size_t seat = seat_of(service, agents, instance);
-    if (seat < seats.size() && seated[seat] == nullptr) {
+    const DataVolume* const volume = volume_of(service, instance.index);
+    const bool deleted = volume != nullptr && volume->phase == DataVolume::Phase::Deleting;
+    if (seat < seats.size() && !deleted && seated[seat] == nullptr) {
       seated[seat] = &instance;
     } else {
       next = std::min(next, dismiss(instance, service.terms, publication, now));

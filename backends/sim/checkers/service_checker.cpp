@@ -20,6 +20,10 @@ std::int64_t fewest_healthy(const services::Service& service) {
 bool is_surplus(const services::Service& service, const Text& task) {
   for (const services::Instance& one : service.instances) {
     if (one.task != task) continue;
+    for (const services::DataVolume& volume : service.volumes) {
+      if (volume.index == one.index && volume.phase == services::DataVolume::Phase::Deleting)
+        return true;
+    }
     if (service.has_data()) return one.index >= service.terms.instances;
     return service.terms.everywhere && one.move == services::Instance::Move::Drain;
   }

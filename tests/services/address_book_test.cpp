@@ -1,0 +1,73 @@
+#include "services/address_book.hpp"
+
+#include "tests/services/service_builders.hpp"
+
+namespace meseta::services::address_book_test {
+namespace {
+
+struct SilentHost final : Host {
+  Text payload(const Service&, const TaskSpec&, const Instance&) override { return {}; }
+};
+
+class AddressBookTest : public testing::Test {
+ protected:
+  void begin() {
+    ready_service(state_, spec_of("web", 2));
+    ready_service(state_, spec_);
+    web().instances[0].address = "a";
+    web().instances[1].address = "b";
+    book_.rebuild(state_);
+    book_.equip(spec_.task, user());
+  }
+  Service& web() { return *state_.find("web"); }
+  Instance& user() { return state_.find("user")->instances.front(); }
+  // The service for which `web` waits then.
+  std::string follow(Duration after = {}) {
+    static_cast<void>(book_.update(web()));
+    static_cast<void>(book_.follow(*state_.find("user"), host_, Time{} + after));
+    return book_.laggard(state_, web(), Time{} + after).service;
+  }
+
+  ServiceSpec spec_ = spec_of("user", 1);
+  State state_;
+  AddressBook book_;
+  SilentHost host_;
+};
+
+TEST_F(AddressBookTest, AUserRestartsOnlyIfItsOwnPeerGoesAndAnotherIsThere) {
+  spec_.task.uses = {"web"};
+  begin();
+  ASSERT_EQ(user().peers.at(0).at.address, "b");
+  web().instances[0].draining = true;
+  EXPECT_EQ(follow(), "");
+  web().instances[1].draining = true;
+  EXPECT_EQ(follow(), "");
+  EXPECT_EQ(user().move, Instance::Move::None);
+  web().instances[0].draining = false;
+  EXPECT_EQ(follow(), "user");
+  EXPECT_EQ(user().move, Instance::Move::Addresses);
+  EXPECT_EQ(follow(web().terms.update.timeout), "");
+}
+
+TEST_F(AddressBookTest, AnInstanceWhoseAgentDoesNotRefillIsReplaced) {
+  spec_.task.templates = {{.services = {"web"}, .signal = "HUP"}};
+  begin();
+  web().instances[0].draining = true;
+  EXPECT_EQ(follow(), "user");
+  EXPECT_EQ(user().move, Instance::Move::None);
+  EXPECT_EQ(follow(AddressBook::kRefillPatience), "user");
+  EXPECT_EQ(user().move, Instance::Move::Addresses);
+}
+
+TEST_F(AddressBookTest, UnreachableAgentsAloneEmptyNoListing) {
+  begin();
+  web().instances[0].phase = Instance::Phase::Lost;
+  EXPECT_EQ(listed_addresses(web()).size(), 1);
+  web().instances[1].phase = Instance::Phase::Lost;
+  EXPECT_EQ(listed_addresses(web()).size(), 2);
+  web().instances[0].replaced = true;
+  EXPECT_EQ(listed_addresses(web()).size(), 1);
+}
+
+}  // namespace
+}  // namespace meseta::services::address_book_test
