@@ -12,7 +12,7 @@ if(daemons)
   # Old clients use deprecated fields.
   target_compile_options(api_mesos_proto INTERFACE -Wno-deprecated-declarations)
   meseta_library(api DEPS engine_event services text api_mesos_proto simdjson::simdjson
-                 COLD payload_priorities group_container service_group task_limits volume_uses
+                 COLD refill service_group payload_priorities group_container service_group task_limits volume_uses
                       agent_call agent_client client_task daemon_call framework_file master_info secret unknown_fields master/policy_responses
                       fields/default_container fields/field_table fields/older_agents fields/watched_fields)
 endif()
