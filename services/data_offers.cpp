@@ -9,6 +9,7 @@ namespace meseta::services {
 namespace {
 
 constexpr Duration kDestroyRepeat = seconds(4);
+constexpr Duration kRemovalPatience = minutes(10);  // For an agent's answer, which can be lost.
 constexpr std::size_t kReleasedMax = 10'000;
 constexpr std::size_t kRefusalSizeMax = 500;
 
@@ -105,6 +106,7 @@ std::map<std::uint32_t, DataOffers::Offered> DataOffers::tend(Service& service, 
         usable[index] = {i, alone(disk)};
       } else if (volume->asked == kTimeMax || now - volume->asked >= kDestroyRepeat) {
         volume->asked = now;
+        volume->leftover.clear();
         offers.operate(
             i, {operation_id(service, *volume, "destroy", now), Operation::Destroy{alone(disk)}},
             alone(disk));
@@ -119,7 +121,9 @@ std::map<std::uint32_t, DataOffers::Offered> DataOffers::tend(Service& service, 
     }
   }
   std::erase_if(service.volumes, [&](const DataVolume& one) {
-    return one.phase == DataVolume::Phase::Creating && now - one.asked >= kCreationPatience;
+    const bool in_vain = !one.refusal.empty() && one.index >= service.terms.instances;
+    return one.phase == DataVolume::Phase::Creating &&
+           (in_vain || now - one.asked >= kCreationPatience);
   });
   return usable;
 }
@@ -163,9 +167,10 @@ void DataOffers::release(Service& service, OfferPool& offers, std::size_t offer,
     return;
   }
   if (volume != service.volumes.end() && volume->phase == DataVolume::Phase::Deleting) {
-    // The agent may still be removing the files.
-    if (volume->asked != kTimeMax && now - volume->asked < kCreationPatience) return;
-    service.volumes.erase(volume);
+    volume->asked = std::min(volume->asked, now);
+    const bool has_failed = !volume->leftover.empty();
+    if (!volume->erased && !has_failed && now - volume->asked < kRemovalPatience) return;
+    if (!has_failed) service.volumes.erase(volume);
   }
   if (released_.size() == kReleasedMax) released_.clear();
   if (!released_.insert(mark).second) return;
@@ -208,9 +213,13 @@ Service* DataOffers::hear(State& state, const OperationStatus& status) {
   if (status.state == OperationState::Finished && status.agent == volume->agent) {
     if (is(".create.") || is(".destroy.")) volume->proven = true;
     if (is(".destroy.")) {
-      volume->asked = kTimeMax;
+      volume->erased = volume->phase == DataVolume::Phase::Deleting;
       service->asked = false;
     }
+  }
+  if (status.state == OperationState::Failed && is(".destroy.") &&
+      volume->phase == DataVolume::Phase::Deleting) {
+    volume->leftover = status.message.view().substr(0, kRefusalSizeMax);
   }
   const bool failed =
       status.state == OperationState::Error || status.state == OperationState::Failed;

@@ -32,6 +32,8 @@ struct DataVolume {
   std::string place;
   std::vector<Port> ports;  // Of its latest instance. The next one takes them if they are free.
   bool proven = false;      // Its agent has made it. A master offers it before that.
+  bool erased = false;      // Its agent has removed the files.
+  std::string leftover;  // Why it could not. Then the volume stays Deleting until it is forgotten.
 
   Time asked = kTimeMax;  // When its open operation was sent. Not stored.
   std::string refusal;    // Why that has failed. Not stored.
@@ -39,7 +41,8 @@ struct DataVolume {
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     visit_all(v, self.index, self.id, self.mark, self.phase, self.role, self.megabytes, self.agent,
-              self.hostname, self.address, self.place, self.ports, self.proven);
+              self.hostname, self.address, self.place, self.ports, self.proven, self.erased,
+              self.leftover);
   }
 };
 

@@ -26,6 +26,9 @@ const Text* stray_of(const State& state, const Service& service) {
 
 std::string wait_for(const DataVolume& volume, const AgentRoster& agents) {
   const std::string name = "volume " + std::to_string(volume.index) + " on " + volume.hostname;
+  if (!volume.leftover.empty()) {
+    return name + ": " + volume.leftover + "; remove them there, then use `meseta data forget`";
+  }
   const std::string absence = agents.absence(volume.agent);
   const std::string why = volume.refusal.empty() ? (absence.empty() ? "" : ", which " + absence)
                                                  : ": " + volume.refusal;

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "services/offer_share.hpp"
+
 namespace meseta {
 
 namespace {
@@ -52,6 +54,10 @@ void SimVolumes::due(std::uint64_t what, std::uint32_t, Time) {
 Text SimVolumes::carry_out(const Request& request, std::uint64_t number) {
   const auto [place, disk] = agents_.at(request.agent);
   const auto odds = static_cast<std::uint32_t>(troubles_->size(place, Trouble::FailingDisk));
+  // The users of services are told of files that are left, and remove them.
+  for (const Resource& volume : request.wanted.from.list()) {
+    if (!services::volume_mark(volume).empty()) folders_[disk].erase(folder_of(volume));
+  }
   if (choices_.happens(odds, kVolumeFails, place.value, number)) return Text("Input/output error");
   for (const Resource& volume : request.wanted.from.list()) folders_[disk].erase(folder_of(volume));
   for (const Resource& volume : request.wanted.to.list()) {

@@ -102,7 +102,7 @@ std::map<std::string, services::Change> SimulatedTeam::repairs(const services::S
   for (const services::Service& service : state.services) {
     for (const services::DataVolume& volume : service.volumes) {
       const bool is_restored = !state.gaps.empty() && deleted_.contains(volume.mark);
-      if (!erased_.contains(volume.hostname) && !is_restored) continue;
+      if (!erased_.contains(volume.hostname) && !is_restored && volume.leftover.empty()) continue;
       const auto uses = [&](const auto& one) { return one.live() && one.index == volume.index; };
       if (std::any_of(service.instances.begin(), service.instances.end(), uses)) continue;
       needed[volume.mark] = {.kind = Asked::ForgetData,

@@ -52,7 +52,8 @@ CHECK = ["check", "scenarios/swarm.yaml", "--faults", "lose,crash,cut_off", "--f
 # For mistakes by hand that are caught by `meseta`, and what that depends on.
 SWARM = ["check", "scenarios/preemption-swarm.yaml", "--seeds", "1..300", "--faults", "restart,hung_kills,decline_all",
          "--jobs", "1", "--fail-fast"]
-SWARM_FILES = (SWARM[1], "backends/sim/")
+SHOP = ["check", "scenarios/shop.yaml", "--seeds", "1..60", "--faults", "restart,cut_off,lose_registry", "--jobs", "1", "--fail-fast"]
+CHECKS = {"meseta": SWARM, "meseta shop": SHOP}
 ENVIRONMENT = {"RC_PARAMS": "seed=1 max_success=10 noshrink=1", "GTEST_FAIL_FAST": "1", "GTEST_BRIEF": "0"}
 
 
@@ -87,7 +88,7 @@ class Program:
 
     def __init__(self, builder: Builder, name: str) -> None:
         self.name = name
-        self.command = [builder.link(name), *(SWARM if name == "meseta" else PROGRAMS[name])]
+        self.command = [builder.link(name.split()[0]), *(CHECKS.get(name) or PROGRAMS[name])]
         reached = os.path.join(builder.out, "reached")
         with open(reached, "wb") as file:
             file.write(bytes(1 << 16))
@@ -163,7 +164,7 @@ def folder_of(program: str) -> str:
 
 
 def tests_of(program: str) -> tuple[str, ...]:
-    return SWARM_FILES if program == "meseta" else (folder_of(program),)
+    return (CHECKS[program][1], "backends/sim/") if program in CHECKS else (folder_of(program),)
 
 
 def affected(mistakes: list[dict[str, str]], commit: str, root: str = ROOT) -> list[dict[str, str]]:
@@ -189,7 +190,7 @@ def by_hand(options: argparse.Namespace) -> int:
     mutants = {number: (it["file"], mutate.by_hand(read(it["file"]), it["old"], it.get("new", "")))
                for number, it in mistakes.items()}
     names = sorted({it["caught_by"] for it in mistakes.values()})
-    builder = Builder(ROOT, options.build, names, "-O0")  # Each program runs only a few times.
+    builder = Builder(ROOT, options.build, sorted({name.split()[0] for name in names}), "-O0")  # Each program runs only a few times.
     if bad := builder.compile(mutants):
         names = [mistakes[number]["mistake"] for number in sorted(bad)]
         raise RuntimeError(f"by_hand.txt: these mistakes do not compile: {'; '.join(names)}")
