@@ -6,6 +6,7 @@ import os
 import pathlib
 import sys
 import tempfile
+import time
 import unittest
 
 from cluster import RESOURCES, Daemon, started, wait_until
@@ -52,6 +53,13 @@ class Refills(unittest.TestCase):
         self.assertEqual((self.sandbox / "list").read_text(), "a")
         self.served(6, "d")
         self.prints("ad")
+
+    def test_a_program_has_time_for_one_signal_before_it_gets_the_next(self) -> None:
+        self.launch()
+        begin = time.monotonic()
+        self.served(1, "a")
+        self.served(2, "b")
+        self.assertGreaterEqual(time.monotonic() - begin, 1)
 
     def test_a_link_is_replaced_by_a_file_of_the_tasks_user(self) -> None:
         self.launch("echo kept > other; ln -s other list; " + FOLLOWER, **({"user": "nobody"} if os.geteuid() == 0 else {}))

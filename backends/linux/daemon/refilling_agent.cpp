@@ -1,5 +1,6 @@
 #include "backends/linux/daemon/refilling_agent.hpp"
 
+#include <algorithm>
 #include <cstdlib>
 #include <fstream>
 #include <memory>
@@ -16,12 +17,17 @@ namespace meseta {
 
 namespace {
 
-Result<void> refill_container(const HostLauncher::StartedContainer& container,
-                              const api::Refill& refill) {
+constexpr Duration kSignalPause = seconds(1);
+constexpr Duration kSignalPauseMax = seconds(5);
+
+// Returns the processes that got a signal.
+Result<std::vector<int>> refill_container(const HostLauncher::StartedContainer& container,
+                                          const api::Refill& refill) {
   const std::string note = container.folder + "/refill";  // `TICKET`, and then `TICKET done`.
   const std::string latest = read_file(note).value_or("");
   const std::string ticket = std::to_string(refill.ticket);
-  if (latest == ticket + " done") return {};
+  std::vector<int> receivers;
+  if (latest == ticket + " done") return receivers;
   if (std::strtoull(latest.c_str(), nullptr, 10) > refill.ticket)
     return refuse("the task has had a later refill");
   std::map<int, std::string> signals;
@@ -38,9 +44,10 @@ Result<void> refill_container(const HostLauncher::StartedContainer& container,
   for (const auto& [signal, name] : signals) {
     const auto sent = signal_program(container, signal);
     if (!sent) return refuse("signal " + name + ": " + sent.error().message);
+    receivers.insert(receivers.end(), sent->begin(), sent->end());
   }
   std::ofstream(note, std::ios::app) << " done";
-  return {};
+  return receivers;
 }
 
 }  // namespace
@@ -64,7 +71,7 @@ void RefillingAgent::serve(const TaskId& task, Request request) {
     return;
   }
   const auto asked = std::make_shared<const Request>(std::move(request));
-  const auto result = std::make_shared<Result<void>>();
+  const auto result = std::make_shared<Result<std::vector<int>>>(std::vector<int>());
   services_.reactor.run_in_background(
       Reactor::BackgroundQueue::General,
       [its = *container, asked, result] { *result = refill_container(its, asked->refill); },
@@ -72,7 +79,7 @@ void RefillingAgent::serve(const TaskId& task, Request request) {
 }
 
 void RefillingAgent::finish(const TaskId& task, const Request& request,
-                            const Result<void>& result) {
+                            const Result<std::vector<int>>& result) {
   if (result) {
     MessageToFramework answer{task.framework, id(), task.name,
                               Text(api::write_refill({.ticket = request.refill.ticket}))};
@@ -84,6 +91,18 @@ void RefillingAgent::finish(const TaskId& task, const Request& request,
     services_.log.write(LogLevel::Warning, "refill_failed",
                         {{"task", task.name.str()}, {"why", result.error().message}});
   }
+  result && !result->empty() ? pause(task, *result, kSignalPauseMax) : serve_next(task);
+}
+
+void RefillingAgent::pause(const TaskId& task, const std::vector<int>& receivers, Duration left) {
+  services_.reactor.after(kSignalPause, [this, task, receivers, left] {
+    const bool waits =
+        left > kSignalPause && std::any_of(receivers.begin(), receivers.end(), is_at_work);
+    waits ? pause(task, receivers, left - kSignalPause) : serve_next(task);
+  });
+}
+
+void RefillingAgent::serve_next(const TaskId& task) {
   if (auto next = std::move(busy_.extract(task).mapped())) serve(task, *std::move(next));
 }
 

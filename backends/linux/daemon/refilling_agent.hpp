@@ -4,12 +4,16 @@
 // A task has one refill at a time, and the latest one waits behind it. A refill that fails is
 // logged and not answered, so the framework repeats it. The latest ticket is in the folder of the
 // task.
+//
+// A program can lose a signal while it still acts on the one before, as HAProxy does. So the next
+// refill waits for a second, and for some more while the program is at work.
 #pragma once
 
 #include <map>
 #include <optional>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "api/refill.hpp"
 #include "backends/linux/daemon/daemon_services.hpp"
@@ -37,7 +41,9 @@ class RefillingAgent final : public Agent {
   };
 
   void serve(const TaskId& task, Request request);
-  void finish(const TaskId& task, const Request& request, const Result<void>& result);
+  void finish(const TaskId& task, const Request& request, const Result<std::vector<int>>& result);
+  void pause(const TaskId& task, const std::vector<int>& receivers, Duration left);
+  void serve_next(const TaskId& task);
 
   DaemonServices services_;
   const HostLauncher& launcher_;

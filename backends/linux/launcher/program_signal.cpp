@@ -107,7 +107,8 @@ bool kill_from_inside(const HostLauncher::StartedContainer& container, int signa
 
 }  // namespace
 
-Result<void> signal_program(const HostLauncher::StartedContainer& container, int signal) {
+Result<std::vector<int>> signal_program(const HostLauncher::StartedContainer& container,
+                                        int signal) {
   const auto receivers = find_receivers(container, signal);
   TRY(receivers);
   if (receivers->empty()) return refuse("no process of the task handles it");
@@ -116,8 +117,13 @@ Result<void> signal_program(const HostLauncher::StartedContainer& container, int
     if (::kill(pid, signal) != 0 && errno == EPERM)
       denied += " " + proc_value(proc_text(pid, "status"), "NSpid");
   }
-  if (denied.empty() || kill_from_inside(container, signal, denied)) return {};
+  if (denied.empty() || kill_from_inside(container, signal, denied)) return *receivers;
   return refuse("the agent may not send it, and `kill` in the container has failed");
+}
+
+bool is_at_work(int pid) {
+  const std::string state = proc_value(proc_text(pid, "status"), "State");
+  return state.starts_with('R') || state.starts_with('D');
 }
 
 }  // namespace meseta

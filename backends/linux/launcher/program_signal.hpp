@@ -6,12 +6,18 @@
 // shell in front of it, and its workers are its own concern.
 #pragma once
 
+#include <vector>
+
 #include "backends/linux/launcher/host_launcher.hpp"
 
 namespace meseta {
 
-// Refused if no process handles the signal, as while the program starts. Can block for seconds.
-[[nodiscard]] Result<void> signal_program(const HostLauncher::StartedContainer& container,
-                                          int signal);
+// Returns the processes that got it. Refused if no process handles the signal, as while the program
+// starts. Can block for seconds.
+[[nodiscard]] Result<std::vector<int>> signal_program(
+    const HostLauncher::StartedContainer& container, int signal);
+
+// It runs, or waits for a processor or a disk.
+[[nodiscard]] bool is_at_work(int pid);
 
 }  // namespace meseta
