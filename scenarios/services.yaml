@@ -4,6 +4,7 @@
 #     build/meseta check scenarios/services.yaml    # under random faults
 #
 # `meseta up` runs such a file on a real cluster (docs/services/README.md).
+namespace: shop
 services:
   - name: web
     instances: 10

@@ -1,10 +1,8 @@
 #!/usr/bin/env python3
 """Follows docs/start/tutorial.md, and runs the commands that the README gives as reasons to choose Meseta."""
 
-import contextlib
 import os
 import re
-import signal
 import sys
 import tempfile
 import unittest
@@ -26,13 +24,6 @@ def services_file(page: str) -> str:
     return re.findall(r"```yaml\n(.*?)```", text_of(page), re.DOTALL)[0]
 
 
-def kill_scheduler(announcement: Path) -> None:
-    """It has a session of its own, so it does not end with the shell."""
-    with contextlib.suppress(OSError):
-        for process in re.findall(r"process (\d+)", announcement.read_text(encoding="utf-8")):
-            os.kill(int(process), signal.SIGKILL)
-
-
 class Tutorial(unittest.TestCase):
     def test_each_command_prints_what_the_page_says(self) -> None:
         master = free_port()
@@ -40,18 +31,13 @@ class Tutorial(unittest.TestCase):
 
         def adapted(text: str) -> str:
             for shown, run in {"$ meseta master ": f"$ export MESETA_MASTER=127.0.0.1:{master}; meseta master --port {master} ",
-                               ":5050": f":{master}", "505$n": f"$(echo {agents} | cut -d' ' -f$n)",
-                               "up -d web.yaml": "up -d web.yaml 2> scheduler.txt"}.items():
+                               ":5050": f":{master}", "505$n": f"$(echo {agents} | cut -d' ' -f$n)"}.items():
                 text = text.replace(shown, run)
             return text
 
         with tempfile.TemporaryDirectory(prefix="meseta-") as folder:
             Path(folder, "web.yaml").write_text(services_file(TUTORIAL), encoding="utf-8")
-            try:
-                check_page(self, TUTORIAL, folder, 22, adapted, patience=120)
-            except AssertionError:
-                kill_scheduler(Path(folder, "scheduler.txt"))
-                raise
+            check_page(self, TUTORIAL, folder, 22, adapted, patience=120)
 
 
 class Readme(unittest.TestCase):

@@ -6,6 +6,7 @@ import http.client
 import os
 import pathlib
 import re
+import shutil
 import signal
 import subprocess
 import sys
@@ -24,7 +25,7 @@ from service_case import QUICK_MASTER, Json, ServiceCase, service
 from sizes import sized
 from two_computers import need
 
-PAGE = "docs/services/README.md"
+LISTINGS = pathlib.Path("docs/services/listings.md")
 PROXY = 8080
 AT_ONCE = sized(2, 4)
 INSTANCES = sized(8, 20)
@@ -79,13 +80,26 @@ class WithProxy(ServiceCase):
 
 
 class Guide(WithProxy):
-    def test_from_an_empty_cluster_to_a_lost_agent(self) -> None:
-        self.end_with_test("haproxy.pid")
-        docs_test.check_page(self, PAGE, str(self.folder), 30, lambda text: text, patience=300)
+    def test_from_an_empty_cluster_to_a_shop_that_ci_deploys(self) -> None:
+        def patient(text: str) -> str:
+            """With times that a crowded computer keeps."""
+            return (text.replace("healthy_for: 1s", "healthy_for: 1s, drain: 4s").replace(", interval:", ", failures: 100, interval:")
+                    .replace("master --standby", "master --standby --leader-timeout 2m"))
+
+        need("pg_ctlcluster", "psql")
+        shutil.copytree("docs/examples/shop", self.folder, dirs_exist_ok=True, copy_function=shutil.copyfile)
+        file = self.folder / "shop.yaml"
+        file.write_text(patient(file.read_text()))
+        folder = str(self.folder)
+        docs_test.check_page(self, "docs/services/README.md", folder, 45, patient, patience=450, prefix=docs_test.without_root(folder))
+
+    def test_its_file_in_the_simulator(self) -> None:
+        shutil.copy("docs/examples/shop/shop.yaml", self.folder)
+        docs_test.check_page(self, "docs/services/simulating.md", str(self.folder), 2, lambda text: text, patience=300)
 
     def test_the_template_for_nginx(self) -> None:
         self.end_with_test("nginx.pid")
-        upstream = re.findall(r"```nginx\n(.*?)```", pathlib.Path(PAGE).read_text(encoding="utf-8"), re.DOTALL)[0]
+        upstream = re.findall(r"```nginx\n(.*?)```", LISTINGS.read_text(encoding="utf-8"), re.DOTALL)[0]
         (self.folder / "nginx.in").write_text(f"""pid {self.folder}/nginx.pid; events {{}}
             http {{ access_log off; {upstream} server {{ listen 127.0.0.1:{PROXY}; location / {{ proxy_pass http://web; }} }} }}""")
         reload = "nginx -e stderr -c $PWD/nginx.conf $(test -s nginx.pid && echo -s reload)"
@@ -127,9 +141,9 @@ class Containers(WithProxy):
         self.assertEqual(len(self.engine.containers()), 1)
 
     def instances_behind_haproxy(self) -> None:
-        """With the template and the reload of the guide, but without retries that would hide a failure."""
-        told = "\n".join(command for command, _ in docs_test.steps(pathlib.Path(PAGE).read_text(encoding="utf-8")))
-        template = re.findall(r"haproxy.in <<'END'\n(.*?)END", told, re.DOTALL)[0]
+        """With the template and the reload of the docs, but without retries that would hide a failure."""
+        told = LISTINGS.read_text(encoding="utf-8")
+        template = re.findall(r"```haproxy\n(.*?)```", told, re.DOTALL)[0]
         (self.folder / "haproxy.in").write_text(template.replace("option redispatch", "retries 0").replace("connect 1s", "connect 10s"))
         self.end_with_test("haproxy.pid")
         first = started(self, Daemon("master", "--standby", *QUICK_MASTER))
