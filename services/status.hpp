@@ -57,7 +57,7 @@ struct VersionStatus {
 struct ServiceStatus {
   std::string name;
   bool job = false;
-  std::string state;  // One word; docs/services/README.md lists them.
+  std::string state;  // One word; docs/services/service_scheduler.md lists them.
   std::uint32_t version = 0;
   std::uint32_t wanted = 0;
   std::uint32_t healthy = 0;
