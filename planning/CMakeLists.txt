@@ -16,5 +16,6 @@ meseta_embed(planning report_files "${CMAKE_CURRENT_BINARY_DIR}/report_files" "i
 
 if(MESETA_WITH_LINUX)
   add_subdirectory(import)
+  add_subdirectory(rehearsal)
   add_subdirectory(calibrate)
 endif()

@@ -139,7 +139,7 @@ class Choice(NamespaceCase):
         self.variables["MESETA_NAMESPACE"] = ""
         self.assertIn("MESETA_NAMESPACE is empty", self.meseta("down", status=2))
         self.assertIn("--credential is not for a state folder", self.meseta("ps", "--credential", "x", status=2))
-        self.meseta("up", file, "--dry-run")
+        self.assertIn("Not simulated: ", self.meseta("up", file, "--dry-run", status=4))
         self.assertFalse((self.folder / "home").exists())
 
     def test_a_second_folder_is_refused_and_the_first_up_waits(self) -> None:

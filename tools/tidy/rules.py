@@ -25,7 +25,7 @@ _LINUX = [
     "isolators", "init", "containerizers", "hooks", "launcher", "log", "election", "metrics", "pages", "transport", "endpoints",
     "web", "services", "namespaces", "daemon", "scenario",
 ]
-_PLANNING = ["report", "run", "trials", "sweep", "questions", "import", "calibrate"]
+_PLANNING = ["report", "run", "trials", "sweep", "questions", "import", "rehearsal", "calibrate"]
 _CLI = [
     "flags", "manual", "run", "replay", "trace", "check", "sweep", "plan", "module",
     "linux/options", "linux/cluster", "linux/registry", "linux/services", "linux/daemons", "linux/scenarios", "linux/mesos",

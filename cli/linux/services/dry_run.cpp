@@ -1,11 +1,15 @@
 #include "cli/linux/services/dry_run.hpp"
 
+#include <algorithm>
+#include <array>
 #include <sstream>
 
 #include "cli/flags/exit_status.hpp"
 #include "cli/linux/cluster/master_command.hpp"
 #include "cli/linux/services/progress_lines.hpp"
+#include "cli/linux/services/rehearsal_report.hpp"
 #include "engine/base/try.hpp"
+#include "text/utc_time.hpp"
 
 namespace meseta::cli {
 
@@ -55,12 +59,105 @@ std::string previewed_lines(const ChangePreview& preview) {
   return folded_lines(text);
 }
 
+constexpr const char* kUsualSimulationTime = "30s";
+
+std::vector<Flag> dry_run_flags() {
+  return {{.name = "require",
+           .value = "NAME,...",
+           .help = "What a dry run must find for the exit status 0: fit, no-preemption, survival, "
+                   "full-view. The status is 1 if one does not hold, and 4 if that is unknown.",
+           .standard = "fit"},
+          {.name = "failure-domain",
+           .value = "NAME",
+           .help = "What fails together in a dry run: agent, domain, region, zone or an attribute.",
+           .standard = "domain if there are several, else agent"},
+          {.name = "simulation-timeout",
+           .value = std::string(kDuration),
+           .help = "Longest time for the simulation of a dry run.",
+           .range = "0s to 1h",
+           .standard = kUsualSimulationTime}};
+}
+
+using RequiredAnswer = RehearsalReport::Answer RehearsalReport::*;
+
+Result<std::vector<RequiredAnswer>> required_answers(const Flags& flags) {
+  const std::map<std::string, RequiredAnswer> known{{"fit", &RehearsalReport::fits},
+                                                    {"no-preemption", &RehearsalReport::spares},
+                                                    {"survival", &RehearsalReport::survives},
+                                                    {"full-view", &RehearsalReport::sees_all}};
+  std::vector<RequiredAnswer> all{&RehearsalReport::fits};
+  std::istringstream names(flags.get("require").value_or("fit") + ",");
+  for (std::string name; std::getline(names, name, ',');) {
+    if (!known.contains(name))
+      return invalid_value("--require", name, "fit, no-preemption, survival or full-view");
+    all.push_back(known.at(name));
+  }
+  return all;
+}
+
+Result<RehearsalReport> simulate_change(const Flags& flags, SchedulerLink& link,
+                                        const ChangePreview& preview, RehearsedChange change) {
+  if (!preview.after) return refuse("the master is of a later version than this program");
+  auto master = flags.has("master") || preview.masters.empty()
+                    ? MasterQuery::of(flags)
+                    : MasterQuery::of(flags, preview.masters);
+  TRY(master);
+  const auto view = link.look(Detail::Brief, "");
+  // A folder that is not made yet has no view.
+  if (!preview.masters.empty()) TRY(view);
+  change.state = *preview.after;
+  change.owner = {.name = flags.get("framework").value_or(services::kFrameworkName),
+                  .principal = master->principal(),
+                  .in_cluster = view && !view->space.empty()};
+  if (change.owner.in_cluster) change.owner.name = view->space;
+  if (view) change.framework_id = view->framework_id;
+  const auto cluster = read_present_cluster(
+      [&](const std::string& what) {
+        return what.starts_with('/') ? master->get(what) : master->read(what);
+      },
+      Time{utc_now()});
+  TRY(cluster);
+  const auto rehearsal = rehearse(*cluster, std::move(change));
+  TRY(rehearsal);
+  return report_of(*rehearsal, *cluster);
+}
+
 }  // namespace
 
-Result<int> dry_run(SchedulerLink& link, const AskedChange& asked) {
+CommandLine with_dry_run_flags(CommandLine line) {
+  const std::vector<Flag> more = dry_run_flags();
+  line.flags.insert(line.flags.end(), more.begin(), more.end());
+  return line;
+}
+
+Result<void> check_dry_run_flags(const Flags& flags) {
+  for (const Flag& flag : dry_run_flags()) {
+    if (flags.has(flag.name) && !flags.has("dry-run"))
+      return refuse("--" + flag.name + " needs --dry-run");
+  }
+  return {};
+}
+
+Result<int> dry_run(const Flags& flags, SchedulerLink& link, const AskedChange& asked) {
+  const auto required = required_answers(flags);
+  TRY(required);
+  const auto time_max =
+      duration_in(flags, "simulation-timeout", kUsualSimulationTime, {"0s", "1h"});
+  TRY(time_max);
   const auto preview = link.preview(asked);
   TRY(preview);
-  return print_out(previewed_lines(*preview) + "This was a dry run: nothing has changed.\n", Met);
+  if (print_out(previewed_lines(*preview) + "\n", Met) != Met) return BadInput;
+  RehearsedChange change{.domain_kind = flags.get("failure-domain").value_or(""),
+                         .time_max = *time_max};
+  for (const services::ServiceSpec& spec : asked.change.stack.services)
+    change.named.insert(spec.name);
+  auto report = simulate_change(flags, link, *preview, std::move(change));
+  if (!report) report = RehearsalReport{report_line("Not simulated: " + report.error().message)};
+  auto worst = RehearsalReport::Answer::Yes;
+  for (const RequiredAnswer answer : *required) worst = std::max(worst, (*report).*answer);
+  constexpr std::array kStatuses{Met, Uncovered, Missed};
+  return print_out(report->text + "This was a dry run: nothing has changed.\n",
+                   kStatuses.at(static_cast<std::size_t>(worst)));
 }
 
 }  // namespace meseta::cli

@@ -83,6 +83,7 @@ class FolderLink final : public SchedulerLink {
     const auto lines = services::make_change(asked.change, asked.facts, after);
     TRY(lines);
     ChangePreview preview{.lines = *lines, .before = present->state, .after = std::move(after)};
+    preview.masters = present->framework.masters;
     for (const services::ServiceSpec& spec : asked.change.stack.services) {
       const services::Service* const old = present->state.find(spec.name);
       if (old == nullptr || old->removed) continue;

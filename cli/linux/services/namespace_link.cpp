@@ -161,7 +161,8 @@ class NamespaceLink final : public SchedulerLink {
     TRY(answer);
     ChangePreview preview{.lines = answered_lines(*answer),
                           .before = previewed_state(*answer, "before"),
-                          .after = previewed_state(*answer, "after")};
+                          .after = previewed_state(*answer, "after"),
+                          .masters = client_.master().finder()->shown()};
     for (const Json change : list_in(*answer, "changes")) {
       if (!is_set(change, "new"))
         preview.keys[text_in(change, "service")] = texts_in(change, "keys");

@@ -27,6 +27,7 @@ struct ChangePreview {
   std::map<std::string, std::vector<std::string>> keys;  // That differ, for services that exist.
   std::optional<services::State> before;  // Nothing: it is from a later version of Meseta.
   std::optional<services::State> after;
+  std::string masters;  // Empty: the folder has none yet.
 };
 
 struct PresentImage {

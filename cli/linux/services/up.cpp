@@ -41,7 +41,8 @@ const CommandLine kUpLine{
         "background. Services run on after Ctrl-C, and `meseta up` without a file continues to "
         "watch them. docs/services/README.md has an example.",
     .flags = {
-        {.name = "dry-run", .help = "Print what the file would change, and change nothing."},
+        {.name = "dry-run",
+         .help = "Print what the file would change, simulate that, and change nothing."},
         {.name = "detach",
          .help = "Start the scheduler in the background, with its log in the state folder.",
          .letter = "d"},
@@ -195,7 +196,7 @@ Result<int> up_with_file(const Flags& flags) {
                     .file = std::move(read->file),
                     .sources = std::move(read->sources)};
   TRY(choose_images(flags, **link, asked));
-  return flags.has("dry-run") ? dry_run(**link, asked) : follow_change(**link, asked, *wait);
+  return flags.has("dry-run") ? dry_run(flags, **link, asked) : follow_change(**link, asked, *wait);
 }
 
 // The unit of a folder that was handed over must end without an error, or it is started again.
@@ -234,6 +235,8 @@ Result<int> up_without_file(const Flags& flags) {
 }
 
 int up(const Flags& flags) {
+  if (const auto valid = check_dry_run_flags(flags); !valid)
+    return bad_input(valid.error().message);
   const auto status = flags.argument().empty() ? up_without_file(flags) : up_with_file(flags);
   return status ? *status : bad_input(status.error().message);
 }
@@ -241,7 +244,8 @@ int up(const Flags& flags) {
 }  // namespace
 
 Command up_command() {
-  static const CommandLine kLine = with_scheduler_choice(with_wait(with_image_flags(kUpLine)));
+  static const CommandLine kLine =
+      with_scheduler_choice(with_wait(with_image_flags(with_dry_run_flags(kUpLine))));
   return {Purpose::Services, &kLine, up};
 }
 

@@ -1,0 +1,159 @@
+#include "planning/rehearsal/cluster_copy.hpp"
+
+#include <algorithm>
+
+#include "services/change.hpp"
+#include "text/re2_matchers.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+constexpr Duration kLossNoticed = seconds(3);
+constexpr Duration kShortestRun = seconds(10);  // For subscriptions, drains and losses to show.
+constexpr Duration kStandstill = seconds(90);   // More than the policy pauses between attempts.
+
+class IdealHost final : public services::Host {
+ public:
+  IdealHost(services::Owner owner, bool preempts) : owner_(std::move(owner)), preempts_(preempts) {}
+
+  Text payload(const services::Service& service, const services::TaskSpec&,
+               const services::Instance&) override {
+    return Text(service.terms.job ? kIdealJob : "");
+  }
+  services::Payloads payloads(const services::InstanceFacts& facts) override {
+    services::Payloads made = Host::payloads(facts);
+    made.companions.assign(facts.task.before.size(), Text(kIdealStep));
+    return made;
+  }
+  bool refill(const services::InstanceFacts&, std::uint64_t) override { return true; }
+  [[nodiscard]] bool master_preempts() const override { return preempts_; }
+  [[nodiscard]] services::Owner owner() const override { return owner_; }
+
+ private:
+  services::Owner owner_;
+  bool preempts_;
+};
+
+MasterOptions options_of_copy(MasterOptions options) {
+  options.agent_reregister_timeout = kLossNoticed;
+  options.text_matchers = std::make_shared<Re2Matchers>(Re2Matchers::Options{});
+  return options;
+}
+
+Ref<FrameworkInfo> lasting_info(const PresentFramework& framework) {
+  FrameworkInfo info = framework.info;
+  info.failover_timeout = days(365);
+  info.checkpoint = true;
+  return make_ref(std::move(info));
+}
+
+}  // namespace
+
+ClusterCopy::ClusterCopy(const PresentCluster& cluster, FrameworkId own, services::State state,
+                         const services::Owner& owner)
+    : cluster_(cluster),
+      clock_(cluster.now),
+      master_(options_of_copy(cluster.options)),
+      policy_(std::move(state),
+              std::make_shared<IdealHost>(owner, cluster.options.preemption.enabled),
+              master_.options().text_matchers),
+      driver_({.info = lasting_info(cluster.frameworks[own.number]),
+               .subscription_backoff = milliseconds(100)},
+              policy_),
+      scheduler_(loop_.add(*this)) {
+  const NodeId leader = loop_.add(master_);
+  const Epoch epoch{kPresentEpoch + 1};
+  std::vector<Record> registry;
+  for (const PresentAgent& agent : cluster.agents) {
+    registry.emplace_back(AgentAdmitted{agent.registration.agent, agent.registration.info});
+    const NodeId node = loop_.add(agents_.emplace_back(agent.registration, deeds_));
+    sessions_.push_back(ports_.connect(node, leader));
+  }
+  for (FrameworkId id{kPresentEpoch, 0}; id.number < cluster.frameworks.size(); ++id.number) {
+    const Ref<FrameworkInfo> info = lasting_info(cluster.frameworks[id.number]);
+    registry.emplace_back(FrameworkAdmitted{id, info});
+    // A framework that is disconnected pauses the lending of its roles.
+    if (id == own || cluster.frameworks[id.number].pauses_lending) continue;
+    const NodeId node = loop_.add(others_);
+    ports_.send(node, ports_.connect(node, leader),
+                loop_.dispatcher().bodies().make(
+                    Subscribe{.framework = id, .info = info, .suppressed_roles = info->roles}));
+  }
+  registry.insert(registry.end(), cluster.wishes.begin(), cluster.wishes.end());
+  loop_.post(leader, Boot{}, cluster.now);
+  loop_.post(leader, Elected{.epoch = epoch, .records = std::move(registry)}, cluster.now);
+  loop_.post(scheduler_, Boot{.role = Boot::Role::Scheduler, .records = {FrameworkIdentity{own}}},
+             cluster.now);
+  loop_.post(scheduler_, LeaderIs{leader, epoch}, cluster.now + milliseconds(100));
+  tell_agents();
+}
+
+void ClusterCopy::wake() { loop_.post(scheduler_, WallStepped{}, clock_.now()); }
+
+void ClusterCopy::handle(const Event& event, Time now, Outbox& out) {
+  if (event.kind() != kind_of<WallStepped>) return driver_.handle(event, now, out);
+  Calls calls(driver_, now, out);
+  policy_.woken(now, calls);
+}
+
+void ClusterCopy::tell_agents() {
+  if (!policy_.host().owner().in_cluster) return;
+  std::vector<services::KnownAgent> known;
+  for (const PresentAgent& agent : cluster_.agents) {
+    const AgentId id = agent.registration.agent;
+    if (sessions_[id.number].valid()) known.push_back({id, agent.registration.info, agent.offered});
+  }
+  policy_.set_agents(known);
+  wake();
+}
+
+void ClusterCopy::lose(const std::set<AgentId>& agents) {
+  for (const AgentId agent : agents) {
+    const SessionId session = std::exchange(sessions_[agent.number], {});
+    ports_.close(loop_.opener(session), session);
+    loop_.remove(loop_.opener(session));
+  }
+  tell_agents();
+}
+
+void ClusterCopy::promote_canaries() {
+  services::Change change{.kind = services::Change::Kind::Promote};
+  for (const services::Service& service : state().services) {
+    if (service.canaries() > 0 && services::is_complete(service))
+      change.subjects.push_back({.name = service.name});
+  }
+  if (!change.subjects.empty() && policy_.change(change)) wake();
+}
+
+// How long the policy may wait although it is not stuck.
+Duration ClusterCopy::patience() const {
+  Duration longest;
+  for (const services::Service& service : state().services) {
+    const services::UpdateTerms& update = service.terms.update;
+    for (const services::Instance& one : service.instances) {
+      if (one.live() && !one.proven) longest = std::max(longest, update.healthy_for);
+      if (one.draining) longest = std::max(longest, update.drain + update.timeout);
+    }
+  }
+  return kStandstill + cluster_.options.allocator.interval + longest;
+}
+
+bool ClusterCopy::run(const std::function<bool()>& reached, const std::function<bool()>& late) {
+  deeds_.latest = clock_.now();
+  Time stuck_at;
+  for (Time look = clock_.now() + kShortestRun;; look = look + seconds(2)) {
+    while (loop_.next() <= look) {
+      if (late()) return false;
+      clock_.advance(std::max(clock_.now(), loop_.next()));
+      loop_.step();
+    }
+    clock_.advance(look);
+    promote_canaries();
+    stuck_at = std::max(stuck_at, deeds_.latest + patience());
+    if (reached() || look >= stuck_at) return true;
+    if (late()) return false;
+  }
+}
+
+}  // namespace meseta::cli

@@ -1,0 +1,26 @@
+// A domain loss is the end of all agents of one failure domain in a ClusterCopy.
+#pragma once
+
+#include <map>
+#include <set>
+#include <string>
+
+#include "planning/rehearsal/cluster_copy.hpp"
+#include "planning/rehearsal/rehearsal.hpp"
+
+namespace meseta::cli {
+
+struct PresentDomains {
+  std::string noun;
+  std::map<std::string, std::set<AgentId>> agents;
+};
+
+// An agent that lacks the property `kind` is a domain of its own.
+[[nodiscard]] Result<PresentDomains> present_domains(const PresentCluster& cluster,
+                                                     const std::string& kind);
+
+// Each loss has a process of its own, so `copy` stays as it is.
+[[nodiscard]] DomainLosses lose_each(ClusterCopy& copy, const PresentDomains& domains,
+                                     Duration time_max);
+
+}  // namespace meseta::cli

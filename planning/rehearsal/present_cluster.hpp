@@ -1,0 +1,51 @@
+// A PresentCluster is a real cluster in the terms of the engine: what a new leader would find in
+// its registry, and what the agents would tell it.
+//
+// Unlike a scenario it has the ports, reservations and volumes of each task.
+#pragma once
+
+#include <functional>
+#include <map>
+#include <string>
+#include <vector>
+
+#include "engine/event/records.hpp"
+#include "engine/event/registration_messages.hpp"
+#include "engine/master/options.hpp"
+#include "text/page_values.hpp"
+
+namespace meseta::cli {
+
+// Of the ids here. Their numbers are positions in the lists.
+inline constexpr std::uint32_t kPresentEpoch = 1;
+
+struct PresentAgent {
+  std::string id;  // The real one.
+  RegisterAgent registration;
+  bool offered = true;
+  Resources unseen;  // Used by tasks that the caller may not see.
+};
+
+struct PresentFramework {
+  std::string id;  // The real one. Empty: it stands for the unseen tasks of a role.
+  FrameworkInfo info;
+  bool pauses_lending = false;
+};
+
+struct PresentCluster {
+  Time now;
+  MasterOptions options;
+  Duration drain_delay = minutes(10);
+  std::vector<PresentAgent> agents;
+  std::vector<PresentFramework> frameworks;
+  std::vector<Record> wishes;     // Of operators: drains and maintenance.
+  std::vector<std::string> gaps;  // What is left out, and what takes its place.
+  bool hides_victims = false;     // The real master may preempt tasks that this one does not.
+};
+
+// Gets a path, or makes a call of the operator API. An answer is valid until the next one.
+using AskMaster = std::function<Result<Json>(const std::string& what)>;
+
+[[nodiscard]] Result<PresentCluster> read_present_cluster(const AskMaster& ask, Time now);
+
+}  // namespace meseta::cli

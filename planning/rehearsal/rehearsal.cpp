@@ -1,0 +1,147 @@
+#include "planning/rehearsal/rehearsal.hpp"
+
+#include <algorithm>
+
+#include "api/framework_codec.hpp"
+#include "engine/base/try.hpp"
+#include "planning/rehearsal/domain_losses.hpp"
+#include "planning/rehearsal/shortage.hpp"
+#include "planning/run/stopwatch.hpp"
+#include "services/job_runs.hpp"
+#include "services/status.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+using ServiceStage = services::Service::Stage;
+
+FrameworkId enroll_owner(PresentCluster& cluster, RehearsedChange& change) {
+  auto& all = cluster.frameworks;
+  auto own = std::find_if(all.begin(), all.end(), [&](const PresentFramework& one) {
+    return !one.id.empty() && one.id == change.framework_id;
+  });
+  services::Owner& owner = change.owner;
+  if (own == all.end()) {
+    own = all.insert(own, {.info = {.name = Text(owner.name), .principal = Text(owner.principal)}});
+  }
+  FrameworkInfo& info = own->info;
+  owner.name = info.name.str();
+  owner.principal = info.principal.str();
+  if (!change.state.roles().empty()) info.roles = change.state.roles();
+  info.capabilities = {.gpu_resources = change.state.needs_gpus(),
+                       .reservation_refinement = true,
+                       .region_aware = true};
+  if (owner.in_cluster) info.drain_delay = cluster.drain_delay;
+  return {kPresentEpoch, static_cast<std::uint32_t>(own - all.begin())};
+}
+
+// Agents that are not there get numbers beyond the list.
+void renumber_agents(const PresentCluster& cluster, services::State& state) {
+  std::map<AgentId, AgentId> ids;
+  for (const PresentAgent& agent : cluster.agents) {
+    ids[api::FrameworkCodec::agent_id_of(agent.id)] = agent.registration.agent;
+  }
+  const auto renumber = [&](AgentId& id) {
+    const AgentId absent{kPresentEpoch, static_cast<std::uint32_t>(ids.size())};
+    id = ids.try_emplace(id, absent).first->second;
+  };
+  for (services::Service& service : state.services) {
+    for (services::Instance& instance : service.instances) renumber(instance.agent);
+    for (services::DataVolume& volume : service.volumes) renumber(volume.agent);
+  }
+}
+
+// An instance that is hidden would be launched again beside itself.
+Result<void> check_visible(const PresentCluster& cluster, FrameworkId own,
+                           const services::Service& service) {
+  for (const services::Instance& instance : service.instances) {
+    if (!instance.listed() || instance.agent.number >= cluster.agents.size()) continue;
+    const PresentAgent& agent = cluster.agents[instance.agent.number];
+    const auto& tasks = agent.registration.tasks;
+    const bool seen = std::any_of(tasks.begin(), tasks.end(), [&](const auto& one) {
+      return one.framework == own && one.task->name == instance.task;
+    });
+    if (!seen && !agent.unseen.empty())
+      return refuse("the master does not show you the instance " + instance.task.str());
+  }
+  for (const services::DataVolume& volume : service.volumes) {
+    if (volume.phase != services::DataVolume::Phase::Ready || service.removed ||
+        volume.agent.number >= cluster.agents.size())
+      continue;
+    if (cluster.agents[volume.agent.number].registration.total.reserved_to(volume.role).empty())
+      return refuse("the master does not show you the volume " + volume.id);
+  }
+  return {};
+}
+
+// Runs that are under way finish. A job of the file that has a schedule runs once, now.
+void prepare_jobs(PresentCluster& cluster, FrameworkId own, RehearsedChange& change) {
+  for (services::Service& job : change.state.services) {
+    if (!job.terms.job || !services::recurs(job)) continue;
+    job.terms.schedule.clear();
+    job.job.follows = false;
+    if (change.named.contains(job.name) && job.stage != ServiceStage::Rolling)
+      job.aim_at(job.target);
+  }
+  for (PresentAgent& agent : cluster.agents) {
+    for (RegisterAgent::Running& one : agent.registration.tasks) {
+      if (one.framework != own) continue;
+      const services::Service* const job = change.state.find(services::service_of(one.task->name));
+      if (job == nullptr || !job->terms.job) continue;
+      TaskInfo run = *one.task;
+      run.payload = Text(kIdealJob);
+      one.task = make_ref(std::move(run));
+    }
+  }
+}
+
+std::string victim_line(const PresentCluster& cluster, const AgentDeeds::Victim& victim) {
+  const TaskInfo& task = *victim.task;
+  return task.name.str() + " of " + cluster.frameworks[victim.framework.number].info.name.str() +
+         " on " + cluster.agents[task.agent.number].registration.info->hostname.str() + ", role " +
+         task.role.str() + ", priority " + std::to_string(victim.cause->victim_priority) +
+         (victim.cause->loan ? ", to return a loan" : "");
+}
+
+}  // namespace
+
+Result<Rehearsal> rehearse(PresentCluster cluster, RehearsedChange change) {
+  const Stopwatch watch;
+  const auto domains = present_domains(cluster, change.domain_kind);
+  TRY(domains);
+  const FrameworkId own = enroll_owner(cluster, change);
+  renumber_agents(cluster, change.state);
+  prepare_jobs(cluster, own, change);
+  std::set<std::string> judged = change.named;
+  for (const services::Service& service : change.state.services) {
+    TRY(check_visible(cluster, own, service));
+    if (service.stage == ServiceStage::Done &&
+        healthy_instances(service) >= service.terms.instances)
+      judged.insert(service.name);
+  }
+
+  ClusterCopy copy(cluster, own, std::move(change.state), change.owner);
+  const auto& all = copy.state().services;
+  const auto is_done = [&](const services::Service& service) {
+    if (service.removed) return service.instances.empty();
+    return services::is_settled(copy.state(), service) && service.stage != ServiceStage::Rolling &&
+           (service.stage == ServiceStage::Done || !judged.contains(service.name));
+  };
+  Rehearsal made;
+  made.finished = copy.run([&] { return std::all_of(all.begin(), all.end(), is_done); },
+                           [&] { return watch.elapsed() >= change.time_max; });
+  for (const auto& victim : copy.take_victims())
+    made.victims.push_back(victim_line(cluster, victim));
+  if (!made.finished) return made;
+  for (const services::Service& service : all) {
+    if (service.removed || is_done(service)) continue;
+    (judged.contains(service.name) ? made.misfits : made.unrelated)
+        .push_back(service.name + ": " + shortage_of(copy, service));
+  }
+  if (made.misfits.empty())
+    made.losses = lose_each(copy, *domains, change.time_max - watch.elapsed());
+  return made;
+}
+
+}  // namespace meseta::cli

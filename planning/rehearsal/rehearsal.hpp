@@ -1,0 +1,47 @@
+// A Rehearsal is what a change of services does to a copy of the present cluster: whether it fits,
+// what it preempts, and what the loss of each failure domain would do afterwards.
+#pragma once
+
+#include <set>
+#include <string>
+#include <vector>
+
+#include "planning/rehearsal/present_cluster.hpp"
+#include "services/host.hpp"
+
+namespace meseta::cli {
+
+struct RehearsedChange {
+  services::State state;        // With the change made.
+  std::set<std::string> named;  // The services and jobs of the file.
+  services::Owner owner;        // Name and principal count only if it has no framework yet.
+  std::string framework_id;
+  std::string
+      domain_kind;    // `agent`, or a property of agents. Empty: domains, if there are several.
+  Duration time_max;  // Real time.
+};
+
+struct DomainLosses {
+  struct Harm {
+    std::string domain;
+    std::vector<std::string> lines;  // One for each service.
+  };
+
+  std::string noun;
+  std::size_t domains = 0;
+  std::vector<Harm> harms;
+  std::vector<std::string> left_out;  // Domains whose recovery was not simulated.
+  std::string failure;                // Why, if not for lack of time.
+};
+
+struct Rehearsal {
+  bool finished = false;               // The change came to an end or a standstill in time.
+  std::vector<std::string> misfits;    // A line for each service that does not become complete.
+  std::vector<std::string> unrelated;  // The same for others that lack instances already.
+  std::vector<std::string> victims;
+  DomainLosses losses;  // Only if it fits.
+};
+
+[[nodiscard]] Result<Rehearsal> rehearse(PresentCluster cluster, RehearsedChange change);
+
+}  // namespace meseta::cli

@@ -1,0 +1,58 @@
+#include "planning/rehearsal/shortage.hpp"
+
+#include <algorithm>
+
+#include "services/instance_launch.hpp"
+#include "services/status.hpp"
+#include "text/readable.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+// The policy cannot tell these: it only gets smaller offers, or none.
+void add_quota_causes(const Master& master, const services::TaskSpec& task,
+                      std::vector<std::string>& causes) {
+  const Quantities needed = services::resources_of(task).scalars();
+  bool guarded = false;
+  for (const QuotaConfig& quota : master.options().allocator.quotas) {
+    const Quantities used = master.allocator()->quotas().consumed(quota.role);
+    if (quota.role.view() != task.role && !is_ancestor(quota.role.view(), task.role)) {
+      for (const auto& [name, least] : quota.guarantees) {
+        guarded =
+            guarded || (!quota.lend && used.get(name) < least && needed.get(name) > Quantity{});
+      }
+      continue;
+    }
+    for (const auto& [name, most] : quota.limits) {
+      if (used.get(name) + needed.get(name) <= most) continue;
+      causes.push_back("the role " + quota.role.str() + " is limited to " +
+                       std::string(name.view()) + ":" + to_string(most));
+    }
+  }
+  if (guarded) causes.emplace_back("room is kept for the guarantees of other roles");
+}
+
+}  // namespace
+
+std::uint32_t healthy_instances(const services::Service& service) {
+  return static_cast<std::uint32_t>(
+      std::count_if(service.instances.begin(), service.instances.end(),
+                    [](const services::Instance& one) { return one.listed(); }));
+}
+
+std::string shortage_of(const ClusterCopy& copy, const services::Service& service) {
+  const services::ServiceStatus status = services::status_of(copy.state(), service);
+  std::vector<std::string> causes;
+  if (status.waiting > 0) {
+    const bool extra = !status.job && status.healthy >= status.wanted;
+    causes.push_back("lacks " + status.resources + " for " +
+                     (status.waiting > 1 ? "each of " : "") +
+                     counted(status.waiting, extra ? "extra instance" : "instance"));
+    add_quota_causes(copy.master(), service.target.task, causes);
+  }
+  if (!status.detail.empty()) causes.push_back(status.detail);
+  return causes.empty() ? "stays " + status.state : separated(causes, "; ");
+}
+
+}  // namespace meseta::cli

@@ -1,0 +1,14 @@
+// A shortage is what keeps a service of a ClusterCopy from being complete.
+#pragma once
+
+#include <string>
+
+#include "planning/rehearsal/cluster_copy.hpp"
+
+namespace meseta::cli {
+
+[[nodiscard]] std::uint32_t healthy_instances(const services::Service& service);
+// `lacks cpus:2;mem:32 for 1 instance; no room: ...`
+[[nodiscard]] std::string shortage_of(const ClusterCopy& copy, const services::Service& service);
+
+}  // namespace meseta::cli
