@@ -104,7 +104,7 @@ std::vector<OfferPool::Placed> OfferPool::place(Service& service, const TaskSpec
       note_misfit(service, offer.info->hostname.str(),
                   share ? kHasMaintenance : "lacks " + share.error().message);
     } else if (compares && now < gathered_ && (!preemption_ || offer.shape.empty())) {
-      gathers_ = true;
+      gathering_.insert(offer.role);
       service.misfits.clear();
       break;
     } else {
@@ -155,7 +155,7 @@ void OfferPool::launch(const Placed& placed, Ref<TaskInfo> task) {
 }
 
 Time OfferPool::answer(Calls& calls) {
-  const bool gathers = std::exchange(gathers_, false);
+  const std::set<Text> gathering = std::exchange(gathering_, {});
   std::vector<Held> kept;
   Decline decline;
   for (Held& held : held_) {
@@ -163,7 +163,7 @@ Time OfferPool::answer(Calls& calls) {
       held.operations.push_back({.content = Operation::Launch{std::move(held.tasks)}});
     if (!held.operations.empty()) {
       calls.accept({{held.offer.id}, std::move(held.operations), Duration{}});
-    } else if (gathers) {
+    } else if (gathering.contains(held.offer.role)) {
       kept.push_back(std::move(held));
     } else {
       decline.offers.push_back(held.offer.id);
@@ -171,7 +171,7 @@ Time OfferPool::answer(Calls& calls) {
   }
   held_ = std::move(kept);
   if (!decline.offers.empty()) calls.decline(std::move(decline));
-  return gathers ? gathered_ : kTimeMax;
+  return gathering.empty() ? kTimeMax : gathered_;
 }
 
 }  // namespace meseta::services

@@ -9,6 +9,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <span>
 #include <vector>
 
@@ -76,8 +77,8 @@ class OfferPool {
 
   AgentFilter filter_;
   std::vector<Held> held_;
-  Time gathered_;         // When the offers have been collected for long enough.
-  bool gathers_ = false;  // place() has held an instance back since the last answer().
+  Time gathered_;             // When the offers have been collected for long enough.
+  std::set<Text> gathering_;  // The roles that wait for more offers to compare.
   bool preemption_ = false;
   Time horizon_{INT64_MIN};
 };
