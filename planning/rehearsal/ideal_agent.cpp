@@ -59,16 +59,18 @@ void IdealAgent::keep(FrameworkId framework, const Ref<TaskInfo>& task, Time now
 void IdealAgent::tell(const TaskId& task, TaskState state, StatusReason reason, Time now,
                       Outbox& out) {
   deeds_.latest = now;
-  out.send(session_, Update{{.framework = task.framework,
-                             .agent = registration_.agent,
-                             .task = task.name,
-                             .uuid = {0, ++deeds_.updates},
-                             .timestamp = now,
-                             .state = state,
-                             .latest_state = state,
-                             .source = StatusSource::Agent,
-                             .reason = reason,
-                             .details = make_ref(StatusDetails{.healthy = true})}});
+  out.send(session_,
+           Update{{.framework = task.framework,
+                   .agent = registration_.agent,
+                   .task = task.name,
+                   .uuid = {0, ++deeds_.updates},
+                   .timestamp = now,
+                   .state = state,
+                   .latest_state = state,
+                   .source = StatusSource::Agent,
+                   .reason = reason,
+                   .message = Text(reason == StatusReason::ContainerPreempted ? "preempted" : ""),
+                   .details = make_ref(StatusDetails{.healthy = true})}});
 }
 
 void IdealAgent::end(const TaskId& task, TaskState state, StatusReason reason, Time now,

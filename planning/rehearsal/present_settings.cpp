@@ -84,8 +84,13 @@ Result<void> read_present_roles(Json roles, PresentCluster& into) {
       }
     }
   }
+  for (const PresentFramework& framework : into.frameworks) {
+    for (const Text& role : framework.info.roles) {
+      hidden = hidden || (role.view() != kEverybody && !seen.weights.contains(role.str()));
+    }
+  }
   if (hidden) {
-    into.gaps.emplace_back("quotas that you may not see");
+    into.gaps.emplace_back("roles or quotas that you may not see");
     into.hides_victims = into.hides_victims || allocator.preemption;
   }
   if (!meseta::check(Quotas(), allocator.quotas, {})) {

@@ -126,7 +126,8 @@ class Victims(DryRunCase):
 
     def test_a_loan_returns(self) -> None:
         self.zones("a", "--preemption")
-        MasterClient(self.cluster).change("UPDATE_QUOTA", quota_configs=[{"role": "shop", "guarantees": {"cpus": {"value": 2}}, "lend": True}])
+        quota = {"role": "shop", "guarantees": {"cpus": {"value": 2}}, "lend": True}
+        MasterClient(self.cluster).change("UPDATE_QUOTA", quota_configs=[quota])
         self.other("borrower", 2)
         self.assertRegex(self.dry(service(role="shop")), r"Preempts: 1 task\n  borrower .* to return a loan")
         self.up(service(role="shop"))
@@ -135,7 +136,7 @@ class Victims(DryRunCase):
 
 class Losses(DryRunCase):
     def test_the_loss_of_a_zone_does_what_was_said(self) -> None:
-        first = self.zones("a")[0]
+        first = self.zones("a", "--agent-reregister-timeout", "2s")[0]
         self.up(DB, service("single"))
         self.agent(*AGENT, "--hostname", "host1", "--domain", "eu/b")
         self.until(lambda: len(self.cluster.page("/slaves")["slaves"]) == 2)
@@ -146,13 +147,14 @@ class Losses(DryRunCase):
         self.assertEqual(re.findall(r"without eu/b: (\w+)", told), ["big"])
         self.assertIn("it has data on host0", told)
         self.up(*more)
-        first.stop(signal.SIGUSR1)
+        first.stop(signal.SIGKILL)
+        self.addCleanup(first.start)  # It ends the tasks that it has left.
 
         def hosts(name: str) -> list[str]:
             return [one["hostname"] for one in self.ps(name)["instances"] if one["state"] == "healthy"]
 
-        for name, count in (("single", 1), ("web", 2), ("each", 1), ("big", 1), ("db", 0)):
-            self.until(lambda name=name, count=count: hosts(name) == ["host1"] * count)
+        left = {"single": 1, "web": 2, "each": 1, "big": 1, "db": 0}
+        self.until(lambda: all(hosts(name) == ["host1"] * count for name, count in left.items()))
         self.until(lambda: "no room" in self.ps("big")["detail"])
 
     def test_agents_are_the_domains_of_a_single_zone(self) -> None:
@@ -177,6 +179,11 @@ class Doubts(DryRunCase):
         self.zones("a", "--preemption", *hiding("view_tasks", "users"))
         self.other("secret", 2, "--priority", "-1")
         self.assertIn("Fits: unknown", self.dry(service(), status=4))
+
+    def test_a_hidden_role_is_noticed(self) -> None:
+        self.zones("a", *hiding("view_roles", "roles"))
+        self.other("batch", 1, "--role", "shop")
+        self.assertIn("Left out: roles or quotas", self.dry(service()))
 
     def test_hidden_flags_and_a_lack_of_time_are_named(self) -> None:
         self.zones("a", *hiding("view_flags", "flags"))
