@@ -70,6 +70,7 @@ void AddressBook::rebuild(const State& state) {
 std::set<std::string> AddressBook::update(const Service& service) {
   const auto users = users_.find(service.name);
   if (users == users_.end()) return {};
+  has_canary_[service.name] = service.canaries() > 0;
   std::vector<Address> present = lasting_addresses(service);
   if (present == of(service.name)) return {};
   digests_[service.name] = present.empty() ? 0 : digest_of(present).low();
@@ -104,13 +105,13 @@ std::string AddressBook::lacking(const TaskSpec& task) const {
 }
 
 // Of the latest version, so that an update of the used service replaces the instance only once.
-// Addresses of volumes have no version; there all use the first.
+// A canary gets only its share. Addresses of volumes have no version; there all use the first.
 void AddressBook::equip(const TaskSpec& task, Instance& instance) const {
   for (const std::string& name : task.uses) {
     const std::vector<Address>& all = of(name);
     std::vector<const Address*> latest;
     for (const Address& one : all) {
-      if (one.version == all.back().version) latest.push_back(&one);
+      if (one.version == all.back().version || has_canary_.at(name)) latest.push_back(&one);
     }
     const std::uint64_t turn = all.back().version == 0 ? 0 : launch_number_of(instance.task);
     instance.peers.push_back({name, *latest[turn % latest.size()]});

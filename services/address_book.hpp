@@ -53,6 +53,7 @@ class AddressBook {
 
   Addresses addresses_;  // Only of services that are used.
   std::map<std::string, std::uint64_t> digests_;
+  std::map<std::string, bool> has_canary_;
   std::map<std::string, std::set<std::string>> users_;
 };
 

@@ -9,6 +9,7 @@
 #include "services/change_facts.hpp"
 #include "services/data_changes.hpp"
 #include "services/dependency_graph.hpp"
+#include "services/instance_launch.hpp"
 #include "services/job_runs.hpp"
 #include "services/listing_merge.hpp"
 #include "services/state.hpp"
@@ -114,6 +115,13 @@ std::string update_service(Service& service, const ServiceSpec& spec, const Imag
   return before == service.terms ? "unchanged" : "changed";
 }
 
+// What ran before a `down` must not stand in for the target. Only a rollback returns to it.
+void drop_stable(Service& service) {
+  if (service.stable && service.stable->number != service.target.number)
+    service.previous = service.stable;
+  service.stable.reset();
+}
+
 Result<std::string> update(State& state, const ServiceSpec& spec, const ChangeFacts& facts,
                            const std::set<std::string>& followers) {
   for (const std::string& name : spec.terms.depends_on) {
@@ -134,7 +142,6 @@ Result<std::string> update(State& state, const ServiceSpec& spec, const ChangeFa
                   " already; remove it first with `meseta down " + spec.name + "`");
   }
   TRY(check_same_data(*service, spec.task));
-  if (service->removed && service->has_data()) service->promoted = service->versions + 1;
   service->removed = false;
   const std::uint32_t versions = service->versions;
   const ImageChoice image = image_for(*service, spec.task, facts);
@@ -142,7 +149,10 @@ Result<std::string> update(State& state, const ServiceSpec& spec, const ChangeFa
       spec.terms.job ? update_job(*service, spec, image, is_new, followers.contains(spec.name))
                      : update_service(*service, spec, image, is_new);
   if (service->versions != versions) note_version(*service, facts);
-  return done + image_text(*service, image, service->versions != versions);
+  if (is_new && service->has_data()) drop_stable(*service);
+  const bool idles = spec.task.command == kIdleCommand && !spec.task.sidecars.empty();
+  return done + image_text(*service, image, service->versions != versions) +
+         (idles ? "; without image and command, only its sidecars run" : "");
 }
 
 Result<std::string> bring_up(State& state, const Stack& stack, const ChangeFacts& facts) {
@@ -307,12 +317,26 @@ Result<void> check_uses(const State& before, const State& state, const Service& 
   return {};
 }
 
+// Without instances the update would count as complete. With data the canary would change its
+// volume, and leave what it has written to the old version.
+Result<void> check_canary_stays(const Service* before, const Service& service) {
+  if (before == nullptr || before->canaries() == 0 || service.terms.update.canary == 0 ||
+      before->target.number != service.target.number)
+    return {};
+  const std::uint32_t instances = service.terms.instances;
+  if (service.has_data() ? instances == before->terms.instances : instances > 0) return {};
+  return refuse("'" + service.name + "' has a canary, and cannot scale to " +
+                std::to_string(instances) + "; first use `meseta promote " + service.name +
+                "` or `meseta rollback " + service.name + "`");
+}
+
 Result<void> check_whole(const State& before, const State& state) {
   std::uint64_t instances = 0;
   std::uint64_t of_jobs = 0;
   for (const Service& service : state.services) {
     if (service.removed) continue;
     TRY(check_uses(before, state, service));
+    TRY(check_canary_stays(before.find(service.name), service));
     if (service.terms.job) of_jobs += service.terms.instances;
     if (!service.terms.job && !service.terms.everywhere) instances += service.terms.instances;
     for (const std::string& name : service.terms.depends_on) {

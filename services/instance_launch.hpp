@@ -8,6 +8,9 @@
 
 namespace meseta::services {
 
+// The program of a service that consists of its sidecars.
+inline constexpr const char* kIdleCommand = "exec sleep 2147483647";
+
 // The scalars that one instance needs, with its steps and sidecars but without its volume.
 [[nodiscard]] Resources resources_of(const TaskSpec& task);
 // Its steps, then its sidecars.

@@ -64,14 +64,19 @@ void finish_if_complete(Service& service) {
       instance.replaced = true;
   }
   if (launched_version(service) != &service.target || service.canaries() > 0) return;
-  if (!service.removed) note_outcome(service, PastVersion::Outcome::Good);
   service.stage = Service::Stage::Done;
+  // No version is proven by a `down`, or because its agents are away.
+  const bool lacks_agents = service.terms.everywhere && service.terms.instances == 0 &&
+                            service.stable &&
+                            service.stable->task.constraints == service.target.task.constraints;
+  if (lacks_agents || (service.removed && service.has_data())) return;
+  if (!service.removed) note_outcome(service, PastVersion::Outcome::Good);
   if (service.undone == 0) service.failure.clear();
   // A restart with the same image must not take the place of the version that a rollback returns
   // to.
   const bool is_restart = service.stable && service.stable->task == service.target.task &&
                           service.stable->image.digest == service.target.image.digest;
-  if (!is_restart) service.previous = std::move(service.stable);
+  if (service.stable && !is_restart) service.previous = std::move(service.stable);
   service.stable = service.target;
 }
 

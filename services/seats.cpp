@@ -86,12 +86,18 @@ std::vector<Seat> empty_seats(const Service& service, std::span<const AgentId> a
 
 Time advance_seats(Service& service, std::span<const AgentId> agents, Publication publication,
                    Time now) {
+  const bool gets_agents = service.terms.instances == 0 && !agents.empty();
+  if (gets_agents && service.stage == Service::Stage::Done && service.stable &&
+      service.stable->number != service.target.number) {
+    service.stage = Service::Stage::Rolling;  // The update has ended only for lack of agents.
+  }
   if (service.terms.everywhere) service.terms.instances = static_cast<std::uint32_t>(agents.size());
   forget_lost(service);
   const Time watched = watch_health(service, now);
   const Time retired = retire_from_seats(service, agents, publication, now);
   finish_if_complete(service);
-  return std::min(watched, retired);
+  // With a canary, the constraints of the stable version choose the agents.
+  return gets_agents && service.canaries() > 0 ? now : std::min(watched, retired);
 }
 
 }  // namespace meseta::services

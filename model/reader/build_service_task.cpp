@@ -8,6 +8,7 @@
 #include "model/reader/build_services.hpp"
 #include "model/reader/scalar_reader.hpp"
 #include "services/agent_filter.hpp"
+#include "services/instance_launch.hpp"
 #include "text/re2_matchers.hpp"
 
 namespace meseta {
@@ -15,9 +16,6 @@ namespace meseta {
 namespace {
 
 using services::TaskSpec;
-
-// The program of a service that consists of its sidecars.
-constexpr const char* kIdleCommand = "exec sleep 2147483647";
 
 // Resources drop an amount of 0, so only the text shows that it was named.
 bool names_resource(std::string text, std::string_view name) {
@@ -231,7 +229,7 @@ std::string build_command(const scenario::ServiceOrJob& from, const Building& bu
   }
   if (has_own_program(from)) return from.command();
   if (from.sidecars().empty()) refuse_idle(from, building);
-  return kIdleCommand;
+  return services::kIdleCommand;
 }
 
 void add_companions(const scenario::ServiceOrJob& from, const Building& building, TaskSpec& task) {

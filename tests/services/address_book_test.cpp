@@ -34,6 +34,23 @@ class AddressBookTest : public testing::Test {
   SilentHost host_;
 };
 
+TEST_F(AddressBookTest, ACanaryGetsOnlyItsShareOfNewUsers) {
+  spec_.task.uses = {"web"};
+  begin();
+  web().terms.update.canary = 1;
+  web().target.number = 2;
+  web().stage = Service::Stage::Rolling;
+  add_instance(web(), 2).address = "c";
+  follow();
+  std::string peers;
+  for (const int number : {3, 4, 5}) {
+    Instance next{.task = task_name("user", number)};
+    book_.equip(spec_.task, next);
+    peers += next.peers.at(0).at.address;
+  }
+  EXPECT_EQ(peers, "abc");
+}
+
 TEST_F(AddressBookTest, AUserRestartsOnlyIfItsOwnPeerGoesAndAnotherIsThere) {
   spec_.task.uses = {"web"};
   begin();

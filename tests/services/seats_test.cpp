@@ -80,6 +80,59 @@ TEST_F(DataService, KeepsItsVolumesWhenItIsDown) {
   EXPECT_FALSE(is_settled(state_, db()));
 }
 
+TEST_F(DataService, StartsOnlyTheVersionOfItsFileAfterADown) {
+  ask(Change::Kind::Restart);
+  stopping();
+  ask(Change::Kind::Down);
+  db().instances.clear();
+  stopping();
+  spec_.task.command = "other";
+  bring_up(state_, {spec_});
+  EXPECT_TRUE(empty_seats(db(), {}).empty());
+  db().stage = Service::Stage::Stopped;
+  EXPECT_EQ(empty_seats(db(), {}).at(0).version->number, 3);
+  EXPECT_EQ(ask(Change::Kind::Rollback), "db: rolls back to version 1\n");
+}
+
+TEST_F(DataService, DoesNotReturnToAFirstVersionThatHasFailed) {
+  db().stable.reset();
+  db().stage = Service::Stage::Stopped;
+  db().instances.clear();
+  ask(Change::Kind::Down);
+  stopping();
+  spec_.task.command = "other";
+  bring_up(state_, {spec_});
+  EXPECT_THAT(ask(Change::Kind::Rollback), HasSubstr("has no earlier version"));
+}
+
+TEST_F(DataService, HasACanaryInTheFirstUpdateAfterADown) {
+  spec_.terms.update.canary = 1;
+  ask(Change::Kind::Down);
+  EXPECT_EQ(bring_up(state_, {spec_}), "db: starts with version 1\n");
+  stopping();
+  ask(Change::Kind::Restart);
+  stopping();
+  EXPECT_EQ(db().canaries(), 1);
+  EXPECT_THAT(ask(Change::Kind::Scale, {"db", 4}), HasSubstr("refused: 'db' has a canary"));
+}
+
+TEST(Canary, IsNotPromotedByALackOfInstances) {
+  State state;
+  Service& first = ready_service(state, spec_of("web", 2));
+  first.terms.update.canary = 1;
+  first.target.number = 2;
+  first.stage = Service::Stage::Rolling;
+  EXPECT_THAT(answer_to({.kind = Change::Kind::Scale, .subjects = {{"web", 0}}}, state),
+              HasSubstr("refused: 'web' has a canary"));
+  Service& web = *state.find("web");
+  web.terms.everywhere = true;
+  for (Instance& one : web.instances) one.phase = Instance::Phase::Lost;
+  static_cast<void>(advance_seats(web, {}, Publication::Current, {}));
+  const std::vector<AgentId> agents(1);
+  static_cast<void>(advance_seats(web, agents, Publication::Current, {}));
+  EXPECT_EQ(web.canaries(), 1);
+}
+
 TEST_F(DataService, DoesNotGoOnWritingToAVolumeThatIsBeingDeleted) {
   ask(Change::Kind::Scale, {"db", 2});
   ask(Change::Kind::DeleteData, {.name = "db", .index = 2});
