@@ -155,6 +155,14 @@ CommandLine settable(const CommandLine& line) {
   return part;
 }
 
+constexpr const char* kSourceError = "error of a source";  // No flag has such a name.
+
+// With a state folder these commands connect to no master.
+bool may_need_no_connection(const CommandLine& line, const Flags& typed) {
+  constexpr std::array kCommands{"ps", "scale", "restart", "rollback", "down"};
+  return !typed.has("config") && std::count(kCommands.begin(), kCommands.end(), line.command) > 0;
+}
+
 }  // namespace
 
 bool is_client(const CommandLine& line) {
@@ -165,9 +173,17 @@ Result<void> add_sources(const CommandLine& line, Flags& flags,
                          const std::vector<const CommandLine*>& others) {
   if (!line.configurable && !is_client(line)) return {};
   const CommandLine part = settable(line);
-  TRY(add_variables(part, flags));
-  const auto file = flags.get("config");
-  return file ? add_file(part, *file, flags, others) : Result<void>();
+  const bool defers = may_need_no_connection(line, flags);
+  auto added = add_variables(part, flags);
+  if (const auto file = flags.get("config"); added && file)
+    added = add_file(part, *file, flags, others);
+  if (added || !defers) return added;
+  return flags.add({.name = kSourceError, .value = "TEXT"}, added.error().message, "");
+}
+
+Result<void> check_sources(const Flags& flags) {
+  if (const auto error = flags.get(kSourceError)) return refuse(*error);
+  return {};
 }
 
 std::vector<std::string> unknown_variables(const CommandLine& line,

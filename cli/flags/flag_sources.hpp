@@ -27,6 +27,8 @@ namespace meseta::cli {
 // file can be for clients and daemons, so a client passes over flags that only others have.
 [[nodiscard]] Result<void> add_sources(const CommandLine& line, Flags& flags,
                                        const std::vector<const CommandLine*>& others = {});
+// Before a connection: the error that add_sources() has put off, as the command might need none.
+[[nodiscard]] Result<void> check_sources(const Flags& flags);
 
 // A warning about each variable that no flag of these command lines can be meant by. A client warns
 // only if a flag of its connection is similar.

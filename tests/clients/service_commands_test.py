@@ -91,6 +91,29 @@ class InAFolder(NamespaceCase):
         self.assertLess(self.log().count("\n"), 220)
         self.assertRegex(self.meseta("ps", "render"), r"\nRUN .*\n1 +1 +20.* 200/200")
 
+    def test_up_does_not_judge_the_runs_of_a_schedule(self) -> None:
+        def up(command: str, schedule: str = "0 0 29 2 *") -> None:
+            self.up(jobs=[{"name": "first", "command": command, "schedule": schedule},
+                          {"name": "next", "command": "exec sleep 600", "depends_on": ["first"]}], wait="60s")
+
+        up("false")
+        self.meseta("restart", "first", status=1)
+        up("true", "1 0 29 2 *")
+        self.meseta("restart", "first")
+        self.until(lambda: self.ps("next")["state"] == "running")
+        up("true")
+
+    def test_a_failed_job_runs_once_without_its_schedule(self) -> None:
+        job = {"name": "j", "command": f"test -e {self.folder}/go"}
+        self.up(jobs=[{**job, "schedule": "0 0 29 2 *"}])
+        self.meseta("restart", "j", status=1)
+        (self.folder / "go").touch()
+        self.assertIn("j: finished", self.up(jobs=[job]))
+
+    def test_up_says_that_a_service_has_no_program(self) -> None:
+        idle = {"name": "web", "sidecars": [{"name": "ship", "command": "exec sleep 600"}]}
+        self.assertIn("only its sidecars run", self.up(idle, wait="0s"))
+
     def test_exec_why_and_tail_take_a_service(self) -> None:
         self.up(service(command="seq 20000; exec sleep 600"))
         self.output(lines=20000)
@@ -142,17 +165,46 @@ class Choice(NamespaceCase):
         self.assertIn("Not simulated: ", self.meseta("up", file, "--dry-run", status=4))
         self.assertFalse((self.folder / "home").exists())
 
-    def test_a_second_folder_is_refused_and_the_first_up_waits(self) -> None:
+    def test_a_second_folder_is_refused_and_the_first_up_is_the_scheduler(self) -> None:
         self.local()
         del self.variables["MESETA_NAMESPACE"]
+        first = self.start("up", self.file(service()), "--wait", "0s")
         self.addCleanup(self.meseta, "down", "--state-dir", str(self.folder / "home/meseta/services"))
-        self.assertIn("web: ready", self.up(service()))
+        self.until(lambda: "ready" in self.meseta("ps", status=None))
+        self.assertIsNone(first.poll())
+        self.assertIn("--wait does not end this `up`", self.log())
         self.assertRegex(self.meseta("ps", "--master", self.masters), r"\(folder\) +web +ready")
         self.variables["XDG_STATE_HOME"] = str(self.folder / "other")
         self.assertIn(f"`meseta ps --master {self.masters}`", self.meseta("ps", status=2))
         self.assertIn("another scheduler runs 'services'", self.up(service(), status=2))
         self.assertIn("another scheduler runs 'services'", self.meseta("ps", "--master", self.masters))
         self.assertEqual(len(self.cluster.page("/state")["frameworks"]), 1)
+
+    def test_broken_settings_matter_only_for_a_connection(self) -> None:
+        self.local()
+        del self.variables["MESETA_NAMESPACE"]
+        self.scheduler()
+        self.up(service())
+        self.variables["MESETA_CONFIG"] = str(self.folder / "missing")
+        for line in ("ps", "scale web=2", "restart web", "down web"):
+            self.assertIn("--config: ", self.meseta(*line.split(), "-n", "shop", status=2))
+            self.meseta(*line.split())
+
+    def test_a_master_without_namespaces_leaves_the_folder(self) -> None:
+        class NotFound(http.server.BaseHTTPRequestHandler):
+            def do_GET(self) -> None:
+                self.send_response_only(404)
+                self.send_header("Content-Length", "0")
+                self.end_headers()
+
+        server = self.enterContext(http.server.HTTPServer(("127.0.0.1", 0), NotFound))
+        threading.Thread(target=server.serve_forever).start()
+        self.addCleanup(server.shutdown)
+        self.masters = f"127.0.0.1:{server.server_port}"
+        self.assertIn("has no namespaces", self.meseta("ps", status=2))
+        del self.variables["MESETA_NAMESPACE"]
+        self.start("up", self.file(service()))
+        self.until(lambda: re.search(r"\(folder\) +web", self.meseta("ps", "--master", self.masters, status=None)))
 
     def test_a_master_and_a_name_find_the_only_namespace(self) -> None:
         self.local()

@@ -9,6 +9,7 @@
 #include "backends/linux/net/credentials.hpp"
 #include "backends/linux/os/percent.hpp"
 #include "cli/flags/exit_status.hpp"
+#include "cli/flags/flag_sources.hpp"
 #include "cli/linux/options/master_flag.hpp"
 #include "cli/linux/options/security_flags.hpp"
 #include "cli/linux/options/store_flags.hpp"
@@ -86,6 +87,7 @@ Result<MasterQuery> MasterQuery::of(const Flags& flags) {
 }
 
 Result<MasterQuery> MasterQuery::of(const Flags& flags, const std::string& addresses) {
+  TRY(check_sources(flags));
   const auto caller = caller_of(flags);
   if (!caller) return refuse(flags.placed(caller.error().message));
   const auto timeout = request_timeout(flags);

@@ -5,6 +5,8 @@
 #include <set>
 #include <sstream>
 
+#include "services/dependency_graph.hpp"
+
 namespace meseta::cli {
 
 namespace {
@@ -55,7 +57,10 @@ ChangeGoal::ChangeGoal(const services::Change& change, const std::string& answer
   for (const services::ServiceSpec& spec : change.stack.services) {
     Aim& aim = aims_[spec.name];
     if (!spec.terms.everywhere && !spec.terms.job) aim.instances = spec.terms.instances;
+    aim.scheduled = !spec.terms.schedule.empty();
   }
+  for (const std::string& name : services::followers_with({}, change.stack))
+    aims_[name].follows = true;
   for (const services::Change::Subject& subject : change.subjects) {
     Aim& aim = aims_[subject.name];
     if (kind_ == GoalKind::Scale) aim.instances = subject.instances;
@@ -96,7 +101,8 @@ std::optional<ChangeEnd> ChangeGoal::judge(const ServicesView& view) {
     if (const std::string how = deviation(service, aim); !how.empty())
       return ChangeEnd::overtaken(name, how);
     // A run that the schedule has begun is no part of the change.
-    if (kind_ == GoalKind::Up && service->next_run != kTimeMax) continue;
+    if (aim.follows || (aim.scheduled && (service->next_run != kTimeMax || service->failed)))
+      continue;
     complete = complete && service->settled && service->state != "running";
     if (const auto* const canary = canary_before(service, view)) {
       canaries.insert(canary->name);

@@ -35,6 +35,8 @@ class ChangeGoal {
   struct Aim {
     std::uint32_t version = 0;  // 0: not known yet.
     std::optional<std::uint32_t> instances;
+    bool scheduled = false;
+    bool follows = false;  // It runs after a job with a schedule.
   };
 
   [[nodiscard]] std::optional<ChangeEnd> judge_removal(const ServicesView& view) const;

@@ -37,7 +37,7 @@ const CommandLine kUpLine{
     .about =
         "With a namespace, the cluster keeps the services, and `up` follows the change until it is "
         "complete. The exit status is 1 if that fails. Without one, the first `up` is the "
-        "scheduler, and runs until `meseta down` or Ctrl-C; with --detach or --wait in the "
+        "scheduler, and runs until `meseta down` or Ctrl-C; with --detach in the "
         "background. Services run on after Ctrl-C, and `meseta up` without a file continues to "
         "watch them. docs/services/README.md has an example.",
     .flags = {
@@ -170,11 +170,12 @@ Result<std::unique_ptr<SchedulerLink>> link_for_up(const Flags& flags, const std
   TRY(folder);
   auto options = scheduler_options(flags, *folder);
   TRY(options);
-  const bool returns = flags.has("detach") || flags.has("wait");
   return folder_link(folder, [=](const std::string& request) mutable {
     options->own_request = request;
-    if (!returns) be_scheduler(*folder, *std::move(options));
-    return detach_scheduler(*folder, *std::move(options));
+    if (flags.has("detach")) return detach_scheduler(*folder, *std::move(options));
+    if (flags.has("wait"))
+      complain("warning: --wait does not end this `up`, which becomes the scheduler; add -d");
+    be_scheduler(*folder, *std::move(options));
   });
 }
 
