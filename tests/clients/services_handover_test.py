@@ -8,6 +8,7 @@ import subprocess
 import unittest
 
 from cluster import MESETA
+from hosted_case import database
 from service_case import service
 from services_api import ApiCase
 
@@ -35,7 +36,7 @@ class Handover(ApiCase):
                          listings=[{"file": "list", "template": "list.in", "reload": "true"}])
         self.assertEqual(self.run_program(program, "up", file).wait(200), 0, self.log())
         before = self.running()
-        self.assertIn("meseta listings", self.meseta("handover", "--namespace", "shop"))
+        self.assertIn("meseta listings", self.meseta("handover", "--namespace", "shop", "--wait", "200s"))
         for scheduler in schedulers:
             scheduler.wait(100)
         self.assertIn("already", self.meseta("handover"))
@@ -56,6 +57,24 @@ class Handover(ApiCase):
     def test_no_instance_of_a_released_scheduler_is_restarted(self) -> None:
         self.hand_over_from(self.released())
 
+    def test_data_are_kept_under_another_name(self) -> None:
+        self.begin()
+        self.scheduler()
+        db = {**database(), "role": "rows"}
+        self.up(db)
+        before = self.running()
+        self.assertEqual(self.output("db"), ["1"])
+        self.meseta("handover", "--namespace", "shop", "--wait", "200s")
+        self.assertIn("db: unchanged", self.up(db))
+        self.assertEqual(self.running(), before)
+        self.restart_master()
+        self.meseta("restart", "db")
+        self.assertEqual(self.cluster.first_line(self.tasks("db")[0]), "2")
+        self.assertEqual([(one["namespace"], one["unknown_volumes"]) for one in self.call("")["namespaces"]], [("shop", [])])
+        self.meseta("down", "db")
+        self.call("/shop/delete-data", {"services": ["db"]})
+        self.until(lambda: not self.cluster.page("/state")["slaves"][0]["reserved_resources"])
+
     def test_an_interrupted_one_is_undone_or_continued(self) -> None:
         self.begin()
         state = self.folder / "state"
@@ -63,7 +82,7 @@ class Handover(ApiCase):
             scheduler = self.scheduler()
             self.up(service())
             scheduler.send_signal(signal.SIGSTOP)  # The handover waits for its end.
-            handover = self.start("handover")
+            handover = self.start("handover", "--wait", "1h")
             self.until((state / "state.handover").exists)
             for process in (handover, scheduler):
                 process.kill()
@@ -84,7 +103,7 @@ class Handover(ApiCase):
         scheduler = self.scheduler("--leader-timeout", "20s")
         self.up(service())
         scheduler.send_signal(signal.SIGSTOP)
-        self.assertIn("has not ended", self.meseta("handover"))
+        self.assertIn("has not ended", self.meseta("handover", "--wait", "0s"))
         scheduler.send_signal(signal.SIGCONT)
         self.meseta("scale", "web=2")
         self.assertEqual(self.tasks(), ["web.1", "web.2"])
@@ -107,7 +126,9 @@ class Handover(ApiCase):
         self.begin()
         self.scheduler()
         self.up(service())
-        trial = self.call("/shop/up", self.stack(service("aa"), service("bb", depends_on=["aa"]), dry_run=True))
+        both = service("aa", templates=["conf"]), service("bb", depends_on=["aa"])
+        trial = self.call("/shop/up", self.stack(*both, files={"conf": "text"}, dry_run=True))
+        long = b"\x80\x80\x04" + b"x" * 2**16  # With its length.
         good = base64.b64decode(trial["after"])
         body = {"framework_id": json.loads(self.meseta("ps", "--json"))["framework_id"], "framework_name": "services",
                 "encoding": trial["encoding"], "state": trial["after"], "dry_run": True}
@@ -115,6 +136,7 @@ class Handover(ApiCase):
         self.refused(400, "knows no framework", "/shop/handover", {**body, "framework_id": "other"})
         for words, state in (("damaged", good[:-1]), ("length", b"\xff\xff\x7f" + good), ("order", good.replace(b"aa", b"cc")),
                              ("name", good.replace(b"aa", b"..")), ("resources", good.replace(b"cpus:", b"cpus(")),
+                             ("template", good.replace(b"conf\0", b"conf" + long, 1)),
                              ("cycle", b"bb".join(good.rsplit(b"aa", 1)))):
             self.refused(400, words, "/shop/handover", {**body, "state": base64.b64encode(state).decode()})
 

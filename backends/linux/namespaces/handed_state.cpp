@@ -18,10 +18,13 @@ namespace {
 constexpr std::size_t kHandedMemoryMax = 128U << 20U;
 constexpr std::size_t kHandedItemsMax = 100'000;  // Of one list, and the highest of most counts.
 constexpr std::size_t kHandedPartsMax = 100;      // Ports, templates, sidecars or versions.
+constexpr std::size_t kHandedTemplateBytesMax = 32'768;  // To parse it takes quadratic memory.
+constexpr std::size_t kHandedResourcesBytesMax = 4096;
 constexpr Duration kHandedDurationMax = days(3650);
 constexpr Duration kHandedAgeMax = days(80'000);  // Since 1970.
 
 bool are_plain_amounts(const std::string& text) {
+  if (text.size() > kHandedResourcesBytesMax) return false;
   const Resources resources = parse_resources(text).value_or(Resources());
   bool plain = !resources.empty();
   resources.for_each([&](const Resource& one) { plain = plain && one.ordinary() && !one.disk; });
@@ -48,7 +51,9 @@ const char* flaw_of(const services::Port& port) {
 }
 
 const char* flaw_of(const services::Template& one) {
-  return services_in_template(one.file.text) ? nullptr : "a template";
+  const std::string& text = one.file.text;
+  return text.size() <= kHandedTemplateBytesMax && services_in_template(text) ? nullptr
+                                                                              : "a template";
 }
 
 const char* flaw_of(const services::Companion& one) {

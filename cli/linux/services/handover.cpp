@@ -17,6 +17,8 @@ namespace meseta::cli {
 
 namespace {
 
+constexpr const char* kUsualHandoverWait = "10s";
+
 const CommandLine kHandoverLine{
     .command = "handover",
     .summary = "Hand the services of a state folder over to the cluster.",
@@ -29,6 +31,12 @@ const CommandLine kHandoverLine{
                .help = "Name of the new namespace.",
                .letter = "n",
                .standard = "the name of the framework"},
+              {.name = "wait",
+               .value = std::string(kDuration),
+               .help = "Time to wait until the folder's schedulers have ended. One that is left "
+                       "can change nothing.",
+               .range = "0s to 7d",
+               .standard = kUsualHandoverWait},
               {.name = "undo",
                .help = "Give an unfinished handover up, so that `meseta up` can use the folder "
                        "again. Refused if the cluster has the services."}}};
@@ -60,9 +68,10 @@ Result<std::string> undo_handover(const HandoverFolder& folder, const Result<std
   return folder.path() + " has its services again; start its scheduler with `meseta up -d`\n";
 }
 
-Result<std::string> move_services(const HandoverFolder& folder, NamespaceClient& masters) {
+Result<std::string> move_services(const HandoverFolder& folder, NamespaceClient& masters,
+                                  Duration wait) {
   TRY(folder.freeze());
-  if (!folder.end_schedulers()) {
+  if (!folder.end_schedulers(wait)) {
     complain("warning: a scheduler of " + folder.path() + " has not ended; stop its process");
   }
   TRY(folder.seal());
@@ -77,10 +86,12 @@ Result<std::string> move_services(const HandoverFolder& folder, NamespaceClient&
     lines += listing.file.name +
              " is not updated until you run `meseta listings FILE --namespace " + *space + "`\n";
   }
-  return lines;
+  return lines + "earlier backups of the registry lack them; see `meseta registry backup`\n";
 }
 
 Result<std::string> hand_over(Flags flags) {
+  const auto wait = duration_in(flags, "wait", kUsualHandoverWait, {"0s", "7d"});
+  TRY(wait);
   const auto folder = state_folder_in(flags).and_then(HandoverFolder::lock);
   TRY(folder);
   if (const auto mark = read_handover_mark(folder->path()).value_or(std::nullopt)) {
@@ -107,7 +118,7 @@ Result<std::string> hand_over(Flags flags) {
   NamespaceClient client(*std::move(masters), space);
   const auto trial = offer_services(client, *stored, true);
   if (flags.has("undo")) return undo_handover(*folder, trial, client.master().status());
-  auto lines = trial ? move_services(*folder, client) : trial;
+  auto lines = trial ? move_services(*folder, client, *wait) : trial;
   if (lines || !folder->begun()) return lines;
   return refuse(lines.error().message +
                 "; the instances run on without a scheduler, so run `meseta handover` again, or "

@@ -21,7 +21,6 @@ namespace {
 // Earlier programs take it for the format of another version.
 constexpr const char* kHandedOverLine = "meseta services of a namespace\n";
 constexpr const char* kStateFence = "/state.new/";
-constexpr Duration kSchedulersEndTimeout = seconds(10);
 constexpr std::chrono::milliseconds kSchedulersEndPause{50};
 
 Result<void> about_folder(const std::string& path, const Result<void>& result) {
@@ -80,9 +79,9 @@ Result<void> HandoverFolder::seal() const {
 
 // A scheduler stores the answer to each request. A standby that could not read the state would keep
 // trying to lead, so this comes before seal().
-bool HandoverFolder::end_schedulers() const {
+bool HandoverFolder::end_schedulers(Duration wait) const {
   const auto request = folder_.submit({});
-  for (const Stopwatch watch; folder_.has_scheduler() && watch.elapsed() < kSchedulersEndTimeout;) {
+  for (const Stopwatch watch; folder_.has_scheduler() && watch.elapsed() < wait;) {
     std::this_thread::sleep_for(kSchedulersEndPause);
   }
   if (folder_.has_scheduler()) return false;

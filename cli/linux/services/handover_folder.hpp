@@ -25,8 +25,8 @@ class HandoverFolder {
   [[nodiscard]] Result<StoredServices> load() const;
 
   [[nodiscard]] Result<void> freeze() const;
-  // False if one is left after some seconds, which can change nothing.
-  [[nodiscard]] bool end_schedulers() const;
+  // False if one is left after this time, which can change nothing.
+  [[nodiscard]] bool end_schedulers(Duration wait) const;
   [[nodiscard]] Result<void> seal() const;
   [[nodiscard]] Result<void> finish(const HandoverMark& mark) const;
   // Undoes freeze() and seal().
