@@ -3,10 +3,12 @@
 
 import http.client
 import json
+import time
 import unittest
 from typing import Any
 
 from hosted_case import HostedCase, database
+from master_client import MasterClient
 from service_case import service
 
 
@@ -19,6 +21,9 @@ class AsFramework(HostedCase):
         self.addCleanup(connection.close)
         connection.request("POST", "/api/v1/scheduler", json.dumps(call), {"Content-Type": "application/json"})
         return connection.getresponse().status
+
+    def operate(self, principal: str, kind: str, call: Any) -> int:
+        return MasterClient(self.cluster, principal, principal).send("POST", "/api/v1", {"type": kind, kind.lower(): call}).status
 
     def test_clients_and_namespaces_keep_their_frameworks(self) -> None:
         self.follow(self.master())
@@ -60,6 +65,34 @@ class AsFramework(HostedCase):
         self.until(lambda: "the master refuses its framework" in str(self.shown("problems")))
         self.assertEqual(self.running(), before)
 
+    def test_the_quota_of_its_role_holds(self) -> None:
+        self.join(self.master())
+        quota = {"quota_configs": [{"role": "shop", "limits": {"mem": {"value": 64}}}]}
+        self.assertEqual(self.operate("", "UPDATE_QUOTA", quota), 200)
+        self.call("/shop/up", self.stack(service(instances=3, role="shop")))
+        self.until(lambda: self.shown("services")[0]["healthy"] >= 2)
+        self.call("/shop/up", self.stack(service("later")))
+        self.settled("/shop/later")
+        self.assertEqual(self.running(), ["later.3", "web.1", "web.2"])
+
+    def test_only_its_owner_and_named_principals_end_its_tasks(self) -> None:
+        acls = {"teardown_frameworks": [{"principals": {"values": ["ops"]}, "framework_principals": {"type": "ANY"}}]}
+        self.join(self.master(*self.credentials("alice", "bob", "ops"), "--acls", json.dumps(acls)))
+        alice, bob, ops = (("--credential", str(self.folder / name)) for name in ("alice", "bob", "ops"))
+        self.principal = "alice"
+        self.call("/shop/up", self.stack(service()))
+        self.settled()
+        framework = self.shown("framework_id")
+        for command in (("kill", "web.1"), ("teardown", framework)):
+            self.assertIn("--credential", self.meseta(*command, status=2))
+            self.assertIn("teardown_frameworks", self.meseta(*command, *bob, status=2))
+        self.assertEqual(self.operate("bob", "TEARDOWN", {"framework_id": {"value": framework}}), 403)
+        self.assertEqual(self.running(), ["web.1"])
+        self.meseta("kill", "web.1", *alice)
+        self.until(lambda: self.running() == ["web.2"])
+        self.meseta("teardown", framework, *ops)
+        self.until(lambda: not self.running())
+
     def test_it_knows_which_agents_are_offered(self) -> None:
         self.join(self.master("--services-drain-timeout", "1s"))
         self.call("/shop/up", self.stack(database(), service(instances="all"), service("nowhere-to-go")))
@@ -74,11 +107,12 @@ class AsFramework(HostedCase):
         self.follow(self.master())
         for space in ("shop", "other"):
             self.call(f"/{space}/up", self.stack(service()))
-        self.call("/shop/listings", {"client": "proxy"})
-        self.until(lambda: not self.shown("listed"))
+        began = time.monotonic()
+        self.until(lambda: self.call("/shop/listings", {"client": "proxy"}) and not self.shown("listed"))
         self.restart_master()
-        self.assertEqual([one["listed"] for one in self.call("")["namespaces"]], [True, False])
+        self.assertTrue(self.shown("listed", "other"))
         self.until(lambda: self.shown("listed"))
+        self.assertGreaterEqual(time.monotonic() - began, 10)
 
     def test_sizes_and_the_number_of_namespaces_are_bounded(self) -> None:
         self.follow(self.master())

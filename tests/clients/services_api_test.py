@@ -138,7 +138,7 @@ class Teams(ApiCase):
         super().setUp()
         acls = {"change_namespaces": [acl("ci proxy", namespaces="shop")], "view_namespaces": [acl("ops", namespaces="ANY")],
                 "register_frameworks": [acl("ci", roles="builds"), acl("NONE", roles="builds"), acl("proxy", roles="NONE")],
-                "run_tasks": [acl("alice", users="root"), acl("NONE", users="root")],
+                "run_tasks": [acl("alice", users="root"), acl("NONE", users="root daemon")],
                 "create_volumes": [acl("bob", roles="NONE")], "destroy_volumes": [acl("ci", creator_principals="NONE")]}
         self.begin(*self.credentials("alice", "bob", "ci", "ops", "proxy"), "--acls", json.dumps(acls))
         for self.principal, space in (("bob", "blog"), ("alice", "shop")):
@@ -171,6 +171,11 @@ class Teams(ApiCase):
                             ("run_tasks", {"before": [{"name": "step", "command": "true", "user": "root"}]})):
             self.refused(403, words, "/blog/up", self.stack({**service("more", instances=0), **keys}))
         self.refused(403, "run_tasks", "/new/up", self.stack(service(), user="root"))
+
+    def test_a_sidecar_needs_the_rights_of_the_image_that_it_inherits(self) -> None:
+        web = service(instances=0, image="registry.invalid/web", sidecars=[{"name": "side", "command": "true"}])
+        self.refused(403, "as 'daemon'", "/new/up", self.stack(service(), user="daemon"))
+        self.call("/new/up", self.stack(web, user="daemon"))
 
     def test_a_second_account_gains_no_rights_and_lends_none(self) -> None:
         self.call("/shop/up", self.stack(service("admin", instances=0, user="root"), service(instances=0, user="root")))

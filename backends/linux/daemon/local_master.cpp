@@ -83,7 +83,8 @@ LocalMaster::LocalMaster(const DaemonServices& services, const DaemonOptions& op
                  .run_write = [writes = candidate_->writes()](
                                   const auto& write) { return writes->watch(write); }}),
       operators_({services.reactor, master, changes_, settings_, daemon_calls,
-                  Login{"mesos-master-readwrite", options.security.writers}},
+                  Login{"mesos-master-readwrite", options.security.writers},
+                  options.security.can_authenticate()},
                  {master, pages.chronicle(), pages.info(), api_address(pages.info()),
                   services.reactor.clock().now(), options.heartbeat_interval,
                   options.event_stream_timeout}),

@@ -61,7 +61,8 @@ Result<void> NamespaceAccess::check_task(const std::string& service,
   TRY(need_role(service, task.role));
   TRY(run_as(task.user, task.image));
   for (const services::Companion* const one : services::companions_of(task)) {
-    TRY(run_as(one->user.empty() ? task.user : one->user, one->image));
+    TRY(run_as(one->user.empty() ? task.user : one->user,
+               one->image.empty() ? task.image : one->image));
   }
   if (task.data.empty()) return {};
   const std::string role = " for the role '" + task.role + "'";

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "api/codec/ids.hpp"
+#include "backends/linux/endpoints/namespace_mark.hpp"
 #include "backends/linux/endpoints/operators/why_page.hpp"
 #include "backends/linux/net/request_origin.hpp"
 #include "backends/linux/os/percent.hpp"
@@ -93,6 +94,31 @@ Result<api::MasterChange> change_in(const OperatorRoute& route, std::string_view
                                   .source = form.parameter("source")});
 }
 
+// `permissive` does not let one team end the services of another.
+std::optional<HttpResponse> refusal_by_namespace(const OperatorEndpoint::Parts& parts,
+                                                 const api::MasterChange& change,
+                                                 const HttpRequest& request) {
+  FrameworkId id;
+  if (const auto* const call = std::get_if<TeardownFramework>(&change.message))
+    id = call->framework;
+  if (const auto* const call = std::get_if<KillFrameworkTask>(&change.message))
+    id = call->framework;
+  const Slot slot = id.valid() ? parts.master.frameworks().find(id) : kNoSlot;
+  if (slot == kNoSlot || !parts.can_authenticate) return std::nullopt;
+  const Ref<FrameworkInfo>& info = parts.master.frameworks()[slot].next;
+  if (!is_namespace(info) || info->principal.empty() ||
+      request.principal == info->principal.str() ||
+      parts.master.authorizer().grants(subject_of(request), Action::TeardownFrameworks,
+                                       {.value = info->principal})) {
+    return std::nullopt;
+  }
+  const auto identity = Login{.realm = parts.killers.realm, .required = true}.authenticate(request);
+  if (!identity) return identity.error();
+  return refused(403,
+                 "The framework is a namespace of another principal, and no ACL of "
+                 "teardown_frameworks admits the caller");
+}
+
 OperatorSession::Answer answer_to(const std::shared_ptr<HttpExchange>& exchange) {
   return [exchange](HttpResponse response) { exchange->answer(std::move(response)); };
 }
@@ -164,8 +190,11 @@ void OperatorEndpoint::call(const HttpRequest& request,
   if (!identity) return exchange->answer(identity.error());
   const Subject client = subject_of(request);
   const api::Encoding encoding = encodings->answer;
-  if (wanted != nullptr)
+  if (wanted != nullptr) {
+    if (auto no = refusal_by_namespace(parts_, *wanted, request))
+      return exchange->answer(*std::move(no));
     return parts_.session.submit(std::move(*wanted), client, answer_to(exchange));
+  }
   if (const auto* const query = std::get_if<api::PolicyQuery>(&*read)) {
     return exchange->answer(
         encoded_response(policy_answer(sources_, client, *query, encoding), encoding));
@@ -204,6 +233,7 @@ void OperatorEndpoint::change(const OperatorRoute& route, std::string_view path,
     return parts_.settings.put(route.path, request.body, client, answer);
   auto read = kills ? kill_in(request) : change_in(route, path, request);
   if (!read) return answer(refused(400, read.error().message));
+  if (auto no = refusal_by_namespace(parts_, *read, request)) return answer(*std::move(no));
   parts_.session.submit(*std::move(read), client, answer);
 }
 

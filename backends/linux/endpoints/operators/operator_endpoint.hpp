@@ -33,6 +33,7 @@ class OperatorEndpoint {
     MasterSettings& settings;
     DaemonCalls& daemon_calls;
     Login killers;  // For /tasks/kill.
+    bool can_authenticate = false;
   };
   OperatorEndpoint(const Parts& parts, MasterSources sources);
 
