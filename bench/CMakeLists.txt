@@ -20,6 +20,11 @@ if(TARGET tiny_daemon AND MESETA_WITH_ZOOKEEPER AND MESETA_WITH_ETCD)
                        ENVIRONMENT "MESETA=$<TARGET_FILE:meseta>")
 endif()
 
+if(TARGET tiny_daemon)
+  add_test(NAME bench.services COMMAND python3 bench/services.py --tiny --load $<TARGET_FILE:tiny_daemon> WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
+  set_tests_properties(bench.services PROPERTIES LABELS bench TIMEOUT 300 PROCESSORS 2 ENVIRONMENT "MESETA=$<TARGET_FILE:meseta>")
+endif()
+
 meseta_find(missing libssl-dev CMAKE OpenSSL 3)
 if(missing)
   message(STATUS "Benchmark of the allocator: not built (missing ${missing})")

@@ -33,10 +33,10 @@ class NoStore final : public Store {
 // An agent with a connection to the master of its own.
 struct FarPair {
   FarPair(Reactor& reactor, SessionRouter& router, EventLog& log, const std::string& address,
-          std::uint32_t index)
+          std::uint32_t index, const char* resources)
       : master(reactor, router, log, {address}, {}),
         agent({.info = make_ref(AgentInfo{.hostname = Text("agent-" + std::to_string(index)),
-                                          .resources = *parse_resources("cpus:40;mem:1024"),
+                                          .resources = *parse_resources(resources),
                                           .ip = Text("127.0.0.1"),
                                           .port = Text("5051")}),
                .reports_transitions = true}) {
@@ -52,8 +52,8 @@ struct FarPair {
 
 }  // namespace
 
-void run_agents(std::uint16_t master, std::uint32_t number,
-                const std::function<void()>& registered) {
+void run_agents(std::uint16_t master, std::uint32_t number, const std::function<void()>& registered,
+                const char* resources) {
   Reactor reactor;
   SessionRouter router(reactor.loop(), reactor.clock());
   NoStore store(reactor);
@@ -64,7 +64,7 @@ void run_agents(std::uint16_t master, std::uint32_t number,
   const std::string address = "127.0.0.1:" + std::to_string(master);
   std::vector<std::unique_ptr<FarPair>> pairs;
   for (std::uint32_t i = 0; i < number; ++i) {
-    pairs.push_back(std::make_unique<FarPair>(reactor, router, log, address, i));
+    pairs.push_back(std::make_unique<FarPair>(reactor, router, log, address, i, resources));
   }
   while (!std::all_of(pairs.begin(), pairs.end(),
                       [](const auto& pair) { return pair->agent.registered(); })) {

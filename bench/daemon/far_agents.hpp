@@ -8,7 +8,7 @@
 namespace meseta::bench {
 
 // Calls `registered` when all agents are registered. Does not return.
-void run_agents(std::uint16_t master, std::uint32_t number,
-                const std::function<void()>& registered);
+void run_agents(std::uint16_t master, std::uint32_t number, const std::function<void()>& registered,
+                const char* resources = "cpus:40;mem:1024");
 
 }  // namespace meseta::bench

@@ -1,5 +1,5 @@
 // IdleLauncher is a launcher without processes. Every task starts at once. It also finishes at
-// once, unless its name begins with kLasting.
+// once, unless its name begins with kLasting. Then it runs until it is killed.
 #pragma once
 
 #include "backends/linux/launcher/host_launcher.hpp"
@@ -8,7 +8,7 @@ namespace meseta::bench {
 
 class IdleLauncher final : public HostLauncher {
  public:
-  static constexpr std::string_view kLasting = "a-service-that-lasts.";
+  static constexpr std::string_view kLasting = "a-service-that-lasts";
 
   explicit IdleLauncher(Reactor& reactor) : reactor_(reactor) {}
 
@@ -22,7 +22,11 @@ class IdleLauncher final : public HostLauncher {
     reactor_.loop().post(agent, TaskEnded{.framework = run.framework, .task = run.task->name}, now);
   }
   void check(NodeId, const RunTask&, CheckPurpose) override {}
-  void kill(NodeId, FrameworkId, const Text&, Duration) override {}
+  void kill(NodeId agent, FrameworkId framework, const Text& task, Duration) override {
+    if (!task.view().starts_with(kLasting)) return;
+    reactor_.loop().post(agent, TaskEnded{framework, task, TaskState::Killed},
+                         reactor_.clock().now());
+  }
   void recover(NodeId, FrameworkId, const Text&) override {}
   void reap(NodeId, FrameworkId, const Text&) override {}
   void resize(NodeId, FrameworkId, const Text&, const Resources&) override {}

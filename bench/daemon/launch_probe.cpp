@@ -9,7 +9,7 @@ void LaunchProbe::fill(std::uint32_t agents, std::uint32_t tasks_on_each) {
   std::vector<double> ignored;
   while (offers_[Agents::Simulated].size() < agents) hear(ignored);
   for (std::uint32_t i = 0; i < agents; ++i) {
-    launch(Agents::Simulated, std::string(IdleLauncher::kLasting), tasks_on_each);
+    launch(Agents::Simulated, std::string(IdleLauncher::kLasting) + ".", tasks_on_each);
     while (framework_.waiting() > kWaitingMax) hear(ignored);
   }
   while (framework_.waiting() > 0 || offers_[Agents::Simulated].size() < agents) hear(ignored);
@@ -33,7 +33,7 @@ void LaunchProbe::launch(Agents agents, const std::string& prefix, std::uint32_t
 void LaunchProbe::hear(std::vector<double>& latencies) {
   for (const Offer& offer : framework_.serve(latencies)) {
     if (offer.resources.scalars().get(KnownName::Disk).milli > 0) real_agents_.insert(offer.agent);
-    if (offer.resources.cpus().milli == 0) continue;
+    if (offer.resources.cpus().milli < 1000) continue;
     offers_[real_agents_.contains(offer.agent) ? Agents::Real : Agents::Simulated].push_back(offer);
   }
 }

@@ -27,6 +27,11 @@
 // Launches tasks through the master at this port of 127.0.0.1, on remote agents without processes.
 // It prints a line when the agents have registered, and one at the end. See bench/saturation.py.
 //
+//     daemon --port N --probe [--agents N]
+//
+// The same agents, with further resources for the role `services`. For each number on its input it
+// launches for so many milliseconds, and prints a line of latencies. See bench/services.py.
+//
 //     daemon --fill PLACE [--agents N]
 //
 // Admits agents to the registry in a store or a work folder. See bench/stores.py.
@@ -42,6 +47,7 @@
 #include <ctime>
 #include <deque>
 #include <filesystem>
+#include <iostream>
 #include <optional>
 #include <string>
 
@@ -76,6 +82,7 @@ struct Options {
   bool gzip = false;
   std::uint32_t rounds = 3;
   std::uint16_t port = 0;
+  bool probe = false;
   std::string fill;
 };
 
@@ -154,6 +161,25 @@ void load_master(const Options& options) {
   const TaskLoad load{.tasks = options.tasks};
   std::printf("%.0f tasks/s\n", options.tasks / load.run(options.port).seconds);
   std::fflush(stdout);
+}
+
+void probe_master(const Options& options) {
+  raise_file_limit();
+  const std::uint32_t number = options.agents.value_or(50);
+  const Child agents([&](const Child::Ready& ready) {
+    // The probe keeps its offers, so services need a reservation.
+    run_agents(
+        options.port, number, [&] { ready(0); },
+        "cpus:40;cpus(services):1000;mem(services):1000000");
+  });
+  LaunchProbe probe(options.port);
+  for (std::uint32_t span = 0; std::cin >> span;) {
+    std::vector<double> latencies;
+    probe.measure(LaunchProbe::Agents::Simulated, std::chrono::milliseconds(span), latencies);
+    for (const double latency : latencies) std::printf("%.3f ", latency);
+    std::printf("\n");
+    std::fflush(stdout);
+  }
 }
 
 void measure_idleness(const Options& options) {
@@ -274,6 +300,8 @@ Options parse(int argc, char** argv) {
                  .rounds = 1};
     } else if (name == "--processes") {
       options.processes = true;
+    } else if (name == "--probe") {
+      options.probe = true;
     } else if (name == "--gzip") {
       options.gzip = true;
     } else if (name == "--idle") {
@@ -304,6 +332,10 @@ int main(int argc, char** argv) {
   auto options = meseta::bench::parse(argc, argv);
   if (!options.fill.empty()) {
     meseta::bench::fill_registry(options.fill, options.agents.value_or(50'000));
+    return 0;
+  }
+  if (options.probe) {
+    meseta::bench::probe_master(options);
     return 0;
   }
   if (options.port != 0) {
