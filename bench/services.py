@@ -138,9 +138,22 @@ def measure_one_service(flags: argparse.Namespace) -> None:
         fill(flags, master, 1)
 
 
+def spare_a_processor() -> None:
+    """One processor is for what a launch passes: the probes, their agents and the engines. All other threads leave it."""
+    def family(pid: int) -> list[int]:
+        return [pid, *(one for child in Path(f"/proc/{pid}/task/{pid}/children").read_text().split() for one in family(int(child)))]
+
+    spared, *others = os.sched_getaffinity(0)
+    for pid in family(os.getpid()):
+        for thread in map(int, os.listdir(f"/proc/{pid}/task")):
+            os.sched_setaffinity(thread, [spared] if thread == pid != os.getpid() or not others else others)
+
+
 def measure_many_services(flags: argparse.Namespace) -> None:
     with probed_master(flags) as (_, probe_bare), probed_master(flags) as (master, probe), ThreadPoolExecutor(1) as pool:
         fill(flags, master, flags.services)
+        if flags.pin:
+            spare_a_processor()
         latencies: Figures = defaultdict(list)
         figures: Figures = defaultdict(list)
         versions = itertools.count(1)
@@ -179,6 +192,7 @@ def main() -> None:
     parser.add_argument("--updated", type=int, default=5, help="services that get a new version each second")
     parser.add_argument("--span", type=int, default=3_000, help="milliseconds of launches, for each case in each round")
     parser.add_argument("--rounds", type=int, default=5, help="measurements for a figure")
+    parser.add_argument("--pin", action="store_true", help="launches have a processor of their own, as on a machine with many")
     parser.add_argument("--tiny", action="store_true", help="small numbers, as a test")
     if parser.parse_args().tiny:
         parser.set_defaults(processes=2, agents=2, instances=6, services=3, updated=1, span=100, rounds=1)
@@ -188,8 +202,9 @@ def main() -> None:
     if not flags.updated <= flags.services <= flags.instances or flags.processes > 128:
         parser.error("expected --updated <= --services <= --instances, and --processes <= 128")
     print("median (least to most)")
-    for part in flags.only:
-        PARTS[part](flags)
+    for part, measure in PARTS.items():
+        if part in flags.only:
+            measure(flags)
 
 
 if __name__ == "__main__":
