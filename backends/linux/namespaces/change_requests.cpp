@@ -69,6 +69,15 @@ std::string notes_on_file(const ServicesRequest& request, const Master& master) 
   return lines + "listings: a master writes none; run `meseta listings FILE` where the proxy is\n";
 }
 
+// Rights and images depend only on the services that it names. A dry run needs all.
+std::set<std::string> services_to_copy(const ServicesRequest& request) {
+  std::set<std::string> names;
+  if (request.dry_run) return names;
+  for (const auto& subject : request.change.subjects) names.insert(subject.name);
+  for (const auto& spec : request.change.stack.services) names.insert(spec.name);
+  return names;
+}
+
 }  // namespace
 
 void ChangeRequests::add(Asked asked, const std::shared_ptr<HttpExchange>& exchange) {
@@ -92,12 +101,13 @@ void ChangeRequests::begin(const Job& job) {
 }
 
 void ChangeRequests::copy(const Job& job) {
-  cluster_.copy(job->space, [this, job](Result<NamespaceCopy> copy) {
-    if (!copy || !cluster_.ready()) return finish(job, namespaces_unavailable());
-    job->copy = *std::move(copy);
-    if (job->request->handed) return hand_over(job);
-    change(job);
-  });
+  cluster_.copy(job->space, services_to_copy(*job->request),
+                [this, job](Result<NamespaceCopy> copy) {
+                  if (!copy || !cluster_.ready()) return finish(job, namespaces_unavailable());
+                  job->copy = *std::move(copy);
+                  if (job->request->handed) return hand_over(job);
+                  change(job);
+                });
 }
 
 void ChangeRequests::change(const Job& job) {

@@ -9,6 +9,7 @@
 #pragma once
 
 #include <functional>
+#include <set>
 #include <string>
 
 #include "backends/linux/namespaces/namespace_change.hpp"
@@ -30,8 +31,9 @@ class ClusterServices {
   virtual void watch(std::function<void()> changed) = 0;
 
   virtual void change(NamespaceChange change, std::function<void(ChangeOutcome)> done) = 0;
-  // An error: this master does not lead any more.
-  virtual void copy(const std::string& name, std::function<void(Result<NamespaceCopy>)> done) = 0;
+  // `only`: the services to copy; empty: all. An error: this master does not lead any more.
+  virtual void copy(const std::string& name, const std::set<std::string>& only,
+                    std::function<void(Result<NamespaceCopy>)> done) = 0;
   // Call it when that changes. Each leader begins without clients.
   virtual void set_listings(const std::string& name, ListingProgress progress) = 0;
 };

@@ -64,14 +64,15 @@ class MasterNamespaces::Tenure : public std::enable_shared_from_this<Tenure> {
     thread_->post([order](NamespaceScheduler& all) { all.order(std::move(*order)); });
   }
 
-  void copy(const std::string& name, std::function<void(Result<NamespaceCopy>)> done) {
+  void copy(const std::string& name, const std::set<std::string>& only,
+            std::function<void(Result<NamespaceCopy>)> done) {
     copies_[++tickets_] = std::move(done);
     auto made = std::make_shared<NamespaceCopy>();
     auto answer = guarded(
         [this, made, ticket = tickets_] { copies_.extract(ticket).mapped()(std::move(*made)); });
     if (!thread_) return reactor_.post(std::move(answer));
-    thread_->post([&reactor = reactor_, name, made, answer](const NamespaceScheduler& all) {
-      *made = all.copy(name);
+    thread_->post([&reactor = reactor_, name, only, made, answer](const NamespaceScheduler& all) {
+      *made = all.copy(name, only);
       reactor.post(answer);
     });
   }
@@ -255,9 +256,9 @@ void MasterNamespaces::change(NamespaceChange change, std::function<void(ChangeO
   });
 }
 
-void MasterNamespaces::copy(const std::string& name,
+void MasterNamespaces::copy(const std::string& name, const std::set<std::string>& only,
                             std::function<void(Result<NamespaceCopy>)> done) {
-  if (ready_) return tenure_->copy(name, std::move(done));
+  if (ready_) return tenure_->copy(name, only, std::move(done));
   options_.reactor.post([done = std::move(done)] { done(refuse(kLeadsNoNamespaces)); });
 }
 

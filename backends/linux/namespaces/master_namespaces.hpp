@@ -47,7 +47,8 @@ class MasterNamespaces final : public ClusterServices {
   [[nodiscard]] const NamespaceViews& views() const override { return views_; }
   void watch(std::function<void()> changed) override { watchers_.push_back(std::move(changed)); }
   void change(NamespaceChange change, std::function<void(ChangeOutcome)> done) override;
-  void copy(const std::string& name, std::function<void(Result<NamespaceCopy>)> done) override;
+  void copy(const std::string& name, const std::set<std::string>& only,
+            std::function<void(Result<NamespaceCopy>)> done) override;
   void set_listings(const std::string& name, ListingProgress progress) override;
 
  private:

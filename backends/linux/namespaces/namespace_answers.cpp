@@ -9,9 +9,16 @@ namespace meseta {
 
 namespace {
 
-constexpr std::size_t kAnswerPartBytes = 32U << 10U;
+constexpr std::size_t kAnswerPartBytes = 8U << 10U;  // The engine waits while one is written.
 
-using AnswerPieces = std::deque<std::function<void(JsonWriter&)>>;
+struct AnswerPiece {
+  explicit AnswerPiece(std::function<void(JsonWriter&)> writer, std::size_t times = 1)
+      : write(std::move(writer)), left(times) {}
+
+  std::function<void(JsonWriter&)> write;
+  std::size_t left;  // How often it is still called.
+};
+using AnswerPieces = std::deque<AnswerPiece>;
 
 // An object, whose keys the pieces write.
 class PiecedAnswer {
@@ -22,8 +29,14 @@ class PiecedAnswer {
   }
 
   HttpPart append_to(std::string& text) {
-    for (; !pieces_.empty() && part_.size() < kAnswerPartBytes; pieces_.pop_front()) {
-      pieces_.front()(json_);
+    while (!pieces_.empty() && part_.size() < kAnswerPartBytes) {
+      AnswerPiece& piece = pieces_.front();
+      if (piece.left == 0) {
+        pieces_.pop_front();
+      } else {
+        --piece.left;
+        piece.write(json_);
+      }
     }
     text += part_;
     part_.clear();
@@ -90,12 +103,12 @@ void add_namespace_pieces(const ShownNamespace& shown, AnswerPieces& pieces) {
     write_namespace_head(shown, json);
     json.key("services").open_array();
   });
-  for (const auto& one : shown.view->services) {
-    if (!shown.service.empty() && one->status.name != shown.service) continue;
-    pieces.emplace_back([one, instances = shown.instances](JsonWriter& json) {
-      write_status(one->status, json, instances);
-    });
-  }
+  auto write_next = [shown, next = shown.view->services.begin()](JsonWriter& json) mutable {
+    const services::ServiceStatus& status = (*next++)->status;
+    if (shown.service.empty() || status.name == shown.service)
+      write_status(status, json, shown.instances);
+  };
+  pieces.emplace_back(std::move(write_next), shown.view->services.size());
   pieces.emplace_back(&JsonWriter::close);
 }
 
@@ -109,10 +122,11 @@ HttpResponse namespace_answer(const ShownNamespace& shown) {
 
 HttpResponse namespaces_answer(const std::vector<ShownNamespace>& all,
                                const std::string& revision) {
-  AnswerPieces pieces{[revision](JsonWriter& json) {
+  AnswerPieces pieces;
+  pieces.emplace_back([revision](JsonWriter& json) {
     json.key("revision").text(revision);
     json.key("namespaces").open_array();
-  }};
+  });
   for (const ShownNamespace& shown : all) {
     pieces.emplace_back([](JsonWriter& json) { json.open_object(); });
     add_namespace_pieces(shown, pieces);
@@ -123,9 +137,10 @@ HttpResponse namespaces_answer(const std::vector<ShownNamespace>& all,
 }
 
 HttpResponse addresses_answer(const NamespaceView& view, const std::string& seen) {
-  AnswerPieces pieces{[revision = view.addresses_revision](JsonWriter& json) {
+  AnswerPieces pieces;
+  pieces.emplace_back([revision = view.addresses_revision](JsonWriter& json) {
     json.key("revision").text(revision);
-  }};
+  });
   if (seen == view.addresses_revision) return answer_of_pieces(std::move(pieces));
   pieces.emplace_back([](JsonWriter& json) { json.key("addresses").open_object(); });
   for (const auto& one : view.services) {

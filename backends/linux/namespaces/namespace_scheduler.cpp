@@ -95,12 +95,17 @@ void NamespaceScheduler::set_listings(const std::string& name, ListingProgress p
   if (found != members_.end()) found->second.space->set_listings(std::move(progress));
 }
 
-NamespaceCopy NamespaceScheduler::copy(const std::string& name) const {
+NamespaceCopy NamespaceScheduler::copy(const std::string& name,
+                                       const std::set<std::string>& only) const {
   const auto found = members_.find(name);
   if (found == members_.end()) return {};
   const HostedNamespace& space = *found->second.space;
   NamespaceCopy copy{true, space.head().principal, space.head().user, found->second.edition,
-                     unshared_copy(space.state())};
+                     only.empty() ? unshared_copy(space.state()) : services::State()};
+  for (const std::string& one : only) {
+    if (const auto* const service = space.state().find(one))
+      copy.state.services.push_back(unshared_copy(*service));
+  }
   for (const auto& [task, stray] : space.state().strays)
     copy.state.strays[Text(task.view())] = stray;
   return copy;

@@ -9,6 +9,7 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -37,7 +38,8 @@ class NamespaceScheduler {
   void hear(const std::vector<SubscriptionEvent>& events);
   void order(NamespaceOrder order);
   void set_listings(const std::string& name, ListingProgress progress);
-  [[nodiscard]] NamespaceCopy copy(const std::string& name) const;
+  [[nodiscard]] NamespaceCopy copy(const std::string& name,
+                                   const std::set<std::string>& only) const;
   void confirm() { passing_ = false; }
 
  private:

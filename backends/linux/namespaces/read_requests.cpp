@@ -84,9 +84,10 @@ std::optional<HttpResponse> ReadRequests::answer_to(const Reader& reader) const 
       found == cluster_.views().end() ? std::nullopt : shown_to(reader, found->second);
   if (!shown) return unknown_namespace(reader.space);
   if (waits && shown->view->revision == reader.revision) return std::nullopt;
+  if (reader.service.empty()) return namespace_answer(*shown);
   std::vector<std::string> names;
   for (const auto& one : shown->view->services) names.push_back(one->status.name);
-  if (reader.service.empty() || std::binary_search(names.begin(), names.end(), reader.service)) {
+  if (std::binary_search(names.begin(), names.end(), reader.service)) {
     return namespace_answer(*shown);
   }
   return refused(404, "unknown service " + meseta::quoted(reader.service) +

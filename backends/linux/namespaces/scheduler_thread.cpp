@@ -19,6 +19,9 @@ SchedulerThread::~SchedulerThread() {
 void SchedulerThread::run(NamespaceScheduler::Options options, RegistryEntries entries,
                           const ClusterNews& news) {
   pthread_setname_np(pthread_self(), "namespaces");
+  // It keeps its share of the processor, but does not displace the engine's thread that wakes it.
+  const sched_param priority{};
+  pthread_setschedparam(pthread_self(), SCHED_BATCH, &priority);
   NamespaceScheduler scheduler(reactor_, std::move(options), std::move(entries), news);
   scheduler_ = &scheduler;
   reactor_.run();

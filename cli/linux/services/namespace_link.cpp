@@ -1,4 +1,5 @@
 // The link to the scheduler of a namespace, which the leading master runs.
+#include <algorithm>
 #include <array>
 #include <chrono>
 #include <filesystem>
@@ -23,6 +24,7 @@ namespace {
 constexpr std::array kChangeRoutes{"up",   "scale",   "restart",     "rollback",
                                    "down", "promote", "delete-data", "forget-data"};
 constexpr std::chrono::milliseconds kWatchPause{25};
+constexpr std::chrono::microseconds kWatchPausePerService{200};  // Each answer has all of them.
 
 void write_asked_file(const AskedChange& asked, JsonWriter& json) {
   std::error_code ignored;
@@ -121,13 +123,17 @@ class NamespaceLink final : public SchedulerLink {
 
   Result<ServicesView> watch() override {
     std::string query = "instances=false";
-    if (revision_) std::this_thread::sleep_for(kWatchPause);
+    if (revision_) std::this_thread::sleep_for(pause_);
     // A master that holds the answer back must not seem silent.
     if (revision_ && client_.master().finder()->options().timeout > seconds(2)) {
       query += "&wait=1&revision=" + percent_encoded(*revision_);
     }
     const auto page = client_.get("", query);
-    if (page) revision_ = text_in(*page, "revision");
+    if (page) {
+      revision_ = text_in(*page, "revision");
+      const auto count = std::ssize(list_in(*page, "services"));
+      pause_ = std::min(pause_ * 2, kWatchPausePerService * count) + kWatchPause;
+    }
     if (client_.unknown()) return ServicesView{.space = client_.space()};
     if (!client_.unanswered()) return page.map(view_from);
     return ServicesView{.silent = true, .problems = {page.error().message}};
@@ -182,6 +188,7 @@ class NamespaceLink final : public SchedulerLink {
  private:
   NamespaceClient client_;
   std::optional<std::string> revision_;
+  std::chrono::microseconds pause_{};
 };
 
 }  // namespace
