@@ -20,6 +20,10 @@ inline constexpr std::size_t kSandboxFilesMax = 256;  // Of one launch or refill
 // A variable with this name, followed by that of a file, and with an inline secret as its value,
 // becomes that file in the sandbox before the task starts.
 inline constexpr std::string_view kFileVariable = "meseta.file:";
+// An agent that writes such files skips this URI. Any other fails to fetch it, and so names it.
+inline constexpr const char* kFileVariableUri = "/meseta/these-files-need-a-newer-agent";
+// With `true`, all users of the task's image can read the sandbox.
+inline constexpr const char* kReadableSandboxLabel = "meseta.readable_sandbox";
 
 struct Refill {
   struct File {

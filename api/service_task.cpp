@@ -51,7 +51,9 @@ class ServiceTaskWriter {
       variables.erase(own.name);
       write_variable(own, *environment.add_variables());
     }
+    const int without_files = environment.variables_size();
     std::string preamble = add_files(variables, environment);
+    if (environment.variables_size() > without_files) to.add_uris()->set_value(kFileVariableUri);
     if (variables.contains("DATA_DIR") && !data_path().starts_with('/')) {
       preamble += "DATA_DIR=\"$MESOS_SANDBOX/$DATA_DIR\"\n";
     }
@@ -245,11 +247,16 @@ Text service_payload(const std::string& service, const services::TaskSpec& task,
   if (writer.needs_container()) writer.write_container(*info.mutable_container());
   if (task.health.kind != CheckKind::None) writer.write_health(*info.mutable_health_check());
   writer.write_discovery(service, *info.mutable_discovery());
-  if (task.user == "root" && !instance.image_user && !task.image.empty() && !instance.docker) {
+  const auto set_label = [&](const char* key) {
     mesos::v1::Label& label = *info.mutable_labels()->add_labels();
-    label.set_key(kIgnoreImageUserLabel);
+    label.set_key(key);
     label.set_value("true");
-  }
+  };
+  if (task.user == "root" && !instance.image_user && !task.image.empty() && !instance.docker)
+    set_label(kIgnoreImageUserLabel);
+  if (!task.image.empty() &&
+      (!task.templates.empty() || (!task.files.empty() && task.command.empty())))
+    set_label(kReadableSandboxLabel);
   return Text(info.SerializePartialAsString());
 }
 

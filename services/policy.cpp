@@ -295,6 +295,10 @@ void ServicesPolicy::on_absent(Service& service, Instance& instance, const Statu
   if (ended.image_user && status.reason == StatusReason::TaskUnauthorized) {
     why += ", which the user of an image needs; set `user` in the file";
   }
+  // Only earlier releases have these words. See api/group_labels.hpp.
+  if (ended.end && why.find("some files could not be fetched") != std::string::npos) {
+    why = "sidecars and steps need a newer agent than that of " + ended.hostname;
+  }
   if (service.terms.job) {
     const bool drained =
         status.reason == StatusReason::AgentDraining && status.state != TaskState::Finished;

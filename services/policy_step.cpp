@@ -11,6 +11,7 @@
 #include "services/job_runs.hpp"
 #include "services/misfits.hpp"
 #include "services/policy.hpp"
+#include "services/port_check.hpp"
 #include "services/room_shapes.hpp"
 #include "services/seats.hpp"
 
@@ -233,8 +234,12 @@ void ServicesPolicy::launch(Service& service, const Version& version,
   choose_pull(service, version, instance);
   instance.image_user = runs_as_image_user(version, docker) && !without_root_.contains(offer.agent);
   addresses_->equip(task, instance);
-  Operation operation = launch_of(task, instance, placed.share.resources,
-                                  host_->payloads({service, task, instance, addresses_->all()}));
+  const auto checked =
+      service.terms.job ? std::nullopt : with_port_check(version, instance, owner_.in_cluster);
+  if (checked) instance.checked = true;
+  const TaskSpec& whole = checked ? *checked : task;
+  Operation operation = launch_of(whole, instance, placed.share.resources,
+                                  host_->payloads({service, whole, instance, addresses_->all()}));
   if (const auto* const group = std::get_if<Operation::LaunchGroup>(&operation.content)) {
     for (const Ref<TaskInfo>& member : group->tasks) instance.members.push_back(member->name);
   }

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "engine/base/number_text.hpp"
+#include "services/port_check.hpp"
 #include "services/version_history.hpp"
 
 namespace meseta::services {
@@ -20,9 +21,11 @@ Time watch_health(Service& service, Time now) {
     } else if (instance.healthy) {
       instance.proven = true;
     } else {
+      std::string why = "not healthy within " + print_duration(update.timeout.ns);
+      if (const std::string advice = port_advice(service, instance); !advice.empty())
+        why += ": " + advice;
       instance.stop();
-      note_failure(service, instance.version,
-                   "not healthy within " + print_duration(update.timeout.ns), now);
+      note_failure(service, instance.version, std::move(why), now);
     }
   }
   return next;

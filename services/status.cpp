@@ -5,6 +5,7 @@
 #include "engine/resources/text_form.hpp"
 #include "services/instance_launch.hpp"
 #include "services/job_runs.hpp"
+#include "services/port_check.hpp"
 #include "services/rollout.hpp"
 #include "services/version_history.hpp"
 
@@ -145,6 +146,9 @@ std::string detail_of(const State& state, const Service& service) {
   if (service.terms.everywhere && service.terms.instances == 0) return "no agent matches";
   if (service.terms.job || !is_complete(service)) {
     if (!service.failure.empty()) return "latest failure: " + service.failure;
+  }
+  for (const Instance& one : service.instances) {
+    if (std::string advice = port_advice(service, one); !advice.empty()) return advice;
   }
   if (service.terms.job || service.stage != Service::Stage::Rolling || !service.stable) return "";
   if (service.canaries() > 0) return "starts its canary";

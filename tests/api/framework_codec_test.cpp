@@ -63,6 +63,13 @@ class FrameworkCodecTest : public ::testing::Test {
   FrameworkCodec codec_{kFramework};
 };
 
+TEST_F(FrameworkCodecTest, AnAgentThatCannotWriteATemplateFailsToFetch) {
+  services::TaskSpec spec{.image = "proxy", .templates = {{.file = {"proxy.cfg", "text"}}}};
+  EXPECT_EQ(launch(spec, true).command().uris_size(), 1);
+  spec.command = "exec proxy";  // Its shell writes the file.
+  EXPECT_EQ(launch(spec, true).command().uris_size(), 0);
+}
+
 TEST_F(FrameworkCodecTest, ASubscriptionHasTheIdInBothPlaces) {
   const Call call = write(Subscribe{.info = make_ref(FrameworkInfo{.roles = {Text("web")}})});
   EXPECT_EQ(call.framework_id().value(), kFramework);

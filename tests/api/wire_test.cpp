@@ -107,6 +107,7 @@ TEST(Wire, EachMessageHasTheFieldsOfMesos) {
   EXPECT_EQ(ours["mesos.v1.Offer"].erase("1000 shape optional string"), 1);
   EXPECT_EQ(ours["mesos.v1.scheduler.Call.Request"].erase("1000 demand optional Demand"), 1);
   for (const auto& [message, field] : {std::pair{"FrameworkInfo", "1000 priority optional int32"},
+                                       {"InverseOffer", "1000 drains optional bool"},
                                        {"TaskInfo", "1000 priority optional int32"},
                                        {"TaskInfo", "1001 away_group optional string"},
                                        {"TaskInfo", "1002 away_max optional uint32"},

@@ -34,7 +34,8 @@ class Plain(SidecarCase):
         for program in ("", "-init", "-fetch"):
             shutil.copy(cluster.MESETA + program, self.folder)
         script = self.folder / "as-nobody"  # Its third argument is the work folder.
-        script.write_text(f'#!/bin/sh\nchown 65534 "$3"; exec setpriv --reuid 65534 --regid 65534 --clear-groups {self.folder}/meseta "$@"\n')
+        script.write_text('#!/bin/sh\nchown 65534 "$3"\n'
+                          f'exec setpriv --reuid 65534 --regid 65534 --clear-groups {self.folder}/meseta "$@"\n')
         script.chmod(0o755)
         with unittest.mock.patch("cluster.MESETA", str(script)):
             return self.add_agent("a")
@@ -71,6 +72,14 @@ class Plain(SidecarCase):
         self.up(service(health=sick, sidecars=[{"name": "side", "command": "exec sleep 600"}]), status=1)
         self.assertIn("the health check failed: `exit 7` exited with status 7", self.meseta("ps"))
 
+    def test_no_step_runs_with_templates_that_are_too_large(self) -> None:
+        self.cluster(agents="a")
+        (self.folder / "list").write_text("{{#db}}" * 8 + "x" * 20_000 + "{{/db}}" * 8)
+        self.up(service("db", instances=2))
+        self.up(service(templates=["list"], before=[{"name": "step", "command": f"touch {self.folder}/ran"}]), status=1)
+        self.until(lambda: "expected at most 4 MiB" in self.meseta("logs", "web", "--stderr", status=None))
+        self.assertFalse((self.folder / "ran").exists())
+
     def test_the_end_of_a_sidecar_replaces_the_instance(self) -> None:
         self.cluster(agents="a")
         self.up(service(sidecars=[{"name": "side", "command": f"until rm {self.folder}/end; do sleep 0.1; done"}]))
@@ -89,7 +98,8 @@ class Plain(SidecarCase):
         with unittest.mock.patch("cluster.MESETA", self.released()):
             self.add_agent("a")
         never = f"touch {self.folder}/ran"
-        self.up(service(command=never, before=[{"name": "step", "command": never}]), status=1)
+        self.assertIn("sidecars and steps need a newer agent than that of a",
+                      self.up(service(command=never, before=[{"name": "step", "command": never}]), status=1))
         self.until(lambda: "sidecars-and-steps-need-a-newer-agent" in self.meseta("logs", "web", "--stderr", status=None))
         self.assertFalse((self.folder / "ran").exists())
 
@@ -105,14 +115,15 @@ class WithImages(SidecarCase):
         tell = 'echo $(id -u) $(cat /kind "$MESOS_SANDBOX/given" /rows/row)'
         ask = "; until busybox wget -qO- 127.0.0.1:$PORT/page; do sleep 0.1; done" + SLEEP
         Image(shell(), layer(("kind", b"app\n")), Env=["PATH=/bin"], User="web").push(registry, "app")
-        Image(shell(), layer(("kind", b"tool\n")), Env=["PATH=/bin"], WorkingDir="/etc", Cmd=["sh", "-c", tell + ask]).push(registry, "tool")
+        Image(shell(), layer(("kind", b"tool\n")), Env=["PATH=/bin"], WorkingDir="/etc",
+              Cmd=["sh", "-c", tell + ask]).push(registry, "tool")
         (self.folder / "blue.conflist").write_text(
             json.dumps({"cniVersion": "1.0.0", "name": "blue", "plugins": [cni_test.bridge(0), cni_test.PORTMAP]}))
         (self.folder / "given").write_text("file\n")
         self.cluster(agents="")
         self.add_agent("a", f"--network-cni-config-dir={self.folder}")
-        self.up(service(command=f"touch own /rows/own && {tell} && exec busybox httpd -f -p $PORT", image=registry + "/app", files=["given"],
-                        network="blue", ports=[8080], role="shop", data={"path": "/rows", "size": "10MB"}, stop_grace="0s",
+        self.up(service(command=f"touch own /rows/own && {tell} && exec busybox httpd -f -p $PORT", image=registry + "/app",
+                        files=["given"], network="blue", ports=[8080], role="shop", data={"path": "/rows", "size": "10MB"}, stop_grace="0s",
                         health={"http": "/page", "interval": "100ms"},
                         before=[{"name": "step", "user": "nobody", "command": "echo hello > page; echo row > /rows/row; " + tell}],
                         sidecars=[{"name": "side", "image": registry + "/tool"}]))

@@ -53,6 +53,7 @@ void open_passage(const fs::path& folder) {
   constexpr mode_t kPass = S_IXGRP | S_IXOTH;
   struct stat about {};
   if (stat(folder.c_str(), &about) != 0 || (about.st_mode & kPass) == kPass) return;
+  if ((about.st_mode & S_ISVTX) != 0 && folder.filename() == "runs") return;  // It hides sandboxes.
   chmod(folder.c_str(), (about.st_mode & 07777U) | kPass);
 }
 

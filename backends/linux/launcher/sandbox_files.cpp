@@ -74,7 +74,16 @@ Result<void> take_sandbox_files(const std::string& sandbox, api::Command& comman
                            variable.second.value));
   }
   std::erase_if(command.secrets, is_file);
+  std::erase_if(command.files, [](const auto& file) { return file.uri == api::kFileVariableUri; });
   return {};
+}
+
+// The sticky bit keeps make_sandbox() from opening `runs` for a later task of the same name.
+Result<void> open_to_image_users(const std::string& sandbox) {
+  const std::string runs = sandbox.substr(0, sandbox.rfind('/'));
+  if (chmod(runs.c_str(), S_ISVTX | S_IRWXU) == 0 && chmod(sandbox.c_str(), 0755) == 0) return {};
+  return refuse("cannot open the sandbox to the users of the image: " +
+                std::string(strerror(errno)));
 }
 
 }  // namespace meseta

@@ -16,4 +16,8 @@ namespace meseta {
 // Writes the files that are among the variables of the command, and removes these variables.
 [[nodiscard]] Result<void> take_sandbox_files(const std::string& sandbox, api::Command& command);
 
+// Lets all users of a container read the new sandbox of a single task, which is mounted there. On
+// the machine, the folder above keeps them out instead.
+[[nodiscard]] Result<void> open_to_image_users(const std::string& sandbox);
+
 }  // namespace meseta

@@ -1,7 +1,9 @@
 #include "backends/linux/launcher/task_launch.hpp"
 
+#include <algorithm>
 #include <utility>
 
+#include "api/refill.hpp"
 #include "backends/linux/container/framework_file.hpp"
 #include "backends/linux/launcher/ended_sandboxes.hpp"
 #include "backends/linux/launcher/sandbox_files.hpp"
@@ -14,6 +16,17 @@
 
 namespace meseta {
 
+namespace {
+
+bool asks_for_readable_sandbox(const ContainerConfig& container) {
+  return std::any_of(container.labels.begin(), container.labels.end(), [](const auto& label) {
+    const auto& [key, value] = label;
+    return key == api::kReadableSandboxLabel && value == "true";
+  });
+}
+
+}  // namespace
+
 Result<TaskLaunch::Ready> TaskLaunch::prepare(ContainerSteps& steps) const {
   return steps.take("prepare", [&]() -> Result<Ready> {
     auto owner = owner_of(user);
@@ -24,6 +37,9 @@ Result<TaskLaunch::Ready> TaskLaunch::prepare(ContainerSteps& steps) const {
     const auto sandbox = parent.empty() ? make_sandbox(place, *owner, id)
                                         : make_member_sandbox(parent, task, *owner, id);
     TRY(sandbox);
+    // Another user than the agent's keeps its ids in the image, and owns the sandbox.
+    if (parent.empty() && !*owner && asks_for_readable_sandbox(launch.container))
+      TRY(open_to_image_users(*sandbox));
     keep_framework(place, framework);
     steps.container = container_name(*sandbox);
     fault_point("launch: sandbox made");

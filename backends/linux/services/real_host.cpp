@@ -24,10 +24,27 @@ Result<std::string> filled_for(const services::InstanceFacts& facts,
   return filled_text(pattern.file.text, named);
 }
 
+Result<void> fill_templates(const services::InstanceFacts& facts, services::TaskSpec& task) {
+  std::size_t bytes = 0;
+  for (services::Template& one : task.templates) {
+    auto text = filled_for(facts, one);
+    if (!text) return refuse("template " + one.file.name + ": " + text.error().message);
+    bytes += text->size();
+    if (bytes > api::kRefillBytesMax)
+      return refuse("the filled templates are too large; expected at most 4 MiB together");
+    one.file.text = *std::move(text);
+  }
+  return {};
+}
+
 // A launch cannot be refused here, so the instance fails and its log says why.
 void fail_at_start(services::TaskSpec& task, std::string why) {
   task.environment = {{.name = "FAILURE", .text = std::move(why)}};
   task.command = R"(printf '%s\n' "$FAILURE" >&2; exit 1)";
+  for (auto* const companions : {&task.before, &task.sidecars}) {
+    for (services::Companion& one : *companions) one.command = task.command;
+  }
+  task.templates.clear();
 }
 
 // The scheduler of a folder also serves Mesos, which has another form for secret variables than
@@ -56,11 +73,8 @@ Text RealHost::payload(const services::Service& service, const services::TaskSpe
 
 services::Payloads RealHost::payloads(const services::InstanceFacts& facts) {
   services::TaskSpec task = facts.task;
-  for (services::Template& one : task.templates) {
-    auto text = filled_for(facts, one);
-    if (!text) fail_at_start(task, "template " + one.file.name + ": " + text.error().message);
-    one.file.text = std::move(text).value_or("");
-  }
+  if (const auto filled = fill_templates(facts, task); !filled)
+    fail_at_start(task, filled.error().message);
   if (!options_.owner.in_cluster) make_secrets_plain(task);
   if (task.is_group())
     return api::group_payloads(facts.service.name, task, facts.instance, facts.service.terms.job);
