@@ -102,6 +102,7 @@ class Daemon:
     def output(self, task, name="stdout"):
         """The task's output, or None if it did not run on this agent."""
         for folder, folders, _ in os.walk(self.folder.name):
+            folders.sort(key=lambda one: one != "tasks")  # Before `containers`, which also has the sidecars of the task.
             if folder.endswith("/tasks") and task in folders:  # The task's own folder in that of its group.
                 path = os.path.join(folder, task, name)
             elif f"/executors/{task}/runs/" in folder:
