@@ -12,8 +12,7 @@ if(reader)
   meseta_library(model_reader FOLDER reader DEPS model_scenario modules_loader engine_authorizer engine_limiter api_scenario_proto
                  COLD reader/build_allocators reader/build_costs reader/build_custom_policy reader/build_faults reader/build_policy
                       reader/build_service* reader/cost_profile reader/overrides reader/priority_warnings
-                      reader/foreign_format reader/services_file reader/short_forms
-                 INTERNAL build_service_parts foreign_format priority_warnings services_file short_forms reader/zone_rule
-                 INTERNAL priority_warnings zone_rule)
+                      reader/foreign_format reader/services_file reader/short_forms reader/zone_rule
+                 INTERNAL build_service_parts foreign_format priority_warnings services_file short_forms zone_rule)
   meseta_embed(model_reader embedded_cost_profiles "${PROJECT_SOURCE_DIR}/scenarios/profiles")
 endif()
