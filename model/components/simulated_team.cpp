@@ -119,7 +119,6 @@ Time SimulatedTeam::attend(services::State& state, Time now) {
     backups_.push_back({.at = now});
     Encoder(backups_.back().state).encode(state);
   }
-  if (erased_.empty() && state.gaps.empty()) return kTimeMax;
   const auto needed = repairs(state);
   std::erase_if(noticed_,
                 [&](const auto& one) { return !needed.contains(one.first) || one.second > now; });
