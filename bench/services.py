@@ -106,7 +106,8 @@ def probed_master(flags: argparse.Namespace) -> Iterator[tuple[Daemon, Probe]]:
 
 def lasting_services(master: Daemon, count: int, instances: int, version: int = 0) -> str:
     return services_file(master, [{"name": f"{LASTING}-{index}", "instances": instances, "role": "services", **TASK,
-                                   "environment": {"VERSION": str(version)}, "update": {"healthy_for": "0s", "drain": "0s"}} for index in range(count)])
+                                   "environment": {"VERSION": str(version)}, "update": {"healthy_for": "0s", "drain": "0s"}}
+                                  for index in range(count)])
 
 
 def fill(flags: argparse.Namespace, master: Daemon, services: int) -> None:
@@ -174,7 +175,8 @@ def measure_many_services(flags: argparse.Namespace) -> None:
     print("launch to RUNNING of another framework, ms; goal: p99 x 1.5")
     p99 = {case: sorted(values)[(len(values) - 1) * 99 // 100] for case, values in latencies.items()}
     for case, values in latencies.items():
-        print(f"  {case:20} n {len(values):5}   p50 {statistics.median(values):6.2f}   p99 {p99[case]:6.2f}   x {p99[case] / p99['no services']:.2f}")
+        ratio = p99[case] / p99["no services"]
+        print(f"  {case:20} n {len(values):5}   p50 {statistics.median(values):6.2f}   p99 {p99[case]:6.2f}   x {ratio:.2f}")
 
 
 PARTS = {"start": measure_start, "one": measure_one_service, "many": measure_many_services}
