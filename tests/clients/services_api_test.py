@@ -177,6 +177,18 @@ class Teams(ApiCase):
         self.refused(403, "as 'daemon'", "/new/up", self.stack(service(), user="daemon"))
         self.call("/new/up", self.stack(web, user="daemon"))
 
+    def test_a_job_needs_the_rights_of_those_that_follow_it(self) -> None:
+        def jobs(**keys: Json) -> Json:
+            return {"file": json.dumps({"jobs": [{"name": name, "command": "true", **more} for name, more in keys.items()]})}
+        rare = {"schedule": "0 0 29 2 *"}
+        self.call("/shop/up", jobs(first=rare, alone=rare, second={"depends_on": ["first"]},
+                                   third={"depends_on": ["second"], "user": "root"}))
+        self.principal = "ci"
+        self.refused(403, "third: the ACL run_tasks", "/shop/restart", {"services": ["first"]})
+        for keys in ({"schedule": "* * * * *"}, {}):
+            self.refused(403, "third: the ACL run_tasks", "/shop/up", jobs(first=keys))
+        self.call("/shop/restart", {"services": ["alone"]})
+
     def test_a_second_account_gains_no_rights_and_lends_none(self) -> None:
         self.call("/shop/up", self.stack(service("admin", instances=0, user="root"), service(instances=0, user="root")))
         self.settled()

@@ -69,7 +69,18 @@ std::string notes_on_file(const ServicesRequest& request, const Master& master) 
   return lines + "listings: a master writes none; run `meseta listings FILE` where the proxy is\n";
 }
 
-// Rights and images depend only on the services that it names. A dry run needs all.
+std::string note_on_unknown_instances(const services::Change& change,
+                                      const services::State& state) {
+  if (change.kind != services::Change::Kind::Down || !change.subjects.empty()) return "";
+  for (const auto& [task, stray] : state.strays) {
+    if (stray.unwanted) continue;
+    return "unknown instances: they run on; see `meseta ps`, and name them as in `meseta down " +
+           services::instance_of(task).str() + "`\n";
+  }
+  return "";
+}
+
+// Rights and images depend only on the services that it names, and on jobs. A dry run needs all.
 std::set<std::string> services_to_copy(const ServicesRequest& request) {
   std::set<std::string> names;
   if (request.dry_run) return names;
@@ -144,7 +155,8 @@ void ChangeRequests::changed(const Job& job, const ChangeOutcome& outcome) {
   if (outcome.kind != ChangeOutcome::Kind::Done) {
     return finish(job, refusal_of_change(job->space, outcome));
   }
-  const std::string lines = outcome.text + notes_on_file(*job->request, master_);
+  const std::string lines = outcome.text + notes_on_file(*job->request, master_) +
+                            note_on_unknown_instances(job->request->change, job->copy.state);
   const auto write = [job, lines](JsonWriter& json) -> Result<std::string> {
     // Even to free these takes a while.
     const ServicesRequest request = *std::move(job->request);

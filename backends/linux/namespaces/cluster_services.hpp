@@ -31,7 +31,8 @@ class ClusterServices {
   virtual void watch(std::function<void()> changed) = 0;
 
   virtual void change(NamespaceChange change, std::function<void(ChangeOutcome)> done) = 0;
-  // `only`: the services to copy; empty: all. An error: this master does not lead any more.
+  // `only`: the services to copy, and with a job all jobs; empty: all.
+  // An error: this master does not lead any more.
   virtual void copy(const std::string& name, const std::set<std::string>& only,
                     std::function<void(Result<NamespaceCopy>)> done) = 0;
   // Call it when that changes. Each leader begins without clients.

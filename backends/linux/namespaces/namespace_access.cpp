@@ -1,8 +1,11 @@
 #include "backends/linux/namespaces/namespace_access.hpp"
 
 #include <algorithm>
+#include <map>
+#include <set>
 
 #include "engine/base/try.hpp"
+#include "services/dependency_graph.hpp"
 #include "services/instance_launch.hpp"
 
 namespace meseta {
@@ -11,6 +14,35 @@ namespace {
 
 std::optional<Text> unless_empty(const std::string& name) {
   return name.empty() ? std::nullopt : std::optional(Text(name));
+}
+
+// The jobs that follow those which the change names, before it or after it.
+std::vector<const services::Service*> jobs_started_by(const services::Change& change,
+                                                      const services::State& state) {
+  const std::set<std::string> later = services::followers_with(state, change.stack);
+  std::map<std::string, std::vector<const services::Service*>> next;
+  for (const services::Service& one : state.services) {
+    if (one.removed || (!one.job.follows && !later.contains(one.name))) continue;
+    for (const std::string& name : one.terms.depends_on) {
+      const services::Service* const first = state.find(name);
+      if (first != nullptr && first->terms.job) next[name].push_back(&one);
+    }
+  }
+  std::vector<std::string> open;
+  for (const auto& subject : change.subjects) open.push_back(subject.name);
+  for (const auto& spec : change.stack.services) open.push_back(spec.name);
+  std::set<std::string> seen(open.begin(), open.end());
+  std::vector<const services::Service*> started;
+  while (!open.empty()) {
+    const auto& followers = next[open.back()];
+    open.pop_back();
+    for (const services::Service* const one : followers) {
+      if (!seen.insert(one->name).second) continue;
+      started.push_back(one);
+      open.push_back(one->name);
+    }
+  }
+  return started;
 }
 
 }  // namespace
@@ -119,6 +151,12 @@ Result<void> NamespaceAccess::check(const services::Change& change,
   for (const services::Change::Subject& subject : subjects) {
     const services::Service* const service = state.find(subject.name);
     if (service != nullptr) TRY(check_subject(change.kind, subject.version, *service));
+  }
+  const bool starts =
+      change.kind == services::Change::Kind::Up || change.kind == services::Change::Kind::Restart;
+  if (!starts || parties_.caller == parties_.owner) return {};
+  for (const services::Service* const job : jobs_started_by(change, state)) {
+    TRY(check_task(job->name, job->target.task));
   }
   return {};
 }

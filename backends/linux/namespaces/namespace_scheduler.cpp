@@ -102,9 +102,14 @@ NamespaceCopy NamespaceScheduler::copy(const std::string& name,
   const HostedNamespace& space = *found->second.space;
   NamespaceCopy copy{true, space.head().principal, space.head().user, found->second.edition,
                      only.empty() ? unshared_copy(space.state()) : services::State()};
-  for (const std::string& one : only) {
-    if (const auto* const service = space.state().find(one))
-      copy.state.services.push_back(unshared_copy(*service));
+  // A change of a job can start others.
+  const std::vector<services::Service>& all = space.state().services;
+  const bool of_job = std::any_of(all.begin(), all.end(), [&](const services::Service& one) {
+    return one.terms.job && only.contains(one.name);
+  });
+  for (const services::Service& one : all) {
+    if (only.contains(one.name) || (of_job && one.terms.job))
+      copy.state.services.push_back(unshared_copy(one));
   }
   for (const auto& [task, stray] : space.state().strays)
     copy.state.strays[Text(task.view())] = stray;

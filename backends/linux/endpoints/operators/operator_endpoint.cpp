@@ -10,6 +10,7 @@
 #include "backends/linux/endpoints/operators/why_page.hpp"
 #include "backends/linux/net/request_origin.hpp"
 #include "backends/linux/os/percent.hpp"
+#include "services/offer_share.hpp"
 
 namespace meseta {
 
@@ -94,29 +95,43 @@ Result<api::MasterChange> change_in(const OperatorRoute& route, std::string_view
                                   .source = form.parameter("source")});
 }
 
-// `permissive` does not let one team end the services of another.
+// `permissive` does not let one team end the services of another, or destroy their data.
 std::optional<HttpResponse> refusal_by_namespace(const OperatorEndpoint::Parts& parts,
                                                  const api::MasterChange& change,
                                                  const HttpRequest& request) {
+  if (!parts.can_authenticate) return std::nullopt;
+  const auto refusal = [&](const Text& owner, Action action,
+                           const std::string& what) -> std::optional<HttpResponse> {
+    if (owner.empty() || request.principal == owner.str() ||
+        parts.master.authorizer().grants(subject_of(request), action, {.value = owner})) {
+      return std::nullopt;
+    }
+    const auto identity =
+        Login{.realm = parts.killers.realm, .required = true}.authenticate(request);
+    if (!identity) return identity.error();
+    return refused(403, what + " of another principal, and no ACL of " +
+                            std::string(name_of(action)) + " admits the caller");
+  };
+  if (const auto* const call = std::get_if<OperateOnAgent>(&change.message)) {
+    const auto* const destroy = std::get_if<Operation::Destroy>(&call->operation.content);
+    if (destroy == nullptr) return std::nullopt;
+    for (const Resource& disk : destroy->volumes.list()) {
+      if (services::volume_mark(disk).empty()) continue;
+      if (auto no = refusal(disk.reservations->back().principal, Action::DestroyVolumes,
+                            "The volume belongs to a service"))
+        return no;
+    }
+  }
   FrameworkId id;
   if (const auto* const call = std::get_if<TeardownFramework>(&change.message))
     id = call->framework;
   if (const auto* const call = std::get_if<KillFrameworkTask>(&change.message))
     id = call->framework;
   const Slot slot = id.valid() ? parts.master.frameworks().find(id) : kNoSlot;
-  if (slot == kNoSlot || !parts.can_authenticate) return std::nullopt;
+  if (slot == kNoSlot) return std::nullopt;
   const Ref<FrameworkInfo>& info = parts.master.frameworks()[slot].next;
-  if (!is_namespace(info) || info->principal.empty() ||
-      request.principal == info->principal.str() ||
-      parts.master.authorizer().grants(subject_of(request), Action::TeardownFrameworks,
-                                       {.value = info->principal})) {
-    return std::nullopt;
-  }
-  const auto identity = Login{.realm = parts.killers.realm, .required = true}.authenticate(request);
-  if (!identity) return identity.error();
-  return refused(403,
-                 "The framework is a namespace of another principal, and no ACL of "
-                 "teardown_frameworks admits the caller");
+  if (!is_namespace(info)) return std::nullopt;
+  return refusal(info->principal, Action::TeardownFrameworks, "The framework is a namespace");
 }
 
 OperatorSession::Answer answer_to(const std::shared_ptr<HttpExchange>& exchange) {
