@@ -120,7 +120,7 @@ class OneMaster(HostedCase):
         kept, added = (one["task"] for one in self.settled()["instances"])
         self.assertEqual(self.running(), ["db.2", kept, added])
         self.assertGreater(int(added.split(".")[1]), 1_000_000)
-        self.call("/shop/down", {"services": ["web"]})
+        self.assertIn("`meseta down db.2`", self.meseta("down", "--yes", "--namespace", "shop"))
         self.until(lambda: not self.shown("services"))
         self.restart_master()
         self.until(lambda: self.unknown() == ["db.2", "shop.db.0"])
@@ -139,6 +139,46 @@ class OneMaster(HostedCase):
         self.call("/shop/up", self.stack(database()))
         self.assertEqual(self.newest_output("db"), "2")
         self.assertEqual(self.unknown(), [])
+
+    def timeouts(self) -> list[int]:
+        """Of the frameworks, in days."""
+        return [one["failover_timeout"] // 86400 for one in self.cluster.page("/frameworks")["frameworks"]]
+
+    def restore(self) -> None:
+        self.meseta("registry", "restore", str(self.backup), str(self.work), "--replace")
+
+    def test_the_instances_of_a_forgotten_handover_are_reported_and_stay(self) -> None:
+        self.scheduler()
+        self.up({**database(), "role": "rows"})
+        self.assertEqual(self.output("db"), ["1"])
+        self.meseta("registry", "backup", str(self.work), str(self.backup))
+        self.meseta("handover", "--namespace", "shop", "--wait", "200s")
+        self.assertNotIn("(folder)", self.meseta("ps", "--master", self.masters))
+        framework = self.shown("framework_id")
+        self.cluster.command += ["--cluster-id", framework[:8]]
+        for forget in (self.restore, lambda: shutil.rmtree(self.work), lambda: None):
+            self.while_stopped(forget)
+            self.until(lambda: "db.1, but no scheduler; they stay" in self.meseta("ps", "--master", self.masters))
+            self.assertIn(f"`meseta teardown {framework}`", self.meseta("ps"))
+            self.assertEqual((self.timeouts(), self.running()), ([3650], ["db.1"]))
+        self.meseta("teardown", framework)
+        self.until(lambda: self.shown("unknown_volumes", "services") and not self.running())
+        self.call("/services/up", self.stack({**database(), "role": "rows"}))
+        self.until(lambda: self.settled("/services/db") and self.meseta("logs", "db", "-n", "services").endswith(" | 2\n"))
+
+    def test_a_folder_keeps_its_timeout(self) -> None:
+        scheduler = self.scheduler()
+        self.up(service())
+        scheduler.kill()
+        scheduler.wait()
+        self.restart_master()
+        self.until(lambda: "killed after 7 days" in self.meseta("ps", "-n", "shop"))
+        self.meseta("registry", "backup", str(self.work), str(self.backup))
+        self.while_stopped(self.restore)
+        self.until(lambda: self.timeouts() == [3650] and self.cluster.page("/tasks")["tasks"])
+        self.scheduler()
+        self.until(lambda: self.timeouts() == [7])
+        self.assertEqual(self.running(), ["web.1"])
 
     def test_nothing_is_answered_or_launched_before_it_is_stored(self) -> None:
         self.call("/shop/up", self.stack(service()))

@@ -3,6 +3,7 @@
 #include <optional>
 
 #include "api/payload_priorities.hpp"
+#include "backends/linux/store/held_framework.hpp"
 #include "backends/linux/transport/registration_size.hpp"
 #include "engine/event/messages.hpp"
 #include "engine/event/registration_messages.hpp"
@@ -29,6 +30,7 @@ void AgentTransport::send(NodeId from, SessionId session, Body message) {
     }
     changes_.add_to(from, agent.completed);
     api::restore_priorities(agent);  // Of tasks that an earlier release has launched.
+    hold_folder_frameworks(agent);   // For a master in this process.
     fit_registration(agent);
     message = bodies_.make(std::move(agent));
   }

@@ -6,6 +6,7 @@
 #include "api/codec/ids.hpp"
 #include "backends/linux/endpoints/namespace_mark.hpp"
 #include "backends/linux/namespaces/entry_format.hpp"
+#include "backends/linux/store/held_framework.hpp"
 #include "services/offer_share.hpp"
 
 namespace meseta {
@@ -73,8 +74,12 @@ std::vector<SeenVolume> ClusterSurvey::volumes() const {
 bool ClusterSurvey::finds_remains() {
   const std::uint64_t joins =
       master_.stats().agents_registered + master_.stats().agents_reregistered;
-  return std::exchange(joins_, joins) != joins &&
-         (!marked_frameworks().empty() || !volumes().empty());
+  if (std::exchange(joins_, joins) == joins) return false;
+  // The volumes of a held framework are left when it is torn down.
+  for (const auto& [id, info] : master_.registry().frameworks()) {
+    if (is_namespace(info) || info->failover_timeout == kHeldFailoverTimeout) return true;
+  }
+  return !volumes().empty();
 }
 
 void ClusterSurvey::add_tasks(const AgentRecord& agent, ClusterNews& news) const {

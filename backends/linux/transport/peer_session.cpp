@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "api/payload_priorities.hpp"
+#include "backends/linux/store/held_framework.hpp"
 #include "engine/event/history.hpp"
 
 namespace meseta {
@@ -139,6 +140,7 @@ void PeerSession::receive(std::string_view frame) {
     greeting.principal = remote_.principal;
     greeting.earlier = remote_.encoding == kPreviousRelease;
     if (remote_.encoding < kPrioritiesEncoding) api::restore_priorities(greeting);
+    hold_folder_frameworks(greeting);
     message = bodies.make(std::move(greeting));
   }
   router_.deliver(session_, std::move(message));

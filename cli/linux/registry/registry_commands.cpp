@@ -5,6 +5,7 @@
 #include "backends/linux/endpoints/operators/settings_json.hpp"
 #include "backends/linux/namespaces/entry_format.hpp"
 #include "backends/linux/store/backup_file.hpp"
+#include "backends/linux/store/held_framework.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/linux/options/store_flags.hpp"
 #include "cli/linux/registry/registry_place.hpp"
@@ -101,6 +102,7 @@ Result<std::string> restore_registry(const Flags& flags) {
   auto places = RegistryPlace::all_of(flags.command(), flags);
   TRY(places);
   mark_namespaces_restored(content->entries);
+  hold_folder_frameworks(content->records);
   TRY(fill_target(places->front(), *content, flags));
   return "Restored " + registry_summary(*content) + " to " + places->front().name();
 }

@@ -1,10 +1,15 @@
 // `meseta ps`, `history` and `data list`: show the services and jobs, or one of them.
+#include <algorithm>
+
+#include "backends/linux/os/percent.hpp"
+#include "backends/linux/store/held_framework.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/linux/services/other_scheduler.hpp"
 #include "cli/linux/services/scheduler_choice.hpp"
 #include "cli/linux/services/service_tables.hpp"
 #include "cli/linux/services/services.hpp"
 #include "engine/base/try.hpp"
+#include "services/instance.hpp"
 #include "text/screen.hpp"
 
 namespace meseta::cli {
@@ -48,13 +53,69 @@ void mention_other_scheduler(const Flags& flags) {
   if (!other.empty()) complain(other);
 }
 
+// Empty unless this framework of the page /frameworks has instances of a state folder.
+std::string unwatched_instances_text(Json framework) {
+  const auto has_timeout = [&](Duration timeout) {
+    return static_cast<std::int64_t>(number_in(framework, "failover_timeout")) ==
+           timeout / seconds(1);
+  };
+  const bool held = has_timeout(kHeldFailoverTimeout);
+  if (!held && !has_timeout(services::kFailoverTimeout)) return "";
+  if (!text_in(framework, "webui_url").empty()) return "";
+  const std::vector<Json> tasks = list_in(framework, "tasks");
+  if (tasks.empty() || services::launch_number_of(Text(text_in(tasks.front(), "id"))) == 0)
+    return "";
+  return "the framework '" + text_in(framework, "name") + "' has instances such as " +
+         text_in(tasks.front(), "id") + ", but no scheduler; " +
+         (held ? "they stay, as the registry was lost or restored"
+               : "they are killed after 7 days without one") +
+         ". Run `meseta up` in its state folder. If that is lost or was handed over, stop them "
+         "with `meseta teardown " +
+         text_in(framework, "id") + "`, and run `meseta up` with their files";
+}
+
+// A registry that lacks a handover has such a framework in place of the namespace.
+bool mention_unwatched_instances(MasterQuery master, const std::vector<ServicesView>& shown) {
+  const auto all = master.read("GET_FRAMEWORKS");
+  if (!all) return false;
+  std::vector<std::string> ids;
+  for (const Json one : list_in(object_in(*all, "get_frameworks"), "frameworks")) {
+    const Json info = object_in(one, "framework_info");
+    const std::string id = text_in(object_in(info, "id"), "value");
+    const auto is_it = [&](const ServicesView& view) { return view.framework_id == id; };
+    if (!is_set(one, "connected") && is_set(info, "checkpoint") &&
+        std::none_of(shown.begin(), shown.end(), is_it))
+      ids.push_back(id);
+  }
+  bool found = false;
+  for (const std::string& id : ids) {
+    const auto page = master.get("/frameworks", "framework_id=" + percent_encoded(id));
+    if (!page) break;
+    for (const Json framework : list_in(*page, "frameworks")) {
+      const std::string text = unwatched_instances_text(framework);
+      if (text.empty()) continue;
+      complain(without_controls(text));
+      found = true;
+    }
+  }
+  return found;
+}
+
 Result<std::string> ps_text(const Flags& flags, ServiceTable table) {
   const bool of_all = flags.argument().empty();
   const bool of_cluster = of_all && means_whole_cluster(flags);
   const auto views = views_to_show(flags, of_cluster);
   TRY(views);
   if (flags.has("json")) return views_json(*views, of_cluster);
-  if (views->empty()) mention_other_scheduler(flags);
+  if (of_cluster) {
+    const auto master = MasterQuery::of(flags);
+    TRY(master);
+    if (!mention_unwatched_instances(master->copy(), *views) && views->empty())
+      mention_other_scheduler(flags);
+  } else if (!views->front().space.empty() && views->front().framework_id.empty()) {
+    if (auto client = chosen_namespace(flags, "").value_or(std::nullopt))
+      mention_unwatched_instances(client->master().copy(), {});
+  }
   for (const ServicesView& view : *views) {
     const std::string prefix = of_cluster && !view.space.empty() ? view.space + ": " : "";
     for (const std::string& problem : view.problems) complain(without_controls(prefix + problem));

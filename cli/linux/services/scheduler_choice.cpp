@@ -169,6 +169,7 @@ Result<std::vector<ServicesView>> views_of_cluster(const Flags& flags, Detail de
   const auto master = MasterQuery::of(flags);
   TRY(master);
   auto views = all_namespaces(*master, detail);
+  if (mark_in(flags).value_or(std::nullopt)) return views;  // Its last report is out of date.
   auto own = folder_link(folder_at_masters(flags))->look(detail, "");
   if (!own || own->services.empty()) return views;
   if (!views && views.error().message.find("has no namespaces") != std::string::npos)
