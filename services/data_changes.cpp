@@ -12,7 +12,7 @@ Result<void> check_same_data(const Service& service, const TaskSpec& task) {
   if (present.data.empty())
     return refuse(name + " runs without data; remove it first with " + down);
   const auto refusal = [&](const std::string& what) {
-    return refuse(name + " has " + what + "; keep that, or begin anew with " + down +
+    return refuse(name + " has " + what + "; keep that, or start again with " + down +
                   " and `meseta data delete " + service.name + "`");
   };
   if (task.data.empty()) return refusal("data");

@@ -59,7 +59,8 @@ constexpr auto kTask = std::to_array<Row>({
     {"max_completion_time", kAlways},
     {"data", kNever, "only a custom executor reads it"},
     {"labels", kNever,
-     "shown in the state and to modules. `meseta.ignore_image_user` has [an "
+     "shown in the state and to modules. `meseta.ignore_image_user` and `meseta.readable_sandbox` "
+     "have [an "
      "effect](../containers/images.md), as have the labels of the fields below"},
     {"discovery", kNever, kShown},
     {"priority", kAlways, kOfPriorities},

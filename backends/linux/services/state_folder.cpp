@@ -164,7 +164,11 @@ Result<void> StateFolder::store(const Enrollment& framework,
                                 const services::State& state) {
   std::string bytes = sealed(kServicesFormat3, framework, answers, state);
   if (bytes == stored_) return {};
-  TRY(write_named(path_ + "/state", bytes));
+  if (auto written = write_named(path_ + "/state", bytes); !written) {
+    std::error_code ignored;
+    if (!std::filesystem::is_directory(path_ + "/state.new", ignored)) return written;
+    return refuse(written.error().message + "; `meseta handover` stops a scheduler in this way");
+  }
   stored_ = std::move(bytes);
   return {};
 }
