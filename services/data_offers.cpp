@@ -10,6 +10,7 @@ namespace {
 
 constexpr Duration kDestroyRepeat = seconds(4);
 constexpr Duration kRemovalPatience = minutes(10);  // For an agent's answer, which can be lost.
+constexpr Duration kAgentPatience = minutes(3);
 constexpr std::size_t kReleasedMax = 10'000;
 constexpr std::size_t kRefusalSizeMax = 500;
 
@@ -141,7 +142,10 @@ void DataOffers::repeat_creation(Service& service, DataVolume& volume, OfferPool
   const Resources plain = disk_of(volume.megabytes);
   for (std::size_t i = 0; i < offers.size(); ++i) {
     const Offer& offer = offers.at(i);
-    if (offer.agent != volume.agent || offer.role.view() != volume.role) continue;
+    // An agent that has lost the creation may have lost its id with it.
+    const bool succeeds =
+        now - volume.asked >= kAgentPatience && offer.info->hostname.view() == volume.hostname;
+    if ((offer.agent != volume.agent && !succeeds) || offer.role.view() != volume.role) continue;
     const bool is_reserved = offer.resources.contains(reserved);
     if (!is_reserved && !offer.resources.contains(plain)) continue;
     if (!is_reserved) offers.operate(i, {.content = Operation::Reserve{.resources = reserved}});

@@ -143,7 +143,9 @@ std::string detail_of(const State& state, const Service& service) {
     return "waits for `meseta promote " + service.name + "`";
   std::string wait = joined(joined(moves_of(service), service.hindrance), lack_of_room(service));
   if (!wait.empty()) return wait;
-  if (service.terms.everywhere && service.terms.instances == 0) return "no agent matches";
+  const bool has_looked = service.stage != Service::Stage::Waiting;
+  if (service.terms.everywhere && has_looked && service.terms.instances == 0)
+    return "no agent matches";
   if (service.terms.job || !is_complete(service)) {
     if (!service.failure.empty()) return "latest failure: " + service.failure;
   }

@@ -157,7 +157,10 @@ void UpdateChecker::handled(const Handled& what, std::span<const Want> wants, Ti
     if (want.verb == Want::Verb::Persist) {
       if (const auto* updated = std::get_if<TaskUpdated>(&*want.record)) {
         const StatusUpdate& status = updated->status;
-        stream_of(tasks_[{status.framework, status.task}], status.agent).checkpointed = true;
+        Stream& stream = stream_of(tasks_[{status.framework, status.task}], status.agent);
+        if (!std::exchange(stream.checkpointed, true) && stream.process != what.target) {
+          for (Said& one : stream.updates) one.heard = true;  // Of a namesake that was not stored.
+        }
       }
     }
     if (want.verb != Want::Verb::Send) continue;
