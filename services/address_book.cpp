@@ -164,7 +164,7 @@ Time AddressBook::follow(Service& service, Host& host, Time now) const {
       restarts = restarts || now >= instance.stale_since + kRefillPatience;
       next = std::min(next, refill({service, *task, instance, addresses_}, instance, host, now));
     }
-    if (restarts) instance.move = std::max(instance.move, Instance::Move::Addresses);
+    if (restarts) instance.move = std::max(instance.move, Instance::Move::Stale);
   }
   return next;
 }

@@ -79,7 +79,7 @@ std::vector<bool> wanted_among(const Service& service, const std::vector<Instanc
   std::vector<bool> wanted;
   std::uint32_t spare = may_move ? service.terms.update.at_once : 0;
   for (const Instance* const one : live) {
-    const bool must_go = one->move == Instance::Move::Addresses ||
+    const bool must_go = one->move == Instance::Move::Stale ||
                          (one->move == Instance::Move::Drain && !service.obstacle.empty());
     wanted.push_back(is_acceptable(service, *one) && !must_go &&
                      left[is_canary(service, *one) ? 1 : 0]-- > 0);
@@ -151,8 +151,7 @@ bool is_complete(const Service& service) {
     if (instance.phase == Instance::Phase::Lost) continue;
     if (!is_acceptable(service, instance) || !instance.reliable() || instance.draining)
       return false;
-    if (instance.move >= Instance::Move::Addresses || instance.stale_since != kTimeMax)
-      return false;
+    if (instance.move >= Instance::Move::Stale || instance.stale_since != kTimeMax) return false;
     if (is_canary(service, instance)) ++canaries;
     ++good;
   }

@@ -17,7 +17,7 @@ std::size_t seat_of(const Service& service, std::span<const AgentId> agents, con
 }
 
 bool suits(const Service& service, const Seat& seat, const Instance& instance) {
-  if (instance.move >= Instance::Move::Addresses) return false;
+  if (instance.move >= Instance::Move::Stale) return false;
   if (service.canaries() > 0) return instance.version == seat.version->number;
   return is_acceptable(service, instance);
 }

@@ -88,7 +88,7 @@ std::string lack_of_room(const Service& service) {
 std::string moves_of(const Service& service) {
   for (const Instance& one : service.instances) {
     if (!one.live() || one.move == Instance::Move::None) continue;
-    if (one.move == Instance::Move::Addresses) return "restarts for new addresses";
+    if (one.move == Instance::Move::Stale) return "restarts for new addresses";
     if (one.move == Instance::Move::Drain)
       return "leaves " + one.hostname + ", which is being drained";
     if (!service.has_seats()) return "leaves " + one.hostname + " before its maintenance";

@@ -62,7 +62,7 @@ TEST_F(AddressBookTest, AUserRestartsOnlyIfItsOwnPeerGoesAndAnotherIsThere) {
   EXPECT_EQ(user().move, Instance::Move::None);
   web().instances[0].draining = false;
   EXPECT_EQ(follow(), "user");
-  EXPECT_EQ(user().move, Instance::Move::Addresses);
+  EXPECT_EQ(user().move, Instance::Move::Stale);
   EXPECT_EQ(follow(web().terms.update.timeout), "");
 }
 
@@ -73,7 +73,7 @@ TEST_F(AddressBookTest, AnInstanceWhoseAgentDoesNotRefillIsReplaced) {
   EXPECT_EQ(follow(), "user");
   EXPECT_EQ(user().move, Instance::Move::None);
   EXPECT_EQ(follow(AddressBook::kRefillPatience), "user");
-  EXPECT_EQ(user().move, Instance::Move::Addresses);
+  EXPECT_EQ(user().move, Instance::Move::Stale);
 }
 
 TEST_F(AddressBookTest, UnreachableAgentsAloneEmptyNoListing) {
