@@ -45,6 +45,7 @@ meseta_part(JEMALLOC "jemalloc" FOR all PACKAGES "libjemalloc-dev PKG_CONFIG jem
 add_subdirectory(engine)
 meseta_subdirectory(text FOR sim linux)
 add_subdirectory(modules)
+add_subdirectory(placement)
 add_subdirectory(services)
 meseta_subdirectory(api FOR linux all)
 meseta_subdirectory(model FOR sim linux)

@@ -30,7 +30,7 @@ list(FILTER libraries INCLUDE REGEX "^engine_")
 meseta_install(engine ${libraries} module)
 install(FILES cmake/MesetaModule.cmake DESTINATION "${package_dir}" COMPONENT engine)
 if(TARGET cli)
-  meseta_install(cli api_scenario_proto backends_sim cli modules_loader planning services text
+  meseta_install(cli api_scenario_proto backends_sim cli modules_loader placement planning services text
                  model_components model_reader model_results model_scenario model_traces model_workload)
   # The headers of model/reader include it.
   install(FILES "${PROJECT_BINARY_DIR}/api/meseta/scenario.pb.h" DESTINATION "${CMAKE_INSTALL_INCLUDEDIR}/meseta/api/meseta"

@@ -24,7 +24,7 @@ endif()
 
 # These libraries call no function that throws, and compile faster without exceptions. Tests that derive from their
 # classes need RTTI.
-set(meseta_without_exceptions "^(engine_[a-z]+|services|model_(workload|scenario|results)|backends_sim)$")
+set(meseta_without_exceptions "^(engine_[a-z]+|placement|services|model_(workload|scenario|results)|backends_sim)$")
 
 # A fused multiply-add rounds once where two operations round twice: a report that differs between
 # processors is not reproducible.

@@ -1,9 +1,9 @@
 # In the direction of dependencies.
 meseta_library(model_traces FOLDER traces DEPS text engine_event)
-meseta_library(model_workload FOLDER workload DEPS model_traces engine_allocator engine_scheduler COLD workload/job_runner_demand workload/volume_churn)
-meseta_library(model_scenario FOLDER scenario DEPS model_workload services INTERNAL priorities)
+meseta_library(model_workload FOLDER workload DEPS model_traces engine_allocator engine_scheduler placement COLD workload/job_runner_demand workload/volume_churn)
+meseta_library(model_scenario FOLDER scenario DEPS model_workload services INTERNAL price priorities)
 meseta_library(model_results FOLDER results DEPS text engine_event)
-meseta_library(model_components FOLDER components INTERNAL simulated_team COLD *simulated_team
+meseta_library(model_components FOLDER components INTERNAL scenario_board simulated_team COLD *simulated_team
   DEPS model_scenario modules_loader engine_loop engine_master engine_agent)
 
 # The simulator knows only the plain structs of a scenario, so it builds without the reader and protobuf.
@@ -13,6 +13,6 @@ if(reader)
                  COLD reader/build_allocators reader/build_costs reader/build_custom_policy reader/build_faults reader/build_policy
                       reader/build_service* reader/cost_profile reader/overrides reader/priority_warnings
                       reader/foreign_format reader/services_file reader/short_forms reader/zone_rule
-                 INTERNAL build_service_parts foreign_format priority_warnings services_file short_forms zone_rule)
+                 INTERNAL build_rules build_service_parts foreign_format priority_warnings services_file short_forms zone_rule)
   meseta_embed(model_reader embedded_cost_profiles "${PROJECT_SOURCE_DIR}/scenarios/profiles")
 endif()

@@ -1,5 +1,6 @@
 # Hot is what runs for each event, task or agent.
 meseta_library(planning DEPS backends_sim model_reader
+  INTERNAL "(import|manifests|money|moves|search)/.*"
   COLD sweep/* trials/* !trials/trial run/crash_report run/module_arguments run/run_plan run/unsupported
        report/*_page report/document report/summary_figures
        questions/estimate questions/goal_runs questions/question questions/setting questions/size_* questions/value_range)
@@ -15,7 +16,6 @@ meseta_bundle_report("${PROJECT_SOURCE_DIR}/web" "${CMAKE_CURRENT_BINARY_DIR}/re
 meseta_embed(planning report_files "${CMAKE_CURRENT_BINARY_DIR}/report_files" "icon.svg=${PROJECT_SOURCE_DIR}/web/assets/icon.svg")
 
 if(MESETA_WITH_LINUX)
-  add_subdirectory(import)
   add_subdirectory(rehearsal)
   add_subdirectory(calibrate)
 endif()

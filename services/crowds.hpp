@@ -4,35 +4,45 @@
 #include <map>
 #include <string>
 
+#include "placement/crowd.hpp"
 #include "services/rollout.hpp"
+#include "services/service_rules.hpp"
 
 namespace meseta::services {
 
 struct Crowds {
-  struct Crowd {
-    std::uint32_t staying = 0;
-    std::uint32_t all = 0;  // With those that are being replaced.
+  struct Places {
+    std::map<std::string, std::uint32_t> numbers;
+    placement::Crowd staying;
+    placement::Crowd all;  // With those that are being replaced.
 
-    void add(bool stays) {
-      staying += stays ? 1 : 0;
-      ++all;
+    std::uint32_t number(const std::string& name) {
+      return numbers.try_emplace(name, static_cast<std::uint32_t>(numbers.size())).first->second;
+    }
+    void add(std::uint32_t place, bool stays) {
+      if (stays) staying.count(place, 1);
+      all.count(place, 1);
     }
   };
 
   explicit Crowds(const Service& service) {
     for (const DataVolume& volume : service.volumes) {
       if (volume.index >= service.terms.instances) continue;
-      places[volume.place].add(true);
-      hosts[volume.hostname].add(true);
+      places.add(places.number(volume.place), true);
+      hosts.add(hosts.number(volume.hostname), true);
     }
     for (const Instance& instance : service.instances) {
       if (instance.phase == Instance::Phase::Lost || service.has_data()) continue;
       const bool acceptable = is_acceptable(service, instance);
       if (acceptable && instance.move <= Instance::Move::Maintenance) ++serving;
       const bool stays = acceptable && instance.move == Instance::Move::None;
-      places[instance.place].add(stays);
-      hosts[instance.hostname].add(stays);
+      places.add(places.number(instance.place), stays);
+      hosts.add(hosts.number(instance.hostname), stays);
     }
+  }
+
+  [[nodiscard]] bool is_full(const TaskSpec& task, std::uint32_t place) const {
+    return !places.all.allows(spread_of(task), {.place = place});
   }
 
   // Whether an instance after so many more would only replace one that still serves.
@@ -40,8 +50,8 @@ struct Crowds {
     return !service.terms.job && serving + more >= service.terms.instances + service.canaries();
   }
 
-  std::map<std::string, Crowd> places;
-  std::map<std::string, Crowd> hosts;
+  Places places;
+  Places hosts;
   std::size_t serving = 0;
 };
 

@@ -17,12 +17,18 @@ struct OfferPool::Candidate {
   std::size_t offer;
   bool leaves;  // Maintenance is planned.
   std::string place;
-  Crowds::Crowd* in_place;
-  Crowds::Crowd* on_host;
+  std::uint32_t in_place;
+  std::uint32_t on_host;
+  std::tuple<bool, std::uint32_t, std::uint32_t, std::uint32_t, std::size_t> rank = {};
 
-  [[nodiscard]] auto rank() const {
-    return std::tuple(leaves, in_place->staying, on_host->staying, on_host->all, offer);
+  // Returns whether the rank has changed.
+  bool rank_again(const Crowds& crowds) {
+    const std::tuple present(leaves, crowds.places.staying.in(in_place),
+                             crowds.hosts.staying.in(on_host), crowds.hosts.all.in(on_host), offer);
+    return std::exchange(rank, present) != present;
   }
+  // The lowest rank is at the top of a heap.
+  bool operator<(const Candidate& other) const { return rank > other.rank; }
 };
 
 void OfferPool::add(std::span<const Offer> offers, Time now) {
@@ -71,8 +77,8 @@ std::vector<OfferPool::Candidate> OfferPool::candidates(Service& service, const 
     if (!place) {
       note_misfit(service, host, "has no " + task.spread + " to spread by");
     } else {
-      found.push_back(
-          {i, !offer.unavailability.empty(), *place, &crowds.places[*place], &crowds.hosts[host]});
+      found.push_back({i, !offer.unavailability.empty(), *place, crowds.places.number(*place),
+                       crowds.hosts.number(host)});
     }
   }
   return found;
@@ -85,19 +91,27 @@ std::vector<OfferPool::Placed> OfferPool::place(Service& service, const TaskSpec
   const Resources disk = disk_of(task.data.megabytes);
   Crowds crowds(service);
   std::vector<Candidate> left = candidates(service, task, crowds);
+  for (Candidate& one : left) one.rank_again(crowds);
+  std::make_heap(left.begin(), left.end());
   std::vector<Placed> placed;
   while (placed.size() < count && !left.empty()) {
-    const auto best = std::min_element(
-        left.begin(), left.end(), [](const auto& a, const auto& b) { return a.rank() < b.rank(); });
+    // Ranks only grow, so the first is the best if its own is up to date.
+    std::pop_heap(left.begin(), left.end());
+    Candidate* const best = &left.back();
+    if (best->rank_again(crowds)) {
+      std::push_heap(left.begin(), left.end());
+      continue;
+    }
     Offer& offer = held_[best->offer].offer;
     auto share = offer.resources.contains(disk)
                      ? share_of(offer.resources - disk, amounts, task.ports, turn + placed.size())
                      : refuse("unreserved disk for the data");
-    const bool crowded = task.spread_max > 0 && best->in_place->all >= task.spread_max;
+    const bool crowded = crowds.is_full(task, best->in_place);
     const bool moves = crowds.only_moves(service, placed.size());
     const bool no_better = moves && offer.unavailability.start <= horizon_;
     // A volume of an earlier state may be in an offer that has not come yet.
-    const bool compares = !disk.empty() || (!task.spread.empty() && best->in_place->staying > 0);
+    const bool compares =
+        !disk.empty() || (!task.spread.empty() && crowds.places.staying.in(best->in_place) > 0);
     if (crowded) {
       note_misfit(service, best->place, "has the most instances that spread allows");
     } else if (!share || no_better) {
@@ -109,12 +123,12 @@ std::vector<OfferPool::Placed> OfferPool::place(Service& service, const TaskSpec
       break;
     } else {
       offer.resources -= share->resources + disk;
-      best->in_place->add(true);
-      best->on_host->add(true);
+      crowds.places.add(best->in_place, true);
+      crowds.hosts.add(best->on_host, true);
       placed.push_back({best->offer, best->place, *std::move(share)});
+      std::push_heap(left.begin(), left.end());
       continue;
     }
-    std::swap(*best, left.back());
     left.pop_back();
   }
   placed.size() == count ? clear_misfits(service) : sum_up_misfits(service);

@@ -46,8 +46,8 @@ std::vector<Constraint> conditions_of(const Service& service, const TaskSpec& ta
                                       const Crowds& crowds) {
   std::vector<Constraint> all = task.constraints;
   if (!task.spread.empty()) all.push_back({.property = task.spread});
-  for (const auto& [place, crowd] : crowds.places) {
-    if (task.spread_max > 0 && crowd.all >= task.spread_max) {
+  for (const auto& [place, number] : crowds.places.numbers) {
+    if (crowds.is_full(task, number)) {
       all.push_back(other_than(task.spread, place));
     }
   }
@@ -92,6 +92,7 @@ bool RoomShapes::master_can_test(const Constraint& constraint) const {
   const ConstraintLimits limits;
   if (name.size() > limits.name_bytes_max || constraint.text.size() > limits.regex_bytes_max)
     return false;
+  if (constraint.kind > Constraint::Kind::Matches) return false;
   if (name == "domain" || name == "region" || name == "zone") return false;
   if (name == "hostname" || constraint.kind == Constraint::Kind::Exists) return true;
   bool is_text = constraint.kind == Constraint::Kind::Equals &&
@@ -157,11 +158,13 @@ void RoomShapes::add_free(Need& need, const TaskSpec& task, std::uint32_t count,
   std::uint32_t fewest = told_ ? UINT32_MAX : 0;  // A full agent may never have been offered.
   for (const auto& [id, agent] : agents_) {
     if (!told_ || !meets(conditions, *agent)) continue;
-    fewest = std::min(fewest, crowds.places[property_of(*agent, task.spread).value_or("")].staying);
+    const std::string place = property_of(*agent, task.spread).value_or("");
+    fewest = std::min(fewest, crowds.places.staying.in(crowds.places.number(place)));
   }
-  for (const auto& [place, crowd] : crowds.places) {
-    const bool closed = task.spread_max > 0 && crowd.all >= task.spread_max;
-    if (crowd.staying > fewest && !closed) conditions.push_back(other_than(task.spread, place));
+  for (const auto& [place, number] : crowds.places.numbers) {
+    const bool closed = crowds.is_full(task, number);
+    if (crowds.places.staying.in(number) > fewest && !closed)
+      conditions.push_back(other_than(task.spread, place));
   }
   groups = groups_for(need, conditions, now);
   if (!groups) return;

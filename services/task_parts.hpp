@@ -7,6 +7,7 @@
 
 #include "engine/base/time.hpp"
 #include "engine/event/supervision.hpp"
+#include "placement/condition.hpp"
 #include "services/visit_all.hpp"
 
 namespace meseta::services {
@@ -73,20 +74,7 @@ struct Health {
 };
 
 // A condition on a property of an agent, see property_of().
-struct Constraint {
-  enum class Kind : std::uint8_t { Exists, Equals, Matches };
-
-  std::string property;
-  Kind kind = Kind::Exists;
-  bool negated = false;
-  std::string text;
-
-  friend bool operator==(const Constraint&, const Constraint&) = default;
-  template <class Self, class V>
-  static void visit_fields(Self& self, V&& v) {
-    visit_all(v, self.property, self.kind, self.negated, self.text);
-  }
-};
+using Constraint = placement::Condition;
 
 // What a task does in the simulator, where no program runs.
 struct Behavior {

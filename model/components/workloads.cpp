@@ -31,7 +31,8 @@ Demand demand_of(const TaskShape& shape) {
   Demand demand{.resources = unwrap(parse_resources(shape.resources)),
                 .cards = shape.cards,
                 .card_milli = shape.card_milli,
-                .priority = shape.priority};
+                .priority = shape.priority,
+                .rules = Text(shape.rules)};
   for (const std::string& model : shape.gpu_models) demand.models.emplace_back(model);
   return demand;
 }

@@ -6,8 +6,10 @@
 #include <tuple>
 
 #include "engine/resources/text_cursor.hpp"
+#include "model/reader/build_rules.hpp"
 #include "model/reader/builders.hpp"
 #include "model/reader/resource_texts.hpp"
+#include "model/scenario/price.hpp"
 
 namespace meseta {
 
@@ -25,6 +27,13 @@ AgentClass build_class(const scenario::AgentClass& from, const Building& buildin
     building.refuse(from, "devices",
                     "the agents have no GPUs; expected them in resources, such as gpus:4");
   }
+  const std::optional<std::int64_t> price = parse_price(from.price());
+  if (!price && !from.price().empty()) {
+    building.refuse(from, "price",
+                    "price is " + meseta::quoted(from.price()) +
+                        "; expected a number with /h, /day, /month or /year, as in 0.384/h, and at "
+                        "most 10000000/month");
+  }
   const auto named = std::min(from.names_size(), static_cast<int>(from.count()));
   return {.name = from.name(),
           .count = from.count(),
@@ -32,7 +41,10 @@ AgentClass build_class(const scenario::AgentClass& from, const Building& buildin
           .gpu_model = from.devices().model(),
           .attributes = from.attributes(),
           .domain = from.domain(),
-          .agent_names = {from.names().begin(), from.names().begin() + named}};
+          .agent_names = {from.names().begin(), from.names().begin() + named},
+          .terms = build_agent_terms(from, building),
+          .price = price,
+          .count_max = from.has_count_max() ? std::optional(from.count_max()) : std::nullopt};
 }
 
 // Whether `name` is that of a numbered agent, such as `rack-0007`.

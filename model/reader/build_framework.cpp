@@ -31,7 +31,8 @@ TaskShape build_task(const scenario::Task& from, const Building& building) {
   TaskShape made{.resources = from.resources(),
                  .cards = from.cards(),
                  .card_milli = from.cards() == 0 ? 0 : from.card_milli(),
-                 .gpu_models = {from.models().begin(), from.models().end()}};
+                 .gpu_models = {from.models().begin(), from.models().end()},
+                 .rules = from.rules()};
   if (from.has_priority()) made.priority = static_cast<Priority>(from.priority());
   std::sort(made.gpu_models.begin(), made.gpu_models.end());
   made.gpu_models.erase(std::unique(made.gpu_models.begin(), made.gpu_models.end()),
@@ -197,6 +198,7 @@ FrameworkSpec build_framework(const scenario::Scenario& all, const scenario::Fra
   if (from.has_priority()) made.priority = static_cast<Priority>(from.priority());
   made.grace = nanoseconds(from.grace());
   made.away_max = from.away_max();
+  made.rules = from.rules();
   build_terms(from, building, made);
   made.refuse_seconds = nanoseconds(from.refuse_seconds());
   if (from.has_polls_every()) made.polls_every = nanoseconds(from.polls_every());

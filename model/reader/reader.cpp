@@ -1,8 +1,10 @@
 #include "model/reader/reader.hpp"
 
+#include <array>
 #include <utility>
 
 #include "engine/base/try.hpp"
+#include "model/reader/build_rules.hpp"
 #include "model/reader/build_services.hpp"
 #include "model/reader/builders.hpp"
 #include "model/reader/priority_warnings.hpp"
@@ -25,10 +27,21 @@ std::vector<GoalSpec> build_goals(const scenario::Scenario& from, const Building
   return goals;
 }
 
+void build_origin(const scenario::Scenario& from, Scenario& made) {
+  constexpr std::array kSystems{"", "kubernetes", "slurm", "mesos"};
+  made.imported_from = kSystems.at(static_cast<std::size_t>(from.imported_from()));
+  for (const scenario::Loss& loss : from.losses()) {
+    made.losses.push_back({loss.what(), loss.tasks(), loss.agents(),
+                           static_cast<ImportLoss::Errs>(loss.errs() - scenario::Loss::EITHER)});
+  }
+}
+
 Scenario build(const scenario::Scenario& from, FileReader& files, const Building& building) {
   Scenario made;
   made.name = from.name();
   made.seed = from.seed();
+  made.currency = from.currency();
+  build_origin(from, made);
   if (from.has_duration()) made.duration = nanoseconds(from.duration());
   made.network = build_network(from.network(), building);
   made.costs = build_costs(from.costs(), files, building);
@@ -46,6 +59,7 @@ Scenario build(const scenario::Scenario& from, FileReader& files, const Building
   made.faults = build_faults(from, made, building);
   made.goals = build_goals(from, building);
   for (LoadedTrace& trace : traces) made.traces.push_back(std::move(trace.spec));
+  build_rules(from, building, made);
   if (building.findings.any()) return made;
   warn_of_priorities(from, made, building);
   for (const std::string& warning : pinned_jobs(made).warnings) building.findings.warn(warning);

@@ -113,6 +113,60 @@ struct GoalResult {
   friend bool operator==(const GoalResult&, const GoalResult&) = default;
 };
 
+// What the agents cost, in millionths of the currency. The roles and `idle` add up to `total`.
+struct Money {
+  struct OfRole {
+    std::string role;
+    std::int64_t total = 0;
+
+    friend bool operator==(const OfRole&, const OfRole&) = default;
+  };
+
+  bool priced = false;  // If not, the scenario has no prices.
+  std::string currency;
+  std::int64_t monthly = 0;
+  std::int64_t total = 0;  // For the time of the run.
+  std::int64_t idle = 0;
+  std::uint64_t unpriced_agents = 0;
+  std::vector<OfRole> roles;
+
+  friend bool operator==(const Money&, const Money&) = default;
+};
+
+// What the real cluster did with the jobs whose waits a trace has recorded.
+struct RecordedFigures {
+  std::uint64_t jobs = 0;  // 0: there is nothing to compare.
+  Spread waiting;
+  Spread simulated_waiting;  // Of the same jobs.
+  Utilization utilization;
+  Utilization simulated_utilization;
+  Duration makespan;
+  Duration simulated_makespan;
+
+  friend bool operator==(const RecordedFigures&, const RecordedFigures&) = default;
+};
+
+// The longest chain of jobs that wait for each other. No cluster runs the jobs in less time.
+struct CriticalPath {
+  std::uint64_t jobs = 0;          // 0: no job waits for another.
+  std::vector<std::string> names;  // Of the first of them.
+  Duration length;
+  Duration makespan;
+  bool complete = false;  // All jobs have ended. If not, `makespan` is only the time so far.
+
+  friend bool operator==(const CriticalPath&, const CriticalPath&) = default;
+};
+
+// An ImportLoss of the scenario.
+struct LossSummary {
+  std::string what;
+  std::uint64_t tasks = 0;
+  std::uint64_t agents = 0;
+  std::string errs;
+
+  friend bool operator==(const LossSummary&, const LossSummary&) = default;
+};
+
 struct Summary {
   std::string scenario;
   std::uint64_t seed = 0;
@@ -147,6 +201,10 @@ struct Summary {
   JobSummary jobs;
   bool preempts = false;  // The scenario has `policy.preemption`.
   Preemptions preemptions = {};
+  Money money = {};
+  RecordedFigures recorded = {};
+  CriticalPath critical_path = {};
+  std::vector<LossSummary> losses = {};
 
   friend bool operator==(const Summary&, const Summary&) = default;
 };

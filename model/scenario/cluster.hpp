@@ -6,7 +6,12 @@
 #include <string>
 #include <vector>
 
+#include "engine/base/visit_since.hpp"
+#include "placement/rules.hpp"
+
 namespace meseta {
+
+inline constexpr std::int64_t kPriceHours = 730;  // A mean month.
 
 struct AgentClass {
   std::string name;
@@ -16,6 +21,9 @@ struct AgentClass {
   std::string attributes;                // `key:value;key:value`
   std::string domain;                    // `region/zone/rack`, or empty
   std::vector<std::string> agent_names;  // Names from a trace, one for each agent, else empty.
+  placement::AgentTerms terms = {};
+  std::optional<std::int64_t> price = {};       // Of one agent for kPriceHours, in millionths.
+  std::optional<std::uint32_t> count_max = {};  // The most agents that can be had.
 
   friend bool operator==(const AgentClass&, const AgentClass&) = default;
   template <class Self, class V>
@@ -27,6 +35,9 @@ struct AgentClass {
     v("attributes", self.attributes);
     v("domain", self.domain);
     v("agent_names", self.agent_names);
+    visit_since(13, v, "terms", self.terms);
+    visit_since(13, v, "price", self.price);
+    visit_since(13, v, "count_max", self.count_max);
   }
 };
 

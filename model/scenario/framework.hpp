@@ -74,6 +74,7 @@ struct FrameworkSpec {
   std::optional<Priority> priority = {};    // Without: that of the role.
   Duration grace = {};                      // A killed task runs on for so long.
   std::uint32_t away_max = 0;               // Of all its tasks, see AwayLimit. 0: no limit.
+  std::string rules = {};                   // A name in Scenario::rules, or empty.
 
   [[nodiscard]] bool runs_services() const { return policy == kServices; }
 
@@ -107,6 +108,7 @@ struct FrameworkSpec {
     visit_since(11, v, "priority", self.priority);
     visit_since(11, v, "grace", self.grace);
     visit_since(11, v, "away_max", self.away_max);
+    visit_since(13, v, "rules", self.rules);
   }
 };
 

@@ -20,6 +20,7 @@ struct TaskShape {
   std::uint32_t card_milli = 0;           // Thousandths of each card. 0 without cards.
   std::vector<std::string> gpu_models;    // Models that the task can use, sorted. Empty: any.
   std::optional<Priority> priority = {};  // Without: that of the framework.
+  std::string rules = {};  // A name in Scenario::rules. Empty: that of the framework.
 
   friend bool operator==(const TaskShape&, const TaskShape&) = default;
   template <class Self, class V>
@@ -29,6 +30,7 @@ struct TaskShape {
     v("card_milli", self.card_milli);
     v("gpu_models", self.gpu_models);
     visit_since(11, v, "priority", self.priority);
+    visit_since(13, v, "rules", self.rules);
   }
 };
 

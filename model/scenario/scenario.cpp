@@ -10,6 +10,13 @@ namespace meseta {
 
 namespace {
 
+// Scenarios have an encoding of their own, so that a new field changes nothing for daemons and
+// their data. Without the mark they have that of their history, and begin with the length of their
+// name.
+constexpr std::string_view kScenarioMark = "scenario\n";
+constexpr std::uint32_t kScenarioEncoding = 13;
+static_assert(kScenarioEncoding >= kEncoding);
+
 std::string numbered(const std::string& name, std::uint32_t index) {
   std::string digits = std::to_string(index);
   if (digits.size() < 4) digits.insert(0, 4 - digits.size(), '0');
@@ -58,12 +65,17 @@ std::uint32_t framework_count(const Scenario& scenario) {
 }
 
 std::string encode_scenario(const Scenario& scenario) {
-  std::string bytes;
-  Encoder(bytes).encode(scenario);
+  std::string bytes = std::string(kScenarioMark) + static_cast<char>(kScenarioEncoding);
+  Encoder(bytes, kScenarioEncoding).encode(scenario);
   return bytes;
 }
 
 std::optional<Scenario> decode_scenario(std::string_view bytes, std::uint32_t encoding) {
+  if (bytes.starts_with(kScenarioMark) && bytes.size() > kScenarioMark.size()) {
+    encoding = static_cast<unsigned char>(bytes[kScenarioMark.size()]);
+    if (encoding > kScenarioEncoding) return std::nullopt;
+    bytes.remove_prefix(kScenarioMark.size() + 1);
+  }
   Decoder decoder(encoding);
   decoder.feed(bytes);
   std::optional<Scenario> scenario(std::in_place);

@@ -62,6 +62,26 @@ struct GoalSpec {
   }
 };
 
+// Something of a real cluster that the scenario does not represent.
+struct ImportLoss {
+  // Optimistic: the real cluster can have less room than an answer says.
+  enum class Errs : std::uint8_t { Either, Optimistic, Pessimistic };
+
+  std::string what;
+  std::uint64_t tasks = 0;  // That it concerns, like `agents`.
+  std::uint64_t agents = 0;
+  Errs errs = Errs::Either;
+
+  friend bool operator==(const ImportLoss&, const ImportLoss&) = default;
+  template <class Self, class V>
+  static void visit_fields(Self& self, V&& v) {
+    v("what", self.what);
+    v("tasks", self.tasks);
+    v("agents", self.agents);
+    v("errs", self.errs);
+  }
+};
+
 struct Scenario {
   std::string name;
   std::uint64_t seed = 1;
@@ -74,6 +94,11 @@ struct Scenario {
   std::vector<TraceSpec> traces;
   std::vector<FaultSpec> faults;
   std::vector<GoalSpec> goals;
+  std::vector<placement::Rules> rules = {};
+  std::vector<placement::Budget> budgets = {};
+  std::string imported_from = {};  // `kubernetes`, `slurm`, `mesos`, or empty.
+  std::vector<ImportLoss> losses = {};
+  std::string currency = {};
 
   friend bool operator==(const Scenario&, const Scenario&) = default;
   template <class Self, class V>
@@ -89,6 +114,11 @@ struct Scenario {
     v("traces", self.traces);
     v("faults", self.faults);
     v("goals", self.goals);
+    visit_since(13, v, "rules", self.rules);
+    visit_since(13, v, "budgets", self.budgets);
+    visit_since(13, v, "imported_from", self.imported_from);
+    visit_since(13, v, "losses", self.losses);
+    visit_since(13, v, "currency", self.currency);
   }
 };
 

@@ -7,6 +7,8 @@
 #include <utility>
 
 #include "engine/base/try.hpp"
+#include "engine/resources/text_cursor.hpp"
+#include "engine/resources/text_form.hpp"
 #include "model/traces/csv_fields.hpp"
 #include "model/traces/recording.hpp"
 
@@ -30,12 +32,14 @@ class TaskRow {
     Submitted,
     Runs,
     Estimate,
+    RuleSet,
+    Further,
     TaskPriority
   };
   static constexpr std::size_t kRequired = Disk;
-  static constexpr std::array<std::string_view, 14> kColumns = {
-      "name",      "cpus",  "mem",   "disk",   "cards",    "card_milli", "models",
-      "framework", "agent", "tasks", "submit", "duration", "estimate",   "priority"};
+  static constexpr std::array<std::string_view, 16> kColumns = {
+      "name",  "cpus",  "mem",    "disk",     "cards",    "card_milli", "models",    "framework",
+      "agent", "tasks", "submit", "duration", "estimate", "rules",      "resources", "priority"};
 
   explicit TaskRow(const Csv& csv) : csv_(csv), fields_(csv) {}
 
@@ -52,6 +56,8 @@ class TaskRow {
     job.submit = time(Submitted).value_or(Duration{});
     job.duration = time(Runs);
     job.estimate = time(Estimate);
+    job.rules = text(RuleSet);
+    job.resources = further();
     return job;
   }
 
@@ -68,6 +74,22 @@ class TaskRow {
     if (csv_.blank(column)) return std::nullopt;
     const TraceNumber number = fields_.decimal(column, 0, max);
     return number.whole * 1'000'000'000 + number.billionths;
+  }
+
+  std::string further() {
+    const std::string_view given = csv_.field(Further);
+    if (given.empty()) return {};
+    constexpr Quantity kMost = Quantity::whole(1'000'000'000);
+    const Result<Resources> all = parse_resources(given);
+    const auto is_small = [&](const Resource& one) { return all->total(one.name) <= kMost; };
+    if (!all || !all->non_scalars().empty() || all->ordinary() != all->scalars() ||
+        all->gpus() != Quantity{} || all->filter(is_small) != *all) {
+      fields_.refuse(
+          Further,
+          "resources is " + meseta::quoted(given) +
+              "; expected amounts up to 1000000000 without roles and gpus, as in 'fpga:1'");
+    }
+    return std::string(given);
   }
 
   // Rounded up.

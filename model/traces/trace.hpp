@@ -53,6 +53,13 @@ struct TraceJob {
   std::int64_t disk_mib = 0;
   std::optional<Priority> priority = {};  // Without: that of the framework.
 
+  std::string rules = {};      // A name in Scenario::rules. Empty: that of the framework.
+  std::string resources = {};  // Scalars that are added to those above, as in `fpga:1;mem:0.5`.
+  std::optional<Duration> recorded_wait = {};  // From `submit` to its start in the real cluster.
+  // It is submitted `think` after these jobs of its trace have ended, and not before `submit`.
+  std::vector<std::uint32_t> after = {};
+  Duration think = {};
+
   friend bool operator==(const TraceJob&, const TraceJob&) = default;
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
@@ -71,6 +78,11 @@ struct TraceJob {
     visit_since(10, v, "agent", self.agent);
     visit_since(10, v, "disk_mib", self.disk_mib);
     visit_since(11, v, "priority", self.priority);
+    visit_since(13, v, "rules", self.rules);
+    visit_since(13, v, "resources", self.resources);
+    visit_since(13, v, "recorded_wait", self.recorded_wait);
+    visit_since(13, v, "after", self.after);
+    visit_since(13, v, "think", self.think);
   }
 };
 

@@ -17,6 +17,7 @@ struct Demand {
   std::uint32_t card_milli = 0;  // Thousandths of each card, at most 1000. 0 without cards.
   std::vector<Text> models;      // Models that the task can use, sorted. Empty: any.
   std::optional<Priority> priority = {};  // Without: that of the framework.
+  Text rules = {};  // The name of its placement rules. Empty: those of the framework.
 
   friend bool operator==(const Demand&, const Demand&) = default;
 };

@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "engine/base/check.hpp"
+#include "engine/resources/text_form.hpp"
 
 namespace meseta {
 
@@ -24,6 +25,12 @@ Demand demand_of(const TraceJob& job) {
     demand.resources.add(Resource::of(KnownName::Mem, Quantity::whole(job.mem_mib)));
   if (job.disk_mib > 0)
     demand.resources.add(Resource::of(KnownName::Disk, Quantity::whole(job.disk_mib)));
+  if (!job.resources.empty())
+    demand.resources += parse_resources(job.resources).value_or(Resources());
+  demand.rules = Text(job.rules);
+  // The master refuses a task without resources, but one with rules still takes a place.
+  if (demand.resources.empty() && job.cards == 0 && !job.rules.empty())
+    demand.resources.add(Resource::of(KnownName::Mem, Quantity{1}));
   for (const std::string& model : job.models) demand.models.emplace_back(model);
   std::sort(demand.models.begin(), demand.models.end());
   return demand;
@@ -36,7 +43,7 @@ TraceReplay::TraceReplay(std::span<const TraceJob> jobs, std::vector<std::uint32
     : jobs_(jobs), which_(std::move(which)), owner_(std::move(owner)) {
   const auto key = [](const TraceJob& of) {
     return std::tie(of.cpus_milli, of.mem_mib, of.disk_mib, of.cards, of.card_milli, of.models,
-                    of.priority);
+                    of.priority, of.rules, of.resources);
   };
   std::map<decltype(key(jobs[0])), std::uint32_t> known;
   for (std::uint32_t i = 0; i < which_.size(); ++i) {

@@ -1,1 +1,1 @@
-meseta_library(planning_rehearsal DEPS planning planning_import api COLD *)
+meseta_library(planning_rehearsal DEPS planning api COLD *)

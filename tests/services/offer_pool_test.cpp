@@ -99,7 +99,7 @@ TEST(AgentFilter, ComparesTextsNumbersAndPropertiesThatAreNoAttributes) {
     constraint.negated = !constraint.negated;
     EXPECT_FALSE(filter.holds(constraint, agent)) << text;
   }
-  for (const char* const text : {"", "!", "a = b", "a ==", "== b", "!a == b", "a > 1", "a b"}) {
+  for (const char* const text : {"", "!", "a = b", "a ==", "== b", "!a == b", "a > b", "a b"}) {
     EXPECT_FALSE(parse_constraint(text, *matchers)) << text;
   }
 }

@@ -14,7 +14,7 @@ _POLICIES = [
 _BELOW_POLICIES = ["engine/base", "engine/resources", "engine/constraints", "engine/demand"]
 _BELOW_COMPONENTS = _BELOW_POLICIES + ["engine/event"] + _POLICIES
 _ENGINE = ["engine"]
-_BELOW_MODEL = _ENGINE + ["text", "modules", "services"]
+_BELOW_MODEL = _ENGINE + ["text", "modules", "placement", "services"]
 _SIM = _BELOW_MODEL + ["model"]
 _BELOW_PLANNING = _SIM + ["api", "backends"]
 
@@ -25,7 +25,7 @@ _LINUX = [
     "isolators", "init", "containerizers", "hooks", "launcher", "log", "election", "metrics", "pages", "transport", "endpoints",
     "web", "services", "namespaces", "daemon", "scenario",
 ]
-_PLANNING = ["report", "run", "trials", "sweep", "questions", "import", "rehearsal", "calibrate"]
+_PLANNING = ["money", "report", "run", "trials", "sweep", "import", "manifests", "questions", "moves", "search", "rehearsal", "calibrate"]
 _CLI = [
     "flags", "manual", "run", "replay", "trace", "check", "sweep", "plan", "module",
     "linux/options", "linux/cluster", "linux/registry", "linux/services", "linux/daemons", "linux/scenarios", "linux/mesos",
@@ -56,8 +56,9 @@ LAYERS: dict[str, list[str]] = {
     "text": _BELOW_POLICIES + ["engine/event"],
     "modules": _ENGINE,
     "modules/loader": _ENGINE + ["modules"],
-    "services": _ENGINE,
-    "api": _ENGINE + ["text", "services"],
+    "placement": _ENGINE,
+    "services": _ENGINE + ["placement"],
+    "api": _ENGINE + ["text", "placement", "services"],
     **_floors("model", _MODEL, _BELOW_MODEL),
     "model/reader": _BELOW_MODEL + ["api", "model/traces", "model/workload", "model/scenario"],
     "model/results": _ENGINE + ["text"],
@@ -126,7 +127,7 @@ DETERMINISTIC_HEADERS = {
     "future": _THREADS,
     "condition_variable": _THREADS,
 }
-DETERMINISTIC = ["engine", "text", "services", "model", "backends/sim"]
+DETERMINISTIC = ["engine", "text", "placement", "services", "model", "backends/sim"]
 # No run uses these: they round numbers for people, and read the date.
 DETERMINISTIC_EXEMPT = ["text/readable.cpp", "text/utc_time.cpp"]
 

@@ -1,0 +1,148 @@
+#include "model/reader/build_rules.hpp"
+
+#include <set>
+
+#include "engine/resources/text_cursor.hpp"
+#include "placement/rule_text.hpp"
+#include "text/known_names.hpp"
+#include "text/re2_matchers.hpp"
+
+namespace meseta {
+
+namespace {
+
+using google::protobuf::RepeatedPtrField;
+
+template <class T>
+std::vector<T> parse_items(const google::protobuf::Message& at, const char* field,
+                           const RepeatedPtrField<std::string>& texts,
+                           Result<T> (*parse)(std::string_view), const Building& building) {
+  std::vector<T> items;
+  for (int i = 0; i < texts.size(); ++i) {
+    Result<T> item = parse(texts[i]);
+    if (item) {
+      items.push_back(*std::move(item));
+    } else {
+      building.findings.refuse(
+          building.places.of_item(at, field, i),
+          std::string(field) + " has " + meseta::quoted(texts[i]) + "; " + item.error().message);
+    }
+  }
+  return items;
+}
+
+Result<placement::Condition> condition_of(std::string_view text) {
+  Re2Matchers matchers;
+  return placement::parse_condition(text, matchers);
+}
+
+std::vector<placement::Label> build_labels(const RepeatedPtrField<scenario::Label>& from) {
+  std::vector<placement::Label> labels;
+  for (const scenario::Label& label : from) labels.push_back({label.name(), label.value()});
+  return labels;
+}
+
+std::vector<placement::Selector> build_any_of(const RepeatedPtrField<scenario::Alternative>& from,
+                                              const Building& building) {
+  std::vector<placement::Selector> made;
+  for (const auto& one : from)
+    made.push_back(parse_items(one, "all", one.all(), condition_of, building));
+  return made;
+}
+
+template <class Message>
+placement::Neighbours build_neighbours(const Message& from, const Building& building) {
+  if (from.per().empty())
+    building.refuse(from, "per", "per is empty; expected a property, such as zone");
+  return {parse_items(from, "tasks", from.tasks(), condition_of, building), from.per()};
+}
+
+placement::Rules build_rule_set(const scenario::Rules& from, const Building& building) {
+  placement::Rules made{
+      .name = from.name(),
+      .labels = build_labels(from.labels()),
+      .constraints = parse_items(from, "constraints", from.constraints(), condition_of, building),
+      .any_of = build_any_of(from.any_of(), building),
+      .tolerations = parse_items(from, "tolerations", from.tolerations(),
+                                 placement::parse_toleration, building),
+      .host_ports =
+          parse_items(from, "host_ports", from.host_ports(), placement::parse_host_port, building),
+      .every_agent = from.every_agent(),
+      .preempts = from.preempts(),
+      .replaced = from.replaced()};
+  for (const auto& one : from.volumes())
+    made.volumes.push_back({build_any_of(one.any_of(), building)});
+  for (const auto& one : from.affinity()) made.affinity.push_back(build_neighbours(one, building));
+  for (const auto& one : from.anti_affinity())
+    made.anti_affinity.push_back(build_neighbours(one, building));
+  for (const auto& one : from.spread()) {
+    placement::Neighbours counted = build_neighbours(one, building);
+    made.spread.push_back(
+        {.tasks = std::move(counted.tasks),
+         .per = std::move(counted.per),
+         .skew_max = one.has_skew_max() || one.has_tasks_max() ? one.skew_max() : 1,
+         .tasks_max = one.tasks_max(),
+         .places_min = one.places_min(),
+         .honors_constraints = one.honors_constraints(),
+         .honors_taints = one.honors_taints()});
+  }
+  return made;
+}
+
+void check_rule_names(const scenario::Scenario& from, const Scenario& made,
+                      const std::set<std::string_view>& names, const Building& building) {
+  const auto check = [&](const google::protobuf::Message& at, const char* field,
+                         const std::string& name) {
+    if (name.empty() || building.findings.any() || names.contains(name)) return;
+    building.refuse(at, field,
+                    "no set of rules has the name " + meseta::quoted(name) +
+                        known_names(name, {names.begin(), names.end()}, "it in the list 'rules'"));
+  };
+  for (const scenario::Framework& framework : from.frameworks()) {
+    check(framework, "rules", framework.rules());
+    check(framework.service().task(), "rules", framework.service().task().rules());
+    check(framework.batch().task(), "rules", framework.batch().task().rules());
+  }
+  int index = 0;
+  for (const TraceSpec& trace : made.traces) {
+    const std::string* last = nullptr;
+    for (const TraceJob& job : trace.jobs) {
+      if (last != nullptr && *last == job.rules) continue;
+      last = &job.rules;
+      index < from.traces_size() ? check(from.traces(index), "jobs", job.rules)
+                                 : check(from, "frameworks", job.rules);
+    }
+    ++index;
+  }
+}
+
+}  // namespace
+
+placement::AgentTerms build_agent_terms(const scenario::AgentClass& from,
+                                        const Building& building) {
+  return {.labels = build_labels(from.labels()),
+          .taints = parse_items(from, "taints", from.taints(), placement::parse_taint, building),
+          .tasks_max = from.has_tasks_max() ? std::optional(from.tasks_max()) : std::nullopt,
+          .cordoned = from.cordoned()};
+}
+
+void build_rules(const scenario::Scenario& from, const Building& building, Scenario& made) {
+  std::set<std::string_view> names;
+  made.rules.reserve(static_cast<std::size_t>(from.rules_size()));
+  for (const scenario::Rules& one : from.rules()) {
+    if (!names.insert(one.name()).second) {
+      building.refuse(one, "name",
+                      "two sets of rules have the name " + meseta::quoted(one.name()) +
+                          "; expected unique names");
+    }
+    made.rules.push_back(build_rule_set(one, building));
+  }
+  for (const scenario::Budget& one : from.budgets()) {
+    made.budgets.push_back({one.name(),
+                            parse_items(one, "tasks", one.tasks(), condition_of, building),
+                            one.away_max()});
+  }
+  check_rule_names(from, made, names, building);
+}
+
+}  // namespace meseta

@@ -1,0 +1,15 @@
+// parse_price() reads the price of an agent, such as `0.384/h` or `280/month`.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string_view>
+
+namespace meseta {
+
+inline constexpr std::int64_t kPriceMax = 10'000'000'000'000;
+
+// As AgentClass::price, at most kPriceMax.
+[[nodiscard]] std::optional<std::int64_t> parse_price(std::string_view text);
+
+}  // namespace meseta

@@ -1,0 +1,250 @@
+#include "placement/board_tables.hpp"
+
+#include <algorithm>
+#include <numeric>
+
+#include "engine/event/encoder.hpp"
+
+namespace meseta::placement {
+
+namespace {
+
+template <class... Parts>
+std::string key_of(const Parts&... parts) {
+  std::string bytes;
+  (Encoder(bytes).encode(parts), ...);
+  return bytes;
+}
+
+template <class T>
+std::uint32_t size_of(const std::vector<T>& list) {
+  return static_cast<std::uint32_t>(list.size());
+}
+
+const std::string* label_of(const std::vector<Label>& labels, const std::string& name) {
+  for (const Label& label : labels) {
+    if (label.name == name) return &label.value;
+  }
+  return nullptr;
+}
+
+bool tolerates(const Rules& rules, const Taint& taint) {
+  return std::any_of(rules.tolerations.begin(), rules.tolerations.end(),
+                     [&](const Toleration& one) {
+                       return (one.key.empty() || one.key == taint.key) &&
+                              (!one.value || one.value == taint.value) &&
+                              (!one.effect || one.effect == taint.effect);
+                     });
+}
+
+}  // namespace
+
+bool BoardTables::Kind::is_in(std::uint32_t tally) const {
+  return std::binary_search(member_of.begin(), member_of.end(), tally);
+}
+
+BoardTables::BoardTables(Layout of, std::shared_ptr<TextMatchers> matchers)
+    : layout(std::move(of)), kinds(layout.kinds.size()), matcher_(std::move(matchers)) {
+  const Taint cordon{.key = std::string(kCordonTaint)};
+  for (std::uint32_t kind = 0; kind < kinds.size(); ++kind) {
+    for (const Label& label : layout.kinds[kind].labels) {
+      labelled_[{label.name, label.value}].push_back(kind);
+    }
+    kinds[kind].tolerates_cordon = tolerates(layout.kinds[kind], cordon);
+    add_filter(kind);
+  }
+  for (std::uint32_t kind = 0; kind < kinds.size(); ++kind) add_tallies(kind);
+  for (Kind& kind : kinds) std::sort(kind.member_of.begin(), kind.member_of.end());
+}
+
+const BoardTables::Column& BoardTables::column(const std::string& name) {
+  const auto [found, added] = columns_.try_emplace(name);
+  Column& made = found->second;
+  if (!added) return made;
+  std::map<std::string, std::uint32_t> numbers;
+  const auto place_of = [&](const std::string& value) {
+    const auto [number, fresh] = numbers.try_emplace(value, size_of(made.values));
+    if (fresh) made.values.push_back(value);
+    return number->second;
+  };
+  std::vector<std::optional<std::uint32_t>> of_class;  // No value: the agent's name.
+  for (const Layout::Class& agents : layout.classes) {
+    const std::string* const label = label_of(agents.terms.labels, name);
+    const auto value = label != nullptr ? *label : property_of(agents.info, name);
+    if (label != nullptr ? *label == kOwnName : name == "hostname") {
+      made.by_name = true;
+      of_class.emplace_back();
+    } else {
+      of_class.emplace_back(value ? place_of(*value) : kAbsent);
+    }
+  }
+  for (const Layout::Agent& agent : layout.agents) {
+    const std::optional<std::uint32_t> place = of_class[agent.of_class];
+    made.places.push_back(place ? *place : place_of(agent.name));
+  }
+  return made;
+}
+
+const std::string* BoardTables::property(std::uint32_t agent, const std::string& name) {
+  const Column& all = column(name);
+  return all.places[agent] == kAbsent ? nullptr : &all.values[all.places[agent]];
+}
+
+void BoardTables::add_filter(std::uint32_t kind) {
+  const Rules& rules = layout.kinds[kind];
+  const auto [number, added] = filter_numbers_.try_emplace(
+      key_of(rules.constraints, rules.any_of, rules.tolerations, rules.volumes), size_of(filters_));
+  kinds[kind].filter = number->second;
+  if (!added) return;
+  Filter& filter = filters_.emplace_back();
+  const auto note = [&](const Selector& selector) {
+    for (const Condition& one : selector)
+      filter.by_name = filter.by_name || column(one.property).by_name;
+  };
+  note(rules.constraints);
+  for (const Selector& selector : rules.any_of) note(selector);
+  for (const BoundVolume& volume : rules.volumes) {
+    for (const Selector& selector : volume.any_of) note(selector);
+  }
+}
+
+void BoardTables::add_tallies(std::uint32_t kind) {
+  const Rules& rules = layout.kinds[kind];
+  Kind& made = kinds[kind];
+  Selector all;
+  for (const Neighbours& one : rules.affinity)
+    all.insert(all.end(), one.tasks.begin(), one.tasks.end());
+  for (const Neighbours& one : rules.affinity)
+    made.affinity.push_back(tally_of(all, one.per, kAbsent));
+  for (const SpreadRule& one : rules.spread) {
+    made.spread.push_back(tally_of(one.tasks, one.per, scope_of(kind, one)));
+  }
+  for (const Neighbours& one : rules.anti_affinity) {
+    made.anti_affinity.push_back(tally_of(one.tasks, one.per, kAbsent));
+    const auto [tally, added] = shunning_.try_emplace(made.anti_affinity.back(), size_of(tallies));
+    made.member_of.push_back(tally->second);
+    if (!added) continue;
+    tallies.push_back({.per = &column(one.per), .shun = &one});
+    for (const std::uint32_t other : kinds_of(one.tasks))
+      kinds[other].shunned_by.push_back(tally->second);
+  }
+}
+
+// An agent that lacks the property of one spread counts for none.
+std::uint32_t BoardTables::scope_of(std::uint32_t kind, const SpreadRule& rule) {
+  const Rules& rules = layout.kinds[kind];
+  std::string key = key_of(rule.per, rule.honors_constraints, rule.honors_taints);
+  if (rule.honors_constraints) key += key_of(rules.constraints, rules.any_of);
+  if (rule.honors_taints) key += key_of(rules.tolerations);
+  const bool by_name = filters_[kinds[kind].filter].by_name;
+  for (const SpreadRule& one : rules.spread) key += key_of(one.per);
+  const auto [number, added] = scope_numbers_.try_emplace(key, size_of(scopes));
+  if (!added) return number->second;
+  Scope made{&column(rule.per), {}, !rule.honors_taints || kinds[kind].tolerates_cordon};
+  bool counts = false;
+  for (std::uint32_t agent = 0; agent < layout.agents.size(); ++agent) {
+    if (by_name || agent == 0 ||
+        layout.agents[agent].of_class != layout.agents[agent - 1].of_class) {
+      const auto has = [&](const SpreadRule& one) { return property(agent, one.per) != nullptr; };
+      counts = std::all_of(rules.spread.begin(), rules.spread.end(), has) &&
+               !(rule.honors_constraints && constraint_veto(rules, agent)) &&
+               !(rule.honors_taints && taint_veto(rules, agent));
+    }
+    made.agents.push_back(counts);
+  }
+  scopes.push_back(std::move(made));
+  return number->second;
+}
+
+std::uint32_t BoardTables::tally_of(const Selector& tasks, const std::string& per,
+                                    std::uint32_t scope) {
+  const auto [number, added] =
+      tally_numbers_.try_emplace(key_of(tasks, per, scope), size_of(tallies));
+  if (!added) return number->second;
+  tallies.push_back({&column(per), scope});
+  for (const std::uint32_t kind : kinds_of(tasks)) kinds[kind].member_of.push_back(number->second);
+  return number->second;
+}
+
+// It tests only the kinds that have the rarest label which the selector asks for.
+std::vector<std::uint32_t> BoardTables::kinds_of(const Selector& selector) {
+  std::vector<const std::vector<std::uint32_t>*> rarest;
+  std::size_t fewest = SIZE_MAX;
+  for (const Condition& one : selector) {
+    if (one.negated || (one.kind != Condition::Kind::Equals && one.kind != Condition::Kind::In))
+      continue;
+    std::vector<const std::vector<std::uint32_t>*> lists;
+    std::size_t size = 0;
+    for (const std::string_view value : values_of(one)) {
+      const auto list = labelled_.find({one.property, value});
+      if (list != labelled_.end()) size += lists.emplace_back(&list->second)->size();
+    }
+    if (size < fewest) rarest = std::move(lists);
+    fewest = std::min(fewest, size);
+  }
+  std::vector<std::uint32_t> found(fewest == SIZE_MAX ? kinds.size() : 0);
+  std::iota(found.begin(), found.end(), 0U);
+  for (const auto* const list : rarest) found.insert(found.end(), list->begin(), list->end());
+  std::sort(found.begin(), found.end());
+  found.erase(std::unique(found.begin(), found.end()), found.end());
+  std::erase_if(found, [&](std::uint32_t kind) {
+    return !std::all_of(selector.begin(), selector.end(), [&](const Condition& one) {
+      return matcher_.holds_for(one, label_of(layout.kinds[kind].labels, one.property));
+    });
+  });
+  return found;
+}
+
+bool BoardTables::meets_any(const std::vector<Selector>& alternatives, std::uint32_t agent) {
+  for (const Selector& selector : alternatives) {
+    std::size_t met = 0;
+    while (met < selector.size() &&
+           matcher_.holds_for(selector[met], property(agent, selector[met].property)))
+      ++met;
+    if (met == selector.size()) return true;
+  }
+  return alternatives.empty();
+}
+
+std::optional<Veto> BoardTables::taint_veto(const Rules& rules, std::uint32_t agent) const {
+  const std::vector<Taint>& taints = layout.classes[layout.agents[agent].of_class].terms.taints;
+  for (std::uint32_t i = 0; i < taints.size(); ++i) {
+    if (!tolerates(rules, taints[i])) return Veto{Rule::Taint, i};
+  }
+  return std::nullopt;
+}
+
+// `any_of` is the item after the last constraint.
+std::optional<Veto> BoardTables::constraint_veto(const Rules& rules, std::uint32_t agent) {
+  for (std::uint32_t i = 0; i < rules.constraints.size(); ++i) {
+    const Condition& one = rules.constraints[i];
+    if (!matcher_.holds_for(one, property(agent, one.property))) return Veto{Rule::Constraint, i};
+  }
+  if (meets_any(rules.any_of, agent)) return std::nullopt;
+  return Veto{Rule::Constraint, size_of(rules.constraints)};
+}
+
+std::optional<Veto> BoardTables::look(const Rules& rules, std::uint32_t agent) {
+  if (const auto veto = taint_veto(rules, agent)) return veto;
+  if (const auto veto = constraint_veto(rules, agent)) return veto;
+  for (std::uint32_t i = 0; i < rules.volumes.size(); ++i) {
+    if (!meets_any(rules.volumes[i].any_of, agent)) return Veto{Rule::Volume, i};
+  }
+  return std::nullopt;
+}
+
+std::optional<Veto> BoardTables::lasting_veto(std::uint32_t kind, std::uint32_t agent) {
+  Filter& filter = filters_[kinds[kind].filter];
+  if (filter.by_name) return look(layout.kinds[kind], agent);
+  if (filter.known.empty()) filter.known.resize(layout.classes.size());
+  std::uint16_t& known = filter.known[layout.agents[agent].of_class];
+  if (known == 0) {
+    const std::optional<Veto> answer = look(layout.kinds[kind], agent);
+    const auto same = std::find(filter.answers.begin(), filter.answers.end(), answer);
+    known = static_cast<std::uint16_t>(same - filter.answers.begin() + 1);
+    if (same == filter.answers.end()) filter.answers.push_back(answer);
+  }
+  return filter.answers[known - 1U];
+}
+
+}  // namespace meseta::placement

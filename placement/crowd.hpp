@@ -1,0 +1,58 @@
+// Crowd is the number of some tasks in each place, and whether a spread allows one more.
+#pragma once
+
+#include <algorithm>
+#include <cstdint>
+#include <vector>
+
+#include "engine/base/check.hpp"
+#include "engine/base/lookup.hpp"
+#include "placement/rules.hpp"
+
+namespace meseta::placement {
+
+class Crowd {
+ public:
+  // `change` is 1 or -1.
+  void count(std::uint32_t place, int change) {
+    std::uint32_t& members = members_[place];
+    CHECK(change > 0 || members > 0);
+    if (members > 0) --places_with_[members];
+    change > 0 ? ++members : --members;
+    if (members == 0) {
+      members_.erase(place);
+      return;
+    }
+    if (members >= places_with_.size()) places_with_.resize(std::size_t{members} + 1);
+    ++places_with_[members];
+    fewest_ = std::min(fewest_, members);
+  }
+
+  [[nodiscard]] std::uint32_t in(std::uint32_t place) const {
+    const std::uint32_t* const members = members_.find(place);
+    return members == nullptr ? 0 : *members;
+  }
+  // The places that are not empty.
+  [[nodiscard]] std::size_t places() const { return members_.size(); }
+
+  struct Newcomer {
+    std::uint32_t place = 0;
+    std::size_t places = 0;  // All, also the empty ones.
+    bool counts = true;      // It would be a member.
+  };
+  [[nodiscard]] bool allows(const SpreadRule& rule, Newcomer task) const {
+    const std::uint64_t then = in(task.place) + (task.counts ? 1U : 0U);
+    if (rule.tasks_max > 0 && then > rule.tasks_max) return false;
+    if (rule.skew_max == 0 || then <= rule.skew_max) return true;
+    if (places() < task.places || task.places < rule.places_min) return false;
+    while (places_with_[fewest_] == 0) ++fewest_;
+    return then - fewest_ <= rule.skew_max;
+  }
+
+ private:
+  Lookup<std::uint64_t, std::uint32_t> members_;
+  std::vector<std::uint32_t> places_with_;  // By the number of their members, from 1 on.
+  mutable std::uint32_t fewest_ = 1;        // No place with members has fewer.
+};
+
+}  // namespace meseta::placement

@@ -1,0 +1,36 @@
+// Matcher is the test of conditions. It keeps the regular expressions that it has compiled.
+#pragma once
+
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "engine/constraints/text_matchers.hpp"
+#include "engine/event/info.hpp"
+#include "placement/condition.hpp"
+
+namespace meseta::placement {
+
+// The agent's `hostname`, `domain`, `region` or `zone`, or the text of its attribute of this name.
+[[nodiscard]] std::optional<std::string> property_of(const AgentInfo& agent, std::string_view name);
+
+[[nodiscard]] std::optional<std::int64_t> integer_of(std::string_view text);
+// The values of a condition of the kinds Equals and In.
+[[nodiscard]] std::vector<std::string_view> values_of(const Condition& condition);
+
+class Matcher {
+ public:
+  explicit Matcher(std::shared_ptr<TextMatchers> matchers) : matchers_(std::move(matchers)) {}
+
+  [[nodiscard]] bool holds(const Condition& condition, const AgentInfo& agent);
+  // `value` is null if the property is missing.
+  [[nodiscard]] bool holds_for(const Condition& condition, const std::string* value);
+
+ private:
+  std::shared_ptr<TextMatchers> matchers_;
+  std::map<std::string, std::unique_ptr<TextMatcher>> compiled_;
+};
+
+}  // namespace meseta::placement

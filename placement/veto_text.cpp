@@ -1,0 +1,65 @@
+// The part of Board that puts a veto into words.
+#include <array>
+
+#include "placement/board_tables.hpp"
+#include "placement/rule_text.hpp"
+
+namespace meseta::placement {
+
+namespace {
+
+std::string describe_any(const std::vector<Selector>& alternatives) {
+  std::string text;
+  for (const Selector& one : alternatives) text += (text.empty() ? "" : ", or ") + describe(one);
+  return text;
+}
+
+std::string describe_tasks(const Selector& tasks, const std::string& per) {
+  return (tasks.empty() ? "all tasks" : "tasks with " + describe(tasks)) + " per " + per;
+}
+
+}  // namespace
+
+std::string_view name_of(Rule rule) {
+  constexpr std::array<std::string_view, 11> kNames{
+      "gone",      "cordoned",  "taint",         "constraint",           "volume",
+      "tasks-max", "host-port", "anti-affinity", "others-anti-affinity", "spread",
+      "affinity"};
+  return kNames[static_cast<std::size_t>(rule)];
+}
+
+std::string Board::explain(Veto veto, std::uint32_t kind, std::uint32_t agent) const {
+  const Rules& rules = layout().kinds[kind];
+  const AgentTerms& terms = layout().classes[layout().agents[agent].of_class].terms;
+  const auto neighbours = [](const Neighbours& one) { return describe_tasks(one.tasks, one.per); };
+  switch (veto.rule) {
+    case Rule::Gone:
+    case Rule::Cordoned:
+      break;
+    case Rule::Taint:
+      return "taint " + to_string(terms.taints[veto.item]);
+    case Rule::Constraint:
+      return "constraint " + (veto.item < rules.constraints.size()
+                                  ? to_string(rules.constraints[veto.item])
+                                  : describe_any(rules.any_of));
+    case Rule::Volume:
+      return "volume only where " + describe_any(rules.volumes[veto.item].any_of);
+    case Rule::TasksMax:
+      return "at most " + std::to_string(terms.tasks_max.value_or(0)) + " tasks on the agent";
+    case Rule::HostPort:
+      return "host port " + to_string(rules.host_ports[veto.item]);
+    case Rule::AntiAffinity:
+      return "anti-affinity to " + neighbours(rules.anti_affinity[veto.item]);
+    case Rule::OthersAntiAffinity:
+      return "another task's anti-affinity to " +
+             neighbours(*tables_->tallies[tables_->kinds[kind].shunned_by[veto.item]].shun);
+    case Rule::Spread:
+      return "spread of " +
+             describe_tasks(rules.spread[veto.item].tasks, rules.spread[veto.item].per);
+    case Rule::Affinity:
+      return "affinity to " + neighbours(rules.affinity[veto.item]);
+  }
+  return std::string(name_of(veto.rule));
+}
+
+}  // namespace meseta::placement

@@ -1,1 +1,0 @@
-meseta_library(planning_import DEPS model_reader model_results)
