@@ -81,6 +81,10 @@ struct DaemonOptions {
 
   std::string secrets_key;  // A file, see namespaces/secrets_key.hpp. Empty: one in `work`.
   Duration services_drain_timeout = minutes(5);  // So long a drain spares instances of namespaces.
+
+  std::string usage_dir;  // Where the master records its tasks. Empty: it does not.
+  std::int64_t usage_bytes_max = 256U << 20U;
+  std::uint32_t usage_queue_max = 200'000;  // Events that wait for the disk.
 };
 
 }  // namespace meseta

@@ -28,6 +28,7 @@ namespace meseta {
 class MasterCandidate;
 class MasterNamespaces;
 class ServicesEndpoint;
+class UsageRecorder;
 
 class LocalMaster {
  public:
@@ -85,6 +86,7 @@ class LocalMaster {
   std::unique_ptr<MasterNamespaces> namespaces_;
   std::unique_ptr<ServicesEndpoint> services_api_;
   std::unique_ptr<WhitelistWatch> whitelist_;  // Null if the whitelist never changes.
+  std::shared_ptr<UsageRecorder> usage_;       // Null without a folder for it.
   std::function<void(Epoch)> elected_;
   Duration registry_read_;
   bool deposed_ = false;  // The engine may not know it yet.

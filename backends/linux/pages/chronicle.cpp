@@ -119,7 +119,7 @@ void Chronicle::handled(const Handled& what, std::span<const Want> wants) {
     unacknowledged_.clear();
     deleted_.clear();
   }
-  read_news(what.now);
+  read_news(what, wants);
   if (what.event.kind() == kind_of<Update>) {
     const StatusUpdate& status = what.event.as<Update>().status;
     note_update(status, status.timestamp);

@@ -39,6 +39,10 @@ class Chronicle final : public Observer {
   // As those of the master. The news also have the changes of removed tasks.
   void keep_news(bool wanted) { keeps_news_ = wanted; }
   [[nodiscard]] std::vector<MasterNews> take_news() { return std::exchange(news_, {}); }
+  // `reader` gets each event with the master's own news of it.
+  using NewsReader =
+      std::function<void(const Handled&, std::span<const Want>, std::span<const MasterNews>)>;
+  void share_news(NewsReader reader) { news_reader_ = std::move(reader); }
 
   [[nodiscard]] const RemovedTasks& removed() const { return removed_; }
   // `framework` is a record of the master or of completed_frameworks(), not a copy.
@@ -102,7 +106,7 @@ class Chronicle final : public Observer {
   void forget_later(const TaskId& task);
   void note_record(const Want& want, Time now);
 
-  void read_news(Time now);
+  void read_news(const Handled& what, std::span<const Want> wants);
   // Without a time in `last`, the task has reached that state before.
   [[nodiscard]] RemovedTask removed_task(const StatusUpdate& last, const Ref<TaskInfo>& info) const;
   void note_task_removed(const MasterNews& news);
@@ -126,6 +130,7 @@ class Chronicle final : public Observer {
   std::deque<TaskId> ended_tasks_;  // In the order in which `tasks_` forgets them.
   Recent<CompletedFramework> completed_frameworks_;
   Master* source_ = nullptr;  // Of the news.
+  NewsReader news_reader_;
   bool keeps_news_ = false;
   std::vector<MasterNews> news_;
   RemovedTasks removed_;

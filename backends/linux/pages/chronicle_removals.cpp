@@ -36,11 +36,14 @@ CompletedTasks Chronicle::completed_tasks(const FrameworkRecord& framework) cons
   return {framework.completed, removed_.of(framework.id).ended, max};
 }
 
-void Chronicle::read_news(Time now) {
+void Chronicle::read_news(const Handled& what, std::span<const Want> wants) {
   if (source_ == nullptr) return;
   source_->keep_news(true);  // Each election turns it off.
   std::vector<AgentId> added;
-  for (MasterNews& news : source_->take_news()) {
+  const Time now = what.now;
+  std::vector<MasterNews> all = source_->take_news();
+  if (news_reader_) news_reader_(what, wants, all);
+  for (MasterNews& news : all) {
     const StatusUpdate& status = news.status;
     if (news.kind == MasterNews::Kind::AgentAdded) {
       added.push_back(status.agent);
