@@ -1,6 +1,6 @@
 # In the direction of dependencies.
 meseta_library(model_traces FOLDER traces DEPS text engine_event)
-meseta_library(model_workload FOLDER workload DEPS model_traces engine_allocator engine_scheduler placement COLD workload/job_runner_demand workload/volume_churn)
+meseta_library(model_workload FOLDER workload DEPS model_traces engine_allocator engine_scheduler placement INTERNAL rule_book COLD workload/job_runner_demand workload/volume_churn)
 meseta_library(model_scenario FOLDER scenario DEPS model_workload services INTERNAL price priorities)
 meseta_library(model_results FOLDER results DEPS text engine_event)
 meseta_library(model_components FOLDER components INTERNAL scenario_board simulated_team COLD *simulated_team

@@ -101,8 +101,8 @@ std::optional<Veto> Board::veto(std::uint32_t kind, std::uint32_t agent) const {
   if (standings_[agent] == Standing::Gone) return Veto{Rule::Gone};
   if (standings_[agent] == Standing::Cordoned && !of.tolerates_cordon) return Veto{Rule::Cordoned};
   if (const auto found = lasting_veto(kind, agent)) return found;
-  const auto& most = layout().classes[layout().agents[agent].of_class].terms.tasks_max;
-  if (most && tasks_on(agent) >= *most) return Veto{Rule::TasksMax};
+  const auto& limit = layout().classes[layout().agents[agent].of_class].terms.tasks_max;
+  if (limit && tasks_on(agent) >= *limit) return Veto{Rule::TasksMax};
   if (const auto found = port_veto(kind, agent)) return found;
   for (std::uint32_t i = 0; i < of.anti_affinity.size(); ++i) {
     if (beside(of.anti_affinity[i], agent) > 0) return Veto{Rule::AntiAffinity, i};
@@ -116,6 +116,22 @@ std::optional<Veto> Board::veto(std::uint32_t kind, std::uint32_t agent) const {
 
 std::optional<Veto> Board::lasting_veto(std::uint32_t kind, std::uint32_t agent) const {
   return tables_->lasting_veto(kind, agent);
+}
+
+std::uint32_t Board::most(std::uint32_t kind, std::uint32_t agent) const {
+  const BoardTables::Kind& of = tables_->kinds[kind];
+  const Rules& rules = layout().kinds[kind];
+  const Standing worst = of.tolerates_cordon ? Standing::Cordoned : Standing::Open;
+  if (standings_[agent] > worst || lasting_veto(kind, agent)) return 0;
+  std::uint32_t tasks =
+      layout().classes[layout().agents[agent].of_class].terms.tasks_max.value_or(UINT32_MAX);
+  const auto limit = [&](std::uint32_t tally, std::uint32_t to) {
+    const bool counted = of.is_in(tally) && tables_->tallies[tally].per->places[agent] != kAbsent;
+    if (counted && to > 0) tasks = std::min(tasks, to);
+  };
+  for (const std::uint32_t tally : of.anti_affinity) limit(tally, 1);
+  for (std::size_t i = 0; i < of.spread.size(); ++i) limit(of.spread[i], rules.spread[i].tasks_max);
+  return rules.host_ports.empty() ? tasks : std::min(tasks, 1U);
 }
 
 std::optional<Veto> Board::port_veto(std::uint32_t kind, std::uint32_t agent) const {

@@ -83,6 +83,8 @@ class Board {
   [[nodiscard]] std::optional<Veto> veto(std::uint32_t kind, std::uint32_t agent) const;
   // The same of Taint, Constraint and Volume, which never change.
   [[nodiscard]] std::optional<Veto> lasting_veto(std::uint32_t kind, std::uint32_t agent) const;
+  // With its present standing the agent never gets more tasks of this kind, whatever else runs.
+  [[nodiscard]] std::uint32_t most(std::uint32_t kind, std::uint32_t agent) const;
   // As in `taint gpu=true:NoSchedule`. The arguments are those for which the veto was given.
   [[nodiscard]] std::string explain(Veto veto, std::uint32_t kind, std::uint32_t agent) const;
 

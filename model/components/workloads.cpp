@@ -9,6 +9,7 @@
 #include "engine/base/check.hpp"
 #include "engine/resources/text_form.hpp"
 #include "model/components/job_terms.hpp"
+#include "model/components/scenario_board.hpp"
 #include "model/components/simulated_services.hpp"
 #include "model/components/trace_jobs.hpp"
 #include "model/components/unwrap.hpp"
@@ -18,6 +19,7 @@
 #include "model/workload/custom_policies.hpp"
 #include "model/workload/job_runner.hpp"
 #include "model/workload/policy_runner.hpp"
+#include "model/workload/rule_book.hpp"
 #include "model/workload/runner.hpp"
 #include "model/workload/service.hpp"
 #include "model/workload/trace_replay.hpp"
@@ -128,6 +130,10 @@ AgentClasses agent_classes(const Scenario& scenario) {
     classes.push_back({Text(agents.name), agents.count, agent_info(agents)});
   }
   AgentClasses made(std::move(classes));
+  if (has_rules(scenario)) {
+    made.set_rules(
+        std::make_shared<RuleBook>(layout_of(scenario), std::make_shared<Re2Matchers>()));
+  }
   PinnedJobs pinned = pinned_jobs(scenario);
   made.pins() = {.any = pinned.any, .refused = std::move(pinned.refused)};
   return made;
@@ -144,8 +150,10 @@ std::unique_ptr<SchedulerPolicy> make_policy(const Scenario& scenario, const Fra
   }
   CustomPolicy custom = custom_policy_of(spec);
   if (auto own = take_policy<SchedulerPolicy>(custom)) return own;
-  const Placer::Options placer{.placement = placement_of(spec.placement),
-                               .tasks_per_offer_max = spec.tasks_per_accept_max};
+  const Placer::Options placer{
+      .placement = placement_of(spec.placement),
+      .tasks_per_offer_max = spec.tasks_per_accept_max,
+      .rules = classes.rules() == nullptr ? 0 : classes.rules()->kind(Text(spec.rules))};
   const LoadFollower::Options following{.framework = framework,
                                         .refuse = spec.refuse_seconds,
                                         .placer = placer,

@@ -3,6 +3,8 @@
 #include <string>
 #include <utility>
 
+#include "model/workload/rule_book.hpp"
+
 namespace meseta {
 
 AgentClasses::AgentClasses(std::vector<Class> classes) {
@@ -10,7 +12,8 @@ AgentClasses::AgentClasses(std::vector<Class> classes) {
 }
 
 AgentClasses::Agent AgentClasses::add_agent(AgentId id, const AgentInfo& info) {
-  const Agent made{agents_seen_++, find(info)};
+  const Agent made{agents_seen_++,
+                   rules_ ? rules_->class_of(rules_->site(id, info.hostname)) : find(info)};
   agents_.insert(id, made);
   return made;
 }

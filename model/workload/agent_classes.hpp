@@ -8,6 +8,7 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <set>
 #include <string>
 #include <utility>
@@ -17,6 +18,8 @@
 #include "engine/event/info.hpp"
 
 namespace meseta {
+
+class RuleBook;
 
 class AgentClasses {
  public:
@@ -63,6 +66,10 @@ class AgentClasses {
   };
   [[nodiscard]] Pins& pins() { return pins_; }
 
+  // Null without placement rules. With them, the name of an agent decides its class.
+  [[nodiscard]] RuleBook* rules() const { return rules_.get(); }
+  void set_rules(std::shared_ptr<RuleBook> rules) { rules_ = std::move(rules); }
+
  private:
   Agent add_agent(AgentId id, const AgentInfo& info);
   std::uint32_t find(const AgentInfo& info);
@@ -74,6 +81,7 @@ class AgentClasses {
   std::uint32_t agents_seen_ = 0;
   PerCard per_card_;
   Pins pins_;
+  std::shared_ptr<RuleBook> rules_;
 };
 
 }  // namespace meseta

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "model/workload/rule_book.hpp"
+
 namespace meseta {
 
 namespace {
@@ -23,6 +25,7 @@ void HeldOffers::add(const Offer& offer) {
     book = {.id = offer.agent, .agent_class = agent_class, .total = {total.cpus, total.mem}};
     book.expected = book.total;
     rooms_[agent].model = classes_.model(agent_class);
+    if (classes_.rules() != nullptr) rooms_[agent].site = classes_.rules()->site(offer.agent);
   }
   book.offers.push_back({offer.id, Room::of(offer.resources)});
   agent_of_[offer.id] = agent;

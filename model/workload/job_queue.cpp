@@ -4,6 +4,7 @@
 #include <tuple>
 
 #include "engine/base/check.hpp"
+#include "model/workload/rule_book.hpp"
 
 namespace meseta {
 
@@ -74,6 +75,7 @@ std::vector<JobQueue::Start> JobQueue::start(std::span<Agent> agents, Time now, 
   std::size_t kept = 0;   // The jobs that go on waiting move to the front.
   std::size_t tried = 0;  // So many of them are out of reach.
   std::size_t next = 0;
+  std::vector<std::uint32_t> booked;  // The needs of `starts`.
   for (; next < waiting_.size() && (passing || kept == 0); ++next) {
     const Job job = waiting_[next];
     waiting_[kept++] = job;
@@ -84,15 +86,22 @@ std::vector<JobQueue::Start> JobQueue::start(std::span<Agent> agents, Time now, 
     const Time end = job.estimate ? now + *job.estimate : kTimeMax;
     const bool outlasts = reservation && end > reservation->at + options_.slack;
     if (outlasts && job.tasks >= known(job.need).delaying) continue;
-    std::vector<Share> shares = place(job);
+    std::vector<Share> shares = options_.rules != nullptr ? place_by_rules(job) : place(job);
+    if (shares.empty()) {
+      known(job.need).copies = job.tasks - 1;
+      continue;
+    }
     if (outlasts && !leaves_room(shares, *reservation)) {
       known(job.need).delaying = job.tasks;
+      unbook(job.need, shares);
       continue;
     }
     run(job, shares, end);
     starts.push_back({job.id, std::move(shares)});
+    if (options_.rules != nullptr) booked.push_back(job.need);
     --kept;
   }
+  for (std::size_t i = 0; i < booked.size(); ++i) unbook(booked[i], starts[i].shares);
   waiting_.erase(waiting_.begin() + static_cast<std::ptrdiff_t>(kept),
                  waiting_.begin() + static_cast<std::ptrdiff_t>(next));
   return starts;
@@ -109,7 +118,59 @@ JobQueue::Known& JobQueue::known(std::uint32_t need) {
 }
 
 std::uint64_t JobQueue::copies(const Need& need, std::uint32_t agent, const Room& in) const {
-  return need.accepts(agents_[agent].model) ? in.copies(need, UINT32_MAX) : 0;
+  if (!need.accepts(agents_[agent].model)) return 0;
+  const RuleBook* const rules = options_.rules;
+  return in.copies(need,
+                   rules == nullptr ? UINT32_MAX : rules->most(need.kind, agents_[agent].site));
+}
+
+std::uint64_t JobQueue::future_copies(const Need& need, std::uint32_t agent, const Room& in) const {
+  return blockers_.empty() || blockers_[agent] == 0 ? copies(need, agent, in) : 0;
+}
+
+void JobQueue::find_blockers(const Need& need) {
+  blockers_.assign(agents_.size(), 0);
+  for (const auto& [key, shares] : running_) {
+    for (const Share& share : shares) ++blockers_[share.agent];
+  }
+  for (std::uint32_t agent = 0; agent < agents_.size(); ++agent) {
+    const bool allowed = options_.rules->allows(need.kind, agents_[agent].site);
+    blockers_[agent] = allowed ? 0 : std::max(blockers_[agent], 1U);
+  }
+}
+
+// A spread can open an agent again, so it goes round until nothing changes.
+std::vector<JobQueue::Share> JobQueue::place_by_rules(const Job& job) const {
+  const Need& need = needs_[job.need];
+  RuleBook& rules = *options_.rules;
+  std::vector<std::uint32_t> tasks(open_.size());
+  std::uint32_t left = job.tasks;
+  for (std::uint32_t before = 0; left > 0 && std::exchange(before, left) != left;) {
+    for (std::size_t i = 0; i < open_.size() && left > 0; ++i) {
+      const Agent& on = agents_[open_[i]];
+      const std::uint64_t room = copies(need, open_[i], on.free);
+      for (; left > 0 && tasks[i] < room && rules.allows(need.kind, on.site); ++tasks[i], --left) {
+        rules.add(need.kind, on.site);
+      }
+    }
+  }
+  std::vector<Share> shares;
+  for (std::size_t i = 0; i < open_.size(); ++i) {
+    if (tasks[i] == 0) continue;
+    Share& share = shares.emplace_back(Share{.agent = open_[i], .tasks = tasks[i]});
+    share.room = Room(agents_[share.agent].free).take(need, share.tasks, share.cards);
+  }
+  if (left > 0) unbook(job.need, std::exchange(shares, {}));
+  return shares;
+}
+
+void JobQueue::unbook(std::uint32_t need, const std::vector<Share>& shares) const {
+  if (options_.rules == nullptr) return;
+  for (const Share& share : shares) {
+    for (std::uint32_t i = 0; i < share.tasks; ++i) {
+      options_.rules->remove(needs_[need].kind, agents_[share.agent].site);
+    }
+  }
 }
 
 std::optional<JobQueue::Reservation> JobQueue::reserve(const Job& job, Time now) {
@@ -117,10 +178,11 @@ std::optional<JobQueue::Reservation> JobQueue::reserve(const Job& job, Time now)
   const Need& need = needs_[job.need];
   Reservation made{.job = job, .at = now};
   future_.resize(agents_.size());
+  if (options_.rules != nullptr) find_blockers(need);
   for (std::uint32_t agent = 0; agent < agents_.size(); ++agent) {
     future_[agent] = agents_[agent].free;
     future_[agent].add(agents_[agent].spare);
-    made.copies += copies(need, agent, future_[agent]);
+    made.copies += future_copies(need, agent, future_[agent]);
   }
   for (const auto& [key, shares] : running_) {
     const Time end = key.first;
@@ -129,11 +191,14 @@ std::optional<JobQueue::Reservation> JobQueue::reserve(const Job& job, Time now)
     if (!fits) made.at = std::max(made.at, end);
     for (const Share& share : shares) {
       Room& room = future_[share.agent];
-      made.copies -= copies(need, share.agent, room);
+      made.copies -= future_copies(need, share.agent, room);
       room.add(share.room);
-      made.copies += copies(need, share.agent, room);
+      if (!blockers_.empty() && blockers_[share.agent] > 0) --blockers_[share.agent];
+      made.copies += future_copies(need, share.agent, room);
     }
   }
+  // If rules forbid the job although none runs, waiting does not help it.
+  if (options_.rules != nullptr && running_.empty()) return std::nullopt;
   if (made.copies >= job.tasks) return made;
   known(job.need).reach = made.copies;
   return std::nullopt;
@@ -159,15 +224,21 @@ std::vector<JobQueue::Share> JobQueue::place(const Job& job) const {
 // If it does, the shares are no longer free at the time of the reservation.
 bool JobQueue::leaves_room(const std::vector<Share>& shares, Reservation& reservation) {
   const Need& need = needs_[reservation.job.need];
+  const auto blocks = [&](const Share& share) {
+    return !blockers_.empty() && !options_.rules->allows(need.kind, agents_[share.agent].site);
+  };
   std::uint64_t left = reservation.copies;
   for (const Share& share : shares) {
     Room room = future_[share.agent];
-    left -= copies(need, share.agent, room);
+    left -= future_copies(need, share.agent, room);
     room.subtract(share.room);
-    left += copies(need, share.agent, room);
+    if (!blocks(share)) left += future_copies(need, share.agent, room);
   }
   if (left < reservation.job.tasks) return false;
-  for (const Share& share : shares) future_[share.agent].subtract(share.room);
+  for (const Share& share : shares) {
+    future_[share.agent].subtract(share.room);
+    if (blocks(share)) ++blockers_[share.agent];
+  }
   reservation.copies = left;
   return true;
 }

@@ -14,6 +14,9 @@
 //    expected to end at any moment.
 // 3. A job is out of reach if it would not fit after all running jobs have ended. It gets no
 //    reservation, and the job after it counts as the first.
+// 4. If other tasks keep a job from an agent by a rule, its reservation counts on that agent only
+// when
+//    all jobs there have ended.
 #pragma once
 
 #include <cstdint>
@@ -29,17 +32,21 @@
 
 namespace meseta {
 
+class RuleBook;
+
 class JobQueue {
  public:
   struct Options {
     bool backfill = true;
     bool fullest_first = false;  // If false, agents are filled in the order of their numbers.
     Duration slack;              // Estimated ends that differ by at most this are simultaneous.
+    RuleBook* rules = nullptr;   // Each call leaves it as it was.
   };
   struct Agent {
     Room free;
-    Room spare;  // Not in use, but it can be had only when a task on the agent ends.
-    Text model;  // Of its GPU cards.
+    Room spare;              // Not in use, but it can be had only when a task on the agent ends.
+    Text model;              // Of its GPU cards.
+    std::uint32_t site = 0;  // In the RuleBook.
   };
   struct Job {
     std::uint32_t id = 0;
@@ -96,6 +103,12 @@ class JobQueue {
   [[nodiscard]] std::uint64_t copies(const Need& need, std::uint32_t agent, const Room& in) const;
   [[nodiscard]] std::optional<Reservation> reserve(const Job& job, Time now);
   [[nodiscard]] std::vector<Share> place(const Job& job) const;
+  // Adds them to the RuleBook. Empty if the rules leave too little room.
+  [[nodiscard]] std::vector<Share> place_by_rules(const Job& job) const;
+  void unbook(std::uint32_t need, const std::vector<Share>& shares) const;
+  void find_blockers(const Need& need);
+  [[nodiscard]] std::uint64_t future_copies(const Need& need, std::uint32_t agent,
+                                            const Room& in) const;
   [[nodiscard]] bool leaves_room(const std::vector<Share>& shares, Reservation& reservation);
   void run(const Job& job, const std::vector<Share>& shares, Time end);
 
@@ -109,8 +122,9 @@ class JobQueue {
 
   // Valid during start().
   std::span<Agent> agents_;
-  std::vector<std::uint32_t> open_;  // The agents with something free, in the order of filling.
-  std::vector<Room> future_;         // By agent: what is free at the time of the reservation.
+  std::vector<std::uint32_t> open_;      // The agents with something free, in the order of filling.
+  std::vector<Room> future_;             // By agent: what is free at the time of the reservation.
+  std::vector<std::uint32_t> blockers_;  // By agent, with rules: the jobs that must end first.
 };
 
 }  // namespace meseta

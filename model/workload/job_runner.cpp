@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "engine/demand/validation.hpp"
+#include "model/workload/rule_book.hpp"
 
 namespace meseta {
 
@@ -13,10 +14,12 @@ namespace {
 // same estimate.
 constexpr Duration kEstimateSlack = milliseconds(100);
 
-std::vector<Need> needs_of_demands(const std::vector<Demand>& demands) {
+std::vector<Need> needs_of_demands(const std::vector<Demand>& demands, const Placer& placer) {
   std::vector<Need> needs;
   needs.reserve(demands.size());
-  for (const Demand& demand : demands) needs.push_back(Need::of(demand));
+  for (std::uint32_t i = 0; i < demands.size(); ++i) {
+    needs.emplace_back(Need::of(demands[i])).kind = placer.kind(i);
+  }
   return needs;
 }
 
@@ -38,8 +41,9 @@ JobRunner::JobRunner(Options options, Terms terms, std::unique_ptr<TraceReplay> 
       policy_(std::move(policy)),
       queue_({.backfill = terms_.backfill,
               .fullest_first = options.placer.placement == Placement::BestFit,
-              .slack = kEstimateSlack},
-             needs_of_demands(replay_.demands())),
+              .slack = kEstimateSlack,
+              .rules = classes.rules()},
+             needs_of_demands(replay_.demands(), placer())),
       held_(classes) {
   for (const AgentClasses::Class& agents : classes.classes()) {
     class_rooms_.push_back(Room::of(agents.info.resources));
@@ -183,6 +187,15 @@ std::optional<Obstacle> JobRunner::hopeless(const JobQueue::Job& job) const {
   }
   if (of_any_model < job.tasks) return Obstacle::TooLarge;
   if (usable < job.tasks) return Obstacle::WrongModel;
+  if (const RuleBook* const rules = classes().rules()) {
+    std::uint64_t allowed = 0;
+    for (std::uint32_t site = 0; site < rules->sites() && allowed < job.tasks; ++site) {
+      const std::uint32_t of = rules->class_of(site);
+      if (!need.accepts(classes().model(of))) continue;
+      allowed += class_rooms_[of].copies(need, std::min(job.tasks, rules->most(need.kind, site)));
+    }
+    if (allowed < job.tasks) return Obstacle::RuledOut;
+  }
   if (exceeds_limits(job, {})) return Obstacle::QuotaLimit;
   return std::nullopt;
 }
@@ -199,8 +212,14 @@ void JobRunner::explain_new_waits() {
     seen.clear();
     for (std::uint32_t agent = 0; agent < agents.size(); ++agent) {
       if (!held_.has(agent) || !need.accepts(agents[agent].model)) continue;
-      copies += agents[agent].free.copies(need, job.entry.tasks);
-      seen.push_back({held_.agent_class(agent), agents[agent].free.lack(need)});
+      const JobQueue::Agent& on = agents[agent];
+      const std::uint32_t room = on.free.copies(need, job.entry.tasks);
+      std::uint32_t most = room;
+      if (const RuleBook* const rules = classes().rules()) {
+        most = rules->allows(need.kind, on.site) ? rules->most(need.kind, on.site) : 0;
+      }
+      copies += std::min(room, most);
+      seen.push_back({held_.agent_class(agent), most < room ? Obstacle::Rule : on.free.lack(need)});
     }
     Why made = why(job.entry.need, seen);
     if (copies >= job.entry.tasks) made.main = Obstacle::HeldBack;

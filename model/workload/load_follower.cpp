@@ -6,6 +6,7 @@
 
 #include "engine/base/check.hpp"
 #include "model/workload/pinning.hpp"
+#include "model/workload/rule_book.hpp"
 
 namespace meseta {
 
@@ -147,6 +148,9 @@ Ref<TaskInfo> LoadFollower::launch(std::uint32_t task, AgentId agent, Ref<Resour
   launched.agent = agent;
   launched.slot = static_cast<std::uint32_t>(live_.size());
   live_.push_back(task);
+  if (RuleBook* const rules = classes_.rules()) {
+    rules->add(placer_.kind(launched.demand), rules->site(agent));
+  }
   census_.launched(options_.framework, std::max(now_ - launched.since, Duration{}));
   if (wait_book_ != nullptr) wait_book_->end_wait(task, now_);
   load_->launched(task);
@@ -194,6 +198,9 @@ void LoadFollower::end(std::uint32_t task, TaskState state) {
   tasks_[live_.back()].slot = ended.slot;
   live_[ended.slot] = live_.back();
   live_.pop_back();
+  if (RuleBook* const rules = classes_.rules()) {
+    rules->remove(placer_.kind(ended.demand), rules->site(ended.agent));
+  }
   if (ended.phase == Phase::Launched && is_lost(state)) {
     census_.never_started(options_.framework, std::max(now_ - ended.since, Duration{}));
   }

@@ -20,13 +20,14 @@ enum class Obstacle : std::uint8_t {
   QuotaGuarantee,  // They are kept for other roles.
   MaxOffer,        // The largest offer is smaller than the task.
   HeldBack,        // There was room, but the framework kept it for other tasks.
+  RuledOut,  // A taint, a cordon, a constraint or a volume keeps the task from the whole class.
+  Rule,      // There was room, but a placement rule forbade it.
 };
 
-// Number of obstacles that a framework can see by itself, which are the first.
-inline constexpr std::uint32_t kObstacles = 7;
+inline constexpr std::uint32_t kObstacles = 13;
 
 // `not-offered`, `too-large`, `wrong-model`, `no-cpus`, `no-mem`, `no-gpu-card`, `no-other`,
-// `quota-limit`, `quota-guarantee`, `max-offer`, `held-back`.
+// `quota-limit`, `quota-guarantee`, `max-offer`, `held-back`, `ruled-out`, `rule`.
 constexpr std::string_view to_string(Obstacle obstacle) {
   switch (obstacle) {
     case Obstacle::NotOffered:
@@ -51,6 +52,10 @@ constexpr std::string_view to_string(Obstacle obstacle) {
       return "max-offer";
     case Obstacle::HeldBack:
       return "held-back";
+    case Obstacle::RuledOut:
+      return "ruled-out";
+    case Obstacle::Rule:
+      return "rule";
   }
   return "?";
 }

@@ -6,6 +6,7 @@
 #include "engine/base/check.hpp"
 #include "engine/base/int128.hpp"
 #include "model/workload/cards_choice.hpp"
+#include "model/workload/rule_book.hpp"
 
 namespace meseta {
 
@@ -38,11 +39,17 @@ Placer::Amounts Placer::amounts_of(const Demand& demand) {
 }
 
 Placer::Placer(Options options, const std::vector<Demand>& demands, AgentClasses& classes)
-    : options_(options), demands_(demands), classes_(classes), known_(demands.size()) {
+    : options_(options),
+      demands_(demands),
+      classes_(classes),
+      rules_(classes.rules()),
+      known_(demands.size()) {
   CHECK(options.tasks_per_offer_max > 0);
   for (std::size_t i = 0; i < demands.size(); ++i) {
     CHECK((demands[i].cards == 0) == (demands[i].card_milli == 0));
     known_[i].resources = make_ref(demands[i].resources);
+    if (rules_ == nullptr) continue;
+    known_[i].kind = demands[i].rules.empty() ? options.rules : rules_->kind(demands[i].rules);
   }
 }
 
@@ -53,6 +60,7 @@ void Placer::begin(std::span<const Offer> offers) {
     bins_[i].left = &offers[i].resources;
     bins_[i].agent = classes_.agent(offers[i].agent, *offers[i].info);
     bins_[i].tasks = 0;
+    if (rules_ != nullptr) bins_[i].site = rules_->site(offers[i].agent);
   }
   ++message_;
 }
@@ -104,7 +112,12 @@ std::optional<std::uint32_t> Placer::first_fit(std::uint32_t demand) {
   if (known.message != message_) known.next = 0;
   known.message = message_;
   std::uint32_t& next = known.next;
+  const bool again = rules_ != nullptr && next > 0 && rules_->can_open(known.kind);
   for (; next < bins_.size(); ++next) {
+    if (!full(next) && suits(demand, bins_[next])) return next;
+  }
+  if (!again) return std::nullopt;
+  for (next = 0; next < bins_.size(); ++next) {
     if (!full(next) && suits(demand, bins_[next])) return next;
   }
   return std::nullopt;
@@ -117,7 +130,7 @@ void Placer::list_candidates() {
   for (std::uint32_t i = 0; i < bins_.size(); ++i) {
     bins_[i].twin = 0;
     const std::uint32_t before = std::exchange(last_of_class[bins_[i].agent.agent_class], i);
-    if (before < i && !full(before) && *bins_[before].left == *bins_[i].left) {
+    if (rules_ == nullptr && before < i && !full(before) && *bins_[before].left == *bins_[i].left) {
       bins_[before].twin = i;
     } else {
       candidates_.push_back({amounts_of(*bins_[i].left), i});
@@ -182,7 +195,8 @@ bool Placer::suits(std::uint32_t demand, const Bin& bin) {
   const std::uint32_t of = bin.agent.agent_class;
   if (of >= verdicts.size()) verdicts.resize(classes_.classes().size(), kUnknown);
   if (verdicts[of] == kUnknown) verdicts[of] = look(demand, of);
-  return verdicts[of] == kFits && holds(demand, *bin.left);
+  return verdicts[of] == kFits && holds(demand, *bin.left) &&
+         (rules_ == nullptr || rules_->allows(kind(demand), bin.site));
 }
 
 bool Placer::holds(std::uint32_t demand, const Resources& left) const {
@@ -207,6 +221,7 @@ Obstacle Placer::missing(std::uint32_t demand, const Resources& left) const {
   const Demand& wanted = demands_[demand];
   if (left.cpus() < wanted.resources.cpus()) return Obstacle::NoCpus;
   if (left.mem() < wanted.resources.mem()) return Obstacle::NoMem;
+  if (rules_ != nullptr && holds(demand, left)) return Obstacle::Rule;
   if (left.contains(wanted.resources)) return Obstacle::NoGpuCard;
   return Obstacle::NoOther;
 }
@@ -221,6 +236,9 @@ std::uint8_t Placer::look(std::uint32_t demand, std::uint32_t agent_class) const
   const Demand& wanted = demands_[demand];
   if (!holds(demand, classes_.classes()[agent_class].info.resources))
     return static_cast<std::uint8_t>(Obstacle::TooLarge);
+  if (rules_ != nullptr && rules_->excludes_class(kind(demand), agent_class)) {
+    return static_cast<std::uint8_t>(Obstacle::RuledOut);
+  }
   const bool any = wanted.cards == 0 || wanted.models.empty();
   if (any ||
       std::binary_search(wanted.models.begin(), wanted.models.end(), classes_.model(agent_class))) {

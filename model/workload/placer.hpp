@@ -12,7 +12,8 @@
 // On the agent it takes the cards with the least free that is enough.
 //
 // Offers only shrink within a message. So a demand that found no place is not tried again before
-// the next message, and first fit continues where it stopped.
+// the next message, and first fit continues where it stopped. With placement rules, the caller adds
+// each task to the RuleBook before it places the next.
 #pragma once
 
 #include <array>
@@ -35,6 +36,7 @@ class Placer {
   struct Options {
     Placement placement = Placement::FirstFit;
     std::uint32_t tasks_per_offer_max = 100;
+    std::uint32_t rules = 0;  // The kind of demands that name no placement rules.
   };
 
   // Thousandths of cpus, mem and gpus.
@@ -83,7 +85,9 @@ class Placer {
   [[nodiscard]] Obstacle obstacle(std::uint32_t demand, std::uint32_t offer) const;
   // The same if an agent of this class could run the demand.
   [[nodiscard]] Obstacle missing(std::uint32_t demand, const Resources& left) const;
-  // TooLarge or WrongModel if no agent of this class can ever run the demand.
+  // Of its placement rules, see RuleBook.
+  [[nodiscard]] std::uint32_t kind(std::uint32_t demand) const { return known_[demand].kind; }
+  // TooLarge, WrongModel or RuledOut if no agent of this class can ever run the demand.
   [[nodiscard]] std::optional<Obstacle> verdict(std::uint32_t demand,
                                                 std::uint32_t agent_class) const;
 
@@ -93,6 +97,7 @@ class Placer {
     AgentClasses::Agent agent;
     std::uint32_t tasks = 0;
     std::uint32_t twin = 0;  // A later, equal offer that is no candidate yet. 0: none.
+    std::uint32_t site = 0;  // With rules.
   };
   // An offer that best fit looks at.
   struct Candidate {
@@ -108,6 +113,7 @@ class Placer {
     std::vector<std::uint8_t> verdicts;  // By class: an Obstacle, kFits or kUnknown.
     std::uint64_t message = 0;           // For which `next` holds.
     std::uint32_t next = 0;              // First fit: earlier offers have no room.
+    std::uint32_t kind = 0;
   };
 
   [[nodiscard]] std::uint8_t look(std::uint32_t demand, std::uint32_t agent_class) const;
@@ -123,6 +129,7 @@ class Placer {
   Options options_;
   const std::vector<Demand>& demands_;
   AgentClasses& classes_;
+  const RuleBook* rules_;
   std::vector<Known> known_;
   std::vector<Bin> bins_;
   std::vector<Resources> rests_;  // By offer. Valid only for those with tasks.

@@ -7,6 +7,7 @@
 #include "engine/demand/validation.hpp"
 #include "model/workload/agent_classes.hpp"
 #include "model/workload/load.hpp"
+#include "model/workload/rule_book.hpp"
 
 namespace meseta {
 
@@ -19,6 +20,7 @@ Requests::Requests(Text role, std::uint32_t tasks_per_offer_max, const std::vect
 void Requests::submitted(std::uint32_t demand) {
   Entry& entry = entries_[demand];
   ++entry.waiting;
+  if (entry.waiting == 1) entry.stale = true;
   if (!std::exchange(entry.listed, true)) listed_.push_back(demand);
   outdated_ = true;
 }
@@ -31,6 +33,45 @@ void Requests::withdrawn(std::uint32_t demand) {
 void Requests::launched(std::uint32_t demand) {
   --entries_[demand].waiting;
   outdated_ = outdated_ || partial_;
+  if (entries_[demand].count_max == 1) entries_[demand].stale = outdated_ = true;
+}
+
+void Requests::obey(const RuleBook& rules, const Placer& placer) {
+  rules_ = &rules;
+  placer_ = &placer;
+}
+
+void Requests::follow_rules(std::uint64_t turn) {
+  const bool due = std::exchange(turn_, turn) != turn;
+  if (!due && !outdated_) return;
+  for (const std::uint32_t demand : listed_) {
+    const Entry& entry = entries_[demand];
+    const bool can_differ = entry.partial || entry.changes != rules_->changes();
+    if (entry.waiting > 0 && (entry.stale || (due && can_differ))) choose_agents(demand);
+  }
+  // So shapes that find no room do not keep the others out of all calls.
+  outdated_ = outdated_ || (due && partial_);
+}
+
+// The names stand for the models of cards, too. A task that ends no other asks with the lowest
+// priority.
+void Requests::choose_agents(std::uint32_t demand) {
+  Entry& entry = entries_[demand];
+  const std::uint32_t kind = placer_->kind(demand);
+  std::vector<bool> classes(rules_->classes());
+  for (std::uint32_t of = 0; of < classes.size(); ++of) classes[of] = !placer_->verdict(demand, of);
+  RuleBook::Choice choice = rules_->choice(kind, classes, turn_);
+  DemandShape shape = *shape_of(demand);
+  std::uint32_t count_max = 0;
+  if (choice.groups) count_max = rules_->goes_singly(kind) ? 1 : UINT32_MAX;
+  shape.constraints = std::move(choice.groups).value_or(std::vector<ConstraintGroup>());
+  if (!rules_->rules(kind).preempts) shape.priority = kPriorityMin;
+  entry.stale = false;
+  entry.partial = choice.partial;
+  entry.changes = rules_->changes();
+  if (std::exchange(entry.count_max, count_max) == count_max && shape == *entry.shape) return;
+  entry.shape = make_ref(std::move(shape));
+  outdated_ = true;
 }
 
 const Ref<DemandShape>& Requests::shape_of(std::uint32_t demand) {
@@ -62,13 +103,19 @@ std::optional<RoleDemand> Requests::take() {
   std::sort(listed_.begin(), listed_.end(), [&](std::uint32_t a, std::uint32_t b) {
     return entries_[a].first < entries_[b].first;
   });
+  if (rules_ != nullptr && partial_ && turn_ % 2 == 1 && !listed_.empty()) {
+    const std::size_t first = LookupHash::mix(turn_) % listed_.size();
+    std::rotate(listed_.begin(), listed_.begin() + static_cast<std::ptrdiff_t>(first),
+                listed_.end());
+  }
   RoleDemand call{.role = role_, .offer_copies_max = tasks_per_offer_max_};
   std::size_t constraints = 0;
   for (const std::uint32_t demand : listed_) {
     const Ref<DemandShape>& shape = shape_of(demand);
-    constraints += shape->constraints.size();
+    for (const ConstraintGroup& group : shape->constraints) constraints += group.constraints.size();
     if (call.shapes.size() == kShapesMax || constraints > ConstraintLimits().constraints_max) break;
-    call.shapes.push_back({shape, std::min(entries_[demand].waiting, kShapeCountMax)});
+    call.shapes.push_back(
+        {shape, std::min({entries_[demand].waiting, entries_[demand].count_max, kShapeCountMax})});
   }
   const auto is_cut = [](const CountedShape& one) { return one.count == kShapeCountMax; };
   partial_ = call.shapes.size() < listed_.size() ||

@@ -27,9 +27,17 @@ class Requests {
   void withdrawn(std::uint32_t demand);
   void launched(std::uint32_t demand);
   void set_first(std::uint32_t demand, DemandTurns::Turn first) { entries_[demand].first = first; }
+  // A rule has forbidden a launch.
+  void vetoed(std::uint32_t demand) { entries_[demand].stale = true; }
   // The master's counts may differ from the runner's.
   void outdate() { outdated_ = true; }
   [[nodiscard]] bool outdated() const { return outdated_; }
+
+  // From now on each shape names the agents that its rules allow. Both must outlive this.
+  void obey(const RuleBook& rules, const Placer& placer);
+  // Looks which agents these are. Other frameworks change them, so it must come again and again.
+  // If they are too many to name, each `turn` has others.
+  void follow_rules(std::uint64_t turn);
 
   // The call to make now, if one is needed.
   [[nodiscard]] std::optional<RoleDemand> take();
@@ -43,7 +51,13 @@ class Requests {
     DemandTurns::Turn first;
     std::uint32_t waiting = 0;
     bool listed = false;
+    std::uint32_t count_max = UINT32_MAX;  // As the rules allow.
+    bool stale = true;                     // Its agents must be looked up before the next call.
+    bool partial = false;                  // Its shape names only some of them.
+    std::uint64_t changes = 0;             // Of the RuleBook, when they were looked up.
   };
+
+  void choose_agents(std::uint32_t demand);
 
   Text role_;
   std::uint32_t tasks_per_offer_max_;
@@ -52,6 +66,9 @@ class Requests {
   std::vector<std::uint32_t> listed_;  // The demands with waiting tasks, and perhaps others.
   bool outdated_ = true;
   bool partial_ = false;  // The last call did not have all that waits.
+  const RuleBook* rules_ = nullptr;
+  const Placer* placer_ = nullptr;
+  std::uint64_t turn_ = 0;
 };
 
 }  // namespace meseta

@@ -20,6 +20,7 @@ struct Need {
   std::uint32_t cards = 0;
   std::uint32_t card_milli = 0;
   std::vector<Text> models;  // Sorted. Empty: any.
+  std::uint32_t kind = 0;    // Of its placement rules.
 
   [[nodiscard]] static Need of(const Demand& demand);
   [[nodiscard]] bool accepts(const Text& model) const;

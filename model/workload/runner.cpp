@@ -5,8 +5,15 @@
 
 #include "engine/base/check.hpp"
 #include "engine/demand/copy.hpp"
+#include "model/workload/rule_book.hpp"
 
 namespace meseta {
+
+namespace {
+
+constexpr Duration kRulesLook = seconds(2);
+
+}  // namespace
 
 Runner::Runner(Options options, std::unique_ptr<Load> load, AgentClasses& classes, Census& census)
     : options_(options),
@@ -31,6 +38,7 @@ Runner::Runner(Options options, std::unique_ptr<Load> load, AgentClasses& classe
   if (!options.on_demand.empty() && !queues_.empty()) {
     requests_ = std::make_unique<Requests>(options.on_demand, options.placer.tasks_per_offer_max,
                                            load_->demands());
+    if (classes.rules() != nullptr) requests_->obey(*classes.rules(), placer_);
   }
   if (classes.pins().any) {
     pinning_ = std::make_unique<Pinning>(options.role, options.placer.tasks_per_offer_max,
@@ -105,6 +113,12 @@ void Runner::settle(Calls& calls) {
   }
   if (pinning_) return settle_pinning(calls);
   const bool exhausted = load_->exhausted();
+  Time next = std::min(load_->next(), next_poll_);
+  if (requests_ && classes_.rules() != nullptr && waiting_ > 0) {
+    const std::int64_t turn = now_.ns / kRulesLook.ns;
+    requests_->follow_rules(static_cast<std::uint64_t>(turn));
+    next = std::min(next, Time{(turn + 1) * kRulesLook.ns});
+  }
   if (requests_) {
     if (auto demand = requests_->take()) calls.request(*std::move(demand));
   } else if (waiting_ == 0) {
@@ -118,7 +132,6 @@ void Runner::settle(Calls& calls) {
   }
   revive_ = false;
 
-  const Time next = std::min(load_->next(), next_poll_);
   if (next != armed_) {
     armed_ = next;
     next == kTimeMax ? calls.sleep() : calls.wake(next);
@@ -185,6 +198,12 @@ void Runner::place_copies(std::span<const Offer> offers, Calls& calls) {
       const Ref<DemandShape>& shape = requests_->shape_of(*demand);
       std::optional<Resources> copy = copy_of(*shape, left, 0);
       if (!copy) break;
+      RuleBook* const rules = classes_.rules();
+      if (rules != nullptr &&
+          !rules->allows(placer_.kind(*demand), rules->site(offer.agent, offer.info->hostname))) {
+        requests_->vetoed(*demand);
+        break;
+      }
       left -= *copy;
       // A task that needs nothing gets nothing, although its shape has something.
       const Demand& needs = demands()[*demand];
@@ -210,12 +229,19 @@ void Runner::launch(std::uint32_t task, const Offer& offer, Placer::Place place,
   launched.phase = Phase::Launched;
   launched.agent = offer.agent.word();
   add_live(task);
+  std::optional<Priority> priority;  // Without, a task gets that of its shape.
+  if (RuleBook* const rules = classes_.rules()) {
+    const std::uint32_t kind = placer_.kind(launched.demand);
+    rules->add(kind, rules->site(offer.agent, offer.info->hostname));
+    if (!rules->rules(kind).preempts) priority = queues_[launched.demand].priority;
+  }
   census_.launched(options_.framework, now_ - launched.since);
   std::get<Operation::Launch>(into.operations.front().content)
       .tasks.push_back(options_.tasks.complete({.name = load_->name(task, launched.attempt),
                                                 .agent = offer.agent,
                                                 .resources = std::move(place.resources),
-                                                .kill_grace = options_.kill_grace},
+                                                .kill_grace = options_.kill_grace,
+                                                .priority = priority},
                                                demands()[launched.demand],
                                                load_->script(task, launched.attempt)));
   load_->launched(task);
@@ -267,6 +293,9 @@ void Runner::drop_live(std::uint32_t task) {
   (gone.previous == kNone ? first_live_ : tasks_[gone.previous].next) = gone.next;
   if (gone.next != kNone) tasks_[gone.next].previous = gone.previous;
   --live_;
+  if (RuleBook* const rules = classes_.rules()) {
+    rules->remove(placer_.kind(gone.demand), rules->site(AgentId::from_word(gone.agent)));
+  }
 }
 
 void Runner::tell_end(std::uint32_t task, TaskState state, Time now) {

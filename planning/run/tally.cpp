@@ -58,9 +58,13 @@ std::string main_reason(const ClassObstacles& obstacles) {
     return std::string(
         to_string(of(Obstacle::TooLarge) > 0 ? Obstacle::TooLarge : Obstacle::WrongModel));
   }
+  if (of(Obstacle::TooLarge) + of(Obstacle::WrongModel) + of(Obstacle::RuledOut) == all) {
+    return std::string(to_string(Obstacle::RuledOut));
+  }
   // Agents that can never run the task do not explain why it waited for the others.
   agents[static_cast<std::size_t>(Obstacle::TooLarge)] = 0;
   agents[static_cast<std::size_t>(Obstacle::WrongModel)] = 0;
+  agents[static_cast<std::size_t>(Obstacle::RuledOut)] = 0;
   const auto most = std::max_element(agents.begin(), agents.end());
   return std::string(to_string(static_cast<Obstacle>(most - agents.begin())));
 }
