@@ -1,7 +1,9 @@
 #include "planning/import/cluster_snapshot.hpp"
 
+#include <algorithm>
 #include <utility>
 
+#include "engine/event/encoder.hpp"
 #include "engine/resources/text_cursor.hpp"
 #include "text/screen.hpp"
 
@@ -14,15 +16,52 @@ std::int64_t* SeenAmounts::find(const std::string& name) {
   return name == "gpus" ? &gpus : nullptr;
 }
 
+std::int64_t& SeenAmounts::operator[](const std::string& name) {
+  std::int64_t* const known = find(name);
+  return known != nullptr ? *known : others[name];
+}
+
+SeenAmounts SeenAmounts::above(const SeenAmounts& other) const {
+  const auto more = [](std::int64_t a, std::int64_t b) { return a - std::min(a, b); };
+  SeenAmounts made{more(cpus, other.cpus), more(mem, other.mem), more(disk, other.disk),
+                   more(gpus, other.gpus)};
+  for (const auto& [name, milli] : others) {
+    const auto found = other.others.find(name);
+    const std::int64_t left = found == other.others.end() ? milli : milli - found->second;
+    if (left > 0) made.others[name] = left;
+  }
+  return made;
+}
+
 SeenAmounts& SeenAmounts::operator+=(const SeenAmounts& other) {
   cpus += other.cpus;
   mem += other.mem;
   disk += other.disk;
   gpus += other.gpus;
+  for (const auto& [name, milli] : other.others) others[name] += milli;
   return *this;
 }
 
-void ClusterSnapshot::lose(const std::string& text, const std::string& example) {
+std::uint32_t ClusterSnapshot::add_rules(placement::Rules set) {
+  std::string name = std::exchange(set.name, {});
+  if (set == rules.front()) return 0;
+  std::string key;
+  Encoder(key).encode(set);
+  const auto [found, fresh] =
+      known_rules.try_emplace(std::move(key), static_cast<std::uint32_t>(rules.size()));
+  if (fresh) rules.emplace_back(std::move(set)).name = std::move(name);
+  return found->second;
+}
+
+void ClusterSnapshot::lose(const std::string& text, const std::string& example, LossExtent extent) {
+  SeenLoss& loss = losses[text];
+  if (loss.count++ == 0) loss.example = example;
+  const LossExtent before = loss.extent.value_or(LossExtent{extent.errs});
+  loss.extent = {before.errs == extent.errs ? extent.errs : Errs::Either,
+                 before.tasks + extent.tasks, before.agents + extent.agents};
+}
+
+void ClusterSnapshot::remark(const std::string& text, const std::string& example) {
   SeenLoss& loss = losses[text];
   if (loss.count++ == 0) loss.example = example;
 }

@@ -9,10 +9,13 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <unordered_map>
 #include <vector>
 
 #include "engine/base/result.hpp"
 #include "engine/resources/priority.hpp"
+#include "model/scenario/scenario.hpp"
+#include "placement/rules.hpp"
 
 namespace meseta::cli {
 
@@ -22,15 +25,23 @@ struct SeenAmounts {
   std::int64_t mem = 0;
   std::int64_t disk = 0;
   std::int64_t gpus = 0;
+  std::map<std::string, std::int64_t> others = {};  // Further scalars, such as `example.com/fpga`.
 
-  // The amount with this name of a scenario. Null for other names.
+  // Null unless the name is that of one of the first four.
   [[nodiscard]] std::int64_t* find(const std::string& name);
+  // Adds an unknown name to `others`.
+  [[nodiscard]] std::int64_t& operator[](const std::string& name);
+  // What it has more than `other`, and 0 where it has less.
+  [[nodiscard]] SeenAmounts above(const SeenAmounts& other) const;
   SeenAmounts& operator+=(const SeenAmounts& other);
   friend bool operator==(const SeenAmounts&, const SeenAmounts&) = default;
 };
 
 // Readers refuse larger amounts, so that sums cannot overflow.
 inline constexpr std::int64_t kSeenMilliMax = 1'000'000'000'000;
+
+// As `closed`, the only reason for which an agent is left out.
+inline constexpr const char* kAgentsToCome = "do not exist yet";
 
 struct SeenAgent {
   std::string id;  // Unique. Tasks refer to it.
@@ -41,7 +52,12 @@ struct SeenAgent {
   std::string gpu_model;
   std::map<std::string, std::string> attributes;
   std::vector<std::string> domain;  // The largest first.
-  std::string closed;               // Why it takes no new tasks, such as `are cordoned`.
+  std::string closed;  // Why it takes no new tasks, such as `are drained`. It will be cordoned.
+  placement::AgentTerms terms = {};
+  std::string instance_type = {};  // Empty: that of a well-known label or attribute, if any.
+  SeenAmounts used = {};           // By its own report. What its tasks lack of it becomes a task.
+  std::optional<std::int64_t> price = {};                 // As AgentClass::price.
+  std::multimap<std::string, std::int64_t> volumes = {};  // The sizes of those in use, by role.
 };
 
 struct SeenTask {
@@ -52,13 +68,15 @@ struct SeenTask {
   std::uint32_t count = 1;
   std::optional<std::int64_t> seconds_left;
   std::optional<Priority> priority = {};  // Its own, or that of its framework.
+  std::uint32_t rules = 0;                // From ClusterSnapshot::add_rules(). 0: its framework's.
+  std::optional<bool> has_volume = {};    // Of its agent. Absent: the source does not say.
 };
 
 struct SeenFramework {
   std::string name;
   std::string role;
-  std::vector<std::string> attributes;  // Its agents have one of these. Empty: any agent.
   std::vector<SeenTask> tasks;
+  std::uint32_t rules = 0;
 };
 
 // Thousandths, by the name of the resource. A limit of 0 differs from no limit.
@@ -74,10 +92,20 @@ struct SeenQuota {
   }
 };
 
+using Errs = ImportLoss::Errs;
+
+// In which direction a loss can make an answer wrong, and what it concerns.
+struct LossExtent {
+  Errs errs = Errs::Either;
+  std::uint64_t tasks = 0;
+  std::uint64_t agents = 0;
+};
+
 // What a scenario cannot say about its source.
 struct SeenLoss {
   std::uint64_t count = 0;
-  std::string example;  // A name from the source, or empty.
+  std::string example;               // A name from the source, or empty.
+  std::optional<LossExtent> extent;  // Absent: it makes no answer wrong.
 };
 
 enum class SeenSystem : std::uint8_t { Unknown, Mesos, Kubernetes, Slurm };
@@ -98,8 +126,18 @@ struct ClusterSnapshot {
   // The first bad value. Readers continue with a harmless one, so that they need no branches.
   std::optional<Refusal> error;
 
-  // Counts one more case. `text` has no names, as in `left out pods that have ended`.
-  void lose(const std::string& text, const std::string& example = "");
+  std::vector<placement::Rules> rules = {placement::Rules()};  // By SeenTask::rules.
+  std::unordered_map<std::string, std::uint32_t> known_rules;  // For add_rules().
+  std::vector<placement::Budget> budgets;
+  std::string currency;
+
+  // Sets that differ only in their names get the same number. A name need not be valid or unique.
+  [[nodiscard]] std::uint32_t add_rules(placement::Rules set);
+  // Counts one more case that can make an answer wrong, and adds up the tasks and agents. `text`
+  // has no names, as in `left out unreachable tasks`.
+  void lose(const std::string& text, const std::string& example = "", LossExtent extent = {});
+  // The same for what makes no answer wrong. It is a warning, and a comment in the scenario.
+  void remark(const std::string& text, const std::string& example = "");
   void fail(std::string message);
 };
 

@@ -1,13 +1,17 @@
 #include "planning/import/imported_scenario.hpp"
 
+#include <algorithm>
 #include <filesystem>
+#include <set>
 #include <utility>
 
 #include "engine/allocator/quota_check.hpp"
 #include "engine/base/try.hpp"
+#include "engine/resources/text_cursor.hpp"
 #include "model/reader/reader.hpp"
 #include "model/results/measure.hpp"
 #include "model/scenario/forms.hpp"
+#include "planning/import/agent_conditions.hpp"
 #include "planning/import/master_priorities.hpp"
 #include "planning/import/snapshot_names.hpp"
 #include "planning/import/snapshot_texts.hpp"
@@ -52,15 +56,59 @@ void drop_contradicting_guarantees(ClusterSnapshot& snapshot) {
     }
   }
   if (meseta::check(Quotas(), configs, {})) return;
-  snapshot.lose("left out all guarantees, as the quotas contradict each other");
+  snapshot.lose("left out all guarantees, as the quotas contradict each other", "",
+                {Errs::Optimistic});
   for (auto& [role, quota] : snapshot.quotas) quota.guarantees.clear();
   std::erase_if(snapshot.quotas, [](const auto& one) { return one.second.empty(); });
 }
 
-void drop_all_attributes(ClusterSnapshot& snapshot) {
-  snapshot.lose("left out all attributes, as the scenario would be too large");
-  for (SeenAgent& agent : snapshot.agents) agent.attributes.clear();
-  for (auto& [key, framework] : snapshot.frameworks) framework.attributes.clear();
+void drop_unused_attributes(ClusterSnapshot& snapshot) {
+  snapshot.lose(
+      "left out all attributes and labels that no rule names, as the scenario would be too large",
+      "", {Errs::Either, 0, snapshot.agents.size()});
+  const std::set<std::string> asked = properties_in(snapshot.rules);
+  for (SeenAgent& agent : snapshot.agents) {
+    std::erase_if(agent.attributes, [&](const auto& one) { return !asked.contains(one.first); });
+    std::erase_if(agent.terms.labels, [&](const auto& one) { return !asked.contains(one.name); });
+  }
+}
+
+Result<void> set_prices(ClusterSnapshot& snapshot, const PriceTable& prices) {
+  // The table has the names that classes get without prices and without --anonymous.
+  ClusterSnapshot named{.agents = snapshot.agents};
+  rename_snapshot(named, false);
+  const std::vector<std::string> classes = class_names_of(named.agents);
+  std::set<std::string> currencies = {snapshot.currency};
+  bool any = false;
+  for (std::size_t i = 0; i < classes.size(); ++i) {
+    SeenAgent& agent = snapshot.agents[i];
+    const auto price = prices.find({agent.name, classes[i], agent.instance_type});
+    TRY(price);
+    if (!*price) {
+      snapshot.remark("agents have no price",
+                      agent.instance_type.empty() ? classes[i] : agent.instance_type);
+      continue;
+    }
+    any = true;
+    agent.price = (*price)->monthly;
+    currencies.insert((*price)->currency);
+  }
+  if (!any) {
+    return refuse(
+        "--prices: no row has the price of an agent; expected instance types, nodes, or classes "
+        "such as " +
+        meseta::quoted(classes.front()));
+  }
+  currencies.erase("");
+  // Several currencies have this sign.
+  if (std::ranges::any_of(currencies, [](const auto& code) { return code.ends_with('D'); }))
+    currencies.erase("$");
+  if (currencies.size() > 1) {
+    return refuse("--prices: the currencies are " + *currencies.begin() + " and " +
+                  *currencies.rbegin() + "; expected one");
+  }
+  if (!currencies.empty()) snapshot.currency = *currencies.begin();
+  return {};
 }
 
 ScenarioText commented_scenario(const ClusterSnapshot& snapshot, const ImportOptions& options) {
@@ -71,7 +119,11 @@ ScenarioText commented_scenario(const ClusterSnapshot& snapshot, const ImportOpt
                                      snapshot_summary(snapshot) + ".",
                                  "Written by `meseta scenario from`."}};
   // Examples are left out, as their bytes are those of the source.
-  for (const std::string& line : loss_lines(snapshot, false)) head.comments.push_back("- " + line);
+  for (const auto& [text, loss] : snapshot.losses) {
+    if (loss.extent) continue;
+    head.comments.push_back("- " + text +
+                            (loss.example.empty() ? "" : ": " + std::to_string(loss.count)));
+  }
   return snapshot_scenario(snapshot, head);
 }
 
@@ -79,12 +131,14 @@ ScenarioText commented_scenario(const ClusterSnapshot& snapshot, const ImportOpt
 
 Result<ImportedScenario> import_snapshot(ClusterSnapshot snapshot, const ImportOptions& options) {
   TRY(simplify_snapshot(snapshot, options.simplify));
+  snapshot.currency = options.currency;
+  if (options.prices) TRY(set_prices(snapshot, *options.prices));
   rename_snapshot(snapshot, options.anonymous);
   drop_contradicting_guarantees(snapshot);
   settle_preemption(snapshot);
   ScenarioText text = commented_scenario(snapshot, options);
   if (!text.within_limits) {
-    drop_all_attributes(snapshot);
+    drop_unused_attributes(snapshot);
     text = commented_scenario(snapshot, options);
   }
   ImportedScenario made{.yaml = std::move(text.yaml),

@@ -2,11 +2,13 @@
 // valid scenario.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "engine/base/result.hpp"
 #include "planning/import/cluster_snapshot.hpp"
+#include "planning/import/price_table.hpp"
 #include "planning/import/snapshot_simplifier.hpp"
 
 namespace meseta::cli {
@@ -16,6 +18,8 @@ struct ImportOptions {
   std::string task_path;  // In the same folder.
   bool anonymous = false;
   SimplifyOptions simplify;
+  std::optional<PriceTable> prices = {};
+  std::string currency = {};  // Empty: that of the prices.
 };
 
 struct ImportedScenario {

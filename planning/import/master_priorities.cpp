@@ -41,7 +41,8 @@ void settle_preemption(ClusterSnapshot& snapshot) {
   bool ranks = false;
   for (auto& [role, quota] : snapshot.quotas) {
     if (quota.lend && (quota.guarantees.empty() || !snapshot.preemption.value_or(true))) {
-      snapshot.lose("left out lend, which needs a guarantee and a master with --preemption", role);
+      snapshot.remark("left out lend, which needs a guarantee and a master with --preemption",
+                      role);
       quota.lend = false;
     }
     lends = lends || quota.lend;
@@ -52,8 +53,9 @@ void settle_preemption(ClusterSnapshot& snapshot) {
     snapshot.lose(std::string("no source has the flags of the master, so policy.preemption is ") +
                   (lends ? "on, as a role lends" : "off"));
   }
-  if (!snapshot.preemption.value_or(false)) return;
-  snapshot.lose("left out grace periods and away limits; all frameworks have offers: on_demand");
+  if (!snapshot.preemption.value_or(false) || snapshot.system != SeenSystem::Mesos) return;
+  snapshot.lose("left out grace periods and away limits; all frameworks have offers: on_demand", "",
+                {Errs::Optimistic});
 }
 
 }  // namespace meseta::cli

@@ -25,7 +25,8 @@ std::map<std::string, std::int64_t> seen_quota_amounts(Json quota, std::string_v
     const std::int64_t milli = json_milli(object_in(value, "value"), role, name, into);
     if (milli == 0 && !keeps_zero) continue;
     if (SeenAmounts().find(name) == nullptr) {
-      into.lose("left out quotas of resources other than cpus, mem, disk and gpus", name);
+      into.lose("left out quotas of resources other than cpus, mem, disk and gpus", name,
+                {Errs::Optimistic});
     } else {
       amounts[name] = milli;
     }

@@ -13,6 +13,8 @@ namespace meseta::cli {
 namespace {
 
 constexpr std::uint64_t kSlurmTasksMax = 10'000'000;
+constexpr const char* kSlurmOthersLoss =
+    "left out licenses, parts of GPUs, and the types and sizes of other generic resources";
 
 std::string slurm_lower(std::string text) {
   for (char& c : text) c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
@@ -29,10 +31,8 @@ std::string why_slurm_node_is_closed(const std::string& state) {
     return "are down";
   }
   if (has("maint") || has("$")) return "are in maintenance";
-  return has("futr") || has("future") ? "do not exist yet" : "";
+  return has("futr") || has("future") ? kAgentsToCome : "";
 }
-
-std::string partition_attribute(const std::string& partition) { return "partition-" + partition; }
 
 // Whole units in proportion to the weights, which add up to `sum`.
 std::vector<std::int64_t> split_by_weight(std::int64_t sum,
@@ -72,8 +72,11 @@ void SlurmCluster::add(const SlurmNodes& nodes) {
     return into_.fail(meseta::quoted(nodes.names.front()) + ": gres is " +
                       meseta::quoted(nodes.gres) + "; expected a text such as gpu:a100:4");
   }
-  if (!devices->other.empty())
-    into_.lose("left out generic resources other than GPUs", devices->other);
+  const std::string state = slurm_lower(nodes.state);
+  const bool full = state.starts_with("alloc");
+  SeenAmounts used = slurm_resources(nodes.used_gres).value_or(SlurmResources()).amounts;
+  used.cpus = nodes.used_cpus.value_or(full ? nodes.cpus : 0) * 1000;
+  used.mem = nodes.used_mem_milli.value_or(0);
   for (const std::string& name : nodes.names) {
     if (nodes_.size() > kSlurmListMax) {
       return into_.fail("there are too many nodes; expected at most 1000000");
@@ -81,20 +84,35 @@ void SlurmCluster::add(const SlurmNodes& nodes) {
     const auto [known, fresh] = nodes_.try_emplace(name, into_.agents.size());
     if (fresh) {
       SeenAgent made{.id = name, .name = name, .closed = why_slurm_node_is_closed(nodes.state)};
-      made.total = {
-          .cpus = nodes.cpus * 1000, .mem = nodes.mem_milli, .gpus = devices->amounts.gpus};
+      made.total = {.cpus = nodes.cpus * 1000,
+                    .mem = nodes.mem_milli,
+                    .gpus = devices->amounts.gpus,
+                    .others = devices->amounts.others};
+      made.instance_type = nodes.instance_type;
+      if (!devices->other.empty())
+        into_.lose(kSlurmOthersLoss, devices->other, {Errs::Either, 0, 1});
+      if (nodes.threads > 1) {
+        into_.lose("Slurm can round the CPUs of new jobs up to whole cores", name,
+                   {Errs::Optimistic, 0, 1});
+      }
       if (!devices->gpu_models.empty()) made.gpu_model = devices->gpu_models.front();
       if (devices->gpu_models.size() > 1) {
-        into_.lose("kept only the first GPU model of nodes with several", name);
+        into_.lose("kept only the first GPU model of nodes with several", name,
+                   {Errs::Either, 0, 1});
       }
       into_.agents.push_back(std::move(made));
     }
-    std::map<std::string, std::string>& attributes = into_.agents[known->second].attributes;
-    for (const std::string& feature : nodes.features) attributes[feature] = "true";
-    for (const std::string& partition : nodes.partitions) {
-      attributes[partition_attribute(partition)] = "true";
-      ++partitions_[partition];
-    }
+    SeenAgent& agent = into_.agents[known->second];
+    agent.used += used.above(agent.used);
+    for (const std::string& feature : nodes.features) agent.attributes[feature] = "true";
+    for (const std::string& partition : nodes.partitions) partitions_[partition].nodes.insert(name);
+    if (state.find("reserved") != std::string::npos || state.starts_with("resv"))
+      reserved_.insert(name);
+    if (!full && !state.starts_with("idle") && !state.starts_with("res") && agent.closed.empty())
+      maybe_busy_.insert(name);
+    if (nodes.used_cpus && nodes.used_mem_milli &&
+        (agent.total.gpus == 0 || !nodes.used_gres.empty()))
+      with_known_use_.insert(name);
   }
 }
 
@@ -105,9 +123,13 @@ void SlurmCluster::add(SlurmJob job) {
   };
   const bool runs = is({"running", "r", "configuring", "cf", "completing", "cg", "stopped", "st"});
   const bool has_ended = is({"completing", "cg"}) && job.hosts.empty();
+  if (is({"suspended", "s"}))
+    return into_.lose("left out suspended jobs", job.id, {Errs::Optimistic, 1});
   if (has_ended || (!runs && !is({"pending", "pd", "requeued", "rq"}))) {
-    return into_.lose("left out jobs that neither run nor wait", job.id);
+    return into_.remark("left out jobs that neither run nor wait", job.id);
   }
+  job.sharing = slurm_lower(job.sharing);
+  if (job.sharing == "user" && !job.user.empty()) exclusive_users_.insert(job.user);
   Placed placed{.job = std::move(job)};
   const SlurmJob& kept = placed.job;
   if (runs) {
@@ -126,10 +148,8 @@ void SlurmCluster::add(SlurmJob job) {
     }
   }
   if (!kept.sum.other.empty())
-    into_.lose("left out generic resources other than GPUs", kept.sum.other);
-  tasks_ +=
-      runs ? placed.hosts.size()
-           : placed.copies * static_cast<std::uint64_t>(std::max<std::int64_t>(kept.sum.nodes, 1));
+    into_.lose(kSlurmOthersLoss, kept.sum.other, {Errs::Optimistic, placed.tasks()});
+  tasks_ += placed.tasks();
   if (tasks_ > kSlurmTasksMax) {
     return into_.fail("the jobs have too many tasks; expected at most 10000000");
   }
@@ -146,71 +166,112 @@ SeenFramework& SlurmCluster::framework_of(const SlurmJob& job) {
   if (!fresh) return framework;
   framework.name = owner + (owner.empty() || place.empty() ? "" : ".") + place;
   framework.role = owner.empty() ? "*" : owner;
-  for (const std::string& partition : partitions) {
-    if (partitions_.contains(partition))
-      framework.attributes.push_back(partition_attribute(partition));
-  }
+  framework.rules = into_.add_rules(partition_rules(job));
   return framework;
 }
 
 void SlurmCluster::add_waiting(const Placed& placed) {
   const SlurmJob& job = placed.job;
-  const std::int64_t nodes = std::max<std::int64_t>(job.sum.nodes, 1);
-  if (nodes > 1) into_.lose("waiting jobs of several nodes start node by node", job.id);
+  const auto nodes = static_cast<std::int64_t>(placed.nodes());
+  into_.lose("left out the priorities, holds, dependencies and limits of waiting jobs", job.id,
+             {Errs::Either, placed.tasks()});
+  if (nodes > 1)
+    into_.lose("waiting jobs of several nodes start node by node", job.id,
+               {Errs::Either, placed.tasks()});
   const auto each = [&](std::int64_t sum) { return (sum / 1000 + nodes - 1) / nodes * 1000; };
   const SeenAmounts& sum = job.sum.amounts;
+  SeenAmounts needs{.cpus = each(sum.cpus), .mem = each(sum.mem), .gpus = each(sum.gpus)};
+  for (const auto& [name, milli] : sum.others) needs.others[name] = each(milli);
   framework_of(job).tasks.push_back(
       {.name = job.id,
-       .needs = {.cpus = each(sum.cpus), .mem = each(sum.mem), .gpus = each(sum.gpus)},
+       .needs = needs,
        .gpu_model = job.sum.gpu_models.empty() ? "" : job.sum.gpu_models.front(),
-       .count = placed.copies * static_cast<std::uint32_t>(nodes),
-       .seconds_left = job.seconds_left});
+       .count = static_cast<std::uint32_t>(placed.tasks()),
+       .seconds_left = job.seconds_left,
+       .rules = rules_of(placed)});
 }
 
-void SlurmCluster::add_running(const Placed& placed, std::map<std::string, SeenAmounts>& free) {
+void SlurmCluster::add_running(const Placed& placed, std::map<std::string, Room>& rooms) {
   const SlurmJob& job = placed.job;
-  const auto split = [&](std::int64_t SeenAmounts::*amount, std::int64_t SlurmJob::Part::*part) {
+  std::vector<SeenAmounts> needs(placed.hosts.size());
+  bool guessed = false;
+  const auto split = [&](const std::string& name, std::int64_t sum,
+                         std::int64_t SlurmJob::Part::*part) {
+    if (sum == 0) return;
     std::vector<std::int64_t> weights;
-    std::vector<std::int64_t> room;
-    for (std::size_t i = 0; i < placed.hosts.size(); ++i) {
-      weights.push_back(job.parts.size() == placed.hosts.size() ? job.parts[i].*part : 0);
-      room.push_back(free[placed.hosts[i]].*amount);
+    std::vector<std::int64_t> free;
+    std::vector<std::int64_t> unexplained;
+    for (std::size_t i = 0; i < needs.size(); ++i) {
+      weights.push_back(part != nullptr && job.parts.size() == needs.size() ? job.parts[i].*part
+                                                                            : 0);
+      free.push_back(rooms[placed.hosts[i]].free[name]);
+      unexplained.push_back(rooms[placed.hosts[i]].unexplained[name]);
     }
-    const bool known = *std::max_element(weights.begin(), weights.end()) > 0;
-    const std::int64_t sum = job.sum.amounts.*amount;
-    return known ? split_by_weight(sum, weights) : split_by_room(sum, room);
+    const bool known = std::ranges::max(weights) > 0;
+    const std::int64_t reported =
+        std::ranges::min(unexplained) == 0
+            ? 0
+            : std::accumulate(unexplained.begin(), unexplained.end(), std::int64_t{0});
+    guessed = guessed || (!known && needs.size() > 1 && reported != sum);
+    const auto shares = known ? split_by_weight(sum, weights)
+                              : split_by_room(sum, reported >= sum ? unexplained : free);
+    for (std::size_t i = 0; i < needs.size(); ++i) needs[i][name] = shares[i];
   };
-  const auto cpus = split(&SeenAmounts::cpus, &SlurmJob::Part::cores);
-  const auto mem = split(&SeenAmounts::mem, &SlurmJob::Part::mem);
-  const auto gpus = split(&SeenAmounts::gpus, &SlurmJob::Part::gpus);
+  split("cpus", job.sum.amounts.cpus, &SlurmJob::Part::cores);
+  split("mem", job.sum.amounts.mem, &SlurmJob::Part::mem);
+  split("gpus", job.sum.amounts.gpus, &SlurmJob::Part::gpus);
+  for (const auto& [name, milli] : job.sum.amounts.others) split(name, milli, nullptr);
+  if (guessed)
+    into_.lose("guessed what jobs have on each of their nodes", job.id,
+               {Errs::Either, needs.size()});
   SeenFramework& framework = framework_of(job);
-  for (std::size_t i = 0; i < placed.hosts.size(); ++i) {
+  const std::uint32_t rules = rules_of(placed);
+  for (std::size_t i = 0; i < needs.size(); ++i) {
     const std::string& host = placed.hosts[i];
-    SeenAmounts& room = free[host];
-    SeenAmounts needs{.cpus = cpus[i], .mem = mem[i], .gpus = gpus[i]};
+    const auto node = nodes_.find(host);
+    const bool listed = node != nodes_.end();
+    Room& room = rooms[host];
     // Slurm can be configured not to count memory. Each job then lists all memory of its node.
-    if (needs.mem > room.mem && nodes_.contains(host)) {
-      needs.mem = room.mem;
-      into_.lose("reduced the memory of jobs to what their nodes have left", job.id);
+    if (needs[i].mem > room.free.mem && listed) {
+      needs[i].mem = room.free.mem;
+      into_.lose("reduced the memory of jobs to what their nodes have left", job.id,
+                 {Errs::Either, 1});
     }
-    room += {.cpus = -needs.cpus, .mem = -needs.mem, .gpus = -needs.gpus};
+    if (std::erase_if(needs[i].others,
+                      [&](const auto& one) { return one.second > room.free[one.first]; }) > 0) {
+      into_.lose("left out generic resources of jobs that their nodes do not list", job.id,
+                 {Errs::Optimistic, 1});
+    }
+    room = {room.free.above(needs[i]), room.unexplained.above(needs[i])};
     framework.tasks.push_back(
-        {.name = placed.hosts.size() == 1 ? job.id : job.id + "." + std::to_string(i),
+        {.name = needs.size() == 1 ? job.id : job.id + "." + std::to_string(i),
          .agent = host,
-         .needs = needs,
-         .seconds_left = job.seconds_left});
+         .needs = needs[i],
+         .gpu_model = job.names_model && listed ? into_.agents[node->second].gpu_model : "",
+         .seconds_left = job.seconds_left,
+         .rules = rules});
   }
 }
 
 void SlurmCluster::finish() {
-  std::map<std::string, SeenAmounts> free;
-  for (const auto& [name, index] : nodes_) free[name] = into_.agents[index].total;
+  if (nodes_.empty()) return;
+  apply_partitions();
+  apply_reservations();
+  for (const std::string& name : maybe_busy_) {
+    if (with_known_use_.contains(name)) continue;
+    into_.lose(
+        "only listed jobs count on nodes that do not report their use; add `scontrol -d show node`",
+        name, {Errs::Optimistic, 0, 1});
+  }
+  std::map<std::string, Room> rooms;
+  for (const auto& [name, index] : nodes_)
+    rooms[name] = {into_.agents[index].total, into_.agents[index].used};
   // Jobs whose parts are known come first, so that the others are split by what is left.
   std::stable_partition(jobs_.begin(), jobs_.end(), [](const Placed& placed) {
     return placed.hosts.size() == 1 || !placed.job.parts.empty();
   });
   for (const Placed& placed : jobs_) {
-    if (!placed.hosts.empty()) add_running(placed, free);
+    if (!placed.hosts.empty()) add_running(placed, rooms);
   }
   for (const Placed& placed : jobs_) {
     if (placed.hosts.empty()) add_waiting(placed);

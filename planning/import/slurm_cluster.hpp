@@ -1,13 +1,15 @@
-// SlurmCluster is the nodes and jobs that `sinfo` and `squeue` have listed, as JSON or as text.
+// SlurmCluster is the nodes and jobs that `sinfo`, `scontrol` and `squeue` have listed.
 //
 // An account becomes a role, with a framework for each partition in which it has jobs. A running
 // job becomes a task on each of its nodes. Slurm lists only the sums of a job, so its tasks are
 // made when all nodes are known.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -27,6 +29,27 @@ struct SlurmNodes {
   std::string gres;
   std::vector<std::string> partitions;
   std::vector<std::string> features;
+  std::optional<std::int64_t> used_cpus = {};  // Of each node, like the next two.
+  std::optional<std::int64_t> used_mem_milli = {};
+  std::string used_gres = {};
+  std::int64_t threads = 1;  // Of a core.
+  std::string instance_type = {};
+};
+
+struct SlurmPartition {
+  std::set<std::string> nodes = {};
+  bool described = false;  // If not, the following is unknown.
+  bool up = true;
+  bool exclusive = false;
+  bool limited = false;  // It refuses some jobs for which it has room.
+  bool shares = false;   // It oversubscribes or preempts.
+};
+
+struct SlurmReservation {
+  std::vector<std::string> nodes;
+  bool active = false;
+  bool partial = false;   // It has only some cores of a node.
+  bool flexible = false;  // Its jobs can also use other nodes.
 };
 
 struct SlurmJob {
@@ -46,6 +69,14 @@ struct SlurmJob {
   SlurmResources sum;       // Of all its nodes.
   std::vector<Part> parts;  // For each of its hosts, or empty.
   std::optional<std::int64_t> seconds_left;
+  std::string user = {};
+  std::string features = {};
+  std::string reservation = {};
+  std::string sharing = {};  // `no` or `none`: exclusive. Also `user` and `mcs`.
+  std::string required_hosts = {};
+  std::string excluded_hosts = {};
+  bool names_model = false;  // It has asked for the model of its GPUs.
+  bool requeues = true;
 };
 
 class SlurmCluster {
@@ -58,23 +89,52 @@ class SlurmCluster {
 
   // Adds the jobs to the snapshot.
   void finish();
+  // After finish(): the rules that this job would have if it waited.
+  [[nodiscard]] std::uint32_t rules_for(const SlurmJob& job) { return rules_of({.job = job}); }
 
  private:
   struct Placed {
     SlurmJob job;
     std::vector<std::string> hosts;  // Empty: it waits.
     std::uint32_t copies = 1;
+
+    [[nodiscard]] std::uint64_t nodes() const {
+      return hosts.empty() ? static_cast<std::uint64_t>(std::max<std::int64_t>(job.sum.nodes, 1))
+                           : hosts.size();
+    }
+    [[nodiscard]] std::uint64_t tasks() const { return nodes() * copies; }
   };
+
+  // What a node has left while jobs are added.
+  struct Room {
+    SeenAmounts free;
+    SeenAmounts unexplained;  // Of what it reports as used.
+  };
+
+  bool read_records(std::string_view text);  // slurm_records.cpp
+
+  // slurm_rules.cpp
+  void apply_partitions();
+  void apply_reservations();
+  [[nodiscard]] placement::Rules partition_rules(const SlurmJob& job) const;
+  [[nodiscard]] std::uint32_t rules_of(const Placed& placed);
+  void add_sharing(const Placed& placed, placement::Rules& to);
 
   void add(const SlurmNodes& nodes);
   void add(SlurmJob job);
   SeenFramework& framework_of(const SlurmJob& job);
   void add_waiting(const Placed& placed);
-  void add_running(const Placed& placed, std::map<std::string, SeenAmounts>& free);
+  void add_running(const Placed& placed, std::map<std::string, Room>& rooms);
 
   ClusterSnapshot& into_;
-  std::map<std::string, std::size_t> nodes_;       // Index in the snapshot, by name.
-  std::map<std::string, std::size_t> partitions_;  // Number of nodes, by name.
+  std::map<std::string, std::size_t> nodes_;  // Index in the snapshot, by name.
+  std::map<std::string, SlurmPartition> partitions_;
+  std::map<std::string, SlurmReservation> reservations_;
+  bool has_reservation_list_ = false;
+  std::set<std::string> reserved_;  // Nodes, like the next two.
+  std::set<std::string> maybe_busy_;
+  std::set<std::string> with_known_use_;
+  std::set<std::string> exclusive_users_;
   std::vector<Placed> jobs_;
   std::uint64_t tasks_ = 0;
 };

@@ -33,13 +33,19 @@ SlurmNodes slurm_node(Json node) {
   const std::int64_t mem = slurm_number(node, "real_memory").value_or(0);
   const std::int64_t kept = slurm_number(node, "specialized_memory").value_or(0);
   const std::int64_t effective = slurm_number(node, "effective_cpus").value_or(0);
+  const auto used_mem = slurm_number(node, "alloc_memory");
   return {.names = {text_in(node, "name")},
           .state = separated(state, "+"),
           .cpus = effective > 0 ? effective : slurm_number(node, "cpus").value_or(0),
           .mem_milli = (mem - std::min(mem, kept)) * 1000,
           .gres = text_in(node, "gres"),
           .partitions = slurm_words(node, "partitions"),
-          .features = slurm_words(node, "features")};
+          .features = slurm_words(node, "features"),
+          .used_cpus = slurm_number(node, "alloc_cpus"),
+          .used_mem_milli = used_mem ? std::optional(*used_mem * 1000) : std::nullopt,
+          .used_gres = text_in(node, "gres_used"),
+          .threads = slurm_number(node, "threads").value_or(1),
+          .instance_type = text_in(node, "instance_type")};
 }
 
 // A row of `sinfo --json` since Slurm 23.02.
@@ -63,6 +69,11 @@ SlurmNodes slurm_row(Json row, ClusterSnapshot& snapshot) {
   const auto count = static_cast<std::int64_t>(made.names.size());
   made.cpus = least("/cpus", slurm_number(row, "/cpus/total").value_or(0) / count);
   made.mem_milli = least("/memory", 0) * 1000;
+  made.threads = slurm_number(row, "/threads/maximum").value_or(1);
+  if (count > 1) return made;
+  made.used_cpus = slurm_number(row, "/cpus/allocated");
+  if (const auto used = slurm_number(row, "/memory/allocated")) made.used_mem_milli = *used * 1000;
+  made.used_gres = text_in(row, "/gres/used");
   return made;
 }
 
@@ -95,6 +106,23 @@ std::vector<SlurmJob::Part> slurm_parts(Json job) {
   return parts;
 }
 
+void add_slurm_wishes(Json job, SlurmJob& to) {
+  const auto words = [&](const char* key) { return separated(slurm_words(job, key), ","); };
+  to.user = text_in(job, "user_name");
+  to.features = text_in(job, "features");
+  to.reservation = text_in(job, "resv_name");
+  to.sharing = words("shared");
+  if (to.sharing.empty()) to.sharing = words("exclusive") == "true" ? "none" : words("exclusive");
+  to.required_hosts = words("required_nodes");
+  to.excluded_hosts = words("excluded_nodes");
+  to.requeues = !json_at(job, "requeue") || is_set(job, "requeue");
+  if (to.sum.other.empty()) to.sum.other = words("licenses");
+  for (const char* const key : {"tres_per_job", "tres_per_node", "tres_per_task"}) {
+    const auto wanted = slurm_resources(text_in(job, key));
+    to.names_model = to.names_model || (wanted && !wanted->gpu_models.empty());
+  }
+}
+
 SlurmJob slurm_job(Json job, std::int64_t now, ClusterSnapshot& snapshot) {
   const std::vector<std::string> state = slurm_words(job, "job_state");
   SlurmJob made{.id = std::to_string(slurm_number(job, "job_id").value_or(0)),
@@ -119,6 +147,7 @@ SlurmJob slurm_job(Json job, std::int64_t now, ClusterSnapshot& snapshot) {
   complete(text_in(job, "tres_per_job"), 1);
   complete(text_in(job, "tres_per_node"), made.sum.nodes);
   complete(text_in(job, "tres_per_task"), slurm_number(job, "tasks").value_or(1));
+  add_slurm_wishes(job, made);
   if (!waits) made.parts = slurm_parts(job);
   if (const auto minutes = slurm_number(job, "time_limit")) {
     const std::int64_t ran = waits ? 0 : now - slurm_number(job, "start_time").value_or(now);

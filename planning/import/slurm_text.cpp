@@ -42,6 +42,15 @@ class SlurmTable {
     if (!bars_ && headings_.back().find("REASON") != std::string_view::npos) {
       fields_.resize(std::min(fields_.size(), headings_.size()));
     }
+    // The features of a job can have bars, too.
+    if (bars_ && fields_.size() > headings_.size() && has({"JOBID"}) && has({"FEATURES"})) {
+      const auto first = fields_.begin() + static_cast<std::ptrdiff_t>(column({"FEATURES"}));
+      const auto last = first + (std::ssize(fields_) - std::ssize(headings_));
+      if (!first->empty() && !last->empty()) {
+        *first = {first->begin(), last->end()};
+        fields_.erase(first + 1, last + 1);
+      }
+    }
     if (fields_.size() == headings_.size()) return true;
     fail("the row has " + std::to_string(fields_.size()) + " fields; expected " +
          std::to_string(headings_.size()) + ", one for each heading");
@@ -107,16 +116,29 @@ class SlurmTable {
   std::vector<std::string_view> fields_;
 };
 
+std::optional<std::int64_t> allocated_cpus(std::string_view states) {
+  return slurm_count(states.substr(0, states.find('/')));
+}
+
 SlurmNodes nodes_of_row(SlurmTable& table) {
   std::string partition = table.text({"PARTITION"});
   if (partition.ends_with('*')) partition.pop_back();  // Marks the default partition.
-  return {.names = table.value({"NODELIST", "HOSTNAMES"}, slurm_hosts, "hosts such as n[01-04,07]"),
-          .state = table.text({"STATE"}),
-          .cpus = table.value({"CPUS"}, slurm_count, "an integer"),
-          .mem_milli = table.value({"MEMORY"}, slurm_memory, "a size such as 64000"),
-          .gres = table.text({"GRES"}),
-          .partitions = slurm_items(partition),
-          .features = slurm_items(table.text({"AVAIL_FEATURES", "AVAIL_FE", "FEATURES"}))};
+  SlurmNodes made{
+      .names = table.value({"NODELIST", "HOSTNAMES"}, slurm_hosts, "hosts such as n[01-04,07]"),
+      .state = table.text({"STATE"}),
+      .cpus = table.value({"CPUS"}, slurm_count, "an integer"),
+      .mem_milli = table.value({"MEMORY"}, slurm_memory, "a size such as 64000"),
+      .gres = table.text({"GRES"}),
+      .partitions = slurm_items(partition),
+      .features = slurm_items(table.text({"AVAIL_FEATURES", "AVAIL_FE", "FEATURES"}))};
+  made.threads = table.value({"THREADS"}, slurm_count, "an integer");
+  if (made.names.size() != 1) return made;
+  if (table.has({"CPUS(A/I/O/T)"}))
+    made.used_cpus = table.value({"CPUS(A/I/O/T)"}, allocated_cpus, "a text such as 2/6/0/8");
+  if (table.has({"ALLOCMEM"}))
+    made.used_mem_milli = table.value({"ALLOCMEM"}, slurm_memory, "a size such as 64000");
+  made.used_gres = table.text({"GRES_USED"});
+  return made;
 }
 
 // Without the column TRES_ALLOC, which only `squeue -O` has.
@@ -129,7 +151,8 @@ SlurmResources sum_of_row(SlurmTable& table, ClusterSnapshot& snapshot) {
                  .mem = std::min(mem * sum.nodes, kSeenMilliMax)};
   snapshot.lose(
       "`squeue -o` does not show --mem-per-cpu and --gpus, so jobs with these are too small; "
-      "`squeue --json` does");
+      "`squeue --json` does",
+      "", {Errs::Optimistic, static_cast<std::uint64_t>(sum.nodes)});
   return sum;
 }
 
@@ -139,7 +162,14 @@ SlurmJob job_of_row(SlurmTable& table, ClusterSnapshot& snapshot) {
                .partitions = table.text({"PARTITION"}),
                .state = table.text({"STATE", "ST"}),
                .hosts = table.text({"NODELIST", "NODELIST(REASON)"}),
-               .seconds_left = slurm_seconds(table.text({"TIME_LEFT"}))};
+               .seconds_left = slurm_seconds(table.text({"TIME_LEFT"})),
+               .user = table.text({"USER"}),
+               .features = table.text({"FEATURES"}),
+               .reservation = table.text({"RESERVATION"}),
+               .sharing = table.text({"OVER_SUBSCRIBE"}),
+               .required_hosts = table.text({"REQ_NODES"}),
+               .excluded_hosts = table.text({"EXC_NODES"}),
+               .requeues = table.text({"REQUEUE"}) != "0"};
   if (const std::size_t open = job.id.find("_["); open != std::string::npos) {
     // Slurm cuts a long list, and its bracket with it.
     job.array = job.id.ends_with(']') ? job.id.substr(open + 2, job.id.size() - open - 3)
@@ -150,9 +180,11 @@ SlurmJob job_of_row(SlurmTable& table, ClusterSnapshot& snapshot) {
                 ? table.value({"TRES_ALLOC"}, slurm_resources, "a text such as cpu=8,mem=16G")
                 : sum_of_row(table, snapshot);
   const std::string expected = "a text such as gres/gpu:2";
-  job.sum.complete_gpus(table.value({"TRES_PER_JOB"}, slurm_resources, expected), 1);
-  job.sum.complete_gpus(table.value({"TRES_PER_NODE", "GRES"}, slurm_resources, expected),
-                        job.sum.nodes);
+  const SlurmResources of_job = table.value({"TRES_PER_JOB"}, slurm_resources, expected);
+  const SlurmResources of_node = table.value({"TRES_PER_NODE", "GRES"}, slurm_resources, expected);
+  job.sum.complete_gpus(of_job, 1);
+  job.sum.complete_gpus(of_node, job.sum.nodes);
+  job.names_model = !of_job.gpu_models.empty() || !of_node.gpu_models.empty();
   return job;
 }
 
@@ -160,11 +192,19 @@ SlurmJob job_of_row(SlurmTable& table, ClusterSnapshot& snapshot) {
 
 bool SlurmCluster::read_text(std::string_view text) {
   SlurmTable table(text, into_);
-  if (!table.find_headings()) return false;
+  if (!table.find_headings()) return read_records(text);
   if (!table.has({"JOBID"})) {
     table.require({"CPUS"}, kSinfoCommand);
     table.require({"MEMORY"}, kSinfoCommand);
-    while (table.next()) add(nodes_of_row(table));
+    while (table.next()) {
+      const SlurmNodes nodes = nodes_of_row(table);
+      add(nodes);
+      for (const std::string& name : nodes.partitions) {
+        if (table.has({"AVAIL"})) partitions_[name].up = same_word(table.text({"AVAIL"}), "up");
+        if (same_word(table.text({"OVERSUBSCRIBE"}), "exclusive"))
+          partitions_[name].exclusive = true;
+      }
+    }
     return true;
   }
   into_.has_task_list = true;
@@ -173,7 +213,17 @@ bool SlurmCluster::read_text(std::string_view text) {
   for (const std::string_view heading : {"CPUS", "NODES", "MIN_MEMORY"}) {
     table.require({heading, "TRES_ALLOC"}, kSqueueCommand);
   }
+  const std::uint64_t before = tasks_;
   while (table.next()) add(job_of_row(table, into_));
+  std::vector<std::string> missing;
+  for (const char* const heading :
+       {"FEATURES", "RESERVATION", "OVER_SUBSCRIBE", "REQ_NODES", "EXC_NODES"}) {
+    if (!table.has({heading})) missing.emplace_back(heading);
+  }
+  if (!missing.empty() && tasks_ > before) {
+    into_.lose("the table of jobs lacks " + separated(missing, ", "), "",
+               {Errs::Optimistic, tasks_ - before});
+  }
   return true;
 }
 

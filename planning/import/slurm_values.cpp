@@ -77,6 +77,21 @@ SlurmDevice slurm_device(std::string text) {
   return device;
 }
 
+void add_generic(const SlurmDevice& device, bool in_sums, SlurmResources& to) {
+  // Licenses belong to no node, and the next two are parts of GPUs. What is no count, such as `4G`,
+  // ends the model.
+  const char last = device.model.size() < 2 ? ' ' : device.model.back();
+  const bool is_count = device.name.find('/') == std::string::npos && device.name != "mps" &&
+                        device.name != "shard" && SeenAmounts().find(device.name) == nullptr &&
+                        device.model.find("no_consume") == std::string::npos &&
+                        std::string_view("KMGTP").find(last) == std::string_view::npos;
+  if (!is_count || !device.model.empty()) to.other = device.name;
+  if (!is_count || device.count == 0) return;
+  std::int64_t& milli = to.amounts.others[device.name];
+  milli = in_sums ? std::max(milli, device.count * 1000)
+                  : std::min(milli + device.count * 1000, kSeenMilliMax);
+}
+
 }  // namespace
 
 std::vector<std::string> slurm_items(std::string_view text) {
@@ -120,6 +135,9 @@ std::optional<std::int64_t> slurm_memory(std::string_view text) {
   const auto last = static_cast<char>(std::toupper(static_cast<unsigned char>(text.back())));
   std::size_t unit = std::string_view("KMGTP").find(last);
   if (unit != std::string_view::npos) text.remove_suffix(1);
+  // Slurm writes whole MiB. `256.000` is from a spreadsheet, and can mean two numbers.
+  if (unit == std::string_view::npos && text.size() > 4 && text[text.size() - 4] == '.')
+    return std::nullopt;
   const auto number = parse_quantity(text);
   if (!number) return std::nullopt;
   std::int64_t milli = unit == 0 ? number->milli / 1024 : number->milli;
@@ -148,10 +166,10 @@ std::optional<std::int64_t> slurm_seconds(std::string_view text) {
 }
 
 void SlurmResources::complete_gpus(const SlurmResources& each, std::int64_t times) {
-  if (amounts.gpus == 0) {
-    const std::int64_t factor = std::clamp<std::int64_t>(times, 1, kSlurmListMax);
-    amounts.gpus = std::min(each.amounts.gpus * factor, kSeenMilliMax);
-  }
+  const std::int64_t factor = std::clamp<std::int64_t>(times, 1, kSlurmListMax);
+  if (amounts.gpus == 0) amounts.gpus = std::min(each.amounts.gpus * factor, kSeenMilliMax);
+  for (const auto& [name, milli] : each.amounts.others)
+    amounts.others.try_emplace(name, std::min(milli * factor, kSeenMilliMax));
   if (gpu_models.empty()) gpu_models = each.gpu_models;
   if (other.empty()) other = each.other;
 }
@@ -179,7 +197,8 @@ std::optional<SlurmResources> slurm_resources(std::string_view text) {
     }
     const SlurmDevice device = slurm_device(item);
     if (device.name != "gpu") {
-      if (key != "billing" && key != "energy") found.other = device.name;
+      if (key != "billing" && key != "energy")
+        add_generic(device, equals != std::string::npos, found);
     } else if (equals != std::string::npos && device.model.empty()) {
       all_gpus = device.count * 1000;
     } else {

@@ -33,9 +33,9 @@ struct SlurmResources {
   SeenAmounts amounts;
   std::int64_t nodes = 0;
   std::vector<std::string> gpu_models;
-  std::string other;  // The name of a generic resource that is not a GPU.
+  std::string other;  // The name of a resource that `amounts` lacks, or has without its type.
 
-  // Takes so many times the GPUs of `each`, if it has none, and their model. Slurm lists GPUs in
+  // Takes so many times the devices of `each` that it lacks, and their model. Slurm lists them in
   // the sum of a job only if its accounting tracks them.
   void complete_gpus(const SlurmResources& each, std::int64_t times);
 };

@@ -5,6 +5,7 @@
 #include <map>
 #include <numeric>
 #include <set>
+#include <span>
 #include <string>
 #include <string_view>
 #include <unordered_map>
@@ -15,6 +16,11 @@
 #include "engine/resources/role.hpp"
 #include "model/scenario/forms.hpp"
 #include "model/workload/agent_classes.hpp"
+#include "placement/matcher.hpp"
+#include "planning/import/agent_conditions.hpp"
+#include "planning/import/renamed_properties.hpp"
+#include "planning/import/single_labels.hpp"
+#include "text/page_values.hpp"
 
 namespace meseta::cli {
 
@@ -34,6 +40,20 @@ constexpr NameForm kDomainForm{"domain"};
 constexpr NameForm kModelForm{"model"};
 constexpr NameForm kAttributeForm{"attribute", "_.-/", 255};
 constexpr NameForm kValueForm{"value", "_.-/:,+=@ ", 255};
+constexpr NameForm kLabelForm{"label"};
+constexpr NameForm kRulesForm{"rules"};
+constexpr NameForm kBudgetForm{"budget", "_.-/", 200};
+constexpr NameForm kTypeForm{"type", "_.-", 32};
+constexpr NameForm kResourceForm{"resource", "_.-/", 128};
+
+// Such keys are the same in all clusters, and rules and manifests rely on them.
+bool is_standard_key(const std::string& key) {
+  if (key.starts_with('.'))
+    return key.find_first_not_of("abcdefghijklmnopqrstuvwxyz", 1) == std::string::npos;
+  return key.empty() || key == placement::kCordonTaint || key == "kubernetes.io/hostname" ||
+         key == "topology.kubernetes.io/zone" || key == "topology.kubernetes.io/region" ||
+         key == "hostname" || key == "domain" || key == "region" || key == "zone";
+}
 
 bool is_plain_byte(char c) {
   return static_cast<unsigned char>(c) < 128 && std::isalnum(static_cast<unsigned char>(c)) != 0;
@@ -78,12 +98,19 @@ class SnapshotRenamer {
       : snapshot_(snapshot), anonymous_(anonymous) {}
 
   void run() {
+    for (const std::string& name : properties_in(snapshot_.rules)) properties_[name] = name;
+    const auto before = properties_.empty() ? std::vector<SeenAgent>() : snapshot_.agents;
     rename_agents();
     rename_frameworks();
     rename_roles();
     rename_domains();
     rename_attributes();
     rename_models();
+    rename_types();
+    rename_resources();
+    if (anonymous_) hide_labels();
+    follow_renamed_properties(snapshot_, before, properties_, anonymous_);
+    rename_rules();
   }
 
  private:
@@ -115,8 +142,8 @@ class SnapshotRenamer {
         const std::string number = "-" + std::to_string(++taken[base]);
         made[i] = base.substr(0, form.size_max - number.size()) + number;
       }
-      if (!names[i].empty())
-        snapshot_.lose("changed names that are invalid or not unique", names[i]);
+      if (!names[i].empty() && &form != &kRulesForm)
+        snapshot_.remark("changed names that are invalid or not unique", names[i]);
     }
     return made;
   }
@@ -238,8 +265,8 @@ class SnapshotRenamer {
         values[value];
       }
     }
-    for (const auto& [key, framework] : snapshot_.frameworks) {
-      for (const std::string& name : framework.attributes) names[name];
+    for (const auto& [name, fresh] : properties_) {
+      if (is_attribute(name)) names[name];
     }
     fill(names, kAttributeForm, anonymous_);
     fill(values, kValueForm, anonymous_);
@@ -247,8 +274,138 @@ class SnapshotRenamer {
       for (auto& [name, value] : agent.attributes) value = values[value];
       rename_keys(agent.attributes, [&](const std::string& name) { return names[name]; });
     }
+    for (auto& [name, fresh] : properties_) {
+      if (is_attribute(name)) fresh = names[name];
+    }
+  }
+
+  [[nodiscard]] bool is_attribute(const std::string& property) const {
+    if (snapshot_.system == SeenSystem::Kubernetes || property == "hostname") return false;
+    const bool of_domain = property == "domain" || property == "region" || property == "zone";
+    return std::ranges::none_of(snapshot_.agents, [&](const SeenAgent& agent) {
+      return of_domain ? !agent.domain.empty()
+                       : !agent.gpu_model.empty() && property == AgentClasses::kModelAttribute;
+    });
+  }
+
+  template <class Key, class Value>
+  void each_label(const Key& key, const Value& value) {
+    const auto of_labels = [&](std::vector<placement::Label>& labels) {
+      for (placement::Label& label : labels) {
+        key(label.name);
+        value(label.value);
+      }
+    };
+    const auto of_tasks = [&](auto& rule) {
+      for (placement::Condition& condition : rule.tasks) {
+        key(condition.property);
+        if (condition.kind == placement::Condition::Kind::Exists) continue;
+        std::vector<std::string> values;
+        for (const std::string_view one : placement::values_of(condition))
+          value(values.emplace_back(one));
+        condition.text = separated(values, ",");
+      }
+    };
+    for (SeenAgent& agent : snapshot_.agents) {
+      of_labels(agent.terms.labels);
+      for (placement::Taint& taint : agent.terms.taints) {
+        key(taint.key);
+        value(taint.value);
+      }
+    }
+    for (placement::Rules& set : snapshot_.rules) {
+      of_labels(set.labels);
+      each_place_rule(set, of_tasks);
+      for (placement::Toleration& toleration : set.tolerations) {
+        key(toleration.key);
+        if (toleration.value) value(*toleration.value);
+      }
+    }
+    for (placement::Budget& budget : snapshot_.budgets) of_tasks(budget);
+    if (snapshot_.system != SeenSystem::Kubernetes) return;
+    for (auto& [name, fresh] : properties_) key(fresh);
+  }
+
+  void hide_labels() {
+    Table addresses;
+    for (placement::Rules& set : snapshot_.rules) {
+      // It describes an object that manifests find by its name.
+      if (std::ranges::any_of(set.labels, [](const auto& one) { return one.name == ".kind"; }))
+        set = {};
+      for (placement::HostPort& port : set.host_ports) {
+        if (port.address.empty()) continue;
+        const std::size_t next = addresses.size() + 1;
+        const std::string made =
+            "10.0." + std::to_string(next / 256) + "." + std::to_string(next % 256);
+        port.address = addresses.try_emplace(port.address, made).first->second;
+      }
+    }
+    Table keys;
+    Table values;
+    each_label([&](const std::string& key) { keys[key]; },
+               [&](const std::string& value) { values[value]; });
+    fill(keys, kLabelForm, true);
+    fill(values, kValueForm, true);
+    // A task without a namespace has `default`.
+    for (const std::string kept : {"", "default"}) values[kept] = kept;
+    values[std::string(placement::kOwnName)] = placement::kOwnName;
+    each_label(
+        [&](std::string& key) {
+          if (!is_standard_key(key)) key = keys[key];
+        },
+        [&](std::string& value) { value = values[value]; });
+    for (SeenAgent& agent : snapshot_.agents) {
+      std::erase_if(agent.terms.labels,
+                    [](const auto& one) { return one.name == kReplacedLabels; });
+      if (!agent.terms.labels.empty()) agent.terms.labels.push_back({kReplacedLabels, "*"});
+    }
+  }
+
+  template <class Named>
+  void rename_each(std::span<Named> all, const NameForm& form) {
+    std::vector<std::string> names;
+    for (const Named& one : all) names.push_back(one.name);
+    names = unique_names(names, form, anonymous_);
+    for (std::size_t i = 0; i < all.size(); ++i) all[i].name = std::move(names[i]);
+  }
+
+  void rename_rules() {
+    rename_each(std::span(snapshot_.rules).subspan(1), kRulesForm);
+    rename_each(std::span(snapshot_.budgets), kBudgetForm);
+  }
+
+  void rename_types() {
+    Table table;
+    for (const SeenAgent& agent : snapshot_.agents) table[agent.instance_type];
+    table.erase("");
+    fill(table, kTypeForm, anonymous_);
+    for (SeenAgent& agent : snapshot_.agents) agent.instance_type = table[agent.instance_type];
+  }
+
+  void rename_resources() {
+    std::vector<std::map<std::string, std::int64_t>*> uses;
+    for (SeenAgent& agent : snapshot_.agents) {
+      uses.push_back(&agent.total.others);
+      for (auto& [role, part] : agent.reserved) uses.push_back(&part.others);
+    }
     for (auto& [key, framework] : snapshot_.frameworks) {
-      for (std::string& name : framework.attributes) name = names[name];
+      for (SeenTask& task : framework.tasks) {
+        if (!task.needs.others.empty()) uses.push_back(&task.needs.others);
+      }
+    }
+    for (auto& [role, quota] : snapshot_.quotas)
+      uses.insert(uses.end(), {&quota.guarantees, &quota.limits});
+    Table table;
+    for (const auto* const amounts : uses) {
+      for (const auto& [name, milli] : *amounts) {
+        if (SeenAmounts().find(name) == nullptr) table[name];
+      }
+    }
+    fill(table, kResourceForm, anonymous_);
+    for (auto* const amounts : uses) {
+      rename_keys(*amounts, [&](const std::string& name) {
+        return table.try_emplace(name, name).first->second;
+      });
     }
   }
 
@@ -267,6 +424,7 @@ class SnapshotRenamer {
 
   ClusterSnapshot& snapshot_;
   bool anonymous_;
+  Table properties_;  // Those that rules name.
 };
 
 }  // namespace

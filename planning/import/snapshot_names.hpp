@@ -4,6 +4,7 @@
 //     same name get different ones.
 //  2. A valid name is kept, unless the snapshot is to be anonymous.
 //  3. Anonymous names are numbered in the order of the real ones, so that ties are broken alike.
+//  4. Rules and budgets select the same agents and tasks as before.
 //
 // Afterwards the id of an agent is its name. GPU models are not anonymous, as questions name them.
 #pragma once

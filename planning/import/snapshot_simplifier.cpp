@@ -15,6 +15,10 @@
 #include "engine/resources/text_cursor.hpp"
 #include "engine/resources/text_form.hpp"
 #include "model/traces/table.hpp"
+#include "planning/import/agent_conditions.hpp"
+#include "planning/import/master_rules.hpp"
+#include "planning/import/single_labels.hpp"
+#include "planning/import/unlisted_use.hpp"
 #include "text/known_names.hpp"
 
 namespace meseta::cli {
@@ -24,32 +28,65 @@ namespace {
 constexpr std::size_t kSeenFrameworksMax = 10'000;
 constexpr std::int64_t kSeenCardsMilliMax = std::int64_t{Cards::kCountMax} * 1000;
 
-std::int64_t whole_below(std::int64_t milli) { return milli / 1000 * 1000; }
-std::int64_t whole_above(std::int64_t milli) { return whole_below(milli + 999); }
-
-// The part of `wanted` that `most` has, in whole MiB and whole cards.
+// The part of `wanted` that `most` has, with whole cards.
 SeenAmounts agent_amounts(const SeenAmounts& wanted, const SeenAmounts& most) {
-  return {std::min(wanted.cpus, most.cpus), whole_below(std::min(wanted.mem, most.mem)),
-          whole_below(std::min(wanted.disk, most.disk)),
-          whole_below(std::min(wanted.gpus, most.gpus))};
+  SeenAmounts part = wanted.above(wanted.above(most));
+  part.gpus -= part.gpus % 1000;
+  return part;
 }
 
 void round_agent(SeenAgent& agent, ClusterSnapshot& snapshot) {
-  if (agent.total.gpus > kSeenCardsMilliMax) {
-    snapshot.lose("kept only 1024 GPUs of agents with more", agent.name);
+  const std::int64_t gpus = agent.total.gpus;
+  agent.total = agent_amounts(agent.total, {kSeenMilliMax, kSeenMilliMax, kSeenMilliMax,
+                                            kSeenCardsMilliMax, agent.total.others});
+  if (agent.total.gpus != gpus) {
+    snapshot.lose("kept only whole GPUs of agents, and at most 1024", agent.name,
+                  {Errs::Pessimistic, 0, 1});
   }
-  agent.total =
-      agent_amounts(agent.total, {kSeenMilliMax, kSeenMilliMax, kSeenMilliMax, kSeenCardsMilliMax});
   if (agent.total.gpus == 0) agent.gpu_model.clear();
   SeenAmounts left = agent.total;
   for (auto& [role, part] : agent.reserved) {
     part = role == kEverybody ? SeenAmounts() : agent_amounts(part, left);
-    left += {-part.cpus, -part.mem, -part.disk, -part.gpus};
+    left = left.above(part);
   }
   std::erase_if(agent.reserved, [](const auto& one) { return one.second == SeenAmounts(); });
   const auto ports = parse_resources("ports:" + agent.ports);
   const bool are_ranges = agent.ports.find_first_not_of("[0123456789-, ]") == std::string::npos;
   if (!ports || ports->empty() || !are_ranges || !agent.ports.starts_with('[')) agent.ports.clear();
+}
+
+bool closes_for_all(const placement::Taint& taint) {
+  return taint.key == placement::kCordonTaint || taint.key == "node.kubernetes.io/not-ready" ||
+         taint.key == "node.kubernetes.io/unreachable" ||
+         taint.key == "node-role.kubernetes.io/control-plane" ||
+         taint.key == "node-role.kubernetes.io/master";
+}
+
+void settle_cordon(SeenAgent& agent, bool all_agents, ClusterSnapshot& snapshot) {
+  const bool closed = agent.terms.cordoned || !agent.closed.empty();
+  agent.terms.cordoned = closed && !all_agents;
+  if (all_agents && (std::erase_if(agent.terms.taints, closes_for_all) > 0 || closed)) {
+    snapshot.lose("--all-agents has opened agents that take no new tasks", agent.name,
+                  {Errs::Optimistic, 0, 1});
+  } else if (!agent.closed.empty()) {
+    snapshot.remark("agents that " + agent.closed + " take no new tasks (see --all-agents)",
+                    agent.name);
+  }
+}
+
+// Offer constraints and the questions about domains see only attributes.
+void take_labels(SeenAgent& agent) {
+  for (const auto& [name, value] : agent.terms.labels) {
+    if (!name.starts_with('.'))
+      agent.attributes.emplace(name, value == placement::kOwnName ? agent.name : value);
+  }
+  for (const char* const name :
+       {"node.kubernetes.io/instance-type", "beta.kubernetes.io/instance-type", "instance_type",
+        "instance-type"}) {
+    const auto found = agent.attributes.find(name);
+    if (agent.instance_type.empty() && found != agent.attributes.end())
+      agent.instance_type = found->second;
+  }
 }
 
 // Returns the ids of the agents that were left out.
@@ -59,15 +96,17 @@ std::set<std::string> simplify_agents(ClusterSnapshot& snapshot, bool all_agents
   std::vector<SeenAgent> kept;
   for (SeenAgent& agent : snapshot.agents) {
     if (!seen.insert(agent.id).second) {
-      snapshot.lose("left out agents that were listed before", agent.name);
+      snapshot.remark("left out agents that were listed before", agent.name);
       continue;
     }
     round_agent(agent, snapshot);
     if (agent.total == SeenAmounts()) {
-      snapshot.lose("left out agents without resources", agent.name);
-    } else if (!agent.closed.empty() && !all_agents) {
-      snapshot.lose("left out agents that " + agent.closed + " (see --all-agents)", agent.name);
+      snapshot.lose("left out agents without resources", agent.name, {Errs::Either, 0, 1});
+    } else if (agent.closed == kAgentsToCome && !all_agents) {
+      snapshot.remark("left out agents that " + agent.closed + " (see --all-agents)", agent.name);
     } else {
+      settle_cordon(agent, all_agents, snapshot);
+      take_labels(agent);
       kept.push_back(std::move(agent));
       continue;
     }
@@ -81,14 +120,22 @@ std::set<std::string> simplify_agents(ClusterSnapshot& snapshot, bool all_agents
 }
 
 Result<void> take_domains(ClusterSnapshot& snapshot, const std::vector<std::string>& attributes) {
+  const std::set<std::string> asked = properties_in(snapshot.rules);
   std::set<std::string> known;
   for (SeenAgent& agent : snapshot.agents) {
+    // The constraints of frameworks mean the real domain.
+    for (std::size_t level = 0; snapshot.system == SeenSystem::Mesos && level < agent.domain.size();
+         ++level) {
+      const char* const name = level == 0 ? "region" : "zone";
+      if (asked.contains(name)) agent.terms.labels.push_back({name, agent.domain[level]});
+    }
     agent.domain.clear();
     for (const auto& [name, value] : agent.attributes) known.insert(name);
     for (const std::string& name : attributes) {
       const auto found = agent.attributes.find(name);
       if (found == agent.attributes.end()) {
-        snapshot.lose("agents lack an attribute of --domain-from", agent.name);
+        snapshot.lose("agents lack an attribute of --domain-from", agent.name,
+                      {Errs::Either, 0, 1});
         break;
       }
       agent.domain.push_back(found->second);
@@ -124,10 +171,11 @@ void simplify_attributes(ClusterSnapshot& snapshot) {
       values.insert(value);
     }
   }
+  const std::set<std::string> asked = properties_in(snapshot.rules);
   std::set<std::string> gone;
   for (const auto& [name, use] : uses) {
-    if (use.second.size() <= std::max(kValuesKept, use.first / 2)) continue;
-    snapshot.lose("left out attributes that differ on most agents", name);
+    if (use.second.size() <= std::max(kValuesKept, use.first / 2) || asked.contains(name)) continue;
+    snapshot.remark("left out attributes that differ on most agents", name);
     gone.insert(name);
   }
   for (SeenAgent& agent : snapshot.agents) {
@@ -140,12 +188,10 @@ const char* round_task(SeenTask& task) {
   constexpr std::int64_t kTaskCpusMilliMax = 100'000'000;
   constexpr std::uint32_t kTaskCountMax = 1'000'000;
   SeenAmounts& needs = task.needs;
-  needs.mem = whole_above(needs.mem);
-  needs.disk = whole_above(needs.disk);
+  std::erase_if(needs.others, [](const auto& one) { return one.second == 0; });
   if (task.seconds_left) {
     task.seconds_left = std::clamp<std::int64_t>(*task.seconds_left, 1, kTraceSecondsMax);
   }
-  if (needs == SeenAmounts()) return "left out tasks that request no resources";
   const bool fits = needs.cpus <= kTaskCpusMilliMax && needs.gpus <= kSeenCardsMilliMax &&
                     std::max(needs.mem, needs.disk) <= kSeenMilliMax && task.count <= kTaskCountMax;
   return fits ? nullptr : "left out tasks that are too large for a list of tasks";
@@ -157,20 +203,31 @@ void simplify_tasks(ClusterSnapshot& snapshot, const std::set<std::string>& gone
   for (auto& [key, framework] : snapshot.frameworks) {
     std::unordered_set<std::string> seen;
     std::vector<SeenTask> kept;
+    seen.reserve(framework.tasks.size());
+    kept.reserve(framework.tasks.size());
     for (SeenTask& task : framework.tasks) {
       const auto model = snapshot.gpu_models.find(task.gpu_model);
       if (model != snapshot.gpu_models.end()) task.gpu_model = model->second;
       const char* loss = round_task(task);
+      // A simulation runs a task without resources only if it has rules.
+      if (task.rules == 0 && framework.rules == 0 && task.needs == SeenAmounts()) {
+        task.rules =
+            snapshot.add_rules({.name = "no-resources", .labels = {{"resources", "none"}}});
+      }
       if (!seen.insert(task.name + ' ' + task.agent).second) {
-        loss = "left out tasks that were listed before";
-      } else if (!task.agent.empty() && !agents.contains(task.agent)) {
+        snapshot.remark("left out tasks that were listed before", task.name);
+        continue;
+      }
+      if (!task.agent.empty() && !agents.contains(task.agent)) {
         loss = gone.contains(task.agent) ? "left out the tasks of agents that were left out"
                                          : "left out tasks on agents that are not listed";
       }
-      loss != nullptr ? snapshot.lose(loss, task.name) : kept.push_back(std::move(task));
+      loss != nullptr ? snapshot.lose(loss, task.name, {Errs::Either, task.count})
+                      : kept.push_back(std::move(task));
     }
     framework.tasks = std::move(kept);
-    if (framework.tasks.empty()) snapshot.lose("left out frameworks without tasks", framework.name);
+    if (framework.tasks.empty())
+      snapshot.remark("left out frameworks without tasks", framework.name);
   }
   std::erase_if(snapshot.frameworks, [](const auto& one) { return one.second.tasks.empty(); });
 }
@@ -181,6 +238,9 @@ void merge_frameworks(ClusterSnapshot& snapshot) {
   for (auto& [key, framework] : snapshot.frameworks) {
     SeenFramework& all = merged[framework.role];
     all.name = all.role = framework.role;
+    for (SeenTask& task : framework.tasks) {
+      if (task.rules == 0) task.rules = framework.rules;
+    }
     all.tasks.insert(all.tasks.end(), framework.tasks.begin(), framework.tasks.end());
   }
   snapshot.frameworks = std::move(merged);
@@ -204,7 +264,7 @@ void simplify_quotas(ClusterSnapshot& snapshot) {
     if (kept.size() < kQuotaConfigsMax) {
       kept[role] = std::move(quota);
     } else {
-      snapshot.lose("left out quotas after the first 1024", role);
+      snapshot.lose("left out quotas after the first 1024", role, {Errs::Optimistic});
     }
   }
   snapshot.quotas = std::move(kept);
@@ -225,8 +285,9 @@ void note_exceeded_limits(ClusterSnapshot& snapshot) {
   for (const auto& [role, quota] : snapshot.quotas) {
     SeenAmounts& sum = used[role];
     if (std::any_of(quota.limits.begin(), quota.limits.end(),
-                    [&](const auto& limit) { return *sum.find(limit.first) > limit.second; })) {
-      snapshot.lose("roles use more than their limit, so some of their tasks wait in a run", role);
+                    [&](const auto& limit) { return sum[limit.first] > limit.second; })) {
+      snapshot.lose("roles use more than their limit, so some of their tasks wait in a run", role,
+                    {Errs::Optimistic});
     }
   }
 }
@@ -239,18 +300,24 @@ Result<void> simplify_snapshot(ClusterSnapshot& snapshot, const SimplifyOptions&
   }
   const std::set<std::string> gone = simplify_agents(snapshot, options.all_agents);
   if (snapshot.agents.empty()) {
-    return refuse("no agent has resources and takes new tasks; expected one, or --all-agents");
+    return refuse("no agent exists and has resources; expected at least one");
   }
-  if (!options.domain_from.empty()) TRY(take_domains(snapshot, options.domain_from));
-  simplify_attributes(snapshot);
   simplify_tasks(snapshot, gone);
+  if (snapshot.system == SeenSystem::Mesos) settle_master_rules(snapshot);
+  if (!options.domain_from.empty()) TRY(take_domains(snapshot, options.domain_from));
+  unify_single_labels(snapshot);
+  simplify_attributes(snapshot);
+  add_unlisted_use(snapshot);
   if (snapshot.frameworks.size() > kSeenFrameworksMax) merge_frameworks(snapshot);
   simplify_weights(snapshot);
   simplify_quotas(snapshot);
   note_exceeded_limits(snapshot);
-  if (!snapshot.has_task_list) snapshot.lose("no source lists tasks, so the cluster is empty");
+  if (!snapshot.has_task_list) {
+    snapshot.lose("no source lists tasks", "", {Errs::Optimistic, 0, snapshot.agents.size()});
+  }
   if (snapshot.system == SeenSystem::Mesos && !snapshot.has_role_list) {
-    snapshot.lose("left out weights and quotas, as /state has none; add a file with /roles");
+    snapshot.lose("left out weights and quotas, as /state has none; add a file with /roles", "",
+                  {Errs::Optimistic});
   }
   return {};
 }

@@ -1,9 +1,9 @@
 // simplify_snapshot() reduces a snapshot to what a scenario can say, and notes each loss.
 //
 // Afterwards:
-//  1. Agents are sorted by name. Each has resources: whole MiB, whole cards, and no more reserved
+//  1. Agents are sorted by name. Each has resources: whole cards, and no more reserved
 //     than in total.
-//  2. Each framework has tasks. Each task needs something, and waits or is on one of the agents.
+//  2. Each framework has tasks. Each task waits or is on one of the agents.
 //  3. Weights and quotas are valid, and differ from the default.
 #pragma once
 
@@ -16,7 +16,7 @@
 namespace meseta::cli {
 
 struct SimplifyOptions {
-  bool all_agents = false;               // Keep agents that take no new tasks.
+  bool all_agents = false;               // Open the agents that take no new tasks.
   std::vector<std::string> domain_from;  // The attributes whose values are the domain.
 };
 

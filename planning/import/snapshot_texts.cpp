@@ -1,17 +1,16 @@
 #include "planning/import/snapshot_texts.hpp"
 
 #include <algorithm>
-#include <cctype>
 #include <map>
 #include <set>
-#include <tuple>
+#include <unordered_map>
 #include <utility>
 
 #include "engine/resources/attributes.hpp"
 #include "engine/resources/json_value.hpp"
 #include "engine/resources/quantity.hpp"
 #include "engine/resources/role.hpp"
-#include "model/traces/table.hpp"
+#include "planning/import/rules_yaml.hpp"
 #include "text/page_values.hpp"
 #include "text/yaml.hpp"
 
@@ -24,33 +23,23 @@ constexpr std::size_t kYamlColumns = 100;
 
 std::string milli_text(std::int64_t milli) { return to_string(Quantity{milli}); }
 
-// In quotes, unless YAML reads it as the same text without.
-std::string yaml_word(const std::string& text) {
-  const bool plain = !text.empty() && !same_word(text, "null") &&
-                     std::isalnum(static_cast<unsigned char>(text[0])) != 0 &&
-                     std::all_of(text.begin(), text.end(), [](char c) {
-                       return std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '-' ||
-                              c == '_' || c == '.' || c == '/';
-                     });
-  return plain ? text : json_quoted(text);
-}
-
 void add_amount_entries(const SeenAmounts& amounts, const std::string& role,
                         std::vector<std::string>& entries) {
-  for (const auto& [name, milli] : {std::pair{"cpus", amounts.cpus},
-                                    {"mem", amounts.mem},
-                                    {"disk", amounts.disk},
-                                    {"gpus", amounts.gpus}}) {
-    if (milli == 0) continue;
-    entries.push_back(name + (role.empty() ? "" : "(" + role + ")") + ":" + milli_text(milli));
-  }
+  const auto add = [&](std::string_view name, std::int64_t milli) {
+    if (milli == 0) return;
+    entries.push_back(std::string(name) + (role.empty() ? "" : "(" + role + ")") + ":" +
+                      milli_text(milli));
+  };
+  add("cpus", amounts.cpus);
+  add("mem", amounts.mem);
+  add("disk", amounts.disk);
+  add("gpus", amounts.gpus);
+  for (const auto& [name, milli] : amounts.others) add(name, milli);
 }
 
 std::string agent_resources_text(const SeenAgent& agent) {
   SeenAmounts open = agent.total;
-  for (const auto& [role, part] : agent.reserved) {
-    open += {-part.cpus, -part.mem, -part.disk, -part.gpus};
-  }
+  for (const auto& [role, part] : agent.reserved) open = open.above(part);
   std::vector<std::string> entries;
   add_amount_entries(open, "", entries);
   if (!agent.ports.empty()) entries.push_back("ports:" + agent.ports);
@@ -58,41 +47,77 @@ std::string agent_resources_text(const SeenAgent& agent) {
   return separated(entries, ";");
 }
 
+std::string agent_attributes_text(const SeenAgent& agent) {
+  std::string text;
+  for (const auto& [name, value] : agent.attributes) {
+    text.append(text.empty() ? "" : ";").append(name).append(":") += value;
+  }
+  return text;
+}
+
+std::string agent_price_text(std::int64_t monthly) {
+  constexpr std::int64_t kWhole = 1'000'000;
+  const bool hourly = monthly % kPriceHours == 0;
+  const std::int64_t price = hourly ? monthly / kPriceHours : monthly;
+  std::string decimals = "." + std::to_string(kWhole + price % kWhole).substr(1);
+  decimals.erase(decimals.find_last_not_of(".0") + 1);
+  return std::to_string(price / kWhole) + decimals + (hourly ? "/h" : "/month");
+}
+
+std::string class_fields_text(const SeenAgent& agent) {
+  std::string text = "    resources: " + json_quoted(agent_resources_text(agent)) + "\n";
+  if (!agent.gpu_model.empty()) text += "    devices: " + yaml_word(agent.gpu_model) + "\n";
+  if (!agent.attributes.empty())
+    text += "    attributes: " + json_quoted(agent_attributes_text(agent)) + "\n";
+  if (!agent.domain.empty())
+    text += "    domain: " + yaml_word(separated(agent.domain, "/")) + "\n";
+  if (agent.price) text += "    price: " + agent_price_text(*agent.price) + "\n";
+  return text + terms_yaml(agent.terms);
+}
+
+// `rack-1-32c-128g`, `96c-384g-8gpu`, `eu-1a-m5-large`
+std::string class_name_of(const SeenAgent& agent) {
+  constexpr std::size_t kPlaceBytesMax = 20;
+  std::string name =
+      agent.domain.empty() ? "" : agent.domain.back().substr(0, kPlaceBytesMax) + "-";
+  name += agent.instance_type;
+  std::replace(name.begin(), name.end(), '.', '-');  // Dots separate the parts of a path of --set.
+  if (!agent.instance_type.empty()) return name;
+  const std::int64_t mib = agent.total.mem / 1000;
+  name += std::to_string((agent.total.cpus + 500) / 1000) + "c-";
+  name += mib < 1024 ? std::to_string(mib) + "m" : std::to_string((mib + 512) / 1024) + "g";
+  return agent.total.gpus == 0 ? name : name + "-" + milli_text(agent.total.gpus) + "gpu";
+}
+
 struct SeenClass {
-  std::string resources;
-  std::string attributes;
-  std::string domain;
+  std::string name;
+  std::string fields;
   std::vector<const SeenAgent*> agents;
 };
 
 // In the order of their first agents.
 std::vector<SeenClass> classes_of(const std::vector<SeenAgent>& agents) {
   std::vector<SeenClass> classes;
-  std::map<std::tuple<std::string, std::string, std::string, std::string>, std::size_t> known;
+  std::unordered_map<std::string, std::size_t> known;
+  // A class must not have the name of an agent, and neither must the agents that are added to it.
+  std::unordered_map<std::string, std::size_t> taken;
   for (const SeenAgent& agent : agents) {
-    SeenClass made{.resources = agent_resources_text(agent),
-                   .domain = separated(agent.domain, "/")};
-    for (const auto& [name, value] : agent.attributes) {
-      made.attributes.append(made.attributes.empty() ? "" : ";").append(name).append(":") += value;
-    }
-    const auto [found, fresh] = known.try_emplace(
-        {made.domain, made.resources, agent.gpu_model, made.attributes}, classes.size());
-    if (fresh) classes.push_back(std::move(made));
+    std::string fields = class_fields_text(agent);
+    const auto [found, fresh] = known.try_emplace(fields + agent.instance_type, classes.size());
+    if (fresh) classes.push_back({.fields = std::move(fields)});
     classes[found->second].agents.push_back(&agent);
+    taken.emplace(agent.name, 1);
+    taken.emplace(agent.name.substr(0, agent.name.rfind('-')), 1);
+  }
+  for (SeenClass& one : classes) {
+    constexpr std::size_t kCordonedBytesMax = 48;  // Leaves room for the word and a number.
+    std::string base = class_name_of(*one.agents.front());
+    if (one.agents.front()->terms.cordoned) base = base.substr(0, kCordonedBytesMax) + "-cordoned";
+    one.name = base;
+    while (!taken.emplace(one.name, 1).second)
+      one.name = base + "-" + std::to_string(++taken[base]);
   }
   return classes;
-}
-
-// `rack-1-32c-128g`, `96c-384g-8gpu`
-std::string class_name_of(const SeenAgent& agent) {
-  constexpr std::size_t kPlaceBytesMax = 20;
-  std::string name =
-      agent.domain.empty() ? "" : agent.domain.back().substr(0, kPlaceBytesMax) + "-";
-  std::replace(name.begin(), name.end(), '.', '-');  // Dots separate the parts of a path of --set.
-  const std::int64_t mib = agent.total.mem / 1000;
-  name += std::to_string((agent.total.cpus + 500) / 1000) + "c-";
-  name += mib < 1024 ? std::to_string(mib) + "m" : std::to_string((mib + 512) / 1024) + "g";
-  return agent.total.gpus == 0 ? name : name + "-" + milli_text(agent.total.gpus) + "gpu";
 }
 
 std::string host_names_text(const SeenClass& agents) {
@@ -112,29 +137,16 @@ std::string host_names_text(const SeenClass& agents) {
 }
 
 void add_cluster_text(const ClusterSnapshot& snapshot, ScenarioText& to) {
-  // A class must not have the name of an agent, and neither must the agents that are added to it.
-  std::map<std::string, std::size_t> taken;
-  for (const SeenAgent& agent : snapshot.agents) {
-    taken.emplace(agent.name, 1);
-    taken.emplace(agent.name.substr(0, agent.name.rfind('-')), 1);
-  }
   to.yaml +=
-      "\n# Agents with the same resources, attributes and domain are a class. `mem` and `disk` are "
+      "\n# Agents that differ only in their names are a class. `mem` and `disk` are "
       "in MB.\n# To add or remove agents: --set cluster.NAME.count=N\ncluster:\n";
   for (const SeenClass& agents : classes_of(snapshot.agents)) {
     const SeenAgent& first = *agents.agents.front();
-    const std::string base = class_name_of(first);
-    std::string name = base;
-    while (!taken.emplace(name, 1).second) name = base + "-" + std::to_string(++taken[base]);
-    to.yaml += "  - name: " + name + "\n    count: " + std::to_string(agents.agents.size()) +
-               "\n    resources: " + json_quoted(agents.resources) + "\n";
-    if (!first.gpu_model.empty()) to.yaml += "    devices: " + yaml_word(first.gpu_model) + "\n";
-    if (!agents.attributes.empty())
-      to.yaml += "    attributes: " + json_quoted(agents.attributes) + "\n";
-    if (!agents.domain.empty()) to.yaml += "    domain: " + yaml_word(agents.domain) + "\n";
-    to.yaml += host_names_text(agents);
+    to.yaml += "  - name: " + yaml_word(agents.name) +
+               "\n    count: " + std::to_string(agents.agents.size()) + "\n" + agents.fields +
+               host_names_text(agents);
     ++to.classes;
-    if (agents.attributes.size() > Attributes::kSizeMax ||
+    if (agent_attributes_text(first).size() > Attributes::kSizeMax ||
         first.attributes.size() >= Attributes::kCountMax) {
       to.within_limits = false;
     }
@@ -155,11 +167,46 @@ std::string quota_priority_fields(const SeenQuota& quota) {
   return text;
 }
 
-bool has_task_priorities(const ClusterSnapshot& snapshot) {
-  return std::ranges::any_of(snapshot.frameworks, [](const auto& one) {
-    return std::ranges::any_of(one.second.tasks,
-                               [](const SeenTask& task) { return task.priority.has_value(); });
+bool any_seen_task(const ClusterSnapshot& snapshot, bool (*test)(const SeenTask&)) {
+  return std::ranges::any_of(snapshot.frameworks, [&](const auto& one) {
+    return std::ranges::any_of(one.second.tasks, test);
   });
+}
+
+bool has_task_priorities(const ClusterSnapshot& snapshot) {
+  return any_seen_task(snapshot, [](const SeenTask& task) { return task.priority.has_value(); });
+}
+
+bool has_further_resources(const SeenTask& task) {
+  return task.needs.mem % 1000 != 0 || task.needs.disk % 1000 != 0 || !task.needs.others.empty();
+}
+
+// What the other columns cannot have.
+std::string further_resources_text(const SeenAmounts& needs) {
+  std::vector<std::string> entries;
+  add_amount_entries({.mem = needs.mem % 1000, .disk = needs.disk % 1000, .others = needs.others},
+                     "", entries);
+  return separated(entries, ";");
+}
+
+std::string seen_origin_text(const ClusterSnapshot& snapshot) {
+  std::string text = "imported_from: ";
+  text +=
+      snapshot.system == SeenSystem::Mesos ? "mesos" : content_key(system_name(snapshot.system));
+  text += snapshot.currency.empty() ? "\n" : "\ncurrency: " + yaml_word(snapshot.currency) + "\n";
+  const char* head =
+      "\n# What can make an answer wrong. Remove an entry if it does not apply.\nlosses:\n";
+  for (const auto& [what, loss] : snapshot.losses) {
+    if (!loss.extent) continue;
+    const auto [errs, tasks, agents] = *loss.extent;
+    text.append(std::exchange(head, "")).append("  - {what: ") += json_quoted(what);
+    if (tasks != 0) text += ", tasks: " + std::to_string(tasks);
+    if (agents != 0) text += ", agents: " + std::to_string(agents);
+    if (errs != Errs::Either)
+      text += errs == Errs::Optimistic ? ", errs: optimistic" : ", errs: pessimistic";
+    text += "}\n";
+  }
+  return text;
 }
 
 std::string seen_policy_text(const ClusterSnapshot& snapshot) {
@@ -200,11 +247,8 @@ std::string seen_frameworks_text(const ClusterSnapshot& snapshot) {
       on_demand = on_demand || reserving.contains(role);
     }
     if (on_demand) text += "    offers: on_demand\n";
-    if (!framework.attributes.empty()) text += "    offer_constraints:\n";
-    for (const std::string& attribute : framework.attributes) {
-      text += "      - attribute_constraints: [{attribute_name: " + yaml_word(attribute) +
-              ", exists: true}]\n";
-    }
+    if (framework.rules != 0)
+      text += "    rules: " + yaml_word(snapshot.rules[framework.rules].name) + "\n";
     text += "    trace: {select: {framework: " + name + "}}\n";
   }
   return text;
@@ -227,6 +271,7 @@ ScenarioText snapshot_scenario(const ClusterSnapshot& snapshot, const ScenarioHe
   made.yaml += snapshot.system == SeenSystem::Slurm
                    ? "duration: 1d  # Jobs run until their time limit.\n"
                    : "duration: 10m  # The tasks do not end.\n";
+  made.yaml += seen_origin_text(snapshot);
   add_cluster_text(snapshot, made);
   made.yaml += seen_policy_text(snapshot);
   if (!snapshot.frameworks.empty()) {
@@ -237,26 +282,45 @@ ScenarioText snapshot_scenario(const ClusterSnapshot& snapshot, const ScenarioHe
         (has_task_priorities(snapshot) ? ", priorities: true}\n" : "}\n") +
         seen_frameworks_text(snapshot);
   }
+  made.yaml += budgets_yaml(snapshot.budgets);
+  made.yaml += rules_yaml(std::span(snapshot.rules).subspan(1));
   if (made.classes > kSeenClassesMax || made.yaml.size() > kYamlBytesMax)
     made.within_limits = false;
   return made;
+}
+
+std::vector<std::string> class_names_of(const std::vector<SeenAgent>& agents) {
+  std::vector<std::string> names(agents.size());
+  for (const SeenClass& one : classes_of(agents)) {
+    for (const SeenAgent* const agent : one.agents)
+      names[static_cast<std::size_t>(agent - agents.data())] = one.name;
+  }
+  return names;
 }
 
 std::string snapshot_task_list(const ClusterSnapshot& snapshot) {
   if (snapshot.frameworks.empty()) return "";
   std::string text = "name,framework,agent,cpus,mem,disk,cards,card_milli,models,tasks,duration";
   const bool ranked = has_task_priorities(snapshot);
-  text += ranked ? ",priority\n" : "\n";
+  const bool ruled = any_seen_task(snapshot, [](const SeenTask& task) { return task.rules != 0; });
+  const bool further = any_seen_task(snapshot, has_further_resources);
+  text.append(ranked ? ",priority" : "").append(ruled ? ",rules" : "") +=
+      further ? ",resources\n" : "\n";
+  const auto add = [&](std::string_view field) { (text += ',') += field; };
   for (const auto& [key, framework] : snapshot.frameworks) {
     for (const SeenTask& task : framework.tasks) {
-      for (const std::string& field :
-           {task.name, framework.name, task.agent, milli_text(task.needs.cpus),
-            milli_text(task.needs.mem), milli_text(task.needs.disk), card_fields(task),
-            std::to_string(task.count)}) {
-        text.append(field) += ',';
-      }
-      if (task.seconds_left) text += std::to_string(*task.seconds_left);
-      if (ranked) text += ',' + (task.priority ? std::to_string(*task.priority) : "");
+      text += task.name;
+      add(framework.name);
+      add(task.agent);
+      add(milli_text(task.needs.cpus));
+      add(std::to_string(task.needs.mem / 1000));
+      add(std::to_string(task.needs.disk / 1000));
+      add(card_fields(task));
+      add(std::to_string(task.count));
+      add(task.seconds_left ? std::to_string(*task.seconds_left) : "");
+      if (ranked) add(task.priority ? std::to_string(*task.priority) : "");
+      if (ruled) add(snapshot.rules[task.rules].name);
+      if (further) add(has_further_resources(task) ? further_resources_text(task.needs) : "");
       text += '\n';
     }
   }

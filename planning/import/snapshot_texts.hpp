@@ -26,6 +26,8 @@ struct ScenarioText {
 
 [[nodiscard]] ScenarioText snapshot_scenario(const ClusterSnapshot& snapshot,
                                              const ScenarioHead& head);
+// The name of the class of each agent.
+[[nodiscard]] std::vector<std::string> class_names_of(const std::vector<SeenAgent>& agents);
 // Empty if there are no tasks.
 [[nodiscard]] std::string snapshot_task_list(const ClusterSnapshot& snapshot);
 

@@ -30,7 +30,9 @@ Result<void> check_import_target(const std::string& path, const Flags& flags) {
   TRY(check_file("--out", path));
   std::error_code ignored;
   if (!std::filesystem::exists(std::filesystem::symlink_status(path, ignored))) return {};
-  for (const std::string& source : source_files(flags)) {
+  std::vector<std::string> sources = source_files(flags);
+  if (const auto prices = flags.get("prices")) sources.push_back(*prices);
+  for (const std::string& source : sources) {
     if (!std::filesystem::equivalent(source, path, ignored)) continue;
     return refuse("--out: '" + path + "' is one of the files to read; expected another name");
   }
@@ -53,6 +55,17 @@ Result<ImportOptions> import_options(const Flags& flags) {
       return invalid_value("--domain-from", *attributes, "1 to 8 attributes, such as hall,rack");
     }
     options.simplify.domain_from = *std::move(names);
+  }
+  options.currency = flags.get("currency").value_or("");
+  if (flags.has("currency") && (options.currency.empty() || !is_line(options.currency, 16))) {
+    return invalid_value("--currency", options.currency, "1 to 16 bytes, such as EUR");
+  }
+  if (const auto file = flags.get("prices")) {
+    const auto text = DiskFiles().read(*file);
+    TRY(text);
+    auto table = PriceTable::read(*text, *file);
+    TRY(table);
+    options.prices = *std::move(table);
   }
   TRY(check_import_target(options.scenario_path, flags));
   TRY(check_import_target(options.task_path, flags));
@@ -125,24 +138,33 @@ std::vector<Command> scenario_commands() {
        .summary = "Write a scenario with the agents, tasks, weights and quotas of a cluster.",
        .about = "Without files it asks a master of Meseta or Mesos. A file has /state or /roles of "
                 "such a master, the output of `kubectl get nodes,pods -A -o json`, or that of "
-                "Slurm's `sinfo --json` or `squeue --json`. Tables of sinfo and squeue are read, "
+                "Slurm's `sinfo --json` or `squeue --json`. Tables of sinfo and squeue, and "
+                "`scontrol show node`, `partition` and `reservation` are read, "
                 "too. `-` is the standard input. Warnings say what was left out.",
-       .flags = {{.name = "out",
-                  .value = "FILE",
-                  .help = "Scenario to write. The tasks of NAME.yaml are in NAME-tasks.csv.",
-                  .standard = kImportedFile},
-                 {.name = "force", .help = "Replace these files if they exist."},
-                 {.name = "anonymous",
-                  .help = "Replace the names of agents, frameworks, roles, tasks, attributes and "
-                          "domains, and the values of attributes, by numbers."},
-                 {.name = "all-agents",
-                  .help = "Keep agents that take no new tasks, such as drained ones, as ordinary "
-                          "agents with their tasks."},
-                 {.name = "domain-from",
-                  .value = "NAME,...",
-                  .help = "Attributes or labels whose values are the domain of an agent, the "
-                          "largest first. At most 8.",
-                  .standard = "the region and zone of the agent"}}});
+       .flags = {
+           {.name = "out",
+            .value = "FILE",
+            .help = "Scenario to write. The tasks of NAME.yaml are in NAME-tasks.csv.",
+            .standard = kImportedFile},
+           {.name = "force", .help = "Replace these files if they exist."},
+           {.name = "anonymous",
+            .help = "Replace the names of agents, frameworks, roles, tasks and "
+                    "domains, and all attributes, labels and taints, by numbers."},
+           {.name = "all-agents",
+            .help = "Make ordinary agents of those that take no new tasks, such as drained ones."},
+           {.name = "prices",
+            .value = "FILE",
+            .help = "CSV table with a column of instance types, classes or nodes, and one such as "
+                    "`price per hour` or `price per month`."},
+           {.name = "currency",
+            .value = "TEXT",
+            .help = "Unit of the prices, such as EUR. At most 16 bytes.",
+            .standard = "the one that the table names"},
+           {.name = "domain-from",
+            .value = "NAME,...",
+            .help = "Attributes or labels whose values are the domain of an agent, the "
+                    "largest first. At most 8.",
+            .standard = "the region and zone of the agent"}}});
   return {{Purpose::Simulate, &kGroup, scenario_alone}, {Purpose::Simulate, &kFrom, scenario_from}};
 }
 

@@ -1,0 +1,143 @@
+#include "planning/import/master_rules.hpp"
+
+#include <algorithm>
+#include <set>
+#include <string_view>
+#include <unordered_map>
+#include <utility>
+
+#include "engine/resources/attributes.hpp"
+#include "planning/import/agent_conditions.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+// The JSON of protobuf has two spellings of each field.
+Json spelled_field(Json object, std::string_view name, std::string_view other) {
+  return object_in(object, json_at(object, name) ? name : other);
+}
+
+placement::Condition seen_condition(Json constraint) {
+  const Json selector = object_in(constraint, "selector");
+  placement::Condition made{
+      .property = text_in(spelled_field(selector, "attribute_name", "attributeName"), "")};
+  if (made.property.empty()) {
+    made.property = content_key(
+        text_in(spelled_field(selector, "pseudoattribute_type", "pseudoattributeType"), ""));
+  }
+  for (const auto& [name, predicate] : members_in(constraint, "predicate")) {
+    const std::string test = content_key(name);
+    made.negated = test.find("not") != std::string::npos;
+    if (test.ends_with("equals")) made.kind = placement::Condition::Kind::Equals;
+    if (test.ends_with("matches")) made.kind = placement::Condition::Kind::Matches;
+    made.text = text_in(predicate, "value") + text_in(predicate, "regex");
+  }
+  return made;
+}
+
+// A master compares only texts, and tells an attribute `zone` from the zone. Rules do neither.
+void note_unlike_constraints(ClusterSnapshot& snapshot) {
+  std::set<std::string> compared;
+  for (const placement::Rules& set : snapshot.rules) {
+    each_agent_condition(set, [&](const placement::Condition& condition) {
+      if (condition.kind != placement::Condition::Kind::Exists) compared.insert(condition.property);
+    });
+  }
+  for (const SeenAgent& agent : snapshot.agents) {
+    const auto differs = [&](const auto& attribute) {
+      const auto& [name, value] = attribute;
+      if (!compared.contains(name)) return false;
+      const auto parsed = parse_attributes("a:" + value);
+      return (parsed && parsed->list.front().kind != AttributeKind::Text) || name == "hostname" ||
+             (!agent.domain.empty() && (name == "zone" || name == "region" || name == "domain"));
+    };
+    if (std::none_of(agent.attributes.begin(), agent.attributes.end(), differs)) continue;
+    snapshot.lose(
+        "offer constraints compare attributes that are no texts, or are named like a domain",
+        agent.name, {Errs::Either, 0, 1});
+  }
+}
+
+// Pages show only the sum of a task's disk, and the volumes that each role uses on an agent.
+bool may_have_volume(const SeenTask& task, const std::string& role, const SeenAgent& agent) {
+  const auto [first, last] = agent.volumes.equal_range(role);
+  return std::any_of(first, last, [&](const auto& one) { return one.second <= task.needs.disk; });
+}
+
+}  // namespace
+
+std::vector<placement::Selector> seen_offer_constraints(Json framework, const std::string& role) {
+  std::vector<placement::Selector> groups;
+  const auto all = json_at(framework, "offer_constraints");
+  if (!all) return groups;
+  for (const auto& [name, of_role] :
+       members_in(spelled_field(*all, "role_constraints", "roleConstraints"), "")) {
+    if (name != role) continue;
+    for (const Json group : list_in(of_role, "groups")) {
+      placement::Selector& made = groups.emplace_back();
+      for (const Json one :
+           list_in(spelled_field(group, "attribute_constraints", "attributeConstraints"), "")) {
+        made.push_back(seen_condition(one));
+      }
+    }
+  }
+  return groups;
+}
+
+void add_fixed_ports(const std::string& ports, const SeenFramework& framework, SeenTask& task,
+                     ClusterSnapshot& into) {
+  // Frameworks take any port of the default range of agents, and ask for the others by number.
+  constexpr std::uint64_t kAnyPortFirst = 31'000;
+  constexpr std::size_t kFixedPortsMax = 16;
+  constexpr std::size_t kPortSetsMax = 10'000;
+  const auto parsed = parse_ranges(ports);
+  if (!parsed) return;
+  placement::Rules set = into.rules[framework.rules];
+  set.name = framework.name;
+  for (const auto& [first, last] : parsed->list()) {
+    for (auto port = std::max<std::uint64_t>(first, 1);
+         port <= last && port < kAnyPortFirst && set.host_ports.size() < kFixedPortsMax; ++port) {
+      set.host_ports.push_back({.number = static_cast<std::uint32_t>(port)});
+    }
+  }
+  if (set.host_ports.empty() || into.rules.size() > kPortSetsMax) {
+    return into.lose("left out the ports of tasks", task.name, {Errs::Optimistic, 1});
+  }
+  task.rules = into.add_rules(std::move(set));
+  into.lose("tasks keep ports below 31000 when they move, but these count as free resources",
+            task.name, {Errs::Either, 1});
+}
+
+void settle_master_rules(ClusterSnapshot& snapshot) {
+  note_unlike_constraints(snapshot);
+  std::unordered_map<std::string_view, const SeenAgent*> agents;
+  for (const SeenAgent& agent : snapshot.agents) agents[agent.id] = &agent;
+  std::uint64_t movable = 0;
+  for (auto& [key, framework] : snapshot.frameworks) {
+    for (SeenTask& task : framework.tasks) {
+      if (task.agent.empty()) continue;
+      const SeenAgent& agent = *agents.at(task.agent);
+      if (!task.has_volume.value_or(may_have_volume(task, framework.role, agent))) {
+        ++movable;
+        continue;
+      }
+      if (!task.has_volume) {
+        snapshot.lose(
+            "tasks that may have a persistent volume stay on their agents; GET_STATE shows which "
+            "have one",
+            task.name, {Errs::Pessimistic, 1});
+      }
+      placement::Rules set = snapshot.rules[task.rules == 0 ? framework.rules : task.rules];
+      set.name = "volume-on-" + agent.name;
+      set.volumes.emplace_back().any_of.emplace_back().push_back(
+          {"hostname", placement::Condition::Kind::Equals, false, agent.name});
+      task.rules = snapshot.add_rules(std::move(set));
+    }
+  }
+  if (movable == 0) return;
+  snapshot.lose("a master does not know by which rules frameworks place their tasks", "",
+                {Errs::Optimistic, movable});
+}
+
+}  // namespace meseta::cli

@@ -1,0 +1,160 @@
+// The part of SlurmCluster that reads `scontrol show node`, `partition` and `reservation`, also
+// with
+// --oneliner. One file can have all three.
+#include <algorithm>
+#include <utility>
+
+#include "engine/resources/text_cursor.hpp"
+#include "model/traces/table.hpp"
+#include "planning/import/slurm_cluster.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+class SlurmRecord {
+ public:
+  SlurmRecord(std::string_view kind, std::size_t line, ClusterSnapshot& snapshot)
+      : kind_(kind), line_(line), snapshot_(snapshot) {}
+
+  // The first value of a key counts: free texts, such as the reason, come last.
+  void add(std::string_view row) {
+    while (!row.empty()) {
+      const std::string_view word = row.substr(0, row.find_first_of(" \t"));
+      const std::size_t equals = word.find('=');
+      if (equals != std::string_view::npos)
+        fields_.emplace(word.substr(0, equals), word.substr(equals + 1));
+      row.remove_prefix(std::min(word.size() + 1, row.size()));
+    }
+  }
+
+  [[nodiscard]] std::string_view kind() const { return kind_; }
+  [[nodiscard]] bool has(std::string_view key) const { return fields_.contains(key); }
+  // Empty if it is missing.
+  [[nodiscard]] std::string text(std::string_view key) const {
+    const std::string_view found = has(key) ? fields_.at(key) : "";
+    return std::string(found == "(null)" || found == "N/A" ? "" : found);
+  }
+  [[nodiscard]] bool differs(std::string_view key, std::string_view usual) const {
+    return !text(key).empty() && text(key) != usual;
+  }
+
+  void require(std::string_view key) const {
+    if (!has(key))
+      fail("there is no " + std::string(key) + "; expected the whole output of scontrol");
+  }
+  template <class T>
+  std::optional<T> value(std::string_view key, std::optional<T> (*read)(std::string_view),
+                         const char* expected = "an integer") const {
+    if (text(key).empty()) return std::nullopt;
+    std::optional<T> found = read(text(key));
+    if (!found)
+      fail(std::string(key) + " is " + meseta::quoted(text(key)) + "; expected " + expected);
+    return found;
+  }
+  [[nodiscard]] std::vector<std::string> hosts(std::string_view key) const {
+    require(key);
+    return value(key, slurm_hosts, "hosts such as n[01-04,07]")
+        .value_or(std::vector<std::string>());
+  }
+
+ private:
+  void fail(const std::string& message) const {
+    snapshot_.fail("line " + std::to_string(line_) + ": " + meseta::quoted(text(kind_)) + ": " +
+                   message);
+  }
+
+  std::string_view kind_;  // Its first key.
+  std::size_t line_;
+  ClusterSnapshot& snapshot_;
+  std::map<std::string_view, std::string_view> fields_;
+};
+
+SlurmNodes nodes_of_record(const SlurmRecord& record) {
+  record.require("CPUTot");
+  record.require("RealMemory");
+  const std::int64_t mem = record.value("RealMemory", slurm_memory).value_or(0);
+  std::string devices = record.text("GresUsed");
+  if (devices.empty() && record.text("CfgTRES").find("gres/") != std::string::npos)
+    devices = record.text("AllocTRES");
+  return {
+      .names = record.hosts("NodeName"),
+      .state = record.text("State"),
+      .cpus = record.value(record.has("CPUEfctv") ? "CPUEfctv" : "CPUTot", slurm_count).value_or(0),
+      .mem_milli = mem - std::min(mem, record.value("MemSpecLimit", slurm_memory).value_or(0)),
+      .gres = record.text("Gres"),
+      .partitions = slurm_items(record.text("Partitions")),
+      .features = slurm_items(record.text("AvailableFeatures")),
+      .used_cpus = record.value("CPUAlloc", slurm_count),
+      .used_mem_milli = record.value("AllocMem", slurm_memory),
+      .used_gres = devices,
+      .threads = record.value("ThreadsPerCore", slurm_count).value_or(1),
+      .instance_type = record.text("InstanceType")};
+}
+
+void describe_partition(const SlurmRecord& record, SlurmPartition& to) {
+  static constexpr std::pair<std::string_view, std::string_view> kWithoutLimits[] = {
+      {"AllowGroups", "ALL"},
+      {"AllowAccounts", "ALL"},
+      {"AllowQos", "ALL"},
+      {"DenyAccounts", ""},
+      {"DenyQos", ""},
+      {"QoS", ""},
+      {"RootOnly", "NO"},
+      {"ReqResv", "NO"},
+      {"ExclusiveUser", "NO"},
+      {"MaxCPUsPerNode", "UNLIMITED"},
+      {"MaxCPUsPerSocket", "UNLIMITED"},
+      {"MaxMemPerNode", "UNLIMITED"},
+      {"MaxMemPerCPU", "UNLIMITED"}};
+  for (std::string& node : record.hosts("Nodes")) to.nodes.insert(std::move(node));
+  to.described = true;
+  to.up = record.text("State") == "UP";
+  to.exclusive = record.text("OverSubscribe") == "EXCLUSIVE";
+  to.shares = (!to.exclusive && record.differs("OverSubscribe", "NO")) ||
+              record.differs("PreemptMode", "OFF");
+  for (const auto& [key, usual] : kWithoutLimits)
+    to.limited = to.limited || record.differs(key, usual);
+}
+
+}  // namespace
+
+bool SlurmCluster::read_records(std::string_view text) {
+  std::optional<SlurmRecord> record;
+  const auto close = [&] {
+    if (!record) return;
+    record->require("State");
+    const std::string name = record->text(record->kind());
+    if (record->kind() == "NodeName") return add(nodes_of_record(*record));
+    if (record->kind() == "PartitionName") return describe_partition(*record, partitions_[name]);
+    has_reservation_list_ = true;
+    const std::string flags = record->text("Flags");
+    reservations_[name] = {.nodes = record->hosts("Nodes"),
+                           .active = record->text("State") == "ACTIVE",
+                           .partial = record->has("CoreIDs"),
+                           .flexible = flags.find("FLEX") != std::string::npos ||
+                                       flags.find("ANY_NODES") != std::string::npos};
+  };
+  bool without_reservations = false;
+  for (meseta::Rows rows(text, ""); !into_.error && rows.next().value_or(false);) {
+    const std::string_view row = trimmed(rows.row());
+    const std::string_view key = row.substr(0, row.find('='));
+    if (row == "No reservations in the system") has_reservation_list_ = without_reservations = true;
+    if (key == "JobId" || key.starts_with("JOBID")) {
+      into_.fail("line " + std::to_string(rows.number()) +
+                 ": these are jobs; expected them from squeue, in a file of their own");
+      return true;
+    }
+    // A reservation lists its cores by node.
+    if (key == "PartitionName" || key == "ReservationName" ||
+        (key == "NodeName" && row.find(" CoreIDs=") == std::string_view::npos)) {
+      close();
+      record.emplace(key, rows.number(), into_);
+    }
+    if (record) record->add(row);
+  }
+  close();
+  return record || without_reservations;
+}
+
+}  // namespace meseta::cli

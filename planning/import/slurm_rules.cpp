@@ -1,0 +1,172 @@
+// The part of SlurmCluster that makes placement rules of partitions, reservations and the wishes of
+// jobs.
+#include <algorithm>
+#include <utility>
+
+#include "planning/import/slurm_cluster.hpp"
+#include "planning/import/slurm_features.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+constexpr const char* kSlurmReserved = "reserved";  // A taint and an attribute.
+
+// Adds the condition that one of the alternatives holds.
+void require_any(const std::vector<placement::Selector>& any_of, placement::Rules& to) {
+  if (any_of.size() == 1) {
+    to.constraints.insert(to.constraints.end(), any_of[0].begin(), any_of[0].end());
+  } else if (!any_of.empty()) {
+    to.any_of = to.any_of.empty() ? any_of : both_alternatives(to.any_of, any_of);
+  }
+}
+
+// False if the rules cannot say it.
+bool add_host_list(const std::string& list, bool excluded, std::uint64_t nodes,
+                   placement::Rules& to) {
+  constexpr std::size_t kListedHostsMax = 1000;
+  const auto hosts = slurm_hosts(list);
+  if (hosts && hosts->empty()) return true;
+  if (!hosts || hosts->size() > kListedHostsMax || (!excluded && hosts->size() < nodes))
+    return false;
+  to.constraints.push_back(
+      {"hostname", placement::Condition::Kind::In, excluded, separated(*hosts, ",")});
+  return true;
+}
+
+}  // namespace
+
+void SlurmCluster::apply_partitions() {
+  if (partitions_.empty())
+    return into_.lose("no source lists partitions", "", {Errs::Optimistic, 0, nodes_.size()});
+  for (const auto& [node, index] : nodes_) {
+    SeenAgent& agent = into_.agents[index];
+    SlurmPartition all{.described = true, .up = false, .exclusive = true};
+    for (const auto& [name, partition] : partitions_) {
+      if (!partition.up || (!partition.nodes.contains(node) && !partition.nodes.contains("ALL")))
+        continue;
+      agent.attributes["partition-" + name] = "true";
+      all = {.described = all.described && partition.described,
+             .exclusive = all.exclusive && partition.exclusive,
+             .limited = all.limited || partition.limited,
+             .shares = all.shares || partition.shares};
+    }
+    if (!all.up && agent.closed.empty()) agent.closed = "are in no partition that is up";
+    if (all.up && all.exclusive) agent.terms.tasks_max = 1;
+    if (!all.described)
+      into_.lose("the settings of partitions are unknown; add `scontrol show partition`", "",
+                 {Errs::Either, 0, 1});
+    if (all.limited)
+      into_.lose("left out who may use partitions, and their limits", node,
+                 {Errs::Optimistic, 0, 1});
+    if (all.shares)
+      into_.lose("left out oversubscription and preemption", node, {Errs::Pessimistic, 0, 1});
+  }
+}
+
+void SlurmCluster::apply_reservations() {
+  if (!has_reservation_list_) {
+    into_.lose("reservations can be missing; add `scontrol show reservation`", "",
+               {Errs::Optimistic, 0, nodes_.size()});
+  }
+  for (const auto& [name, reservation] : reservations_) {
+    std::uint64_t agents = 0;
+    for (const std::string& node : reservation.nodes) {
+      const auto found = nodes_.find(node);
+      if (found == nodes_.end()) continue;
+      ++agents;
+      into_.agents[found->second].attributes["reservation-" + name] = "true";
+      if (reservation.active) reserved_.insert(node);
+    }
+    if (agents > 0 && !reservation.active) {
+      into_.lose("reservations that begin later keep no jobs away", name,
+                 {Errs::Optimistic, 0, agents});
+    } else if (reservation.partial) {
+      into_.lose("reservations of some cores take their whole nodes", name,
+                 {Errs::Either, 0, agents});
+    }
+  }
+  for (const std::string& node : reserved_) {
+    SeenAgent& agent = into_.agents[nodes_.at(node)];
+    agent.terms.taints.push_back({.key = kSlurmReserved});
+    agent.attributes[kSlurmReserved] = "true";
+  }
+}
+
+placement::Rules SlurmCluster::partition_rules(const SlurmJob& job) const {
+  const std::vector<std::string> names = slurm_items(job.partitions);
+  placement::Rules made{.name = separated(names, ".")};
+  std::vector<placement::Selector> any_of;
+  bool exclusive = true;
+  for (const std::string& name : names) {
+    const auto found = partitions_.find(name);
+    if (found == partitions_.end()) continue;
+    any_of.emplace_back().push_back({.property = "partition-" + name});
+    exclusive = exclusive && found->second.exclusive;
+  }
+  require_any(any_of, made);
+  if (exclusive && !any_of.empty()) made.anti_affinity.push_back({.per = "hostname"});
+  return made;
+}
+
+void SlurmCluster::add_sharing(const Placed& placed, placement::Rules& to) {
+  constexpr auto kIs = placement::Condition::Kind::Equals;
+  const SlurmJob& job = placed.job;
+  const bool of_group =
+      job.sharing == "mcs" || job.sharing == "topo" || (job.sharing == "user" && job.user.empty());
+  if (of_group)
+    into_.lose("jobs that share only within a group have their nodes alone", job.id,
+               {Errs::Either, placed.tasks()});
+  if (of_group || job.sharing == "no" || job.sharing == "none")
+    to.anti_affinity = {{.per = "hostname"}};
+  if (!to.anti_affinity.empty()) return;
+  if (exclusive_users_.contains(job.user)) to.labels.push_back({"user", job.user});
+  if (job.sharing == "user")
+    to.anti_affinity.push_back({{{"user", kIs, true, job.user}}, "hostname"});
+  if (placed.nodes() == 1) return;
+  to.labels.push_back({"job", job.id});
+  to.spread.push_back({.tasks = {{"job", kIs, false, job.id}},
+                       .per = "hostname",
+                       .skew_max = 0,
+                       .tasks_max = placed.copies});
+}
+
+std::uint32_t SlurmCluster::rules_of(const Placed& placed) {
+  constexpr std::size_t kAlternativesMax = 1000;
+  const SlurmJob& job = placed.job;
+  const LossExtent extent{Errs::Optimistic, placed.tasks()};
+  placement::Rules made = partition_rules(job);
+  if (!partitions_.empty() && made.constraints.empty() && made.any_of.empty()) {
+    into_.lose("jobs of unknown partitions can use any node", job.id, extent);
+  }
+  made.name = "job-" + job.id;
+  made.replaced = job.requeues;
+  auto features = slurm_features(separated(slurm_items(job.features), ","));
+  if (features && features->any_of.size() * made.any_of.size() > kAlternativesMax) features.reset();
+  if (features) require_any(features->any_of, made);
+  if (!features || features->of_whole_job)
+    into_.lose("left out parts of the --constraint of jobs", job.id, extent);
+  const bool has_required = add_host_list(job.required_hosts, false, placed.nodes(), made);
+  if (!add_host_list(job.excluded_hosts, true, 0, made) || !has_required) {
+    into_.lose("left out the --nodelist or --exclude of jobs", job.id, extent);
+  }
+  if (const std::vector<std::string> names = slurm_items(job.reservation); !names.empty()) {
+    const auto found = reservations_.find(names.front());
+    if (found == reservations_.end() || names.size() > 1) {
+      into_.lose("jobs with an unknown reservation, or several, can use any reserved node", job.id,
+                 {Errs::Either, placed.tasks()});
+      made.constraints.push_back({.property = kSlurmReserved});
+    } else if (!found->second.flexible && !found->second.nodes.empty()) {
+      made.constraints.push_back({.property = "reservation-" + found->first});
+    } else {
+      require_any({{{.property = "reservation-" + found->first}},
+                   {{.property = kSlurmReserved, .negated = true}}},
+                  made);
+    }
+    made.tolerations.push_back({.key = kSlurmReserved});
+  }
+  add_sharing(placed, made);
+  return into_.add_rules(std::move(made));
+}
+
+}  // namespace meseta::cli
