@@ -10,6 +10,7 @@
 #include "cli/linux/services/services.hpp"
 #include "cli/meseta.hpp"
 #include "cli/run/known_backends.hpp"
+#include "cli/usage/usage_command.hpp"
 
 int main(int argc, char** argv) {
   namespace cli = meseta::cli;
@@ -33,7 +34,7 @@ int main(int argc, char** argv) {
         cli::volume_change_commands(), cli::drain_commands(), cli::maintenance_commands(),
         cli::access_commands(), cli::scenario_commands(),
         std::vector{cli::teardown_command(), cli::top_command(), cli::events_command(),
-                    cli::why_command()}}) {
+                    cli::why_command(), cli::usage_command()}}) {
     for (const cli::Command& command : group) cli::add_command(command);
   }
   for (const cli::Command& command : cli::registry_commands()) cli::add_command(command);

@@ -1,5 +1,5 @@
 # In the direction of dependencies.
-meseta_library(model_traces FOLDER traces DEPS text engine_event)
+meseta_library(model_traces FOLDER traces DEPS text engine_event INTERNAL usage_record usage_sums)
 meseta_library(model_workload FOLDER workload DEPS model_traces engine_allocator engine_scheduler placement INTERNAL rule_book COLD workload/job_runner_demand workload/volume_churn)
 meseta_library(model_scenario FOLDER scenario DEPS model_workload services INTERNAL price priorities)
 meseta_library(model_results FOLDER results DEPS text engine_event)

@@ -23,11 +23,11 @@ _MODEL = ["traces", "workload", "scenario", "components"]
 _LINUX = [
     "os", "reactor", "net", "coordination", "store", "netlink", "container", "fetch", "pull", "volumes", "secrets", "devices",
     "isolators", "init", "containerizers", "hooks", "launcher", "log", "election", "metrics", "pages", "transport", "endpoints",
-    "web", "services", "namespaces", "daemon", "scenario",
+    "web", "services", "namespaces", "usage", "daemon", "scenario",
 ]
 _PLANNING = ["money", "report", "run", "trials", "sweep", "import", "manifests", "questions", "moves", "search", "rehearsal", "calibrate"]
 _CLI = [
-    "flags", "manual", "run", "replay", "trace", "check", "sweep", "plan", "module",
+    "flags", "manual", "run", "replay", "trace", "check", "sweep", "plan", "module", "usage",
     "linux/options", "linux/cluster", "linux/registry", "linux/services", "linux/daemons", "linux/scenarios", "linux/mesos",
     "linux/convert",
 ]

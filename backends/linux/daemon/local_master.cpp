@@ -12,6 +12,7 @@
 #include "backends/linux/namespaces/services_endpoint.hpp"
 #include "backends/linux/net/redirect.hpp"
 #include "backends/linux/store/cluster_identity.hpp"
+#include "backends/linux/usage/usage_recorder.hpp"
 #include "engine/base/try.hpp"
 
 namespace meseta {
@@ -93,6 +94,13 @@ LocalMaster::LocalMaster(const DaemonServices& services, const DaemonOptions& op
       web_(daemon_calls.logins().readers, WebFiles(services.reactor, options.webui_dir),
            AgentFiles(services.reactor, master, pages, options.security.caller.tls)) {
   pages.chronicle().follow_news(master);
+  if (!options.usage_dir.empty()) {
+    usage_ = std::make_shared<UsageRecorder>(
+        services.reactor, services.log, master,
+        UsageRecorder::Options{options.usage_dir, options.usage_bytes_max,
+                               options.usage_queue_max});
+    pages.chronicle().share_news(std::bind_front(&UsageRecorder::handled, usage_.get()));
+  }
   add_namespaces();
   pages.follow_services(service_source_of(*namespaces_, master));
   services_.store.on_step_down([this](NodeId) { election_.resign(); });
@@ -145,6 +153,10 @@ Result<void> LocalMaster::run(std::function<void(Epoch)> elected) {
   if (!options_.secrets_key.empty()) {
     const auto key = secrets_key_of(options_).provide();
     if (!key) return refuse("--secrets-key: " + key.error().message);
+  }
+  if (usage_) {
+    const auto ready = UsageFolder::prepare(options_.usage_dir);
+    if (!ready) return refuse("--usage-dir: " + ready.error().message);
   }
   return election_.run(
       address_,

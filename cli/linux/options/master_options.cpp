@@ -222,12 +222,31 @@ OptionFlags namespace_options() {
   };
 }
 
+OptionFlags usage_options() {
+  return {
+      text_flag({.name = "usage-dir",
+                 .value = "DIR",
+                 .help = "Folder in which the leading master records the demand, start and end of "
+                         "each task, for `meseta usage` and `meseta scenario from`.",
+                 .standard = "no record"},
+                [](Options& to) -> std::string& { return to.usage_dir; }),
+      bytes_flag("usage-max-size", "Size of that record at which its oldest files are removed.",
+                 [](Options& to) -> std::int64_t& { return to.usage_bytes_max; },
+                 {16U << 10U, 8ULL << 30U}),
+      count_flag(
+          "usage-max-queue",
+          "Most starts and ends that wait for the disk. Further ones are a gap in the record.",
+          [](Options& to) -> std::uint32_t& { return to.usage_queue_max; }, {1, 10'000'000}),
+  };
+}
+
 }  // namespace
 
 OptionFlags master_options() {
   return joined({in_group("Master", general_options_of_master()), offer_options(),
                  in_group("Preemption", preemption_options()),
                  in_group("Services", namespace_options()),
+                 in_group("Record of usage", usage_options()),
                  in_group("Agent health", agent_health_options())});
 }
 

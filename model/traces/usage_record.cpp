@@ -1,0 +1,151 @@
+#include "model/traces/usage_record.hpp"
+
+#include <algorithm>
+#include <set>
+
+namespace meseta {
+
+namespace {
+
+class UsageMerger {
+ public:
+  // `to` is the time up to which the file is complete.
+  void add(UsageFile& file, Time to) {
+    running_.clear();
+    in_order(file.agents, file.agent_ends, to);
+    in_order(file.tasks, file.task_ends, to);
+    covered_.emplace_back(file.marks.front(), to);
+    for (UsageGap& gap : file.gaps) {
+      covered_.emplace_back(gap.from, gap.to);
+      UsageGap& known = gaps_[gap.from];
+      if (known.to <= gap.to) known = std::move(gap);
+    }
+    made_.waiting = file.waiting;
+  }
+
+  UsageRecord finish() {
+    for (const std::size_t task : running_) made_.tasks[task].fate = UsageTask::Fate::Runs;
+    for (auto& [from, gap] : gaps_) made_.gaps.push_back(std::move(gap));
+    std::sort(covered_.begin(), covered_.end());
+    made_.from = made_.to = covered_.front().first;
+    for (const auto& [from, to] : covered_) {
+      if (made_.to < from) made_.gaps.push_back({made_.to, from, 0, "unrecorded"});
+      made_.to = std::max(made_.to, to);
+    }
+    std::sort(made_.gaps.begin(), made_.gaps.end(),
+              [](const UsageGap& a, const UsageGap& b) { return a.from < b.from; });
+    return std::move(made_);
+  }
+
+ private:
+  struct Latest {
+    std::size_t task = 0;
+    Time start;  // As its latest master has it.
+  };
+
+  static std::string key_of(const std::string& framework, const std::string& task,
+                            const std::string& agent) {
+    return task + '/' + framework + '/' + agent;
+  }
+
+  template <class Item>
+  void in_order(std::vector<Item>& items, const std::vector<UsageFile::End>& ends, Time to) {
+    std::size_t next = 0;
+    for (const UsageFile::End& end : ends) {
+      while (next < end.follows) add(std::move(items[next++]), to);
+      end.task.empty() ? end_agent(end) : end_task(end);
+    }
+    while (next < items.size()) add(std::move(items[next++]), to);
+    items = std::vector<Item>();
+  }
+
+  void add(UsageAgent agent, Time to) {
+    const auto [known, fresh] = agents_.try_emplace(agent.id, made_.agents.size());
+    if (fresh) made_.agents.push_back({.start = agent.start});
+    UsageAgent& kept = made_.agents[known->second];
+    const bool has_left = left_.erase(agent.id) > 0;
+    agent.away = kept.away + (has_left ? std::max(agent.start - kept.end, Duration{}) : Duration{});
+    agent.start = kept.start;
+    agent.end = to;
+    kept = std::move(agent);
+  }
+
+  void end_agent(const UsageFile::End& end) {
+    const auto known = agents_.find(end.agent);
+    if (known == agents_.end()) return;
+    made_.agents[known->second].end = end.at;
+    left_.insert(end.agent);
+  }
+
+  // A framework can use the id of an ended task again.
+  [[nodiscard]] bool continues(const UsageTask& task, const Latest& latest) const {
+    const UsageTask& known = made_.tasks[latest.task];
+    return task.start == latest.start || (task.found && (is_open(known) || task.start < known.end));
+  }
+
+  static bool is_open(const UsageTask& task) {
+    return task.fate == UsageTask::Fate::Unknown || task.fate == UsageTask::Fate::Unreachable;
+  }
+
+  void add(UsageTask task, Time to) {
+    const auto [found, fresh] = tasks_.try_emplace(key_of(task.framework, task.id, task.agent));
+    Latest& latest = found->second;
+    const bool same = !fresh && continues(task, latest);
+    latest.start = task.start;
+    if (!same) {
+      latest.task = made_.tasks.size();
+      made_.tasks.push_back(std::move(task));
+    }
+    UsageTask& kept = made_.tasks[latest.task];
+    kept.end = std::max(to, kept.start);
+    kept.fate = UsageTask::Fate::Unknown;
+    running_.insert(latest.task);
+  }
+
+  void end_task(const UsageFile::End& end) {
+    const auto found = tasks_.find(key_of(end.framework, end.task, end.agent));
+    if (found == tasks_.end()) return;
+    UsageTask& task = made_.tasks[found->second.task];
+    if (!is_open(task)) return;
+    task.end = std::max(end.at, task.start);
+    task.fate = end.fate;
+    running_.erase(found->second.task);
+  }
+
+  UsageRecord made_;
+  std::map<std::string, std::size_t> agents_;
+  std::set<std::string> left_;
+  std::map<std::string, Latest> tasks_;
+  std::set<std::size_t> running_;  // At the end of the latest file.
+  std::map<Time, UsageGap> gaps_;  // The files before and after a gap both have it.
+  std::vector<std::pair<Time, Time>> covered_;
+};
+
+}  // namespace
+
+Result<UsageRecord> merge_usage_files(std::vector<UsageFile> files) {
+  // Of the copies of a file, the longest.
+  std::map<Time, UsageFile*> ordered;
+  for (UsageFile& file : files) {
+    if (file.cluster != files.front().cluster) {
+      return refuse(file.name + ": the file is of another cluster than " + files.front().name +
+                    "; expected files of one cluster");
+    }
+    UsageFile*& kept = ordered[file.marks.front()];
+    if (kept == nullptr || std::pair(kept->marks.back(), kept->gaps.size()) <
+                               std::pair(file.marks.back(), file.gaps.size())) {
+      kept = &file;
+    }
+  }
+  if (ordered.empty()) return refuse("the record is empty; expected a file of a master");
+  UsageMerger merger;
+  for (auto next = ordered.begin(); next != ordered.end();) {
+    UsageFile& file = *(next++)->second;
+    // A leader that has hung can write a mark before it learns of its successor.
+    const Time replaced = next == ordered.end() ? kTimeMax : next->first;
+    merger.add(file, *--std::upper_bound(file.marks.begin(), file.marks.end(), replaced));
+  }
+  return merger.finish();
+}
+
+}  // namespace meseta

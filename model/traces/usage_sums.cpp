@@ -1,0 +1,49 @@
+#include "model/traces/usage_sums.hpp"
+
+#include <algorithm>
+
+namespace meseta {
+
+namespace {
+
+std::vector<UsageGap> usage_gaps_in(const UsageRecord& record, Time from, Time to) {
+  std::vector<UsageGap> gaps;
+  const auto add = [&](const UsageGap& gap) {
+    if (gap.from >= to || gap.to <= from) return;
+    gaps.push_back({std::max(gap.from, from), std::min(gap.to, to), gap.events, gap.why});
+  };
+  add({Time{}, record.from, 0, "unrecorded"});
+  for (const UsageGap& gap : record.gaps) add(gap);
+  add({record.to, kTimeMax, 0, "unrecorded"});
+  return gaps;
+}
+
+}  // namespace
+
+UsageSums sum_usage(const UsageRecord& record, const UsageSums::Options& options) {
+  UsageSums made{.from = options.from,
+                 .to = options.to,
+                 .gaps = usage_gaps_in(record, options.from, options.to)};
+  const Time from = std::max(options.from, record.from);
+  for (const UsageTask& task : record.tasks) {
+    const bool started = task.start >= from;
+    if (std::max(task.start, from) >= options.to || (!started && task.end <= from)) continue;
+    if (task.fate == UsageTask::Fate::Unknown && task.end < options.to) ++made.ends_unknown;
+    const Duration ran = std::min(task.end, options.to) - std::max(task.start, from);
+    std::vector<std::string> key;
+    key.reserve(options.by.size());
+    for (const auto field : options.by) key.push_back(task.*field);
+    for (UsageSum* const sum : {&made.groups[key], &made.total}) {
+      ++sum->tasks;
+      for (const auto& [name, milli] : task.resources)
+        sum->held[name] += Int128{milli} * (ran.ns / 1000);
+      if (started) ++sum->started;
+      if (!started || !task.wanted) continue;
+      ++sum->waits;
+      sum->waited_ns += (task.start - *task.wanted).ns;
+    }
+  }
+  return made;
+}
+
+}  // namespace meseta
