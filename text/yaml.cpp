@@ -14,11 +14,16 @@
 #include <utility>
 
 #include "engine/resources/text_cursor.hpp"
+#include "text/simple_yaml.hpp"
 #include "text/text_encoding.hpp"
+#include "text/yaml_stream.hpp"
 
 namespace meseta {
 
 namespace {
+
+constexpr std::size_t kStreamDepthMax = 200;
+constexpr std::size_t kSimpleBytesMin = 8192;  // For less, yaml-cpp is fast enough.
 
 // Thrown by the tree builder to stop the parser. Caught in this file.
 struct Stop {
@@ -37,6 +42,7 @@ std::size_t depth_of(const YamlNode& node) {
 class TreeBuilder final : public YAML::EventHandler {
  public:
   explicit TreeBuilder(std::int32_t override_index) : override_index_(override_index) {}
+  explicit TreeBuilder(const YamlSink& sink) : sink_(&sink), depth_max_(kStreamDepthMax) {}
 
   [[nodiscard]] YamlNode take() { return std::move(root_); }
   // The map or list that was begun last and has not ended, or null.
@@ -45,10 +51,17 @@ class TreeBuilder final : public YAML::EventHandler {
   }
 
   void OnDocumentStart(const YAML::Mark& mark) override {
-    if (documents_++ > 0)
+    // The parser does not get past a stray comma, and reports empty documents for ever.
+    if (sink_ != nullptr && std::exchange(document_at_, mark.pos) == mark.pos) {
+      throw Stop{place(mark), "unexpected character; expected a map such as 'key: value'"};
+    }
+    if (documents_++ > 0 && sink_ == nullptr)
       throw Stop{place(mark), "a second YAML document begins here; expected one document"};
   }
-  void OnDocumentEnd() override {}
+  void OnDocumentEnd() override {
+    if (sink_ != nullptr) hand_over(root_, root_);
+    anchored_.clear();
+  }
 
   void OnNull(const YAML::Mark& mark, YAML::anchor_t anchor) override {
     add(make(YamlNode::Kind::Null, mark, ""), anchor);
@@ -96,7 +109,7 @@ class TreeBuilder final : public YAML::EventHandler {
   }
 
   YamlNode make(YamlNode::Kind kind, const YAML::Mark& mark, const std::string& tag) const {
-    if (!tag.empty() && tag != "?") {
+    if (!tag.empty() && tag != "?" && sink_ == nullptr) {
       throw Stop{place(mark), "YAML tags such as " + meseta::quoted(tag) +
                                   " are not supported; expected only the value"};
     }
@@ -107,9 +120,9 @@ class TreeBuilder final : public YAML::EventHandler {
   }
 
   void check_depth(std::size_t added, TextPlace at) const {
-    if (stack_.size() + added <= kYamlDepthMax) return;
+    if (stack_.size() + added <= depth_max_) return;
     throw Stop{at, "maps and lists are nested too deeply; expected at most " +
-                       std::to_string(kYamlDepthMax) + " levels"};
+                       std::to_string(depth_max_) + " levels"};
   }
 
   YamlNode copy_of(const YamlNode& node, TextPlace at) {
@@ -148,6 +161,17 @@ class TreeBuilder final : public YAML::EventHandler {
     }
   }
 
+  void hand_over(const YamlNode& node, const YamlNode& document) const {
+    if (const auto taken = (*sink_)(node, document); !taken)
+      throw Stop{node.place, taken.error().message};
+  }
+
+  [[nodiscard]] bool streams_open_list() const {
+    if (sink_ == nullptr || stack_.size() > 2) return false;
+    const std::vector<YamlEntry>& outer = stack_.front().node.entries;
+    return stack_.size() == 1 || (!outer.empty() && outer.back().key == "items");
+  }
+
   void add(YamlNode node, YAML::anchor_t anchor) {
     if (anchor != 0) anchored_[anchor] = copy_of(node, node.place);
     if (stack_.empty()) {
@@ -156,6 +180,7 @@ class TreeBuilder final : public YAML::EventHandler {
     }
     Open& parent = stack_.back();
     if (parent.node.kind == YamlNode::Kind::List) {
+      if (streams_open_list()) return hand_over(node, stack_.front().node);
       parent.node.items.push_back(std::move(node));
     } else if (parent.key_is_next) {
       add_key(parent, std::move(node));
@@ -173,9 +198,12 @@ class TreeBuilder final : public YAML::EventHandler {
       const auto first =
           std::find_if(parent.node.entries.begin(), parent.node.entries.end(),
                        [&](const YamlEntry& entry) { return entry.key == node.text; });
-      throw Stop{node.place, "key " + meseta::quoted(node.text) +
-                                 " is given twice, first in line " +
-                                 std::to_string(first->place.line) + "; expected each key once"};
+      if (sink_ == nullptr) {
+        throw Stop{node.place, "key " + meseta::quoted(node.text) +
+                                   " is given twice, first in line " +
+                                   std::to_string(first->place.line) + "; expected each key once"};
+      }
+      parent.node.entries.erase(first);
     }
     if (node.text == "<<" && !node.quoted) parent.merges = true;
     parent.node.entries.push_back({.key = std::move(node.text), .place = node.place});
@@ -190,7 +218,10 @@ class TreeBuilder final : public YAML::EventHandler {
                describe(node) + " is used as a key; expected a text (is a bracket missing?)"};
   }
 
-  std::int32_t override_index_;
+  std::int32_t override_index_ = -1;
+  const YamlSink* sink_ = nullptr;  // Null: the text is read strictly.
+  std::size_t depth_max_ = kYamlDepthMax;
+  int document_at_ = -1;
   int documents_ = 0;
   YamlNode root_;
   std::vector<Open> stack_;
@@ -289,6 +320,9 @@ Result<YamlNode> build_nodes(std::string_view text, std::int32_t override_index,
     return refuse_there(place_at(text, byte),
                         "the text is not encoded in UTF-8; expected a file that is saved as UTF-8");
   }
+  if (override_index < 0 && text.size() >= kSimpleBytesMin) {
+    if (auto root = parse_simple_yaml(text)) return *std::move(root);
+  }
   TreeBuilder builder(override_index);
   try {
     std::istringstream stream{std::string(text)};
@@ -304,7 +338,42 @@ Result<YamlNode> build_nodes(std::string_view text, std::int32_t override_index,
   }
 }
 
+class StreamBuffer final : public std::streambuf {
+ public:
+  explicit StreamBuffer(TextStream& text) : text_(text) {}
+
+ private:
+  int_type underflow() override {
+    if (text_.view().empty() && !text_.more()) return traits_type::eof();
+    piece_ = text_.view();
+    text_.consume(piece_.size());
+    setg(piece_.data(), piece_.data(), piece_.data() + piece_.size());
+    return traits_type::to_int_type(piece_.front());
+  }
+
+  TextStream& text_;
+  std::string piece_;
+};
+
 }  // namespace
+
+Result<void> read_yaml_stream(TextStream& text, const Sources& sources, const YamlSink& sink) {
+  const std::string head(text.view());
+  TreeBuilder builder(sink);
+  try {
+    StreamBuffer buffer(text);
+    std::istream stream(&buffer);
+    YAML::Parser parser(stream);
+    while (parser.HandleNextDocument(builder)) {
+    }
+    return {};
+  } catch (const Stop& stop) {
+    return refuse(sources.describe(stop.place) + ": " + stop.message);
+  } catch (const YAML::Exception& error) {
+    const Stop stop = explain(error, builder.unclosed(), head);
+    return refuse(sources.describe(stop.place) + ": " + stop.message);
+  }
+}
 
 std::string Sources::describe(TextPlace place) const {
   if (place.overridden()) {

@@ -17,7 +17,7 @@
 
 namespace meseta {
 
-inline constexpr std::size_t kYamlBytesMax = 4 << 20;
+inline constexpr std::size_t kYamlBytesMax = 64 << 20;
 inline constexpr std::size_t kYamlDepthMax = 32;
 inline constexpr std::size_t kYamlCopiedBytesMax = 32 << 20;  // For anchors, by bytes_of().
 

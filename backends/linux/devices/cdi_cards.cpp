@@ -50,8 +50,9 @@ Result<std::set<std::string>> cdi_paths_in(const std::string& folder) {
 // A file of another kind has no devices here, and its errors do not matter.
 Result<CdiFile> searched_file(const std::string& path, const CdiSearch& search) {
   std::error_code error;
-  if (std::filesystem::file_size(path, error) > kYamlBytesMax && !error) {
-    return refuse(path + ": expected at most " + std::to_string(kYamlBytesMax) + " bytes");
+  constexpr std::size_t kSpecBytesMax = 4 << 20;
+  if (std::filesystem::file_size(path, error) > kSpecBytesMax && !error) {
+    return refuse(path + ": expected at most " + std::to_string(kSpecBytesMax) + " bytes");
   }
   auto bytes = read_file(path);
   if (!bytes) return refuse(path + ": cannot be read");

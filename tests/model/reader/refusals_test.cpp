@@ -65,7 +65,7 @@ TEST(Refusals, WhatIsYamlButNotStrict) {
   EXPECT_EQ(refusal("name: " + std::string(40, '[') + std::string(40, ']')),
             "dir/s.yaml:1:38: maps and lists are nested too deeply; expected at most 32 levels");
   EXPECT_EQ(refusal(std::string(kYamlBytesMax + 1, ' ')),
-            "dir/s.yaml:1:1: the text has 4194305 bytes; expected at most 4194304");
+            "dir/s.yaml:1:1: the text has 67108865 bytes; expected at most 67108864");
 }
 
 TEST(Refusals, WhatTheSchemaDoesNotKnow) {
