@@ -1,249 +1,334 @@
 #include "planning/import/kubernetes_objects.hpp"
 
 #include <algorithm>
-#include <array>
-#include <charconv>
-#include <cmath>
 #include <map>
-#include <optional>
-#include <span>
-#include <string>
+#include <set>
+#include <unordered_map>
+#include <unordered_set>
 #include <utility>
 
-#include "engine/resources/text_cursor.hpp"
-#include "text/page_values.hpp"
+#include "planning/import/kubernetes_groups.hpp"
+#include "planning/import/kubernetes_node.hpp"
+#include "planning/import/kubernetes_stream.hpp"
 
 namespace meseta::cli {
 
+namespace kubernetes {
+
 namespace {
 
-using LabelNames = std::span<const char* const>;
-using Labels = std::map<std::string, std::string>;
+struct PodOwner {
+  std::string_view kind;
+  std::string_view name;
+};
 
-constexpr std::array kRegionLabels = {"topology.kubernetes.io/region",
-                                      "failure-domain.beta.kubernetes.io/region"};
-constexpr std::array kZoneLabels = {"topology.kubernetes.io/zone",
-                                    "failure-domain.beta.kubernetes.io/zone"};
-constexpr std::array kRackLabels = {"topology.kubernetes.io/rack", "topology.rook.io/rack"};
-constexpr std::array kGpuModelLabels = {
-    "nvidia.com/gpu.product",           "amd.com/gpu.product-name",
-    "cloud.google.com/gke-accelerator", "karpenter.k8s.aws/instance-gpu-name",
-    "k8s.amazonaws.com/accelerator",    "accelerator"};
+bool is_known_owner(std::string_view kind) {
+  return is_one_of(kind, {"ReplicaSet", "DaemonSet", "StatefulSet", "Job", "Node",
+                          "ReplicationController", "Deployment"});
+}
 
-std::string first_label(const Labels& labels, LabelNames names) {
-  for (const char* const name : names) {
-    if (const auto found = labels.find(name); found != labels.end()) return found->second;
+PodOwner owner_of(Field metadata, std::string_view node) {
+  PodOwner found;
+  for (const Field owner : metadata["ownerReferences"].items()) {
+    const std::string_view kind = owner["kind"].text();
+    if (owner["controller"] ? owner["controller"].is_true() : is_known_owner(kind))
+      found = {kind, owner["name"].text()};
   }
-  return "";
+  if (found.kind != "Node" && !metadata["annotations"]["kubernetes.io/config.mirror"]) return found;
+  // A static pod has the name in its file, and then that of its node.
+  std::string_view name = metadata["name"].text();
+  if (name.ends_with(node)) name.remove_suffix(node.size());
+  return {"Node", name};
 }
 
-Labels labels_in(Json object, std::string_view key) {
-  Labels labels;
-  for (const auto& [name, value] : members_in(object, key)) labels[name] = value_text(value);
-  return labels;
-}
-
-// `100m`, `1.5Gi`, `2e3`. No value for another text.
-std::optional<double> kubernetes_quantity(std::string_view text) {
-  static constexpr std::pair<std::string_view, double> kSuffixes[] = {
-      {"", 1},        {"n", 1e-9},    {"u", 1e-6},    {"m", 1e-3},   {"k", 1e3},     {"M", 1e6},
-      {"G", 1e9},     {"T", 1e12},    {"P", 1e15},    {"E", 1e18},   {"Ki", 0x1p10}, {"Mi", 0x1p20},
-      {"Gi", 0x1p30}, {"Ti", 0x1p40}, {"Pi", 0x1p50}, {"Ei", 0x1p60}};
-  if (text.starts_with('+')) text.remove_prefix(1);
-  double number = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-  if (error != std::errc{} || !std::isfinite(number) || number < 0) return std::nullopt;
-  text.remove_prefix(static_cast<std::size_t>(end - text.data()));
-  for (const auto& [suffix, factor] : kSuffixes) {
-    if (text == suffix) return number * factor;
+bool is_ready(Field status) {
+  for (const Field condition : status["conditions"].items()) {
+    if (condition["type"].text() == "Ready")
+      return is_one_of(condition["status"].scalar(), {"True", "true"});
   }
-  return std::nullopt;
+  return status["phase"].text() != "Pending";
 }
 
-// The name of the resource in a scenario. Empty if it has none.
-std::string scenario_resource(const std::string& name) {
-  if (name == "cpu") return "cpus";
-  if (name == "memory") return "mem";
-  if (name == "ephemeral-storage") return "disk";
-  return name.ends_with("/gpu") || name == "gpu.intel.com/i915" ? "gpus" : "";
+void apply_state(PodGroup& group) {
+  PodShape& pod = group.shape;
+  pod.rules.replaced = !group.owner_kind.empty() || group.terminating;
+  if (!group.owner_kind.empty() && !is_known_owner(group.owner_kind)) {
+    pod.losses["custom controllers are taken to replace the pods that a drain ends"] =
+        Errs::Optimistic;
+  }
+  if (!group.terminating) return;
+  pod.rules.labels.push_back({kTerminating, "true"});
+  pod.losses["pods that are being deleted still hold their room"] = Errs::Pessimistic;
+  if (is_one_of(group.owner_kind, {"StatefulSet", "DaemonSet", "Node"})) return;
+  // Its successor exists already. So it ends with its node, and no new node gets one.
+  pod.rules.every_agent = true;
+  pod.rules.constraints = {having(kNothing)};
 }
 
-SeenAmounts larger_amounts(const SeenAmounts& a, const SeenAmounts& b) {
-  return {std::max(a.cpus, b.cpus), std::max(a.mem, b.mem), std::max(a.disk, b.disk),
-          std::max(a.gpus, b.gpus)};
-}
+}  // namespace
 
-class KubernetesReader {
+class ClusterReader {
  public:
-  explicit KubernetesReader(ClusterSnapshot& into) : into_(into) {}
+  explicit ClusterReader(ClusterSnapshot& into) : into_(into) {}
 
-  void add(Json object, const std::string& kind) {
-    name_ = text_in(object, "/metadata/name");
-    if (kind != "Node" && kind != "Pod" && kind != "ResourceQuota") {
-      return into_.lose("left out objects other than nodes, pods and resource quotas", kind);
+  void add(Field object, std::string_view kind) {
+    const Field metadata = object["metadata"];
+    if (!kinds_.contains(kind)) kinds_.emplace(kind);
+    if (kind.ends_with("List")) {
+      has_last_page_[std::string(kind)] |= metadata["continue"].text().empty();
+      return;
     }
-    if (name_.empty()) return into_.fail("a " + kind + " has no name; expected metadata.name");
-    if (kind == "Node") return add_node(object);
-    std::string space = text_in(object, "/metadata/namespace");
-    if (space.empty()) space = "default";
-    kind == "Pod" ? add_pod(object, space) : add_quota(object, space);
+    if (kind == "Status")
+      return object["message"].refuse("objects instead of this error of the API server");
+    if (metadata["name"].text().empty()) return metadata["name"].refuse("metadata.name");
+    const std::string space(metadata["namespace"].text("default"));
+    if (kind == "Pod") return add_pod(object, space);
+    const std::string name = space + "/" + metadata["name"].scalar();
+    // Other projects have kinds with the same names, such as the `Node` of a storage system.
+    const std::string_view group = object["apiVersion"].text();
+    const bool custom = group.find('.') != std::string_view::npos &&
+                        group.find(".k8s.io/") == std::string_view::npos;
+    if (kind == "Node" && !custom) {
+      into_.agents.push_back(read_node(object));
+      has_kubelets_ |= !object["status"]["nodeInfo"]["kubeletVersion"].text().empty();
+    } else if (kind == "DaemonSet") {
+      daemon_sets_[name] = read_daemon_set(object);
+    } else if (kind == "PodDisruptionBudget") {
+      budgets_[name] = read_budget(object, space);
+    } else if (kind == "ResourceQuota") {
+      add_quota(object, space);
+    } else if (kind == "CSINode") {
+      add_attach_limits(object);
+    } else if (custom || !facts_.read(object, kind, space)) {
+      into_.remark("left out objects that do not decide where pods run", std::string(kind));
+    }
+  }
+
+  void finish() {
+    into_.has_task_list = has("Pod");
+    into_.preemption = true;
+    facts_.bind_claims();
+    settle_cards();
+    drop_own_labels(groups_, budgets_, facts_);
+    for (const PodGroup& group : groups_) facts_.learn(group.shape);
+    for (PodGroup& group : groups_) group.needs = facts_.resolve(group.shape);
+    settle_daemons(groups_, daemon_sets_, into_);
+    into_.budgets = settle_budgets(groups_, budgets_);
+    check_claims();
+    check_completeness();
+    for (PodGroup& group : groups_) add_tasks(group);
+    for (placement::Rules& set : facts_.sets()) std::ignore = into_.add_rules(std::move(set));
   }
 
  private:
-  std::int64_t milli_of(const std::string& resource, const std::string& text) {
-    const double unit = resource == "memory" || resource == "ephemeral-storage" ? 0x1p20 : 1;
-    const double milli = kubernetes_quantity(text).value_or(-unit) / unit * 1000;
-    if (milli >= 0 && milli <= static_cast<double>(kSeenMilliMax)) {
-      return std::max<std::int64_t>(std::llround(milli), milli > 0 ? 1 : 0);
-    }
-    into_.fail(meseta::quoted(name_) + ": " + resource + " is " + meseta::quoted(text) +
-               (milli < 0 ? "; expected a quantity such as 2, 500m or 4Gi"
-                          : "; expected at most 1000000000" + std::string(unit > 1 ? "Mi" : "")));
-    return 0;
+  [[nodiscard]] bool has(const std::string& kind) const {
+    return kinds_.contains(kind) || kinds_.contains(kind + "List");
   }
 
-  SeenAmounts amounts_of(const Labels& resources, bool requested) {
-    SeenAmounts amounts;
-    for (const auto& [name, text] : resources) {
-      if (std::int64_t* const amount = amounts.find(scenario_resource(name))) {
-        *amount += milli_of(name, text);
-      } else if (requested && text != "0") {
-        into_.lose("left out requests other than for CPUs, memory, storage and GPUs", name);
-      }
+  void add_pod(Field pod, const std::string& space) {
+    const Field metadata = pod["metadata"];
+    const Field status = pod["status"];
+    std::string name(metadata["name"].text());
+    const std::string_view node = pod["spec"]["nodeName"].text();
+    const bool terminating = static_cast<bool>(metadata["deletionTimestamp"]);
+    if (is_one_of(status["phase"].text(), {"Succeeded", "Failed"}) ||
+        (terminating && node.empty())) {
+      return into_.remark("left out pods that have ended", name);
     }
-    return amounts;
-  }
-
-  // A limit without a request is also the request.
-  SeenAmounts requests_of(Json container) {
-    Labels requests = labels_in(container, "/resources/requests");
-    requests.merge(labels_in(container, "/resources/limits"));
-    return amounts_of(requests, true);
-  }
-
-  // Init containers run one by one before the others. Those that always restart keep running.
-  SeenAmounts requests_of_pod(Json spec) {
-    SeenAmounts running;
-    SeenAmounts starting;
-    for (const Json container : list_in(spec, "initContainers")) {
-      SeenAmounts then = running;
-      then += requests_of(container);
-      starting = larger_amounts(starting, then);
-      if (text_in(container, "restartPolicy") == "Always") running = then;
+    if (node.empty() && !pod["spec"]["schedulingGates"].items().empty()) {
+      return into_.lose("left out pods that wait at scheduling gates", name, {Errs::Optimistic, 1});
     }
-    for (const Json container : list_in(spec, "containers")) running += requests_of(container);
-    SeenAmounts all = larger_amounts(running, starting);
-    const SeenAmounts own = amounts_of(labels_in(spec, "/resources/requests"), true);
-    if (own.cpus > 0) all.cpus = own.cpus;
-    if (own.mem > 0) all.mem = own.mem;
-    return all += amounts_of(labels_in(spec, "overhead"), true);
-  }
-
-  void add_pod(Json pod, const std::string& space) {
-    into_.has_task_list = true;
-    const std::string phase = text_in(pod, "/status/phase");
-    if (phase == "Succeeded" || phase == "Failed") {
-      return into_.lose("left out pods that have ended", name_);
+    std::unordered_set<std::string>& names = pods_[space];
+    if (!names.insert(name).second)
+      return into_.remark("left out pods that are listed again", name);
+    if (node.empty() && !status["nominatedNodeName"].text().empty()) {
+      into_.lose("no room is kept for waiting pods that have preempted others", name,
+                 {Errs::Optimistic, 1});
     }
-    const Json spec = object_in(pod, "spec");
-    SeenTask made{
-        .name = name_, .agent = text_in(spec, "nodeName"), .needs = requests_of_pod(spec)};
-    const Labels selector = labels_in(spec, "nodeSelector");
-    if (made.needs.gpus > 0) made.gpu_model = first_label(selector, kGpuModelLabels);
-    if (selector.size() > (made.gpu_model.empty() ? 0U : 1U) || json_at(spec, "affinity") ||
-        json_at(spec, "topologySpreadConstraints")) {
-      into_.lose("left out the selectors, affinities and spread constraints of pods", name_);
+    const PodOwner owner = owner_of(metadata, node);
+    const bool ready = !node.empty() && is_ready(status);
+    print_.assign({node.empty() ? 'w' : '-', ready ? 'r' : '-', terminating ? 't' : '-'});
+    for (const std::string_view part : {std::string_view(space), owner.kind, owner.name})
+      print_.append(part) += '\0';
+    append_fingerprint(print_, pod, owner.kind != "DaemonSet" || node.empty());
+    const auto [known, is_new] = group_of_.try_emplace(print_, groups_.size());
+    if (is_new) {
+      groups_.push_back({.shape = read_pod(pod, space),
+                         .owner_kind = std::string(owner.kind),
+                         .owner = space + "/" + std::string(owner.name),
+                         .waits = node.empty(),
+                         .ready = ready,
+                         .terminating = terminating});
+      groups_.back().shape.rules.name =
+          space + "." + (owner.name.empty() ? name : std::string(owner.name));
+      apply_state(groups_.back());
     }
-    if (text_in(pod, "/metadata/ownerReferences/0/kind") == "DaemonSet") {
-      into_.lose("pods of daemon sets became tasks that can move to other agents", name_);
-    }
-    SeenFramework& framework = into_.frameworks[space];
-    if (framework.name.empty()) framework.name = framework.role = space;
-    framework.tasks.push_back(std::move(made));
-  }
-
-  void add_node(Json node) {
-    const bool allocatable = json_at(node, "/status/allocatable").has_value();
-    const Labels resources =
-        labels_in(node, allocatable ? "/status/allocatable" : "/status/capacity");
-    SeenAgent made{.id = name_, .name = name_, .total = amounts_of(resources, false)};
-    made.attributes = labels_in(node, "/metadata/labels");
-    if (made.total.gpus > 0) made.gpu_model = first_label(made.attributes, kGpuModelLabels);
-    for (const char* const label : kGpuModelLabels) {
-      const auto found = made.attributes.find(label);
-      if (made.total.gpus == 0 || found == made.attributes.end()) continue;
-      into_.gpu_models.try_emplace(found->second, made.gpu_model);
-    }
-    // A missing level keeps its place, so that the second name is always the zone.
-    made.domain = {first_label(made.attributes, kRegionLabels),
-                   first_label(made.attributes, kZoneLabels),
-                   first_label(made.attributes, kRackLabels)};
-    while (!made.domain.empty() && made.domain.back().empty()) made.domain.pop_back();
-    std::replace(made.domain.begin(), made.domain.end(), std::string(), std::string("unknown"));
-    made.closed = why_closed(node);
-    into_.agents.push_back(std::move(made));
-  }
-
-  std::string why_closed(Json node) {
-    if (is_set(node, "/spec/unschedulable")) return "are cordoned";
-    for (const Json condition : list_in(node, "/status/conditions")) {
-      if (text_in(condition, "type") == "Ready" && text_in(condition, "status") != "True") {
-        return "are not ready";
-      }
-    }
-    bool tainted = false;
-    for (const Json taint : list_in(node, "/spec/taints")) {
-      if (text_in(taint, "effect") == "PreferNoSchedule") continue;
-      const std::string key = text_in(taint, "key");
-      if (key == "node-role.kubernetes.io/control-plane" ||
-          key == "node-role.kubernetes.io/master") {
-        return "are kept for the control plane";
-      }
-      tainted = true;
-    }
-    if (tainted) into_.lose("left out the taints of nodes", name_);
-    return "";
+    groups_[known->second].members.push_back(
+        {std::move(name), std::string(node), names.size() - 1});
   }
 
   // All quotas of a namespace hold together.
-  void add_quota(Json quota, const std::string& space) {
-    if (json_at(quota, "/spec/scopes/0") || json_at(quota, "/spec/scopeSelector")) {
-      return into_.lose("left out resource quotas with scopes", name_);
-    }
-    for (const auto& [key, text] : labels_in(quota, "/spec/hard")) {
-      const std::string name = key.starts_with("requests.") ? key.substr(key.find('.') + 1) : key;
-      const std::string resource = name.starts_with("limits.") ? "" : scenario_resource(name);
-      if (resource.empty()) {
-        into_.lose("left out quotas other than for requests of CPUs, memory, storage and GPUs",
-                   key);
-        continue;
+  void add_quota(Field quota, const std::string& space) {
+    const Field spec = quota["spec"];
+    for (const Field hard : spec["hard"].members()) {
+      const std::string key(hard.key());
+      const bool prefixed = key.starts_with("requests.");
+      const std::string name = prefixed ? key.substr(key.find('.') + 1) : key;
+      const bool of_requests = prefixed ? is_resource(name) : name == "cpu" || is_in_bytes(name);
+      if (!of_requests && !key.starts_with("limits.") && !is_one_of(key, {"pods", "count/pods"})) {
+        into_.remark("left out quotas for other objects than pods", key);
+      } else if (!spec["scopes"].items().empty() || spec["scopeSelector"]) {
+        lost_quotas_.emplace("left out resource quotas with scopes", space);
+      } else if (!of_requests) {
+        lost_quotas_.emplace("left out quotas for limits and for the number of pods", space);
+      } else {
+        const std::int64_t milli = scenario_milli(name, read_amount(name, hard), Rounding::Down);
+        std::int64_t& limit =
+            into_.quotas[space].limits.try_emplace(scenario_name(name), milli).first->second;
+        limit = std::min(limit, milli);
+        if (name == "cpu" || name == "memory") facts_.add("ResourceQuota", space + "/" + name);
       }
-      const std::int64_t milli = milli_of(name, text);
-      std::int64_t& limit = into_.quotas[space].limits.try_emplace(resource, milli).first->second;
-      limit = std::min(limit, milli);
+    }
+  }
+
+  void add_attach_limits(Field node) {
+    for (const Field driver : node["spec"]["drivers"].items()) {
+      const std::int64_t count = driver["allocatable"]["count"].integer().value_or(INT32_MAX);
+      std::int64_t& least =
+          attach_limits_.try_emplace(driver["name"].scalar(), count).first->second;
+      least = std::min(least, count);
+    }
+  }
+
+  // Cards of several makers are all `gpus`, so each maker's resource stays as a scalar too.
+  void settle_cards() {
+    std::set<std::string> names;
+    const auto note = [&](const Amounts& amounts) {
+      for (const auto& [name, amount] : amounts) {
+        if (is_gpu(name)) names.insert(name);
+      }
+    };
+    for (const SeenAgent& agent : into_.agents) note(agent.total.others);
+    if (names.empty()) {
+      for (const PodGroup& group : groups_) note(group.shape.requests);
+      for (const auto& [space, quota] : into_.quotas) note(quota.limits);
+    }
+    if (names.size() != 1) return;
+    const std::string& name = *names.begin();
+    facts_.add(kCardsFact, name);
+    for (SeenAgent& agent : into_.agents) agent.total.others.erase(name);
+    for (auto& [space, quota] : into_.quotas) {
+      if (const auto limit = quota.limits.extract(name)) quota.limits["gpus"] = limit.mapped();
+    }
+  }
+
+  void check_claims() {
+    const auto label_of = [&](const std::string& claim, const char* key) {
+      const Facts::Fact* const fact = facts_.find("PersistentVolumeClaim", claim);
+      return fact == nullptr ? nullptr : find_label(fact->labels, key);
+    };
+    std::unordered_map<std::string_view, std::size_t> users;
+    for (const PodGroup& group : groups_) {
+      for (const std::string& claim : group.shape.claims) users[claim] += group.members.size();
+    }
+    std::map<std::string, std::int64_t> volumes;  // By driver.
+    for (const auto& [name, claim] : facts_.all("PersistentVolumeClaim")) {
+      if (const std::string* const driver = find_label(claim.labels, ".driver")) ++volumes[*driver];
+    }
+    for (PodGroup& group : groups_) {
+      for (const std::string& claim : group.shape.claims) {
+        if (users[claim] > 1 && label_of(claim, ".once") != nullptr) {
+          group.shape
+              .losses["pods that share a volume for one node or one pod can be placed apart"] =
+              Errs::Optimistic;
+        }
+        const std::string* const driver = label_of(claim, ".driver");
+        if (driver == nullptr) continue;
+        const auto limit = attach_limits_.find(*driver);
+        if (limit == attach_limits_.end() ? has_kubelets_ : volumes[*driver] > limit->second) {
+          group.shape.losses["left out the limits on the volumes that a node can attach"] =
+              Errs::Optimistic;
+        }
+      }
+    }
+  }
+
+  // The output of kubectl does not say what was asked for. Nodes without kubelets are made up, and
+  // then the files are all that there is.
+  void check_completeness() {
+    std::uint64_t pods = 0;
+    for (const auto& [space, names] : pods_) pods += names.size();
+    const LossExtent all_nodes{Errs::Optimistic, 0, into_.agents.size()};
+    if (has_kubelets_ && pods_.size() == 1) {
+      into_.lose("all pods are of one namespace, so others can be missing; use `kubectl get -A`",
+                 pods_.begin()->first, all_nodes);
+    }
+    // Each cluster has priority classes, so they show that more than nodes and pods was asked for.
+    if (pods > 0 && !has("PodDisruptionBudget")) {
+      if (has_kubelets_ && !has("PriorityClass")) {
+        into_.lose(
+            "disruption budgets, which can forbid a drain, are unknown; add `pdb,priorityclasses` "
+            "to `kubectl get`",
+            "", {Errs::Optimistic, pods});
+      } else {
+        into_.remark("the files have no disruption budgets, so the cluster is taken to have none");
+      }
+    }
+    for (const auto& [kind, complete] : has_last_page_) {
+      if (!complete)
+        into_.lose("a list of the API server lacks its last page", kind,
+                   {Errs::Either, 0, all_nodes.agents});
+    }
+    for (const auto& [text, space] : lost_quotas_)
+      into_.lose(text, space, {Errs::Optimistic, pods_[space].size()});
+  }
+
+  void add_tasks(PodGroup& group) {
+    PodShape& pod = group.shape;
+    SeenFramework& framework = into_.frameworks[pod.space];
+    framework.name = framework.role = pod.space;
+    framework.tasks.resize(pods_[pod.space].size());
+    const std::uint32_t rules = into_.add_rules(std::move(pod.rules));
+    const auto priority = static_cast<Priority>(pod.priority.value_or(0));
+    for (PodGroup::Member& member : group.members) {
+      for (const auto& [text, errs] : pod.losses) into_.lose(text, member.name, {errs, 1});
+      framework.tasks[member.position] = {
+          .name = std::move(member.name),
+          .agent = std::move(member.node),
+          .needs = group.needs,
+          .priority = priority == 0 ? std::nullopt : std::optional(priority),
+          .rules = rules};
     }
   }
 
   ClusterSnapshot& into_;
-  std::string name_;  // Of the object that is being read.
+  Facts facts_;
+  std::vector<PodGroup> groups_;
+  std::unordered_map<std::string, std::size_t> group_of_;  // By fingerprint.
+  std::string print_;
+  std::unordered_map<std::string, std::unordered_set<std::string>> pods_;  // Names, by namespace.
+  DaemonSets daemon_sets_;
+  DisruptionBudgets budgets_;
+  std::map<std::string, std::int64_t> attach_limits_;          // The lowest, by driver.
+  std::set<std::pair<std::string, std::string>> lost_quotas_;  // The loss, and the namespace.
+  std::set<std::string, std::less<>> kinds_;
+  std::map<std::string, bool> has_last_page_;  // By the kind of the list.
+  bool has_kubelets_ = false;
 };
 
-}  // namespace
+}  // namespace kubernetes
 
-bool read_kubernetes_objects(Json document, ClusterSnapshot& into) {
-  const std::string kind = text_in(document, "kind");
-  const bool is_list = has_list(document, "items");
-  if (kind.empty() ? !is_list : !is_list && !json_at(document, "metadata")) return false;
-  KubernetesReader reader(into);
-  if (!is_list) reader.add(document, kind);
-  if (kind == "PodList") into.has_task_list = true;
-  // The API server leaves out the kind of the items of a `NodeList`.
-  const std::string usual = kind.substr(0, kind.rfind("List"));
-  for (const Json item : list_in(document, "items")) {
-    const std::string own = text_in(item, "kind");
-    reader.add(item, own.empty() ? usual : own);
-  }
-  return true;
+KubernetesCluster::KubernetesCluster(ClusterSnapshot& into)
+    : reader_(std::make_unique<kubernetes::ClusterReader>(into)) {}
+
+KubernetesCluster::~KubernetesCluster() = default;
+
+Result<void> KubernetesCluster::read(TextStream& text, const std::string& source) {
+  return kubernetes::read_objects(
+      text, source,
+      [&](kubernetes::Field object, std::string_view kind) { reader_->add(object, kind); });
 }
+
+void KubernetesCluster::finish() { std::exchange(reader_, nullptr)->finish(); }
 
 }  // namespace meseta::cli

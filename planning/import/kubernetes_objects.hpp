@@ -1,13 +1,31 @@
-// Kubernetes objects are nodes, pods and resource quotas as `kubectl get -o json` or the API server
-// writes them. A namespace becomes a framework with a role of the same name.
+// KubernetesCluster is the objects of a cluster, as kubectl or the API server write them, in any
+// order. A namespace becomes a framework with a role of the same name.
 #pragma once
 
+#include <memory>
+#include <string>
+
 #include "planning/import/cluster_snapshot.hpp"
-#include "text/page_values.hpp"
+#include "text/text_stream.hpp"
 
 namespace meseta::cli {
 
-// Reads one object or a list. Returns false, and changes nothing, for other JSON.
-bool read_kubernetes_objects(Json document, ClusterSnapshot& into);
+namespace kubernetes {
+class ClusterReader;
+}
+
+class KubernetesCluster {
+ public:
+  explicit KubernetesCluster(ClusterSnapshot& into);
+  ~KubernetesCluster();
+
+  // Errors begin with `source`.
+  [[nodiscard]] Result<void> read(TextStream& text, const std::string& source);
+  // Call it once, after all files.
+  void finish();
+
+ private:
+  std::unique_ptr<kubernetes::ClusterReader> reader_;
+};
 
 }  // namespace meseta::cli

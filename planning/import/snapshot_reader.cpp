@@ -2,8 +2,9 @@
 
 #include <utility>
 
+#include "engine/base/try.hpp"
 #include "model/traces/table.hpp"
-#include "planning/import/kubernetes_objects.hpp"
+#include "planning/import/kubernetes_stream.hpp"
 #include "planning/import/master_state.hpp"
 
 namespace meseta::cli {
@@ -11,9 +12,7 @@ namespace meseta::cli {
 Result<void> SnapshotReader::add(const std::string& content, const std::string& source) {
   const std::string_view text = trimmed(content);
   if (text.empty()) return refuse(source + ": the file is empty; expected the state of a cluster");
-  if (text.starts_with("apiVersion:")) {
-    return refuse(source + ": the file is YAML; expected JSON, as `kubectl get -o json` writes it");
-  }
+  if (kubernetes::has_objects(text)) return add_kubernetes(TextStream(content), source);
   if (!text.starts_with('{') && !text.starts_with('[')) {
     return added(slurm_.read_text(content) ? SeenSystem::Slurm : SeenSystem::Unknown, source);
   }
@@ -29,8 +28,21 @@ Result<void> SnapshotReader::add(const std::string& content, const std::string& 
 Result<void> SnapshotReader::add(Json document, const std::string& source) {
   const bool has_state = read_master_state(document, snapshot_);
   if (read_master_roles(document, snapshot_) || has_state) return added(SeenSystem::Mesos, source);
-  if (read_kubernetes_objects(document, snapshot_)) return added(SeenSystem::Kubernetes, source);
   return added(slurm_.read_json(document) ? SeenSystem::Slurm : SeenSystem::Unknown, source);
+}
+
+Result<void> SnapshotReader::add_file(const std::string& path) {
+  auto text = TextStream::open(path == "-" ? "/dev/stdin" : path);
+  TRY(text);
+  if (kubernetes::has_objects(text->view())) return add_kubernetes(*std::move(text), path);
+  const auto content = std::move(*text).rest();
+  if (!content) return refuse(path + ": " + content.error().message);
+  return add(*content, path);
+}
+
+Result<void> SnapshotReader::add_kubernetes(TextStream text, const std::string& source) {
+  TRY(added(SeenSystem::Kubernetes, source));
+  return kubernetes_.read(text, source);
 }
 
 Result<void> SnapshotReader::added(SeenSystem system, const std::string& source) {
@@ -38,7 +50,7 @@ Result<void> SnapshotReader::added(SeenSystem system, const std::string& source)
   if (system == SeenSystem::Unknown) {
     return refuse(
         source +
-        ": unknown content; expected /state or /roles of a master, the JSON of `kubectl "
+        ": unknown content; expected /state or /roles of a master, the JSON or YAML of `kubectl "
         "get nodes,pods`, or the output of sinfo or squeue, as JSON or with its headings");
   }
   if (snapshot_.system != SeenSystem::Unknown && snapshot_.system != system) {
@@ -51,6 +63,7 @@ Result<void> SnapshotReader::added(SeenSystem system, const std::string& source)
 
 ClusterSnapshot SnapshotReader::finish() {
   slurm_.finish();
+  if (snapshot_.system == SeenSystem::Kubernetes) kubernetes_.finish();
   return std::move(snapshot_);
 }
 

@@ -4,6 +4,7 @@
 #include <string>
 
 #include "planning/import/cluster_snapshot.hpp"
+#include "planning/import/kubernetes_objects.hpp"
 #include "planning/import/slurm_cluster.hpp"
 #include "text/page_values.hpp"
 
@@ -18,15 +19,19 @@ class SnapshotReader {
   // Errors begin with `source`. The reader must not be used after one.
   [[nodiscard]] Result<void> add(const std::string& content, const std::string& source);
   [[nodiscard]] Result<void> add(Json document, const std::string& source);
+  // `-` is the standard input. A file of Kubernetes can have any size.
+  [[nodiscard]] Result<void> add_file(const std::string& path);
 
   // Call it once, after all files.
   [[nodiscard]] ClusterSnapshot finish();
 
  private:
+  [[nodiscard]] Result<void> add_kubernetes(TextStream text, const std::string& source);
   [[nodiscard]] Result<void> added(SeenSystem system, const std::string& source);
 
   ClusterSnapshot snapshot_;
   SlurmCluster slurm_{snapshot_};
+  KubernetesCluster kubernetes_{snapshot_};
 };
 
 }  // namespace meseta::cli

@@ -85,11 +85,7 @@ Result<void> read_import_sources(const Flags& flags, SnapshotReader& reader) {
   } else if (flags.has("master") && flags.source("master").empty()) {
     return refuse("--master is given together with files; expected one of them");
   }
-  for (const std::string& file : files) {
-    const auto content = DiskFiles().read(file == "-" ? "/dev/stdin" : file);
-    TRY(content);
-    TRY(reader.add(*content, file));
-  }
+  for (const std::string& file : files) TRY(reader.add_file(file));
   return {};
 }
 

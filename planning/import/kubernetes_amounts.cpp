@@ -1,0 +1,157 @@
+#include "planning/import/kubernetes_amounts.hpp"
+
+#include <algorithm>
+#include <charconv>
+#include <cmath>
+#include <utility>
+
+#include "planning/import/cluster_snapshot.hpp"
+
+namespace meseta::cli::kubernetes {
+
+namespace {
+
+constexpr std::int64_t kMebibyte = 1 << 20;
+
+std::int64_t amount_max(std::string_view name) {
+  return is_in_bytes(name) ? kSeenMilliMax / 1000 * kMebibyte : kSeenMilliMax;
+}
+
+void raise_amounts(Amounts& to, const Amounts& least) {
+  for (const auto& [name, amount] : least) to[name] = std::max(to[name], amount);
+}
+
+bool resize_is_infeasible(Field status) {
+  for (const Field condition : status["conditions"].items()) {
+    if (condition["type"].text() == "PodResizePending")
+      return condition["reason"].text() == "Infeasible";
+  }
+  return status["resize"].text() == "Infeasible";
+}
+
+// A limit without a request is also the request.
+Amounts container_requests(Field container, const Amounts& defaults) {
+  for (const Field part : container["resources"].members()) {
+    if (is_one_of(part.key(), {"requests", "limits", "claims"})) continue;
+    part.refuse("only requests, limits and claims in resources");
+  }
+  Amounts requests = read_amounts(container["resources"]["requests"]);
+  for (const Field limit : container["resources"]["limits"].members()) {
+    const std::string name(limit.key());
+    if (limit && !requests.contains(name)) requests[name] = read_amount(name, limit);
+  }
+  requests.insert(defaults.begin(), defaults.end());
+  return requests;
+}
+
+// While a container is resized, the larger of what it has and what it wants counts.
+Amounts resized(Amounts requests, Field container, Field status, std::string_view list) {
+  for (const Field own : status[list].items()) {
+    if (!own["resources"] || own["name"].text() != container["name"].text()) continue;
+    if (resize_is_infeasible(status)) requests.clear();
+    raise_amounts(requests, read_amounts(own["resources"]["requests"]));
+    raise_amounts(requests, read_amounts(own["allocatedResources"]));
+  }
+  return requests;
+}
+
+}  // namespace
+
+std::optional<double> parse_quantity(std::string_view text) {
+  static constexpr std::pair<std::string_view, double> kSuffixes[] = {
+      {"", 1},        {"n", 1e-9},    {"u", 1e-6},    {"m", 1e-3},   {"k", 1e3},     {"M", 1e6},
+      {"G", 1e9},     {"T", 1e12},    {"P", 1e15},    {"E", 1e18},   {"Ki", 0x1p10}, {"Mi", 0x1p20},
+      {"Gi", 0x1p30}, {"Ti", 0x1p40}, {"Pi", 0x1p50}, {"Ei", 0x1p60}};
+  if (text.starts_with('+')) text.remove_prefix(1);
+  double number = 0;
+  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
+  if (error != std::errc{} || !std::isfinite(number) || number < 0) return std::nullopt;
+  text.remove_prefix(static_cast<std::size_t>(end - text.data()));
+  for (const auto& [suffix, factor] : kSuffixes) {
+    if (text == suffix) return number * factor;
+  }
+  return std::nullopt;
+}
+
+bool is_resource(std::string_view name) {
+  return name == "cpu" || is_in_bytes(name) || name.find('/') != std::string_view::npos;
+}
+
+bool is_gpu(std::string_view name) {
+  return name.ends_with("/gpu") || name == "gpu.intel.com/i915";
+}
+
+bool is_in_bytes(std::string_view name) {
+  return name == "memory" || name == "ephemeral-storage" || name.starts_with("hugepages-");
+}
+
+std::string scenario_name(const std::string& name) {
+  if (name == "cpu") return "cpus";
+  if (name == "memory") return "mem";
+  return name == "ephemeral-storage" ? "disk" : name;
+}
+
+std::int64_t read_amount(std::string_view name, Field quantity) {
+  const auto number = parse_quantity(quantity.scalar());
+  if (!number) quantity.refuse("a quantity such as 2, 500m or 4Gi");
+  if (!is_resource(name)) {
+    quantity.refuse(
+        "cpu, memory, ephemeral-storage, hugepages-SIZE or a name such as nvidia.com/gpu");
+  }
+  // Kubernetes rounds up. The last bits of a product such as 0.007 * 1000 must not cause that.
+  const double amount =
+      std::ceil(number.value_or(0) * (is_in_bytes(name) ? 1 : 1000) * (1 - 0x1p-51));
+  if (amount <= static_cast<double>(amount_max(name))) return static_cast<std::int64_t>(amount);
+  if (is_in_bytes(name)) quantity.refuse("at most 1000000000Mi");
+  if (name == "cpu") quantity.refuse("at most 1000000000");
+  return amount_max(name);
+}
+
+Amounts read_amounts(Field quantities) {
+  Amounts amounts;
+  for (const Field one : quantities.members()) {
+    if (one) amounts[std::string(one.key())] = read_amount(one.key(), one);
+  }
+  return amounts;
+}
+
+void add_amounts(Amounts& to, const Amounts& more) {
+  for (const auto& [name, amount] : more) {
+    std::int64_t& sum = to[name];
+    sum = std::min(sum + std::min(amount, amount_max(name)), amount_max(name));
+  }
+}
+
+std::int64_t scenario_milli(std::string_view name, std::int64_t amount, Rounding rounding) {
+  if (!is_in_bytes(name)) return amount;
+  return (amount * 1000 + (rounding == Rounding::Up ? kMebibyte - 1 : 0)) / kMebibyte;
+}
+
+// Init containers run one by one before the others. Those that always restart keep running.
+Amounts pod_requests(Field pod, const Amounts& defaults) {
+  const Field spec = pod["spec"];
+  Amounts all;
+  Amounts starting;
+  for (const Field container : spec["initContainers"].items()) {
+    Amounts own = container_requests(container, defaults);
+    if (container["restartPolicy"].text() == "Always") {
+      add_amounts(all, resized(std::move(own), container, pod["status"], "initContainerStatuses"));
+    } else {
+      add_amounts(own, all);
+      raise_amounts(starting, own);
+    }
+  }
+  for (const Field container : spec["containers"].items()) {
+    add_amounts(all, resized(container_requests(container, defaults), container, pod["status"],
+                             "containerStatuses"));
+  }
+  raise_amounts(all, starting);
+  for (const auto& [name, amount] : read_amounts(spec["resources"]["limits"])) {
+    if (!all.contains(name) || name.starts_with("hugepages-")) all[name] = amount;
+  }
+  for (const auto& [name, amount] : read_amounts(spec["resources"]["requests"])) all[name] = amount;
+  add_amounts(all, read_amounts(spec["overhead"]));
+  return all;
+}
+
+}  // namespace meseta::cli::kubernetes

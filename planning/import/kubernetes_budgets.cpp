@@ -1,0 +1,100 @@
+// Disruption budgets say how many pods the API server lets a drain evict.
+#include <algorithm>
+#include <set>
+#include <utility>
+
+#include "model/components/scenario_board.hpp"
+#include "planning/import/kubernetes_groups.hpp"
+
+namespace meseta::cli::kubernetes {
+
+namespace {
+
+constexpr std::int64_t kEvictionsMax = 100'000'000;
+
+// The controller asks the owners how many pods they want. Here it is those that exist.
+std::uint32_t allowed_evictions(const DisruptionBudget& budget, const std::vector<PodGroup>& groups,
+                                const std::vector<std::uint32_t>& selected) {
+  std::int64_t expected = 0;
+  std::int64_t healthy = 0;
+  for (const std::uint32_t index : selected) {
+    const PodGroup& group = groups[index];
+    if (group.terminating) continue;
+    expected += std::ssize(group.members);
+    if (group.ready) healthy += std::ssize(group.members);
+  }
+  const std::int64_t limit =
+      budget.in_percent ? (budget.limit * expected + 99) / 100 : budget.limit;
+  const std::int64_t wanted = budget.limits_unavailable ? expected - limit : limit;
+  return static_cast<std::uint32_t>(std::clamp<std::int64_t>(healthy - wanted, 0, healthy));
+}
+
+}  // namespace
+
+DisruptionBudget read_budget(Field budget, const std::string& space) {
+  const Field spec = budget["spec"];
+  const Field status = budget["status"];
+  Selector tasks = read_label_selector(spec["selector"]);
+  const bool selects_none = tasks.empty() && budget["apiVersion"].text() == "policy/v1beta1";
+  tasks.push_back(selects_none ? having(kNothing) : one_of(kNamespace, {space}));
+  const auto allowed = status["disruptionsAllowed"].integer(0, kEvictionsMax);
+  // The status has only zeros until the controller has seen the budget.
+  const bool unseen =
+      allowed == 0 && status["expectedPods"].integer() == 0 && !status["observedGeneration"];
+  DisruptionBudget made{
+      .budget = {space + "/" + budget["metadata"]["name"].scalar(), std::move(tasks),
+                 static_cast<std::uint32_t>(allowed.value_or(0))},
+      .has_status = allowed && !unseen,
+      .limits_unavailable = !spec["minAvailable"]};
+  const Field limit = spec[made.limits_unavailable ? "maxUnavailable" : "minAvailable"];
+  const std::string text = limit.scalar();
+  made.in_percent = text.ends_with('%');
+  if (!made.in_percent) {
+    made.limit = limit.integer().value_or(0);
+  } else if (const auto percent = parse_quantity(text.substr(0, text.size() - 1));
+             percent && *percent <= 100) {
+    made.limit = static_cast<std::int64_t>(*percent);
+  } else {
+    limit.refuse("a number of pods, or 0% to 100%");
+  }
+  return made;
+}
+
+std::vector<placement::Budget> settle_budgets(std::vector<PodGroup>& groups,
+                                              const DisruptionBudgets& budgets) {
+  std::vector<placement::Budget> made;
+  if (budgets.empty()) return made;
+  placement::Layout layout;
+  layout.kinds.reserve(groups.size());
+  for (const PodGroup& group : groups) layout.kinds.push_back({.labels = group.shape.rules.labels});
+  const placement::Board board = board_of(std::move(layout));
+  std::vector<std::vector<std::size_t>> budgets_of(groups.size());
+  for (const auto& [name, read] : budgets) {
+    placement::Budget& budget = made.emplace_back(read.budget);
+    const std::vector<std::uint32_t> selected = board.kinds_of(budget.tasks);
+    if (!read.has_status) budget.away_max = allowed_evictions(read, groups, selected);
+    bool has_terminating = false;
+    for (const std::uint32_t index : selected) {
+      PodGroup& group = groups[index];
+      has_terminating = has_terminating || group.terminating;
+      if (group.terminating || group.waits) continue;
+      if (budgets_of[index].size() < 2) budgets_of[index].push_back(made.size() - 1);
+      if (group.ready || budget.away_max > 0) continue;
+      group.shape
+          .losses["budgets also protect pods that are not ready, which a drain can often evict"] =
+          Errs::Pessimistic;
+    }
+    if (has_terminating) budget.tasks.push_back(negated(having(kTerminating)));
+  }
+  // The API server evicts no pod that has two budgets.
+  for (const auto& two : std::set(budgets_of.begin(), budgets_of.end())) {
+    if (two.size() < 2) continue;
+    placement::Budget both{made[two[0]].name + " overlapping " + made[two[1]].name,
+                           made[two[0]].tasks, 0};
+    both.tasks.insert(both.tasks.end(), made[two[1]].tasks.begin(), made[two[1]].tasks.end());
+    made.push_back(std::move(both));
+  }
+  return made;
+}
+
+}  // namespace meseta::cli::kubernetes

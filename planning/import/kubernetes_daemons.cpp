@@ -1,0 +1,143 @@
+// Daemons are the pods of daemon sets, and static pods. They end with their nodes.
+#include <algorithm>
+#include <set>
+#include <utility>
+
+#include "model/components/scenario_board.hpp"
+#include "planning/import/kubernetes_groups.hpp"
+
+namespace meseta::cli::kubernetes {
+
+namespace {
+
+struct Daemon {
+  std::vector<PodGroup*> versions;  // The most common one first.
+  std::set<std::string_view> nodes;
+  std::size_t waiting = 0;
+};
+
+Selector common_labels(const Daemon& daemon, const std::vector<SeenAgent>& agents) {
+  std::optional<Labels> common;
+  for (const SeenAgent& agent : agents) {
+    if (!daemon.nodes.contains(agent.id)) continue;
+    const Labels& own = agent.terms.labels;
+    if (!common) common = own;
+    std::erase_if(*common, [&](const placement::Label& label) {
+      return label.name == "kubernetes.io/hostname" ||
+             std::find(own.begin(), own.end(), label) == own.end();
+    });
+  }
+  Selector all;
+  for (const placement::Label& label : common.value_or(Labels()))
+    all.push_back(one_of(label.name, {label.value}));
+  return all;
+}
+
+// A pod does not show the node affinity of its daemon set. If it runs on fewer nodes than its other
+// rules allow, the labels that these nodes have in common take the place of the affinity.
+void infer_nodes(const std::vector<Daemon*>& daemons, const std::vector<SeenAgent>& agents) {
+  placement::Layout layout;
+  for (const SeenAgent& agent : agents) {
+    layout.agents.push_back({agent.name, static_cast<std::uint32_t>(layout.classes.size())});
+    layout.classes.push_back({.terms = agent.terms});
+  }
+  for (const Daemon* const daemon : daemons) {
+    layout.kinds.insert(layout.kinds.end(), 2, daemon->versions.front()->shape.rules);
+    layout.kinds.back().any_of = {common_labels(*daemon, agents)};
+  }
+  const placement::Board board = board_of(std::move(layout));
+  for (std::uint32_t i = 0; i < daemons.size(); ++i) {
+    const auto explains = [&](std::uint32_t kind) {
+      std::size_t without = 0;
+      for (std::uint32_t agent = 0; agent < agents.size(); ++agent) {
+        if (!board.lasting_veto(kind, agent) && !daemons[i]->nodes.contains(agents[agent].id))
+          ++without;
+      }
+      return without <= daemons[i]->waiting;
+    };
+    if (explains(2 * i)) continue;
+    PodGroup& group = *daemons[i]->versions.front();
+    if (explains(2 * i + 1)) {
+      group.shape.rules.any_of = board.layout().kinds[2 * i + 1].any_of;
+    } else if (group.owner_kind == "Node") {
+      group.shape.rules.constraints = {having(kNothing)};
+      group.shape.losses["new nodes get none of the static pods that only some equal nodes have"] =
+          Errs::Optimistic;
+    } else {
+      group.shape.losses
+          ["the node affinity of daemon sets, which matters for new nodes, is unknown; add "
+           "`daemonsets` to `kubectl get`"] = Errs::Pessimistic;
+    }
+  }
+}
+
+std::map<std::string, Daemon> find_daemons(std::vector<PodGroup>& groups) {
+  std::map<std::string, Daemon> daemons;
+  for (PodGroup& group : groups) {
+    if (!is_one_of(group.owner_kind, {"DaemonSet", "Node"})) continue;
+    Daemon& daemon = daemons[group.owner];
+    group.shape.rules.every_agent = true;
+    // Two daemons with equal rules are still two tasks on a new agent.
+    group.shape.rules.labels.push_back({".daemon", group.owner});
+    if (group.waits) {
+      daemon.waiting += group.members.size();
+      continue;
+    }
+    group.shape.rules.any_of.clear();
+    if (group.owner_kind == "Node") group.shape.rules.tolerations = {placement::Toleration{}};
+    for (const PodGroup::Member& member : group.members) daemon.nodes.insert(member.node);
+    daemon.versions.push_back(&group);
+    if (group.members.size() > daemon.versions.front()->members.size()) {
+      std::swap(daemon.versions.front(), daemon.versions.back());
+    }
+  }
+  return daemons;
+}
+
+}  // namespace
+
+DaemonSet read_daemon_set(Field set) {
+  const Field spec = set["spec"]["template"]["spec"];
+  return {.constraints = read_node_labels(spec["nodeSelector"]),
+          .any_of = read_node_terms(spec["affinity"]["nodeAffinity"][kRequired]),
+          .pods = set["status"]["currentNumberScheduled"].integer().value_or(0)};
+}
+
+void settle_daemons(std::vector<PodGroup>& groups, const DaemonSets& sets, ClusterSnapshot& into) {
+  std::map<std::string, Daemon> daemons = find_daemons(groups);
+  for (const auto& [name, set] : sets) {
+    const Daemon& daemon = daemons[name];
+    const std::int64_t missing =
+        set.pods - static_cast<std::int64_t>(daemon.nodes.size() + daemon.waiting);
+    if (missing > 0) {
+      into.lose("daemon sets report pods that the files lack", name,
+                {Errs::Optimistic, static_cast<std::uint64_t>(missing)});
+    } else if (daemon.versions.empty()) {
+      into.remark("left out daemon sets that run on no node", name);
+    }
+  }
+  std::vector<Daemon*> unexplained;
+  std::vector<std::pair<PodGroup*, const PodGroup*>> equals;
+  for (auto& [name, daemon] : daemons) {
+    if (daemon.versions.empty()) continue;
+    PodGroup* const usual = daemon.versions.front();
+    // A new node gets one pod, also while the daemon set is being updated.
+    for (PodGroup* const other : daemon.versions) {
+      if (other->shape.rules != usual->shape.rules) {
+        other->shape.rules.constraints = {having(kNothing)};
+      } else if (other != usual) {
+        equals.emplace_back(other, usual);
+      }
+    }
+    if (const auto set = sets.find(name); set != sets.end()) {
+      usual->shape.rules.constraints = set->second.constraints;
+      usual->shape.rules.any_of = set->second.any_of;
+    } else if (daemon.nodes.size() < into.agents.size()) {
+      unexplained.push_back(&daemon);
+    }
+  }
+  if (!unexplained.empty()) infer_nodes(unexplained, into.agents);
+  for (const auto& [other, usual] : equals) other->shape.rules = usual->shape.rules;
+}
+
+}  // namespace meseta::cli::kubernetes

@@ -1,0 +1,242 @@
+#include "planning/import/kubernetes_facts.hpp"
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+#include "placement/matcher.hpp"
+
+namespace meseta::cli::kubernetes {
+
+namespace {
+
+constexpr const char* kSpaceNameLabel = "kubernetes.io/metadata.name";
+constexpr const char* kUnread = ".unread";  // Only its pods tell of the namespace.
+constexpr std::int64_t kClusterCritical = 2'000'000'000;
+constexpr std::int64_t kNodeCritical = 2'000'001'000;
+constexpr std::size_t kKeptClaimsMax = 500;
+// A thousand such requests fit into the most that an agent can have.
+constexpr std::int64_t kExtendedMilliMax = kSeenMilliMax / 1000;
+
+std::int64_t fact_number(const Facts::Fact& fact, std::string_view key) {
+  const std::string* const text = find_label(fact.labels, key);
+  return text == nullptr ? 0 : placement::integer_of(*text).value_or(0);
+}
+
+void keep_amounts(const Amounts& amounts, Facts::Fact& fact) {
+  for (const auto& [name, amount] : amounts) {
+    if (find_label(fact.labels, name) == nullptr)
+      fact.labels.push_back({name, std::to_string(amount)});
+  }
+}
+
+// The two classes of the system lie above our bound. They get the two highest values.
+std::int64_t bounded_priority(std::int64_t priority) {
+  if (priority > kPriorityMax) return priority >= kNodeCritical ? kPriorityMax : kPriorityMax - 1;
+  return std::clamp<std::int64_t>(priority, kPriorityMin, kPriorityMax - 2);
+}
+
+bool selects_space(const Selector& selector, const std::string& name, const Facts::Fact* space) {
+  placement::Matcher matcher(nullptr);
+  return std::all_of(selector.begin(), selector.end(), [&](const Condition& one) {
+    if (one.property == kSpaceNameLabel) return matcher.holds_for(one, &name);
+    return matcher.holds_for(one,
+                             space == nullptr ? nullptr : find_label(space->labels, one.property));
+  });
+}
+
+}  // namespace
+
+Facts::Facts(const std::vector<placement::Rules>& sets) {
+  for (const placement::Rules& set : sets) {
+    const std::string* const kind = find_label(set.labels, ".kind");
+    const std::string* const name = find_label(set.labels, ".name");
+    if (kind != nullptr && name != nullptr) add(*kind, *name) = set;
+  }
+  for (const placement::Rules& set : sets) {
+    if (const std::string* const space = find_label(set.labels, kNamespace)) {
+      facts_["Namespace"].try_emplace(*space, Fact{.labels = {{kUnread, ""}}});
+    }
+    if (find_label(set.labels, kTerminating) != nullptr) has_terminating_pods_ = true;
+  }
+  for (const auto& [name, fact] : all("PriorityClass")) {
+    priorities_.emplace(bounded_priority(fact_number(fact, ".value")), fact_number(fact, ".value"));
+  }
+}
+
+std::vector<placement::Rules> Facts::sets() const {
+  std::vector<placement::Rules> made;
+  for (const auto& [kind, facts] : facts_) {
+    if (kind == "PersistentVolume" ||
+        (kind == "PersistentVolumeClaim" && facts.size() > kKeptClaimsMax))
+      continue;
+    for (const auto& [name, fact] : facts) {
+      if (find_label(fact.labels, kUnread) != nullptr) continue;
+      placement::Rules& set = made.emplace_back(fact);
+      set.name = content_key(kind) + "." + name;
+      set.labels.insert(set.labels.begin(), {{".kind", kind}, {".name", name}});
+    }
+  }
+  return made;
+}
+
+bool Facts::read(Field object, std::string_view kind, const std::string& space) {
+  Fact fact;
+  if (kind == "Namespace") {
+    fact.labels = read_labels(object["metadata"]["labels"]);
+    std::erase_if(fact.labels, [](const auto& label) { return label.name == kSpaceNameLabel; });
+  } else if (kind == "PriorityClass") {
+    fact.labels = {{".value", std::to_string(object["value"].integer(INT32_MIN).value_or(0))}};
+    if (object["globalDefault"].is_true()) fact.labels.push_back({".default", "true"});
+    fact.preempts = object["preemptionPolicy"].choice({"PreemptLowerPriority", "Never"}) != "Never";
+  } else if (kind == "RuntimeClass") {
+    keep_amounts(read_amounts(object["overhead"]["podFixed"]), fact);
+    fact.constraints = read_node_labels(object["scheduling"]["nodeSelector"]);
+    fact.tolerations = read_tolerations(object["scheduling"]["tolerations"]);
+  } else if (kind == "LimitRange") {
+    read_limit_range(object, space);
+    return true;
+  } else {
+    return read_storage(object, kind, space);
+  }
+  add(std::string(kind), object["metadata"]["name"].scalar()) = std::move(fact);
+  return true;
+}
+
+void Facts::read_limit_range(Field range, const std::string& space) {
+  for (const Field limit : range["spec"]["limits"].items()) {
+    if (!is_one_of(limit["type"].text(), {"Container", "Pod"})) continue;
+    Fact& fact = add("LimitRange", space);
+    const bool bounds = limit["min"] || limit["max"] || limit["maxLimitRequestRatio"];
+    if (bounds && find_label(fact.labels, ".bounds") == nullptr)
+      fact.labels.push_back({".bounds", "true"});
+    if (limit["type"].text() == "Pod") continue;
+    // Each of these is the default of the one before it.
+    for (const char* const key : {"defaultRequest", "default", "max", "min"})
+      keep_amounts(read_amounts(limit[key]), fact);
+  }
+}
+
+void Facts::learn(const PodShape& pod) {
+  if (find("Namespace", pod.space) == nullptr) add("Namespace", pod.space).labels = {{kUnread, ""}};
+  if (find_label(pod.rules.labels, kTerminating) != nullptr) has_terminating_pods_ = true;
+  if (pod.priority_class.empty() || !pod.priority ||
+      find("PriorityClass", pod.priority_class) != nullptr)
+    return;
+  add("PriorityClass", pod.priority_class) = {.labels = {{".value", std::to_string(*pod.priority)}},
+                                              .preempts = pod.rules.preempts};
+}
+
+const Facts::ByName& Facts::all(std::string_view kind) const {
+  static const ByName kNone;
+  const auto found = facts_.find(kind);
+  return found == facts_.end() ? kNone : found->second;
+}
+
+const Facts::Fact* Facts::find(std::string_view kind, std::string_view name) const {
+  const ByName& facts = all(kind);
+  const auto found = facts.find(name);
+  return found == facts.end() ? nullptr : &found->second;
+}
+
+Amounts Facts::amounts(std::string_view kind, std::string_view name) const {
+  Amounts found;
+  const Fact* const fact = find(kind, name);
+  if (fact == nullptr) return found;
+  for (const placement::Label& label : fact->labels) {
+    if (!is_resource(label.name)) continue;
+    add_amounts(found, {{label.name, std::max<std::int64_t>(0, fact_number(*fact, label.name))}});
+  }
+  return found;
+}
+
+void Facts::resolve_priority(PodShape& pod) {
+  if (!pod.priority) {
+    if (pod.priority_class == "system-node-critical") pod.priority = kNodeCritical;
+    if (pod.priority_class == "system-cluster-critical") pod.priority = kClusterCritical;
+    for (const auto& [name, fact] : all("PriorityClass")) {
+      const bool usual = find_label(fact.labels, ".default") != nullptr;
+      if (pod.priority_class.empty() ? !usual : name != pod.priority_class) continue;
+      pod.priority = std::min(pod.priority.value_or(INT64_MAX), fact_number(fact, ".value"));
+      pod.rules.preempts = pod.rules.preempts && fact.preempts;
+    }
+  }
+  if (!pod.priority && !pod.priority_class.empty()) {
+    pod.losses["unknown priority classes count as 0; add `priorityclasses` to `kubectl get`"] =
+        Errs::Either;
+  }
+  const std::int64_t real = pod.priority.value_or(0);
+  pod.priority = bounded_priority(real);
+  if (priorities_.try_emplace(*pod.priority, real).first->second != real) {
+    pod.losses["different priorities at or beyond a billion became equal"] = Errs::Pessimistic;
+  }
+}
+
+Condition Facts::spaces_of(const PodTerm& term, PodShape& pod) {
+  if (!term.space_selector) return one_of(kNamespace, term.spaces);
+  std::set<std::string> names(term.spaces.begin(), term.spaces.end());
+  bool tests_labels = false;
+  for (const Condition& one : *term.space_selector) {
+    if (one.property != kSpaceNameLabel) {
+      tests_labels = true;
+      add(kSelectedSpaceLabelFact, one.property);
+    } else if (one.kind != Condition::Kind::Exists) {
+      for (const std::string_view name : placement::values_of(one)) names.emplace(name);
+    }
+  }
+  for (const auto& [name, space] : all("Namespace")) {
+    names.insert(name);
+    if (!tests_labels || find_label(space.labels, kUnread) == nullptr) continue;
+    pod.losses
+        ["the labels of namespaces, which affinities select, are unknown; add `namespaces` to "
+         "`kubectl get`"] = Errs::Either;
+  }
+  // The list has the exceptions, so that the condition is right for a new namespace too.
+  const bool usually = selects_space(*term.space_selector, kNothing, nullptr);
+  std::vector<std::string> exceptions;
+  for (const std::string& name : names) {
+    const bool listed =
+        std::find(term.spaces.begin(), term.spaces.end(), name) != term.spaces.end();
+    if ((listed || selects_space(*term.space_selector, name, find("Namespace", name))) != usually) {
+      exceptions.push_back(name);
+    }
+  }
+  Condition made = one_of(kNamespace, std::move(exceptions));
+  made.negated = usually;
+  return made;
+}
+
+SeenAmounts Facts::needs_of(PodShape& pod) const {
+  SeenAmounts needs;
+  for (const auto& [name, amount] : pod.requests) {
+    const std::int64_t milli = scenario_milli(name, amount, Rounding::Up);
+    if (milli != scenario_milli(name, amount, Rounding::Down)) {
+      pod.losses["rounded requests up to a thousandth of a MiB"] = Errs::Pessimistic;
+    }
+    if (name != "cpu" && !is_in_bytes(name) && milli > kExtendedMilliMax) {
+      pod.losses["left out requests for more than a million of an extended resource"] =
+          Errs::Optimistic;
+      continue;
+    }
+    if (is_gpu(name)) needs.gpus += milli;
+    if (milli > 0 && find(kCardsFact, name) == nullptr) needs[scenario_name(name)] = milli;
+  }
+  return needs;
+}
+
+SeenAmounts Facts::resolve(PodShape& pod) {
+  resolve_priority(pod);
+  resolve_volumes(pod);
+  for (PodTerm& term : std::exchange(pod.terms, {})) {
+    if (!term.space_selector || !term.space_selector->empty())
+      term.neighbours.tasks.push_back(spaces_of(term, pod));
+    (term.apart ? pod.rules.anti_affinity : pod.rules.affinity)
+        .push_back(std::move(term.neighbours));
+  }
+  for (placement::SpreadRule& rule : pod.rules.spread) {
+    if (has_terminating_pods_) rule.tasks.push_back(negated(having(kTerminating)));
+  }
+  return needs_of(pod);
+}
+
+}  // namespace meseta::cli::kubernetes

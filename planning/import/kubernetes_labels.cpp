@@ -1,0 +1,86 @@
+// Labels that differ from pod to pod would give each pod a set of rules of its own.
+#include <unordered_map>
+#include <unordered_set>
+
+#include "placement/matcher.hpp"
+#include "planning/import/kubernetes_groups.hpp"
+
+namespace meseta::cli::kubernetes {
+
+namespace {
+
+// A key may have so many more values than its pods have owners.
+constexpr std::size_t kSpareValuesMax = 500;
+
+struct KeyUse {
+  std::unordered_set<std::string_view> values;
+  std::unordered_set<std::string_view> owners;
+  std::size_t pods = 0;
+};
+
+struct KeyTests {
+  std::unordered_set<std::string_view> values;
+  bool any_value = false;
+};
+
+bool is_of_controllers(std::string_view key) {
+  return is_one_of(key, {"pod-template-hash", "pod-template-generation", "controller-revision-hash",
+                         "controller-uid", "batch.kubernetes.io/controller-uid",
+                         "batch.kubernetes.io/job-completion-index",
+                         "statefulset.kubernetes.io/pod-name", "apps.kubernetes.io/pod-index"});
+}
+
+std::unordered_map<std::string, KeyTests> own_keys(const std::vector<PodGroup>& groups) {
+  std::unordered_map<std::string_view, KeyUse> uses;
+  for (const PodGroup& group : groups) {
+    for (const placement::Label& label : group.shape.rules.labels) {
+      KeyUse& use = uses[label.name];
+      if (label.name.starts_with('.') || is_of_controllers(label.name)) continue;
+      use.values.insert(label.value);
+      use.owners.insert(group.owner);
+      use.pods += group.members.size();
+    }
+  }
+  std::unordered_map<std::string, KeyTests> keys;
+  for (const auto& [key, use] : uses) {
+    const bool unique =
+        use.values.size() > use.owners.size() + kSpareValuesMax && 2 * use.values.size() > use.pods;
+    if (unique || is_of_controllers(key)) keys.try_emplace(std::string(key));
+  }
+  return keys;
+}
+
+}  // namespace
+
+void drop_own_labels(std::vector<PodGroup>& groups, const DisruptionBudgets& budgets,
+                     Facts& facts) {
+  std::unordered_map<std::string, KeyTests> keys = own_keys(groups);
+  const auto note = [&](const Selector& selector) {
+    for (const Condition& one : selector) {
+      const auto key = keys.find(one.property);
+      if (key == keys.end()) continue;
+      if (one.kind == Condition::Kind::Equals || one.kind == Condition::Kind::In) {
+        for (const std::string_view value : placement::values_of(one))
+          key->second.values.insert(value);
+      } else {
+        key->second.any_value = true;
+      }
+    }
+  };
+  for (const auto& [name, budget] : budgets) note(budget.budget.tasks);
+  for (const PodGroup& group : groups) {
+    for (const PodTerm& term : group.shape.terms) note(term.neighbours.tasks);
+    for (const placement::SpreadRule& rule : group.shape.rules.spread) note(rule.tasks);
+  }
+  for (PodGroup& group : groups) {
+    std::erase_if(group.shape.rules.labels, [&](const placement::Label& label) {
+      const auto key = keys.find(label.name);
+      if (key == keys.end() || key->second.any_value || key->second.values.contains(label.value))
+        return false;
+      facts.add(kDroppedLabelFact, label.name);
+      return true;
+    });
+  }
+}
+
+}  // namespace meseta::cli::kubernetes

@@ -1,0 +1,225 @@
+#include "planning/import/kubernetes_pod.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace meseta::cli::kubernetes {
+
+namespace {
+
+bool is_inline_disk(std::string_view source) {
+  return is_one_of(source, {"awsElasticBlockStore", "azureDisk", "cinder", "gcePersistentDisk",
+                            "iscsi", "rbd", "vsphereVolume"});
+}
+
+// The API server can have added the conditions of the keys already.
+Selector read_term_selector(Field term, const Labels& own) {
+  Selector all = read_label_selector(term["labelSelector"]);
+  for (const bool differs : {false, true}) {
+    for (const Field key : term[differs ? "mismatchLabelKeys" : "matchLabelKeys"].items()) {
+      const std::string* const value = find_label(own, key.text());
+      if (value == nullptr) continue;
+      Condition more{read_key(key), Condition::Kind::Equals, differs, *value};
+      if (std::find(all.begin(), all.end(), more) == all.end()) all.push_back(std::move(more));
+    }
+  }
+  return all;
+}
+
+void read_pod_terms(Field list, bool apart, PodShape& pod) {
+  for (const Field term : list.items()) {
+    if (apart && !term["labelSelector"]) continue;
+    PodTerm made{.apart = apart,
+                 .neighbours = {read_term_selector(term, pod.rules.labels),
+                                node_property(read_key(term["topologyKey"]))}};
+    for (const Field space : term["namespaces"].items()) made.spaces.push_back(read_value(space));
+    if (term["namespaceSelector"])
+      made.space_selector = read_label_selector(term["namespaceSelector"]);
+    if (made.spaces.empty() && !made.space_selector) made.spaces = {pod.space};
+    pod.terms.push_back(std::move(made));
+  }
+}
+
+void read_spread(Field rule, PodShape& pod) {
+  if (rule["whenUnsatisfiable"].choice({"DoNotSchedule", "ScheduleAnyway"}) != "DoNotSchedule")
+    return;
+  Selector tasks = read_term_selector(rule, pod.rules.labels);
+  // Here an empty selector counts no pod. The node must still have the key.
+  tasks.push_back(tasks.empty() ? having(kNothing) : one_of(kNamespace, {pod.space}));
+  pod.rules.spread.push_back(
+      {.tasks = std::move(tasks),
+       .per = node_property(read_key(rule["topologyKey"])),
+       .skew_max = static_cast<std::uint32_t>(rule["maxSkew"].integer(1).value_or(1)),
+       .places_min = static_cast<std::uint32_t>(rule["minDomains"].integer(1).value_or(1)),
+       .honors_constraints = rule["nodeAffinityPolicy"].choice({"Honor", "Ignore"}) == "Honor",
+       .honors_taints = rule["nodeTaintsPolicy"].choice({"Ignore", "Honor"}) == "Honor"});
+}
+
+void read_host_ports(Field container, bool host_network, std::vector<placement::HostPort>& to) {
+  for (const Field port : container["ports"].items()) {
+    std::int64_t number = port["hostPort"].integer(0, UINT16_MAX).value_or(0);
+    if (number == 0 && host_network)
+      number = port["containerPort"].integer(0, UINT16_MAX).value_or(0);
+    if (number == 0) continue;
+    const std::string address(port["hostIP"].text());
+    placement::HostPort made{
+        static_cast<std::uint32_t>(number),
+        content_key(std::string(port["protocol"].choice({"TCP", "UDP", "SCTP"}))),
+        address == "0.0.0.0" ? "" : address};
+    if (std::find(to.begin(), to.end(), made) == to.end()) to.push_back(std::move(made));
+  }
+}
+
+void read_pod_volume(Field volume, PodShape& pod) {
+  for (const Field source : volume.members()) {
+    if (!source) continue;
+    if (source.key() == "persistentVolumeClaim") {
+      std::string claim = pod.space + "/" + source["claimName"].scalar();
+      std::erase(pod.claims, claim);
+      pod.claims.push_back(std::move(claim));
+    } else if (source.key() == "ephemeral") {
+      pod.new_claims.push_back(storage_class_of(source["volumeClaimTemplate"]));
+    } else if (is_inline_disk(source.key())) {
+      pod.losses["the zones and conflicts of disks that pods name without a claim are unknown"] =
+          Errs::Optimistic;
+    }
+  }
+}
+
+void read_pod_losses(Field spec, PodShape& pod) {
+  if (spec["schedulerName"].text("default-scheduler") != "default-scheduler") {
+    pod.losses["pods of other schedulers are placed by the rules of kube-scheduler"] = Errs::Either;
+  }
+  if (!spec["resourceClaims"].items().empty()) {
+    pod.losses["left out the resource claims of pods for devices"] = Errs::Optimistic;
+  }
+  if (!spec["schedulingGates"].items().empty()) {
+    pod.losses["left out scheduling gates, whose controllers can hold pods back or add rules"] =
+        Errs::Either;
+  }
+  for (const Field toleration : spec["tolerations"].items()) {
+    if (!is_one_of(toleration["operator"].text(), {"Gt", "Lt"})) continue;
+    pod.losses["left out tolerations that compare numbers"] = Errs::Pessimistic;
+  }
+}
+
+class Fingerprint {
+ public:
+  Fingerprint(std::string& to, bool with_node_fields)
+      : to_(to), with_node_fields_(with_node_fields) {}
+
+  void add(Field field) {
+    if (!field) return;
+    add_text(field.key());
+    add_value(field.json());
+  }
+
+  // Of each map in the list, the members whose keys are wanted.
+  template <class Wanted>
+  void add_parts(Field list, Wanted wanted) {
+    simdjson::dom::array items;
+    if (!list || list.json().get(items) != simdjson::SUCCESS) return add(list);
+    add_text(list.key());
+    for (const Json item : items) add_members(item, wanted);
+  }
+
+ private:
+  void add_text(std::string_view text) { to_.append(text).push_back('\0'); }
+
+  template <class Wanted>
+  void add_members(Json value, Wanted wanted) {
+    simdjson::dom::object map;
+    if (value.get(map) != simdjson::SUCCESS) return add_text(value_text(value));
+    to_ += '\1';
+    for (const auto member : map) {
+      if (!wanted(member.key)) continue;
+      add_text(member.key);
+      add_value(member.value);
+    }
+    to_ += '\2';
+  }
+
+  void add_value(Json value) {
+    if (std::string_view text; value.get(text) == simdjson::SUCCESS) return add_text(text);
+    if (std::int64_t number = 0; value.get(number) == simdjson::SUCCESS)
+      return add_text(std::to_string(number));
+    simdjson::dom::array items;
+    if (value.get(items) != simdjson::SUCCESS) {
+      return add_members(
+          value, [&](std::string_view key) { return with_node_fields_ || key != "matchFields"; });
+    }
+    to_ += '\3';
+    for (const Json item : items) add_value(item);
+    to_ += '\4';
+  }
+
+  std::string& to_;
+  bool with_node_fields_;
+};
+
+}  // namespace
+
+PodShape read_pod(Field pod, const std::string& space, const Labels& labels,
+                  const Amounts& defaults) {
+  const Field spec = pod["spec"];
+  PodShape made{.space = space,
+                .requests = pod_requests(pod, defaults),
+                .priority_class = spec["priorityClassName"].scalar(),
+                .priority = spec["priority"].integer(INT32_MIN)};
+  placement::Rules& rules = made.rules;
+  rules.labels = read_labels(pod["metadata"]["labels"]);
+  rules.labels.insert(rules.labels.begin(), {kNamespace, space});
+  for (const placement::Label& label : labels) {
+    if (find_label(rules.labels, label.name) == nullptr) rules.labels.push_back(label);
+  }
+  rules.constraints = read_node_labels(spec["nodeSelector"]);
+  rules.any_of = read_node_terms(spec["affinity"]["nodeAffinity"][kRequired]);
+  rules.tolerations = read_tolerations(spec["tolerations"]);
+  rules.preempts = spec["preemptionPolicy"].choice({"PreemptLowerPriority", "Never"}) != "Never";
+  read_pod_terms(spec["affinity"]["podAffinity"][kRequired], false, made);
+  read_pod_terms(spec["affinity"]["podAntiAffinity"][kRequired], true, made);
+  for (const Field rule : spec["topologySpreadConstraints"].items()) read_spread(rule, made);
+  const bool host_network = spec["hostNetwork"].is_true();
+  for (const Field container : spec["initContainers"].items()) {
+    if (container["restartPolicy"].text() == "Always")
+      read_host_ports(container, host_network, rules.host_ports);
+  }
+  for (const Field container : spec["containers"].items())
+    read_host_ports(container, host_network, rules.host_ports);
+  for (const Field volume : spec["volumes"].items()) read_pod_volume(volume, made);
+  read_pod_losses(spec, made);
+  return made;
+}
+
+StorageClassName storage_class_of(Field claim) {
+  const Field old = claim["metadata"]["annotations"]["volume.beta.kubernetes.io/storage-class"];
+  const Field name = old ? old : claim["spec"]["storageClassName"];
+  return name ? StorageClassName(name.scalar()) : std::nullopt;
+}
+
+void append_fingerprint(std::string& to, Field pod, bool with_node_fields) {
+  const auto of_container = [](std::string_view key) {
+    return is_one_of(key, {"name", "resources", "allocatedResources", "ports", "restartPolicy"});
+  };
+  Fingerprint print(to, with_node_fields);
+  print.add(pod["metadata"]["labels"]);
+  for (const Field part : pod["spec"].members()) {
+    if (is_one_of(part.key(), {"containers", "initContainers"})) {
+      print.add_parts(part, of_container);
+    } else if (part.key() == "volumes") {
+      print.add_parts(part, [](std::string_view key) {
+        return key == "persistentVolumeClaim" || key == "ephemeral" || is_inline_disk(key);
+      });
+    } else if (!is_one_of(part.key(), {"nodeName", "hostname", "dnsPolicy", "restartPolicy",
+                                       "securityContext"})) {
+      print.add(part);
+    }
+  }
+  const Field status = pod["status"];
+  print.add_parts(status["containerStatuses"], of_container);
+  print.add_parts(status["initContainerStatuses"], of_container);
+  print.add_parts(status["conditions"], [](std::string_view key) { return key == "reason"; });
+  print.add(status["resize"]);
+}
+
+}  // namespace meseta::cli::kubernetes

@@ -1,0 +1,163 @@
+#include "planning/import/kubernetes_selectors.hpp"
+
+#include <algorithm>
+#include <cctype>
+#include <utility>
+
+#include "placement/matcher.hpp"
+
+namespace meseta::cli::kubernetes {
+
+namespace {
+
+bool is_label_text(std::string_view text) {
+  constexpr std::size_t kKeyBytesMax = 317;
+  const auto allowed = [](unsigned char c) {
+    return std::isalnum(c) != 0 || c == '-' || c == '_' || c == '.' || c == '/';
+  };
+  return text.size() <= kKeyBytesMax && !text.starts_with('.') &&
+         std::all_of(text.begin(), text.end(), allowed);
+}
+
+Condition read_expression(Field expression, std::string key) {
+  const auto test =
+      expression["operator"].choice({"", "In", "NotIn", "Exists", "DoesNotExist", "Gt", "Lt"});
+  if (test.empty()) expression["operator"].refuse("an operator such as In");
+  if (test == "Exists") return having(std::move(key));
+  if (test == "DoesNotExist") return negated(having(std::move(key)));
+  std::vector<std::string> values;
+  for (const Field value : expression["values"].items()) values.push_back(read_value(value));
+  if (values.empty()) expression["values"].refuse("at least one value");
+  Condition made = one_of(std::move(key), std::move(values));
+  made.negated = test == "NotIn";
+  if (test != "Gt" && test != "Lt") return made;
+  if (!placement::integer_of(made.text)) return having(kNothing);
+  made.kind = test == "Gt" ? Condition::Kind::Greater : Condition::Kind::Less;
+  return made;
+}
+
+Selector read_equalities(Field map) {
+  Selector all;
+  for (const Field one : map.members()) {
+    if (one.key().empty() || !is_label_text(one.key()))
+      one.refuse("a key such as example.com/pool");
+    all.push_back({std::string(one.key()), Condition::Kind::Equals, false, read_value(one)});
+  }
+  std::sort(all.begin(), all.end());
+  return all;
+}
+
+}  // namespace
+
+std::string read_key(Field key) {
+  std::string text = key.scalar();
+  if (text.empty() || !is_label_text(text)) key.refuse("a key such as example.com/pool");
+  return text;
+}
+
+std::string read_value(Field value) {
+  std::string text = value.scalar();
+  if (!is_label_text(text)) value.refuse("a value of letters, digits, '-', '_' and '.'");
+  return text;
+}
+
+Labels read_labels(Field map) {
+  Labels labels;
+  for (const Field one : map.members()) {
+    if (one.key().starts_with('.')) one.refuse("a key that begins with a letter or a digit");
+    labels.push_back({std::string(one.key()), one.scalar()});
+  }
+  std::sort(labels.begin(), labels.end(),
+            [](const auto& a, const auto& b) { return a.name < b.name; });
+  return labels;
+}
+
+const std::string* find_label(const Labels& labels, std::string_view key) {
+  for (const placement::Label& label : labels) {
+    if (label.name == key) return &label.value;
+  }
+  return nullptr;
+}
+
+std::string node_property(std::string key) {
+  if (is_one_of(key, {"hostname", "domain", "region", "zone"})) key.insert(0, 1, '.');
+  return key;
+}
+
+Condition having(std::string key) { return {.property = std::move(key)}; }
+
+Condition one_of(std::string key, std::vector<std::string> values) {
+  if (values.empty()) return having(kNothing);
+  std::sort(values.begin(), values.end());
+  values.erase(std::unique(values.begin(), values.end()), values.end());
+  return {std::move(key), values.size() == 1 ? Condition::Kind::Equals : Condition::Kind::In, false,
+          separated(values, ",")};
+}
+
+Condition negated(Condition condition) {
+  condition.negated = !condition.negated;
+  return condition;
+}
+
+Selector read_label_selector(Field selector) {
+  if (!selector) return {having(kNothing)};
+  for (const Field part : selector.members()) {
+    if (is_one_of(part.key(), {"matchLabels", "matchExpressions"})) continue;
+    part.refuse("only matchLabels and matchExpressions in a selector");
+  }
+  Selector all = read_equalities(selector["matchLabels"]);
+  for (const Field one : selector["matchExpressions"].items()) {
+    all.push_back(read_expression(one, read_key(one["key"])));
+  }
+  return all;
+}
+
+Selector read_node_labels(Field map) {
+  Selector all = read_equalities(map);
+  for (Condition& one : all) one.property = node_property(std::move(one.property));
+  return all;
+}
+
+std::vector<Selector> read_node_terms(Field selector) {
+  std::vector<Selector> any;
+  for (const Field term : selector["nodeSelectorTerms"].items()) {
+    Selector all;
+    for (const Field one : term["matchExpressions"].items()) {
+      all.push_back(read_expression(one, node_property(read_key(one["key"]))));
+    }
+    for (const Field one : term["matchFields"].items()) {
+      if (one["key"].text() != "metadata.name") one["key"].refuse("metadata.name");
+      all.push_back(read_expression(one, "hostname"));
+    }
+    // An empty term selects no node.
+    if (!all.empty()) any.push_back(std::move(all));
+  }
+  if (selector && any.empty()) any.push_back({having(kNothing)});
+  return any;
+}
+
+placement::Effect effect_of(std::string_view name) {
+  return name == "NoExecute" ? placement::Effect::NoExecute : placement::Effect::NoSchedule;
+}
+
+std::vector<placement::Toleration> read_tolerations(Field list) {
+  std::vector<placement::Toleration> all;
+  for (const Field one : list.items()) {
+    const auto effect = one["effect"].choice({"", "NoSchedule", "NoExecute", "PreferNoSchedule"});
+    const auto test = one["operator"].choice({"Equal", "Exists", "Gt", "Lt"});
+    if (effect == "PreferNoSchedule" || test == "Gt" || test == "Lt") continue;
+    // Each pod gets these two. They open no node, as it has the same taint with NoSchedule.
+    if (effect == "NoExecute" && one["tolerationSeconds"] &&
+        is_one_of(one["key"].text(),
+                  {"node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable"})) {
+      continue;
+    }
+    placement::Toleration& made = all.emplace_back();
+    made.key = read_value(one["key"]);
+    if (test == "Equal") made.value = read_value(one["value"]);
+    if (!effect.empty()) made.effect = effect_of(effect);
+  }
+  return all;
+}
+
+}  // namespace meseta::cli::kubernetes

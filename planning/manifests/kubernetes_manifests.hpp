@@ -1,0 +1,49 @@
+// ManifestReader makes workloads of manifests. It does to the template of a pod what controllers
+// and the API server would do before the scheduler sees the pod.
+#pragma once
+
+#include <map>
+#include <string>
+#include <vector>
+
+#include "planning/import/kubernetes_facts.hpp"
+#include "planning/manifests/manifests.hpp"
+
+namespace meseta::cli::kubernetes {
+
+class ManifestReader {
+ public:
+  ManifestReader(const Scenario& cluster, std::string space, Manifests& into);
+
+  [[nodiscard]] Result<void> read(const std::string& text, const std::string& source);
+  // Call it once, after all files.
+  [[nodiscard]] Result<void> finish();
+
+ private:
+  // A workload waits for the objects that it refers to.
+  struct Waiting {
+    std::string source;
+    std::string kind;
+    std::string space;
+    std::string name;
+    std::string json;
+  };
+
+  void add(Field object, std::string_view kind, const std::string& source);
+  void add_workload(Field object, const Waiting& workload);
+  void admit(Field pod, PodShape& shape) const;
+  void lose(const std::string& what, Errs errs, std::uint64_t tasks);
+
+  const Scenario& cluster_;
+  std::string space_;
+  Manifests& into_;
+  Facts facts_;
+  std::vector<Waiting> waiting_;
+  std::map<std::string, std::size_t> positions_;  // By `kind/namespace/name`, like the next.
+  std::map<std::string, std::int64_t> replicas_min_;
+  std::map<std::string, std::uint64_t> skipped_;  // By kind.
+  std::vector<std::string> without_requests_;
+  std::vector<std::string> present_;
+};
+
+}  // namespace meseta::cli::kubernetes
