@@ -1,17 +1,15 @@
 // WorkloadModel is a model that is fitted to recorded jobs. It draws workloads that are like them.
 //
-// It assumes no family of distributions, as real traces fit none. Its parts:
+// It assumes no family of distributions, as real traces fit none. It puts pieces of the trace in a
+// random order (a block bootstrap). In a piece, jobs keep their sizes, durations and gaps, because
+// these together decide which jobs overlap, and so how long they wait.
 //
-// 1. The rate of arrivals in each hour of the day (DailyCycle).
-// 2. Bursts. The n recorded jobs are cut into runs of about sqrt(n) jobs, at other places for each
-//    seed. A workload is a random order of runs, and then another, until it has enough jobs. A job
-//    has the size of the recorded one, and its gap to the job before on the even clock.
-// 3. Durations. Those of each size are split into up to ten classes, from short to long. A job
-//    draws a new duration from the class of the recorded one, with its outcome and its estimate.
-// 4. The jobs that are there when the trace begins. They are drawn apart, and come at the start.
+// 1. In a trace of two days or more, the pieces are days (drawn_days.hpp).
+// 2. A shorter trace of n jobs is cut into runs of about sqrt(n) jobs, at other places for each
+//    seed. The gaps shrink with the scale.
+// 3. The jobs that are there when the trace begins are drawn apart, and come at the start.
 //
-// The number of jobs is the same for all seeds: the recorded rate, times the length and the scale.
-// A model has no trend and no weekly cycle.
+// A model has no trend and no weekly cycle, and none of its jobs waits for another.
 #pragma once
 
 #include <cstdint>
@@ -31,13 +29,15 @@ class WorkloadModel {
     std::int64_t scale_milli = 1000;
     std::optional<Duration> length;  // Of the arrivals. Without: as recorded.
     std::uint64_t entity = 0;        // Names the random choices.
+    std::uint64_t days_entity = 0;   // Names the order of days, which selections of a trace share.
   };
 
   // Fitted to the jobs with the indices `which`, over the time of all `jobs`. Both are ordered by
   // submission. `jobs` is not empty, and must outlive the model.
   WorkloadModel(std::span<const TraceJob> jobs, std::span<const std::uint32_t> which);
 
-  // The number of jobs that a model of all `jobs` draws, or UINT32_MAX if that is less.
+  // The number of jobs that a model of all `jobs` draws, or UINT32_MAX if that is less. With days
+  // and another length than the recorded one, it is the number at the mean rate.
   [[nodiscard]] static std::uint64_t count_of(std::span<const TraceJob> jobs,
                                               const Options& options);
 
@@ -45,30 +45,18 @@ class WorkloadModel {
   [[nodiscard]] std::vector<TraceJob> draw(const Options& options, const Choices& choices) const;
 
  private:
-  // A recorded job.
-  struct Pattern {
-    std::uint32_t job = 0;
-    Duration gap;             // On the even clock.
-    std::uint32_t first = 0;  // Its class of durations is by_duration_[first, first + count).
-    std::uint32_t count = 0;
-  };
-
-  void fit_durations(std::vector<Pattern>& patterns);
   [[nodiscard]] std::uint64_t initial_count(const Options& options) const;
   [[nodiscard]] std::uint64_t later_count(const Options& options) const;
-  // The job with this number in the workload, without its time of submission.
-  [[nodiscard]] TraceJob draw_job(const Pattern& pattern, std::uint64_t number,
-                                  std::uint64_t entity, const Choices& choices) const;
-  void draw_later(const Options& options, const Choices& choices,
-                  std::vector<TraceJob>& made) const;
+  // From the job with this index in `later_` to the next one.
+  [[nodiscard]] Duration gap_after(std::uint32_t index) const;
+  void draw_runs(const Options& options, const Choices& choices, std::vector<TraceJob>& made) const;
 
   std::span<const TraceJob> jobs_;
   Duration start_;
   Duration length_;
   DailyCycle cycle_;
-  std::vector<Pattern> initial_;
-  std::vector<Pattern> later_;
-  std::vector<std::uint32_t> by_duration_;  // Indices of jobs, by size and then by duration.
+  std::vector<std::uint32_t> initial_;  // Indices of jobs, like `later_`.
+  std::vector<std::uint32_t> later_;
 };
 
 }  // namespace meseta

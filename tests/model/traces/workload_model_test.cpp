@@ -37,14 +37,28 @@ TEST(WorkloadModel, JobsComeOnlyInBusyHoursAndRunAsLongAsTheirSizeDid) {
 
   EXPECT_NEAR(static_cast<double>(made.size()), 48 * 40 * 1.5, 10);
   EXPECT_GT(made.back().submit, days(39));
-  std::set<Duration> durations;
   for (const TraceJob& job : made) {
     EXPECT_LE(job.submit % days(1), hours(8));
     EXPECT_EQ(job.duration >= seconds(1000), job.tasks == 2);
     EXPECT_LE(job.duration, job.estimate);
-    durations.insert(job.duration.value_or(Duration{}));
   }
-  EXPECT_GT(durations.size(), 1000);  // More than were recorded.
+}
+
+TEST(WorkloadModel, DrawnJobsKeepTheirNeedsButNoRecordedWait) {
+  std::vector<TraceJob> jobs = office_jobs();
+  for (TraceJob& job : jobs) {
+    job.rules = job.name;
+    job.resources = "fpga:" + job.name;
+    job.recorded_wait = seconds(1);
+  }
+  const auto made = modelled(jobs, {.scale_milli = 2500});
+
+  ASSERT_EQ(made.size(), 1200);
+  for (const TraceJob& job : made) {
+    EXPECT_TRUE(job.name.starts_with(job.rules + '+'));
+    EXPECT_EQ(job.resources, "fpga:" + job.rules);
+    EXPECT_FALSE(job.recorded_wait);
+  }
 }
 
 TEST(WorkloadModel, EachSeedDrawsOtherJobs) {
@@ -89,7 +103,9 @@ TEST(WorkloadModel, AnyTraceGivesOrderedJobsWithinTheLengthAndTheLimits) {
     if (count > 500) continue;
     const auto made = modelled(jobs, options, seed);
 
-    ASSERT_EQ(made.size(), count);
+    if (!options.length || at - jobs[0].submit < days(2)) {
+      ASSERT_EQ(made.size(), count);
+    }
     std::set<std::string> names;
     Duration last = jobs[0].submit;
     for (const TraceJob& job : made) {

@@ -1,0 +1,121 @@
+#include "model/traces/drawn_days.hpp"
+
+#include <algorithm>
+#include <array>
+
+#include "model/traces/shuffle.hpp"
+
+namespace meseta {
+
+namespace {
+
+constexpr Site kDayOrder("trace.model.days");
+constexpr Site kAnyDay("trace.model.any_day");
+constexpr Site kDayPart("trace.model.part");
+constexpr Site kLayerDelay("trace.model.delay");
+
+// Two layers can have the same day at the same time. Their jobs must not come in pairs.
+constexpr Duration kLayerDelayMax = minutes(10);
+
+// Two whole days follow it.
+Duration quietest_hour(std::span<const TraceJob> jobs, Duration length) {
+  std::array<std::uint64_t, 24> running{};
+  for (const TraceJob& job : jobs) {
+    const Duration begin = job.submit - jobs.front().submit;
+    // Whole days of a job count the same for all hours.
+    const Duration end = begin + job.duration.value_or(Duration{}) % days(1);
+    for (std::int64_t hour = begin / hours(1) + 1; hours(hour) < end; ++hour) {
+      running[hour % 24] += job.tasks;
+    }
+  }
+  const std::int64_t possible = std::min<std::int64_t>((length - days(2)) / hours(1) + 1, 24);
+  return hours(std::min_element(running.begin(), running.begin() + possible) - running.begin());
+}
+
+class DayDrawer {
+ public:
+  DayDrawer(std::span<const TraceJob> jobs, std::span<const std::uint32_t> which,
+            const WorkloadModel::Options& options, const Choices& choices)
+      : options_(options),
+        choices_(choices),
+        recorded_(jobs.back().submit - jobs.front().submit),
+        length_(options.length.value_or(recorded_)),
+        cut_(quietest_hour(jobs, recorded_)) {
+    times_.reserve(which.size());
+    for (const std::uint32_t job : which) times_.push_back(jobs[job].submit - jobs.front().submit);
+  }
+
+  std::vector<DrawnArrival> draw() {
+    for (left_milli_ = options_.scale_milli; left_milli_ > 0; left_milli_ -= 1000) {
+      for (at_ = {}; at_ <= length_; ++pass_) add_pass();
+    }
+    std::sort(made_.begin(), made_.end());
+    return std::move(made_);
+  }
+
+ private:
+  void add_pass() {
+    const auto whole = static_cast<std::uint32_t>((recorded_ - cut_) / days(1));
+    const Duration any = days(
+        static_cast<std::int64_t>(choices_.below(whole, kAnyDay, options_.days_entity, pass_)));
+    // Otherwise a short workload would be the same for all seeds.
+    add_piece(length_ < recorded_ ? any : Duration{}, cut_);
+    const Shuffle order(whole, choices_, kDayOrder,
+                        choices_.choose(kDayOrder, options_.days_entity, pass_));
+    for (std::uint32_t i = 0; i < whole && at_ <= length_; ++i) {
+      add_piece(cut_ + days(order.place_of(i)), days(1));
+    }
+    const Duration tail = cut_ + days(whole);
+    add_piece(tail, recorded_ + nanoseconds(1) - tail);
+    const Duration of_day = recorded_ % days(1) + nanoseconds(1);
+    add_piece(any + of_day, days(1) - of_day);
+  }
+
+  [[nodiscard]] std::uint32_t jobs_before(Duration time) const {
+    return static_cast<std::uint32_t>(std::lower_bound(times_.begin(), times_.end(), time) -
+                                      times_.begin());
+  }
+
+  void add_piece(Duration from, Duration span) {
+    span = std::min(span, length_ + nanoseconds(1) - at_);
+    const std::uint32_t first = jobs_before(from);
+    const std::uint32_t count = jobs_before(from + span) - first;
+    const Shuffle part(count, choices_, kDayPart,
+                       choices_.choose(kDayPart, options_.entity, made_.size()));
+    owed_milli_ += count * std::min<std::int64_t>(left_milli_, 1000);
+    for (std::uint32_t i = 0; owed_milli_ >= 1000; ++i, owed_milli_ -= 1000) {
+      const std::uint32_t job = first + (left_milli_ < 1000 ? part.place_of(i) : i);
+      made_.emplace_back(std::min(at_ + times_[job] - from + delay_of(job), length_), job);
+    }
+    at_ = at_ + span;
+  }
+
+  [[nodiscard]] Duration delay_of(std::uint32_t job) const {
+    if (left_milli_ == options_.scale_milli || job + 1 == times_.size()) return {};
+    const Duration most = std::min(times_[job + 1] - times_[job], kLayerDelayMax);
+    return choices_.between({}, most, kLayerDelay, options_.entity, made_.size());
+  }
+
+  const WorkloadModel::Options& options_;
+  const Choices& choices_;
+  Duration recorded_;
+  Duration length_;
+  Duration cut_;
+  std::vector<Duration> times_;
+  std::int64_t left_milli_ = 0;    // Of the scale, for this layer and those after it.
+  std::int64_t owed_milli_ = 500;  // Parts of a job. It begins with a half, to round.
+  std::uint64_t pass_ = 0;
+  Duration at_;  // How far this layer is.
+  std::vector<DrawnArrival> made_;
+};
+
+}  // namespace
+
+std::vector<DrawnArrival> drawn_days(std::span<const TraceJob> jobs,
+                                     std::span<const std::uint32_t> which,
+                                     const WorkloadModel::Options& options,
+                                     const Choices& choices) {
+  return DayDrawer(jobs, which, options, choices).draw();
+}
+
+}  // namespace meseta
