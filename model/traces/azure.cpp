@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "engine/base/try.hpp"
+#include "model/traces/odd_rows.hpp"
 #include "model/traces/table.hpp"
 
 namespace meseta {
@@ -77,14 +78,17 @@ Result<Recording> read_azure(std::string_view bytes, std::string_view file) {
   // A list that grows needs twice the memory. The second bound is for files of empty rows.
   const auto rows = static_cast<std::size_t>(std::count(bytes.begin(), bytes.end(), '\n'));
   made.jobs.reserve(std::min(rows + 1, bytes.size() / VmTable::kHashBytes));
-  for (;;) {
-    const auto more = csv->next();
-    TRY(more);
-    if (!*more) break;
-    auto job = vm_job(*csv);
-    TRY(job);
+  BadRows bad;
+  for (auto more = csv->next(); !more || *more; more = csv->next()) {
+    auto job = more ? vm_job(*csv) : tl::unexpected(more.error());
+    if (!job) {
+      bad.add(job.error());
+      continue;
+    }
     made.add(*std::move(job), {csv->field(VmTable::Category), csv->field(VmTable::Subscription)});
   }
+  made.warnings = csv->warnings();
+  TRY(bad.judge(made.jobs.size(), &made.warnings));
   made.order_by_submission();
   return made;
 }

@@ -106,12 +106,19 @@ class GoogleInstances {
         .submit = time_of(events[0].micros)};
     std::int32_t priority = -1;
     bool scheduled = false;
+    // The time 0 stands for any time before the trace.
+    const bool submission_seen =
+        events[0].type == InstanceEvent::Type::Submit && events[0].micros > 0;
     for (const InstanceEvent& event : events) {
       if (event.in_alloc) return in_alloc_.add(job.name);
       if (priority < 0) priority = event.priority;
       if (event.cpus_milli > 0 && (!scheduled || job.cpus_milli == 0)) {
         job.cpus_milli = event.cpus_milli;
         job.mem_mib = event.mem_mib;
+      }
+      if (!scheduled && event.type == InstanceEvent::Type::Schedule && event.micros < INT64_MAX &&
+          submission_seen) {
+        job.recorded_wait = time_of(event.micros) - job.submit;
       }
       scheduled = scheduled || event.runs();
     }

@@ -5,11 +5,13 @@
 #include <map>
 #include <string>
 #include <tuple>
+#include <type_traits>
 #include <utility>
 
 #include "engine/base/try.hpp"
 #include "engine/resources/text_cursor.hpp"
 #include "model/traces/csv_fields.hpp"
+#include "model/traces/odd_rows.hpp"
 
 namespace meseta {
 
@@ -135,7 +137,9 @@ std::int64_t start_of(std::string_view bytes, std::string_view file) {
   static constexpr std::string_view kColumn[] = {kPodColumns[Creation]};
   auto csv = Csv::open(bytes, file, kColumn);
   std::int64_t first = INT64_MAX;
-  while (csv && csv->next().value_or(false)) {
+  if (!csv) return 0;
+  for (auto more = csv->next(); !more || *more; more = csv->next()) {
+    if (!more) continue;
     if (const auto created = csv->integer(0, 0, INT64_MAX)) first = std::min(first, *created);
   }
   return kTraceSecondsMax < first && first < kTimeMaxSeconds ? first : 0;
@@ -164,20 +168,26 @@ OpenbPod read_pod(const Csv& csv, CsvFields& fields, const PodRules& rules) {
 template <class T, std::size_t N, class Read>
 Result<std::vector<T>> read_rows(std::string_view bytes, std::string_view file,
                                  const std::array<std::string_view, N>& columns,
-                                 std::size_t columns_required, Read read) {
+                                 std::size_t columns_required, std::vector<std::string>* warnings,
+                                 Read read) {
   auto csv = Csv::open(bytes, file, columns, columns_required);
   TRY(csv);
   std::vector<T> rows;
   Names names;
-  for (;;) {
-    const auto more = csv->next();
-    TRY(more);
-    if (!*more) break;
+  BadRows bad;
+  for (auto more = csv->next(); !more || *more; more = csv->next()) {
+    if (!more) {
+      bad.add(more.error());
+      continue;
+    }
     CsvFields fields(*csv);
-    rows.push_back(read(*csv, fields));
+    T row = read(*csv, fields);
     names.check(fields, 0, *csv);
-    if (fields.error()) return tl::unexpected(*fields.error());
+    fields.error() ? bad.add(*fields.error()) : rows.push_back(std::move(row));
   }
+  if (warnings != nullptr) *warnings = csv->warnings();
+  // A missing node would change every result.
+  TRY(bad.judge(rows.size(), std::is_same_v<T, TraceNode> ? nullptr : warnings));
   if (rows.empty())
     return csv->refuse_row("no row follows the names of the columns; expected at least one");
   return rows;
@@ -186,7 +196,12 @@ Result<std::vector<T>> read_rows(std::string_view bytes, std::string_view file,
 }  // namespace
 
 Result<std::vector<TraceNode>> parse_openb_nodes(std::string_view bytes, std::string_view file) {
-  return read_rows<TraceNode>(bytes, file, kNodeColumns, kNodeColumns.size(), read_node);
+  return read_openb_node_table(bytes, file, nullptr);
+}
+
+Result<std::vector<TraceNode>> read_openb_node_table(std::string_view bytes, std::string_view file,
+                                                     std::vector<std::string>* warnings) {
+  return read_rows<TraceNode>(bytes, file, kNodeColumns, kNodeColumns.size(), warnings, read_node);
 }
 
 Result<std::vector<OpenbPod>> parse_openb_pods(std::string_view bytes, std::string_view file) {
@@ -195,9 +210,15 @@ Result<std::vector<OpenbPod>> parse_openb_pods(std::string_view bytes, std::stri
 
 Result<std::vector<OpenbPod>> read_openb_pods(std::string_view bytes, std::string_view file,
                                               OpenbUse use) {
+  return read_openb_pod_table(bytes, file, use, nullptr);
+}
+
+Result<std::vector<OpenbPod>> read_openb_pod_table(std::string_view bytes, std::string_view file,
+                                                   OpenbUse use,
+                                                   std::vector<std::string>* warnings) {
   const PodRules rules{.use = use, .start = start_of(bytes, file)};
   auto pods = read_rows<OpenbPod>(
-      bytes, file, kPodColumns, required(use),
+      bytes, file, kPodColumns, required(use), warnings,
       [&](const Csv& csv, CsvFields& fields) { return read_pod(csv, fields, rules); });
   if (pods) {
     std::stable_sort(pods->begin(), pods->end(),
@@ -218,6 +239,7 @@ TraceJob job_of(const OpenbPod& pod) {
   job.duration = pod.deleted - pod.scheduled.value_or(pod.created);
   job.outcome = pod.phase == OpenbPhase::Failed ? TraceOutcome::Failed : TraceOutcome::Finished;
   job.deadline = pod.deleted;
+  if (pod.scheduled) job.recorded_wait = *pod.scheduled - pod.created;
   return job;
 }
 

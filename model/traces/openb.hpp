@@ -64,6 +64,13 @@ struct OpenbUse {
 [[nodiscard]] Result<std::vector<OpenbPod>> read_openb_pods(std::string_view bytes,
                                                             std::string_view file, OpenbUse use);
 
+// The same, with `warnings` for what was left out. Unless it is null, a few pods can be unreadable.
+[[nodiscard]] Result<std::vector<TraceNode>> read_openb_node_table(
+    std::string_view bytes, std::string_view file, std::vector<std::string>* warnings);
+[[nodiscard]] Result<std::vector<OpenbPod>> read_openb_pod_table(
+    std::string_view bytes, std::string_view file, OpenbUse use,
+    std::vector<std::string>* warnings);
+
 [[nodiscard]] TraceJob job_of(const OpenbPod& pod);
 
 // Keeps one node in `divisor`, for each GPU model and for nodes without cards separately, rounded

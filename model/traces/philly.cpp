@@ -79,6 +79,8 @@ class PhillyLog {
       const auto start = time_in(attempt, "start_time");
       const auto end = time_in(attempt, "end_time");
       since = end ? std::nullopt : start;
+      if (start && !job.recorded_wait)
+        job.recorded_wait = std::max(*start - job.submit, Duration{});
       if (start && end) {
         // The end can be before the start when summer time ends.
         const Duration ran = std::max(*end - *start, Duration{});
@@ -149,6 +151,13 @@ Result<Recording> read_philly_jobs(std::string_view bytes, std::string_view file
 
 Result<std::vector<TraceNode>> read_philly_machines(std::string_view bytes, std::string_view file,
                                                     const PhillyCard& card) {
+  return read_philly_machine_table(bytes, file, card, nullptr);
+}
+
+Result<std::vector<TraceNode>> read_philly_machine_table(std::string_view bytes,
+                                                         std::string_view file,
+                                                         const PhillyCard& card,
+                                                         std::vector<std::string>* warnings) {
   static constexpr std::array<std::string_view, 3> kColumns = {"machineId", "number of GPUs",
                                                                "single GPU mem"};
   auto csv = Csv::open(bytes, file, kColumns);
@@ -162,6 +171,7 @@ Result<std::vector<TraceNode>> read_philly_machines(std::string_view bytes, std:
     if (!*more && nodes.empty()) {
       return csv->refuse_row("no row follows the names of the columns; expected at least one");
     }
+    if (!*more && warnings != nullptr) *warnings = csv->warnings();
     if (!*more) return nodes;
     const auto name = csv->name(0);
     TRY(name);

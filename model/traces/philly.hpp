@@ -28,5 +28,9 @@ struct PhillyCard {
 [[nodiscard]] Result<std::vector<TraceNode>> read_philly_machines(std::string_view bytes,
                                                                   std::string_view file,
                                                                   const PhillyCard& card);
+// The same, with `warnings` for what was left out. It can be null.
+[[nodiscard]] Result<std::vector<TraceNode>> read_philly_machine_table(
+    std::string_view bytes, std::string_view file, const PhillyCard& card,
+    std::vector<std::string>* warnings);
 
 }  // namespace meseta

@@ -25,12 +25,13 @@ struct Recording {
   std::vector<TraceJob> jobs;
   std::vector<TraceLabel> labels;
   std::vector<std::string> warnings;  // What was left out or assumed.
+  std::int64_t processors = -1;       // Of the recorded cluster. -1: unknown.
 
   [[nodiscard]] static Recording with_labels(std::initializer_list<std::string_view> fields);
 
   // `values` has one for each label. An empty one means that the job has none.
   void add(TraceJob job, std::initializer_list<std::string_view> values);
-  // Jobs of the same time keep their order.
+  // Jobs of the same time keep their order. No job may wait for another yet.
   void order_by_submission();
 };
 

@@ -5,6 +5,7 @@
 #include <string>
 #include <tuple>
 
+#include "model/traces/job_links.hpp"
 #include "model/traces/shuffle.hpp"
 
 namespace meseta {
@@ -32,33 +33,13 @@ TraceJob made_job(TraceJob job, const ScaledJob& as) {
   if (as.copy == 0) return job;
   job.name += '+' + std::to_string(as.copy);
   job.agent.clear();
+  job.recorded_wait.reset();
   return job;
 }
 
-}  // namespace
-
-std::uint64_t scaled_count(std::uint64_t jobs, std::int64_t scale_milli) {
-  if (jobs == 0) return 0;
-  return std::max<std::uint64_t>((jobs * static_cast<std::uint64_t>(scale_milli) + 500) / 1000, 1);
-}
-
-std::uint64_t tasks_max(std::span<const TraceJob> jobs, std::uint64_t count) {
-  if (jobs.empty()) return 0;
-  const std::uint64_t once_more = count % jobs.size();
-  std::vector<std::uint32_t> sizes;
-  sizes.reserve(jobs.size());
-  for (const TraceJob& job : jobs) sizes.push_back(job.tasks);
-  if (once_more > 0) std::sort(sizes.begin(), sizes.end(), std::greater<>{});
-  std::uint64_t tasks = 0;
-  for (std::size_t i = 0; i < sizes.size(); ++i) {
-    tasks += sizes[i] * (count / jobs.size() + (i < once_more ? 1 : 0));
-  }
-  return tasks;
-}
-
-std::vector<TraceJob> scaled_jobs(std::span<const TraceJob> jobs,
-                                  std::span<const std::uint32_t> which, const Scaling& scaling,
-                                  const Choices& choices) {
+std::vector<ScaledJob> scaled_places(std::span<const TraceJob> jobs,
+                                     std::span<const std::uint32_t> which, const Scaling& scaling,
+                                     const Choices& choices) {
   const auto recorded = static_cast<std::uint32_t>(jobs.size());
   const std::uint64_t count = scaled_count(recorded, scaling.scale_milli);
   const Shuffle once_more(recorded, choices, kOnceMore, scaling.entity);
@@ -87,9 +68,74 @@ std::vector<TraceJob> scaled_jobs(std::span<const TraceJob> jobs,
     }
   }
   std::sort(scaled.begin(), scaled.end());
+  return scaled;
+}
+
+}  // namespace
+
+std::uint64_t scaled_count(std::uint64_t jobs, std::int64_t scale_milli) {
+  if (jobs == 0) return 0;
+  return std::max<std::uint64_t>((jobs * static_cast<std::uint64_t>(scale_milli) + 500) / 1000, 1);
+}
+
+std::uint64_t tasks_max(std::span<const TraceJob> jobs, std::uint64_t count) {
+  if (jobs.empty()) return 0;
+  const std::uint64_t once_more = count % jobs.size();
+  std::vector<std::uint32_t> sizes;
+  sizes.reserve(jobs.size());
+  for (const TraceJob& job : jobs) sizes.push_back(job.tasks);
+  if (once_more > 0) std::sort(sizes.begin(), sizes.end(), std::greater<>{});
+  std::uint64_t tasks = 0;
+  for (std::size_t i = 0; i < sizes.size(); ++i) {
+    tasks += sizes[i] * (count / jobs.size() + (i < once_more ? 1 : 0));
+  }
+  return tasks;
+}
+
+std::vector<TraceJob> scaled_jobs(std::span<const TraceJob> jobs,
+                                  std::span<const std::uint32_t> which, const Scaling& scaling,
+                                  const Choices& choices) {
+  const std::vector<ScaledJob> scaled = scaled_places(jobs, which, scaling, choices);
   std::vector<TraceJob> made;
   made.reserve(scaled.size());
-  for (const ScaledJob& one : scaled) made.push_back(made_job(jobs[one.job], one));
+  for (const ScaledJob& one : scaled) unlink_job(made.emplace_back(made_job(jobs[one.job], one)));
+  return made;
+}
+
+ScaledWorkflows scaled_workflows(std::span<const TraceJob> jobs, const Scaling& scaling,
+                                 const Choices& choices) {
+  const std::vector<std::vector<std::uint32_t>> workflows = workflows_of(jobs);
+  std::vector<TraceJob> firsts;
+  std::vector<std::uint32_t> all;
+  std::vector<std::uint32_t> rank(jobs.size());  // Of each job in its workflow.
+  for (const std::vector<std::uint32_t>& members : workflows) {
+    all.push_back(static_cast<std::uint32_t>(firsts.size()));
+    firsts.push_back({.submit = jobs[members[0]].submit});
+    for (std::uint32_t i = 0; i < members.size(); ++i) {
+      rank[members[i]] = i;
+      if (firsts.back().agent.empty()) firsts.back().agent = jobs[members[i]].agent;
+    }
+  }
+  // Here a place is the index before sorting, where each workflow is in one piece.
+  std::vector<ScaledJob> scaled;
+  for (const ScaledJob& first : scaled_places(firsts, all, scaling, choices)) {
+    const Duration later = first.submit - firsts[first.job].submit;
+    for (const std::uint32_t job : workflows[first.job]) {
+      scaled.push_back(
+          {jobs[job].submit + later, static_cast<std::uint32_t>(scaled.size()), first.copy, job});
+    }
+  }
+  std::sort(scaled.begin(), scaled.end());
+  std::vector<std::uint32_t> index_of_place(scaled.size());
+  for (std::uint32_t i = 0; i < scaled.size(); ++i) index_of_place[scaled[i].place] = i;
+  ScaledWorkflows made;
+  made.jobs.reserve(scaled.size());
+  for (const ScaledJob& one : scaled) {
+    made.recorded.push_back(one.job);
+    for (std::uint32_t& other : made.jobs.emplace_back(made_job(jobs[one.job], one)).after) {
+      other = index_of_place[one.place - rank[one.job] + rank[other]];
+    }
+  }
   return made;
 }
 

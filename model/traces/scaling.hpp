@@ -7,6 +7,7 @@
 // 3. Shuffled jobs trade their times, and their places among jobs of the same time. A copy takes a
 //    random place. A job that names an agent keeps its place.
 // 4. What becomes of a job does not depend on which other jobs are selected.
+// 5. Jobs that wait for each other are copied, left out and moved together, as their first one is.
 #pragma once
 
 #include <cstdint>
@@ -24,9 +25,10 @@ struct Scaling {
   std::uint64_t entity = 0;  // Names the random choices of this trace.
 };
 
-// Moves the job in time, with its deadline.
+// Moves the job in time, with its deadline. Its recorded wait says nothing about another time.
 inline void submit_at(TraceJob& job, Duration time) {
   if (job.deadline) job.deadline = *job.deadline - job.submit + time;
+  if (time != job.submit) job.recorded_wait.reset();
   job.submit = time;
 }
 
@@ -38,8 +40,17 @@ inline void submit_at(TraceJob& job, Duration time) {
 [[nodiscard]] std::uint64_t tasks_max(std::span<const TraceJob> jobs, std::uint64_t count);
 
 // What the jobs with the indices `which` become. `jobs` and the result are ordered by submission.
+// None of them waits for another.
 [[nodiscard]] std::vector<TraceJob> scaled_jobs(std::span<const TraceJob> jobs,
                                                 std::span<const std::uint32_t> which,
                                                 const Scaling& scaling, const Choices& choices);
+
+// What all jobs become, with the jobs that they wait for.
+struct ScaledWorkflows {
+  std::vector<TraceJob> jobs;
+  std::vector<std::uint32_t> recorded;  // Of each job: the index of the one that it was made of.
+};
+[[nodiscard]] ScaledWorkflows scaled_workflows(std::span<const TraceJob> jobs,
+                                               const Scaling& scaling, const Choices& choices);
 
 }  // namespace meseta

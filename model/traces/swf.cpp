@@ -10,6 +10,7 @@
 
 #include "engine/base/try.hpp"
 #include "engine/resources/text_cursor.hpp"
+#include "model/traces/odd_rows.hpp"
 #include "model/traces/table.hpp"
 
 namespace meseta {
@@ -141,7 +142,11 @@ SwfJob make_job(const Values& values) {
           .submit_fraction = nanoseconds(submit.billionths),
           .wait_fraction = nanoseconds(wait.billionths),
           .run_fraction = nanoseconds(run.billionths),
-          .time_requested = values[TimeRequested].whole};
+          .time_requested = values[TimeRequested].whole,
+          .preceding = values[Preceding].whole,
+          .think =
+              std::max(seconds(values[ThinkTime].whole) + nanoseconds(values[ThinkTime].billionths),
+                       Duration{})};
 }
 
 // Adds a later part of the same job.
@@ -153,30 +158,20 @@ void add_part(SwfJob& job, const SwfJob& part) {
   job.run_fraction = job.run_fraction + part.run_fraction;
 }
 
-// Rows that are odd in the same way. They are reported together.
-struct OddRows {
-  std::size_t count = 0;
-  std::size_t first = 0;
-  std::string example;
-
-  void add(std::size_t row, std::string_view text) {
-    if (count++ > 0) return;
-    first = row;
-    example = text;
-  }
-};
-
 class LogReader {
  public:
   LogReader(std::string_view bytes, std::string_view file) : rows_(bytes, file), file_(file) {}
 
-  Result<SwfLog> read() {
+  Result<SwfLog> read(bool strict) {
+    BadRows bad;
     for (;;) {
       const auto more = rows_.next();
       TRY(more);
       if (!*more) break;
-      TRY(take_row());
+      if (const auto taken = take_row(); !taken) bad.add(taken.error());
     }
+    warn(titles_, "the text above the jobs is left out; fields are read by their position");
+    TRY(bad.judge(log_.jobs.size(), strict ? nullptr : &log_.warnings));
     if (log_.jobs.empty()) {
       return refuse(file_ + ":1: the log has no jobs; expected a row of 18 numbers for each");
     }
@@ -188,6 +183,9 @@ class LogReader {
     warn(exit_codes_,
          "status " + exit_codes_.example + " is not one of the format; the job counts as failed");
     warn(sizeless_, "the job has no number of processors; it gets one");
+    warn(links_,
+         "preceding job or think time is " + quoted(links_.example) + "; it counts as unknown");
+    warn(sums_, "the last row is a row of sums; it is left out");
     return std::move(log_);
   }
 
@@ -211,25 +209,48 @@ class LogReader {
       return {};
     }
     const std::size_t count = split(row);
-    if (count == 0) return {};
+    if (count == 0 || skips_text(count)) return {};
     if (count < kFields) {
       return rows_.refuse_row("the row has " + std::to_string(count) +
                               " fields; expected 18, or a comment that begins with ';'");
     }
     if (count > kFields) long_.add(rows_.number(), {});
-    const auto values = read_values();
+    auto values = read_values();
     TRY(values);
+    (*values)[Preceding] = read_link(Preceding, kNumberMax);
+    if (!(*values)[Preceding].negative())
+      (*values)[ThinkTime] = read_link(ThinkTime, kTraceSecondsMax);
     const bool sizeless = (*values)[Allocated].whole <= 0 && (*values)[Requested].whole <= 0;
     if (sizeless) sizeless_.add(rows_.number(), {});
     return add(make_job(*values));
   }
 
   void read_comment(std::string_view row) {
-    constexpr std::string_view kKey = "UnixStartTime:";
-    const std::size_t found = row.find(kKey);
-    if (found == std::string_view::npos) return;
-    const auto time = read_trace_number(trimmed(row.substr(found + kKey.size())));
-    if (time) unix_start_ = time->whole;
+    const auto read = [&](std::string_view key, std::int64_t& value) {
+      const std::size_t found = row.find(key);
+      if (found == std::string_view::npos) return;
+      const auto number = read_trace_number(trimmed(row.substr(found + key.size())));
+      if (number) value = number->whole;
+    };
+    read("UnixStartTime:", unix_start_);
+    read("MaxProcs:", log_.processors);
+  }
+
+  // Whether the row is text above the jobs, or their sums.
+  bool skips_text(std::size_t count) {
+    if (!log_.jobs.empty()) {
+      if (!rows_.last() || !is_total_word(texts_[0])) return false;
+      sums_.add(rows_.number(), {});
+      return true;
+    }
+    const auto numbers =
+        std::count_if(texts_.begin(), texts_.begin() + std::min(count, kFields),
+                      [](auto text) { return read_trace_number(text).has_value(); });
+    const bool data = read_trace_number(texts_[0]) || std::cmp_greater(numbers, kFields / 2);
+    if (data || titles_.count == kTitleRowsMax) return false;
+    titles_.add(rows_.number(), {});
+    separator_.reset();
+    return true;
   }
 
   // The first row with a job shows the separator.
@@ -266,6 +287,17 @@ class LogReader {
     const auto asked = read_trace_number(texts_[TimeRequested]).value_or(kUnknownValue);
     if (0 < asked.whole && asked.whole <= kTraceSecondsMax) values[TimeRequested] = asked;
     return values;
+  }
+
+  // Some logs have other things in the last two fields. Jobs count from 1, so 0 names none.
+  TraceNumber read_link(Field field, std::int64_t max) {
+    const auto value = read_trace_number(texts_[field]);
+    if (texts_[field].empty() || value == kUnknownValue || value == TraceNumber{})
+      return kUnknownValue;
+    const bool fits = value && !value->negative() && value->whole <= max;
+    if (fits && (field == ThinkTime || value->billionths == 0)) return *value;
+    links_.add(rows_.number(), texts_[field]);
+    return kUnknownValue;
   }
 
   Result<void> add(const SwfJob& job) {
@@ -313,9 +345,7 @@ class LogReader {
   }
 
   void warn(const OddRows& rows, const std::string& what) {
-    if (rows.count == 0) return;
-    log_.warnings.push_back(file_ + ":" + std::to_string(rows.first) + ": " + what +
-                            " (rows like this: " + std::to_string(rows.count) + ")");
+    rows.report(file_, what, log_.warnings);
   }
 
   Rows rows_;
@@ -328,16 +358,19 @@ class LogReader {
   OddRows long_;
   OddRows exit_codes_;
   OddRows sizeless_;
+  OddRows titles_;
+  OddRows sums_;
+  OddRows links_;
 };
 
 }  // namespace
 
 Result<SwfLog> read_swf(std::string_view bytes, std::string_view file) {
-  return LogReader(bytes, file).read();
+  return LogReader(bytes, file).read(false);
 }
 
 Result<std::vector<SwfJob>> parse_swf(std::string_view bytes, std::string_view file) {
-  auto log = read_swf(bytes, file);
+  auto log = LogReader(bytes, file).read(true);
   TRY(log);
   return std::move(log->jobs);
 }
@@ -357,7 +390,10 @@ TraceJob job_of(const SwfJob& job, const SwfProcessor& processor) {
   const bool never_ran = job.run_time < 0 || (job.status == 5 && made.duration == Duration{});
   if (never_ran) {
     made.deadline = made.submit + seconds(std::max<std::int64_t>(job.wait, 0)) + job.wait_fraction;
+  } else if (job.wait >= 0) {
+    made.recorded_wait = seconds(job.wait) + job.wait_fraction;
   }
+  made.think = job.think;
   return made;
 }
 

@@ -45,6 +45,8 @@ struct SwfJob {
   Duration wait_fraction;
   Duration run_fraction;
   std::int64_t time_requested = -1;
+  std::int64_t preceding = -1;  // Number of the job that it waits for.
+  Duration think = {};          // From the end of that job to its submission.
 
   friend bool operator==(const SwfJob&, const SwfJob&) = default;
 };
@@ -58,10 +60,12 @@ struct SwfProcessor {
 struct SwfLog {
   std::vector<SwfJob> jobs;           // By time of submission, then as in the file. At least one.
   std::vector<std::string> warnings;  // What was ignored or assumed, each with its place.
+  std::int64_t processors = -1;       // `MaxProcs` of its comments.
 };
 
+// Titles, a last row of sums and a few rows that cannot be read are left out, with a warning.
 [[nodiscard]] Result<SwfLog> read_swf(std::string_view bytes, std::string_view file);
-// The same without the warnings.
+// The same without the warnings. So a row that cannot be read is an error.
 [[nodiscard]] Result<std::vector<SwfJob>> parse_swf(std::string_view bytes, std::string_view file);
 
 // Whether nothing says how long the job ran. A cancelled job without a run time never ran.

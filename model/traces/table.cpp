@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <utility>
 
 #include "engine/base/try.hpp"
 #include "engine/resources/text_cursor.hpp"
@@ -57,6 +58,15 @@ bool same_word(std::string_view a, std::string_view b) {
                     [](char x, char y) { return plain(x) == plain(y); });
 }
 
+bool is_total_word(std::string_view word) {
+  constexpr std::string_view kWords[] = {"total", "totals", "sum", "grand total", "subtotal"};
+  if (word.ends_with(':')) word.remove_suffix(1);
+  return std::any_of(std::begin(kWords), std::end(kWords),
+                     [&](std::string_view known) { return same_word(word, known); });
+}
+
+bool Rows::last() const { return rest_.find_first_not_of(" \t\r\n,;\"") == std::string_view::npos; }
+
 Rows::Rows(std::string_view bytes, std::string_view file) : rest_(bytes), file_(file) {
   if (rest_.starts_with(kByteOrderMark)) rest_.remove_prefix(kByteOrderMark.size());
 }
@@ -109,6 +119,37 @@ Result<TraceNumber> Rows::decimal(std::string_view field, std::string_view name,
                                  std::to_string(max));
 }
 
+void Csv::warn(const std::string& what) { warnings_.push_back(refuse_row(what).value().message); }
+
+template <class Begins>
+void Csv::skip_titles(Begins begins) {
+  if (begins(*this)) return;
+  Csv ahead = *this;
+  ahead.warn("the text above the table is left out");
+  for (std::size_t titles = 0; titles < kTitleRowsMax; ++titles) {
+    ahead.separator_ = '\0';  // A title does not show it.
+    if (!ahead.next_fields().value_or(false)) break;
+    if (!begins(ahead)) continue;
+    *this = ahead;
+    break;
+  }
+}
+
+// A task can have the name `sum`, so a row is left out only if all of it looks like sums.
+bool Csv::skips_total() {
+  const auto label = std::find_if(fields_.begin(), fields_.end(),
+                                  [](std::string_view field) { return !field.empty(); });
+  const auto before = std::exchange(label_, *label);
+  if (!rows_.last() || !before || before == *label || !is_total_word(*label)) return false;
+  const bool sums = label->front() <= 'Z' && std::all_of(label + 1, fields_.end(), [](auto field) {
+                      return field.empty() || read_trace_number(field);
+                    });
+  warn(
+      "the last row, " + quoted(*label) +
+      (sums ? ", is a row of sums; it is left out" : ", counts as data; remove it if it has sums"));
+  return sums;
+}
+
 Result<Csv> Csv::open(std::string_view bytes, std::string_view file,
                       std::span<const std::string_view> columns, std::size_t required) {
   Csv csv(Rows(bytes, file), columns);
@@ -119,6 +160,12 @@ Result<Csv> Csv::open(std::string_view bytes, std::string_view file,
     return refuse(std::string(file) +
                   ":1: the file is empty; expected a first row with the columns " + joined(wanted));
   }
+  csv.skip_titles([&](const Csv& at) {
+    return std::all_of(wanted.begin(), wanted.end(), [&](std::string_view column) {
+      return std::any_of(at.fields_.begin(), at.fields_.end(),
+                         [&](std::string_view field) { return same_word(field, column); });
+    });
+  });
   TRY(csv.find_columns(wanted.size()));
   csv.width_ = csv.fields_.size();
   return csv;
@@ -132,16 +179,21 @@ Result<Csv> Csv::open_by_position(std::string_view bytes, std::string_view file,
   const auto is_number = [](std::string_view field) {
     return read_trace_number(field).has_value();
   };
-  for (bool first = true;; first = false) {
+  for (std::size_t texts = 0;; ++texts) {
     Csv ahead = csv;
-    const auto more = ahead.next();
+    const auto more = ahead.next_fields();
     TRY(more);
     if (!*more) {
       return refuse(std::string(file) + ":1: the file has no data; expected rows with " +
                     joined(columns));
     }
-    if (!first || std::any_of(ahead.fields_.begin(), ahead.fields_.end(), is_number)) return csv;
+    const auto& fields = ahead.fields_;
+    if (texts == kTitleRowsMax || std::any_of(fields.begin(), fields.end(), is_number)) return csv;
+    const bool names = fields.size() >= columns.size() && !fields[columns.size() - 1].empty();
     csv = ahead;
+    if (names) continue;
+    csv.separator_ = '\0';
+    if (csv.warnings_.empty()) csv.warn("the text above the table is left out");
   }
 }
 
@@ -170,6 +222,7 @@ Result<void> Csv::find_columns(std::size_t required) {
 Result<bool> Csv::next() {
   auto more = next_fields();
   if (!more || !*more) return more;
+  if (skips_total()) return false;
   // Spreadsheets add empty columns at the end.
   while (fields_.size() > width_ && fields_.back().empty()) fields_.pop_back();
   if (fields_.size() != width_) {

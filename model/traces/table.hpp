@@ -38,6 +38,11 @@ parse_digits(std::string_view text) {
 [[nodiscard]] std::string_view trimmed(std::string_view text);
 // Whether two words are the same, whatever their case. Blanks, `-` and `_` are the same.
 [[nodiscard]] bool same_word(std::string_view a, std::string_view b);
+// Whether a spreadsheet could name its row of sums so: `Total`, `Sum:` and the like.
+[[nodiscard]] bool is_total_word(std::string_view word);
+
+// So many rows of text can come before a table.
+inline constexpr std::size_t kTitleRowsMax = 10;
 
 // The lines of a text. They end with a line feed, a carriage return or both. The last one needs no
 // end. A byte-order mark is skipped.
@@ -50,6 +55,8 @@ class Rows {
 
   [[nodiscard]] std::string_view row() const { return row_; }
   [[nodiscard]] std::size_t number() const { return number_; }
+  // Whether only blanks and separators follow this row.
+  [[nodiscard]] bool last() const;
 
   // An error about the whole row, or about `field`, which must be a part of the row.
   [[nodiscard]] tl::unexpected<Refusal> refuse_row(const std::string& message) const;
@@ -72,6 +79,7 @@ class Rows {
 
 // A CSV file. Its first row names the columns, in any order. Unknown columns and empty rows are
 // ignored. The separator is a comma, a semicolon or a tab. Fields can be in quotes, and in blanks.
+// Titles above the names and a last row of sums are left out, with a warning.
 class Csv {
  public:
   // `columns` are the names of the columns to read. Their indices are the arguments of all
@@ -113,6 +121,8 @@ class Csv {
     return rows_.refuse_row(message);
   }
   [[nodiscard]] std::size_t row_number() const { return rows_.number(); }
+  // Complete at the end of the file.
+  [[nodiscard]] const std::vector<std::string>& warnings() const { return warnings_; }
 
  private:
   static constexpr std::size_t kMissing = SIZE_MAX;
@@ -124,13 +134,20 @@ class Csv {
   [[nodiscard]] Result<void> split();
   [[nodiscard]] Result<std::string_view> take_field(std::string_view& rest) const;
   [[nodiscard]] Result<void> find_columns(std::size_t required);
+  // Goes to the first row that `begins` accepts, if that is near.
+  template <class Begins>
+  void skip_titles(Begins begins);
+  [[nodiscard]] bool skips_total();
+  void warn(const std::string& what);
 
   Rows rows_;
   std::span<const std::string_view> columns_;
-  char separator_ = '\0';                 // Unknown before the first row.
-  std::size_t width_ = 0;                 // Number of fields in the first row.
-  std::vector<std::size_t> places_;       // Index of each column among the fields, or kMissing.
-  std::vector<std::string_view> fields_;  // Of the current row.
+  char separator_ = '\0';                  // Unknown before the first row.
+  std::size_t width_ = 0;                  // Number of fields in the first row.
+  std::vector<std::size_t> places_;        // Index of each column among the fields, or kMissing.
+  std::vector<std::string_view> fields_;   // Of the current row.
+  std::optional<std::string_view> label_;  // First field of the row of data before.
+  std::vector<std::string> warnings_;
 };
 
 }  // namespace meseta

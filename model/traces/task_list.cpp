@@ -10,6 +10,8 @@
 #include "engine/resources/text_cursor.hpp"
 #include "engine/resources/text_form.hpp"
 #include "model/traces/csv_fields.hpp"
+#include "model/traces/job_links.hpp"
+#include "model/traces/odd_rows.hpp"
 #include "model/traces/recording.hpp"
 
 namespace meseta {
@@ -34,12 +36,18 @@ class TaskRow {
     Estimate,
     RuleSet,
     Further,
+    Waited,
+    Withdrawn,
+    HasFailed,
+    After,
+    Think,
     TaskPriority
   };
   static constexpr std::size_t kRequired = Disk;
-  static constexpr std::array<std::string_view, 16> kColumns = {
-      "name",  "cpus",  "mem",    "disk",     "cards",    "card_milli", "models",    "framework",
-      "agent", "tasks", "submit", "duration", "estimate", "rules",      "resources", "priority"};
+  static constexpr std::array<std::string_view, 21> kColumns = {
+      "name",      "cpus",  "mem",      "disk",   "cards",    "card_milli", "models",
+      "framework", "agent", "tasks",    "submit", "duration", "estimate",   "rules",
+      "resources", "wait",  "deadline", "failed", "after",    "think",      "priority"};
 
   explicit TaskRow(const Csv& csv) : csv_(csv), fields_(csv) {}
 
@@ -58,7 +66,37 @@ class TaskRow {
     job.estimate = time(Estimate);
     job.rules = text(RuleSet);
     job.resources = further();
+    job.recorded_wait = time(Waited);
+    job.deadline = time(Withdrawn);
+    if (job.deadline && *job.deadline < job.submit) {
+      fields_.refuse(Withdrawn, "is before submit; expected seconds from the start of the run");
+    }
+    if (count(HasFailed, 0, 1, 0) == 1) job.outcome = TraceOutcome::Failed;
+    job.think = time(Think).value_or(Duration{});
+    if (job.think > Duration{} && csv_.field(After).empty())
+      fields_.refuse(Think, "is given without after; expected both");
     return job;
+  }
+
+  void add_links(std::uint32_t job, std::vector<NamedLink>& links) {
+    std::string_view rest = csv_.field(After);
+    if (!csv_.blank(After) && !csv_.field(Agent).empty()) {
+      fields_.refuse(After, "is given for a task that runs on an agent; expected only one of both");
+    }
+    while (!rest.empty()) {
+      const std::size_t bar = std::min(rest.find('|'), rest.size());
+      const std::string_view name = trimmed(rest.substr(0, bar));
+      if (!name.empty()) links.push_back({job, job_name_of(name)});
+      rest.remove_prefix(std::min(bar + 1, rest.size()));
+    }
+  }
+
+  // A word such as `NaN` says that a value is unknown, not that the default is right.
+  void note_unknown(std::array<OddRows, kColumns.size()>& by_column) const {
+    for (const Column column : {Cpus, Mem, Disk, Cards, Tasks, Submitted, Runs}) {
+      if (csv_.field(column).empty() || !csv_.blank(column)) continue;
+      by_column[column].add(csv_.row_number(), csv_.field(column));
+    }
   }
 
   std::optional<Priority> priority() {
@@ -86,7 +124,7 @@ class TaskRow {
         all->gpus() != Quantity{} || all->filter(is_small) != *all) {
       fields_.refuse(
           Further,
-          "resources is " + meseta::quoted(given) +
+          "is " + meseta::quoted(given) +
               "; expected amounts up to 1000000000 without roles and gpus, as in 'fpga:1'");
     }
     return std::string(given);
@@ -132,8 +170,11 @@ TaskList ordered_by_submission(TaskList list) {
   std::stable_sort(order.begin(), order.end(), [&](std::size_t a, std::size_t b) {
     return earlier(list.jobs[a], list.jobs[b]);
   });
-  TaskList ordered;
+  std::vector<std::uint32_t> place(order.size());
+  for (std::uint32_t i = 0; i < order.size(); ++i) place[order[i]] = i;
+  TaskList ordered{.warnings = std::move(list.warnings)};
   for (const std::size_t row : order) {
+    for (std::uint32_t& other : list.jobs[row].after) other = place[other];
     ordered.jobs.push_back(std::move(list.jobs[row]));
     ordered.frameworks.push_back(std::move(list.frameworks[row]));
   }
@@ -146,11 +187,15 @@ Result<TaskList> read_task_rows(std::string_view bytes, std::string_view file, b
   auto csv = Csv::open(bytes, file, columns, TaskRow::kRequired);
   TRY(csv);
   TaskList list;
+  std::vector<NamedLink> links;
+  std::array<OddRows, TaskRow::kColumns.size()> unknown;
   for (;;) {
     const auto more = csv->next();
     TRY(more);
     if (!*more) break;
     TaskRow row(*csv);
+    row.add_links(static_cast<std::uint32_t>(list.jobs.size()), links);
+    row.note_unknown(unknown);
     list.jobs.push_back(row.job());
     if (priorities) list.jobs.back().priority = row.priority();
     list.frameworks.push_back(row.text(TaskRow::Framework));
@@ -159,6 +204,17 @@ Result<TaskList> read_task_rows(std::string_view bytes, std::string_view file, b
   if (list.jobs.empty()) {
     return csv->refuse_row("no row follows the names of the columns; expected at least one");
   }
+  list.warnings = csv->warnings();
+  for (std::size_t column = 0; column < columns.size(); ++column) {
+    const char* const effect = column == TaskRow::Runs    ? "; the task never ends"
+                               : column == TaskRow::Tasks ? "; it counts as 1"
+                                                          : "; it counts as 0";
+    unknown[column].report(
+        file,
+        std::string(columns[column]) + " is " + meseta::quoted(unknown[column].example) + effect,
+        list.warnings);
+  }
+  TRY(link_by_names(list.jobs, links, file, list.warnings));
   return ordered_by_submission(std::move(list));
 }
 

@@ -14,6 +14,7 @@ namespace meseta {
 struct TaskList {
   std::vector<TraceJob> jobs;           // Ordered by time of submission, then as in the file.
   std::vector<std::string> frameworks;  // Of each job. Empty texts without that column.
+  std::vector<std::string> warnings = {};
 };
 
 // `file` is the name in errors.

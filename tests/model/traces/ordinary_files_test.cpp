@@ -46,6 +46,8 @@ std::vector<std::pair<const char*, std::string>> any_text(std::string_view table
   const std::string text(table);
   return {{"byte-order mark", "\xef\xbb\xbf" + text},
           {"no end of the last row", text.substr(0, text.size() - 1)},
+          {"title", "My jobs; all of them\n\n" + text},
+          {"sums", text + "Total\n"},
           {"Windows", replaced(text, "\n", "\r\n")},
           {"old Mac", replaced(text, "\n", "\r")},
           {"blank rows", "\n" + replaced(text, "\n", "\n \n")}};
@@ -93,7 +95,7 @@ TEST(OrdinaryFiles, PodsThatAreUnclearSayWhy) {
             "pods.csv:2:4: cpu_milli is '4,000'; expected an integer from 0 to 100000000");
   EXPECT_EQ(error(replaced(kPods, "4000", "4.000")),
             "pods.csv:2:3: cpu_milli is '4.000'; expected an integer from 0 to 100000000");
-  EXPECT_EQ(error("My pods\n\n" + std::string(kPods)).substr(0, 40),
+  EXPECT_EQ(error(replaced(kPods, "name", "pod")).substr(0, 40),
             "pods.csv:1: there is no column 'name'; e");
 }
 

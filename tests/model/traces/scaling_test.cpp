@@ -123,5 +123,17 @@ TEST(Scaling, ACopyNamesNoAgent) {
   EXPECT_EQ(made, (std::vector<TraceJob>{{.name = "web", .agent = "host"}, {.name = "web+1"}}));
 }
 
+TEST(Scaling, ACopyKeepsTheNeedsAndLinksOfItsJobButNoRecordedWait) {
+  const TraceJob first{
+      .name = "a", .rules = "web", .resources = "fpga:1", .recorded_wait = seconds(3)};
+  const std::vector<TraceJob> jobs = {first, {.name = "b", .after = {0}}};
+
+  const std::vector<TraceJob> expected = {first,
+                                          jobs[1],
+                                          {.name = "a+1", .rules = "web", .resources = "fpga:1"},
+                                          {.name = "b+1", .after = {2}}};
+  EXPECT_EQ(scaled_workflows(jobs, {.scale_milli = 2000}, Choices(1)).jobs, expected);
+}
+
 }  // namespace
 }  // namespace meseta
