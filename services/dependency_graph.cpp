@@ -1,43 +1,15 @@
 #include "services/dependency_graph.hpp"
 
 #include <algorithm>
-#include <boost/graph/adjacency_list.hpp>
-#include <boost/graph/depth_first_search.hpp>
 #include <map>
 #include <string_view>
 
+#include "services/graph_walk.hpp"
 #include "services/job_runs.hpp"
 
 namespace meseta::services {
 
 namespace {
-
-// Vertices and edges are in vectors, so the order of a search depends on no address.
-using NumberGraph = boost::adjacency_list<boost::vecS, boost::vecS, boost::directedS>;
-
-struct GraphWalk {
-  std::vector<std::size_t> reached;
-  std::vector<std::size_t> path;
-  std::vector<std::size_t> cycle;  // The first one. It ends with the vertex that it begins with.
-};
-
-struct GraphWalker : boost::default_dfs_visitor {
-  explicit GraphWalker(GraphWalk& notes) : walk(&notes) {}
-
-  void discover_vertex(std::size_t vertex, const NumberGraph&) const {
-    walk->reached.push_back(vertex);
-    walk->path.push_back(vertex);
-  }
-  void finish_vertex(std::size_t, const NumberGraph&) const { walk->path.pop_back(); }
-  void back_edge(NumberGraph::edge_descriptor edge, const NumberGraph& graph) const {
-    if (!walk->cycle.empty()) return;
-    const std::size_t first = boost::target(edge, graph);
-    walk->cycle.assign(std::find(walk->path.begin(), walk->path.end(), first), walk->path.end());
-    walk->cycle.push_back(first);
-  }
-
-  GraphWalk* walk;
-};
 
 // The empty name is the root, from which a walk begins.
 class NameGraph {
@@ -46,30 +18,21 @@ class NameGraph {
 
   void link(const std::string& from, const std::string& to) {
     const std::size_t source = vertex(from);
-    boost::add_edge(source, vertex(to), graph_);
+    edges_.emplace_back(source, vertex(to));
   }
 
   [[nodiscard]] const std::string& name(std::size_t number) const { return names_[number]; }
 
-  [[nodiscard]] GraphWalk walk() const {
-    GraphWalk notes;
-    std::vector<boost::default_color_type> colours(names_.size(), boost::white_color);
-    boost::depth_first_visit(graph_, 0, GraphWalker(notes), colours.data());
-    notes.reached.erase(notes.reached.begin());
-    return notes;
-  }
+  [[nodiscard]] GraphWalk walk() const { return walk_graph(names_.size(), edges_, 0); }
 
  private:
   std::size_t vertex(const std::string& text) {
     const auto [found, is_new] = numbers_.try_emplace(text, names_.size());
-    if (is_new) {
-      names_.push_back(text);
-      boost::add_vertex(graph_);
-    }
+    if (is_new) names_.push_back(text);
     return found->second;
   }
 
-  NumberGraph graph_;
+  std::vector<GraphEdge> edges_;
   std::vector<std::string> names_;
   std::map<std::string, std::size_t> numbers_;
 };

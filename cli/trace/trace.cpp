@@ -38,12 +38,14 @@ TraceDescription describe_trace(const Scenario& scenario, std::uint32_t index) {
     loads.push_back({.trace = index});
     for (std::uint32_t job = 0; job < trace.jobs.size(); ++job) loads[0].jobs.push_back(job);
   }
+  const bool staged = !loads[0].durations.empty();  // Stages have no record to compare with.
   std::vector<TraceJobs> owners;
   std::vector<const TraceJob*> recorded;
   std::vector<const TraceJob*> drawn;
   for (const TraceLoad& load : loads) {
     const TraceJobs& made = owners.emplace_back(trace_jobs(scenario, load, Choices(scenario.seed)));
-    for (const std::uint32_t job : load.jobs) recorded.push_back(&trace.jobs[job]);
+    for (const std::uint32_t job : load.jobs)
+      recorded.push_back(&(staged ? made.jobs[job] : trace.jobs[job]));
     for (const std::uint32_t job : made.which) drawn.push_back(&made.jobs[job]);
   }
   const auto earlier = [](const TraceJob* a, const TraceJob* b) { return a->submit < b->submit; };
@@ -51,7 +53,7 @@ TraceDescription describe_trace(const Scenario& scenario, std::uint32_t index) {
   std::stable_sort(drawn.begin(), drawn.end(), earlier);
   const Duration start = trace.jobs.empty() ? Duration{} : trace.jobs[0].submit;
   TraceDescription made{.name = trace.name, .recorded = workload_figures(recorded, start)};
-  if (owners[0].drawn) {
+  if (owners[0].drawn && !staged) {
     made.drawn = workload_figures(drawn, start);
     made.distances = workload_distances(recorded, drawn);
   }

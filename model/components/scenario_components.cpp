@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "engine/base/check.hpp"
+#include "model/components/trace_jobs.hpp"
 #include "model/components/unwrap.hpp"
 #include "model/components/volume_use.hpp"
 #include "model/scenario/leadership.hpp"
@@ -86,6 +87,7 @@ ScenarioComponents::ScenarioComponents(const Scenario& scenario, std::uint64_t s
   if (hands_over(scenario)) master_options_.handover_grace = kSimulatedSessionTimeout;
   for (const AgentClass& agent_class : scenario.cluster) add_agents(agent_class);
   for (const FrameworkSpec& framework : scenario.frameworks) add_frameworks(framework);
+  chain_jobs(scenario, choices_, census);
   fronts_.resize(frameworks_.size());
   policies_.resize(frameworks_.size());
   counts_.resize(frameworks_.size());

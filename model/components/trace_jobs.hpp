@@ -12,6 +12,8 @@
 
 namespace meseta {
 
+class Census;
+
 struct TraceJobs {
   std::span<const TraceJob> jobs;    // Those of the scenario, or `drawn`.
   std::vector<std::uint32_t> which;  // Indices of the framework's jobs, ordered by submission.
@@ -21,5 +23,13 @@ struct TraceJobs {
 // `choices` are those of the run: Choices(scenario.seed).
 [[nodiscard]] TraceJobs trace_jobs(const Scenario& scenario, const TraceLoad& load,
                                    const Choices& choices);
+
+// The time that a task of a stage runs. Tasks that start together also end together.
+[[nodiscard]] Duration stage_task_duration(const TraceLoad& load, std::uint32_t stage,
+                                           std::uint32_t task, const Choices& choices);
+
+// Lets the books of frameworks follow JobChains, if their trace has stages or jobs that wait for
+// jobs. It comes before their policies are made.
+void chain_jobs(const Scenario& scenario, const Choices& choices, Census& census);
 
 }  // namespace meseta

@@ -46,6 +46,11 @@ std::unique_ptr<TraceReplay> make_replay(const Scenario& scenario, const TraceLo
   auto replay =
       std::make_unique<TraceReplay>(from.jobs, std::move(from.which), std::move(from.drawn));
   replay->note_jobs_in(book);
+  if (!load.durations.empty()) {
+    replay->use_durations([&load, &choices](std::uint32_t stage, std::uint32_t task) {
+      return stage_task_duration(load, stage, task, choices);
+    });
+  }
   replay->unpin(classes.pins().refused);
   return replay;
 }

@@ -34,6 +34,11 @@ void check_policy_load(const scenario::Framework& from, const CustomPolicy& poli
                        const Building& building, FrameworkSpec& made) {
   const std::string name = "policy " + meseta::quoted(from.policy());
   const bool has_load = made.service || made.batch || made.trace;
+  const std::string start = from.has_trace() ? "start" : "stages_start";
+  const auto refuse_start = [&](const std::string& why) {
+    from.has_trace() ? building.refuse(from.trace(), start, why)
+                     : building.refuse(from, start, why);
+  };
   if (std::holds_alternative<std::unique_ptr<SchedulerPolicy>>(policy)) {
     if (made.grace > Duration{} || made.away_max > 0) {
       const char* const field = made.away_max > 0 ? "away_max" : "grace";
@@ -47,14 +52,13 @@ void check_policy_load(const scenario::Framework& from, const CustomPolicy& poli
       building.refuse(from, "policy",
                       name + " has no tasks to place; expected one of service, batch, trace");
     } else if (made.trace && made.trace->start != TraceLoad::Start::Apart) {
-      building.refuse(from.trace(), "start",
-                      name + " places single tasks, not whole jobs; expected start: apart");
+      refuse_start(name + " places single tasks, not whole jobs; expected " + start + ": apart");
     }
   } else if (!made.trace) {
     building.refuse(from, "policy", name + " has no jobs to order; expected a trace");
-  } else if (from.trace().start() == scenario::TracePart::APART) {
-    building.refuse(from.trace(), "start",
-                    "start is 'apart', but " + name + " orders whole jobs; expected easy or fcfs");
+  } else if (from.trace().start() == scenario::TracePart::APART ||
+             from.stages_start() == scenario::TracePart::APART) {
+    refuse_start(start + " is 'apart', but " + name + " orders whole jobs; expected easy or fcfs");
   } else if (made.trace->start == TraceLoad::Start::Apart) {
     made.trace->start = TraceLoad::Start::Easy;
   }

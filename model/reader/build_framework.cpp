@@ -11,11 +11,6 @@
 
 namespace meseta {
 
-namespace {
-
-constexpr std::uint64_t kFrameworksMax = 100'000;
-constexpr Duration kArrivalsMax = days(3650);
-
 TaskShape build_task(const scenario::Task& from, const Building& building) {
   if (gpus_milli(from.resources()) != 0) {
     building.refuse(
@@ -39,6 +34,11 @@ TaskShape build_task(const scenario::Task& from, const Building& building) {
                         made.gpu_models.end());
   return made;
 }
+
+namespace {
+
+constexpr std::uint64_t kFrameworksMax = 100'000;
+constexpr Duration kArrivalsMax = days(3650);
 
 Arrivals build_arrivals(const scenario::Batch& batch, const Building& building) {
   const scenario::Arrivals& from = batch.arrivals();
@@ -111,8 +111,8 @@ BatchLoad build_batch(const scenario::Batch& from, const Building& building) {
           .hang_per_million = from.hang()};
 }
 
-TraceLoad::Start build_start(const scenario::TracePart& from, bool parallel) {
-  switch (from.start()) {
+TraceLoad::Start build_start(scenario::TracePart::Start start, bool parallel) {
+  switch (start) {
     case scenario::TracePart::EASY:
       return TraceLoad::Start::Easy;
     case scenario::TracePart::FCFS:
@@ -137,28 +137,37 @@ void warn_of_recorded_agents(const scenario::Framework& from, const TraceLoad& l
 
 void build_load(const scenario::Framework& from, const std::vector<LoadedTrace>& traces,
                 const Building& building, FrameworkSpec& made) {
-  const int loads = int{from.has_service()} + int{from.has_batch()} + int{from.has_trace()};
+  const bool staged = !from.stages().empty();
+  if (!staged && building.places.given(from, "stages_start")) {
+    building.refuse(from, "stages_start", "stages_start is given without stages; expected both");
+  }
+  const int loads =
+      int{from.has_service()} + int{from.has_batch()} + int{from.has_trace()} + int{staged};
   if (loads > 1) {
     building.refuse(from, {},
                     "framework " + meseta::quoted(from.name()) + " has " + std::to_string(loads) +
-                        " things to run; expected only one of service, batch, trace");
+                        " things to run; expected only one of service, batch, trace, stages");
   } else if (from.has_service()) {
     made.service = build_service(from.service(), building);
   } else if (from.has_batch()) {
     made.batch = build_batch(from.batch(), building);
-  } else if (from.has_trace() && from.count() != 1) {
-    building.refuse(
-        from, "count",
-        "count is '" + std::to_string(from.count()) + "'; expected 1 for a framework with a trace");
+  } else if ((from.has_trace() || staged) && from.count() != 1) {
+    building.refuse(from, "count",
+                    "count is '" + std::to_string(from.count()) +
+                        "'; expected 1 for a framework with " + (staged ? "stages" : "a trace"));
+  } else if (staged) {
+    made.trace = build_stages_load(from, traces, building);
+    made.trace->start = build_start(from.stages_start(), false);
   } else if (from.has_trace()) {
     made.trace = build_trace_load(from.trace(), traces, building);
     if (building.findings.any()) return;
-    made.trace->start = build_start(from.trace(), traces[made.trace->trace].parallel);
+    made.trace->start = build_start(from.trace().start(), traces[made.trace->trace].parallel);
     warn_of_recorded_agents(from, *made.trace, traces[made.trace->trace].spec, building);
   } else if (from.policy().empty()) {
-    building.refuse(from, {},
-                    "framework " + meseta::quoted(from.name()) +
-                        " has nothing to run; expected one of service, batch, trace, policy");
+    building.refuse(
+        from, {},
+        "framework " + meseta::quoted(from.name()) +
+            " has nothing to run; expected one of service, batch, trace, stages, policy");
   }
   if (!building.findings.any()) build_custom_policy(from, building, made);
 }
@@ -249,6 +258,7 @@ std::vector<FrameworkSpec> build_frameworks(const scenario::Scenario& from,
   for (const auto& one : from.frameworks()) {
     FrameworkSpec made = build_framework(from, one, traces, building);
     tasks += tasks_of(made);
+    for (const scenario::Stage& stage : one.stages()) tasks += stage.tasks();
     if (names.size() + made.count > kFrameworksMax) {
       building.refuse(one, "count",
                       "the scenario has too many frameworks; expected at most 100000");

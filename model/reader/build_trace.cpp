@@ -3,6 +3,7 @@
 #include <iterator>
 #include <numeric>
 #include <optional>
+#include <span>
 #include <utility>
 
 #include "engine/resources/text_cursor.hpp"
@@ -86,9 +87,11 @@ JobIndices selected_jobs(const scenario::TracePart::Select& from, const LoadedTr
 
 }  // namespace
 
-TraceLoad build_trace_load(const scenario::TracePart& from, const std::vector<LoadedTrace>& traces,
+TraceLoad build_trace_load(const scenario::TracePart& from, const std::vector<LoadedTrace>& all,
                            const Building& building) {
   TraceLoad made;
+  const auto is_stages = [](const LoadedTrace& trace) { return trace.stages_of != nullptr; };
+  const std::span traces(all.begin(), std::find_if(all.begin(), all.end(), is_stages));
   const auto found = std::find_if(traces.begin(), traces.end(), [&](const LoadedTrace& trace) {
     return from.trace().empty() ? traces.size() == 1 : trace.spec.name == from.trace();
   });

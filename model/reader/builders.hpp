@@ -39,6 +39,8 @@ struct LoadedTrace {
   const scenario::Trace* source;   // For error messages.
   bool parallel = false;           // In its format, the tasks of a job start together.
   std::vector<TraceLabel> labels;  // By which frameworks select jobs.
+  std::int64_t processors = -1;    // Of the recorded cluster. -1: unknown.
+  const scenario::Framework* stages_of = nullptr;  // If it is made of stages, and has no files.
 };
 
 [[nodiscard]] Distribution build_distribution(const scenario::Distribution& from,
@@ -66,6 +68,15 @@ struct LoadedTrace {
 [[nodiscard]] std::vector<FrameworkSpec> build_frameworks(const scenario::Scenario& from,
                                                           const std::vector<LoadedTrace>& traces,
                                                           const Building& building);
+[[nodiscard]] TaskShape build_task(const scenario::Task& from, const Building& building);
+// The stages of a framework are a trace of its own, with a job for each stage.
+[[nodiscard]] LoadedTrace load_stages(const scenario::Framework& from, const Building& building);
+[[nodiscard]] TraceLoad build_stages_load(const scenario::Framework& from,
+                                          const std::vector<LoadedTrace>& traces,
+                                          const Building& building);
+// `made` must have its cluster and frameworks.
+void warn_of_traces(const std::vector<LoadedTrace>& traces, const Scenario& made,
+                    const Building& building);
 // Sets the capabilities, and the offers that the framework wants.
 void build_terms(const scenario::Framework& from, const Building& building, FrameworkSpec& made);
 [[nodiscard]] TraceLoad build_trace_load(const scenario::TracePart& from,

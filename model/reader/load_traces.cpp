@@ -6,6 +6,8 @@
 #include "engine/resources/text_cursor.hpp"
 #include "model/reader/builders.hpp"
 #include "model/reader/trace_formats.hpp"
+#include "model/scenario/longest_chain.hpp"
+#include "model/traces/job_links.hpp"
 #include "model/traces/openb.hpp"
 #include "model/traces/scaling.hpp"
 #include "model/traces/workload_model.hpp"
@@ -72,6 +74,26 @@ void check_trace_size(const scenario::Trace& from, const TraceSpec& trace,
   }
 }
 
+void check_trace_links(const scenario::Trace& from, std::vector<TraceJob>& jobs,
+                       const Building& building) {
+  std::uint64_t links = 0;
+  for (const TraceJob& job : jobs) links += job.after.size();
+  if (links == 0) return;
+  const bool model = from.use() == scenario::Trace::MODEL;
+  if (model || from.end() == scenario::Trace::NEVER) {
+    building.findings.warn(building.places.of(from, model ? "use" : "end"),
+                           std::string("with ") + (model ? "use: model" : "end: never") +
+                               ", jobs do not wait for the jobs that the trace names");
+    for (TraceJob& job : jobs) unlink_job(job);
+  } else if (scaled_count(links, from.scale()) > kJobLinksMax) {
+    building.refuse(
+        from, "scale",
+        "more than 20000000 pairs of jobs would wait for each other; expected a smaller scale");
+  } else if (const auto chain = longest_chain(jobs); !chain) {
+    building.refuse(from, "jobs", chain.error().message);
+  }
+}
+
 LoadedTrace load_trace(const TraceSource& source) {
   const scenario::Trace& from = source.from;
   const TraceFormat& format = format_of(from);
@@ -100,8 +122,11 @@ LoadedTrace load_trace(const TraceSource& source) {
       job.estimate.reset();
       job.deadline.reset();
     }
+    if (never || from.submit() != scenario::Trace::AT_CREATION) job.recorded_wait.reset();
     loaded.endless = loaded.endless || !job.duration;
   }
+  check_trace_links(from, recording.jobs, source.building);
+  loaded.processors = recording.processors;
   loaded.labels = std::move(recording.labels);
   TraceSpec& spec = loaded.spec;
   spec.name = from.name();
@@ -128,6 +153,9 @@ std::vector<LoadedTrace> load_traces(const scenario::Scenario& from, FileReader&
     }
     if (building.findings.any()) break;
     traces.push_back(load_trace({trace, files, building}));
+  }
+  for (const scenario::Framework& framework : from.frameworks()) {
+    if (!framework.stages().empty()) traces.push_back(load_stages(framework, building));
   }
   return traces;
 }

@@ -56,6 +56,7 @@ Scenario build(const scenario::Scenario& from, FileReader& files, const Building
     made.frameworks.push_back(*std::move(framework));
   }
   warn_of_resources(from, made, building);
+  warn_of_traces(traces, made, building);
   made.faults = build_faults(from, made, building);
   made.goals = build_goals(from, building);
   for (LoadedTrace& trace : traces) made.traces.push_back(std::move(trace.spec));

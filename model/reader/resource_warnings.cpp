@@ -47,7 +47,7 @@ class ResourceChecker {
       : from_(from), building_(building) {
     for (const AgentClass& agents : made.cluster) offered_.merge(names_in(agents.resources));
     for (const scenario::Framework& framework : from.frameworks()) {
-      if (const auto* const task = task_of(framework)) needed_.merge(names_in(task->resources()));
+      for (const auto* const task : tasks_in(framework)) needed_.merge(names_in(task->resources()));
     }
   }
 
@@ -67,21 +67,24 @@ class ResourceChecker {
   void check_tasks() {
     const std::vector<std::string> offered(offered_.begin(), offered_.end());
     for (const scenario::Framework& framework : from_.frameworks()) {
-      const auto* const task = task_of(framework);
-      if (task == nullptr) continue;
-      for (const std::string& name : names_in(task->resources())) {
-        if (offered_.contains(name) || !explained_.insert(name).second) continue;
-        warn(*task, "no agent has the resource " + meseta::quoted(name) +
-                        ", so these tasks cannot run" + question(similar(name, offered)));
+      for (const auto* const task : tasks_in(framework)) {
+        for (const std::string& name : names_in(task->resources())) {
+          if (offered_.contains(name) || !explained_.insert(name).second) continue;
+          warn(*task, "no agent has the resource " + meseta::quoted(name) +
+                          ", so these tasks cannot run" + question(similar(name, offered)));
+        }
       }
     }
   }
 
  private:
-  // Null for jobs of a trace.
-  static const scenario::Task* task_of(const scenario::Framework& framework) {
-    if (framework.has_service()) return &framework.service().task();
-    return framework.has_batch() ? &framework.batch().task() : nullptr;
+  // None for jobs of a trace.
+  static std::vector<const scenario::Task*> tasks_in(const scenario::Framework& framework) {
+    if (framework.has_service()) return {&framework.service().task()};
+    if (framework.has_batch()) return {&framework.batch().task()};
+    std::vector<const scenario::Task*> tasks;
+    for (const scenario::Stage& stage : framework.stages()) tasks.push_back(&stage.task());
+    return tasks;
   }
 
   void warn(const google::protobuf::Message& at, const std::string& what) {

@@ -10,6 +10,7 @@
 #include "model/traces/azure.hpp"
 #include "model/traces/batsim.hpp"
 #include "model/traces/google.hpp"
+#include "model/traces/job_links.hpp"
 #include "model/traces/openb.hpp"
 #include "model/traces/philly.hpp"
 #include "model/traces/swf.hpp"
@@ -41,6 +42,16 @@ auto parsed_file(const TraceSource& source, std::string_view field, Parse parse,
   if (rows) return *std::move(rows);
   source.building.findings.refuse(rows.error());
   return Parsed{};
+}
+
+// The same for a reader that takes a list for its warnings.
+template <class Parse, class... Options>
+auto parsed_table(const TraceSource& source, std::string_view field, Parse parse,
+                  const Options&... options) {
+  std::vector<std::string> warnings;
+  auto rows = parsed_file(source, field, parse, options..., &warnings);
+  for (std::string& warning : warnings) source.building.findings.warn(std::move(warning));
+  return rows;
 }
 
 // How the values of a label become priorities.
@@ -82,14 +93,14 @@ std::optional<Priority> google_priority(std::string_view digits) {
 }
 
 std::vector<TraceNode> openb_nodes(const TraceSource& source) {
-  return parsed_file(source, "nodes", parse_openb_nodes);
+  return parsed_table(source, "nodes", read_openb_node_table);
 }
 
 Recording openb_jobs(const TraceSource& source) {
   const OpenbUse use{.submit = source.from.submit() == scenario::Trace::AT_CREATION,
                      .end = source.from.end() != scenario::Trace::NEVER};
   Recording made = Recording::with_labels({"qos"});
-  for (const OpenbPod& pod : parsed_file(source, "pods", read_openb_pods, use)) {
+  for (const OpenbPod& pod : parsed_table(source, "pods", read_openb_pod_table, use)) {
     made.add(job_of(pod), {pod.qos});
   }
   give_priorities(source, {"qos", openb_priority, "BE, Burstable, LS or Guaranteed"}, made);
@@ -119,10 +130,18 @@ Recording swf_jobs(const TraceSource& source) {
   Recording made = Recording::with_labels({"queue", "partition", "user", "group"});
   made.warnings = std::move(log.warnings);
   made.jobs.reserve(log.jobs.size());
+  made.processors = log.processors;
+  std::vector<NamedLink> links;
   for (const SwfJob& job : log.jobs) {
+    if (job.preceding > 0)
+      links.push_back(
+          {static_cast<std::uint32_t>(made.jobs.size()), std::to_string(job.preceding)});
     made.add(job_of(job, processor), {std::to_string(job.queue), std::to_string(job.partition),
                                       std::to_string(job.user), std::to_string(job.group)});
   }
+  const auto linked =
+      link_by_names(made.jobs, links, source.path_of(source.from.jobs()), made.warnings);
+  if (!linked) source.building.findings.refuse(linked.error());
   return made;
 }
 
@@ -130,6 +149,7 @@ Recording listed_jobs(const TraceSource& source) {
   TaskList list = parsed_file(
       source, "jobs", source.from.priorities() ? read_task_list_with_priorities : read_task_list);
   Recording made = Recording::with_labels({"framework"});
+  made.warnings = std::move(list.warnings);
   made.jobs.reserve(list.jobs.size());
   for (std::size_t i = 0; i < list.jobs.size(); ++i) {
     made.add(std::move(list.jobs[i]), {list.frameworks[i]});
@@ -165,7 +185,7 @@ PhillyCard philly_card(const scenario::Trace& from) {
 }
 
 std::vector<TraceNode> philly_nodes(const TraceSource& source) {
-  return parsed_file(source, "nodes", read_philly_machines, philly_card(source.from));
+  return parsed_table(source, "nodes", read_philly_machine_table, philly_card(source.from));
 }
 
 Recording philly_jobs(const TraceSource& source) {

@@ -222,14 +222,19 @@ tl::expected<Goal, GoalProblem> parse_goal(std::string_view expr,
 
 GoalResult evaluate(const Goal& goal, const Summary& summary) {
   std::optional<Measure> measure;
+  std::uint64_t too_large = summary.jobs.too_large;
   if (goal.framework.empty()) {
     measure = find(measures(summary), goal.path);
   } else {
     for (const FrameworkSummary& framework : summary.frameworks_detail) {
-      if (framework.name == goal.framework) measure = find(measures(framework), goal.path);
+      if (framework.name != goal.framework) continue;
+      measure = find(measures(framework), goal.path);
+      too_large = framework.jobs.too_large;
     }
   }
   CHECK(measure.has_value());
+  // Otherwise a cluster could meet the goal by being too small for most jobs.
+  if (too_large > 0 && goal.path.starts_with("job_")) return {goal.expr, *measure, false};
   const Int128 left = Int128{measure->value} * ten_to(goal.decimals);
   // The bound of a duration is in nanoseconds, whatever the unit in the report.
   const Int128 right = Int128{goal.bound} * (measure->is_span() ? 1 : ten_to(measure->decimals()));

@@ -31,6 +31,7 @@ struct JobSummary {
   std::uint64_t split = 0;     // Their tasks were launched at different times.
   Spread waiting;
   Slowdown slowdown;
+  std::uint64_t too_large = 0;  // They are pending, but not in `waiting` and `slowdown`.
 
   friend bool operator==(const JobSummary&, const JobSummary&) = default;
 };

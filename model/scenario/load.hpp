@@ -90,6 +90,7 @@ struct TraceLoad {
   std::uint32_t trace = 0;          // Index in Scenario::traces.
   std::vector<std::uint32_t> jobs;  // Indices of its jobs, increasing.
   Start start = Start::Apart;
+  std::vector<Distribution> durations = {};  // Of the tasks of each job, if the jobs are stages.
 
   friend bool operator==(const TraceLoad&, const TraceLoad&) = default;
   template <class Self, class V>
@@ -97,6 +98,7 @@ struct TraceLoad {
     v("trace", self.trace);
     v("jobs", self.jobs);
     visit_since(10, v, "start", self.start);
+    visit_since(13, v, "durations", self.durations);
   }
 };
 

@@ -153,7 +153,13 @@ void JobRunner::on_ended(std::uint32_t task, AgentId, TaskState state, Calls& ca
   --running_;
   changed_ = true;
   tried_ = false;
-  if (!std::exchange(job.requeue, false)) return;
+  if (!std::exchange(job.requeue, false)) {
+    // Only jobs that wait for this one need to know. They do not ask how it ended.
+    for (std::uint32_t other = job.first; replay_.chained() && other < end; ++other) {
+      hand_back(other, TaskState::Finished);
+    }
+    return;
+  }
   for (std::uint32_t other = job.first; other < end; ++other) {
     job.preempted ? hand_back_preempted(other) : hand_back(other, TaskState::Lost);
   }

@@ -10,6 +10,7 @@
 
 #include "engine/base/check.hpp"
 #include "engine/resources/text_form.hpp"
+#include "model/workload/job_chains.hpp"
 
 namespace meseta {
 
@@ -55,7 +56,23 @@ TraceReplay::TraceReplay(std::span<const TraceJob> jobs, std::vector<std::uint32
   }
 }
 
+// In chains, a withdrawal can release a job.
+bool TraceReplay::exhausted() const {
+  return chained() ? chains_->exhausted(book_->framework()) && deadlines_.empty()
+                   : submitted_ == which_.size();
+}
+
+bool TraceReplay::expects() const { return !exhausted() || !deadlines_.empty(); }
+
+Time TraceReplay::deadline_of(std::uint32_t number) const {
+  const TraceJob& of = job(number);
+  if (!of.deadline || !chained()) return time_of(of.deadline);
+  return time_of(*of.deadline - of.submit +
+                 chains_->submitted(book_->framework(), positions_[number]));
+}
+
 Time TraceReplay::next_submit() const {
+  if (chained()) return time_of(chains_->next_submit(book_->framework()));
   return exhausted() ? kTimeMax : start_ + job(submitted_).submit;
 }
 
@@ -63,11 +80,15 @@ Time TraceReplay::next_deadline() const {
   return deadlines_.empty() ? kTimeMax : deadlines_.front().at;
 }
 
-Time TraceReplay::next() const { return std::min(next_submit(), next_deadline()); }
+Time TraceReplay::next() const {
+  const Time due = std::min(next_submit(), next_deadline());
+  return chained() ? std::min(due, time_of(chains_->next_look(book_->framework()))) : due;
+}
 
 void TraceReplay::advance(Time now, Submissions& to) {
   now_ = now;
-  while (next() <= now) {
+  if (chained()) chains_->look(book_->framework(), now - start_);
+  while (std::min(next_submit(), next_deadline()) <= now) {
     if (next_submit() <= next_deadline()) {
       submit_job(to);
       continue;
@@ -76,20 +97,22 @@ void TraceReplay::advance(Time now, Submissions& to) {
     tasks_[task].waits = false;
     if (book_ != nullptr) book_->task_withdrawn(tasks_[task].job, now);
     to.withdraw(task);
+    end_for_good(task, now);
     drop_done();
   }
 }
 
 void TraceReplay::submit_job(Submissions& to) {
+  if (chained()) positions_.push_back(chains_->take(book_->framework()));
   const TraceJob& of = job(submitted_);
-  if (book_ != nullptr) book_->add(of.duration);
+  if (book_ != nullptr) book_->add(of.duration, &of);
   for (std::uint32_t i = 0; i < of.tasks; ++i) {
     const auto task = static_cast<std::uint32_t>(tasks_.size());
     Text name(of.tasks == 1 ? of.name : of.name + '.' + std::to_string(i));
     // If two jobs have the same name, the later one gets its number, too.
     if (named_.contains(name)) name = Text(name.str() + '#' + std::to_string(task));
     named_.insert(name, task);
-    tasks_.push_back({.job = submitted_, .name = std::move(name)});
+    tasks_.push_back({.job = submitted_, .name = std::move(name), .index = i});
     submit(task, to);
   }
   ++submitted_;
@@ -99,11 +122,11 @@ void TraceReplay::submit(std::uint32_t task, Submissions& to) {
   Task& of = tasks_[task];
   of.waits = true;
   if (book_ != nullptr) book_->task_waits(of.job, now_);
-  if (const auto deadline = job(of.job).deadline) {
-    deadlines_.push_back({start_ + *deadline, task});
+  if (const Time deadline = deadline_of(of.job); deadline != kTimeMax) {
+    deadlines_.push_back({deadline, task});
     std::push_heap(deadlines_.begin(), deadlines_.end());
   }
-  to.submit(task, demand_of_[of.job]);
+  to.submit(task, demand_of_[position_of(of.job)]);
 }
 
 void TraceReplay::launched(std::uint32_t task) {
@@ -120,10 +143,14 @@ void TraceReplay::drop_done() {
 }
 
 void TraceReplay::ended(std::uint32_t task, TaskState state, Time now, Submissions& to) {
-  if (!is_lost(state)) return;
+  if (!is_lost(state)) return end_for_good(task, now);
   now_ = now;
-  const auto deadline = job(tasks_[task].job).deadline;
-  if (!deadline || now < start_ + *deadline) submit(task, to);
+  now < deadline_of(tasks_[task].job) ? submit(task, to) : end_for_good(task, now);
+}
+
+void TraceReplay::end_for_good(std::uint32_t task, Time now) {
+  if (chained())
+    chains_->task_ended(book_->framework(), positions_[tasks_[task].job], now - start_);
 }
 
 // After its deadline it is withdrawn at once, so that its job does not count as done.
@@ -135,6 +162,8 @@ void TraceReplay::preempted(std::uint32_t task, Time now, Submissions& to) {
 
 TaskScript TraceReplay::script(std::uint32_t task, std::uint32_t) const {
   const TraceJob& of = job(tasks_[task].job);
+  if (durations_)
+    return {.runs = durations_(which_[position_of(tasks_[task].job)], tasks_[task].index)};
   if (!of.duration) return {.outcome = TaskScript::Outcome::Hang};
   const bool failed = of.outcome == TraceOutcome::Failed;
   return {.runs = *of.duration,

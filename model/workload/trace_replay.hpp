@@ -4,9 +4,12 @@
 // A job can have several tasks, which are submitted together. Tasks that still wait at the deadline
 // of their job are withdrawn. Tasks that are lost before it are submitted again. A task has the
 // name of its job: `job`, `job.2` if the job has several tasks, and `job~1` in its second attempt.
+//
+// If its book follows JobChains, they say when a job is submitted. Its deadline moves with it.
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <set>
 #include <span>
@@ -39,25 +42,35 @@ class TraceReplay final : public Load {
   void launched(std::uint32_t task) override;
   void ended(std::uint32_t task, TaskState state, Time now, Submissions& to) override;
   void preempted(std::uint32_t task, Time now, Submissions& to) override;
-  [[nodiscard]] bool exhausted() const override { return submitted_ == which_.size(); }
+  [[nodiscard]] bool exhausted() const override;
+  [[nodiscard]] bool expects() const override;
   [[nodiscard]] TaskScript script(std::uint32_t task, std::uint32_t attempt) const override;
   [[nodiscard]] Text name(std::uint32_t task, std::uint32_t attempt) const override;
   [[nodiscard]] std::string_view agent(std::uint32_t task) const override;
   [[nodiscard]] std::optional<Name> parse(const Text& name) const override;
 
-  // Jobs are numbered by their position in `which`.
-  [[nodiscard]] const TraceJob& job(std::uint32_t position) const {
-    return jobs_[which_[position]];
+  // Jobs are numbered in the order of their submission.
+  [[nodiscard]] const TraceJob& job(std::uint32_t number) const {
+    return jobs_[which_[position_of(number)]];
   }
   [[nodiscard]] std::uint32_t job_of(std::uint32_t task) const { return tasks_[task].job; }
   // Before begin(). The book must outlive the replay.
-  void note_jobs_in(JobBook& book) { book_ = &book; }
+  void note_jobs_in(JobBook& book) {
+    book_ = &book;
+    chains_ = book.chains();
+  }
+  [[nodiscard]] bool chained() const { return chains_ != nullptr; }
+  // Gives each task a duration of its own, by the index of its job in `jobs` and its own in the
+  // job.
+  using Durations = std::function<Duration(std::uint32_t job, std::uint32_t task)>;
+  void use_durations(Durations durations) { durations_ = std::move(durations); }
 
  private:
   struct Task {
-    std::uint32_t job;  // Index in which_.
+    std::uint32_t job;  // Its number.
     Text name;          // Name of its first attempt.
     bool waits = false;
+    std::uint32_t index = 0;  // Among the tasks of its job.
   };
   struct Deadline {
     Time at;
@@ -70,6 +83,14 @@ class TraceReplay final : public Load {
     }
   };
 
+  [[nodiscard]] std::uint32_t position_of(std::uint32_t number) const {
+    return chained() ? positions_[number] : number;
+  }
+  [[nodiscard]] Time time_of(std::optional<Duration> since_start) const {
+    return since_start ? start_ + *since_start : kTimeMax;
+  }
+  [[nodiscard]] Time deadline_of(std::uint32_t number) const;
+  void end_for_good(std::uint32_t task, Time now);
   [[nodiscard]] Time next_submit() const;
   [[nodiscard]] Time next_deadline() const;
   void submit_job(Submissions& to);
@@ -85,6 +106,9 @@ class TraceReplay final : public Load {
   Time start_;
   Time now_;
   JobBook* book_ = nullptr;
+  JobChains* chains_ = nullptr;
+  std::vector<std::uint32_t> positions_;  // In which_, by number. Only with chains.
+  Durations durations_;
   std::uint32_t submitted_ = 0;  // Number of submitted jobs.
   std::vector<Task> tasks_;
   Lookup<Text, std::uint32_t> named_;

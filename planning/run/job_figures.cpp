@@ -18,6 +18,10 @@ class JobFigures {
     const bool waits = job.waiting > 0;
     ++made_.submitted;
     ++(waits ? made_.pending : job.withdrawn ? made_.withdrawn : made_.started);
+    if (job.too_large) {
+      ++made_.too_large;
+      return;
+    }
     if (job.requeued) ++made_.requeued;
     if (job.split || (waits && job.launched != kTimeMax)) ++made_.split;
     const Duration waited =

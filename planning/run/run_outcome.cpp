@@ -6,7 +6,9 @@
 #include "engine/base/int128.hpp"
 #include "model/workload/load_follower.hpp"
 #include "model/workload/runner.hpp"
+#include "planning/run/critical_path.hpp"
 #include "planning/run/job_figures.hpp"
+#include "planning/run/large_jobs.hpp"
 
 namespace meseta::cli {
 
@@ -105,6 +107,8 @@ Summary summary_of(const EndedRun& run, Tally& tally) {
   }
   const std::size_t others = tally.other_classes(run.scenario.cluster.size());
   tally.fill(summary, class_names(run.scenario, others));
+  mark_large_jobs(run.scenario, tally, summary);
+  fill_critical_path(tally, summary);
   fill_use(run, summary);
   fill_job_figures(tally, run.end, summary);
   summary.violations = run.cast.violations();

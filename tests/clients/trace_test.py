@@ -113,6 +113,40 @@ class Figures(TraceCase):
         self.assertIn("the scenario has no traces", done.stderr)
 
 
+class UntidyFiles(TraceCase):
+    TABLES = (("swf", "jobs", "sample.swf"), ("examples/azure", "jobs", "azure_vmtable.csv"),
+              ("openb", "pods", "openb_pod_list_default.csv"), ("openb", "nodes", "openb_node_list_all_node.csv"),
+              ("examples/philly", "nodes", "philly_machine_list.csv"))
+
+    def read(self, table: tuple[str, str, str], before: str = "", after: str = "") -> "subprocess.CompletedProcess[str]":
+        scenario, field, name = table
+        file = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory())) / name
+        file.write_text(before + (ROOT / "scenarios/traces" / name).read_text() + after)
+        return meseta("trace", ROOT / f"scenarios/{scenario}.yaml", f"--set=traces.{field}={file}")
+
+    def test_titles_and_sums_are_left_out_with_a_warning(self) -> None:
+        for table in self.TABLES:
+            done = self.read(table, "Export of 2024; all\n\n", "Total 5 7\n" if table[0] == "swf" else "Total,5,7\n")
+            self.assertRegex(done.stderr, r"(?s):1: the text above.*is a row of sums", table)
+            self.assertEqual((done.returncode, done.stdout), (0, self.read(table).stdout))
+
+    def test_a_log_can_have_one_broken_row_but_not_many(self) -> None:
+        for table in self.TABLES[:3]:
+            done = self.read(table, after="999\n")
+            self.assertRegex(done.stderr, r"warning: .*the row has 1 fields.*the row is left out")
+            self.assertEqual(done.stdout, self.read(table).stdout)
+            self.assertEqual(self.read(table, after="999\n" * 50).returncode, 2)
+        self.assertEqual(self.read(self.TABLES[3], after="999\n").returncode, 2)
+
+    def test_a_list_of_tasks_counts_nothing_odd_in_silence(self) -> None:
+        scenario = self.log_of([])
+        for row, jobs, warning in (("b,n/a,1,5", 2, ":3: cpus is 'n/a'; it counts as 0"), ("Total,1,1,5", 1, "left out"),
+                                   ("sum,1,1,5", 2, "'sum', counts as data")):
+            scenario.with_name("jobs.csv").write_text(f"name,cpus,mem,duration\na,1,1,5\n{row}\n")
+            self.assertIn(warning, meseta("trace", scenario).stderr)
+            self.assertEqual(described(scenario)["recorded"]["jobs"], jobs)
+
+
 class KnownProcesses(TraceCase):
     def test_a_model_of_poisson_arrivals_waits_like_the_queue_m_m_1(self) -> None:
         draw = random.Random(1)
@@ -137,6 +171,20 @@ class KnownProcesses(TraceCase):
             self.assertAlmostEqual(drawn[f"hours_{hour}_{hour + 3}"], 1 / 8 + 0.8 * wave / math.tau, delta=0.008)
         # With independent sizes and durations, the load would be a third of this.
         self.assert_near(drawn, 0.05, load_mean=500 / DAY * (0.75 * 100 + 0.25 * 16 * 1600))
+
+    def test_jobs_that_ran_one_after_the_other_still_do(self) -> None:
+        for days in 1, 20:
+            draw, jobs = random.Random(4), []
+            for day in range(days):
+                at = draw.uniform(0, 7200)
+                while at < 9 * 3600:
+                    runs = draw.uniform(10, 300 if at < 6 * 3600 else 3000)
+                    jobs.append((day * DAY + at, 1, runs))
+                    at += runs * 1.1
+            for seed in range(1, 4):
+                drawn = described(self.log_of(jobs), seed, use="model")["drawn"]
+                # The last job of a short trace has no recorded gap.
+                self.assertLessEqual(drawn["load_peak"], 2 if days == 1 else 1, (days, seed))
 
     def test_it_keeps_bursts(self) -> None:
         draw = random.Random(3)

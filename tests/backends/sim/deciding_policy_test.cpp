@@ -132,6 +132,24 @@ TEST_F(DecidingPolicy, PlacesTheTasksOfTheScenarioWhichAreMeasured) {
   EXPECT_THAT(watch_.reasons, ElementsAre(Obstacle::HeldBack, Obstacle::HeldBack));
 }
 
+TEST_F(DecidingPolicy, SeesAJobOnlyWhenTheOneBeforeItHasEnded) {
+  const TraceJob job{.cpus_milli = 1000, .duration = seconds(100)};
+  std::vector<TraceJob>& jobs = scenario_.traces.emplace_back().jobs = {job, job};
+  jobs[0].name = "second";
+  jobs[0].after = {1};
+  jobs[1].name = "first";
+  for (const auto& [policy, start] :
+       {std::pair("newest", TraceLoad::Start::Apart), {"smallest", TraceLoad::Start::Easy}}) {
+    scenario_.frameworks = {
+        {.name = "f", .trace = TraceLoad{.jobs = {0, 1}, .start = start}, .policy = policy}};
+    Watch watch;
+    World(scenario_, watch, {.assembled = true, .checker = &watch}).run();
+
+    EXPECT_EQ((watch.starts["second"] - watch.starts["first"]) / 10, 10) << policy;
+    EXPECT_THAT(watch.waits, ElementsAre(0, 0)) << policy;
+  }
+}
+
 TEST_F(DecidingPolicy, GetsItsParameters) {
   scenario_.frameworks[0].parameters = {{"per_agent", "2"}};
   run();

@@ -1,0 +1,66 @@
+// Warnings of traces that do not suit the rest of their scenario.
+#include <algorithm>
+
+#include "engine/resources/text_cursor.hpp"
+#include "engine/resources/text_form.hpp"
+#include "model/reader/builders.hpp"
+#include "model/traces/job_links.hpp"
+
+namespace meseta {
+
+namespace {
+
+void warn_of_processors(const LoadedTrace& trace, const Scenario& made, const Building& building) {
+  const std::int64_t each = trace.source->cpus_per_processor();
+  if (trace.processors <= 0 || each <= 0) return;
+  std::int64_t present = 0;
+  for (const AgentClass& agents : made.cluster) {
+    present +=
+        parse_resources(agents.resources).value_or(Resources()).cpus().milli / each * agents.count;
+    if (present >= trace.processors) return;
+  }
+  const auto wider = std::count_if(trace.spec.jobs.begin(), trace.spec.jobs.end(),
+                                   [&](const TraceJob& job) { return job.tasks > present; });
+  if (wider == 0) return;
+  building.findings.warn(building.places.of(*trace.source, "jobs"),
+                         "MaxProcs of the log is " + std::to_string(trace.processors) +
+                             ", but the cluster has " + std::to_string(present) +
+                             " processors; jobs that need more: " + std::to_string(wider));
+}
+
+void warn_of_unselected(const LoadedTrace& trace, std::size_t index, const Scenario& made,
+                        const Building& building) {
+  const std::vector<TraceJob>& jobs = trace.spec.jobs;
+  if (!has_links(jobs)) return;
+  std::vector<bool> selected(jobs.size());
+  for (const FrameworkSpec& framework : made.frameworks) {
+    if (!framework.trace || framework.trace->trace != index) continue;
+    for (const std::uint32_t job : framework.trace->jobs) selected[job] = true;
+  }
+  std::uint64_t count = 0;
+  std::string example;
+  for (std::size_t job = 0; job < jobs.size(); ++job) {
+    for (const std::uint32_t other : jobs[job].after) {
+      if (!selected[job] || selected[other]) continue;
+      if (count++ == 0)
+        example = meseta::quoted(jobs[job].name) + " for " + meseta::quoted(jobs[other].name);
+    }
+  }
+  if (count == 0) return;
+  building.findings.warn(building.places.of(*trace.source, "jobs"),
+                         "jobs do not wait for jobs that no framework selects: " +
+                             std::to_string(count) + ", such as " + example);
+}
+
+}  // namespace
+
+void warn_of_traces(const std::vector<LoadedTrace>& traces, const Scenario& made,
+                    const Building& building) {
+  if (building.findings.any()) return;
+  for (std::size_t i = 0; i < traces.size() && traces[i].stages_of == nullptr; ++i) {
+    warn_of_processors(traces[i], made, building);
+    warn_of_unselected(traces[i], i, made, building);
+  }
+}
+
+}  // namespace meseta
