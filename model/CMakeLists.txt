@@ -3,7 +3,7 @@ meseta_library(model_traces FOLDER traces DEPS text engine_event INTERNAL drawn_
 meseta_library(model_workload FOLDER workload DEPS model_traces engine_allocator engine_scheduler placement COLD workload/job_runner_demand workload/volume_churn
   INTERNAL job_chains job_graph rule_book)
 meseta_library(model_scenario FOLDER scenario DEPS model_workload services INTERNAL longest_chain price priorities)
-meseta_library(model_results FOLDER results DEPS text engine_event)
+meseta_library(model_results FOLDER results DEPS text engine_event INTERNAL loss_text money_figures)
 meseta_library(model_components FOLDER components INTERNAL scenario_board simulated_team COLD *simulated_team
   DEPS model_scenario modules_loader engine_loop engine_master engine_agent)
 
@@ -14,6 +14,6 @@ if(reader)
                  COLD reader/build_allocators reader/build_costs reader/build_custom_policy reader/build_faults reader/build_policy
                       reader/build_service* reader/build_stages reader/cost_profile reader/overrides reader/priority_warnings
                       reader/foreign_format reader/services_file reader/short_forms reader/zone_rule
-                 INTERNAL build_rules build_service_parts foreign_format priority_warnings services_file short_forms zone_rule)
+                 INTERNAL build_rules build_service_parts foreign_format older_import priority_warnings services_file short_forms zone_rule)
   meseta_embed(model_reader embedded_cost_profiles "${PROJECT_SOURCE_DIR}/scenarios/profiles")
 endif()

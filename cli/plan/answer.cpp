@@ -1,10 +1,13 @@
 #include "cli/plan/answer.hpp"
 
 #include <algorithm>
-#include <cctype>
+#include <map>
+#include <string_view>
 
 #include "cli/flags/help_text.hpp"
+#include "model/results/loss_text.hpp"
 #include "planning/questions/estimate.hpp"
+#include "planning/report/figure_words.hpp"
 #include "text/output_file.hpp"
 #include "text/readable.hpp"
 #include "text/table.hpp"
@@ -14,10 +17,12 @@ namespace meseta::cli::planning {
 namespace {
 
 constexpr std::size_t kPrintedRowsMax = 12;
+constexpr std::string_view kExactWord = "Exact";
 
 std::string answer_text(const Answer& answer) {
   // The first line is not wrapped, so that scripts can take it.
   std::string text = answer.sentence + "\n\n" + wrapped(answer.certainty, {.width = 100});
+  text += doubts_text(loss_summaries(answer.losses));
   for (const Answer::Table& one : answer.tables) {
     if (one.rows.size() < 2) continue;
     const auto shown = static_cast<std::ptrdiff_t>(std::min(one.rows.size(), kPrintedRowsMax + 1));
@@ -41,6 +46,8 @@ std::string answer_json(const Question& question, const Answer& answer,
   json.key("command").text(question.command);
   json.key("answer").text(answer.sentence);
   json.key("certainty").text(answer.certainty);
+  json.key("exact").boolean(answer.certainty.starts_with(kExactWord));
+  write_losses(json, loss_summaries(answer.losses));
   json.key("seeds").open_array(JsonWriter::Shape::Flat);
   for (std::uint64_t i = 0; answer.simulated && i < question.seeds.count(); ++i) {
     json.number(question.seeds.first + i);
@@ -55,14 +62,40 @@ std::string answer_json(const Question& question, const Answer& answer,
   return text;
 }
 
+std::string question_in_words(const Answer& answer) {
+  if (!answer.title.empty()) return answer.title;
+  const std::map<std::string, std::string> titles{
+      {"fit", "What fits into the cluster?"},
+      {"drain", "What happens without these agents?"},
+      {"shrink", "Which agents can go?"},
+      {"buy", "Which agents meet the goals at the lowest price?"},
+      {"compact", "How small can the cluster be?"},
+      {"size", "Which value meets the goals?"}};
+  const auto found = titles.find(answer.question);
+  return found == titles.end() ? answer.question : found->second;
+}
+
+std::vector<PageChart> charts_in_words(std::vector<PageChart> charts) {
+  for (PageChart& chart : charts) {
+    const std::string phrase = figure_phrase(chart.title);
+    if (phrase == chart.title) continue;
+    chart.title = chart.goal ? "Goal: the " + phrase : with_capital(phrase);
+    for (PageChart::Series& series : chart.series) series.name = figure_phrase(series.name);
+  }
+  return charts;
+}
+
 std::string answer_page(const Question& question, const Answer& answer) {
-  FigurePage page{.title = question.plan.scenario.name + ": " + answer.question,
+  FigurePage page{.title = question.plan.scenario.name + ": " + question_in_words(answer),
                   .command = question.command,
                   .headlines = answer.headlines,
-                  .notes = {answer.sentence, answer.certainty},
-                  .charts = answer.charts,
-                  .more_charts = answer.more_charts};
-  page.notes.insert(page.notes.end(), answer.notes.begin(), answer.notes.end());
+                  .charts = charts_in_words(answer.charts),
+                  .more_charts = charts_in_words(answer.more_charts),
+                  .answer = answer.sentence,
+                  .doubts = doubts_of(loss_summaries(answer.losses)),
+                  .assumptions = answer.notes,
+                  .agents = answer.agents};
+  page.assumptions.insert(page.assumptions.begin(), answer.certainty);
   for (const Answer::Table& one : answer.tables) {
     if (one.rows.size() < 2) continue;
     const std::string more = " (answer.json has " + counted(one.left_out, "more row") + ")";
@@ -83,7 +116,12 @@ void Answer::Table::add(const std::function<std::vector<std::string>()>& make) {
 
 int deliver(const Question& question, Answer answer,
             const std::function<void(JsonWriter&)>& figures) {
-  answer.sentence[0] = static_cast<char>(std::toupper(answer.sentence[0]));
+  answer.sentence = with_capital(answer.sentence);
+  const std::vector<ImportLoss>& lost = question.plan.scenario.losses;
+  answer.losses.insert(answer.losses.begin(), lost.begin(), lost.end());
+  if (!answer.losses.empty() && answer.certainty.starts_with(kExactWord)) {
+    answer.certainty.replace(0, kExactWord.size(), "Computed");
+  }
   const std::string json =
       question.json || question.out ? answer_json(question, answer, figures) : "";
   // A long search is not lost if a file cannot be written.

@@ -25,20 +25,23 @@ struct Answer {
     void add(const std::function<std::vector<std::string>()>& make);
   };
 
-  std::string question;
+  std::string question;  // The name of the subcommand.
   std::string sentence;
-  std::string certainty;
+  std::string certainty;  // Only its first word may be `Exact`. With losses, that is `Computed`.
   bool simulated = true;  // If not, it depends on no seed.
-  std::vector<std::string> notes;
+  std::vector<std::string> notes;  // The assumptions.
   std::vector<Table> tables;
   std::vector<FigurePage::Headline> headlines;
   std::vector<PageChart> charts;
   std::vector<PageChart> more_charts;
   ExitStatus status = Met;
+  std::string title = {};  // The question in words. Empty: the usual one of the subcommand.
+  AgentPicture agents = {};
+  std::vector<ImportLoss> losses = {};  // Besides those of the scenario, such as of manifests.
 };
 
 // Writes the files of `--out`, prints the answer, and returns the exit status. `figures` adds keys
-// to the JSON object.
+// to the JSON object, other than `exact`, `errs` and `losses`.
 [[nodiscard]] int deliver(const Question& question, Answer answer,
                           const std::function<void(JsonWriter&)>& figures);
 

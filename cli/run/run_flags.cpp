@@ -21,7 +21,7 @@ namespace {
 constexpr std::size_t kConfigurationMax = kHistoryRecordMax - 1024;
 
 constexpr std::array kOutFiles{"report.html", "summary.json", "summary.txt", "timeseries.csv",
-                               "waits.csv",   "jobs.csv",     "history.bin"};
+                               "waits.csv",   "jobs.csv",     "history.bin", "job_tasks.csv"};
 
 Result<const Backend*> backend_of(const Flags& flags) {
   const std::string name = flags.get("backend").value_or("sim");

@@ -41,6 +41,7 @@ Result<std::unique_ptr<RunRecorder>> recorder_for(const RunPlan& plan) {
   if (!plan.out && !plan.trace) return nullptr;
   RunRecorder::Options options{.trace = plan.trace, .points_max = plan.report_points};
   if (plan.out) options.jobs = *plan.out + "/jobs.csv";
+  if (plan.out) options.job_tasks = *plan.out + "/job_tasks.csv";
   return RunRecorder::create(plan.scenario, options);
 }
 

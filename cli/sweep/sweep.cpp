@@ -133,7 +133,7 @@ Command sweep_command() {
             .help =
                 "Figure for the table and the charts, named as in goals: 'waiting.p99 for web'.",
             .repeatable = true,
-            .standard = "waiting times and utilization"},
+            .standard = "monthly cost, waiting times and utilization"},
            {.name = "out",
             .value = "DIR",
             .help =

@@ -7,6 +7,7 @@
 #include "model/reader/build_rules.hpp"
 #include "model/reader/build_services.hpp"
 #include "model/reader/builders.hpp"
+#include "model/reader/older_import.hpp"
 #include "model/reader/priority_warnings.hpp"
 #include "model/reader/resource_warnings.hpp"
 #include "model/reader/scenario_tree.hpp"
@@ -96,6 +97,7 @@ Result<ScenarioFile> parse_file(std::string_view yaml, std::string_view file_nam
                     .compare_with = {allocators.begin() + 1, allocators.end()}};
   if (findings.any()) return tl::unexpected(*findings.error());
   made.scenario.policy.allocator = allocators.front();
+  note_older_import(yaml, made.scenario);
   made.warnings = findings.warnings();
   return made;
 }

@@ -4,6 +4,8 @@
 #include <vector>
 
 #include "engine/resources/json_value.hpp"
+#include "model/results/loss_text.hpp"
+#include "model/results/money_figures.hpp"
 #include "model/results/summary_json.hpp"
 #include "text/table.hpp"
 
@@ -43,6 +45,20 @@ std::string wait_cell(const Spread& waits, Duration Spread::*which) {
 
 std::string percent_cell(Fraction part) { return to_text(Measure::fraction(part)); }
 
+// All runs have the roles of their scenario, in the same order.
+void add_compared_money(const Money& first, ComparisonRows& rows) {
+  if (!first.priced) return;
+  using Of = const Summary&;
+  rows.add("money for the run",
+           [&](Of run) { return money_text(run.money.total, first.currency); });
+  for (std::size_t i = 0; i < first.roles.size() && first.roles.size() <= kComparedFrameworksMax;
+       ++i) {
+    rows.add("  of the role " + first.roles[i].role,
+             [&](Of run) { return money_text(run.money.roles.at(i).total, first.currency); });
+  }
+  rows.add("  idle", [&](Of run) { return money_text(run.money.idle, first.currency); });
+}
+
 }  // namespace
 
 std::string comparison_text(std::span<const ComparedRun> runs) {
@@ -76,6 +92,7 @@ std::string comparison_text(std::span<const ComparedRun> runs) {
                [](Of run) { return percent_cell(run.preemptions.gpus); });
     }
   }
+  add_compared_money(first.money, rows);
   for (std::size_t i = 0; i < first.goals.size(); ++i) {
     rows.add(first.goals[i].expr, [&](Of run) {
       return (run.goals[i].met ? "met: " : "MISSED: ") + to_text(run.goals[i].value);
@@ -84,7 +101,8 @@ std::string comparison_text(std::span<const ComparedRun> runs) {
   rows.add("digest", [](Of run) { return run.digest.hex().substr(0, kDigestDigits); });
 
   std::string text = first.scenario + ", seed " + std::to_string(first.seed) + ", backend " +
-                     first.backend + "\n\n" + rows.text();
+                     first.backend + "\n" + doubts_text(first.losses) + "\n" + rows.text();
+  if (first.money.unpriced_agents > 0) text += "\n" + unpriced_note(first.money) + "\n";
   for (const ComparedRun& run : runs) {
     for (const std::string& what : run.summary.violations)
       text += "\n(!) " + short_name(run) + ": " + what + "\n";

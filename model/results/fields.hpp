@@ -46,6 +46,15 @@ void visit_spread(const char* name, const Spread& spread, V& v) {
 }
 
 template <class V>
+void visit_utilization(const char* name, const Utilization& utilization, V& v) {
+  v.open(name, "");
+  v.measure("cpus", Measure::fraction(utilization.cpus), "");
+  v.measure("mem", Measure::fraction(utilization.mem), "");
+  v.measure("gpus", Measure::fraction(utilization.gpus), "");
+  v.close();
+}
+
+template <class V>
 void visit_outage(const Outage& outage, V& v) {
   const auto time = [&](Duration d) {
     return outage.instances > 0 ? Measure::seconds(d) : Measure::absent(Measure::Unit::Seconds);
@@ -137,11 +146,7 @@ void visit_summary(const Summary& summary, V& v) {
   visit_spread("launch_latency", summary.launch_latency, v);
   visit_spread("waiting", summary.waiting, v);
   visit_outage(summary.outage, v);
-  v.open("utilization", "");
-  v.measure("cpus", Measure::fraction(summary.utilization.cpus), "");
-  v.measure("mem", Measure::fraction(summary.utilization.mem), "");
-  v.measure("gpus", Measure::fraction(summary.utilization.gpus), "");
-  v.close();
+  visit_utilization("utilization", summary.utilization, v);
   // Card seconds are not a duration, so the unit is a part of the name.
   v.measure("gpu_seconds", Measure::thousandths(summary.gpu.seconds_milli), "");
   v.measure("gpu_allocated_max", Measure::fraction(summary.gpu.allocated_max), "");

@@ -13,6 +13,7 @@
 #include "engine/resources/text_cursor.hpp"
 #include "model/results/goal_value.hpp"
 #include "model/results/measures.hpp"
+#include "model/results/money_figures.hpp"
 
 namespace meseta {
 
@@ -67,6 +68,8 @@ std::vector<NamedMeasure> all_measures() {
   const std::array<std::uint64_t, kKinds> none{};
   Summary summary;
   summary.messages = message_counts(none);
+  summary.money.priced = true;
+  summary.critical_path.jobs = 1;
   return measures(summary);
 }
 
@@ -190,7 +193,10 @@ tl::expected<Goal, GoalProblem> parse_goal(std::string_view expr,
 
   const bool of_framework = !goal->framework.empty();
   const auto known = of_framework ? measures(FrameworkSummary{}) : all_measures();
-  const auto measure = find(known, path.text);
+  if (of_framework && path.text.starts_with("money.")) {
+    return problem(path, "money is counted by role; expected money.roles.ROLE, without 'for'");
+  }
+  const auto measure = find(known, path.text.starts_with(kRoleMoney) ? "money.total" : path.text);
   if (!measure) {
     const std::string what = of_framework ? "a framework has no path " : "there is no path ";
     return problem(path, what + quoted(path.text) + "; " +
@@ -232,6 +238,9 @@ GoalResult evaluate(const Goal& goal, const Summary& summary) {
       too_large = framework.jobs.too_large;
     }
   }
+  if (!measure && goal.path.starts_with("money.")) measure = Measure::absent(Measure::Unit::Money);
+  if (!measure && goal.path.starts_with("critical_path."))
+    measure = Measure::absent(Measure::Unit::Seconds);
   CHECK(measure.has_value());
   // Otherwise a cluster could meet the goal by being too small for most jobs.
   if (too_large > 0 && goal.path.starts_with("job_")) return {goal.expr, *measure, false};

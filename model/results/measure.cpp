@@ -1,6 +1,7 @@
 #include "model/results/measure.hpp"
 
 #include "engine/base/int128.hpp"
+#include "model/results/money_figures.hpp"
 
 namespace meseta {
 
@@ -32,6 +33,8 @@ std::string to_text(const Measure& measure) {
     case Measure::Unit::Seconds:
     case Measure::Unit::Millis:
       return to_text(Duration{measure.value});
+    case Measure::Unit::Money:
+      return money_text(measure.value, "");
   }
   return "?";
 }

@@ -31,6 +31,7 @@ struct Measure {
     Thousandths,  // value / 1,000
     Seconds,      // nanoseconds, shown in seconds
     Millis,       // nanoseconds, shown in milliseconds
+    Money,        // value / 1,000,000
   };
 
   Unit unit = Unit::Count;
@@ -56,6 +57,7 @@ struct Measure {
         return 0;
       case Unit::Fraction:
       case Unit::Millis:
+      case Unit::Money:
         return 6;
       case Unit::Thousandths:
         return 3;

@@ -1,6 +1,7 @@
 #include "model/results/measures.hpp"
 
 #include "model/results/fields.hpp"
+#include "model/results/money_figures.hpp"
 
 namespace meseta {
 
@@ -30,6 +31,13 @@ std::vector<NamedMeasure> measures(const Summary& summary) {
   Flatten flatten(found);
   visit_summary(summary, flatten);
   flatten.measure("violations", violations_measure(summary), "");
+  for (const NamedMeasure& one : money_measures(summary.money)) found.push_back(one);
+  if (const CriticalPath& path = summary.critical_path; path.jobs > 0) {
+    found.push_back({"critical_path.length", Measure::seconds(path.length)});
+    found.push_back({"critical_path.makespan", path.complete
+                                                   ? Measure::seconds(path.makespan)
+                                                   : Measure::absent(Measure::Unit::Seconds)});
+  }
   return found;
 }
 

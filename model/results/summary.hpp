@@ -117,18 +117,19 @@ struct GoalResult {
 struct Money {
   struct OfRole {
     std::string role;
-    std::int64_t total = 0;
+    Int128 total = 0;
 
     friend bool operator==(const OfRole&, const OfRole&) = default;
   };
 
   bool priced = false;  // If not, the scenario has no prices.
   std::string currency;
-  std::int64_t monthly = 0;
-  std::int64_t total = 0;  // For the time of the run.
-  std::int64_t idle = 0;
+  Int128 monthly = 0;
+  Int128 total = 0;  // For the time of the run.
+  Int128 idle = 0;
   std::uint64_t unpriced_agents = 0;
   std::vector<OfRole> roles;
+  std::vector<std::string> unpriced_classes;
 
   friend bool operator==(const Money&, const Money&) = default;
 };

@@ -3,6 +3,8 @@
 #include <algorithm>
 
 #include "model/results/fields.hpp"
+#include "model/results/loss_text.hpp"
+#include "model/results/money_figures.hpp"
 #include "text/json_writer.hpp"
 
 namespace meseta {
@@ -122,6 +124,50 @@ void write_goals(const Summary& summary, JsonWriter& json) {
   json.close();
 }
 
+void write_run_money(const Money& money, JsonWriter& json) {
+  if (!money.priced) return;
+  json.key("money").open_object();
+  json.key("currency").text(money.currency);
+  write_money(json.key("monthly"), money.monthly);
+  write_money(json.key("total"), money.total);
+  write_money(json.key("idle"), money.idle);
+  json.key("roles").open_object();
+  for (const auto& [role, total] : money.roles) write_money(json.key(role), total);
+  json.close();
+  json.key("unpriced_agents").number(money.unpriced_agents);
+  json.key("unpriced_classes").open_array(JsonWriter::Shape::Flat);
+  for (const std::string& name : money.unpriced_classes) json.text(name);
+  json.close();
+  json.close();
+}
+
+void write_recorded(const RecordedFigures& recorded, JsonWriter& json) {
+  if (recorded.jobs == 0) return;
+  JsonFields fields(json);
+  json.key("recorded").open_object();
+  json.key("jobs").number(recorded.jobs);
+  visit_spread("waiting", recorded.waiting, fields);
+  visit_spread("simulated_waiting", recorded.simulated_waiting, fields);
+  visit_utilization("utilization", recorded.utilization, fields);
+  visit_utilization("simulated_utilization", recorded.simulated_utilization, fields);
+  fields.measure("makespan", Measure::seconds(recorded.makespan), "seconds");
+  fields.measure("simulated_makespan", Measure::seconds(recorded.simulated_makespan), "seconds");
+  json.close();
+}
+
+void write_critical_path(const CriticalPath& path, JsonWriter& json) {
+  if (path.jobs == 0) return;
+  json.key("critical_path").open_object(JsonWriter::Shape::Flat);
+  json.key("jobs").number(path.jobs);
+  json.key("names").open_array();
+  for (const std::string& name : path.names) json.text(name);
+  json.close();
+  json.key("length_seconds").fixed(path.length.ns, 9);
+  json.key("makespan_seconds").fixed(path.makespan.ns, 9);
+  json.key("complete").boolean(path.complete);
+  json.close();
+}
+
 }  // namespace
 
 std::string summary_json(const Summary& summary) {
@@ -133,6 +179,10 @@ std::string summary_json(const Summary& summary) {
   write_waits(summary, json);
   write_frameworks(summary, json);
   write_services(summary, json);
+  write_run_money(summary.money, json);
+  write_recorded(summary.recorded, json);
+  write_critical_path(summary.critical_path, json);
+  if (!summary.losses.empty()) write_losses(json, summary.losses);
   write_goals(summary, json);
   json.key("violations").open_array();
   for (const std::string& violation : summary.violations) json.text(violation);

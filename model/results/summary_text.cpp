@@ -8,6 +8,8 @@
 
 #include "engine/base/int128.hpp"
 #include "engine/base/utf8.hpp"
+#include "model/results/loss_text.hpp"
+#include "model/results/money_figures.hpp"
 #include "text/table.hpp"
 
 namespace meseta {
@@ -60,7 +62,8 @@ std::string heading(const Summary& summary) {
         Uint128{summary.events} * 1'000'000'000 / static_cast<std::uint64_t>(summary.wall.ns);
     text += ", " + with_separators(static_cast<std::uint64_t>(rate)) + " per second";
   }
-  return text + ", " + bytes_text(summary.peak_rss_bytes) + " of memory\n\n";
+  return text + ", " + bytes_text(summary.peak_rss_bytes) + " of memory\n" +
+         doubts_text(summary.losses) + "\n";
 }
 
 std::string never_placed(const TaskCounts& tasks) {
@@ -129,9 +132,17 @@ std::string totals(const Summary& summary) {
             {"waiting time", spread_text(summary.waiting)}};
   if (tasks.pending + tasks.withdrawn > 0) rows.push_back({"never placed", never_placed(tasks)});
   add_job_rows(summary.jobs, rows);
+  if (const CriticalPath& path = summary.critical_path; path.jobs > 0) {
+    rows.push_back({"critical path", to_text(path.length) + ", " + chain_text(path)});
+    rows.push_back({"", makespan_text(path)});
+  }
   rows.push_back({"used", "cpus " + to_text(summary.utilization.cpus) + "  mem " +
                               to_text(summary.utilization.mem) + "  gpus " +
                               to_text(summary.utilization.gpus)});
+  if (const Money& money = summary.money; money.priced) {
+    rows.push_back({"money", money_text(money.total, money.currency) + " for the run, " +
+                                 money_text(money.monthly, money.currency) + " a month"});
+  }
   if (summary.preempts) add_preemption_rows(summary.preemptions, rows);
   if (summary.outage.instances > 0) rows.push_back({"outages", outage_text(summary.outage)});
   if (summary.calls != CallCounts{}) {
@@ -189,6 +200,21 @@ std::string victims_table(const Summary& summary, std::size_t rows_max) {
   const std::size_t left = rows.size() - 1 - std::min(rows.size() - 1, rows_max);
   rows.resize(rows.size() - left);
   return table(rows, 1, 2) + (left > 0 ? "  and " + with_separators(left) + " more\n\n" : "\n");
+}
+
+std::string money_table(const Money& money, std::size_t rows_max) {
+  if (!money.priced) return {};
+  const std::string note = unpriced_note(money);
+  return table(money_rows(money, rows_max), 1, 2) + (note.empty() ? "" : "  " + note + "\n") + "\n";
+}
+
+// `+12.5 %`
+std::string deviation_text(std::int64_t recorded, std::int64_t simulated) {
+  if (simulated == recorded) return "0 %";
+  if (recorded <= 0) return "-";
+  if (simulated / recorded >= 10) return with_separators(without_sign(simulated / recorded)) + " x";
+  return (simulated < recorded ? "-" : "+") +
+         to_text(fraction_of(without_sign(simulated - recorded), without_sign(recorded)));
 }
 
 std::string services_table(const Summary& summary) {
@@ -278,10 +304,48 @@ Rows victim_rows(const Summary& summary) {
   return rows;
 }
 
+Rows recorded_rows(const RecordedFigures& recorded) {
+  Rows rows{{"of " + plural(recorded.jobs, "job"), "recorded", "simulated", "difference"}};
+  const auto add_time = [&](const char* name, Duration real, Duration simulated) {
+    rows.push_back(
+        {name, to_text(real), to_text(simulated), deviation_text(real.ns, simulated.ns)});
+  };
+  add_time("mean wait", recorded.waiting.mean, recorded.simulated_waiting.mean);
+  add_time("median wait", recorded.waiting.p50, recorded.simulated_waiting.p50);
+  add_time("90th percentile", recorded.waiting.p90, recorded.simulated_waiting.p90);
+  add_time("longest wait", recorded.waiting.max, recorded.simulated_waiting.max);
+  for (const auto& [name, field] : {std::pair{"CPUs used", &Utilization::cpus},
+                                    {"memory used", &Utilization::mem},
+                                    {"GPUs used", &Utilization::gpus}}) {
+    const Fraction real = recorded.utilization.*field;
+    const Fraction simulated = recorded.simulated_utilization.*field;
+    if (real == Fraction{} && simulated == Fraction{}) continue;
+    rows.push_back({name, to_text(real), to_text(simulated),
+                    deviation_text(real.millionths, simulated.millionths)});
+  }
+  add_time("makespan", recorded.makespan, recorded.simulated_makespan);
+  return rows;
+}
+
+std::string chain_text(const CriticalPath& path) {
+  constexpr std::size_t kNamedMax = 8;
+  const std::size_t named = std::min(path.names.size(), kNamedMax);
+  std::string text = plural(path.jobs, "job");
+  for (std::size_t i = 0; i < named; ++i) text += (i == 0 ? ": " : ", ") + path.names[i];
+  return named < path.jobs ? text + " and " + with_separators(path.jobs - named) + " more" : text;
+}
+
+std::string makespan_text(const CriticalPath& path) {
+  return (path.complete ? "all jobs took " : "not all jobs had ended after ") +
+         to_text(path.makespan);
+}
+
 std::string summary_text(const Summary& summary, const TextOptions& options) {
   std::string text = heading(summary) + totals(summary);
   if (!options.chart.empty()) text += std::string(options.chart) + "\n";
+  if (summary.recorded.jobs > 0) text += table(recorded_rows(summary.recorded), 1, 2) + "\n";
   text += frameworks(summary, options.frameworks_max);
+  text += money_table(summary.money, options.frameworks_max);
   text += victims_table(summary, options.frameworks_max);
   text += services_table(summary);
   text += waits(summary, options.waits_max);

@@ -20,5 +20,11 @@ std::string summary_text(const Summary& summary, const TextOptions& options);
 
 // The frameworks that had victims, those that lost most first. The first row names the columns.
 std::vector<std::vector<std::string>> victim_rows(const Summary& summary);
+// What a trace has recorded, beside what was simulated. The first row names the columns.
+std::vector<std::vector<std::string>> recorded_rows(const RecordedFigures& recorded);
+// `3 jobs: load, train, report`
+std::string chain_text(const CriticalPath& path);
+// `all jobs took 2h`
+std::string makespan_text(const CriticalPath& path);
 
 }  // namespace meseta

@@ -37,6 +37,7 @@ class LoadFollower : public SchedulerPolicy, public Invariants, private Submissi
   // When the tasks were submitted that are launched, but not known to be running.
   [[nodiscard]] std::vector<Time> starting() const;
   [[nodiscard]] const std::vector<Demand>& demands() const { return load_->demands(); }
+  [[nodiscard]] const Load& load() const { return *load_; }
 
   void started(Time now, Calls& calls) final;
   void subscribed(FrameworkId framework, Time now, Calls& calls) final;
@@ -67,7 +68,6 @@ class LoadFollower : public SchedulerPolicy, public Invariants, private Submissi
   LoadFollower(Options options, std::unique_ptr<Load> load, AgentClasses& classes, Census& census);
 
   [[nodiscard]] const Options& options() const { return options_; }
-  [[nodiscard]] const Load& load() const { return *load_; }
   [[nodiscard]] const AgentClasses& classes() const { return classes_; }
   [[nodiscard]] Placer& placer() { return placer_; }
   [[nodiscard]] Time now() const { return now_; }

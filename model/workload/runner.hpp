@@ -85,6 +85,7 @@ class Runner final : public SchedulerPolicy, private Submissions {
   // When the tasks were submitted that are launched, but not known to be running.
   [[nodiscard]] std::vector<Time> starting() const;
   [[nodiscard]] const std::vector<Demand>& demands() const { return load_->demands(); }
+  [[nodiscard]] const Load& load() const { return *load_; }
   [[nodiscard]] const WaitReasons& reasons() const { return reasons_; }
 
   void started(Time now, Calls& calls) override;

@@ -15,10 +15,8 @@ Result<void> add_goals(RunPlan& plan, const std::vector<std::string>& goals) {
       return refuse(quoted_value("--goal", text) +
                     ": this figure depends on the machine; expected a simulated one");
     }
-    if (plan.scenario.duration && goal->from >= *plan.scenario.duration) {
-      return refuse(quoted_value("--goal", text) +
-                    ": the run ends before the time after 'from'; expected an earlier one");
-    }
+    const std::string why = why_unmeasured(*goal, plan.scenario);
+    if (!why.empty()) return refuse(quoted_value("--goal", text) + ": " + why);
     plan.goals.push_back(*std::move(goal));
   }
   return {};

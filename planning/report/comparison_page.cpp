@@ -5,10 +5,14 @@
 #include <functional>
 #include <optional>
 
+#include "model/results/loss_text.hpp"
+#include "model/results/money_figures.hpp"
 #include "planning/report/course_json.hpp"
 #include "planning/report/document.hpp"
 #include "planning/report/figure_page.hpp"
+#include "planning/report/figure_words.hpp"
 #include "planning/report/page_json.hpp"
+#include "planning/report/run_answer.hpp"
 #include "planning/report/summary_figures.hpp"
 
 namespace meseta::cli {
@@ -49,7 +53,7 @@ bool any_uses_gpus(Runs runs) {
 
 // Of all tasks, and of each framework if there are a few.
 PageChart policy_waits(Runs runs, const std::string& title, Duration Spread::*which) {
-  PageChart chart{.title = title, .unit = PageChart::Unit::Seconds, .steps = {"All tasks"}};
+  PageChart chart{.title = title, .unit = PageChart::Unit::Seconds, .steps = {"All"}};
   const std::vector<FrameworkSummary>& frameworks = runs.front().summary.frameworks_detail;
   if (frameworks.size() > 1 && frameworks.size() <= kChartedFrameworksMax) {
     for (const FrameworkSummary& framework : frameworks) chart.steps.push_back(framework.name);
@@ -59,9 +63,10 @@ PageChart policy_waits(Runs runs, const std::string& title, Duration Spread::*wh
   });
 }
 
-std::vector<PageChart> policy_charts(Runs runs) {
-  std::vector<PageChart> charts{policy_waits(runs, "Mean waiting time", &Spread::mean),
-                                policy_waits(runs, "p99 of waiting times", &Spread::p99)};
+std::vector<PageChart> policy_charts(Runs runs, const std::string& noun) {
+  std::vector<PageChart> charts{
+      policy_waits(runs, "Mean wait of " + noun, &Spread::mean),
+      policy_waits(runs, "Wait that 99 % of the " + noun + " do not exceed", &Spread::p99)};
   PageChart use{
       .title = "Resources used", .unit = PageChart::Unit::Fraction, .steps = {"CPUs", "memory"}};
   if (any_uses_gpus(runs)) use.steps.insert(use.steps.end(), {"GPUs", "free GPUs fragmented"});
@@ -86,15 +91,17 @@ void add_preemption_columns(Runs runs, FigurePage::Table& table) {
   for (std::vector<std::string>& cells : table.rows) cells.pop_back();
 }
 
-FigurePage::Table policies_table(Runs runs) {
-  FigurePage::Table table{.title = "Policies",
-                          .rows = {{"Policy", "Duration", "Finished", "Wait, mean", "Wait, p99",
-                                    "CPUs used", "Memory used", "GPUs used", "Fragmented"}}};
+FigurePage::Table policies_table(Runs runs, bool jobs) {
+  FigurePage::Table table{
+      .title = "Policies",
+      .rows = {{"Policy", "Duration", jobs ? "Jobs started" : "Finished", "Wait, mean", "Wait, p99",
+                "CPUs used", "Memory used", "GPUs used", "Fragmented"}}};
   for (const ComparedRun& run : runs) {
     const Summary& of = run.summary;
-    table.rows.push_back(
-        {policy_label(run), to_text(of.simulated), with_separators(of.tasks.finished),
-         spread_cell(of.waiting, &Spread::mean), spread_cell(of.waiting, &Spread::p99)});
+    table.rows.push_back({policy_label(run), to_text(of.simulated),
+                          with_separators(jobs ? of.jobs.started : of.tasks.finished),
+                          spread_cell(of.waiting, &Spread::mean),
+                          spread_cell(of.waiting, &Spread::p99)});
     for (const Fraction part :
          {of.utilization.cpus, of.utilization.mem, of.utilization.gpus, of.gpu.fragmentation}) {
       table.rows.back().push_back(to_text(Measure::fraction(part)));
@@ -109,7 +116,8 @@ FigurePage::Table policies_table(Runs runs) {
 
 FigurePage::Table policy_goals_table(Runs runs) {
   FigurePage::Table table{.title = "Goals", .rows = {{"Goal"}}};
-  for (const GoalResult& goal : runs.front().summary.goals) table.rows.push_back({goal.expr});
+  for (const GoalResult& goal : runs.front().summary.goals)
+    table.rows.push_back({figure_words(goal.expr)});
   for (const ComparedRun& run : runs) {
     table.rows.front().push_back(policy_label(run));
     for (std::size_t i = 0; i < run.summary.goals.size(); ++i) {
@@ -132,24 +140,88 @@ FigurePage::Headline lowest_headline(Runs runs, const std::string& label, Value 
   return {label, to_text(lowest), names};
 }
 
-std::vector<FigurePage::Headline> policy_headlines(Runs runs) {
+// `good` are the runs that meet the goals, here and below.
+std::vector<FigurePage::Headline> policy_headlines(Runs runs, Runs good) {
   using Of = const Summary&;
   std::vector<FigurePage::Headline> headlines{
       {"Policies", with_separators(runs.size()),
        "one run each, with seed " + std::to_string(runs.front().summary.seed)}};
   const auto waits = [](const ComparedRun& run) { return run.summary.waiting.count > 0; };
-  if (std::all_of(runs.begin(), runs.end(), waits)) {
+  if (!good.empty() && std::all_of(good.begin(), good.end(), waits)) {
+    const std::string among = good.size() < runs.size() ? " within the goals" : "";
     headlines.push_back(
-        lowest_headline(runs, "Lowest mean wait", [](Of run) { return run.waiting.mean; }));
-    headlines.push_back(
-        lowest_headline(runs, "Lowest p99 of waits", [](Of run) { return run.waiting.p99; }));
+        lowest_headline(good, "Lowest mean wait" + among, [](Of run) { return run.waiting.mean; }));
+    headlines.push_back(lowest_headline(good, "Lowest 99th percentile of waits" + among,
+                                        [](Of run) { return run.waiting.p99; }));
   }
   return headlines;
+}
+
+std::string policy_answer(Runs runs, Runs good, const std::string& noun) {
+  if (good.empty()) return "No policy meets the goals.";
+  if (good.size() == 1 && runs.size() > 1)
+    return "Only " + policy_label(good.front()) + " meets the goals.";
+  std::string text;
+  if (good.size() < runs.size()) {
+    text = "Of the " + with_separators(good.size()) + " policies that meet the goals, ";
+  } else if (!runs.front().summary.goals.empty()) {
+    text = "All policies meet the goals, and ";
+  }
+  const auto same = [&](const ComparedRun& run) {
+    return run.summary.waiting.mean == good.front().summary.waiting.mean;
+  };
+  if (std::all_of(good.begin(), good.end(), same))
+    return with_capital(text + noun + " wait equally long with each policy.");
+  const auto best = lowest_headline(good, "", [](const Summary& run) { return run.waiting.mean; });
+  return with_capital(text + noun + " wait least with " + best.note + ": " + best.value +
+                      " on average.");
+}
+
+FigurePage::Table policy_money_table(Runs runs) {
+  const Money& first = runs.front().summary.money;
+  FigurePage::Table table{.title = "Money", .rows = {{first.currency}}};
+  for (const NamedMeasure& one : money_measures(first))
+    table.rows.push_back({figure_words(one.path)});
+  for (const ComparedRun& run : runs) {
+    std::size_t row = 0;
+    table.rows[row].push_back(policy_label(run));
+    for (const NamedMeasure& one : money_measures(run.summary.money))
+      table.rows.at(++row).push_back(to_text(one.measure));
+  }
+  return table;
+}
+
+// With `jobs`, all waits are those of jobs.
+FigurePage policy_figures(std::vector<ComparedRun> runs, bool jobs) {
+  std::vector<ComparedRun> good;
+  for (ComparedRun& run : runs) {
+    Summary& of = run.summary;
+    of.waits.clear();
+    if (jobs) {
+      of.waiting = of.jobs.waiting;
+      for (FrameworkSummary& one : of.frameworks_detail) one.waiting = one.jobs.waiting;
+    }
+    if (of.violations.empty() && std::ranges::all_of(of.goals, &GoalResult::met))
+      good.push_back(run);
+  }
+  const Summary& first = runs.front().summary;
+  const std::string noun = jobs ? "jobs" : "tasks";
+  FigurePage page{.title = first.scenario + ": Which policy is best?",
+                  .headlines = policy_headlines(runs, good),
+                  .charts = policy_charts(runs, noun),
+                  .tables = {policies_table(runs, jobs)},
+                  .answer = policy_answer(runs, good, noun),
+                  .doubts = doubts_of(first.losses),
+                  .assumptions = scenario_assumptions(first)};
+  if (!first.goals.empty()) page.tables.push_back(policy_goals_table(runs));
+  if (first.money.priced) page.tables.push_back(policy_money_table(runs));
+  return page;
 }
 
 }  // namespace
 
 void ComparisonPage::add(const std::string& folder, const Recording& recording) {
+  only_jobs_ = recording.layout().only_jobs;
   folders_.push_back(folder);
   courses_.push_back(cluster_course_json(recording));
   if (recording.end() <= longest_) return;
@@ -158,12 +230,8 @@ void ComparisonPage::add(const std::string& folder, const Recording& recording) 
 }
 
 std::string ComparisonPage::html(Runs runs, const std::string& command) const {
-  FigurePage figures{.title = runs.front().summary.scenario,
-                     .command = command,
-                     .headlines = policy_headlines(runs),
-                     .charts = policy_charts(runs),
-                     .tables = {policies_table(runs)}};
-  if (!runs.front().summary.goals.empty()) figures.tables.push_back(policy_goals_table(runs));
+  FigurePage figures = policy_figures({runs.begin(), runs.end()}, only_jobs_);
+  figures.command = command;
   std::vector<std::string> courses;
   for (std::size_t i = 0; i < runs.size(); ++i) {
     const std::string label = policy_label(runs[i]);

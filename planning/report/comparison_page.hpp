@@ -24,6 +24,7 @@ class ComparisonPage {
   std::vector<std::string> courses_;  // Page JSON, like faults_.
   std::string faults_;                // Of the longest run.
   Duration longest_{-1};
+  bool only_jobs_ = false;
 };
 
 }  // namespace meseta::cli

@@ -156,6 +156,7 @@ std::string gantt_json(const Recording& recording, const LinePlaces& places) {
                                  })},
        {"rows", column_of(tasks, 1, [&](Of t) { return t.agent / sample.stride(); })},
        {"frameworks", column_of(tasks, 1, [&](Of t) { return places.framework[t.framework]; })},
+       {"jobs", column_of(tasks, 1, [](Of t) { return t.job ? *t.job + 1 : 0; })},
        {"states", column_of(tasks, 1, [](Of t) { return static_cast<int>(t.state); })},
        {"submitted", times([](Of t) { return t.submitted; })},
        {"started", times([](Of t) { return t.started.value_or(t.ended); })},
@@ -208,6 +209,9 @@ std::string cluster_course_json(const Recording& recording) {
        {"waiting", count(Recording::Waiting)},
        {"waitingPeaks", page_column(timeline.peaks(Recording::Waiting), 1)},
        {"running", count(Recording::Running)},
+       {"onlyJobs", recording.layout().only_jobs ? "true" : "false"},
+       {"jobsWaiting", recording.layout().any_jobs ? count(Recording::JobsWaiting) : "null"},
+       {"jobsRunning", recording.layout().any_jobs ? count(Recording::JobsRunning) : "null"},
        {"agentsUp", count(Recording::AgentsUp)}});
 }
 
@@ -226,6 +230,7 @@ std::string course_json(const Recording& recording) {
        {"roles", shares_json(recording.roles(), roles, "roles")},
        {"waiting", waits_json(recording.waits(Recording::UntilLaunch), places)},
        {"latency", waits_json(recording.waits(Recording::UntilRunning), places)},
+       {"jobWaiting", waits_json(recording.waits(Recording::OfJobs), places)},
        {"heatMap", heat_map_json(recording)},
        {"gantt", gantt_json(recording, places)}});
 }

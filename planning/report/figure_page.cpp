@@ -1,6 +1,7 @@
 #include "planning/report/figure_page.hpp"
 
 #include <array>
+#include <cmath>
 
 #include "planning/report/document.hpp"
 #include "planning/report/page_json.hpp"
@@ -18,10 +19,14 @@ std::string figure_series_json(const PageChart::Series& series) {
       return page_json::number(point.*field);
     });
   };
-  return page_json::object({{"name", page_json::text(series.name)},
-                            {"values", column(&PageChart::Point::value)},
-                            {"lows", column(&PageChart::Point::low)},
-                            {"highs", column(&PageChart::Point::high)}});
+  return page_json::object(
+      {{"name", page_json::text(series.name)},
+       {"values", column(&PageChart::Point::value)},
+       {"lows", column(&PageChart::Point::low)},
+       {"highs", column(&PageChart::Point::high)},
+       {"misses", page_json::list(series.points, [](const PageChart::Point& point) {
+          return std::string(point.misses_goals ? "1" : "0");
+        })}});
 }
 
 std::string figure_chart_json(const PageChart& chart) {
@@ -48,11 +53,28 @@ std::string figure_table_json(const FigurePage::Table& table) {
                             {"rows", page_json::list(table.rows, figure_texts_json)}});
 }
 
+std::string pictured_agent_json(const AgentPicture::Agent& agent) {
+  constexpr std::array kFates{"stays", "goes", "comes"};
+  const auto part = [](double used) { return page_json::number(std::round(1000 * used) / 1000); };
+  return page_json::object(
+      {{"name", page_json::text(agent.name)},
+       {"group", page_json::text(agent.group)},
+       {"before", part(agent.before)},
+       {"after", part(agent.after)},
+       {"fate", page_json::text(kFates.at(static_cast<std::size_t>(agent.fate)))},
+       {"note", page_json::text(agent.note)}});
+}
+
 }  // namespace
 
 std::string figure_page_json(const FigurePage& page) {
   return page_json::object({{"title", page_json::text(page.title)},
                             {"command", page_json::text(page.command)},
+                            {"answer", page_json::text(page.answer)},
+                            {"doubts", figure_texts_json(page.doubts)},
+                            {"assumptions", figure_texts_json(page.assumptions)},
+                            {"agentsTitle", page_json::text(page.agents.title)},
+                            {"agents", page_json::list(page.agents.agents, pictured_agent_json)},
                             {"headlines", page_json::list(page.headlines, figure_headline_json)},
                             {"notes", figure_texts_json(page.notes)},
                             {"charts", page_json::list(page.charts, figure_chart_json)},

@@ -17,6 +17,7 @@ struct PageChart {
     std::optional<double> value;  // Without: a gap.
     std::optional<double> low;
     std::optional<double> high;
+    bool misses_goals = false;
   };
   struct Series {
     std::string name;
@@ -33,6 +34,25 @@ struct PageChart {
   std::optional<double> goal;  // A horizontal line.
 };
 
+// How full each agent is before and after a change. It suits 5 agents and 5,000.
+struct AgentPicture {
+  enum class Fate : std::uint8_t { Stays, Goes, Comes };
+
+  struct Agent {
+    std::string name;
+    std::string group;  // Such as its class. Agents of a group stand together.
+    double before = 0;  // The used part of its fullest resource, from 0 to 1, like `after`.
+    double after = 0;
+    Fate fate = Fate::Stays;
+    std::string note = {};  // Shown under the pointer, such as why it must stay.
+  };
+
+  std::string title;
+  std::vector<Agent> agents;  // Empty: no picture.
+};
+
+// The page shows `answer`, then `doubts` and `assumptions`, the headlines, the pictures, `notes`
+// and the tables.
 struct FigurePage {
   struct Headline {
     std::string label;
@@ -51,6 +71,10 @@ struct FigurePage {
   std::vector<PageChart> charts;
   std::vector<PageChart> more_charts;  // The reader chooses one at a time.
   std::vector<Table> tables;
+  std::string answer = {};               // One sentence.
+  std::vector<std::string> doubts = {};  // Why it can be wrong: a sentence, then a list.
+  std::vector<std::string> assumptions = {};
+  AgentPicture agents = {};
 };
 
 std::string figure_page_html(const FigurePage& page);

@@ -73,7 +73,7 @@ std::string jobs_csv_line(const TaskRecord& task, const RunLayout& layout) {
   const std::int64_t milli = task.amounts[Usage::Cpus];
   append_job_field(line,
                    std::to_string(std::max<std::int64_t>(1, (milli + kCpuMilli - 1) / kCpuMilli)));
-  append_job_field(line, "-1");
+  append_job_field(line, task.estimate ? decimal(task.estimate->ns, 9) : "-1");
   append_job_field(line, task.state == TaskRecord::State::Finished ? "1" : "0");
   append_job_field(line, batsim_state(task));
   append_job_run(line, task, layout);

@@ -16,7 +16,7 @@ std::size_t tracks_for(std::size_t points) {
 }  // namespace
 
 Recording::Recording(const Scenario& scenario, std::size_t points_max)
-    : layout_(layout_of(scenario)),
+    : layout_(cli::layout_of(scenario)),
       timeline_(points_max, scenario.duration),
       frameworks_(timeline_, layout_.total, tracks_for(points_max)),
       roles_(timeline_, layout_.total, tracks_for(points_max)),
@@ -74,6 +74,15 @@ void Recording::closed(const TaskRecord& task) {
   count(Running, 1);
   heat_map_.add(task);
   gantt_.add(task);
+}
+
+void Recording::job_closed(const TaskRecord& job) {
+  const Duration started = job.started.value_or(job.ended);
+  add_wait(OfJobs, job.framework, started - job.submitted, started);
+  timeline_.change(JobsWaiting, job.submitted, 1);
+  timeline_.change(JobsWaiting, started, -1);
+  timeline_.change(JobsRunning, started, 1);
+  timeline_.change(JobsRunning, job.ended, -1);
 }
 
 void Recording::close(Duration end) {

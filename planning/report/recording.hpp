@@ -20,9 +20,20 @@ namespace meseta::cli {
 class Recording {
  public:
   // The gauges of the whole cluster. Resources and cards are in thousandths.
-  enum Gauge : std::uint8_t { Cpus, Mem, Gpus, Waiting, Running, AgentsUp, Cards, Fragmented };
-  static constexpr std::size_t kGauges = 8;
-  enum Wait : std::uint8_t { UntilLaunch, UntilRunning };
+  enum Gauge : std::uint8_t {
+    Cpus,
+    Mem,
+    Gpus,
+    Waiting,
+    Running,
+    AgentsUp,
+    Cards,
+    Fragmented,
+    JobsWaiting,
+    JobsRunning
+  };
+  static constexpr std::size_t kGauges = 10;
+  enum Wait : std::uint8_t { UntilLaunch, UntilRunning, OfJobs };
 
   Recording(const Scenario& scenario, std::size_t points_max);
   Recording(const Recording&) = delete;
@@ -34,6 +45,7 @@ class Recording {
   void add_wait(Wait kind, std::uint32_t framework, Duration length, Duration now);
   void placed(const TaskRecord& task, Duration now) { hold(task, 1, now); }
   void closed(const TaskRecord& task);
+  void job_closed(const TaskRecord& job);
   void close(Duration end);
 
   [[nodiscard]] const RunLayout& layout() const { return layout_; }
@@ -58,7 +70,7 @@ class Recording {
   std::map<std::string, std::uint32_t, std::less<>> role_names_;
   std::vector<std::uint32_t> role_of_;  // By framework, like waiting_.
   std::vector<std::uint64_t> waiting_;
-  std::array<WaitSample, 2> waits_{WaitSample(), WaitSample()};
+  std::array<WaitSample, 3> waits_{WaitSample(), WaitSample(), WaitSample()};
   HeatMap heat_map_;
   GanttSample gantt_;
 };

@@ -6,6 +6,7 @@
 #include "backends/sim/faults/victims.hpp"
 #include "engine/base/check.hpp"
 #include "engine/resources/text_form.hpp"
+#include "model/components/job_terms.hpp"
 #include "model/scenario/fault_size.hpp"
 #include "planning/report/cpu_slots.hpp"
 
@@ -40,6 +41,15 @@ std::vector<RunLayout::Fault> layout_faults(const Scenario& scenario) {
 
 }  // namespace
 
+bool replays_jobs(const Scenario& scenario, const FrameworkSpec& framework) {
+  if (!framework.trace) return false;
+  const std::vector<TraceJob>& jobs = scenario.traces[framework.trace->trace].jobs;
+  const auto parallel = [&](std::uint32_t job) {
+    return jobs[job].tasks > 1 && jobs[job].duration;
+  };
+  return starts_jobs_whole(framework) || std::ranges::any_of(framework.trace->jobs, parallel);
+}
+
 RunLayout layout_of(const Scenario& scenario) {
   RunLayout layout{.faults = layout_faults(scenario), .duration = scenario.duration};
   std::int64_t cpus = 0;
@@ -55,9 +65,14 @@ RunLayout layout_of(const Scenario& scenario) {
   }
   for (const FrameworkSpec& framework : scenario.frameworks) {
     for (std::uint32_t i = 0; i < framework.count; ++i) {
-      layout.frameworks.push_back({framework_name(framework, i), framework.role});
+      layout.frameworks.push_back({framework_name(framework, i), framework.role,
+                                   replays_jobs(scenario, framework),
+                                   starts_jobs_whole(framework)});
     }
   }
+  layout.any_jobs = std::ranges::any_of(layout.frameworks, &RunLayout::Framework::has_jobs);
+  layout.only_jobs =
+      layout.any_jobs && std::ranges::all_of(layout.frameworks, &RunLayout::Framework::has_jobs);
   return layout;
 }
 

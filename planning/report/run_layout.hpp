@@ -22,6 +22,8 @@ struct RunLayout {
   struct Framework {
     std::string name;
     std::string role;
+    bool has_jobs = false;  // See replays_jobs().
+    bool starts_whole = false;
   };
   struct Fault {
     std::string label;
@@ -35,8 +37,13 @@ struct RunLayout {
   std::vector<Fault> faults;  // In the order of their beginnings.
   Usage::Amounts total{};
   std::optional<Duration> duration;
+  bool any_jobs = false;  // Of the frameworks, like `only_jobs`.
+  bool only_jobs = false;
 };
 
 RunLayout layout_of(const Scenario& scenario);
+
+// Whether its load is a log of parallel jobs, which readers count by jobs and not by tasks.
+bool replays_jobs(const Scenario& scenario, const FrameworkSpec& framework);
 
 }  // namespace meseta::cli

@@ -3,10 +3,13 @@
 #include <algorithm>
 #include <string_view>
 
+#include "model/results/loss_text.hpp"
 #include "planning/report/course_json.hpp"
 #include "planning/report/document.hpp"
 #include "planning/report/figure_page.hpp"
+#include "planning/report/figure_words.hpp"
 #include "planning/report/page_json.hpp"
+#include "planning/report/run_answer.hpp"
 #include "planning/report/summary_figures.hpp"
 
 namespace meseta::cli {
@@ -30,9 +33,10 @@ std::string lines_note(const Shares& shares, const std::string& members) {
          ". A line that stands for several is their sum.";
 }
 
-std::string sample_note(const WaitSample& sample) {
+std::string sample_note(const WaitSample& sample, const std::string& noun = "tasks") {
   if (sample.kept() == sample.seen()) return "";
-  return "Estimated from a random sample: " + part_of_all(sample.kept(), sample.seen()) + " tasks.";
+  return "Estimated from a random sample: " + part_of_all(sample.kept(), sample.seen()) + " " +
+         noun + ".";
 }
 
 std::string heat_map_note(const HeatMap& map) {
@@ -49,7 +53,7 @@ std::string gantt_note(const GanttSample& sample) {
     note += " the longest, down to " + to_text(sample.floor()) + ",";
   note += sample.floor() >= Duration{} ? " on " : " those on ";
   note += sample.stride() == 1 ? "all agents" : "one agent in " + with_separators(sample.stride());
-  return note + ". jobs.csv has all tasks.";
+  return note + ". jobs.csv has all.";
 }
 
 // What was aggregated or sampled, by chart.
@@ -60,12 +64,14 @@ std::string remarks_json(const Recording& recording) {
        {"roles", page_json::text(lines_note(recording.roles(), "roles"))},
        {"waiting", page_json::text(sample_note(recording.waits(Recording::UntilLaunch)))},
        {"latency", page_json::text(sample_note(recording.waits(Recording::UntilRunning)))},
+       {"jobWaiting", page_json::text(sample_note(recording.waits(Recording::OfJobs), "jobs"))},
        {"heatMap", page_json::text(heat_map_note(recording.heat_map()))},
        {"gantt", page_json::text(gantt_note(recording.gantt()))}});
 }
 
 std::string page_goal_json(const GoalResult& goal) {
   return page_json::object({{"goal", page_json::text(goal.expr)},
+                            {"words", page_json::text(figure_words(goal.expr))},
                             {"value", page_json::text(to_text(goal.value))},
                             {"met", goal.met ? "true" : "false"}});
 }
@@ -82,11 +88,16 @@ std::string page_reason_json(const WaitGroup& group) {
 
 std::string run_page_html(const RunPage& page) {
   const Summary& summary = page.summary;
+  const RunLayout& layout = page.recording.layout();
   FigurePage figures{.title = summary.scenario,
                      .command = page.command,
                      .headlines = summary_headlines(summary),
                      .notes = summary_warnings(summary),
-                     .tables = summary_tables(summary)};
+                     .tables = summary_tables(summary),
+                     .answer = run_answer(summary, layout),
+                     .doubts = doubts_of(summary.losses),
+                     .assumptions = run_assumptions(summary, layout)};
+  if (layout.any_jobs) put_jobs_first(summary, layout.only_jobs, figures);
   figures.notes.insert(figures.notes.begin(), page.warnings.begin(), page.warnings.end());
   return html_document(
       page_json::object({{"kind", page_json::text("run")},

@@ -1,6 +1,7 @@
 #include "planning/report/run_recorder.hpp"
 
 #include <algorithm>
+#include <array>
 #include <span>
 #include <utility>
 
@@ -10,6 +11,8 @@
 #include "model/components/scenario_components.hpp"
 #include "model/workload/load_follower.hpp"
 #include "model/workload/runner.hpp"
+#include "model/workload/trace_replay.hpp"
+#include "planning/report/job_ledger.hpp"
 #include "planning/report/jobs_csv.hpp"
 
 namespace meseta::cli {
@@ -31,16 +34,16 @@ TaskRecord::State record_state(TaskState end) {
   }
 }
 
-std::span<const Demand> demands_of(const SchedulerPolicy* policy) {
-  if (const auto* const runner = dynamic_cast<const Runner*>(policy)) return runner->demands();
-  if (const auto* const other = dynamic_cast<const LoadFollower*>(policy)) return other->demands();
-  return {};
+const Load* load_of_policy(const SchedulerPolicy* policy) {
+  if (const auto* const runner = dynamic_cast<const Runner*>(policy)) return &runner->load();
+  if (const auto* const other = dynamic_cast<const LoadFollower*>(policy)) return &other->load();
+  return nullptr;
 }
 
 void describe_demand(TaskRecord& task, const SchedulerPolicy* policy, std::uint32_t index) {
-  const std::span<const Demand> demands = demands_of(policy);
-  if (index >= demands.size()) return;
-  const Demand& demand = demands[index];
+  const Load* const load = load_of_policy(policy);
+  if (load == nullptr || index >= load->demands().size()) return;
+  const Demand& demand = load->demands()[index];
   task.amounts = Usage::amounts_of(demand.resources);
   task.amounts[Usage::Gpus] += std::int64_t{demand.cards} * demand.card_milli;
 }
@@ -52,19 +55,28 @@ RunRecorder::RunRecorder(const Scenario& scenario, std::size_t points_max)
       ledger_(
           recording_.layout(),
           {.placed = [this](const TaskRecord& task, Duration now) { recording_.placed(task, now); },
-           .closed = [this](const TaskRecord& task) { closed(task); }}) {}
+           .closed = [this](const TaskRecord& task) { closed(task); }}),
+      jobs_(std::make_unique<JobLedger>(recording_.layout(),
+                                        [this](const TaskRecord& job) { job_closed(job); })) {}
+
+RunRecorder::~RunRecorder() = default;
 
 Result<std::unique_ptr<RunRecorder>> RunRecorder::create(const Scenario& scenario,
                                                          const Options& options) {
   std::unique_ptr<RunRecorder> recorder(new RunRecorder(scenario, options.points_max));
+  const bool joins = std::ranges::any_of(recorder->recording_.layout().frameworks,
+                                         &RunLayout::Framework::starts_whole);
   for (const auto& [path, file] :
-       {std::pair{options.jobs, &recorder->jobs_file_}, {options.trace, &recorder->trace_file_}}) {
+       {std::pair{options.jobs, &recorder->jobs_file_},
+        {joins ? options.job_tasks : std::nullopt, &recorder->job_tasks_file_},
+        {options.trace, &recorder->trace_file_}}) {
     if (!path) continue;
     auto created = OutputFile::create(*path);
     TRY(created);
     *file = *std::move(created);
   }
   if (options.jobs) recorder->jobs_file_->write(kJobsCsvHead);
+  if (recorder->job_tasks_file_) recorder->job_tasks_file_->write(kJobsCsvHead);
   if (options.trace)
     recorder->trace_.emplace(*recorder->trace_file_, recorder->recording_.layout());
   return recorder;
@@ -161,9 +173,34 @@ void RunRecorder::release(std::uint32_t agent, FrameworkId framework, const Text
 }
 
 void RunRecorder::closed(const TaskRecord& task) {
+  if (!source_.census->jobs().contains(task.framework)) return task_closed(task);
+  const auto* const replay =
+      dynamic_cast<const TraceReplay*>(load_of_policy(source_.cast->policy(task.framework)));
+  const auto name = replay != nullptr ? replay->parse(task.name) : std::nullopt;
+  if (!name) return task_closed(task);
+  const std::uint32_t position = replay->job_of(name->task);
+  TaskRecord part = task;
+  part.estimate = replay->job(position).estimate;
+  if (recording_.layout().frameworks[task.framework].has_jobs) part.job = position;
+  task_closed(part);
+  if (part.job) jobs_->add(part, replay->job(position), name->attempt);
+}
+
+void RunRecorder::task_closed(const TaskRecord& task) {
+  const RunLayout& layout = recording_.layout();
   recording_.closed(task);
-  if (jobs_file_) jobs_file_->write(jobs_csv_line(task, recording_.layout()));
+  const bool joined = task.job && layout.frameworks[task.framework].starts_whole;
+  if (jobs_file_ && !joined) jobs_file_->write(jobs_csv_line(task, layout));
+  if (job_tasks_file_) job_tasks_file_->write(jobs_csv_line(task, layout));
   if (trace_) trace_->add_task(task);
+}
+
+// Tasks that start apart hold their CPUs at different times, which one line cannot say.
+void RunRecorder::job_closed(const TaskRecord& job) {
+  const RunLayout& layout = recording_.layout();
+  recording_.job_closed(job);
+  if (jobs_file_ && layout.frameworks[job.framework].starts_whole)
+    jobs_file_->write(jobs_csv_line(job, layout));
 }
 
 void RunRecorder::trace_counters(TraceEvents& trace) const {
@@ -190,6 +227,7 @@ void RunRecorder::finish(Time at) {
   const Duration end = at - source_.start;
   take_notes(end);
   ledger_.finish(end);
+  jobs_->finish();
   recording_.close(end);
   if (!trace_) return;
   trace_counters(*trace_);
@@ -197,13 +235,17 @@ void RunRecorder::finish(Time at) {
 }
 
 bool RunRecorder::failed() const {
-  return (jobs_file_ && jobs_file_->failed()) || (trace_file_ && trace_file_->failed());
+  const auto fails = [](const auto& file) { return file && file->failed(); };
+  return fails(jobs_file_) || fails(job_tasks_file_) || fails(trace_file_);
 }
 
 Result<void> RunRecorder::commit() {
-  // A file that has failed comes first: the run was stopped, so the other is not complete.
-  if (trace_file_ && trace_file_->failed()) return trace_file_->commit();
-  for (OutputFile* const file : {jobs_file_.get(), trace_file_.get()}) {
+  const std::array files{jobs_file_.get(), job_tasks_file_.get(), trace_file_.get()};
+  // A file that has failed comes first: the run was stopped, so the others are not complete.
+  for (OutputFile* const file : files) {
+    if (file != nullptr && file->failed()) return file->commit();
+  }
+  for (OutputFile* const file : files) {
     if (file == nullptr) continue;
     TRY(file->commit());
   }

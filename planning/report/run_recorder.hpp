@@ -1,6 +1,6 @@
 // RunRecorder follows each task of a run, for the report, jobs.csv and the trace. It only observes.
 //
-// It reads what frameworks do from their events. The backend tells it what agents do. The two files
+// It reads what frameworks do from their events. The backend tells it what agents do. The files
 // are written while the run goes on, and get their names in commit().
 #pragma once
 
@@ -24,12 +24,15 @@ class ScenarioComponents;
 
 namespace cli {
 
+class JobLedger;
+
 class RunRecorder {
  public:
   struct Options {
     std::optional<std::string> jobs;   // The path of jobs.csv.
     std::optional<std::string> trace;  // The path of the trace.
     std::size_t points_max = 0;
+    std::optional<std::string> job_tasks = {};  // The path of job_tasks.csv, if jobs start whole.
   };
   struct Source {
     const Census* census = nullptr;
@@ -39,6 +42,8 @@ class RunRecorder {
 
   [[nodiscard]] static Result<std::unique_ptr<RunRecorder>> create(const Scenario& scenario,
                                                                    const Options& options);
+
+  ~RunRecorder();
 
   // Before the first event of a framework. The census and the cast are used until finish().
   void begin(const Source& source) { source_ = source; }
@@ -90,16 +95,20 @@ class RunRecorder {
   void framework_handled(std::uint32_t framework, const Event& event, std::span<const Want> wants,
                          Duration now);
   void closed(const TaskRecord& task);
+  void task_closed(const TaskRecord& task);
+  void job_closed(const TaskRecord& job);
   void trace_counters(TraceEvents& trace) const;
 
   Source source_;
   Time end_ = kTimeMax;
   Recording recording_;
   TaskLedger ledger_;
+  std::unique_ptr<JobLedger> jobs_;
   Lookup<NodeId, std::uint32_t> frameworks_;
   std::vector<Wished> wished_;
   std::vector<Waited> waited_;
   std::unique_ptr<OutputFile> jobs_file_;
+  std::unique_ptr<OutputFile> job_tasks_file_;
   std::unique_ptr<OutputFile> trace_file_;
   std::optional<TraceEvents> trace_;
 };

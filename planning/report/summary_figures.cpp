@@ -1,13 +1,14 @@
 #include "planning/report/summary_figures.hpp"
 
 #include <algorithm>
-#include <cctype>
 #include <span>
 #include <string_view>
 #include <utility>
 
 #include "model/results/fields.hpp"
+#include "model/results/money_figures.hpp"
 #include "model/results/summary_text.hpp"
+#include "planning/report/figure_words.hpp"
 
 namespace meseta::cli {
 
@@ -20,13 +21,14 @@ std::string fraction_cell(Fraction part) { return to_text(Measure::fraction(part
 
 // A visitor of model/results/fields.hpp.
 struct FigureRows {
-  std::vector<std::vector<std::string>> rows{{"Figure", "Value"}};
+  std::vector<std::vector<std::string>> rows{{"Figure", "Meaning", "Value"}};
   std::string group;
 
   void open(std::string_view name, std::string_view /*unit*/) { group = std::string(name) + "."; }
   void close() { group.clear(); }
   void text(std::string_view name, const std::string& value) {
-    rows.push_back({group + std::string(name), value});
+    const std::string path = group + std::string(name);
+    rows.push_back({path, figure_words(path), value});
   }
   void number(std::string_view name, std::uint64_t value) { text(name, std::to_string(value)); }
   void measure(std::string_view name, const Measure& value, std::string_view /*unit*/) {
@@ -71,11 +73,29 @@ FigurePage::Table service_figures_table(const Summary& summary) {
   return table;
 }
 
-FigurePage::Table preemptions_table(const Summary& summary) {
-  FigurePage::Table table{.title = "Preemptions", .rows = victim_rows(summary)};
-  for (std::string& name : table.rows.front()) name[0] = static_cast<char>(std::toupper(name[0]));
-  table.rows.resize(std::min(table.rows.size(), 1 + kFrameworkRowsMax));
-  return table;
+FigurePage::Table table_for_page(std::string title, std::vector<std::vector<std::string>> rows) {
+  for (std::string& name : rows.front()) name = with_capital(name);
+  rows.resize(std::min(rows.size(), 1 + kFrameworkRowsMax));
+  return {std::move(title), std::move(rows)};
+}
+
+std::string slowdown_cell(std::int64_t milli) { return decimal((milli + 50) / 100, 1); }
+
+FigurePage::Table job_figures_table(const Summary& summary) {
+  std::vector<std::vector<std::string>> rows{{"Framework", "Role", "Jobs", "Started", "Withdrawn",
+                                              "Pending", "Requeued", "Mean wait", "Longest wait",
+                                              "Mean slowdown"}};
+  for (const FrameworkSummary& one : summary.frameworks_detail) {
+    const JobSummary& jobs = one.jobs;
+    if (jobs.submitted == 0) continue;
+    rows.push_back({one.name, one.role, with_separators(jobs.submitted),
+                    with_separators(jobs.started), with_separators(jobs.withdrawn),
+                    with_separators(jobs.pending), with_separators(jobs.requeued),
+                    spread_cell(jobs.waiting, &Spread::mean),
+                    spread_cell(jobs.waiting, &Spread::max),
+                    jobs.slowdown.count > 0 ? slowdown_cell(jobs.slowdown.mean) : "-"});
+  }
+  return table_for_page("Jobs", std::move(rows));
 }
 
 FigurePage::Headline preemptions_headline(const Preemptions& all) {
@@ -100,8 +120,8 @@ std::string tasks_note(const TaskCounts& tasks) {
 }
 
 FigurePage::Headline spread_headline(const std::string& name, const Spread& spread) {
-  return {name + ", p99", to_text(spread.p99),
-          "median " + to_text(spread.p50) + ", mean " + to_text(spread.mean)};
+  return {name, to_text(spread.p99),
+          "or less for 99 %; median " + to_text(spread.p50) + ", mean " + to_text(spread.mean)};
 }
 
 }  // namespace
@@ -135,17 +155,50 @@ std::vector<FigurePage::Headline> summary_headlines(const Summary& summary) {
     headlines.push_back({"Longest outage", to_text(summary.outage.longest),
                          "all ran again after " + to_text(summary.outage.recovery)});
   }
+  if (const CriticalPath& path = summary.critical_path; path.jobs > 0) {
+    headlines.push_back({"Critical path", to_text(path.length), makespan_text(path)});
+  }
+  if (const Money& money = summary.money; money.priced) {
+    headlines.push_back({"Cost of the run", money_text(money.total, money.currency),
+                         money_text(money.idle, money.currency) + " of it for idle resources"});
+  }
   return headlines;
 }
 
 std::vector<FigurePage::Table> summary_tables(const Summary& summary) {
   std::vector<FigurePage::Table> tables{frameworks_table(summary)};
   if (!summary.services.empty()) tables.push_back(service_figures_table(summary));
-  if (summary.preemptions.tasks > 0) tables.push_back(preemptions_table(summary));
+  if (summary.preemptions.tasks > 0)
+    tables.push_back(table_for_page("Preemptions", victim_rows(summary)));
+  if (summary.recorded.jobs > 0)
+    tables.push_back(table_for_page("Recorded and simulated", recorded_rows(summary.recorded)));
+  if (summary.money.priced)
+    tables.push_back(
+        table_for_page("Money by role", money_rows(summary.money, kFrameworkRowsMax - 2)));
   FigureRows figures;
   visit_summary(summary, figures);
+  for (const auto& [path, value] : money_measures(summary.money)) figures.measure(path, value, "");
   tables.push_back({.title = "All figures", .rows = std::move(figures.rows)});
   return tables;
+}
+
+void put_jobs_first(const Summary& summary, bool only, FigurePage& page) {
+  if (only) {
+    std::erase_if(page.headlines, [](const FigurePage::Headline& one) {
+      return one.label == "Tasks" || one.label == "Launch latency";
+    });
+    page.tables.erase(page.tables.begin());
+  }
+  const JobSummary& jobs = summary.jobs;
+  const std::string others = tasks_note({.pending = jobs.pending, .withdrawn = jobs.withdrawn});
+  page.headlines.insert(page.headlines.begin(), {"Jobs", with_separators(jobs.submitted),
+                                                 with_separators(jobs.started) + " started" +
+                                                     (others.empty() ? "" : ", " + others)});
+  if (jobs.slowdown.count > 0) {
+    page.headlines.push_back({"Mean slowdown", slowdown_cell(jobs.slowdown.mean),
+                              "wait and running time, divided by running time"});
+  }
+  page.tables.insert(page.tables.begin(), job_figures_table(summary));
 }
 
 std::vector<std::string> summary_warnings(const Summary& summary) {

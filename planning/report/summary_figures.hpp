@@ -13,6 +13,8 @@ namespace meseta::cli {
 std::vector<FigurePage::Headline> summary_headlines(const Summary& summary);
 // Frameworks, services if there are any, and each figure by its name in goals.
 std::vector<FigurePage::Table> summary_tables(const Summary& summary);
+// Puts jobs before tasks, in a page with those headlines and tables. `only`: instead of them.
+void put_jobs_first(const Summary& summary, bool only, FigurePage& page);
 // What makes the figures misleading.
 std::vector<std::string> summary_warnings(const Summary& summary);
 

@@ -44,7 +44,9 @@ struct TaskRecord {
   std::optional<Duration> started;
   Duration ended;  // Or the end of the run.
   CpuSpans cpus;
-  Ref<PreemptionCause> preemption;  // Null unless it was preempted.
+  Ref<PreemptionCause> preemption;        // Null unless it was preempted.
+  std::optional<std::uint32_t> job = {};  // Its position in the framework's log of jobs.
+  std::optional<Duration> estimate = {};  // The running time that its user asked for.
 
   [[nodiscard]] std::string_view cause_name() const {
     return preemption->loan ? "loan" : "priority";

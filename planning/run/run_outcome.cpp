@@ -9,6 +9,7 @@
 #include "planning/run/critical_path.hpp"
 #include "planning/run/job_figures.hpp"
 #include "planning/run/large_jobs.hpp"
+#include "planning/run/run_plan.hpp"
 
 namespace meseta::cli {
 
@@ -98,7 +99,8 @@ Summary summary_of(const EndedRun& run, Tally& tally) {
                              .declined = stats.offers_declined,
                              .rescinded = stats.offers_rescinded},
                   .calls = {.queued = stats.calls_queued, .dropped = stats.calls_dropped},
-                  .decisions = stats.decisions()};
+                  .decisions = stats.decisions(),
+                  .losses = loss_summaries(run.scenario.losses)};
   for (const FrameworkSpec& framework : run.scenario.frameworks) {
     for (std::uint32_t i = 0; i < framework.count; ++i) {
       summary.frameworks_detail.push_back(

@@ -1,10 +1,13 @@
 #include "planning/run/run_plan.hpp"
 
+#include <array>
 #include <filesystem>
 #include <fstream>
 #include <utility>
 
 #include "model/reader/reader.hpp"
+#include "model/results/money_figures.hpp"
+#include "planning/money/money_book.hpp"
 #include "planning/run/backend.hpp"
 #include "planning/run/module_arguments.hpp"
 #include "text/shell_word.hpp"
@@ -56,6 +59,31 @@ std::vector<std::string> framework_names(const Scenario& scenario) {
   return names;
 }
 
+std::string why_unmeasured(const Goal& goal, const Scenario& scenario) {
+  if (scenario.duration && goal.from >= *scenario.duration) {
+    return "the run ends before the time after 'from'; expected an earlier one";
+  }
+  if (!goal.path.starts_with("money.")) return "";
+  const Money money = money_before_run(scenario);
+  if (!money.priced) return "no agent has a price; add 'price' to the classes of the cluster";
+  for (const NamedMeasure& known : money_measures(money)) {
+    if (known.path == goal.path) return "";
+  }
+  return "there is no role '" + goal.path.substr(kRoleMoney.size()) +
+         "'; expected that of a framework or a service";
+}
+
+std::vector<LossSummary> loss_summaries(const std::vector<ImportLoss>& losses) {
+  constexpr std::array kDirections{"either", "optimistic", "pessimistic"};
+  std::vector<LossSummary> made;
+  made.reserve(losses.size());
+  for (const ImportLoss& loss : losses) {
+    made.push_back(
+        {loss.what, loss.tasks, loss.agents, kDirections.at(static_cast<std::size_t>(loss.errs))});
+  }
+  return made;
+}
+
 Result<std::vector<Goal>> goals_of(const std::string& path, const Scenario& scenario) {
   const std::vector<std::string> frameworks = framework_names(scenario);
   std::vector<Goal> goals;
@@ -64,10 +92,8 @@ Result<std::vector<Goal>> goals_of(const std::string& path, const Scenario& scen
     if (!goal) {
       return refuse(place_of(path, spec, goal.error().offset) + ": " + goal.error().message);
     }
-    if (scenario.duration && goal->from >= *scenario.duration) {
-      return refuse(place_of(path, spec, 0) +
-                    ": the run ends before the time after 'from'; expected an earlier one");
-    }
+    const std::string why = why_unmeasured(*goal, scenario);
+    if (!why.empty()) return refuse(place_of(path, spec, 0) + ": " + why);
     goals.push_back(std::move(*goal));
   }
   return goals;

@@ -41,6 +41,11 @@ RunPlan with_policy(RunPlan plan, const std::string& allocator);
 // The goals of the scenario that was read from `path`.
 [[nodiscard]] Result<std::vector<Goal>> goals_of(const std::string& path, const Scenario& scenario);
 
+// Why no run of the scenario has the figure of the goal. Empty: it has.
+std::string why_unmeasured(const Goal& goal, const Scenario& scenario);
+
+std::vector<LossSummary> loss_summaries(const std::vector<ImportLoss>& losses);
+
 // `meseta run` with all that repeats the plan, except its seed.
 std::string command_without_seed(const RunPlan& plan, const std::vector<std::string>& overrides);
 

@@ -5,6 +5,7 @@
 
 #include "engine/base/int128.hpp"
 #include "engine/resources/text_form.hpp"
+#include "planning/money/money_watch.hpp"
 #include "planning/run/cost_warning.hpp"
 #include "planning/run/record_watch.hpp"
 #include "planning/run/run_plan.hpp"
@@ -64,6 +65,10 @@ void Simulation::run() {
     record_ = std::make_unique<RecordWatch>(*recorder_, world_, tally_,
                                             cards_ ? &cards_->book() : nullptr, victims_.get());
     world_.add_checker(*record_);
+  }
+  if (has_prices(scenario_)) {
+    money_ = std::make_unique<MoneyWatch>(world_, tally_);
+    world_.add_checker(*money_);
   }
   outages_.emplace(scenario_, tally_, world_.start());
   world_.add_checker(*outages_);
@@ -217,6 +222,7 @@ RunOutcome Simulation::outcome() {
   }
   RunOutcome outcome = outcome_of(run, tally_);
   fill_more(outcome.summary);
+  if (money_) outcome.summary.money = money_->close(world_.end());
   if (recorder_ != nullptr) recorder_->finish(world_.end());
   parts_.finish(world_.end() - world_.start(),
                 [this](auto framework) { return totals(framework); });

@@ -24,6 +24,7 @@ namespace meseta::cli {
 // The start time of correct simulated clocks. A replay needs the same one.
 inline constexpr Time kSimulationStart{};
 
+class MoneyWatch;
 class RecordWatch;
 
 class Simulation final : private Observer {
@@ -71,6 +72,7 @@ class Simulation final : private Observer {
   std::optional<OutageWatch> outages_;  // From the start of the run.
   std::optional<ServiceWatch> services_;
   std::unique_ptr<RecordWatch> record_;
+  std::unique_ptr<MoneyWatch> money_;  // Null without prices.
 };
 
 // Creates the components for a replay.

@@ -7,6 +7,9 @@
 #include "engine/base/try.hpp"
 #include "engine/event/decoder.hpp"
 #include "engine/event/encoder.hpp"
+#include "model/results/money_figures.hpp"
+#include "planning/money/money_book.hpp"
+#include "planning/report/run_layout.hpp"
 #include "planning/run/module_arguments.hpp"
 #include "planning/trials/in_parallel.hpp"
 #include "planning/trials/trial.hpp"
@@ -48,6 +51,13 @@ Result<std::string> encoded_cell(const std::string& path,
   cell.name = plan->scenario.name;
   cell.again = plan->again;
   cell.columns = columns_of(*plan);
+  for (const Goal& goal : plan->goals) cell.goals.push_back(goal.expr);
+  cell.losses = plan->scenario.losses;
+  cell.currency = plan->scenario.currency;
+  cell.unpriced = unpriced_note(money_before_run(plan->scenario));
+  for (const FrameworkSpec& framework : plan->scenario.frameworks) {
+    cell.has_jobs = cell.has_jobs || replays_jobs(plan->scenario, framework);
+  }
   cell.key = key_of_cell(std::move(plan->scenario));
   std::string bytes;
   Encoder(bytes).encode(cell);

@@ -18,6 +18,11 @@ struct Cell {
   std::string again;  // `meseta run`, without the seed.
   std::vector<Column> columns;
   std::vector<std::string> warnings;
+  std::vector<std::string> goals = {};
+  std::vector<ImportLoss> losses = {};
+  std::string currency = {};
+  std::string unpriced = {};  // A sentence on the agents that the costs leave out.
+  bool has_jobs = false;      // It replays a log of jobs.
 
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
@@ -26,6 +31,11 @@ struct Cell {
     v("again", self.again);
     v("columns", self.columns);
     v("warnings", self.warnings);
+    v("goals", self.goals);
+    v("losses", self.losses);
+    v("currency", self.currency);
+    v("unpriced", self.unpriced);
+    v("has_jobs", self.has_jobs);
   }
 };
 

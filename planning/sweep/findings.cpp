@@ -77,14 +77,28 @@ std::optional<MeanOfSeeds> SweepFindings::difference(std::span<const std::size_t
   return mean_of_seeds(differences);
 }
 
+std::size_t SweepFindings::seeds_that_meet_goals(std::size_t cell) const {
+  std::size_t met = 0;
+  for (const Row& row : std::span(rows_).subspan(cell * plan_.seeds.count(), plan_.seeds.count())) {
+    if (row.values[kGoalsMetColumn] == 1) ++met;
+  }
+  return met;
+}
+
+bool SweepFindings::meets_goals(std::size_t cell) const {
+  return 100 * seeds_that_meet_goals(cell) >= kGoodSeedsPercent * plan_.seeds.count();
+}
+
 std::vector<std::size_t> SweepFindings::shown() const {
   const bool usual = plan_.shown.empty();
   std::vector<std::size_t> columns;
-  const std::vector<std::string> usual_names{"waiting.mean", "waiting.p99", "utilization.cpus",
-                                             "utilization.gpus"};
+  const std::string waits = plan_.cells.front().has_jobs ? "job_waiting" : "waiting";
+  const std::vector<std::string> usual_names{"money.monthly", waits + ".mean", waits + ".p99",
+                                             "utilization.cpus", "utilization.gpus"};
   for (const std::string& name : usual ? usual_names : plan_.shown) {
     const auto found = std::find_if(plan_.columns.begin(), plan_.columns.end(),
                                     [&](const Column& column) { return column.name == name; });
+    if (found == plan_.columns.end()) continue;
     const auto column = static_cast<std::size_t>(found - plan_.columns.begin());
     const auto has_it = [&](const Row& row) { return row.values[column].value_or(0) != 0; };
     if (!usual || std::any_of(rows_.begin(), rows_.end(), has_it)) columns.push_back(column);

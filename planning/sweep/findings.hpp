@@ -42,6 +42,10 @@ class SweepFindings {
                                                       std::span<const std::size_t> others,
                                                       std::size_t column) const;
 
+  [[nodiscard]] std::size_t seeds_that_meet_goals(std::size_t cell) const;
+  // In at least kGoodSeedsPercent of the seeds.
+  [[nodiscard]] bool meets_goals(std::size_t cell) const;
+
   // The columns of --show, or the usual ones.
   [[nodiscard]] std::vector<std::size_t> shown() const;
   // Whether it differs between any two runs.
@@ -53,6 +57,7 @@ class SweepFindings {
 };
 
 inline constexpr std::size_t kGoalsMetColumn = 0;
+inline constexpr std::size_t kGoodSeedsPercent = 95;
 
 // The decimal places of a Measure's value in this unit. Unlike in summaries, times are in seconds.
 unsigned decimals_in_files(Measure::Unit unit);

@@ -7,6 +7,8 @@
 #include "engine/event/decoder.hpp"
 #include "engine/event/encoder.hpp"
 #include "model/results/measures.hpp"
+#include "model/results/money_figures.hpp"
+#include "planning/money/money_book.hpp"
 #include "planning/trials/trial.hpp"
 
 namespace meseta::cli {
@@ -36,16 +38,20 @@ std::vector<Column> columns_of(const RunPlan& plan) {
   std::map<std::string, Measure::Unit> units;
   for (const auto& [path, measure] : measures(Summary{})) {
     if (!depends_on_computer(path)) columns.push_back({path, measure.unit});
-    units[path] = measure.unit;
   }
   const std::vector<NamedMeasure> of_framework = measures(FrameworkSummary{});
   for (const auto& [path, measure] : of_framework) units[path] = measure.unit;
+  for (const auto& [path, measure] : measures(Summary{.critical_path = {.jobs = 1}}))
+    units[path] = measure.unit;
   std::size_t frameworks = 0;
   for (const FrameworkSpec& framework : plan.scenario.frameworks) {
     if (framework.count != 1 || ++frameworks > kRowFrameworksMax) continue;
     for (const auto& [path, measure] : of_framework) {
       columns.push_back({path + " for " + framework.name, measure.unit});
     }
+  }
+  for (const auto& [path, measure] : money_measures(money_before_run(plan.scenario))) {
+    columns.push_back({path, measure.unit});
   }
   for (const Goal& goal : plan.goals) {
     const std::string name = figure_of_goal(goal);

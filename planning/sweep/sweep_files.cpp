@@ -7,6 +7,8 @@
 #include <string_view>
 
 #include "model/results/csv.hpp"
+#include "model/results/loss_text.hpp"
+#include "planning/sweep/recommendation.hpp"
 #include "text/json_writer.hpp"
 
 namespace meseta::cli {
@@ -73,6 +75,11 @@ void write_cell(JsonWriter& json, const Grid& grid, std::size_t cell) {
   json.close();
 }
 
+void write_doubts_of_cell(JsonWriter& json, const Cell& cell) {
+  if (!cell.losses.empty()) write_losses(json, loss_summaries(cell.losses));
+  if (!cell.unpriced.empty()) json.key("unpriced").text(cell.unpriced);
+}
+
 void write_texts(JsonWriter& json, const std::vector<std::string>& texts) {
   json.open_array(JsonWriter::Shape::Flat);
   for (const std::string& text : texts) json.text(text);
@@ -127,6 +134,7 @@ std::string runs_json_lines(const SweepFindings& findings) {
     json.key("error").text(row.error);
     write_texts(json.key("violations"), row.violations);
     write_texts(json.key("warnings"), row.warnings);
+    write_doubts_of_cell(json, plan.cells[plan.cell_of(run)]);
     json.key("figures").open_object(JsonWriter::Shape::Flat);
     for (std::size_t i = 0; i < plan.columns.size(); ++i) {
       write_number(json.key(plan.columns[i].name), value_in_files(findings, run, i));
@@ -155,11 +163,15 @@ std::string cells_csv(const SweepFindings& findings) {
 
 std::string cells_json_lines(const SweepFindings& findings) {
   const SweepPlan& plan = findings.plan();
+  const std::vector<std::size_t> best = recommendation_of(findings).cells;
   std::string text;
   for (std::size_t cell = 0; cell < plan.cells.size(); ++cell) {
     JsonWriter json(text);
     json.open_object(JsonWriter::Shape::Flat);
     write_cell(json, plan.grid, cell);
+    json.key("meets_goals").boolean(findings.meets_goals(cell));
+    json.key("recommended").boolean(std::ranges::count(best, cell) > 0);
+    write_doubts_of_cell(json, plan.cells[cell]);
     json.key("figures").open_object(JsonWriter::Shape::Flat);
     for (std::size_t i = 0; i < plan.columns.size(); ++i) {
       const auto statistics = statistics_of(findings, cell, i);

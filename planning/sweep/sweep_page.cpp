@@ -1,8 +1,13 @@
 #include "planning/sweep/sweep_page.hpp"
 
 #include <algorithm>
+#include <utility>
 
+#include "model/results/loss_text.hpp"
+#include "planning/report/figure_words.hpp"
+#include "planning/sweep/recommendation.hpp"
 #include "planning/sweep/sweep_text.hpp"
+#include "text/readable.hpp"
 
 namespace meseta::cli {
 
@@ -56,13 +61,20 @@ void draw_cells(const SweepFindings& findings, std::size_t column, PageChart& ch
     chart.series.push_back({.name = name_of_line(grid, line.labels)});
     for (const std::size_t cell : line.cells) {
       chart.series.back().points.push_back(point_of_figure(findings.figure(cell, column)));
+      chart.series.back().points.back().misses_goals = !findings.meets_goals(cell);
     }
   }
 }
 
+std::string in_currency(const SweepPlan& plan) {
+  const std::string& currency = plan.cells.front().currency;
+  return currency.empty() ? "" : ", in " + currency;
+}
+
 PageChart chart_of_figure(const SweepFindings& findings, std::size_t column) {
   const auto& [name, unit] = findings.plan().columns[column];
-  PageChart chart{.title = name};
+  PageChart chart{.title = figure_words(name)};
+  if (unit == Measure::Unit::Money) chart.title += in_currency(findings.plan());
   if (unit == Measure::Unit::Fraction || column == kGoalsMetColumn)
     chart.unit = PageChart::Unit::Fraction;
   if (Measure{.unit = unit}.is_span()) chart.unit = PageChart::Unit::Seconds;
@@ -71,18 +83,46 @@ PageChart chart_of_figure(const SweepFindings& findings, std::size_t column) {
   return chart;
 }
 
+std::vector<FigurePage::Table> tables_of_sweep(const SweepFindings& findings) {
+  std::vector<FigurePage::Table> tables{{"Settings", sweep_table(findings)}};
+  if (auto money = sweep_money_table(findings); !money.empty()) {
+    tables.push_back({"Money" + in_currency(findings.plan()), std::move(money)});
+  }
+  for (FigurePage::Table& table : tables) {
+    for (std::string& name :
+         std::span(table.rows.front()).subspan(findings.plan().grid.axes().size()))
+      name = figure_words(name);
+  }
+  return tables;
+}
+
+std::vector<std::string> assumptions_of_sweep(const SweepFindings& findings) {
+  const SweepPlan& plan = findings.plan();
+  std::vector<std::string> lines = sweep_assumptions(plan);
+  lines.front().insert(0, counted(plan.cells.size(), "setting") + ", simulated with " +
+                              counted(plan.seeds.count(), "seed") + ". ");
+  const auto same = [&](const Cell& cell) { return cell.goals == plan.cells.front().goals; };
+  if (std::ranges::all_of(plan.cells, same)) {
+    for (const std::string& goal : plan.cells.front().goals)
+      lines.push_back("Goal: the " + figure_phrase(goal) + ".");
+  }
+  note_troubles(findings, lines);
+  return lines;
+}
+
 }  // namespace
 
 FigurePage sweep_page(const SweepFindings& findings) {
   const SweepPlan& plan = findings.plan();
   FigurePage page{
-      .title = sweep_title(plan), .command = plan.command, .notes = sweep_notes(findings)};
-  std::size_t met = 0;
-  for (const Row& row : findings.rows()) met += row.values[kGoalsMetColumn] == 1 ? 1 : 0;
-  page.headlines = {{"Runs", with_separators(plan.runs()), ""},
-                    {"Runs that met all goals", with_separators(met), ""}};
-  page.tables.push_back({"Cells", sweep_table(findings)});
-
+      .title = plan.cells.front().name + (plan.cells.size() > 1 ? ": Which setting is best?"
+                                                                : ": How certain is the result?"),
+      .command = plan.command,
+      .notes = sweep_verdicts(findings, true),
+      .tables = tables_of_sweep(findings),
+      .answer = recommendation_of(findings).sentence,
+      .doubts = doubts_of(sweep_losses(plan)),
+      .assumptions = assumptions_of_sweep(findings)};
   const std::vector<std::size_t> shown = findings.shown();
   for (const std::size_t column : shown) page.charts.push_back(chart_of_figure(findings, column));
   const std::size_t points =

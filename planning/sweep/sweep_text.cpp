@@ -1,9 +1,12 @@
 #include "planning/sweep/sweep_text.hpp"
 
 #include <algorithm>
-#include <span>
+#include <set>
 #include <utility>
 
+#include "model/results/loss_text.hpp"
+#include "planning/report/figure_words.hpp"
+#include "planning/sweep/recommendation.hpp"
 #include "text/table.hpp"
 
 namespace meseta::cli {
@@ -15,65 +18,14 @@ constexpr std::size_t kNamedInNotesMax = 5;
 std::string mean_with_margin(const std::optional<CellFigure>& figure, Measure::Unit unit) {
   if (!figure) return "-";
   std::string text = figure_text(figure->mean, unit);
-  if (figure->interval) text += " ± " + figure_text(figure->interval->high - figure->mean, unit);
+  const bool price = unit == Measure::Unit::Money && figure->min == figure->max;
+  if (figure->interval && !price)
+    text += " ± " + figure_text(figure->interval->high - figure->mean, unit);
   return text;
 }
 
-bool more_is_better(const std::string& name) {
-  const auto begins = [&](const char* prefix) { return name.starts_with(prefix); };
-  return begins("utilization.") || begins("gpu_allocated") || begins("tasks.finished") ||
-         begins("tasks.running") || begins("dominant_share") || name == kGoalsMet;
-}
+}  // namespace
 
-// With one axis its cells, and with more the lines.
-std::vector<CellGroup> rivals_in(const Grid& grid) {
-  if (grid.axes().size() > 1 && grid.lines().size() > 1) return grid.lines();
-  std::vector<CellGroup> rivals;
-  for (std::size_t cell = 0; cell < grid.cells(); ++cell)
-    rivals.push_back({grid.labels(cell), {cell}});
-  return rivals;
-}
-
-std::string name_of_rival(const CellGroup& rival) {
-  const std::string labels = listed_labels(rival.labels);
-  return rival.labels.size() > 1 ? "(" + labels + ")" : labels;
-}
-
-// Names the rival with the best mean, and those that these seeds cannot tell from it.
-std::string verdict_on_figure(const SweepFindings& findings, std::size_t column) {
-  const SweepPlan& plan = findings.plan();
-  const std::vector<CellGroup> rivals = rivals_in(plan.grid);
-  std::string text = plan.columns[column].name;
-  const double sign = more_is_better(text) ? -1 : 1;
-  if (rivals.front().cells.size() > 1)
-    text = "Over all values of " + plan.grid.axes()[plan.grid.main_axis()].path + ", " + text;
-  std::vector<std::pair<double, std::size_t>> means;
-  for (std::size_t i = 0; i < rivals.size(); ++i) {
-    if (const auto own = findings.difference(rivals[i].cells, {}, column))
-      means.emplace_back(sign * own->mean, i);
-  }
-  std::sort(means.begin(), means.end());
-  if (means.size() < 2 || means.front().first == means.back().first)
-    return text + " does not differ.";
-  const CellGroup& best = rivals[means.front().second];
-  std::vector<std::string> close;
-  for (const auto& [mean, rival] : std::span(means).subspan(1)) {
-    const auto difference = findings.difference(rivals[rival].cells, best.cells, column);
-    const bool clear = difference && difference->interval &&
-                       (difference->interval->low > 0 || difference->interval->high < 0);
-    if (!clear) close.push_back(name_of_rival(rivals[rival]));
-  }
-  text += (sign > 0 ? " is lowest with " : " is highest with ") + name_of_rival(best);
-  if (plan.seeds.count() == 1) return text + ".";
-  if (close.empty()) return text + ", clearly.";
-  if (close.size() + 1 == means.size()) return text + ", but no difference is clear.";
-  if (close.size() > kNamedInNotesMax) {
-    return text + ". " + with_separators(close.size()) + " others are not clearly different.";
-  }
-  return text + ". Not clearly different: " + listed_labels(close) + ".";
-}
-
-// The first few runs that have something to tell, each with the command that repeats it.
 void note_troubles(const SweepFindings& findings, std::vector<std::string>& notes) {
   const SweepPlan& plan = findings.plan();
   std::size_t failed = 0;
@@ -91,8 +43,6 @@ void note_troubles(const SweepFindings& findings, std::vector<std::string>& note
   if (failed > kNamedInNotesMax) notes.push_back(with_separators(failed) + " runs have failed.");
   if (warned > 1) notes.push_back(with_separators(warned) + " runs have warnings.");
 }
-
-}  // namespace
 
 std::string sweep_title(const SweepPlan& plan) {
   const std::size_t cells = plan.cells.size();
@@ -113,9 +63,7 @@ std::vector<std::vector<std::string>> sweep_table(const SweepFindings& findings)
   }
   for (std::size_t cell = 0; cell < plan.cells.size(); ++cell) {
     std::vector<std::string>& row = rows.emplace_back(plan.grid.labels(cell));
-    const auto seeds = static_cast<double>(plan.seeds.count());
-    const double met = findings.figure(cell, kGoalsMetColumn).value_or(CellFigure{}).mean * seeds;
-    row.push_back(figure_text(met, Measure::Unit::Count) + " of " +
+    row.push_back(with_separators(findings.seeds_that_meet_goals(cell)) + " of " +
                   with_separators(plan.seeds.count()));
     for (const std::size_t column : shown) {
       if (column == kGoalsMetColumn) continue;
@@ -125,17 +73,74 @@ std::vector<std::vector<std::string>> sweep_table(const SweepFindings& findings)
   return rows;
 }
 
-std::vector<std::string> sweep_notes(const SweepFindings& findings) {
+std::vector<std::vector<std::string>> sweep_money_table(const SweepFindings& findings) {
+  constexpr std::size_t kColumnsMax = 10;
   const SweepPlan& plan = findings.plan();
-  std::vector<std::string> notes{
+  std::vector<std::size_t> columns;
+  for (std::size_t i = 0; i < plan.columns.size(); ++i) {
+    if (plan.columns[i].unit == Measure::Unit::Money) columns.push_back(i);
+  }
+  if (columns.empty()) return {};
+  const std::size_t more = columns.size() - std::min(columns.size(), kColumnsMax);
+  std::vector<std::vector<std::string>> rows(1);
+  for (const Axis& axis : plan.grid.axes()) rows[0].push_back(axis.path);
+  for (std::size_t i = 0; i < columns.size() - more; ++i)
+    rows[0].push_back(plan.columns[columns[i]].name);
+  if (more > 0) rows[0].emplace_back("other roles");
+  for (std::size_t cell = 0; cell < plan.cells.size(); ++cell) {
+    std::vector<std::string>& row = rows.emplace_back(plan.grid.labels(cell));
+    double others = 0;
+    for (std::size_t i = 0; i < columns.size(); ++i) {
+      const auto figure = findings.figure(cell, columns[i]);
+      if (i < kColumnsMax)
+        row.push_back(figure ? figure_text(figure->mean, Measure::Unit::Money) : "-");
+      if (i >= kColumnsMax && figure) others += figure->mean;
+    }
+    if (more > 0) row.push_back(figure_text(others, Measure::Unit::Money));
+  }
+  return rows;
+}
+
+std::vector<LossSummary> sweep_losses(const SweepPlan& plan) {
+  std::vector<ImportLoss> losses;
+  std::set<std::pair<std::string, ImportLoss::Errs>> known;
+  for (const Cell& cell : plan.cells) {
+    for (const ImportLoss& loss : cell.losses) {
+      if (known.emplace(loss.what, loss.errs).second) losses.push_back(loss);
+    }
+  }
+  return loss_summaries(losses);
+}
+
+std::vector<std::string> sweep_assumptions(const SweepPlan& plan) {
+  std::vector<std::string> lines{
       plan.seeds.count() == 1
           ? "One seed does not show how certain the figures are."
           : "Figures are means over the seeds, with 95 % confidence intervals."};
+  if (plan.cells.size() > 1 && plan.seeds.count() > 1 && !plan.cells.front().goals.empty()) {
+    lines.push_back("A setting meets the goals if at least " + std::to_string(kGoodSeedsPercent) +
+                    " % of its seeds do.");
+  }
+  std::set<std::string> told;
+  for (std::size_t cell = 0; cell < plan.cells.size() && told.size() < kNamedInNotesMax; ++cell) {
+    const std::string& note = plan.cells[cell].unpriced;
+    if (note.empty() || !told.insert(note).second) continue;
+    const bool all =
+        std::ranges::all_of(plan.cells, [&](const Cell& one) { return one.unpriced == note; });
+    lines.push_back(all ? note : "With " + listed_labels(plan.grid.labels(cell)) + ": " + note);
+  }
+  return lines;
+}
+
+std::vector<std::string> sweep_verdicts(const SweepFindings& findings, bool in_words) {
+  const SweepPlan& plan = findings.plan();
+  std::vector<std::string> notes;
   for (const std::size_t column : findings.shown()) {
     const auto figure = findings.figure(0, column);
-    const auto& [name, unit] = plan.columns[column];
+    const auto& [path, unit] = plan.columns[column];
+    const std::string name = in_words ? "the " + figure_phrase(path) : path;
     if (plan.cells.size() > 1) {
-      notes.push_back(verdict_on_figure(findings, column));
+      notes.push_back(verdict_on_figure(findings, column, name));
     } else if (column == kGoalsMetColumn && figure && figure->interval) {
       notes.push_back("The chance that a seed meets the goals is " +
                       figure_text(figure->interval->low, Measure::Unit::Fraction) + " to " +
@@ -146,14 +151,26 @@ std::vector<std::string> sweep_notes(const SweepFindings& findings) {
                       figure_text(figure->max, unit) + " in single runs.");
     }
   }
+  std::erase(notes, "");
+  if (in_words) std::ranges::transform(notes, notes.begin(), with_capital);
+  return notes;
+}
+
+std::vector<std::string> sweep_notes(const SweepFindings& findings) {
+  std::vector<std::string> notes = sweep_assumptions(findings.plan());
+  for (std::string& note : sweep_verdicts(findings, false)) notes.push_back(std::move(note));
   note_troubles(findings, notes);
   return notes;
 }
 
 std::string sweep_text(const SweepFindings& findings) {
   const SweepPlan& plan = findings.plan();
-  std::string text =
-      sweep_title(plan) + "\n\n" + table(sweep_table(findings), plan.grid.axes().size(), 2) + "\n";
+  const std::size_t axes = plan.grid.axes().size();
+  std::string text = sweep_title(plan) + "\n\n" + recommendation_of(findings).sentence + "\n" +
+                     doubts_text(sweep_losses(plan)) + "\n" +
+                     table(sweep_table(findings), axes, 2) + "\n";
+  if (const auto money = sweep_money_table(findings); !money.empty())
+    text += table(money, axes, 2) + "\n";
   for (const std::string& note : sweep_notes(findings)) (text += note) += '\n';
   return text;
 }

@@ -81,7 +81,7 @@ class JobsCase(SimulationCase):
         summary = self.summary(scenario, "--out", out)
         self.assertEqual((summary["violations"], summary["jobs"]["split"]), ([], 0))
         attempts, self.ends = {}, {}
-        with open(os.path.join(out, "jobs.csv"), encoding="utf-8") as file:
+        with open(os.path.join(out, "job_tasks.csv"), encoding="utf-8") as file:
             for row in csv.DictReader(file):
                 if row["workload_name"].startswith("user") and float(row["starting_time"] or -1) >= 0:
                     task, _, attempt = row["job_id"].partition("~")

@@ -12,7 +12,7 @@ from pathlib import Path
 
 sys.path.insert(0, os.path.dirname(__file__))
 
-from report_runs import BUSY, SERIAL, Run, meseta
+from report_runs import BUSY, SERIAL, Run, meseta, two_jobs
 
 BATSIM = ("job_id,workload_name,profile,submission_time,requested_number_of_resources,requested_time,success,final_state,starting_time,"
           "execution_time,finish_time,waiting_time,turnaround_time,stretch,allocated_resources,consumed_energy,metadata")
@@ -90,9 +90,32 @@ class Jobs(WithFolder):
     def test_services_and_withdrawn_jobs_have_lines_too(self):
         for name in ("services", "openb-tight", "swf"):
             summary = json.loads(meseta("run", f"scenarios/{name}.yaml", "--json", "--out", self.folder).stdout)
-            lines = (self.folder / "jobs.csv").read_text().splitlines()[1:]
+            lines = (self.folder / ("job_tasks.csv" if name == "swf" else "jobs.csv")).read_text().splitlines()[1:]
             self.assertEqual(len(lines), summary["tasks"]["submitted"], name)
             self.assertEqual(sum("state=withdrawn" in line for line in lines), summary["tasks"]["withdrawn"], name)
+
+
+class ParallelJobs(WithFolder):
+    def test_a_job_has_one_line_with_all_its_cpus(self) -> None:
+        run = Run(self.folder, two_jobs(self.folder))
+        jobs = run.jobs()
+        self.assertEqual([(job["job_id"], job["requested_number_of_resources"], job["requested_time"], job["success"]) for job in jobs],
+                         [("1", "1", "300", "1"), ("2", "8", "300", "1")])
+        self.assertEqual(jobs[1]["allocated_resources"], "0-7")
+        self.assertAlmostEqual(sum(float(job["waiting_time"]) for job in jobs) / 2, run.summary["job_waiting_ms"]["mean"] / 1000, delta=0.1)
+        self.assertEqual(len(run.jobs("job_tasks.csv")), 9)
+
+    def test_each_attempt_has_a_line_and_so_has_a_job_that_still_waits(self) -> None:
+        for more, lines in (("faults: [{at: 150s, kind: lose, agents: node-0003, for: 10s}]",
+                             [("1", "finished"), ("2", "lost"), ("2~1", "finished")]),
+                            ("duration: 50s", [("1", "running"), ("2", "pending")])):
+            jobs = Run(self.folder, two_jobs(self.folder) + more).jobs()
+            self.assertEqual([(job["job_id"], job["state"]) for job in jobs], lines)
+            self.assertEqual(jobs[-1]["requested_number_of_resources"], "8")
+
+    def test_tasks_that_start_apart_keep_their_lines(self) -> None:
+        jobs = Run(self.folder, two_jobs(self.folder), "--set=frameworks.hpc.trace.start=apart").jobs()
+        self.assertEqual([job["requested_time"] for job in jobs], ["300"] * 9)
 
 
 class Trace(WithFolder):

@@ -2,6 +2,7 @@
 
 import csv
 import json
+import re
 import subprocess
 from pathlib import Path
 from typing import Any
@@ -46,8 +47,24 @@ frameworks:
 """
 
 
+def two_jobs(folder: Path) -> str:
+    """A scenario in which a job of all 8 CPUs waits for one of a single CPU. Each runs for 100 s, and asks for 300 s."""
+    (folder / "two.swf").write_text("".join(f"{job} 0 -1 100 {cpus} -1 -1 {cpus} 300 -1 1{' -1' * 7}\n" for job, cpus in ((1, 1), (2, 8))))
+    return f"""name: two
+cluster: [{{name: node, count: 4, resources: "cpus:2;mem:4096"}}]
+traces: [{{format: swf, dir: "{folder}", jobs: two.swf}}]
+frameworks: [{{name: hpc, trace: {{}}}}]
+"""
+
+
 def meseta(*arguments: str | Path) -> subprocess.CompletedProcess[str]:
     return subprocess.run([MESETA, *arguments], check=False, text=True, capture_output=True, timeout=300)
+
+
+def page_of(out: Path) -> Any:
+    """The texts and figures of the report in this folder."""
+    data, = re.findall(r'id="data">(.*?)</script>', (out / "report.html").read_text(encoding="utf-8"))
+    return json.loads(data)["page"]
 
 
 class Run:
@@ -60,7 +77,7 @@ class Run:
         self.summary: dict[str, Any] = json.loads((self.out / "summary.json").read_text(encoding="utf-8"))
         self.page = self.out / "report.html"
 
-    def jobs(self) -> list[dict[str, str]]:
+    def jobs(self, name: str = "jobs.csv") -> list[dict[str, str]]:
         """With the entries of `metadata` as columns."""
-        with open(self.out / "jobs.csv", encoding="utf-8", newline="") as file:
+        with open(self.out / name, encoding="utf-8", newline="") as file:
             return [{**row, **dict(entry.split("=", 1) for entry in row["metadata"].split(";"))} for row in csv.DictReader(file)]

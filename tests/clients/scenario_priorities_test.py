@@ -68,7 +68,8 @@ class ScenarioCase(unittest.TestCase):
         self.assertEqual(ran.returncode, 0, ran.stderr)
         self.summary = json.loads((out / "summary.json").read_text())
         found: dict[str, list[int]] = {}
-        for row in csv.DictReader((out / "jobs.csv").read_text().splitlines()):
+        tasks = next(out.glob("job_tasks.csv"), out / "jobs.csv")
+        for row in csv.DictReader(tasks.read_text().splitlines()):
             job = row["job_id"].split("~")[0].split(".")[0]
             if row["starting_time"]:
                 name = row["workload_name"] if job.isdigit() else job

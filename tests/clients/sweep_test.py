@@ -141,9 +141,24 @@ class Rows(SweepCase):
     def test_the_text_says_whether_a_difference_is_clear(self) -> None:
         out, _ = self.sweep("--vary", "cluster.*.count=1,3", "--show", "waiting.mean", "--show", "tasks.finished")
         self.assertRegex(out, r"\n  1 +0 of 10 +\d+m \d+s ± .* 200 ± 0\n  3 +10 of 10 ")
+        out, _ = self.sweep("--set", "goals=[]", "--vary", "cluster.*.count=1,3", "--show", "waiting.mean", "--show", "tasks.finished")
         self.assertIn("waiting.mean is lowest with 3, clearly.\ntasks.finished does not differ.\n", out)
-        out, _ = self.sweep("--vary", "frameworks.batch.duration=2m,1m,60s", "--vary", "cluster.*.count=1,2", "--show", "waiting.mean")
+        out, _ = self.sweep("--vary", "frameworks.batch.duration=2m,1m,60s", "--vary", "cluster.*.count=1,2", "--show", "waiting.mean",
+                            "--set", "goals=[]")
         self.assertIn("Over all values of cluster.*.count, waiting.mean is lowest with 1m. Not clearly different: 60s.\n", out)
+
+    def test_only_cells_that_meet_the_goals_are_recommended(self) -> None:
+        out, _ = self.sweep("--vary", "cluster.*.count=1,3,4", "--show", "utilization.cpus", "--out", "out")
+        self.assertIn("2 of 3 settings meet the goals; of these, cluster.*.count=3 has the highest use of CPUs, ", out)
+        self.assertIn("Where the goals are met, utilization.cpus is highest with 3, clearly.", out)
+        self.assertEqual([(line["meets_goals"], line["recommended"]) for line in self.lines("out/cells.jsonl")],
+                         [(False, False), (True, True), (True, False)])
+        out, _ = self.sweep("--vary", "cluster.a.count=1,5", "--vary", "cluster.b.count=1,6", "--show", "agents")
+        self.assertIn("of these, cluster.a.count=5 and cluster.b.count=1 has the lowest number of agents, 6.", out)
+        self.assertIn("Only cluster.*.count=3 meets the goals;", self.sweep("--vary", "cluster.*.count=1,3")[0])
+        out, _ = self.sweep("--vary", "frameworks.batch.duration=5m,6m")
+        self.assertIn("No setting meets the goals, in any seed.", out)
+        self.assertNotIn("lowest", out)
 
     def test_any_number_of_jobs_gives_the_same_files(self) -> None:
         self.assertEqual(self.sweep(*GRID, "--jobs", "1", "--out", "one"), self.sweep(*GRID, "--jobs", "1024", "--out", "many"))

@@ -12,7 +12,7 @@ from pathlib import Path
 sys.path.insert(0, os.path.dirname(__file__))
 
 from browser import DESKTOP, PHONE, BrowserCase, main
-from report_runs import BUSY, SERIAL, Run
+from report_runs import BUSY, SERIAL, Run, meseta, two_jobs
 
 FACTORS = {"": 1, "%": 0.01, "ns": 1e-9, "us": 1e-6, "µs": 1e-6, "ms": 1e-3, "s": 1, "m": 60, "min": 60, "h": 3600, "d": 86400}
 PANES = ["faults", "utilization", "gpu-cards", "queue", "latency", "shares-by-role", "shares-by-framework", "running", "agents-up",
@@ -85,8 +85,8 @@ class Reports(BrowserCase):
         self.show(self.busy.page)
         summary = self.busy.summary
         for label, value in (("Duration", 1800), ("Tasks", summary["tasks"]["submitted"]), ("CPUs used", summary["utilization"]["cpus"]),
-                             ("GPUs used", summary["utilization"]["gpus"]), ("Waiting time, p99", summary["waiting_ms"]["p99"] / 1000),
-                             ("Launch latency, p99", summary["launch_latency_ms"]["p99"] / 1000)):
+                             ("GPUs used", summary["utilization"]["gpus"]), ("Waiting time", summary["waiting_ms"]["p99"] / 1000),
+                             ("Launch latency", summary["launch_latency_ms"]["p99"] / 1000)):
             self.assert_reads(self.figure(label), value)
         self.assertEqual((self.text("#goals h2"), self.text("#goals li span"), self.text("#goals code")),
                          ("1 of 2 goals missed", "✓ met\n✗ missed", "violations == 0\nwaiting.p99 < 1ms"))
@@ -231,6 +231,68 @@ class Reports(BrowserCase):
         self.assertEqual([job["state"] for job in run.jobs()], ["finished"] * 3)
         self.assert_near(self.legend("utilization")["CPUs"], run.summary["utilization"]["cpus"])
 
+    def sections(self) -> list[str]:
+        return list(self.script("return [...document.querySelectorAll('section')].map(section => section.id)"))
+
+    def test_each_kind_of_page_has_the_answer_then_its_assumptions_then_a_picture(self) -> None:
+        scenario = self.folder / "lossy.yaml"
+        scenario.write_text(SERIAL + "losses: [{what: <b>ports are unknown, tasks: 3, errs: optimistic}]\n")
+        for number, (sentence, *command) in enumerate([
+                ("3 tasks waited 10", "run"), ("Tasks wait ", "run", "--set=policy.compare_with=[random]"),
+                ("cluster.only.count=3 has the lowest mean wait of tasks", "sweep", "--vary=cluster.only.count=1,3", "--seeds=1..2"),
+                (" fit", "plan", "fit", "--task=cpus:1;mem:1", "--seeds=1")]):
+            meseta(*command, scenario, "--out", self.folder / f"kind-{number}")
+            self.show(self.folder / f"kind-{number}/report.html")
+            self.assertIn(sentence, self.text("#sentence"))
+            self.assertEqual(self.script("return [...document.querySelector('main > .title + *').children].map(one => one.id)"),
+                             ["sentence", "doubts", "assumptions"])
+            self.assertEqual(self.text("#doubts li"), "<b>ports are unknown (3 tasks)")
+            self.look_at(self.sections()[1])
+            self.assertNotRegex(self.text("h1, h2, option"), r"\w[._]\w")
+
+    def test_a_sweep_marks_the_settings_that_miss_the_goals(self) -> None:
+        scenario = self.folder / "marked.yaml"
+        scenario.write_text(SERIAL + "goals: [waiting.max < 5s]\n")
+        meseta("sweep", scenario, "--vary=cluster.only.count=1..5", "--seeds=1", "--out", self.folder / "marked")
+        self.show(self.folder / "marked/report.html")
+        self.look_at("chart-1")
+        self.assertEqual(self.script("return document.querySelector('#chart-1 .miss').getAttribute('d')").count("M"), 2)
+        self.assertIn("Goal: the maximum wait of tasks is below 5s.", self.text("#assumptions"))
+
+    def test_a_log_of_jobs_is_shown_as_jobs(self) -> None:
+        self.run_and_show(two_jobs(self.folder))
+        self.expected_errors = ["willReadFrequently"]
+        self.assertRegex(self.text("#sentence"), r"^2 jobs waited 5\d(\.\d)? s on average")
+        self.assertEqual(self.figure("Jobs"), "2")
+        self.assertNotRegex(self.text("#summary"), "(?i)task")
+        self.assertEqual(self.sections()[1:7], ["job-queue", "job-waits", "utilization", "heat-map", "gantt", "job-waiting-times"])
+        self.assert_reads(self.legend("job-queue")["Waiting"], 0.5, 0.02)
+        self.look_at("gantt")
+        first, second = ({tuple(self.script(PIXEL, "gantt", x, (row + 0.5) / 8)) for row in range(8)} for x in (0.25, 0.75))
+        self.assertEqual((len(second), first & second), (1, set()))
+
+    def show_figures(self, **fields: object) -> None:
+        empty = {"title": "cells", "command": "", "headlines": [], "notes": [], "charts": [], "moreCharts": [], "tables": []}
+        data = json.dumps({"kind": "figures", "page": {**empty, **fields}})
+        page = self.folder / "cells.html"
+        page.write_text(re.sub(r'(?<=id="data">).*?(?=</script>)', data, self.busy.page.read_text(encoding="utf-8"), count=1),
+                        encoding="utf-8")
+        self.show(page)
+
+    def test_five_and_five_thousand_agents_fit_on_a_screen(self) -> None:
+        for count in (5, 5000):
+            self.show_figures(agents=[{"name": f"n{n}", "group": f"class {n // 100}", "before": 0.4, "after": 0.5, "note": "",
+                                       "fate": "stays" if n % 5 else "goes"} for n in range(count)])
+            self.look_at("agent-picture")
+            self.assertEqual(self.text("#agent-picture h3"),
+                             f"Before: {count:,} agents, 40 % full on average\nAfter: {count * 4 // 5:,} agents, 50 % full on average")
+            self.assertLess(self.script("return document.getElementById('agent-picture').offsetHeight"), 800)
+            self.assertEqual(self.script("""return [...document.querySelectorAll('#agents-before .goes .solid')]
+                .map(path => path.getAttribute('d')).join()""").count("M"), count // 5)
+            box = self.script("return document.querySelector('#agents-after .gone').getBoundingClientRect().toJSON()")
+            self.driver.execute_cdp_cmd("Input.dispatchMouseEvent", {"type": "mouseMoved", "x": box["x"] + 2, "y": box["bottom"] - 2})
+            self.until(lambda: self.text("#tooltip dd"), "class 0\n40 % full\nnot there")
+
     def test_figures_of_many_cells_can_be_chosen_zoomed_and_sorted(self):
         def chart(kind, lines, steps):
             series = [{"name": f"s{n}", "values": [n + 1] * steps, "lows": [n + 0.5] * steps, "highs": [n + 2] * steps}
@@ -238,13 +300,7 @@ class Reports(BrowserCase):
             return {"kind": kind, "title": kind, "unit": "seconds", "stepsTitle": "n", "steps": [str(step) for step in range(steps)],
                     "positions": [], "series": series, "goal": 3}
         rows = [["Cell", "Wait"], ["a", "1m 5s"], ["b", "1m 30s"], ["c", "70 s"]] + [[f"x{n}", f"{n:,} ms"] for n in range(9997)]
-        data = {"kind": "figures", "page": {"title": "cells", "command": "", "headlines": [], "notes": [], "charts": [],
-                                            "moreCharts": [chart("lines", 24, 1000), chart("bars", 2, 3)],
-                                            "tables": [{"title": "Cells", "rows": rows}]}}
-        page = self.folder / "cells.html"
-        page.write_text(re.sub(r'(?<=id="data">).*?(?=</script>)', json.dumps(data), self.busy.page.read_text(encoding="utf-8"), count=1),
-                        encoding="utf-8")
-        self.show(page)
+        self.show_figures(moreCharts=[chart("lines", 24, 1000), chart("bars", 2, 3)], tables=[{"title": "Cells", "rows": rows}])
         self.look_at("more-charts")
         self.assertEqual((self.script("return document.querySelectorAll('.band').length"), self.text(".goal")), (24, "Goal: 3 s"))
         self.drag("more-charts", 0.5, 0.51)

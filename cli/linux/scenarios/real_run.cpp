@@ -10,6 +10,7 @@
 #include "cli/flags/init_path.hpp"
 #include "cli/run/run_scenario.hpp"
 #include "engine/base/try.hpp"
+#include "planning/money/money_book.hpp"
 #include "planning/report/run_recorder.hpp"
 #include "planning/run/crash_report.hpp"
 #include "planning/run/stopwatch.hpp"
@@ -81,18 +82,52 @@ class RealVictims {
   std::map<TaskId, Task> tasks_;
 };
 
+// The same for a MoneyBook.
+class RealMoney {
+ public:
+  RealMoney(const Scenario& scenario, const Census& census) : book_(scenario, census) {}
+
+  void handled(std::uint32_t agent, const Event& event, std::span<const Want> wants, Duration now) {
+    if (event.body.is<TaskEnded>()) {
+      const auto& ended = event.as<TaskEnded>();
+      const auto task = tasks_.extract({ended.framework, ended.task});
+      if (task) book_.hold(agent, ended.framework, *task.mapped(), -1, now);
+    }
+    for (const Want& want : wants) {
+      if (want.verb != Want::Verb::Launch) continue;
+      const RunTask& run = want.body.as<RunTask>();
+      tasks_[{run.framework, run.task->name}] = run.task;
+      book_.hold(agent, run.framework, *run.task, 1, now);
+    }
+  }
+  [[nodiscard]] Money close(Duration end) { return book_.close(end); }
+
+ private:
+  MoneyBook book_;
+  std::map<TaskId, Ref<TaskInfo>> tasks_;
+};
+
 // Passes the events on to the histories and the recorder. Agents show in theirs what tasks do.
 class RealWatch final : public Observer {
  public:
   RealWatch(RunHistories& histories, RunRecorder* recorder, const Census& census,
-            RealVictims* victims)
-      : histories_(histories), recorder_(recorder), census_(census), victims_(victims) {}
+            RealVictims* victims, RealMoney* money)
+      : histories_(histories),
+        recorder_(recorder),
+        census_(census),
+        victims_(victims),
+        money_(money) {}
 
   // Before the first event.
   void watch(RealWorld& world) { world_ = &world; }
 
   void handled(const Handled& what, std::span<const Want> wants) override {
     histories_.handled(what, wants);
+    if (what.event.body.is<Boot>() && what.event.as<Boot>().role == Boot::Role::Agent) {
+      agents_[what.target] = what.event.as<Boot>().index;
+    }
+    const std::uint32_t* const agent = money_ != nullptr ? agents_.find(what.target) : nullptr;
+    if (agent != nullptr) money_->handled(*agent, what.event, wants, what.now - world_->begin());
     if (recorder_ != nullptr) tell_recorder(what, wants);
     if (victims_ != nullptr) victims_->handled(what, wants);
   }
@@ -104,9 +139,6 @@ class RealWatch final : public Observer {
       recorder_->set(Recording::AgentsUp, world_->begin(), world_->cast().count(Boot::Role::Agent));
     }
     recorder_->handled(what, wants, what.now);
-    if (what.event.body.is<Boot>() && what.event.as<Boot>().role == Boot::Role::Agent) {
-      agents_[what.target] = what.event.as<Boot>().index;
-    }
     if (const std::uint32_t* const agent = agents_.find(what.target)) record(*agent, what, wants);
     if (recorder_->failed()) world_->stop();
   }
@@ -135,6 +167,7 @@ class RealWatch final : public Observer {
   RunRecorder* recorder_;
   const Census& census_;
   RealVictims* victims_;  // Null without preemption.
+  RealMoney* money_;      // Null without prices.
   RealWorld* world_ = nullptr;
   bool begun_ = false;
   Lookup<NodeId, std::uint32_t> agents_;
@@ -170,8 +203,11 @@ Result<RunOutcome> run_for_real(const RunPlan& plan, const RunOptions& options,
   if (options.recorder != nullptr) tally.tell(*options.recorder);
   std::optional<RealVictims> victims;
   if (plan.scenario.policy.preemption.enabled) tally.consult(victims.emplace(tally).watch());
-  RealWatch real_watch(histories, options.recorder, tally, victims ? &*victims : nullptr);
-  const bool watched = histories.any() || options.recorder != nullptr || victims;
+  std::optional<RealMoney> money;
+  if (has_prices(plan.scenario)) money.emplace(plan.scenario, tally);
+  RealWatch real_watch(histories, options.recorder, tally, victims ? &*victims : nullptr,
+                       money ? &*money : nullptr);
+  const bool watched = histories.any() || options.recorder != nullptr || victims || money;
   std::optional<Time> begin;
   const auto show = [&](Time now, std::uint64_t events) {
     if (!begin) begin = now;
@@ -199,6 +235,7 @@ Result<RunOutcome> run_for_real(const RunPlan& plan, const RunOptions& options,
   RunOutcome outcome = outcome_of_world(**world, plan.scenario, tally);
   if (victims) victims->watch().fill(outcome.summary, (*world)->usage().total());
   if (options.recorder != nullptr) options.recorder->finish((*world)->end());
+  if (money) outcome.summary.money = money->close(outcome.summary.simulated);
   outcome.summary.wall = watch.elapsed();
   return outcome;
 }

@@ -18,6 +18,13 @@ function stretches(steps, present) {
 const hasInterval = ({lows, highs}, step) => Number.isFinite(lows[step]) && Number.isFinite(highs[step]);
 const whisker = (x, low, high, half) => `M${x - half} ${low}h${2 * half}M${x} ${low}V${high}M${x - half} ${high}h${2 * half}`;
 
+// A cross on each value whose setting misses the goals.
+function crosses({values, misses = []}, steps, x, y) {
+  const d = steps.filter(step => misses[step] && Number.isFinite(values[step]))
+    .map(step => `M${x(step) - 4} ${y(values[step]) - 4}l8 8m0-8l-8 8`).join('');
+  return d && ['miss halo', 'miss'].map(kind => svg('path', {class: kind, d}));
+}
+
 export function lines(series, {steps, x, y}) {
   const through = (some, values) => some.map(step => `${x(step)} ${y(values[step])}`).join('L');
   const bands = series.map(one => svg('g', {class: classOf(one.index)},
@@ -30,7 +37,7 @@ export function lines(series, {steps, x, y}) {
     return svg('g', {class: classOf(index), 'data-series': name},
       linePath(index, parts.map(some => `M${through(some, values)}`).join('')),
       svg('path', {class: 'solid', d: marked.map(step => markerAt(index, x(step), y(values[step]))).join('')}));
-  })];
+  }), series.map(one => crosses(one, steps, x, y))];
 }
 
 export function bars(series, {steps, x, y, slot, unit}) {
@@ -48,6 +55,7 @@ export function bars(series, {steps, x, y, slot, unit}) {
       barPath(index, present.map(step => `M${middle(step) - half} ${y(0)}V${y(values[step])}h${2 * half}V${y(0)}z`).join('')),
       svg('path', {class: 'whisker', d: uncertain.map(step =>
         whisker(middle(step), y(lows[step]), y(highs[step]), Math.min(5, half / 2))).join('')}),
+      crosses(one, steps, middle, y),
       labelled && present.map(step => svg('text', {
         class: 'value', x: middle(step), y: y(Math.max(0, values[step], highs[step] || 0)) - 5, 'text-anchor': 'middle',
       }, text(values[step]))));

@@ -35,6 +35,9 @@ export class StepChart {
     this.legend = new Legend(chart.series.map(series => series.name), chart.kind, this.redraw);
     this.legend.node.hidden = chart.series.length === 1 && ['', chart.title].includes(chart.series[0].name);
     this.legendPlace.replaceChildren(this.legend.node);
+    if (chart.series.some(({misses = []}) => misses.includes(1))) {
+      this.legendPlace.append(element('p', {class: 'bad about'}, '✕ This setting misses the goals.'));
+    }
     this.heading.textContent = chart.title;
     this.plot.setAttribute('aria-label', `Chart: ${chart.title}`);
     this.zoom(0, chart.steps.length - 1);

@@ -1,10 +1,12 @@
 // What all reports have: the header, the title, the theme, and drawing whatever is in view.
 import {THEMES, setTheme, startTheme, theme} from '../../app/common/colours.js';
 import {element} from '../../app/common/dom.js';
+import {answerCard} from './answer.js';
 import {drawAll, invalidateAll} from './drawing.js';
 
 // `build` returns {content, sections, tools}. `sections` are the id and the name of each link in the header.
-export function showFrame({title, command}, build) {
+export function showFrame(page, build) {
+  const {title, command} = page;
   startTheme(invalidateAll);
   const {content, sections = [], tools} = build();
   const icon = document.querySelector('link[rel=icon]').href;
@@ -15,7 +17,8 @@ export function showFrame({title, command}, build) {
       element('nav', {'aria-label': 'Sections'}, sections.map(([id, name]) => element('a', {href: `#${id}`}, name))),
       element('div', {class: 'tools'}, tools, themeButton(), element('button', {class: 'minor', onclick: () => print()}, 'Print'))),
     element('main', {class: 'stack'},
-      element('div', {class: 'title'}, element('h1', {}, title), command && element('code', {id: 'command'}, command)), content));
+      element('div', {class: 'title'}, element('h1', {}, title)), answerCard(page), content,
+      command && element('p', {class: 'muted'}, 'Made by ', element('code', {id: 'command'}, command))));
   const target = document.getElementById(location.hash.slice(1));
   if (target) target.scrollIntoView();
   addEventListener('beforeprint', () => showPaper(true));

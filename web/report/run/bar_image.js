@@ -22,13 +22,13 @@ export class BarImage {
     return {solid: pixelOf(colour), faint: pixelOf(colour, 110), hatching};
   }
 
-  // The edges are from 0 to 1. A bar that has room for it keeps a gap to its neighbours.
-  bar(fill, left, right, top, bottom) {
+  // The edges are from 0 to 1. A bar that has room for it keeps a gap to its neighbours, but a `joined` one not below.
+  bar(fill, left, right, top, bottom, joined) {
     const {width, height, gap, pixels} = this;
     const x = Math.round(left * width), y = Math.round(top * height);
     let xEnd = Math.round(right * width), yEnd = Math.round(bottom * height);
     if (xEnd - x >= 4 * gap) xEnd -= gap;
-    if (yEnd - y >= 3 * gap) yEnd -= gap;
+    if (!joined && yEnd - y >= 3 * gap) yEnd -= gap;
     if (xEnd === x || yEnd === y) return this.tint(fill.faint, Math.min(x, width - 1), xEnd, Math.min(y, height - 1), yEnd);
     for (let row = y; row < yEnd; row++) {
       for (let column = x; column < xEnd; column++) {

@@ -9,11 +9,14 @@ import {LineChart, hasDygraphs} from './line_chart.js';
 import {GESTURES, NO_DYGRAPHS, part} from './page.js';
 import {TimeAxis} from './time_axis.js';
 
+const CHART_IDS = ['mean-waiting-time', 'p99-of-waiting-times', 'resources-used'];
+
 function courseCharts(axis, runs) {
   const resources = new Map(resourcesOf(runs[0].cluster));
   const view = (key, unit, about) => ({unit, about, lines: runs.map(({name, cluster}) => level(name, cluster[key], cluster))});
   return [
-    {id: 'queue', title: 'Queue length', view: () => view('waiting', 'number', 'Tasks that wait for their launch.')},
+    {id: 'queue', title: 'Queue length', view: () => runs[0].cluster.onlyJobs
+      ? view('jobsWaiting', 'number', 'Jobs that wait for their start.') : view('waiting', 'number', 'Tasks that wait for their launch.')},
     resources.size > 0 && {
       id: 'utilization', title: 'Utilization', choices: [['resource', [...resources.keys()]]],
       view: name => view(resources.get(name), 'fraction', `${name}: the part of the cluster that running tasks use.`),
@@ -33,8 +36,8 @@ export function comparisonPage({page, faults, runs}) {
     content: [
       noteCard('notes', page.notes, 'warn'),
       headlines(page.headlines),
+      page.charts.map((chart, index) => new StepChart(CHART_IDS[index], chart).node),
       page.tables.map(table => textTable(table, table.title.toLowerCase())),
-      page.charts.map(chart => new StepChart(chart.title.toLowerCase().replaceAll(' ', '-'), chart).node),
       part('course', 'Over time', GESTURES),
       faultLane(axis),
       hasDygraphs() ? courseCharts(axis, runs) : noteCard('no-charts', [NO_DYGRAPHS], 'warn'),

@@ -74,19 +74,44 @@ function shares(course, remarks, by, member) {
   return {id: `shares-by-${member}`, title: `Shares by ${member}`, choices: [['resource', [...figures.keys()]]], view};
 }
 
+// A single line would repeat the utilization, and frameworks with a role each the chart of the roles.
+function distinctShares(course, remarks) {
+  const curves = by => course[by].map(line => line.dominant.bytes).join();
+  return [
+    course.roles.length > 1 && shares(course, remarks, 'roles', 'role'),
+    course.frameworks.length > 1 && curves('frameworks') !== curves('roles') && shares(course, remarks, 'frameworks', 'framework'),
+  ];
+}
+
+function jobs({cluster, jobWaiting}, remarks) {
+  if (!cluster.jobsWaiting) return [];
+  const waits = new Waits(jobWaiting);
+  return [
+    {id: 'job-queue', title: 'Jobs that wait and run', view: () => ({
+      unit: 'number', about: 'Each job counts once, however many CPUs it has.',
+      lines: [level('Running', cluster.jobsRunning, cluster), level('Waiting', cluster.jobsWaiting, cluster)],
+    })},
+    jobWaiting.lengths.length > 0 && {id: 'job-waits', title: 'Wait of jobs', view: () => ({
+      unit: 'seconds', about: sentences('From submission to start, for the jobs that were submitted at each time.', remarks.jobWaiting),
+      lines: [waits.percentile('Median', 0.5), waits.percentile('Longest', 1)],
+    })},
+  ];
+}
+
 function counts({cluster}) {
   const agentsChange = numbersOf(cluster.agentsUp).some((up, _, all) => up !== all[0]);
   const chart = (id, title, about, column) =>
     ({id, title, view: () => ({unit: 'number', about, lines: [level(title, column, cluster)]})});
   return [
-    chart('running', 'Running tasks', 'Tasks that run on agents, also those that their framework has given up.', cluster.running),
+    !cluster.onlyJobs &&
+      chart('running', 'Running tasks', 'Tasks that run on agents, also those that their framework has given up.', cluster.running),
     agentsChange && chart('agents-up', 'Agents up', 'Agents whose process runs, also those that are cut off.', cluster.agentsUp),
   ];
 }
 
 export function courseCharts(axis, course, remarks) {
+  const tasks = course.cluster.onlyJobs ? [] : [queue(course, remarks), latency(course, remarks)];
   return [
-    utilization(course), cards(course), queue(course, remarks), latency(course, remarks),
-    shares(course, remarks, 'roles', 'role'), shares(course, remarks, 'frameworks', 'framework'), ...counts(course),
+    ...jobs(course, remarks), utilization(course), cards(course), ...tasks, ...distinctShares(course, remarks), ...counts(course),
   ].filter(Boolean).map(chart => new LineChart(axis, chart).node);
 }

@@ -1,4 +1,4 @@
-// Each task as a bar on the CPUs of its agent, in the colour of its framework.
+// Each task as a bar on the CPUs of its agent, in the colour of its framework or its job.
 import {element} from '../../app/common/dom.js';
 import {megabytes, number} from '../../app/common/format.js';
 import {Legend} from '../parts/legend.js';
@@ -12,10 +12,12 @@ import {numbersOf} from './column.js';
 
 const AGENTS_PER_PAGE = 16;
 const PAGES_MAX = 200;
+const JOB_COLOURS = 16;
 
 export class Gantt {
-  constructor(axis, gantt, frameworks, about) {
+  constructor(axis, gantt, frameworks, about, {onlyJobs, jobsRunning}) {
     Object.assign(this, {axis, gantt});
+    const title = onlyJobs ? 'Jobs on agents' : 'Tasks on agents';
     const {agents} = gantt;
     // An agent is as high as its number of CPUs.
     this.tops = [0];
@@ -34,9 +36,18 @@ export class Gantt {
       this.page = pages[index];
       this.pane.redraw();
     };
+    const colourBy = jobs => {
+      this.byJob = this.legend.node.hidden = jobs;
+      this.pane.redraw();
+    };
+    const colourings = ['By framework', 'By job'];
+    if (onlyJobs) colourings.reverse();
+    colourBy(onlyJobs);
     this.node = element('section', {class: 'card chart', id: 'gantt'},
-      element('div', {class: 'row'}, element('h2', {}, 'Tasks on agents'),
-        pages.length > 1 && chooser('Tasks on agents: agents', names, choose)),
+      element('div', {class: 'row'}, element('h2', {}, title),
+        Boolean(jobsRunning) && frameworks.length > 1 &&
+          chooser(`${title}: colours`, colourings, at => colourBy(colourings[at] === 'By job')),
+        pages.length > 1 && chooser(`${title}: agents`, names, choose)),
       element('p', {class: 'muted about'}, about), this.legend.node, this.pane.node);
   }
 
@@ -54,7 +65,8 @@ export class Gantt {
     for (let bar = 0; bar < tasks.length; bar++) {
       const task = tasks[bar];
       const row = rows[task];
-      if (row < first || row >= end || ended[task] < axis.from || started[task] > axis.to || !shown[frameworks[task]]) continue;
+      if (row < first || row >= end || ended[task] < axis.from || started[task] > axis.to) continue;
+      if (!this.byJob && !shown[frameworks[task]]) continue;
       visit(task, Math.max(0, axis.shareOf(started[task])), Math.min(1, axis.shareOf(ended[task])),
         this.heightOf(row, begins[bar]), this.heightOf(row, ends[bar]));
     }
@@ -70,9 +82,11 @@ export class Gantt {
     if (!this.image || this.image.width !== width || this.image.height !== height) this.image = new BarImage(width, height, scale);
     const {image} = this;
     image.stripe(rows, themeColour('page'), themeColour('surface'));
-    const fills = this.legend.shown.map((_, index) => image.fillOf(colourOf(index), hatchingOf(index)));
-    const frameworks = numbersOf(this.gantt.frameworks);
-    this.eachBar((task, left, right, top, bottom) => image.bar(fills[frameworks[task]], left, right, top, bottom));
+    const fills = Array.from({length: this.byJob ? JOB_COLOURS : this.legend.shown.length},
+      (_, index) => image.fillOf(colourOf(index), hatchingOf(index)));
+    const [frameworks, jobs] = [this.gantt.frameworks, this.gantt.jobs].map(numbersOf);
+    const fillOf = task => fills[this.byJob ? (5 * frameworks[task] + jobs[task]) % JOB_COLOURS : frameworks[task]];
+    this.eachBar((task, left, right, top, bottom) => image.bar(fillOf(task), left, right, top, bottom, this.byJob));
     context.putImageData(image.data, 0, 0);
     this.pane.showAgents(rows, agent => this.heightOf(Math.min(end, Math.max(first, Math.ceil(agent / stride)))));
   }

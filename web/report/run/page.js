@@ -10,7 +10,11 @@ import {TimeAxis} from './time_axis.js';
 import {waitReasons, waitingTimes} from './waiting.js';
 
 // By the first word of the title.
-const TABLE_IDS = {Frameworks: 'frameworks', Services: 'services', Preemptions: 'preemptions', All: 'figures'};
+const TABLE_IDS = {
+  Jobs: 'jobs', Frameworks: 'frameworks', Services: 'services', Preemptions: 'preemptions', Recorded: 'recorded', Money: 'money',
+  All: 'figures',
+};
+const IN_SUMMARY = ['recorded', 'money'];
 
 export const NO_DYGRAPHS = 'This page has no line charts over time, as Meseta was built without dygraphs (package libjs-dygraphs).';
 export const GESTURES = 'Drag to zoom all charts, Shift-drag to move, double-click to see all. ' +
@@ -25,8 +29,9 @@ function goalCard(goals) {
     : missed ? `${missed} of ${goals.length} goals missed` : `All ${goals.length} goals met`;
   return goals.length > 0 && element('section', {class: `card goals ${missed ? 'missed' : 'met'}`, id: 'goals'},
     element('h2', {}, verdict),
-    element('ul', {}, goals.map(({goal, value, met}) => element('li', {},
-      element('span', {class: met ? 'good' : 'bad'}, met ? '✓ met' : '✗ missed'), element('code', {}, goal), element('b', {}, value)))));
+    element('ul', {}, goals.map(({goal, words, value, met}) => element('li', {},
+      element('span', {class: met ? 'good' : 'bad'}, met ? '✓ met' : '✗ missed'), element('p', {}, words), element('b', {}, value),
+      element('code', {}, goal)))));
 }
 
 function agentCharts(axis, course, remarks) {
@@ -35,29 +40,33 @@ function agentCharts(axis, course, remarks) {
   return [
     resources.length > 0 && new HeatMap(axis, course.heatMap, resources, sentences(remarks.heatMap, hatching)).node,
     course.gantt.agents.length > 0 && new Gantt(axis, course.gantt, course.frameworks.map(line => line.name),
-      sentences('A bar is a task, as high as its number of CPUs.', remarks.gantt)).node,
+      sentences(course.cluster.onlyJobs ? 'The bars of a job have one colour, and cover its CPUs.'
+        : 'A bar is a task, as high as its number of CPUs.', remarks.gantt), course.cluster).node,
   ];
 }
 
 export function runPage({page, goals, violations, reasons, remarks, course}) {
   const axis = new TimeAxis(course.cluster.end, course.faults);
+  const tables = page.tables.map(table => textTable(table, TABLE_IDS[table.title.match(/\w+/)[0]]));
   return {
     tools: axis.tools,
     sections: [['top', 'Summary'], ['course', 'Over time'], ['agents', 'Agents'], ['waits', 'Waiting'], ['tables', 'Tables']],
     content: [
       noteCard('violations', violations.map(text => `Violation: ${text}`), 'bad'),
       noteCard('notes', page.notes, 'warn'),
-      element('div', {class: 'stack', id: 'summary'}, headlines(page.headlines), goalCard(goals)),
+      element('div', {class: 'stack', id: 'summary'}, headlines(page.headlines), goalCard(goals),
+        tables.filter(({id}) => IN_SUMMARY.includes(id))),
       part('course', 'Over time', GESTURES, hasDygraphs() && remarks.points),
       faultLane(axis),
       hasDygraphs() ? courseCharts(axis, course, remarks) : noteCard('no-charts', [NO_DYGRAPHS], 'warn'),
       part('agents', 'Agents'),
       agentCharts(axis, course, remarks),
       part('waits', 'Waiting'),
-      waitingTimes(course, remarks.waiting),
+      waitingTimes('job-waiting-times', 'job', course.jobWaiting, course.frameworks, remarks.jobWaiting),
+      !course.cluster.onlyJobs && waitingTimes('waiting-times', 'task', course.waiting, course.frameworks, remarks.waiting),
       waitReasons(reasons),
       part('tables', 'Tables'),
-      page.tables.map(table => textTable(table, TABLE_IDS[table.title.match(/\w+/)[0]])),
+      tables.filter(({id}) => !IN_SUMMARY.includes(id)),
     ],
   };
 }

@@ -29,7 +29,7 @@ const MEANINGS = new Map([
   ['no-agents', 'There are no agents.'],
 ]);
 
-export function waitingTimes({waiting, frameworks}, remark) {
+export function waitingTimes(id, noun, waiting, frameworks, remark) {
   if (waiting.lengths.length === 0) return false;
   const all = new Waits(waiting);
   const {lengths} = all.tasks;
@@ -37,10 +37,10 @@ export function waitingTimes({waiting, frameworks}, remark) {
   const limits = LIMITS.slice(first, Math.max(first + 2, LIMITS.findIndex(limit => limit >= lengths[lengths.length - 1]) + 1));
   const line = (name, waits) => ({name, values: waits.sharesWithin(limits), lows: [], highs: []});
   const series = frameworks.length > 1 ? frameworks.map(({name}, index) => line(name, new Waits(waiting, 'frameworks', index))) : [];
-  const about = 'Part of the tasks that waited at most so long. A task that was never launched counts with its time until the end.';
-  return new StepChart('waiting-times', {
-    kind: 'lines', title: 'Distribution of waiting times', unit: 'fraction', stepsTitle: 'Waited at most', positions: [], goal: null,
-    steps: limits.map(limit => clockText(limit, 1e-3)), series: [...series, line('All tasks', all)],
+  const about = `Part of the ${noun}s that waited at most so long. A ${noun} that was never launched counts with its time until the end.`;
+  return new StepChart(id, {
+    kind: 'lines', title: `How long ${noun}s waited`, unit: 'fraction', stepsTitle: 'Waited at most', positions: [], goal: null,
+    steps: limits.map(limit => clockText(limit, 1e-3)), series: [...series, line(`All ${noun}s`, all)],
   }, undefined, sentences(about, remark)).node;
 }
 

@@ -1,0 +1,63 @@
+#include "model/results/loss_text.hpp"
+
+#include <algorithm>
+
+#include "text/readable.hpp"
+
+namespace meseta {
+
+namespace {
+
+std::string common_direction(std::span<const LossSummary> losses) {
+  const auto agrees = [&](const LossSummary& loss) { return loss.errs == losses.front().errs; };
+  return std::all_of(losses.begin(), losses.end(), agrees) ? losses.front().errs : "either";
+}
+
+std::string line_of_loss(const LossSummary& loss, bool with_direction) {
+  std::string about;
+  if (loss.tasks > 0) about += ", " + cli::counted(loss.tasks, "task");
+  if (loss.agents > 0) about += ", " + cli::counted(loss.agents, "agent");
+  if (with_direction) about += ", too " + loss.errs;
+  std::string line = loss.what + (about.empty() ? "" : " (" + about.substr(2) + ")");
+  std::replace_if(
+      line.begin(), line.end(), [](unsigned char c) { return c < ' '; }, ' ');
+  return line;
+}
+
+}  // namespace
+
+std::vector<std::string> doubts_of(std::span<const LossSummary> losses) {
+  if (losses.empty()) return {};
+  const std::string errs = common_direction(losses);
+  std::vector<std::string> lines{
+      errs == "either"
+          ? "This can be wrong in either direction: the real cluster can have more room or less."
+          : "This can be too " + errs + ": the real cluster can have " +
+                (errs == "optimistic" ? "less" : "more") + " room."};
+  for (const LossSummary& loss : losses) lines.push_back(line_of_loss(loss, loss.errs != errs));
+  return lines;
+}
+
+std::string doubts_text(std::span<const LossSummary> losses) {
+  std::string text;
+  for (const std::string& line : doubts_of(losses))
+    text += (text.empty() ? "\n" : "  - ") + line + "\n";
+  return text;
+}
+
+void write_losses(JsonWriter& json, std::span<const LossSummary> losses) {
+  json.key("errs");
+  losses.empty() ? json.null() : json.text(common_direction(losses));
+  json.key("losses").open_array();
+  for (const LossSummary& loss : losses) {
+    json.open_object(JsonWriter::Shape::Flat);
+    json.key("what").text(loss.what);
+    json.key("tasks").number(loss.tasks);
+    json.key("agents").number(loss.agents);
+    json.key("errs").text(loss.errs);
+    json.close();
+  }
+  json.close();
+}
+
+}  // namespace meseta

@@ -1,0 +1,32 @@
+// MoneyWatch tells a MoneyBook what the tasks of a simulated cluster hold.
+#pragma once
+
+#include "backends/sim/checkers/checker.hpp"
+#include "backends/sim/world.hpp"
+#include "planning/money/money_book.hpp"
+
+namespace meseta::cli {
+
+class MoneyWatch final : public Checker {
+ public:
+  // At the start of the run. The census must outlive this.
+  MoneyWatch(const World& world, const Census& census)
+      : book_(world.scenario(), census),
+        masters_(world.cast().count(Boot::Role::Master)),
+        start_(world.start()) {}
+
+  void launched(const Run& run, Time now) override { hold(run, 1, now); }
+  void gone(const Run& run, Time now) override { hold(run, -1, now); }
+  [[nodiscard]] Money close(Time end) { return book_.close(end - start_); }
+
+ private:
+  void hold(const Run& run, int sign, Time now) {
+    book_.hold(run.place.value - masters_, run.framework, run.task, sign, now - start_);
+  }
+
+  MoneyBook book_;
+  std::uint32_t masters_;
+  Time start_;
+};
+
+}  // namespace meseta::cli

@@ -1,0 +1,128 @@
+#include "planning/report/figure_words.hpp"
+
+#include <algorithm>
+#include <array>
+#include <cctype>
+#include <span>
+
+#include "model/results/money_figures.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+struct Wording {
+  std::string_view name;
+  std::string_view words;
+};
+
+constexpr auto kPathWords = std::to_array<Wording>({
+    {"goals_met", "part of the runs that meet all goals"},
+    {"events", "number of events"},
+    {"sim", "duration of the run"},
+    {"wall", "real time of the run"},
+    {"peak_rss", "memory of the process"},
+    {"agents", "number of agents"},
+    {"frameworks", "number of frameworks"},
+    {"violations", "number of violated invariants"},
+    {"decisions", "number of scheduling decisions"},
+    {"dominant_share", "dominant share"},
+    {"tasks.running_max", "peak of running tasks"},
+    {"tasks.error", "number of refused tasks"},
+    {"offers.made", "number of offers"},
+    {"outage.longest", "longest outage"},
+    {"outage.recovery", "time until all instances ran again"},
+    {"outage.instance_seconds", "sum of outages in instance seconds"},
+    {"utilization.cpus", "use of CPUs"},
+    {"utilization.mem", "use of memory"},
+    {"utilization.gpus", "use of GPUs"},
+    {"gpu_seconds", "work of GPUs in card seconds"},
+    {"gpu_allocated_max", "peak use of GPU cards"},
+    {"gpu_allocated_end", "use of GPU cards at the end"},
+    {"gpu_fragmentation", "fragmentation of free GPUs"},
+    {"failover.sim", "duration of the failover"},
+    {"failover.wall", "real time of the failover"},
+    {"failover.reregistered", "number of agents that registered again"},
+    {"failover.reconciled", "number of reconciled tasks"},
+    {"preemptions", "number of preemptions"},
+    {"preemptions_for_loans", "number of preemptions for loans"},
+    {"lost_work.cpu_seconds", "lost work in CPU seconds"},
+    {"lost_work.gpu_seconds", "lost work in card seconds"},
+    {"lost_work.cpus", "use of CPUs for lost work"},
+    {"lost_work.gpus", "use of GPUs for lost work"},
+    {"critical_path.length", "length of the critical path"},
+    {"critical_path.makespan", "time until all jobs have ended"},
+    {"money.monthly", "monthly cost"},
+    {"money.total", "cost of the run"},
+    {"money.idle", "cost of idle resources"},
+});
+constexpr auto kSpreadWords = std::to_array<Wording>({
+    {"waiting", "wait of tasks"},
+    {"launch_latency", "launch latency"},
+    {"job_waiting", "wait of jobs"},
+    {"job_slowdown", "slowdown of jobs"},
+});
+constexpr auto kStatisticWords = std::to_array<Wording>({
+    {"mean", "mean "},
+    {"p50", "median "},
+    {"p90", "90th percentile of the "},
+    {"p99", "99th percentile of the "},
+    {"max", "maximum "},
+});
+// Longer operators come first.
+constexpr auto kOperatorWords = std::to_array<Wording>({
+    {"<=", " is at most "},
+    {">=", " is at least "},
+    {"==", " is "},
+    {"!=", " is not "},
+    {"<", " is below "},
+    {">", " is above "},
+});
+
+std::string wording_of(std::span<const Wording> known, std::string_view name) {
+  const auto found = std::ranges::find(known, name, &Wording::name);
+  return found == known.end() ? "" : std::string(found->words);
+}
+
+// Empty: it is no path.
+std::string path_in_words(std::string_view path) {
+  if (path.starts_with(kRoleMoney))
+    return "cost of the role " + std::string(path.substr(kRoleMoney.size()));
+  const std::size_t dot = path.find('.');
+  std::string words = wording_of(kPathWords, path);
+  if (!words.empty() || dot == std::string_view::npos) return words;
+  const std::string group(path.substr(0, dot));
+  const std::string member(path.substr(dot + 1));
+  constexpr std::array kCounted{"tasks", "jobs", "offers", "calls", "messages"};
+  if (std::count(kCounted.begin(), kCounted.end(), group) > 0)
+    return "number of " + member + " " + group;
+  words = wording_of(kSpreadWords, group);
+  return words.empty() ? words : wording_of(kStatisticWords, member) + words;
+}
+
+std::string_view after_spaces(std::string_view text) {
+  return text.substr(std::min(text.find_first_not_of(' '), text.size()));
+}
+
+}  // namespace
+
+std::string figure_phrase(std::string_view figure) {
+  const std::string_view path = figure.substr(0, figure.find_first_of(" ,<>=!"));
+  std::string words = path_in_words(path);
+  if (words.empty()) return std::string(figure);
+  const std::string_view rest = after_spaces(figure.substr(path.size()));
+  for (const auto& [sign, verb] : kOperatorWords) {
+    if (rest.starts_with(sign))
+      return words.append(verb).append(after_spaces(rest.substr(sign.size())));
+  }
+  return words.append(figure.substr(path.size()));
+}
+
+std::string figure_words(std::string_view figure) { return with_capital(figure_phrase(figure)); }
+
+std::string with_capital(std::string text) {
+  if (!text.empty()) text[0] = static_cast<char>(std::toupper(static_cast<unsigned char>(text[0])));
+  return text;
+}
+
+}  // namespace meseta::cli

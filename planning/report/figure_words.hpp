@@ -1,0 +1,17 @@
+// Figure words are the names of figures for readers who do not know the paths of goals.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+namespace meseta::cli {
+
+// `mean wait of tasks for web` for `waiting.mean for web`, and the same for a whole goal. A text
+// that does not begin with a path stays as it is.
+[[nodiscard]] std::string figure_phrase(std::string_view figure);
+// The same as a title.
+[[nodiscard]] std::string figure_words(std::string_view figure);
+
+[[nodiscard]] std::string with_capital(std::string text);
+
+}  // namespace meseta::cli

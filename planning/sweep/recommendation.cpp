@@ -1,0 +1,195 @@
+#include "planning/sweep/recommendation.hpp"
+
+#include <algorithm>
+#include <optional>
+#include <span>
+#include <utility>
+
+#include "planning/report/figure_words.hpp"
+#include "text/readable.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+struct Ranking {
+  CellGroup best;
+  double mean = 0;
+  std::size_t others = 0;
+  std::vector<std::string> close = {};  // Not clearly different.
+};
+
+bool more_is_better(const std::string& name) {
+  const auto begins = [&](const char* prefix) { return name.starts_with(prefix); };
+  return begins("utilization.") || begins("gpu_allocated") || begins("tasks.finished") ||
+         begins("tasks.running") || begins("jobs.started") || begins("dominant_share") ||
+         name == kGoalsMet;
+}
+
+std::vector<CellGroup> good_cells(const SweepFindings& findings) {
+  const Grid& grid = findings.plan().grid;
+  std::vector<CellGroup> good;
+  for (std::size_t cell = 0; cell < grid.cells(); ++cell) {
+    if (findings.meets_goals(cell)) good.push_back({grid.labels(cell), {cell}});
+  }
+  return good;
+}
+
+// With several axes the lines compete, if all are whole. Money is always that of single cells, and
+// an agent without a price must not make its cell the cheapest.
+std::vector<CellGroup> rivals_in(const SweepFindings& findings, std::size_t column) {
+  const SweepPlan& plan = findings.plan();
+  std::vector<CellGroup> good = good_cells(findings);
+  if (plan.columns[column].unit == Measure::Unit::Money) {
+    const auto lacks = [&](const CellGroup& one) { return plan.cells[one.cells.front()].unpriced; };
+    const auto alike = [&](const CellGroup& one) { return lacks(one) == lacks(good.front()); };
+    return std::ranges::all_of(good, alike) ? good : std::vector<CellGroup>{};
+  }
+  const Grid& grid = plan.grid;
+  const bool lines =
+      good.size() == grid.cells() && grid.axes().size() > 1 && grid.lines().size() > 1;
+  return lines ? grid.lines() : good;
+}
+
+std::string name_of_rival(const CellGroup& rival) {
+  const std::string labels = listed_labels(rival.labels);
+  return rival.labels.size() > 1 ? "(" + labels + ")" : labels;
+}
+
+// `cluster.a.count=3 and policy.allocator=drf`
+std::string setting_of(const Grid& grid, const std::vector<std::string>& labels) {
+  const bool line = labels.size() < grid.axes().size();
+  std::string text;
+  for (std::size_t i = 0; i < labels.size(); ++i) {
+    text += (i > 0 ? " and " : "") + grid.axes()[line && i >= grid.main_axis() ? i + 1 : i].path +
+            "=" + labels[i];
+  }
+  return text;
+}
+
+// None: the rivals do not differ.
+std::optional<Ranking> ranking_of(const SweepFindings& findings,
+                                  const std::vector<CellGroup>& rivals, std::size_t column) {
+  const double sign = more_is_better(findings.plan().columns[column].name) ? -1 : 1;
+  std::vector<std::pair<double, std::size_t>> means;
+  for (std::size_t i = 0; i < rivals.size(); ++i) {
+    if (const auto own = findings.difference(rivals[i].cells, {}, column))
+      means.emplace_back(sign * own->mean, i);
+  }
+  std::sort(means.begin(), means.end());
+  if (means.size() < 2 || means.front().first == means.back().first) return std::nullopt;
+  Ranking ranking{rivals[means.front().second], sign * means.front().first, means.size() - 1};
+  for (const auto& [mean, rival] : std::span(means).subspan(1)) {
+    const auto difference = findings.difference(rivals[rival].cells, ranking.best.cells, column);
+    const bool clear = difference && difference->interval &&
+                       (difference->interval->low > 0 || difference->interval->high < 0);
+    if (!clear) ranking.close.push_back(name_of_rival(rivals[rival]));
+  }
+  return ranking;
+}
+
+std::string seeds_clause(const SweepFindings& findings, std::size_t cell) {
+  return "in " + with_separators(findings.seeds_that_meet_goals(cell)) + " of " +
+         counted(findings.plan().seeds.count(), "seed");
+}
+
+std::string value_with_unit(const SweepPlan& plan, std::size_t column, double value) {
+  const Measure::Unit unit =
+      column == kGoalsMetColumn ? Measure::Unit::Fraction : plan.columns[column].unit;
+  const std::string& currency = plan.cells.front().currency;
+  return figure_text(value, unit) +
+         (unit == Measure::Unit::Money && !currency.empty() ? " " + currency : "");
+}
+
+// Ends a sentence with the first figure of the cell.
+std::string figure_clause(const SweepFindings& findings, std::size_t cell) {
+  for (const std::size_t column : findings.shown()) {
+    const auto figure = findings.figure(cell, column);
+    if (!figure || column == kGoalsMetColumn) continue;
+    return "; the " + figure_phrase(findings.plan().columns[column].name) + " is " +
+           value_with_unit(findings.plan(), column, figure->mean) + ".";
+  }
+  return ".";
+}
+
+std::string without_good_cell(const SweepFindings& findings) {
+  const Grid& grid = findings.plan().grid;
+  std::size_t closest = 0;
+  for (std::size_t cell = 1; cell < grid.cells(); ++cell) {
+    if (findings.seeds_that_meet_goals(cell) > findings.seeds_that_meet_goals(closest))
+      closest = cell;
+  }
+  if (findings.seeds_that_meet_goals(closest) == 0)
+    return "No setting meets the goals, in any seed.";
+  return "No setting meets the goals reliably; with " + setting_of(grid, grid.labels(closest)) +
+         " they are met " + seeds_clause(findings, closest) + ".";
+}
+
+}  // namespace
+
+Recommendation recommendation_of(const SweepFindings& findings) {
+  const SweepPlan& plan = findings.plan();
+  const Grid& grid = plan.grid;
+  const bool has_goals = !plan.cells.front().goals.empty();
+  if (grid.cells() == 1) {
+    return {(has_goals ? "The goals are met " + seeds_clause(findings, 0)
+                       : "The scenario has no goals") +
+            figure_clause(findings, 0)};
+  }
+  const std::vector<CellGroup> good = good_cells(findings);
+  if (good.empty()) return {without_good_cell(findings)};
+  if (good.size() == 1) {
+    return {"Only " + setting_of(grid, good[0].labels) + " meets the goals" +
+                figure_clause(findings, good[0].cells[0]),
+            good[0].cells};
+  }
+  std::string text = has_goals ? "All settings meet the goals; " : "The scenario has no goals; ";
+  if (good.size() < grid.cells()) {
+    text = with_separators(good.size()) + " of " + counted(grid.cells(), "setting") +
+           " meet the goals; of these, ";
+  }
+  for (const std::size_t column : findings.shown()) {
+    const auto ranking = ranking_of(findings, rivals_in(findings, column), column);
+    if (!ranking) continue;
+    const std::string& name = plan.columns[column].name;
+    text += setting_of(grid, ranking->best.labels) +
+            (more_is_better(name) ? " has the highest " : " has the lowest ") +
+            figure_phrase(name) + ", " + value_with_unit(plan, column, ranking->mean);
+    if (ranking->best.cells.size() > 1)
+      text += " over all values of " + grid.axes()[grid.main_axis()].path;
+    const std::size_t close = plan.seeds.count() > 1 ? ranking->close.size() : 0;
+    if (close > 0)
+      text += ", but " + counted(close, "other") + (close == 1 ? " is" : " are") +
+              " not clearly different";
+    return {text + ".", ranking->best.cells};
+  }
+  return {text + setting_of(grid, good[0].labels) + " is the first, and the figures favour none."};
+}
+
+std::string verdict_on_figure(const SweepFindings& findings, std::size_t column,
+                              const std::string& name) {
+  constexpr std::size_t kNamedMax = 5;
+  const SweepPlan& plan = findings.plan();
+  const std::vector<CellGroup> rivals = rivals_in(findings, column);
+  if (rivals.size() < 2) return "";
+  std::string text = name;
+  if (rivals.front().cells.size() > 1) {
+    text = "Over all values of " + plan.grid.axes()[plan.grid.main_axis()].path + ", " + name;
+  } else if (rivals.size() < plan.cells.size()) {
+    text = "Where the goals are met, " + name;
+  }
+  const auto ranking = ranking_of(findings, rivals, column);
+  if (!ranking) return text + " does not differ.";
+  const std::vector<std::string>& close = ranking->close;
+  text += (more_is_better(plan.columns[column].name) ? " is highest with " : " is lowest with ") +
+          name_of_rival(ranking->best);
+  if (plan.seeds.count() == 1) return text + ".";
+  if (close.empty()) return text + ", clearly.";
+  if (close.size() == ranking->others) return text + ", but no difference is clear.";
+  if (close.size() > kNamedMax) {
+    return text + ". " + with_separators(close.size()) + " others are not clearly different.";
+  }
+  return text + ". Not clearly different: " + listed_labels(close) + ".";
+}
+
+}  // namespace meseta::cli
