@@ -10,10 +10,11 @@ meseta_library(model_components FOLDER components INTERNAL scenario_board simula
 # The simulator knows only the plain structs of a scenario, so it builds without the reader and protobuf.
 meseta_wants(reader all)
 if(reader)
-  meseta_library(model_reader FOLDER reader DEPS model_scenario modules_loader engine_authorizer engine_limiter api_scenario_proto
+  meseta_library(model_reader FOLDER reader DEPS model_components modules_loader engine_authorizer engine_limiter api_scenario_proto
                  COLD reader/build_allocators reader/build_costs reader/build_custom_policy reader/build_faults reader/build_policy
                       reader/build_service* reader/build_stages reader/cost_profile reader/overrides reader/priority_warnings
                       reader/foreign_format reader/services_file reader/short_forms reader/zone_rule
-                 INTERNAL build_rules build_service_parts foreign_format older_import priority_warnings services_file short_forms zone_rule)
+                 INTERNAL build_rules build_service_parts every_agent foreign_format older_import priority_warnings rule_warnings
+                          services_file short_forms zone_rule)
   meseta_embed(model_reader embedded_cost_profiles "${PROJECT_SOURCE_DIR}/scenarios/profiles")
 endif()

@@ -7,9 +7,11 @@
 #include "model/reader/build_rules.hpp"
 #include "model/reader/build_services.hpp"
 #include "model/reader/builders.hpp"
+#include "model/reader/every_agent.hpp"
 #include "model/reader/older_import.hpp"
 #include "model/reader/priority_warnings.hpp"
 #include "model/reader/resource_warnings.hpp"
+#include "model/reader/rule_warnings.hpp"
 #include "model/reader/scenario_tree.hpp"
 #include "model/scenario/pinned_jobs.hpp"
 
@@ -63,6 +65,8 @@ Scenario build(const scenario::Scenario& from, FileReader& files, const Building
   for (LoadedTrace& trace : traces) made.traces.push_back(std::move(trace.spec));
   build_rules(from, building, made);
   if (building.findings.any()) return made;
+  follow_agents(made);
+  check_use_of_rules(from, made, building);
   warn_of_priorities(from, made, building);
   for (const std::string& warning : pinned_jobs(made).warnings) building.findings.warn(warning);
   return made;

@@ -83,8 +83,9 @@ std::string Tally::reason(const Wait& wait) const {
   if (victims_ != nullptr && victims_->explains(wait)) return "victims";
   std::string seen = main_reason(wait.obstacles);
   const auto withheld = withheld_.find({wait.framework, wait.demand});
-  const bool hopeless =
-      seen == to_string(Obstacle::TooLarge) || seen == to_string(Obstacle::WrongModel);
+  const bool hopeless = seen == to_string(Obstacle::TooLarge) ||
+                        seen == to_string(Obstacle::WrongModel) ||
+                        seen == to_string(Obstacle::RuledOut);
   if (hopeless || withheld == withheld_.end()) return seen;
   return std::string(to_string(withheld->second));
 }

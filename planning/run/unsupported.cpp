@@ -49,6 +49,11 @@ class Stripper {
     leave_out(scenario_.policy.masters, 1, "policy.masters",
               "the backend linux runs a single master");
     strip_cards();
+    constexpr const char* kNoRules = "the backend linux has no placement rules";
+    leave_out(scenario_.rules, {}, "rules", kNoRules);
+    for (std::size_t i = 0; i < scenario_.cluster.size(); ++i) {
+      leave_out(scenario_.cluster[i].terms, {}, item("cluster", i), kNoRules);
+    }
     std::size_t index = 0;
     const std::vector<std::string> frameworks = framework_names(scenario_);
     std::erase_if(scenario_.goals, [&](const GoalSpec& goal) {

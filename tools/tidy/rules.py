@@ -60,7 +60,7 @@ LAYERS: dict[str, list[str]] = {
     "services": _ENGINE + ["placement"],
     "api": _ENGINE + ["text", "placement", "services"],
     **_floors("model", _MODEL, _BELOW_MODEL),
-    "model/reader": _BELOW_MODEL + ["api", "model/traces", "model/workload", "model/scenario"],
+    "model/reader": _BELOW_MODEL + ["api", "model/traces", "model/workload", "model/scenario", "model/components"],
     "model/results": _ENGINE + ["text"],
     "backends/sim": _SIM,
     "backends/linux": [],  # Each file belongs in a room.

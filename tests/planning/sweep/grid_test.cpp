@@ -24,7 +24,7 @@ TEST(SweepAxis, IsRefusedWithWhatWasExpected) {
                                        {"a=0..10000", "at most 10,000 values"}}) {
     const auto axis = parse_axis(text);
     ASSERT_FALSE(axis) << text;
-    EXPECT_THAT(axis.error().message, testing::HasSubstr(expected));
+    EXPECT_THAT(axis.error().message, ::testing::HasSubstr(expected));
   }
 }
 

@@ -25,6 +25,8 @@ const MEANINGS = new Map([
   ['quota-guarantee', 'Enough is free, but kept for the guarantees of other roles.'],
   ['max-offer', 'The task is larger than the largest offer.'],
   ['too-large', 'No agent is large enough, or the job does not fit into the cluster.'],
+  ['rule', 'There was room, but a placement rule forbade it.'],
+  ['ruled-out', 'Its placement rules allow no agent that is large enough.'],
   ['wrong-model', 'No agent has a GPU model that the task can use.'],
   ['no-agents', 'There are no agents.'],
 ]);

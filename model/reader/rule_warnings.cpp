@@ -1,0 +1,88 @@
+#include "model/reader/rule_warnings.hpp"
+
+#include <algorithm>
+#include <map>
+
+#include "engine/resources/text_cursor.hpp"
+#include "engine/resources/text_form.hpp"
+#include "model/components/job_terms.hpp"
+#include "model/components/scenario_board.hpp"
+#include "model/components/unwrap.hpp"
+
+namespace meseta {
+
+namespace {
+
+void check_parallel_jobs(const scenario::Framework& from, const FrameworkSpec& framework,
+                         const Scenario& made, const Building& building) {
+  for (const std::uint32_t index : framework.trace->jobs) {
+    const TraceJob& job = made.traces[framework.trace->trace].jobs[index];
+    if (job.resources.empty() || unwrap(parse_resources(job.resources)).simple()) continue;
+    return building.refuse(
+        from, "trace",
+        "job " + meseta::quoted(job.name) + " needs " + meseta::quoted(job.resources) +
+            ", but parallel jobs have only cpus, mem, disk and cards; expected start: apart");
+  }
+  if (!has_rules(made)) return;
+  const JobRunner::Terms terms = job_terms(made, framework);
+  if (!terms.on_demand && terms.limits.empty()) return;
+  building.findings.warn(
+      building.places.of(from, "trace"),
+      "with a quota limit or preemption, parallel jobs ask for agents without regard to placement "
+      "rules; they obey the rules, but can wait although there is room");
+}
+
+// An anti-affinity per a property that no agent has forbids nothing.
+void warn_of_unknown_places(const scenario::Scenario& from, const Scenario& made,
+                            const Building& building) {
+  const placement::Board board = board_of(layout_of({.cluster = made.cluster}));
+  std::map<std::string, bool> known;
+  const auto check = [&](const auto& rules) {
+    for (const auto& rule : rules) {
+      const auto [has, added] = known.try_emplace(rule.per(), false);
+      for (std::uint32_t i = 0; added && !has->second && i < board.layout().agents.size(); ++i) {
+        has->second = board.property(i, rule.per()) != nullptr;
+      }
+      if (!added || has->second) continue;
+      building.findings.warn(
+          building.places.of(rule, "per"),
+          "no agent has the property " + meseta::quoted(rule.per()) +
+              "; expected a label, an attribute, hostname, domain, region or zone");
+    }
+  };
+  for (const scenario::Rules& rules : from.rules()) {
+    check(rules.affinity());
+    check(rules.anti_affinity());
+    check(rules.spread());
+  }
+}
+
+}  // namespace
+
+void check_use_of_rules(const scenario::Scenario& from, const Scenario& made,
+                        const Building& building) {
+  const bool any = has_rules(made);
+  for (int i = 0; i < from.frameworks_size(); ++i) {
+    const FrameworkSpec& framework = made.frameworks[static_cast<std::size_t>(i)];
+    if (starts_jobs_whole(framework))
+      check_parallel_jobs(from.frameworks(i), framework, made, building);
+    if (!any || framework.service || framework.batch || framework.trace) continue;
+    building.findings.warn(building.places.of(from.frameworks(i), "policy"),
+                           "a policy that makes its own tasks knows no placement rules, and the "
+                           "rules of others do not count its tasks");
+  }
+  const auto has_terms = [](const AgentClass& agents) {
+    return agents.terms != placement::AgentTerms{};
+  };
+  if (!made.frameworks.empty() && made.frameworks.back().runs_services() &&
+      (any || std::any_of(made.cluster.begin(), made.cluster.end(), has_terms))) {
+    building.findings.warn(building.places.of(from, "cluster"),
+                           "in a run, services and jobs obey only their own constraints and "
+                           "spread, as on real agents: they see no labels, taints, tasks_max or "
+                           "cordons, and other rules do not count them");
+  }
+  if (made.imported_from.empty() && !made.rules.empty())
+    warn_of_unknown_places(from, made, building);
+}
+
+}  // namespace meseta

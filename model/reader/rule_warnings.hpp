@@ -1,0 +1,12 @@
+// check_use_of_rules() names the placement rules that a run would not follow, or that look
+// mistyped.
+#pragma once
+
+#include "model/reader/builders.hpp"
+
+namespace meseta {
+
+void check_use_of_rules(const scenario::Scenario& from, const Scenario& made,
+                        const Building& building);
+
+}  // namespace meseta

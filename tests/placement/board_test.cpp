@@ -1,0 +1,138 @@
+#include "placement/board.hpp"
+
+#include <gtest/gtest.h>
+#include <rapidcheck/gtest.h>
+
+#include <array>
+#include <random>
+
+#include "placement/rule_text.hpp"
+#include "tests/placement/obvious_rules.hpp"
+
+namespace meseta::placement::testing {
+namespace {
+
+class Dice {
+ public:
+  explicit Dice(std::uint32_t seed) : random_(seed) {}
+
+  std::uint32_t below(std::size_t end) { return random_() % end; }
+
+  Layout layout() {
+    Layout made;
+    for (std::uint32_t of = 0; of < 4; ++of) {
+      AgentTerms terms{.labels = labels()};
+      if (below(3) == 0) terms.taints = {{letter(), letter(), static_cast<Effect>(below(2))}};
+      if (below(3) == 0) terms.tasks_max = below(5);
+      made.classes.push_back({{}, terms});
+      for (std::uint32_t left = 1 + below(2); left > 0; --left) {
+        made.agents.push_back({std::string(1, static_cast<char>('a' + made.agents.size())), of});
+      }
+    }
+    for (int i = 0; i < 5; ++i) made.kinds.push_back(rules());
+    return made;
+  }
+
+ private:
+  std::string letter() { return below(2) == 0 ? "a" : "b"; }
+  std::string property() { return below(4) == 0 ? "hostname" : letter(); }
+  std::vector<Label> labels() {
+    std::vector<Label> made;
+    for (const char* const name : {"a", "b"}) {
+      if (below(6) > 0) made.push_back({name, letter()});
+    }
+    return made;
+  }
+  Selector selector() {
+    constexpr std::array kKinds{Condition::Kind::Exists, Condition::Kind::Equals,
+                                Condition::Kind::In};
+    Selector made(below(3));
+    for (Condition& one : made) {
+      one = {property(), kKinds.at(below(3)), below(4) == 0, letter()};
+      if (one.kind == Condition::Kind::In) one.text += "," + letter();
+    }
+    return made;
+  }
+  Rules rules() {
+    Rules made{.labels = labels()};
+    if (below(4) == 0) made.constraints = selector();
+    while (below(5) == 0) made.any_of.push_back(selector());
+    while (below(8) == 0) made.volumes.push_back({{selector(), selector()}});
+    while (below(6) == 0) made.host_ports.push_back({.number = below(2), .protocol = letter()});
+    while (below(4) == 0) made.affinity.push_back({selector(), property()});
+    while (below(6) == 0) made.anti_affinity.push_back({selector(), property()});
+    while (below(2) == 0) {
+      made.spread.push_back({selector(), property(), below(3), 3 * below(2), 1 + below(3),
+                             below(2) == 0, below(2) == 0});
+    }
+    while (below(2) == 0) {
+      Toleration& one = made.tolerations.emplace_back();
+      if (below(4) > 0) one.key = letter();
+      if (below(2) == 0) one.value = letter();
+      if (below(2) == 0) one.effect = static_cast<Effect>(below(2));
+    }
+    return made;
+  }
+
+  std::mt19937 random_;
+};
+
+void change(Dice& dice, Picture& all, Board& board) {
+  const std::uint32_t agent = dice.below(all.standings.size());
+  const std::uint32_t what = dice.below(6);
+  if (what == 0) {
+    all.standings[agent] = static_cast<Standing>(dice.below(board.tasks_on(agent) == 0 ? 3 : 2));
+    board.set_standing(agent, all.standings[agent]);
+  } else if (what == 1 && !all.tasks.empty()) {
+    std::swap(all.tasks[dice.below(all.tasks.size())], all.tasks.back());
+    board.remove(all.tasks.back().kind, all.tasks.back().agent);
+    all.tasks.pop_back();
+  } else if (all.standings[agent] != Standing::Gone) {
+    all.tasks.push_back({dice.below(all.layout.kinds.size()), agent});
+    board.add(all.tasks.back().kind, agent);
+  }
+}
+
+RC_GTEST_PROP(BoardProperty, ForbidsWhatObviousCodeForbids, ()) {
+  Dice dice(*rc::gen::noShrink(rc::gen::resize(100, rc::gen::arbitrary<std::uint32_t>())));
+  Picture all{.layout = dice.layout()};
+  all.standings.resize(all.layout.agents.size());
+  Board board(all.layout, nullptr);
+  for (int step = 0; step < 25; ++step, change(dice, all, board)) {
+    for (std::uint32_t kind = 0; kind < all.layout.kinds.size(); ++kind) {
+      const std::uint32_t agent = dice.below(all.standings.size());
+      const std::optional<Veto> veto = board.veto(kind, agent);
+      RC_ASSERT(!veto == obviously_allowed(all, {kind, agent}));
+      const std::uint32_t there = std::count_if(
+          all.tasks.begin(), all.tasks.end(),
+          [&](Picture::Task task) { return task.kind == kind && task.agent == agent; });
+      const bool sound =
+          veto ? !board.explain(*veto, kind, agent).empty() : there < board.most(kind, agent);
+      RC_ASSERT(sound);
+    }
+  }
+}
+
+TEST(Board, APortWithoutAnAddressCollidesWithEachAddress) {
+  Layout layout{.classes = {{}}, .agents = {{"a", 0}}};
+  for (const char* const port : {"10.0.0.1:80", "10.0.0.2:80", "80/udp", "0.0.0.0:80"}) {
+    layout.kinds.push_back({.host_ports = {*parse_host_port(port)}});
+  }
+  Board board(layout, nullptr);
+  board.add(0, 0);
+  EXPECT_FALSE(board.veto(1, 0));
+  EXPECT_FALSE(board.veto(2, 0));
+  EXPECT_EQ(board.explain(board.veto(3, 0).value(), 3, 0), "host port 80");
+}
+
+TEST(Board, ALabelCanStandForTheNameAndHidesOtherProperties) {
+  const Layout::Class agents{{.domain = Text("eu/west")},
+                             {.labels = {{"host", "$name"}, {"zone", "x"}}}};
+  const Board board({.classes = {agents}, .agents = {{"a", 0}, {"b", 0}}}, nullptr);
+  EXPECT_EQ(*board.property(1, "host"), "b");
+  EXPECT_EQ(*board.property(1, "zone"), "x");
+  EXPECT_EQ(*board.property(1, "region"), "eu");
+}
+
+}  // namespace
+}  // namespace meseta::placement::testing

@@ -1,0 +1,153 @@
+// Simulated frameworks obey placement rules, whichever way they get their offers.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <map>
+#include <string>
+#include <vector>
+
+#include "backends/sim/world.hpp"
+#include "model/reader/reader.hpp"
+#include "planning/run/tally.hpp"
+#include "tests/model/reader/memory_files.hpp"
+
+namespace meseta::rules_in_runs_test {
+namespace {
+
+using ::testing::Contains;
+using ::testing::ElementsAre;
+using ::testing::HasSubstr;
+
+class Watch final : public Census, public Checker {
+ public:
+  Watch() : Census(2) {}
+  void launched(const Run& run, Time now) override {
+    starts[run.task.name.str()] = now.ns / seconds(100).ns;
+    most[run.place] = std::max(most[run.place], ++running_[run.place]);
+  }
+  void gone(const Run& run, Time) override { --running_[run.place]; }
+
+  std::map<std::string, std::int64_t> starts;  // In hundreds of seconds.
+  std::map<Place, int> most;
+  std::vector<std::string> reasons;
+
+ private:
+  void on_wait(const Wait& wait) override { reasons.push_back(cli::main_reason(wait.obstacles)); }
+
+  std::map<Place, int> running_;
+};
+
+class RulesInRuns : public ::testing::Test {
+ protected:
+  // A row has name, cpus, tasks, submit, duration, agent, priority and rules.
+  Result<Scenario> read(const std::string& rows) {
+    testing::MemoryFiles files(std::map<std::string, std::string>{
+        {"t.csv", "name,cpus,tasks,submit,duration,agent,priority,rules,mem\n" + rows}});
+    return parse_scenario(R"(
+name: s
+duration: 1h
+cluster:
+  - {name: a, count: 2, resources: "cpus:8;mem:8192", domain: eu/a}
+  - {name: b, count: 1, resources: "cpus:8;mem:8192", domain: eu/b}
+  - {name: tainted, count: 1, resources: "cpus:8;mem:8192", domain: eu/b, taints: [t]}
+  - {name: closed, count: 1, resources: "cpus:8;mem:8192", domain: eu/b, cordoned: true}
+rules:
+  - {name: apart, labels: {app: x}, anti_affinity: [{tasks: [app == x]}]}
+  - {name: alone, anti_affinity: [{per: hostname}]}
+  - {name: even, labels: {app: y}, spread: [{tasks: [app == y], per: zone}]}
+  - {name: in-b, constraints: [zone == b]}
+  - {name: polite, preempts: false}
+  - {name: each, every_agent: true}
+traces: [{format: tasks, jobs: t.csv, priorities: true}]
+policy: {quotas: [{role: r, priority_max: 9}]}
+frameworks: [{name: f, role: r, trace: {start: apart}}]
+)",
+                          "s.yaml", settings_, files, &warnings_);
+  }
+
+  // The most tasks that each agent had at a time, of those that had any.
+  std::vector<int> run(const std::string& rows) {
+    const Result<Scenario> scenario = read(rows);
+    EXPECT_TRUE(scenario) << scenario.error().message;
+    if (!scenario) return {};
+    World world(*scenario, watch_, {.assembled = true, .checker = &watch_});
+    world.run();
+    EXPECT_THAT(world.violations(), ElementsAre());
+    std::vector<int> most;
+    most.reserve(watch_.most.size());
+    for (const auto& [place, tasks] : watch_.most) most.push_back(tasks);
+    return most;
+  }
+
+  std::vector<std::string> settings_;
+  std::vector<std::string> warnings_;
+  Watch watch_;
+};
+
+class EachWay : public RulesInRuns, public ::testing::WithParamInterface<std::string> {
+ protected:
+  EachWay() { settings_ = {"frameworks.f." + GetParam()}; }
+};
+INSTANTIATE_TEST_SUITE_P(RulesInRuns, EachWay,
+                         ::testing::Values("placement=first_fit", "placement=best_fit",
+                                           "offers=on_demand", "trace.start=easy",
+                                           "trace.start=fcfs"));
+
+TEST_P(EachWay, TasksThatShunEachOtherTakeTurnsOnTheOpenAgents) {
+  EXPECT_THAT(run("j,1,3,0,100,,0,apart,1\nk,1,3,0,100,,0,apart,1\n"), ElementsAre(1, 1, 1));
+  EXPECT_EQ(watch_.total().finished, 6);
+}
+
+TEST_P(EachWay, ASpreadFillsTheSmallZoneAsMuchAsTheLarge) {
+  EXPECT_EQ(run("j,1,14,0,900,,0,even,1\n").back(), 7);
+  EXPECT_EQ(watch_.total().finished, 14);
+}
+
+TEST_P(EachWay, AnAgentTakesNoMoreTasksThanItsLimit) {
+  settings_.emplace_back("cluster.b.tasks_max=2");
+  EXPECT_THAT(run("j,1,2,0,100,,0,in-b,1\nk,1,2,0,100,,0,in-b,1\n"), ElementsAre(2));
+  EXPECT_EQ(watch_.total().finished, 4);
+}
+
+TEST_F(RulesInRuns, AWaitNamesTheRuleAsItsReason) {
+  run("j,1,4,0,100,,0,apart,1\n");
+  EXPECT_THAT(watch_.reasons, Contains("rule"));
+}
+
+TEST_F(RulesInRuns, OnlyAShortJobPassesOneThatWaitsForWholeAgents) {
+  settings_ = {"frameworks.f.trace.start=easy"};
+  run("first,1,1,0,500,,0,,1\nwhole,1,3,10,100,,0,alone,1\nlong,1,1,20,900,,0,,1\nshort,1,1,30,100,"
+      ",0,,1\n");
+  EXPECT_EQ(watch_.starts.at("short"), 0);
+  EXPECT_EQ(watch_.starts.at("long"), 6);
+}
+
+TEST_F(RulesInRuns, TasksAreEndedOnlyWhereAndIfTheRulesLetTheirSuccessorRun) {
+  settings_ = {"frameworks.f.offers=on_demand", "policy.preemption=true"};
+  run("low,8,3,0,2000,,0,,1\nhigh,8,1,300,100,,5,in-b,1\nlater,8,1,700,100,,5,polite,1\n");
+  EXPECT_EQ(watch_.starts.at("high"), 3);
+  EXPECT_EQ(watch_.starts.at("later"), 20);
+  EXPECT_EQ(watch_.total().killed, 1);
+}
+
+TEST_F(RulesInRuns, TasksOfEveryAgentComeAndGoWithAgents) {
+  EXPECT_THAT(run("d,1,1,0,100,a-0000,0,each,1\ne,1,1,0,100,gone,0,each,1\n"),
+              ElementsAre(1, 1, 1));
+  EXPECT_EQ(watch_.total().submitted, 3);
+}
+
+TEST_F(RulesInRuns, AHistoryKeepsTheRules) {
+  const Scenario scenario = read("j,1,4,0,100,,0,apart,1\n").value();
+  EXPECT_TRUE(decode_scenario(encode_scenario(scenario), kEncoding) == scenario);
+}
+
+TEST_F(RulesInRuns, MistypedNamesAreTold) {
+  EXPECT_THAT(read("j,1,1,0,1,,0,appart,1\n").error().message,
+              HasSubstr("no set of rules has the name 'appart'"));
+  settings_ = {"rules.alone.anti_affinity=[{per: rak}]"};
+  EXPECT_TRUE(read("j,1,1,0,1,,0,,1\n"));
+  EXPECT_THAT(warnings_, Contains(HasSubstr("no agent has the property 'rak'")));
+}
+
+}  // namespace
+}  // namespace meseta::rules_in_runs_test
