@@ -211,7 +211,7 @@ SeenAmounts Facts::needs_of(PodShape& pod) const {
   for (const auto& [name, amount] : pod.requests) {
     const std::int64_t milli = scenario_milli(name, amount, Rounding::Up);
     if (milli != scenario_milli(name, amount, Rounding::Down)) {
-      pod.losses["rounded requests up to a thousandth of a MiB"] = Errs::Pessimistic;
+      pod.losses[kRoundedRequests] = Errs::Pessimistic;
     }
     if (name != "cpu" && !is_in_bytes(name) && milli > kExtendedMilliMax) {
       pod.losses["left out requests for more than a million of an extended resource"] =

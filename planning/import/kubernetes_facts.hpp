@@ -19,6 +19,8 @@ inline constexpr const char* kCardsFact = "Cards";  // The only resource that `g
 inline constexpr const char* kDroppedLabelFact = "DroppedLabel";
 inline constexpr const char* kSelectedSpaceLabelFact = "SelectedNamespaceLabel";
 
+inline constexpr const char* kRoundedRequests = "rounded requests up to a thousandth of a MiB";
+
 class Facts {
  public:
   using Fact = placement::Rules;

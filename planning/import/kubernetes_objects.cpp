@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 #include <set>
+#include <tuple>
 #include <unordered_map>
 #include <unordered_set>
 #include <utility>
@@ -38,6 +39,7 @@ PodOwner owner_of(Field metadata, std::string_view node) {
   // A static pod has the name in its file, and then that of its node.
   std::string_view name = metadata["name"].text();
   if (name.ends_with(node)) name.remove_suffix(node.size());
+  if (name.ends_with('-')) name.remove_suffix(1);
   return {"Node", name};
 }
 
@@ -112,6 +114,7 @@ class ClusterReader {
     drop_own_labels(groups_, budgets_, facts_);
     for (const PodGroup& group : groups_) facts_.learn(group.shape);
     for (PodGroup& group : groups_) group.needs = facts_.resolve(group.shape);
+    round_nodes();
     settle_daemons(groups_, daemon_sets_, into_);
     into_.budgets = settle_budgets(groups_, budgets_);
     check_claims();
@@ -253,23 +256,48 @@ class ClusterReader {
     }
   }
 
+  // Equal machines report sizes that differ by some KiB. Requests of whole MiB cannot use these,
+  // and
+  // they would split the classes of agents.
+  void round_nodes() {
+    for (const auto size : {&SeenAmounts::mem, &SeenAmounts::disk}) {
+      const auto has_fraction = [&](const PodGroup& group) {
+        return group.needs.*size % 1000 != 0;
+      };
+      if (std::any_of(groups_.begin(), groups_.end(), has_fraction)) continue;
+      for (SeenAgent& agent : into_.agents) agent.total.*size -= agent.total.*size % 1000;
+    }
+  }
+
+  void check_pod_list() {
+    std::unordered_set<std::string_view> used;
+    for (const PodGroup& group : groups_) {
+      for (const PodGroup::Member& member : group.members) used.insert(member.node);
+    }
+    const std::size_t nodes = into_.agents.size();
+    if (pods_.size() == 1 || (!pods_.contains("kube-system") && !pods_.contains("openshift-dns"))) {
+      into_.lose(
+          "the pods are of one namespace, or none is of kube-system, so others can be missing; use "
+          "`kubectl get -A`",
+          "", {Errs::Optimistic, 0, nodes});
+    } else if (2 * used.size() < nodes) {
+      into_.lose("most nodes have no pod at all, so pods can be missing", "",
+                 {Errs::Optimistic, 0, nodes - used.size()});
+    }
+  }
+
   // The output of kubectl does not say what was asked for. Nodes without kubelets are made up, and
   // then the files are all that there is.
   void check_completeness() {
     std::uint64_t pods = 0;
     for (const auto& [space, names] : pods_) pods += names.size();
-    const LossExtent all_nodes{Errs::Optimistic, 0, into_.agents.size()};
-    if (has_kubelets_ && pods_.size() == 1) {
-      into_.lose("all pods are of one namespace, so others can be missing; use `kubectl get -A`",
-                 pods_.begin()->first, all_nodes);
-    }
-    // Each cluster has priority classes, so they show that more than nodes and pods was asked for.
+    if (has_kubelets_ && pods > 0) check_pod_list();
+    // Each cluster has these, so they show that the whole command of the manual was used.
+    const bool asked_for_all = has("PriorityClass") && has("Namespace") && has("CSINode");
     if (pods > 0 && !has("PodDisruptionBudget")) {
-      if (has_kubelets_ && !has("PriorityClass")) {
-        into_.lose(
-            "disruption budgets, which can forbid a drain, are unknown; add `pdb,priorityclasses` "
-            "to `kubectl get`",
-            "", {Errs::Optimistic, pods});
+      if (has_kubelets_ && !asked_for_all) {
+        into_.lose("disruption budgets can forbid a drain, if `kubectl get pdb -A` lists any", "",
+                   {Errs::Optimistic, pods});
       } else {
         into_.remark("the files have no disruption budgets, so the cluster is taken to have none");
       }
@@ -277,7 +305,7 @@ class ClusterReader {
     for (const auto& [kind, complete] : has_last_page_) {
       if (!complete)
         into_.lose("a list of the API server lacks its last page", kind,
-                   {Errs::Either, 0, all_nodes.agents});
+                   {Errs::Either, 0, into_.agents.size()});
     }
     for (const auto& [text, space] : lost_quotas_)
       into_.lose(text, space, {Errs::Optimistic, pods_[space].size()});
@@ -290,6 +318,7 @@ class ClusterReader {
     framework.tasks.resize(pods_[pod.space].size());
     const std::uint32_t rules = into_.add_rules(std::move(pod.rules));
     const auto priority = static_cast<Priority>(pod.priority.value_or(0));
+    if (priority > 0) into_.quotas[pod.space].priority_max = kPriorityMax;
     for (PodGroup::Member& member : group.members) {
       for (const auto& [text, errs] : pod.losses) into_.lose(text, member.name, {errs, 1});
       framework.tasks[member.position] = {

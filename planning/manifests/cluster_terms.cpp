@@ -98,6 +98,11 @@ void adapt_to_cluster(PodShape& pod, SeenAmounts& needs, const Scenario& cluster
   if (facts.all(kCardsFact).empty() && std::ranges::none_of(cluster.cluster, names_maker)) {
     std::erase_if(needs.others, [](const auto& one) { return is_gpu(one.first); });
   }
+  if (cluster.imported_from == "kubernetes" && (needs.mem % 1000 != 0 || needs.disk % 1000 != 0)) {
+    pod.losses.erase(kRoundedRequests);
+    pod.losses["requests are not whole MiB, and rounding can cost each node up to 1 MiB"] =
+        Errs::Pessimistic;
+  }
   check_node_labels(pod, cluster);
   check_pod_labels(pod, facts);
   check_resource_taints(pod, cluster);

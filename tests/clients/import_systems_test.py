@@ -35,7 +35,7 @@ class Kubernetes(ImportTest):
     def test_the_example_in_one_file_and_as_lists_of_the_api_server(self) -> None:
         self.imported(self.example("kubernetes.json"))
         self.assertEqual(self.agents("resources"), {"cards-1": "cpus:15.89;mem:61440;disk:102400;gpus:2",
-                                                    **{f"work-{i}": "cpus:7.91;mem:31047;disk:102400" for i in (1, 2, 3)}})
+                                                    **{f"work-{i}": "cpus:7.91;mem:31047;disk:102400" for i in (1, 2, 3, 4)}})
         self.assertEqual([self.agents(field)["cards-1"] for field in ("devices", "domain", "attributes")],
                          ["Tesla-T4", "north/north-b", "kubernetes.io/arch:amd64"])
         self.assertEqual(self.agents("count")["work-1"], "2")
@@ -55,17 +55,19 @@ class Kubernetes(ImportTest):
         labels = {**selector, "nvidia.com/gpu.product": "Tesla-T4", "topology.kubernetes.io/zone": "b", "topology.rook.io/rack": "r"}
         self.imported(objects(pod("p", container(**{"nvidia.com/gpu": 1}), nodeSelector=selector),
                               node("n", labels, None, "True", **{"nvidia.com/gpu": "1", "gpu.intel.com/i915_monitoring": "1"})))
-        self.assertEqual((self.tasks("models"), self.agents("domain")), ({"p": ("Tesla-T4",)}, {"n": "unknown/b/r"}))
-        self.assertTrue(self.agents("resources")["n"].endswith(";gpus:1"))
+        self.assertEqual((self.agents("devices"), self.agents("domain")), ({"n": "Tesla-T4"}, {"n": "unknown/b/r"}))
+        self.assertIn("cloud.google.com/gke-accelerator == nvidia-tesla-t4", self.read())
+        self.assertIn(";gpus:1;", self.agents("resources")["n"])
 
     def test_quantities(self) -> None:
-        sizes = {"1Gi": "1024", "1.5Gi": "1536", "1G": "954", "100M": "96", "129e6": "124", "1048576": "1", "2048Ki": "2", "1k": "1",
-                 "1048576000m": "1", "0.125Ti": "131072", "1E3": "1"}
+        sizes = {"1Gi": "1024", "1.5Gi": "1536", "1G": "953", "100M": "95", "129e6": "123", "1048576": "1", "2048Ki": "2", "1k": "0",
+                 "1048576000m": "1", "0.125Ti": "131072", "1E3": "0"}
         cpus = {"100m": "0.1", "0.25": "0.25", "2": "2", "1500000u": "1.5", "1n": "0.001"}
         self.imported(objects(node("n"), *(pod(f"m{size}", container(memory=size)) for size in sizes),
                               *(pod(f"c{cpu}", container(cpu=cpu)) for cpu in cpus), pod("number", container(cpu=3))))
         self.assertEqual(self.tasks("cpus", "mem"), {**{f"m{size}": ("0", mib) for size, mib in sizes.items()},
                                                      **{f"c{cpu}": (count, "0") for cpu, count in cpus.items()}, "number": ("3", "0")})
+        self.assertEqual([self.tasks("resources")[name] for name in ("m1G", "m1k", "m1Gi")], [("mem:0.675",), ("mem:0.001",), ("",)])
 
     def test_bad_quantities(self) -> None:
         for size in ("1GB", "-1", "", "nan", "1 Gi"):
@@ -86,8 +88,8 @@ class Kubernetes(ImportTest):
             pod("nothing", {}), pod("huge", container(cpu="100001"), nodeName=""), {"kind": "Service", "metadata": {"name": "s"}}))
         self.assertEqual(self.tasks("cpus", "mem", "cards", "models"), {
             "sum": ("3.25", "1144", "0", ""), "init": ("3", "2048", "0", ""), "sidecar": ("3", "0", "0", ""), "after": ("5", "0", "0", ""),
-            "limits": ("1", "0", "2", ""), "whole": ("6", "1024", "0", ""), "model": ("0", "0", "1", "H100")})
-        for loss in ("no resources: 1, 'nothing'", "too large for a list of tasks: 1, 'huge'", "quotas: 1, 'Service'"):
+            "limits": ("1", "0", "2", ""), "whole": ("6", "1024", "0", ""), "model": ("0", "0", "1", ""), "nothing": ("0", "0", "0", "")})
+        for loss in ("too large for a list of tasks: 1, 'huge'", "where pods run: 1, 'Service'"):
             self.assertIn(loss, warnings)
 
     def test_nodes_that_take_no_pods(self) -> None:
@@ -96,8 +98,8 @@ class Kubernetes(ImportTest):
         warnings = self.imported(objects(node("plain", {"node-role.kubernetes.io/worker": ""}), node("cards", spec=taint("nvidia.com/gpu")),
                                          node("control", spec=taint("node-role.kubernetes.io/control-plane")),
                                          node("lost", ready="Unknown")))
-        self.assertEqual(self.agents("attributes"), {"cards": "", "plain": "node-role.kubernetes.io/worker:true"})
-        for loss in ("taints of nodes: 1, 'cards'", "no source lists tasks"):
+        self.assertEqual(self.agents("attributes"), {"cards": "", "control": "", "lost": "", "plain": "node-role.kubernetes.io/worker:true"})
+        for loss in ("are not ready", "no source lists tasks"):
             self.assertIn(loss, warnings)
 
     def test_the_lowest_quota_without_scopes_counts(self) -> None:
