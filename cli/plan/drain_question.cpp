@@ -2,14 +2,14 @@
 #include <algorithm>
 #include <array>
 
+#include "cli/plan/move_list.hpp"
 #include "cli/plan/plan_commands.hpp"
 #include "cli/plan/question_flags.hpp"
 #include "cli/plan/state_source.hpp"
 #include "engine/base/try.hpp"
-#include "engine/resources/text_form.hpp"
+#include "planning/moves/certainty.hpp"
 #include "planning/questions/agent_selection.hpp"
 #include "planning/questions/goal_runs.hpp"
-#include "planning/questions/packing.hpp"
 #include "text/readable.hpp"
 
 namespace meseta::cli::planning {
@@ -18,25 +18,6 @@ namespace {
 
 constexpr std::array kDrainedNames{KnownName::Cpus, KnownName::Mem, KnownName::Disk,
                                    KnownName::Gpus};
-
-struct DrainMove {
-  std::string task;
-  std::uint32_t framework = 0;
-  std::uint32_t shape = 0;  // In DrainSample::shapes.
-  std::string from;
-  std::string to;  // Empty: it finds no place.
-  std::string why;
-
-  template <class Self, class V>
-  static void visit_fields(Self& self, V&& v) {
-    v("task", self.task);
-    v("framework", self.framework);
-    v("shape", self.shape);
-    v("from", self.from);
-    v("to", self.to);
-    v("why", self.why);
-  }
-};
 
 struct DrainUse {
   Quantities used;
@@ -56,9 +37,12 @@ struct DrainUse {
 
 struct DrainSample {
   StateFacts facts;
-  std::vector<DrainMove> moves;
-  std::vector<std::string> shapes;
+  MoveList moves;
   std::uint64_t unplaced = 0;
+  std::uint64_t held = 0;  // Those of them that cannot be evicted.
+  std::uint64_t ended = 0;
+  std::uint64_t unplaced_after_waiting = 0;
+  bool sure = false;
   DrainUse before;
   DrainUse after;
 
@@ -66,7 +50,10 @@ struct DrainSample {
   static void visit_fields(Self& self, V&& v) {
     v("facts", self.facts);
     v("moves", self.moves);
-    v("shapes", self.shapes);
+    v("held", self.held);
+    v("ended", self.ended);
+    v("unplaced_after_waiting", self.unplaced_after_waiting);
+    v("sure", self.sure);
     v("unplaced", self.unplaced);
     v("before", self.before);
     v("after", self.after);
@@ -81,9 +68,12 @@ struct DrainFigures {
   };
 
   std::vector<std::string> agents;
-  std::vector<std::string> frameworks;
   Estimate moved;
   Estimate unplaced;
+  Estimate held;
+  Estimate stranded;
+  Estimate victims;
+  bool sure = false;
   std::vector<Use> uses;
   const DrainSample* shown = nullptr;  // The first with the most tasks without a place.
   std::optional<std::uint64_t> shown_seed;
@@ -100,21 +90,24 @@ DrainSample look_at_drain(const ClusterState& state, const std::vector<bool>& re
     sample.before.total += state.agents[i].total.scalars();
     if (!removed[i]) sample.after.total += state.agents[i].total.scalars();
   }
-  for (const ClusterState::Task& task : state.tasks) sample.before.used += task.held.scalars();
-  sample.after.used = sample.before.used;
-  const Packing::Moves moves = Packing(state).remove(agents);
+  Arrangement cluster(state);
+  const MoveOptions options{.preempt = true, .explain = true};
+  const Moves moves = drain(cluster, agents, options);
+  sample.moves = MoveList::of(cluster, moves);
   sample.unplaced = moves.unplaced;
-  std::vector<std::uint32_t> shapes(state.shapes.size(), kNowhere);
-  for (const Packing::Move& move : moves.all) {
-    const ClusterState::Task& task = state.tasks[move.task];
-    if (shapes[task.shape] == kNowhere) {
-      shapes[task.shape] = static_cast<std::uint32_t>(sample.shapes.size());
-      sample.shapes.push_back(to_string(state.shapes[task.shape].needs.resources));
-    }
-    if (move.agent == kNowhere) sample.after.used -= task.held.scalars();
-    sample.moves.push_back(
-        {task.name, task.framework, shapes[task.shape], state.agents[task.agent].name,
-         move.agent == kNowhere ? "" : state.agents[move.agent].name, std::string(move.why)});
+  sample.ended = moves.ended;
+  for (const Move& move : moves.all) sample.held += move.evicted_before == kNowhere ? 1 : 0;
+  for (std::uint32_t task = 0; task < state.tasks.size(); ++task) {
+    const Quantities held = state.tasks[task].held.scalars();
+    const std::uint32_t agent = cluster.agent_of(task);
+    sample.before.used += held;
+    if (agent != kNowhere && !removed[agent]) sample.after.used += held;
+  }
+  if (moves.unplaced > 0) return sample;
+  cluster.roll_back(0);
+  sample.sure = moves.victims == 0 && surely_drained(cluster, agents);
+  if (!sample.sure && place_waiting(cluster) > 0) {
+    sample.unplaced_after_waiting = drain(cluster, agents, options).unplaced;
   }
   return sample;
 }
@@ -122,10 +115,14 @@ DrainSample look_at_drain(const ClusterState& state, const std::vector<bool>& re
 DrainFigures figures_of_drain(const std::vector<DrainSample>& samples, const Scenario& scenario,
                               const std::vector<bool>& removed) {
   DrainFigures figures{
-      .frameworks = framework_names(scenario),
-      .moved = Estimate::of(samples,
-                            [](const DrainSample& one) { return one.moves.size() - one.unplaced; }),
+      .moved = Estimate::of(
+          samples, [](const DrainSample& one) { return one.moves.all.size() - one.unplaced; }),
       .unplaced = Estimate::of(samples, std::mem_fn(&DrainSample::unplaced)),
+      .held = Estimate::of(samples, std::mem_fn(&DrainSample::held)),
+      .stranded =
+          Estimate::of(samples, [](const DrainSample& one) { return one.unplaced - one.held; }),
+      .victims = Estimate::of(samples, [](const DrainSample& one) { return one.moves.victims; }),
+      .sure = std::ranges::all_of(samples, &DrainSample::sure),
       .shown = &*std::ranges::max_element(samples, {}, &DrainSample::unplaced)};
   std::size_t agent = 0;
   for (const AgentClass& agents : scenario.cluster) {
@@ -165,8 +162,19 @@ std::string sentence_of_drain(const DrainFigures& figures) {
                          : "Without these " + counted(figures.agents.size(), "agent");
   text += ", " + (moved.max == 0 ? "no task" : moved.words("task")) +
           (moved.max == 0 || moved.is_one() ? " moves" : " move");
-  text += unplaced.max == 0 ? " and every task has a place"
-                            : " and there is no place for " + unplaced.words("task");
+  if (const Estimate& victims = figures.victims; victims.max > 0) {
+    text += ", " + victims.words("task") + (victims.is_one() ? " is" : " are") + " preempted";
+  }
+  if (figures.held.max > 0) {
+    text += (figures.stranded.max > 0 ? ", " : " and ") + figures.held.words("task") +
+            " cannot be evicted";
+  }
+  if (figures.stranded.max > 0)
+    text += " and there is no place for " + figures.stranded.words("task");
+  if (unplaced.max == 0) {
+    text += figures.sure ? " and every task has a place"
+                         : " and every task has a place if the scheduler chooses well";
+  }
   if (figures.with.all.empty()) return text + ".";
   return text + "; " + figures.without.of_all(figures.without.good()) +
          " seeds meet the goals (before: " + with_separators(figures.with.good()) + ").";
@@ -219,19 +227,17 @@ Answer answer_of_drain(const DrainFigures& figures) {
   }
   const std::string seed =
       figures.shown_seed ? ", with seed " + std::to_string(*figures.shown_seed) : "";
-  Answer::Table stuck{.title = "Tasks without a place" + seed,
-                      .left = 5,
-                      .rows = {{"task", "framework", "resources", "from", "reason"}}};
-  Answer::Table moved{.title = "Tasks that move" + seed,
-                      .left = 5,
-                      .rows = {{"task", "framework", "resources", "from", "to"}}};
-  for (const DrainMove& move : figures.shown->moves) {
-    (move.to.empty() ? stuck : moved).add([&]() -> std::vector<std::string> {
-      return {move.task, figures.frameworks[move.framework], figures.shown->shapes[move.shape],
-              move.from, move.to.empty() ? move.why : move.to};
-    });
+  const DrainSample& shown = *figures.shown;
+  answer.tables = {uses, shown.moves.table("Tasks without a place" + seed, false),
+                   shown.moves.table("Tasks that move" + seed, true)};
+  if (shown.ended > 0) {
+    answer.notes.push_back("Tasks that run on every agent end with theirs: " +
+                           with_separators(shown.ended) + " of them.");
   }
-  answer.tables = {uses, stuck, moved};
+  if (shown.unplaced_after_waiting > 0) {
+    answer.notes.push_back("If the waiting tasks are placed first, there is no place for " +
+                           counted(shown.unplaced_after_waiting, "task") + ".");
+  }
   answer.charts = {chart};
   return answer;
 }
@@ -258,19 +264,9 @@ void write_drain(JsonWriter& json, const DrainFigures& figures, const std::vecto
     json.close();
   }
   if (figures.shown_seed) json.key("tasks_seed").number(*figures.shown_seed);
-  json.key("tasks").open_array();
-  for (const DrainMove& move : figures.shown->moves) {
-    json.open_object(JsonWriter::Shape::Flat);
-    json.key("task").text(move.task);
-    json.key("framework").text(figures.frameworks[move.framework]);
-    json.key("resources").text(figures.shown->shapes[move.shape]);
-    json.key("from").text(move.from);
-    json.key("to");
-    move.to.empty() ? json.null() : json.text(move.to);
-    if (move.to.empty()) json.key("reason").text(move.why);
-    json.close();
-  }
-  json.close();
+  json.key("safe").boolean(figures.unplaced.max == 0);
+  json.key("certain").boolean(figures.sure);
+  figures.shown->moves.write(json.key("tasks"));
 }
 
 Result<std::vector<bool>> read_drained_agents(const Flags& flags, const Scenario& scenario) {
@@ -308,9 +304,10 @@ int answer_drain(const Flags& flags) {
     if (!ran) return bad_input(ran.error().message);
   }
   Answer answer = answer_of_drain(figures);
-  source->describe(answer);
-  answer.certainty +=
-      " Tasks move to the fullest agents with room. A framework can choose other agents.";
+  source->describe(answer, {.exact = figures.sure, .preempts = true});
+  if (figures.held.max == 0 || figures.stranded.max > 0) {
+    answer.certainty += placement_certainty(figures.unplaced.max == 0, figures.sure);
+  }
   if (has_goals) add_drain_goals(figures, plan.goals, answer);
   return deliver(*question, std::move(answer), [&](JsonWriter& json) {
     source->write(json);
@@ -328,7 +325,8 @@ Command plan_drain_command() {
   static const CommandLine kLine = planning::with_question_flags(
       {.command = "plan drain",
        .summary = "Show what happens if some agents are removed.",
-       .about = "No cluster is changed. The exit status is 1 if a task finds no place or a goal is "
+       .about = "No cluster is changed. The exit status is 1 if a task cannot be evicted or finds "
+                "no place, or if a goal is "
                 "missed without the agents.",
        .flags = {{.name = "agents",
                   .value = "A,B",

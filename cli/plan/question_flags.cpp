@@ -72,12 +72,22 @@ Result<Question> read_question(const CommandLine& line, const Flags& flags) {
     TRY(check_folder("--out", *out));
   }
   std::vector<std::string> warnings;
-  auto plan = plan_trial(flags.argument(), flags.all("set"), &warnings);
+  std::vector<std::string> overrides = flags.all("set");
+  auto plan = plan_trial(flags.argument(), overrides, &warnings);
+  // A question about one moment needs no end of the run.
+  if (!plan && line.find("at") != nullptr &&
+      plan.error().message.ends_with("expected a duration in the scenario")) {
+    const auto at = parse_duration(flags.get("at").value_or(""));
+    const std::string duration = print_duration(std::max(at.value_or(0), hours(1).ns));
+    overrides.push_back("duration=" + duration);
+    plan = plan_trial(flags.argument(), overrides, &warnings);
+    warnings.push_back("the scenario has no duration, so a simulation ends after " + duration);
+  }
   TRY(plan);
   for (const std::string& warning : warnings) complain("warning: " + warning);
   TRY(add_goals(*plan, flags.all("goal")));
   return Question{.command = command_of_question(line, flags),
-                  .overrides = flags.all("set"),
+                  .overrides = overrides,
                   .plan = *std::move(plan),
                   .seeds = *seeds,
                   .jobs = *jobs,

@@ -57,11 +57,18 @@ std::string unrecorded_note(const Scenario& scenario, const std::string& remedy)
          remedy + " to simulate them.";
 }
 
-void add_preemption_notes(const Scenario& scenario, Answer& answer) {
+void add_preemption_notes(const Scenario& scenario, Answer& answer, bool preempts) {
   if (!scenario.policy.preemption.enabled) return;
-  answer.notes.emplace_back(
-      "Tasks are placed without policy.preemption: none is ended for a priority or to return a "
-      "loan.");
+  const auto guarantees = [](const QuotaConfig& quota) { return !quota.guarantees.empty(); };
+  if (!preempts) {
+    answer.notes.emplace_back(
+        "Tasks are placed without policy.preemption: none is ended for a priority or to return a "
+        "loan.");
+  } else if (std::ranges::any_of(scenario.policy.quotas, guarantees)) {
+    answer.notes.emplace_back(
+        "No task is ended to return a loan, and none of a role with a guarantee is ended for "
+        "another role.");
+  }
   const std::vector<Text> lending = lending_roles(scenario);
   std::vector<Text> keeping;
   for (const QuotaConfig& quota : scenario.policy.quotas) {
@@ -77,7 +84,7 @@ void add_preemption_notes(const Scenario& scenario, Answer& answer) {
   add(keeping, " counts as not lent: that needs offers: on_demand in each framework of the role.");
 }
 
-void StateSource::describe(Answer& answer) const {
+void StateSource::describe(Answer& answer, Method method) const {
   const Scenario& scenario = question_->plan.scenario;
   const auto figure = [this](std::uint64_t StateFacts::*field) {
     return Estimate::of(facts_, [field](const StateFacts& one) { return one.*field; });
@@ -86,7 +93,8 @@ void StateSource::describe(Answer& answer) const {
                               figure(&StateFacts::agents).words("agent");
   answer.simulated = !recorded_;
   if (recorded_) {
-    answer.certainty = "Exact for the recorded state, with " + content + ".";
+    answer.certainty = std::string(method.exact ? "Exact" : "Computed") +
+                       " for the recorded state, with " + content + ".";
     const std::string note = unrecorded_note(scenario, "--at peak");
     if (!note.empty()) answer.notes.push_back(note);
   } else {
@@ -101,7 +109,7 @@ void StateSource::describe(Answer& answer) const {
              : "Figures are means of " + counted(facts_.size(), "seed") +
                    ", ± their 95 % confidence interval. Without ±, all seeds agree.");
   }
-  add_preemption_notes(scenario, answer);
+  add_preemption_notes(scenario, answer, method.preempts);
   if (const Estimate waiting = figure(&StateFacts::waiting); waiting.max > 0) {
     answer.notes.push_back("No room is kept for " + waiting.words("waiting task") + ".");
   }

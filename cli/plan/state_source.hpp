@@ -48,8 +48,9 @@ class StateSource {
     const auto one = [&](std::uint64_t seed) -> Result<T> {
       Result<ClusterState> made = state(seed);
       if (!made) return tl::unexpected(made.error());
+      const StateFacts facts = StateFacts::of(*made);
       T result = look(*made);
-      result.facts = StateFacts::of(*made);
+      result.facts = facts;
       return result;
     };
     auto all = recorded_ ? one(0).map([](T result) { return std::vector{std::move(result)}; })
@@ -59,7 +60,12 @@ class StateSource {
   }
 
   // After each(): sets the certainty and adds notes.
-  void describe(Answer& answer) const;
+  struct Method {
+    bool exact = true;  // No order and no heuristic has decided.
+    bool preempts = false;
+  };
+  void describe(Answer& answer, Method method) const;
+  void describe(Answer& answer) const { describe(answer, Method{}); }
   void write(JsonWriter& json) const;
 
  private:
@@ -74,7 +80,7 @@ class StateSource {
 };
 
 // Says what an answer that places tasks by itself makes of preemption and lending.
-void add_preemption_notes(const Scenario& scenario, Answer& answer);
+void add_preemption_notes(const Scenario& scenario, Answer& answer, bool preempts = false);
 
 // A note on what a recorded state leaves out. Empty: nothing. `remedy` is a flag.
 [[nodiscard]] std::string unrecorded_note(const Scenario& scenario, const std::string& remedy);

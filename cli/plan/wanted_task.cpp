@@ -1,13 +1,17 @@
 #include "cli/plan/wanted_task.hpp"
 
 #include <algorithm>
+#include <charconv>
 #include <set>
 
 #include "cli/plan/question_flags.hpp"
 #include "engine/base/try.hpp"
 #include "engine/resources/text_form.hpp"
 #include "model/components/unwrap.hpp"
+#include "model/scenario/priorities.hpp"
+#include "placement/rule_text.hpp"
 #include "text/known_names.hpp"
+#include "text/re2_matchers.hpp"
 
 namespace meseta::cli::planning {
 
@@ -104,49 +108,161 @@ Result<void> read_task_owner(const Flags& flags, const Scenario& scenario, Wante
                 known_names(task.role, roles, "any"));
 }
 
+Result<void> read_task_priority(const Flags& flags, const Scenario& scenario, WantedTask& task) {
+  const auto text = flags.get("priority");
+  if (!text) return {};
+  std::int64_t value = 0;
+  const char* const last = text->data() + text->size();
+  const auto [end, error] = std::from_chars(text->data(), last, value);
+  if (error != std::errc() || end != last) return invalid_value("--priority", *text, "an integer");
+  TRY(validate_priority("--priority", value));
+  task.priority = static_cast<Priority>(value);
+  if (!scenario.policy.preemption.enabled) {
+    return refuse(
+        "--priority: the scenario does not preempt; expected --set policy.preemption=true");
+  }
+  const Priority highest = priorities_of_role(scenario.policy, task.role).highest;
+  if (value <= highest || scenario.imported_from == "kubernetes") return {};
+  return invalid_value(
+      "--priority", *text,
+      "at most " + std::to_string(highest) + ", the priority_max of the role '" + task.role + "'");
+}
+
+template <class Part, class Parse>
+Result<void> read_rule_parts(const Flags& flags, const std::string& name, Parse parse,
+                             std::vector<Part>& parts) {
+  for (const std::string& text : flags.all(name)) {
+    Result<Part> part = parse(text);
+    if (!part) return refuse(quoted_value("--" + name, text) + ": " + part.error().message);
+    parts.push_back(*std::move(part));
+  }
+  return {};
+}
+
+Result<placement::Rules> named_task_rules(const Flags& flags, const Scenario& scenario,
+                                          const WantedTask& task) {
+  const std::string name =
+      flags.get("rules").value_or(task.framework == nullptr ? "" : task.framework->rules);
+  if (name.empty() && !flags.has("rules")) {
+    if (scenario.imported_from != "kubernetes") return placement::Rules{};
+    return placement::Rules{
+        .labels = {{".namespace", task.role == kEverybody ? "default" : task.role}}};
+  }
+  std::vector<std::string> names;
+  for (const placement::Rules& rules : scenario.rules) {
+    if (rules.name == name && rules.every_agent)
+      return invalid_value("--rules", name, "rules without every_agent");
+    if (rules.name == name) return rules;
+    names.push_back(rules.name);
+  }
+  return refuse(quoted_value("--rules", name) + ": the scenario has no such rules" +
+                known_names(name, names, "a scenario with rules"));
+}
+
+Result<void> read_task_rules(const Flags& flags, const Scenario& scenario, WantedTask& task) {
+  auto rules = named_task_rules(flags, scenario, task);
+  TRY(rules);
+  Re2Matchers matchers;
+  const auto condition = [&](const std::string& text) {
+    return placement::parse_condition(text, matchers);
+  };
+  TRY(read_rule_parts(flags, "constraint", condition, rules->constraints));
+  TRY(read_rule_parts(flags, "toleration", placement::parse_toleration, rules->tolerations));
+  TRY(read_rule_parts(flags, "host-port", placement::parse_host_port, rules->host_ports));
+  for (const std::string& text : flags.all("label")) {
+    const std::size_t equals = text.find('=');
+    if (equals == 0 || equals == std::string::npos)
+      return invalid_value("--label", text, "NAME=VALUE");
+    const placement::Label label{text.substr(0, equals), text.substr(equals + 1)};
+    std::erase_if(rules->labels,
+                  [&](const placement::Label& one) { return one.name == label.name; });
+    rules->labels.push_back(label);
+  }
+  const placement::Selector copies{{.property = ".new"}};
+  for (const std::string& per : flags.all("spread")) rules->spread.push_back({copies, per});
+  for (const std::string& per : flags.all("one-per")) {
+    rules->spread.push_back({.tasks = copies, .per = per, .skew_max = 0, .tasks_max = 1});
+  }
+  if (flags.has("spread") || flags.has("one-per")) rules->labels.push_back({".new", ""});
+  if (*rules != placement::Rules{}) task.rules = *std::move(rules);
+  return {};
+}
+
+Flag task_rule_flag(const char* name, const char* value, const char* help) {
+  return {.name = name, .value = value, .help = help, .repeatable = true, .standard = "none"};
+}
+
 }  // namespace
 
 std::vector<Flag> wanted_task_flags() {
-  return {{.name = "task",
-           .value = "RESOURCES",
-           .help = "Resources of one task, such as 'cpus:4;mem:16384'. gpus are whole cards, or a "
-                   "part of one. Required."},
-          {.name = "cards",
-           .value = "N",
-           .help = "Number of GPU cards of one task.",
-           .range = "0 to 1024",
-           .standard = "0, or 1 with --card-milli"},
-          {.name = "card-milli",
-           .value = "N",
-           .help = "Part of each card, in thousandths.",
-           .range = "1 to 1000",
-           .standard = "1000"},
-          {.name = "models",
-           .value = "A,B",
-           .help = "Models of cards that the task can use.",
-           .repeatable = true,
-           .standard = "any"},
-          {.name = "role",
-           .value = "ROLE",
-           .help = "Role of the tasks, for quotas and reservations.",
-           .standard = "*"},
-          {.name = "framework",
-           .value = "NAME",
-           .help = "Take the role, the constraints and the capabilities of this framework.",
-           .standard = "none"}};
+  return {
+      {.name = "task",
+       .value = "RESOURCES",
+       .help = "Resources of one task, such as 'cpus:4;mem:16384' or 'cpus:500m;mem:1Gi'. gpus are "
+               "whole cards, or a "
+               "part of one. Required without --file."},
+      {.name = "cards",
+       .value = "N",
+       .help = "Number of GPU cards of one task.",
+       .range = "0 to 1024",
+       .standard = "0, or 1 with --card-milli"},
+      {.name = "card-milli",
+       .value = "N",
+       .help = "Part of each card, in thousandths.",
+       .range = "1 to 1000",
+       .standard = "1000"},
+      {.name = "models",
+       .value = "A,B",
+       .help = "Models of cards that the task can use.",
+       .repeatable = true,
+       .standard = "any"},
+      {.name = "role",
+       .value = "ROLE",
+       .help = "Role of the tasks, for quotas and reservations.",
+       .standard = "*"},
+      {.name = "framework",
+       .value = "NAME",
+       .help = "Take the role, the constraints and the capabilities of this framework.",
+       .standard = "none"},
+      {.name = "priority",
+       .value = "N",
+       .help = "Priority of the tasks, for preemption.",
+       .range = "-1000000000 to 1000000000",
+       .standard = "that of the framework or the role"},
+      {.name = "rules",
+       .value = "NAME",
+       .help = "Take these placement rules of the scenario.",
+       .standard = "those of the framework"},
+      task_rule_flag("constraint", "CONDITION",
+                     "Condition that an agent must meet, such as 'disk == ssd'."),
+      task_rule_flag("toleration", "TAINT",
+                     "Taint that does not keep the tasks away, such as gpu=true."),
+      task_rule_flag("host-port", "PORT",
+                     "Port of the agent that each task needs, such as 80 or 53/udp."),
+      task_rule_flag("label", "NAME=VALUE", "Label of the tasks, by which rules select them."),
+      task_rule_flag("spread", "PROPERTY",
+                     "Spread the new tasks evenly over the values of this property, such as zone."),
+      task_rule_flag("one-per", "PROPERTY",
+                     "Allow one new task for each value of this property, such as hostname.")};
 }
 
 Result<WantedTask> read_wanted_task(const Flags& flags, const Scenario& scenario) {
   const auto text = flags.get("task");
-  if (!text) return refuse("missing --task; expected resources such as --task 'cpus:4;mem:16384'");
+  if (!text)
+    return refuse(
+        "missing --task; expected resources such as --task 'cpus:4;mem:16384', or --file");
   auto resources = read_task_resources(*text, scenario);
   TRY(resources);
   WantedTask task{.needs = {.resources = *std::move(resources)}};
   Result<void> read = read_task_cards(flags, task.needs);
   if (read) read = read_task_models(flags, scenario, task);
   if (read) read = read_task_owner(flags, scenario, task);
+  if (read) read = read_task_priority(flags, scenario, task);
+  if (read) read = read_task_rules(flags, scenario, task);
   TRY(read);
-  if (task.needs.resources.empty()) return invalid_value("--task", *text, "an amount above 0");
+  const auto endless = [](const AgentClass& agents) { return !agents.terms.tasks_max; };
+  if (task.needs.resources.empty() && std::ranges::any_of(scenario.cluster, endless))
+    return invalid_value("--task", *text, "an amount above 0");
   return task;
 }
 

@@ -1,6 +1,7 @@
 // WantedTask is the task that `meseta plan fit` asks about.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -11,10 +12,12 @@
 namespace meseta::cli::planning {
 
 struct WantedTask {
-  DemandShape needs;                // Not empty. With `gpus` it has `cards`.
+  DemandShape needs;                // With `gpus` it has `cards`.
   std::vector<std::string> models;  // Sorted. Empty: any.
   std::string role;
   const FrameworkSpec* framework = nullptr;  // Null: every agent is offered.
+  std::optional<placement::Rules> rules = {};
+  std::optional<Priority> priority = {};
 };
 
 [[nodiscard]] std::vector<Flag> wanted_task_flags();

@@ -4,6 +4,10 @@
 #include <set>
 
 #include "engine/constraints/constraint_filter.hpp"
+#include "engine/demand/copy.hpp"
+#include "engine/resources/role.hpp"
+#include "model/scenario/priorities.hpp"
+#include "model/components/scenario_board.hpp"
 #include "model/components/unwrap.hpp"
 #include "model/components/workloads.hpp"
 #include "text/re2_matchers.hpp"
@@ -12,8 +16,22 @@ namespace meseta::cli::planning {
 
 namespace {
 
-// The agents that the master does not offer to the framework.
-std::vector<bool> excluded_agents(const Scenario& scenario, const FrameworkSpec& framework) {
+std::string spare_name(const AgentClass& agents, std::uint32_t number) {
+  return agents.name + "+" + std::to_string(number);
+}
+
+std::string guaranteed_role(const PolicySpec& policy, const std::string& role) {
+  std::string nearest;
+  for (const QuotaConfig& quota : policy.quotas) {
+    const std::string_view name = quota.role.view();
+    if (quota.guarantees.empty() || name.size() <= nearest.size()) continue;
+    if (name == role || is_ancestor(name, role)) nearest = name;
+  }
+  return nearest;
+}
+
+// The agents that the master does not offer to the framework. With `spares`, one new agent of each class.
+std::vector<bool> excluded_agents(const Scenario& scenario, const FrameworkSpec& framework, bool spares) {
   const PolicySpec& policy = scenario.policy;
   const bool no_cards = policy.filter_gpu_resources && !framework.capabilities.gpu_resources &&
                         !framework.runs_services();
@@ -36,8 +54,8 @@ std::vector<bool> excluded_agents(const Scenario& scenario, const FrameworkSpec&
     const bool all = (no_cards && info.resources.gpus() > Quantity{}) ||
                      (stays_home && facts.region && facts.region != home) ||
                      (!by_name && filter.excludes(role, facts));
-    for (std::uint32_t i = 0; i < agents.count; ++i) {
-      if (by_name) facts.hostname = Text(agent_name(agents, i));
+    for (std::uint32_t i = 0; i < (spares ? 1 : agents.count); ++i) {
+      if (by_name) facts.hostname = Text(spares ? spare_name(agents, 1) : agent_name(agents, i));
       excluded.push_back(all || (by_name && filter.excludes(role, facts)));
     }
   }
@@ -70,8 +88,15 @@ ClusterState::ClusterState(const Scenario& of) : scenario(of) {
 
 std::uint32_t ClusterState::tenant_of(const FrameworkSpec* framework, const std::string& role) {
   Tenant tenant{.role = role};
-  if (framework != nullptr) tenant.excluded = excluded_agents(scenario, *framework);
-  const auto [found, added] = tenant_index_.try_emplace({role, tenant.excluded},
+  if (framework != nullptr) {
+    tenant.excluded = excluded_agents(scenario, *framework, false);
+    tenant.excluded_spares = excluded_agents(scenario, *framework, true);
+  }
+  if (scenario.policy.preemption.enabled) {
+    tenant.priorities = priorities_of_role(scenario.policy, role);
+    tenant.guaranteed = guaranteed_role(scenario.policy, role);
+  }
+  const auto [found, added] = tenant_index_.try_emplace({role, tenant.excluded, tenant.excluded_spares},
                                                         static_cast<std::uint32_t>(tenants.size()));
   if (added) tenants.push_back(std::move(tenant));
   return found->second;
@@ -79,15 +104,82 @@ std::uint32_t ClusterState::tenant_of(const FrameworkSpec* framework, const std:
 
 std::uint32_t ClusterState::shape_of(Shape shape) {
   const auto [found, added] = shape_index_.try_emplace(
-      {shape.tenant, shape.needs.cards, shape.needs.resources, shape.models},
+      {shape.kind, shape.tenant, shape.needs.cards, shape.needs.ports, shape.priority, shape.preempts, shape.needs.resources, shape.models},
       static_cast<std::uint32_t>(shapes.size()));
   if (added) shapes.push_back(std::move(shape));
   return found->second;
 }
 
+// In Kubernetes each pod can preempt, and a namespace has no highest priority.
+void ClusterState::rank(Shape& shape, const FrameworkSpec* framework, std::optional<Priority> own) const {
+  if (!scenario.policy.preemption.enabled) return;
+  const bool pod = scenario.imported_from == "kubernetes";
+  const RolePriorities& role = tenants[shape.tenant].priorities;
+  const auto usual = framework == nullptr ? std::nullopt : framework->priority;
+  shape.priority = pod ? role.asked(own, usual) : role.effective(own, usual);
+  shape.preempts = rules(shape.kind).preempts &&
+                   (pod || framework == nullptr || framework->runs_services() || can_preempt(*framework));
+}
+
+std::uint32_t ClusterState::add_kind(placement::Rules rules) {
+  more_kinds.push_back(std::move(rules));
+  return static_cast<std::uint32_t>(scenario.rules.size() + more_kinds.size());
+}
+
+std::uint32_t ClusterState::add_spare(std::uint32_t of_class) {
+  const AgentClass& members = scenario.cluster[of_class];
+  const Resources total = !agents.empty() && agents.back().of_class == of_class
+                              ? agents.back().total
+                              : agent_info(members).resources.filter(is_for_any_task);
+  agents.push_back({.name = spare_name(members, ++spares_[of_class]), .of_class = of_class,
+                    .total = total, .free = total, .up = false, .spare = true});
+  return static_cast<std::uint32_t>(agents.size() - 1);
+}
+
+const placement::Rules& ClusterState::rules(std::uint32_t kind) const {
+  static const placement::Rules kNoRules;
+  if (kind == 0) return kNoRules;
+  const std::size_t named = scenario.rules.size();
+  return kind <= named ? scenario.rules[kind - 1] : more_kinds[kind - 1 - named];
+}
+
+bool ClusterState::has_rules() const {
+  return meseta::has_rules(scenario) || !more_kinds.empty() || !scenario.budgets.empty() ||
+         scenario.policy.preemption.enabled;
+}
+
+// A record does not say which cards or reservations a task has, so it takes them as a new one does.
+std::optional<Resources> ClusterState::take(std::uint32_t shape, Resources& free) const {
+  const DemandShape& needs = shapes[shape].needs;
+  const Resources usable = usable_by(free, tenants[shapes[shape].tenant].role);
+  std::optional<Resources> copy = copy_of(needs, usable, 0);
+  if (copy) {
+    free -= *copy;
+  } else {
+    const Resources some = usable.shrink_to(needs.resources.scalars());
+    free.subtract_saturating(some - some.non_scalars());
+  }
+  return copy;
+}
+
+void ClusterState::seat(Task& task) {
+  Host& host = agents[task.agent];
+  if (auto copy = take(task.shape, host.free)) {
+    task.held = *std::move(copy);
+    return;
+  }
+  ++overcommitted;
+  host.overcommitted = true;
+  task.held = shapes[task.shape].needs.resources;
+}
+
 bool ClusterState::suits(const Shape& shape, std::uint32_t agent) const {
-  const std::vector<bool>& excluded = tenants[shape.tenant].excluded;
-  if (!excluded.empty() && excluded[agent]) return false;
+  const Tenant& tenant = tenants[shape.tenant];
+  if (agent < tenant.excluded.size() && tenant.excluded[agent]) return false;
+  if (!tenant.excluded_spares.empty() && agents[agent].spare &&
+      tenant.excluded_spares[agents[agent].of_class]) {
+    return false;
+  }
   return shape.models.empty() ||
          std::binary_search(shape.models.begin(), shape.models.end(),
                             scenario.cluster[agents[agent].of_class].gpu_model);

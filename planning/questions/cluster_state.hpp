@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 #include <tuple>
 #include <utility>
@@ -24,16 +25,24 @@ struct ClusterState {
     Resources free;
     bool up = true;       // If not, it has no tasks and does not count.
     bool offered = true;  // If not, it gets no new tasks.
+    bool spare = false;  // It is not up, and a plan can add it.
+    bool overcommitted = false;  // Its tasks hold more than `total` minus `free`.
   };
   // Frameworks that can use the same resources.
   struct Tenant {
     std::string role;
     std::vector<bool> excluded;  // By agent. Empty: none is.
+    std::vector<bool> excluded_spares = {};  // The same by class.
+    RolePriorities priorities = {};
+    std::string guaranteed = {};  // The nearest role with a guarantee: this one, or one above it.
   };
   struct Shape {
     DemandShape needs;
     std::vector<std::string> models;  // Sorted. Empty: any.
     std::uint32_t tenant = 0;
+    std::uint32_t kind = 0;  // See rules().
+    Priority priority = 0;
+    bool preempts = false;  // The scenario, its framework and its rules let it end other tasks.
   };
   struct Task {
     std::string name;
@@ -41,6 +50,7 @@ struct ClusterState {
     std::uint32_t shape = 0;
     std::uint32_t agent = kNowhere;
     Resources held;
+    std::uint32_t home = kNowhere;  // The agent for which a task with `every_agent` waits.
   };
 
   // All agents of the scenario, without tasks. The scenario must outlive the state.
@@ -50,6 +60,22 @@ struct ClusterState {
   // is excluded.
   std::uint32_t tenant_of(const FrameworkSpec* framework, const std::string& role);
   std::uint32_t shape_of(Shape shape);
+  // Sets `priority` and `preempts` of a shape that has its tenant and its kind.
+  void rank(Shape& shape, const FrameworkSpec* framework, std::optional<Priority> own) const;
+
+  // Both return the new index.
+  std::uint32_t add_kind(placement::Rules rules);
+  std::uint32_t add_spare(std::uint32_t of_class);
+
+  // Kind 0 has no rules. Those of the scenario follow, and then `more_kinds`.
+  [[nodiscard]] const placement::Rules& rules(std::uint32_t kind) const;
+  // Whether placement rules, budgets or preemption can matter.
+  [[nodiscard]] bool has_rules() const;
+  // Subtracts a task from `free`, and returns what it holds. If there is too little, it takes the
+  // rest, and nothing is returned.
+  std::optional<Resources> take(std::uint32_t shape, Resources& free) const;
+  // Gives a task its resources on its agent, even if that has too little.
+  void seat(Task& task);
 
   // Whether the agent is of a kind that can run the shape, whatever it has free.
   [[nodiscard]] bool suits(const Shape& shape, std::uint32_t agent) const;
@@ -63,12 +89,15 @@ struct ClusterState {
   Duration at;                      // From the start of the run.
   std::uint64_t waiting = 0;        // Tasks that have no agent.
   std::uint64_t overcommitted = 0;  // Tasks for which their agent has too little.
+  std::vector<Task> pending;  // The waiting tasks of a recorded state. They are not in `tasks`.
+  std::vector<placement::Rules> more_kinds;
 
  private:
-  using ShapeKey = std::tuple<std::uint32_t, std::uint32_t, Resources, std::vector<std::string>>;
+  using ShapeKey = std::tuple<std::uint32_t, std::uint32_t, std::uint32_t, std::uint32_t, Priority, bool, Resources, std::vector<std::string>>;
 
-  std::map<std::pair<std::string, std::vector<bool>>, std::uint32_t> tenant_index_;
+  std::map<std::tuple<std::string, std::vector<bool>, std::vector<bool>>, std::uint32_t> tenant_index_;
   std::map<ShapeKey, std::uint32_t> shape_index_;
+  std::map<std::uint32_t, std::uint32_t> spares_;  // Their number, by class.
 };
 
 // The part of `free` that a role can use.

@@ -51,6 +51,15 @@ void QuotaBooks::count_reservations(std::uint32_t agent, bool there) {
   });
 }
 
+void QuotaBooks::count_free(const Resources& free, bool there) {
+  there ? pool_ += free.ordinary() : pool_ -= free.ordinary();
+}
+
+void QuotaBooks::count_task(std::uint32_t tenant, const Resources& held, bool there) {
+  const Quantities amounts = held.ordinary();
+  there ? quotas_.charge(roles_[tenant], amounts) : quotas_.discharge(roles_[tenant], amounts);
+}
+
 QuotaBooks::Allowance QuotaBooks::allowance(std::uint32_t tenant) const {
   if (!any()) return {};
   Allowance allowed{.by_limit = quotas_.room(roles_[tenant])};

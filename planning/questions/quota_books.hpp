@@ -37,9 +37,12 @@ class QuotaBooks {
   // Returns to the state.
   void undo();
 
- private:
+  // Each of these is undone by the opposite `there`, and not by undo(). They need any().
   void count_reservations(std::uint32_t agent, bool there);
+  void count_free(const Resources& free, bool there);
+  void count_task(std::uint32_t tenant, const Resources& held, bool there);
 
+ private:
   const ClusterState& state_;
   Quotas quotas_;
   std::vector<RoleSlot> roles_;  // By tenant.

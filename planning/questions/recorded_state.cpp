@@ -4,7 +4,9 @@
 #include <string_view>
 #include <unordered_map>
 
-#include "engine/demand/copy.hpp"
+#include "engine/resources/text_form.hpp"
+#include "model/components/scenario_board.hpp"
+#include "model/components/unwrap.hpp"
 
 namespace meseta::cli::planning {
 
@@ -17,26 +19,13 @@ ClusterState::Shape shape_of_job(const TraceJob& job, std::uint32_t tenant) {
   needs.add(Resource::of(KnownName::Mem, Quantity::whole(job.mem_mib)));
   needs.add(Resource::of(KnownName::Disk, Quantity::whole(job.disk_mib)));
   needs.add(Resource::of(KnownName::Gpus, {std::int64_t{job.cards} * job.card_milli}));
+  if (!job.resources.empty()) needs += unwrap(parse_resources(job.resources));
   if (job.cards > 0) shape.models = job.models;
   return shape;
 }
 
-// A record does not say which cards or reservations a task has, so it takes them as a new one does.
-void settle_recorded(ClusterState& state, ClusterState::Task task) {
-  const ClusterState::Shape& shape = state.shapes[task.shape];
-  Resources& free = state.agents[task.agent].free;
-  const Resources usable = usable_by(free, state.tenants[shape.tenant].role);
-  if (auto copy = copy_of(shape.needs, usable, 0)) {
-    task.held = *std::move(copy);
-    free -= task.held;
-  } else {
-    ++state.overcommitted;
-    task.held = shape.needs.resources;
-    const Resources some = usable.shrink_to(task.held.scalars());
-    free.subtract_saturating(some - some.non_scalars());
-  }
-  state.tasks.push_back(std::move(task));
-}
+// Jobs can have millions of tasks. Those beyond this number are only counted.
+constexpr std::size_t kPendingTasksMax = 200'000;
 
 }  // namespace
 
@@ -57,6 +46,8 @@ ClusterState recorded_state(const Scenario& scenario) {
   ClusterState state(scenario);
   std::unordered_map<std::string_view, std::uint32_t> by_name;
   for (std::uint32_t i = 0; i < state.agents.size(); ++i) by_name.emplace(state.agents[i].name, i);
+  const KindNames kinds(scenario);
+  std::vector<ClusterState::Shape> later;
   std::uint32_t next = 0;
   for (const FrameworkSpec& spec : scenario.frameworks) {
     const std::uint32_t framework = std::exchange(next, next + spec.count);
@@ -65,20 +56,27 @@ ClusterState recorded_state(const Scenario& scenario) {
     for (const std::uint32_t index : spec.trace->jobs) {
       const TraceJob& job = scenario.traces[spec.trace->trace].jobs[index];
       const auto agent = by_name.find(job.agent);
-      if (agent == by_name.end()) {
-        if (job.submit == Duration{}) state.waiting += job.tasks;
-        continue;
-      }
-      const std::uint32_t shape = state.shape_of(shape_of_job(job, tenant));
+      const bool waits = agent == by_name.end();
+      if (waits && job.submit != Duration{}) continue;
+      if (waits) state.waiting += job.tasks;
+      if (waits && state.pending.size() + job.tasks > kPendingTasksMax) continue;
+      ClusterState::Shape made = shape_of_job(job, tenant);
+      made.kind = kinds.kind(spec, job.rules);
+      state.rank(made, &spec, job.priority);
+      // Shapes of running tasks are numbered first, so waiting tasks do not change their order.
+      const std::uint32_t shape = waits ? static_cast<std::uint32_t>(later.size()) : state.shape_of(made);
+      if (waits) later.push_back(std::move(made));
+      std::vector<ClusterState::Task>& tasks = waits ? state.pending : state.tasks;
       for (std::uint32_t i = 0; i < job.tasks; ++i) {
-        settle_recorded(state,
-                        {.name = job.tasks == 1 ? job.name : job.name + '.' + std::to_string(i),
+        tasks.push_back({.name = job.tasks == 1 ? job.name : job.name + '.' + std::to_string(i),
                          .framework = framework,
                          .shape = shape,
-                         .agent = agent->second});
+                         .agent = waits ? kNowhere : agent->second});
+        if (!waits) state.seat(tasks.back());
       }
     }
   }
+  for (ClusterState::Task& task : state.pending) task.shape = state.shape_of(later[task.shape]);
   return state;
 }
 

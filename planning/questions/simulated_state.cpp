@@ -2,15 +2,15 @@
 
 #include <algorithm>
 #include <map>
-#include <string_view>
-#include <unordered_map>
 #include <utility>
 #include <vector>
 
 #include "backends/sim/world.hpp"
 #include "planning/questions/agent_selection.hpp"
+#include "planning/questions/launch_terms.hpp"
 #include "planning/run/crash_report.hpp"
 #include "planning/run/simulation.hpp"
+#include "services/instance.hpp"
 
 namespace meseta::cli::planning {
 
@@ -26,6 +26,7 @@ class RunningTasks final : public Checker {
     Text name;
     Text role;
     Ref<Resources> resources;
+    std::optional<Priority> priority;
   };
 
   RunningTasks(const ClusterState& state, const Census& census)
@@ -37,7 +38,7 @@ class RunningTasks final : public Checker {
     const std::uint32_t agent = run.place.value - masters_;
     live_[agent].insert_or_assign({run.framework, run.task.name},
                                   Launch{++launches_, agent, run.framework, run.task.name,
-                                         run.task.role, run.task.resources});
+                                         run.task.role, run.task.resources, run.task.priority});
     used_ += run.task.resources->scalars();
     const double load = share(KnownName::Cpus) + share(KnownName::Mem) + share(KnownName::Gpus);
     if (load > peak_load_) mark(now, load);
@@ -91,44 +92,34 @@ class RunningTasks final : public Checker {
   double peak_load_ = -1;
 };
 
-// A launch does not say which models of cards its task would accept. The scenario does.
-class AcceptedModels {
- public:
-  explicit AcceptedModels(const Scenario& scenario) {
-    for (const TraceSpec& trace : scenario.traces) {
-      for (const TraceJob& job : trace.jobs) {
-        if (job.cards > 0) jobs_.emplace(job.name, &job);
-      }
-    }
+using LaunchOwners = std::map<FrameworkId, std::pair<std::uint32_t, const FrameworkSpec*>>;
+
+// An instance of a service moves with its sidecars, so they are one task.
+void join_sidecars(std::vector<RunningTasks::Launch>& launches, const LaunchOwners& frameworks) {
+  std::map<Text, RunningTasks::Launch*> instances;
+  for (RunningTasks::Launch& launch : launches) {
+    const auto owner = frameworks.find(launch.framework);
+    if (owner == frameworks.end() || !owner->second.second->runs_services()) continue;
+    launch.name = services::instance_of(launch.name);
+    const auto [first, added] = instances.try_emplace(launch.name, &launch);
+    if (added) continue;
+    first->second->resources = make_ref<Resources>(*first->second->resources + *launch.resources);
+    launch.resources = nullptr;
   }
+  std::erase_if(launches, [](const RunningTasks::Launch& launch) { return !launch.resources; });
+}
 
-  [[nodiscard]] std::vector<std::string> of(const FrameworkSpec& spec, std::string_view task,
-                                            const std::string& present) const {
-    if (spec.service) return spec.service->task.gpu_models;
-    if (spec.batch) return spec.batch->task.gpu_models;
-    // The name of a task is that of its job, with numbers of the task and of the attempt.
-    for (std::size_t end = task.size(); spec.trace && end != std::string_view::npos;
-         end = task.find_last_of(".#~+")) {
-      task = task.substr(0, end);
-      if (const auto job = jobs_.find(task); job != jobs_.end()) return job->second->models;
-    }
-    return {present};
-  }
-
- private:
-  std::unordered_map<std::string_view, const TraceJob*> jobs_;
-};
-
-void add_launches(const std::vector<RunningTasks::Launch>& launches, const World& world,
+void add_launches(std::vector<RunningTasks::Launch> launches, const World& world,
                   ClusterState& state) {
-  std::map<FrameworkId, std::pair<std::uint32_t, const FrameworkSpec*>> frameworks;
+  LaunchOwners frameworks;
   std::uint32_t index = 0;
   for (const FrameworkSpec& spec : state.scenario.frameworks) {
     for (std::uint32_t i = 0; i < spec.count; ++i, ++index) {
       for (const FrameworkId id : world.framework_ids(index)) frameworks[id] = {index, &spec};
     }
   }
-  const AcceptedModels models(state.scenario);
+  join_sidecars(launches, frameworks);
+  LaunchTerms terms(state);
   std::map<std::pair<const FrameworkSpec*, Text>, std::uint32_t> tenants;
   for (const RunningTasks::Launch& launch : launches) {
     ClusterState::Host& host = state.agents[launch.agent];
@@ -143,16 +134,18 @@ void add_launches(const std::vector<RunningTasks::Launch>& launches, const World
     ClusterState::Shape shape{.needs = {.cards = held.cards().count()}, .tenant = tenant->second};
     held.to_unreserved().for_each([&](Resource entry) {
       entry.cards = {};
+      if (spec->runs_services()) entry.disk = {};
       if (!entry.name.is(KnownName::Ports) || !spec->runs_services()) {
         shape.needs.resources.add(entry);
       }
     });
-    if (shape.needs.cards > 0) {
-      shape.models =
-          models.of(*spec, launch.name.view(), state.scenario.cluster[host.of_class].gpu_model);
-      if (held.gpus().milli % shape.needs.cards != 0) shape.needs.cards = 0;
-    }
-    host.free.subtract_saturating(held);
+    terms.complete(shape, *spec, launch.name, launch.agent);
+    state.rank(shape, spec, launch.priority);
+    if (shape.needs.cards > 0 && held.gpus().milli % shape.needs.cards != 0) shape.needs.cards = 0;
+    // A service reserves for its data, which the agents of the state do not show.
+    const bool foreign = !host.free.contains(held);
+    host.overcommitted = host.overcommitted || foreign;
+    host.free.subtract_saturating(foreign && spec->runs_services() ? shape.needs.resources : held);
     state.tasks.push_back({.name = launch.name.str(),
                            .framework = owner->second.first,
                            .shape = state.shape_of(std::move(shape)),

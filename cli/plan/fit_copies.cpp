@@ -1,0 +1,423 @@
+#include "cli/plan/fit_copies.hpp"
+
+#include <algorithm>
+#include <map>
+#include <memory>
+#include <numeric>
+
+#include "cli/plan/move_list.hpp"
+#include "cli/plan/question_flags.hpp"
+#include "cli/plan/state_source.hpp"
+#include "cli/plan/wanted_task.hpp"
+#include "engine/base/try.hpp"
+#include "engine/resources/text_form.hpp"
+#include "planning/moves/copy_counter.hpp"
+#include "planning/questions/estimate.hpp"
+#include "planning/questions/failure_domains.hpp"
+#include "text/readable.hpp"
+
+namespace meseta::cli::planning {
+
+namespace {
+
+constexpr std::size_t kChartedDomainsMax = 15;
+// Where copies are placed one by one, the count is repeated for the largest domains: for at least
+// so many, and until so many copies and agents have been looked at.
+constexpr std::size_t kRecountedDomainsMin = 4;
+constexpr std::uint64_t kRecountStepsMax = 1'000'000;
+
+struct FitLoss {
+  std::uint64_t lost = 0;  // Tasks of the domain.
+  std::uint64_t unplaced = 0;
+  std::uint64_t room = 0;  // New tasks that fit beside the moved tasks.
+  std::string limit;
+  bool counted = true;  // If not, `room` is an estimate.
+
+  // The tasks that ran come first.
+  [[nodiscard]] std::uint64_t fit() const { return unplaced > 0 ? 0 : room; }
+
+  template <class Self, class V>
+  static void visit_fields(Self& self, V&& v) {
+    v("lost", self.lost);
+    v("unplaced", self.unplaced);
+    v("room", self.room);
+    v("limit", self.limit);
+    v("counted", self.counted);
+  }
+};
+
+struct FitStep {
+  std::string to;
+  std::uint64_t count = 0;
+  std::vector<std::string> victims;
+
+  template <class Self, class V>
+  static void visit_fields(Self& self, V&& v) {
+    v("to", self.to);
+    v("count", self.count);
+    v("victims", self.victims);
+  }
+};
+
+struct FitSample {
+  StateFacts facts;
+  Room now;
+  std::vector<FitLoss> losses;  // By domain.
+  std::uint64_t peaceful = 0;   // Without preemption.
+  std::uint64_t after_waiting = 0;
+  bool has_rules = false;  // If not, the rest is empty.
+  bool order_decides = false;
+  bool cut_short = false;  // More may fit.
+  bool spreads = false;
+  std::vector<FitStep> steps;
+  MoveList victims;
+  std::vector<Obstacle> obstacles;
+
+  template <class Self, class V>
+  static void visit_fields(Self& self, V&& v) {
+    v("facts", self.facts);
+    v("now", self.now);
+    v("losses", self.losses);
+    v("peaceful", self.peaceful);
+    v("after_waiting", self.after_waiting);
+    v("has_rules", self.has_rules);
+    v("order_decides", self.order_decides);
+    v("cut_short", self.cut_short);
+    v("spreads", self.spreads);
+    v("steps", self.steps);
+    v("victims", self.victims);
+    v("obstacles", self.obstacles);
+  }
+};
+
+struct FitFigures {
+  struct Domain {
+    const FailureDomains::Domain* domain;
+    Estimate lost;
+    Estimate unplaced;
+    Estimate room;
+    Estimate fit;
+    std::string limit;
+    bool counted;
+  };
+
+  Estimate now;
+  std::string limit;
+  std::vector<std::pair<std::string, Estimate>> bounds;
+  Estimate after;               // Of the worst domain of each seed.
+  std::vector<Domain> domains;  // The worst first.
+  Estimate peaceful;
+  Estimate after_waiting;
+  FitSample shown;  // That of the first seed.
+};
+
+void place_fitting_copies(Arrangement& cluster, std::uint32_t shape, FitSample& sample) {
+  const ClusterState& state = cluster.state();
+  const Copies copies = place_copies(cluster, shape, true);
+  std::vector<std::uint32_t> victims;
+  for (const Copies::Step& step : copies.steps) {
+    sample.steps.push_back({state.agents[step.agent].name, step.count, {}});
+    for (const std::uint32_t task : step.victims) {
+      victims.push_back(task);
+      sample.steps.back().victims.push_back(state.tasks[task].name);
+    }
+  }
+  if (copies.count < kPlacedCopiesMax) {
+    sample.now.tasks = copies.count;
+    sample.obstacles = obstacles_to(cluster, shape);
+  } else {
+    sample.cut_short =
+        sample.now.tasks == copies.count || state.shapes[shape].needs.resources.empty();
+  }
+  Moves moves = place(cluster, victims, {.explain = true, .tolerated = UINT64_MAX});
+  for (Move& move : moves.all) move.preempted = true;
+  sample.victims = MoveList::of(cluster, moves);
+  cluster.roll_back(0);
+}
+
+void count_after_losses(Arrangement& cluster, CopyCounter& counter, const FailureDomains& domains,
+                        FitSample& sample) {
+  const ClusterState& state = cluster.state();
+  std::vector<std::pair<std::int64_t, std::size_t>> order;
+  for (const FailureDomains::Domain& domain : domains.list) {
+    order.emplace_back(0, order.size());
+    for (const std::uint32_t agent : domain.agents)
+      order.back().first -= state.agents[agent].total.cpus().milli;
+  }
+  if (!counter.sums_agents()) std::sort(order.begin(), order.end());
+  sample.losses.resize(order.size());
+  std::uint64_t steps = 0;
+  for (std::size_t i = 0; i < order.size(); ++i) {
+    FitLoss& loss = sample.losses[order[i].second];
+    const std::vector<std::uint32_t>& agents = domains.list[order[i].second].agents;
+    for (const std::uint32_t agent : agents) loss.lost += cluster.tasks_on(agent).size();
+    loss.unplaced = lose(cluster, agents, {.preempt = true}).unplaced;
+    loss.counted = counter.sums_agents() || i < kRecountedDomainsMin || steps < kRecountStepsMax;
+    Room room = loss.counted ? counter.room() : counter.summed();
+    if (!loss.counted && room.tasks > sample.now.tasks) room = sample.now;
+    steps += room.tasks + state.agents.size();
+    loss.room = room.tasks;
+    loss.limit = room.limit;
+    cluster.roll_back(0);
+  }
+}
+
+FitSample look_at_fit(ClusterState& state, const WantedTask& task, const FailureDomains& domains) {
+  ClusterState::Shape wanted{task.needs, task.models, state.tenant_of(task.framework, task.role)};
+  if (task.rules) wanted.kind = state.add_kind(*task.rules);
+  state.rank(wanted, task.framework, task.priority);
+  const std::uint32_t shape = state.shape_of(wanted);
+  Arrangement cluster(state);
+  CopyCounter counter(cluster, shape, true);
+  FitSample sample{.now = counter.room(),
+                   .has_rules = cluster.has_rules(),
+                   .order_decides = counter.order_decides()};
+  if (sample.has_rules) place_fitting_copies(cluster, shape, sample);
+  for (const placement::Rules& rules : cluster.board().layout().kinds) {
+    for (const placement::SpreadRule& rule : rules.spread) sample.spreads |= rule.skew_max > 0;
+  }
+  sample.peaceful =
+      counter.preempts() ? CopyCounter(cluster, shape, false).room().tasks : sample.now.tasks;
+  sample.after_waiting = place_waiting(cluster) > 0 ? counter.room().tasks : sample.now.tasks;
+  cluster.roll_back(0);
+  count_after_losses(cluster, counter, domains, sample);
+  return sample;
+}
+
+template <class Get>
+std::string commonest_limit(const std::vector<FitSample>& samples, Get get) {
+  std::map<std::string, std::size_t> seeds;
+  for (const FitSample& sample : samples) ++seeds[get(sample)];
+  return std::ranges::max_element(seeds, {}, [](const auto& one) { return one.second; })->first;
+}
+
+FitFigures figures_of_fit(std::vector<FitSample> samples, const FailureDomains& domains) {
+  FitFigures figures{
+      .now = Estimate::of(samples, [](const FitSample& one) { return one.now.tasks; }),
+      .limit = commonest_limit(samples, [](const FitSample& one) { return one.now.limit; }),
+      .after = Estimate::of(samples, [](const FitSample& one) {
+        return std::ranges::min(one.losses, {}, &FitLoss::fit).fit();
+      })};
+  // A guarantee is no bound in a seed in which it is used up.
+  std::map<std::string, std::vector<double>> bounds;
+  for (const FitSample& sample : samples) {
+    for (const Room::Bound& bound : sample.now.bounds) {
+      bounds[bound.name].push_back(static_cast<double>(bound.tasks));
+    }
+  }
+  for (const auto& [name, values] : bounds) figures.bounds.emplace_back(name, Estimate::of(values));
+  for (std::size_t i = 0; i < domains.list.size(); ++i) {
+    const auto figure = [&](auto field) {
+      return Estimate::of(samples,
+                          [&](const FitSample& one) { return std::invoke(field, one.losses[i]); });
+    };
+    figures.domains.push_back(
+        {&domains.list[i], figure(&FitLoss::lost), figure(&FitLoss::unplaced),
+         figure(&FitLoss::room), figure(&FitLoss::fit),
+         commonest_limit(samples, [i](const FitSample& one) { return one.losses[i].limit; }),
+         std::ranges::all_of(samples,
+                             [i](const FitSample& one) { return one.losses[i].counted; })});
+  }
+  std::ranges::stable_sort(figures.domains, {}, [](const FitFigures::Domain& one) {
+    return std::pair(-one.unplaced.mean, one.fit.mean);
+  });
+  figures.peaceful = Estimate::of(samples, std::mem_fn(&FitSample::peaceful));
+  figures.after_waiting = Estimate::of(samples, std::mem_fn(&FitSample::after_waiting));
+  figures.shown = std::move(samples.front());
+  return figures;
+}
+
+std::string sentence_of_fit(const FitFigures& figures, const FailureDomains& domains) {
+  const FitFigures::Domain& worst = figures.domains.front();
+  const Estimate& now = figures.now;
+  std::string text = now.max == 0 ? "No more tasks" : now.words("more task");
+  if (figures.shown.cut_short) text = "At least " + text;
+  text += now.is_one() ? " fits now" : " fit now";
+  if (figures.peaceful.mean < now.mean)
+    text += " by preemption (" + figures.peaceful.text() + " without)";
+  if (figures.shown.order_decides && now.max > 0) text += " in the order tried";
+  if (!figures.shown.cut_short) text += ", limited by " + limit_in_words(figures.limit);
+  if (figures.shown.has_rules && figures.after_waiting.mean < now.mean)
+    text += ", or " + figures.after_waiting.text() + " after the waiting tasks";
+  text += "; after the loss of the worst " + domains.noun + ", " + worst.domain->name + ", ";
+  const Estimate& after = figures.after;
+  text += (after.max == 0 ? "none" : after.words("task")) +
+          (after.max == 0 || after.is_one() ? " fits" : " fit");
+  if (worst.unplaced.max == 0) return text + ".";
+  return text + ", and there is no room for " + worst.unplaced.words("running task") + ".";
+}
+
+Answer answer_of_fit(const FitFigures& figures, const FailureDomains& domains) {
+  const FitFigures::Domain& worst = figures.domains.front();
+  Answer answer{.question = "fit", .sentence = sentence_of_fit(figures, domains)};
+  answer.headlines = {
+      {"More tasks now", figures.now.text(), "limited by " + limit_in_words(figures.limit)},
+      {"After the loss of any one " + domains.noun, figures.after.text(),
+       "the worst is " + worst.domain->name},
+      {"Running tasks without room", worst.unplaced.text(), "without " + worst.domain->name}};
+
+  Answer::Table bounds{.title = "Tasks that fit now", .rows = {{"counting only", "tasks"}}};
+  PageChart by_bound{.kind = PageChart::Kind::Bars,
+                     .title = "Tasks that fit now if only one thing counts",
+                     .series = {{.name = "tasks"}}};
+  auto all = figures.bounds;
+  all.emplace_back("all together", figures.now);
+  for (const auto& [name, tasks] : all) {
+    bounds.rows.push_back({name, tasks.text()});
+    by_bound.steps.push_back(name);
+    by_bound.series[0].points.push_back(tasks.point());
+  }
+
+  Answer::Table losses{
+      .title = "After the loss of one " + domains.noun + ", the worst first",
+      .left = 2,
+      .rows = {{domains.noun, "limited by", "agents", "its tasks", "without room", "more fit"}}};
+  PageChart by_loss{.kind = PageChart::Kind::Bars,
+                    .title = "More tasks that fit after the loss of one " + domains.noun,
+                    .steps_title = "lost " + domains.noun + ", the worst first",
+                    .steps = {"none"},
+                    .series = {{"more tasks that fit", {figures.now.point()}},
+                               {"running tasks without room", {{.value = 0}}}}};
+  for (const FitFigures::Domain& one : figures.domains) {
+    losses.add([&]() -> std::vector<std::string> {
+      return {
+          one.domain->name, one.limit,           with_separators(one.domain->agents.size()),
+          one.lost.text(),  one.unplaced.text(), (one.counted ? "" : "about ") + one.fit.text()};
+    });
+    if (by_loss.steps.size() > kChartedDomainsMax) continue;
+    by_loss.steps.push_back(one.domain->name);
+    by_loss.series[0].points.push_back(one.fit.point());
+    by_loss.series[1].points.push_back(one.unplaced.point());
+  }
+  if (worst.unplaced.max == 0) by_loss.series.pop_back();
+  answer.tables = {bounds, losses};
+  answer.charts = {by_loss, by_bound};
+  if (domains.alone > 0) {
+    answer.notes.push_back("Agents without a " + domains.noun +
+                           " fail one by one: " + with_separators(domains.alone) + " of them.");
+  }
+  return answer;
+}
+
+void add_rules_to_fit(const FitFigures& figures, const FailureDomains& domains, Answer& answer) {
+  const FitSample& shown = figures.shown;
+  const std::string seed = answer.simulated ? ", with the first seed" : "";
+  Answer::Table stops{.title = "What keeps one more task away" + seed,
+                      .rows = {{"obstacle", "agents"}}};
+  for (const Obstacle& one : shown.obstacles)
+    stops.rows.push_back({one.text, with_separators(one.agents)});
+  answer.tables.insert(answer.tables.begin() + 1,
+                       {stops, shown.victims.table("Victims without a place" + seed, false),
+                        shown.victims.table("Victims that move" + seed, true)});
+  if (!shown.victims.all.empty()) {
+    answer.headlines.push_back({"Without preemption", figures.peaceful.text(), ""});
+    answer.notes.push_back("The new tasks preempt " + counted(shown.victims.all.size(), "task") +
+                           ", and there is no other place for " +
+                           with_separators(shown.victims.unplaced) + " of them.");
+  }
+  if (shown.order_decides) {
+    answer.certainty +=
+        " The place of one copy decides where the next can go, so a scheduler can fit more or "
+        "fewer.";
+  }
+  if (shown.spreads) {
+    answer.notes.emplace_back(
+        "Lost agents still count as places for spread, as failed nodes do until they are deleted.");
+  }
+  const auto guessed = static_cast<std::uint64_t>(
+      std::ranges::count(figures.domains, false, &FitFigures::Domain::counted));
+  if (guessed == 0) return;
+  answer.certainty += " For the loss of the " + counted(guessed, "smallest " + domains.noun) +
+                      ", the number of new tasks is an estimate that can be too high.";
+}
+
+void write_fit_placements(JsonWriter& json, const FitFigures& figures) {
+  figures.peaceful.write(json.key("fit_without_preemption"));
+  figures.after_waiting.write(json.key("fit_after_waiting"));
+  const FitSample& shown = figures.shown;
+  json.key("order_decides").boolean(shown.order_decides);
+  if (!shown.has_rules) return;
+  write_obstacles(json.key("stopped_by"), shown.obstacles);
+  json.key("placements").open_array();
+  for (const FitStep& step : shown.steps) {
+    json.open_object(JsonWriter::Shape::Flat);
+    json.key("to").text(step.to);
+    json.key("count").number(step.count);
+    write_name_list(json.key("victims"), step.victims);
+    json.close();
+  }
+  json.close();
+  shown.victims.write(json.key("victims"));
+}
+
+void write_fit(JsonWriter& json, const WantedTask& task, const FitFigures& figures,
+               const FailureDomains& domains) {
+  json.key("task").open_object(JsonWriter::Shape::Flat);
+  json.key("resources").text(to_string(task.needs.resources));
+  json.key("cards").number(task.needs.cards);
+  json.key("models").open_array(JsonWriter::Shape::Flat);
+  for (const std::string& model : task.models) json.text(model);
+  json.close();
+  json.key("role").text(task.role);
+  json.close();
+  figures.now.write(json.key("fit_now"));
+  json.key("limited_by").text(figures.limit);
+  json.key("bounds").open_object();
+  for (const auto& [name, tasks] : figures.bounds) tasks.write(json.key(name));
+  json.close();
+  json.key("failure_domain").text(domains.kind);
+  figures.after.write(json.key("fit_after_loss"));
+  json.key("worst_domain").text(figures.domains.front().domain->name);
+  json.key("domains").open_array();
+  for (const FitFigures::Domain& one : figures.domains) {
+    json.open_object();
+    json.key("name").text(one.domain->name);
+    json.key("agents").number(one.domain->agents.size());
+    one.lost.write(json.key("tasks"));
+    one.unplaced.write(json.key("unplaced"));
+    one.fit.write(json.key("fit"));
+    one.room.write(json.key("room"));
+    json.key("limited_by").text(one.limit);
+    if (!one.counted) json.key("estimated").boolean(true);
+    json.close();
+  }
+  json.close();
+}
+
+}  // namespace
+
+Result<CopiesAnswer> count_copies(const Question& question, const Flags& flags,
+                                  const WantedTask& task,
+                                  const std::function<void(ClusterState&)>& prepare) {
+  auto found = failure_domains(question.plan.scenario, flags.get("failure-domain"));
+  TRY(found);
+  const auto domains = std::make_shared<FailureDomains>(*std::move(found));
+  auto source = StateSource::read(question, flags);
+  TRY(source);
+  auto samples = source->each<FitSample>([&](ClusterState& state) {
+    if (prepare) prepare(state);
+    return look_at_fit(state, task, *domains);
+  });
+  TRY(samples);
+
+  const auto figures = std::make_shared<FitFigures>(figures_of_fit(*std::move(samples), *domains));
+  Answer answer = answer_of_fit(*figures, *domains);
+  const bool exact = !figures->shown.order_decides && !figures->shown.cut_short &&
+                     figures->after_waiting.mean == figures->now.mean;
+  source->describe(answer, {.exact = exact, .preempts = true});
+  answer.certainty +=
+      " After a loss, the lost tasks go to the fullest agents with room. Another placement can "
+      "leave more or less.";
+  if (figures->after_waiting.mean != figures->now.mean) {
+    answer.notes.push_back("If the waiting tasks are placed first, there is room for " +
+                           figures->after_waiting.words("more task") + ".");
+  }
+  if (figures->shown.has_rules) add_rules_to_fit(*figures, *domains, answer);
+  return CopiesAnswer{std::move(answer), [source, task, figures, domains](JsonWriter& json) {
+                        source->write(json);
+                        write_fit(json, task, *figures, *domains);
+                        write_fit_placements(json, *figures);
+                      }};
+}
+
+}  // namespace meseta::cli::planning

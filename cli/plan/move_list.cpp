@@ -1,0 +1,102 @@
+#include "cli/plan/move_list.hpp"
+
+#include <map>
+#include <tuple>
+
+#include "engine/resources/text_form.hpp"
+
+namespace meseta::cli::planning {
+
+MoveList MoveList::of(const Arrangement& cluster, const Moves& moves,
+                      const std::vector<std::string>& workloads) {
+  const ClusterState& state = cluster.state();
+  MoveList list{.owners = framework_names(state.scenario),
+                .unplaced = moves.unplaced,
+                .victims = moves.victims};
+  list.owners.insert(list.owners.end(), workloads.begin(), workloads.end());
+  const auto name = [&](std::uint32_t agent) {
+    return agent == kNowhere ? "" : state.agents[agent].name;
+  };
+  std::vector<std::uint32_t> shapes(state.shapes.size(), kNowhere);
+  std::map<std::tuple<std::uint32_t, std::uint32_t, std::string_view>, std::uint32_t> stops;
+  list.all.reserve(moves.all.size());
+  for (const Move& move : moves.all) {
+    const ClusterState::Task& task = state.tasks[move.task];
+    if (shapes[task.shape] == kNowhere) {
+      shapes[task.shape] = static_cast<std::uint32_t>(list.shapes.size());
+      list.shapes.push_back(to_string(state.shapes[task.shape].needs.resources));
+    }
+    list.all.push_back({task.name, task.framework, shapes[task.shape], name(move.from),
+                        name(move.to), std::string(move.why), move.evicted_before, move.preempted});
+    for (const std::uint32_t victim : move.victims) {
+      list.all.back().victims.push_back(state.tasks[victim].name);
+    }
+    if (move.to != kNowhere || !cluster.has_rules()) continue;
+    const auto [stop, added] = stops.try_emplace({task.shape, cluster.home_of(move.task), move.why},
+                                                 static_cast<std::uint32_t>(list.stops.size()));
+    if (added) list.stops.push_back(obstacles_of(cluster, moves, move));
+    list.all.back().stop = stop->second;
+  }
+  return list;
+}
+
+Answer::Table MoveList::table(const std::string& title, bool placed) const {
+  Answer::Table made{
+      .title = title,
+      .left = 5,
+      .rows = {{"task", "framework", "resources", "from", placed ? "to" : "reason"}}};
+  for (const Entry& move : all) {
+    if (move.to.empty() == placed) continue;
+    made.add([&]() -> std::vector<std::string> {
+      std::string last = placed ? move.to : move.why;
+      if (move.stop != kNowhere) last = obstacles_text(stops[move.stop]);
+      for (const std::string& victim : move.victims) {
+        last += (&victim == move.victims.data() ? ", preempts " : ", ") + victim;
+      }
+      return {move.task + (move.preempted ? " (preempted)" : ""), owners[move.owner],
+              shapes[move.shape], move.from.empty() ? "new" : move.from, last};
+    });
+  }
+  return made;
+}
+
+void MoveList::write(JsonWriter& json) const {
+  json.open_array();
+  for (const Entry& move : all) {
+    json.open_object(JsonWriter::Shape::Flat);
+    json.key("task").text(move.task);
+    json.key(move.from.empty() ? "workload" : "framework").text(owners[move.owner]);
+    json.key("resources").text(shapes[move.shape]);
+    json.key("from");
+    move.from.empty() ? json.null() : json.text(move.from);
+    json.key("to");
+    move.to.empty() ? json.null() : json.text(move.to);
+    if (move.to.empty()) json.key("reason").text(move.why);
+    if (move.stop != kNowhere) write_obstacles(json.key("stopped_by"), stops[move.stop]);
+    json.key("evicted_before");
+    move.evicted_before == kNowhere ? json.null() : json.number(move.evicted_before);
+    if (move.preempted) json.key("preempted").boolean(true);
+    write_name_list(json.key("victims"), move.victims);
+    json.close();
+  }
+  json.close();
+}
+
+void write_name_list(JsonWriter& json, const std::vector<std::string>& names) {
+  json.open_array(JsonWriter::Shape::Flat);
+  for (const std::string& name : names) json.text(name);
+  json.close();
+}
+
+std::string placement_certainty(bool placed, bool sure) {
+  if (!placed)
+    return " This is the best placement that was found. Another can leave more or fewer tasks "
+           "without a place.";
+  return sure ? " Each task has a place whatever the scheduler chooses. It can choose other agents "
+                "than these."
+              : " A placement exists, but a scheduler that chooses other agents or another order "
+                "may "
+                "leave a task without a place.";
+}
+
+}  // namespace meseta::cli::planning

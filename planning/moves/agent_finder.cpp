@@ -1,0 +1,328 @@
+#include "planning/moves/agent_finder.hpp"
+
+#include <algorithm>
+#include <bit>
+#include <numeric>
+#include <string_view>
+#include <unordered_map>
+#include <utility>
+
+namespace meseta::cli::planning {
+
+namespace {
+
+// A task that needs more than this share of a mean agent does not fit into the gaps of others.
+constexpr double kDifficultShare = 0.25;
+constexpr std::uint32_t kSkippedPlacesMax = 1024;
+constexpr std::size_t kPriorityLevelsMax = 64;
+constexpr std::size_t kSeatBits = 64;
+
+constexpr std::uint64_t bit_of_seat(std::size_t seat) { return 1ULL << (seat % kSeatBits); }
+
+// SIZE_MAX if there is none.
+std::size_t first_seat_in(const AgentFinder::Bits& bits, std::size_t from) {
+  std::uint64_t wanted = ~(bit_of_seat(from) - 1);
+  for (std::size_t word = from / kSeatBits; word < bits.size(); ++word, wanted = UINT64_MAX) {
+    const std::uint64_t found = bits[word] & wanted;
+    if (found != 0) return word * kSeatBits + static_cast<std::size_t>(std::countr_zero(found));
+  }
+  return SIZE_MAX;
+}
+
+bool narrows_the_choice(const placement::Rules& rules) {
+  return !rules.constraints.empty() || !rules.any_of.empty() || !rules.volumes.empty() ||
+         !rules.host_ports.empty() || !rules.affinity.empty() || !rules.anti_affinity.empty() ||
+         !rules.spread.empty();
+}
+
+}  // namespace
+
+AgentFinder::Stale::Stale(std::size_t all) : listed(all, true), agents(all) {
+  std::iota(agents.begin(), agents.end(), 0U);
+}
+
+void AgentFinder::Stale::add(std::uint32_t agent) {
+  if (listed[agent]) return;
+  listed[agent] = true;
+  agents.push_back(agent);
+}
+
+template <class Visit>
+void AgentFinder::Stale::take(Visit visit) {
+  for (const std::uint32_t agent : agents) {
+    listed[agent] = false;
+    visit(agent);
+  }
+  agents.clear();
+}
+
+AgentFinder::AgentFinder(const Arrangement& cluster)
+    : cluster_(cluster),
+      state_(cluster.state()),
+      seats_(state_.agents.size()),
+      stale_(state_.agents.size()),
+      lowest_(cluster.board().layout().kinds.size(), kPriorityMax) {
+  add_rows();
+  add_searches();
+  if (!state_.scenario.policy.preemption.enabled) return;
+  for (const auto* const tasks : {&state_.tasks, &state_.pending}) {
+    for (const ClusterState::Task& task : *tasks) {
+      const ClusterState::Shape& shape = state_.shapes[task.shape];
+      lowest_[shape.kind] = std::min(lowest_[shape.kind], shape.priority);
+    }
+  }
+  lowest_of_all_ = std::ranges::min(lowest_);
+}
+
+void AgentFinder::add_rows() {
+  std::vector<std::uint32_t> reserving = stale_.agents;
+  std::erase_if(reserving, [&](std::uint32_t agent) { return !cluster_.reserves(agent); });
+  add_row(std::string(kEverybody), stale_.agents);
+  std::map<std::string, std::uint32_t> rows;
+  for (const ClusterState::Tenant& tenant : state_.tenants) {
+    const auto [row, added] = rows.try_emplace(tenant.role, kNowhere);
+    if (added) {
+      std::vector<std::uint32_t> agents = reserving;
+      std::erase_if(agents, [&](std::uint32_t agent) {
+        return state_.agents[agent].total.allocatable_to(tenant.role).reserved().empty();
+      });
+      if (!agents.empty()) {
+        row->second = static_cast<std::uint32_t>(rows_.size());
+        add_row(tenant.role, std::move(agents));
+      }
+    }
+    row_of_.push_back(row->second);
+  }
+}
+
+void AgentFinder::add_row(const std::string& role, std::vector<std::uint32_t> agents) {
+  std::vector<std::tuple<bool, bool, Quantity, Quantity, Quantity, std::uint32_t>> keys;
+  for (const std::uint32_t agent : agents) {
+    const ClusterState::Host& host = state_.agents[agent];
+    const Resources free = cluster_.usable(agent, role);
+    keys.emplace_back(host.spare, host.total.gpus() > Quantity{}, free.gpus(), free.cpus(),
+                      free.mem(), agent);
+  }
+  std::sort(keys.begin(), keys.end());
+  const auto row = static_cast<std::uint32_t>(rows_.size());
+  for (std::uint32_t place = 0; place < agents.size(); ++place) {
+    const std::uint32_t agent = agents[place] = std::get<5>(keys[place]);
+    seats_[agent].push_back({row, place, row > 0 && cluster_.usable(agent, role).reserved().empty()});
+  }
+  rows_.push_back({role, std::move(agents), FreeTree(keys.size())});
+}
+
+void AgentFinder::add_searches() {
+  std::array<double, 4> sums{};
+  for (const ClusterState::Host& host : state_.agents) {
+    const FreeTree::Amounts total = FreeTree::amounts_of(host.total);
+    for (std::size_t i = 0; i < sums.size(); ++i) sums[i] += static_cast<double>(total[i]);
+  }
+  std::vector<std::tuple<bool, bool, bool, double, std::uint32_t>> sizes;
+  for (std::uint32_t index = 0; index < state_.shapes.size(); ++index) {
+    const ClusterState::Shape& shape = state_.shapes[index];
+    const placement::Rules& rules = state_.rules(shape.kind);
+    Traits& traits = searches_.emplace_back().traits;
+    traits.needs = FreeTree::amounts_of(shape.needs);
+    traits.wavers = !rules.affinity.empty() || !rules.spread.empty();
+    double share = 0;
+    for (std::size_t i = 0; i < sums.size(); ++i) {
+      share = std::max(share, static_cast<double>(traits.needs[i]) / std::max(sums[i], 1.0));
+    }
+    const bool constrained = !shape.models.empty() || narrows_the_choice(rules) ||
+                             !state_.tenants[shape.tenant].excluded.empty();
+    const bool cards = shape.needs.resources.gpus() > Quantity{};
+    traits.difficult = constrained || cards || rules.every_agent ||
+                       share * static_cast<double>(seats_.size()) > kDifficultShare;
+    sizes.emplace_back(rules.every_agent, constrained, cards, share, index);
+  }
+  std::sort(sizes.begin(), sizes.end(), std::greater<>());
+  for (std::uint32_t i = 0; i < sizes.size(); ++i) searches_[std::get<4>(sizes[i])].traits.rank = i;
+}
+
+void AgentFinder::touch(std::uint32_t agent) {
+  stale_.add(agent);
+  for (Level& level : levels_) level.stale.add(agent);
+}
+
+void AgentFinder::refresh() {
+  stale_.take([&](std::uint32_t agent) {
+    const bool full = !cluster_.open(agent) || cluster_.slots(agent) == 0U;
+    for (const Seat& seat : seats_[agent]) {
+      Row& row = rows_[seat.row];
+      const Resources free = cluster_.usable(agent, row.role);
+      const bool closed = full || (seat.used_up && free.reserved().empty());
+      row.tree.set(seat.place, closed ? FreeTree::kClosed : FreeTree::amounts_of(free));
+    }
+  });
+}
+
+const FreeTree& AgentFinder::level_of(Priority priority) {
+  auto level = std::ranges::find(levels_, priority, &Level::priority);
+  if (level == levels_.end()) {
+    if (levels_.size() == kPriorityLevelsMax) levels_.pop_back();
+    level = levels_.insert(levels_.end(), {priority, FreeTree(seats_.size()), Stale(seats_.size())});
+  }
+  level->stale.take([&](std::uint32_t agent) {
+    FreeTree::Amounts sums = FreeTree::amounts_of(cluster_.free(agent));
+    bool any = false;
+    for (const std::uint32_t task : cluster_.tasks_on(agent)) {
+      const std::uint32_t shape = cluster_.shape_of(task);
+      if (state_.shapes[shape].priority >= priority) continue;
+      any = true;
+      for (std::size_t i = 0; i < sums.size(); ++i) sums[i] += traits(shape).needs[i];
+    }
+    sums[4] = sums[3];  // All of it may be on one card.
+    level->tree.set(seats_[agent][0].place, any && cluster_.open(agent) ? sums : FreeTree::kClosed);
+  });
+  return level->tree;
+}
+
+AgentFinder::Bits& AgentFinder::suitable(std::uint32_t shape) {
+  Bits*& bits = searches_[shape].suitable;
+  if (bits != nullptr) return *bits;
+  const ClusterState::Shape& wanted = state_.shapes[shape];
+  const ClusterState::Tenant& tenant = state_.tenants[wanted.tenant];
+  const bool anywhere = tenant.excluded.empty() && tenant.excluded_spares.empty();
+  FilterKey key{cluster_.board().filter_of(wanted.kind), anywhere ? kNowhere : wanted.tenant,
+                wanted.models};
+  bits = &filters_.try_emplace(std::move(key), seats_.size() / kSeatBits + 1, UINT64_MAX).first->second;
+  return *bits;
+}
+
+const AgentFinder::Places& AgentFinder::places(const std::string& per) {
+  const auto [found, added] = places_.try_emplace(per);
+  Places& made = found->second;
+  if (!added) return made;
+  std::unordered_map<std::string_view, std::uint32_t> known;
+  made.of_agent.resize(seats_.size());
+  for (std::uint32_t agent = 0; agent < seats_.size(); ++agent) {
+    const std::string* const value = cluster_.board().property(agent, per);
+    if (value == nullptr) continue;
+    const auto [place, first] = known.try_emplace(*value, made.count);
+    made.of_agent[agent] = place->second;
+    made.count += first ? 1 : 0;
+    made.single = made.single && first;
+  }
+  if (made.single || made.count > kSkippedPlacesMax) return made;
+  made.members.assign(made.count, Bits(seats_.size() / kSeatBits + 1));
+  for (std::size_t seat = 0; seat < seats_.size(); ++seat) {
+    made.members[made.of_agent[agents()[seat]]][seat / kSeatBits] |= bit_of_seat(seat);
+  }
+  return made;
+}
+
+void AgentFinder::skip_place(Sweep& sweep, placement::Veto veto, std::uint32_t agent) {
+  using enum placement::Rule;
+  if (veto != sweep.veto) {
+    const placement::Rules& rules = state_.rules(state_.shapes[sweep.shape].kind);
+    sweep.veto = veto;
+    sweep.places = nullptr;
+    if (veto.rule == Spread) sweep.places = &places(rules.spread[veto.item].per);
+    if (veto.rule == Affinity) sweep.places = &places(rules.affinity[veto.item].per);
+    if (veto.rule == AntiAffinity) sweep.places = &places(rules.anti_affinity[veto.item].per);
+  }
+  if (sweep.places == nullptr || sweep.places->members.empty()) return;
+  if (sweep.left.empty()) sweep.left = suitable(sweep.shape);
+  const Bits& members = sweep.places->members[sweep.places->of_agent[agent]];
+  for (std::size_t word = 0; word < members.size(); ++word) sweep.left[word] &= ~members[word];
+}
+
+bool AgentFinder::victims_can_end(std::uint32_t shape, placement::Veto veto) {
+  using enum placement::Rule;
+  if (veto.rule != Spread && veto.rule != AntiAffinity) {
+    return veto.rule > Volume && veto.rule != Affinity;
+  }
+  const ClusterState::Shape& wanted = state_.shapes[shape];
+  const auto [lowest, added] = lowest_selected_.try_emplace({wanted.kind, veto}, kPriorityMax);
+  if (added) {
+    const placement::Rules& rules = state_.rules(wanted.kind);
+    const placement::Selector& tasks =
+        veto.rule == Spread ? rules.spread[veto.item].tasks : rules.anti_affinity[veto.item].tasks;
+    for (const std::uint32_t kind : cluster_.board().kinds_of(tasks)) {
+      lowest->second = std::min(lowest->second, lowest_[kind]);
+    }
+  }
+  return lowest->second < wanted.priority;
+}
+
+// The first seat with enough in the tree that no rule forbids. `end` if there is none.
+std::size_t AgentFinder::next_allowed(Sweep& sweep, std::size_t from, std::size_t end) {
+  using enum placement::Rule;
+  Bits& lasting = suitable(sweep.shape);
+  while ((from = first_seat_in(sweep.left.empty() ? lasting : sweep.left, from)) < end) {
+    const std::size_t seat = sweep.tree.first_with(traits(sweep.shape).needs, from);
+    if (std::exchange(from, seat) != seat) continue;
+    const std::uint32_t agent = agents()[from++];
+    const bool suits = state_.suits(state_.shapes[sweep.shape], agent);
+    const auto veto = suits ? cluster_.veto(sweep.shape, agent) : placement::Veto{Constraint};
+    if (!veto || (sweep.preempting && victims_can_end(sweep.shape, *veto))) return seat;
+    if (veto->rule >= Taint && veto->rule <= Volume) {
+      lasting[seat / kSeatBits] &= ~bit_of_seat(seat);
+    } else {
+      skip_place(sweep, *veto, agent);
+    }
+  }
+  return end;
+}
+
+std::uint32_t AgentFinder::find_reserved(std::uint32_t shape) {
+  const std::uint32_t index = row_of_[state_.shapes[shape].tenant];
+  if (index == kNowhere) return kNowhere;
+  const Row& row = rows_[index];
+  std::size_t& next = searches_[shape].next[0];
+  if (traits(shape).wavers) next = 0;
+  for (; (next = row.tree.first_with(traits(shape).needs, next)) < row.tree.size(); ++next) {
+    if (cluster_.admits(shape, row.agents[next])) return row.agents[next];
+  }
+  return kNowhere;
+}
+
+std::uint32_t AgentFinder::find(std::uint32_t shape) {
+  refresh();
+  Search& search = searches_[shape];
+  if (std::exchange(search.epoch, epoch_) != epoch_) search.next = {};
+  search.refusal = {};
+  if (const std::uint32_t agent = find_reserved(shape); agent != kNowhere) return agent;
+  Sweep sweep{shape, rows_[0].tree, false};
+  std::size_t& next = search.next[1];
+  for (const std::size_t end : {seats_.size(), next}) {
+    for (; (next = next_allowed(sweep, next, end)) < end; ++next) {
+      const auto taken = cluster_.cut(shape, agents()[next]);
+      if (!taken) continue;
+      // Without reservations, a quota that forbids one agent forbids all.
+      search.refusal = cluster_.forbids(shape, *taken);
+      return search.refusal.empty() ? agents()[next] : kNowhere;
+    }
+    if (!search.traits.wavers) break;
+    next = 0;
+  }
+  return kNowhere;
+}
+
+void AgentFinder::each_with_victims(std::uint32_t shape, std::size_t& seat,
+                                    const std::function<bool(std::uint32_t agent)>& enough) {
+  Sweep sweep{shape, level_of(state_.shapes[shape].priority), true};
+  for (const std::size_t end : {seats_.size(), seat}) {
+    for (; (seat = next_allowed(sweep, seat, end)) < end; ++seat) {
+      if (enough(agents()[seat])) return;
+    }
+    seat = 0;
+  }
+}
+
+bool AgentFinder::outranks_any(std::uint32_t shape) const {
+  return state_.shapes[shape].preempts && state_.shapes[shape].priority > lowest_of_all_;
+}
+
+FreeTree::Amounts AgentFinder::largest(std::uint32_t shape) {
+  refresh();
+  const std::uint32_t row = row_of_[state_.shapes[shape].tenant];
+  FreeTree::Amounts most = rows_[row == kNowhere ? 0 : row].tree.largest();
+  for (std::size_t i = 0; i < most.size(); ++i) {
+    most[i] = std::max({most[i], rows_[0].tree.largest()[i], std::int64_t{0}});
+  }
+  return most;
+}
+
+}  // namespace meseta::cli::planning

@@ -1,0 +1,351 @@
+#include "planning/moves/arrangement.hpp"
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <utility>
+
+#include "engine/allocator/options.hpp"
+#include "engine/demand/copy.hpp"
+#include "model/components/scenario_board.hpp"
+#include "model/components/unwrap.hpp"
+#include "planning/moves/agent_finder.hpp"
+
+namespace meseta::cli::planning {
+
+using placement::Standing;
+
+namespace {
+
+placement::Layout layout_of_state(const ClusterState& state) {
+  placement::Layout layout = layout_of(state.scenario);
+  layout.agents.clear();
+  for (const auto& host : state.agents) layout.agents.push_back({host.name, host.of_class});
+  layout.kinds.insert(layout.kinds.end(), state.more_kinds.begin(), state.more_kinds.end());
+  return layout;
+}
+
+std::set<ResourceName> wanted_resources(const ClusterState& state) {
+  std::set<ResourceName> wanted{KnownName::Cpus, KnownName::Mem, KnownName::Disk, KnownName::Gpus};
+  for (const ClusterState::Shape& shape : state.shapes) {
+    if (shape.needs.ports > 0) wanted.insert(KnownName::Ports);
+    if (shape.needs.resources.simple()) continue;
+    shape.needs.resources.for_each([&](const Resource& entry) { wanted.insert(entry.name); });
+  }
+  return wanted;
+}
+
+// The largest of each kind.
+std::vector<std::uint32_t> shapes_for_every_agent(const ClusterState& state) {
+  std::map<std::uint32_t, std::uint32_t> by_kind;
+  for (const auto* const tasks : {&state.tasks, &state.pending}) {
+    for (const ClusterState::Task& task : *tasks) {
+      const ClusterState::Shape& shape = state.shapes[task.shape];
+      if (!state.rules(shape.kind).every_agent) continue;
+      std::uint32_t& known = by_kind.try_emplace(shape.kind, task.shape).first->second;
+      if (state.shapes[known].needs.resources < shape.needs.resources) known = task.shape;
+    }
+  }
+  std::vector<std::uint32_t> shapes;
+  shapes.reserve(by_kind.size());
+  for (const auto& [kind, shape] : by_kind) shapes.push_back(shape);
+  return shapes;
+}
+
+}  // namespace
+
+Arrangement::Arrangement(const ClusterState& state)
+    : state_(state),
+      has_rules_(state.has_rules()),
+      board_(board_of(layout_of_state(state))),
+      books_(state),
+      max_offer_(unwrap(parse_max_offer(state.scenario.policy.max_offer))),
+      totals_(state.scenario.cluster.size()),
+      budgets_(board_.layout().kinds.size()) {
+  for (const placement::Budget& budget : state.scenario.budgets) {
+    for (const std::uint32_t kind : board_.kinds_of(budget.tasks)) {
+      budgets_[kind].push_back(static_cast<std::uint32_t>(left_.size()));
+    }
+    left_.push_back(budget.away_max);
+  }
+  if (has_rules_) everywhere_ = shapes_for_every_agent(state);
+  add_agents();
+  add_tasks();
+  finder_ = std::make_unique<AgentFinder>(*this);
+}
+
+Arrangement::~Arrangement() = default;
+
+// Without ports and other resources that no task wants, as these make each step much slower.
+void Arrangement::add_agents() {
+  const auto is_wanted = [names = wanted_resources(state_)](const Resource& entry) {
+    return names.contains(entry.name);
+  };
+  agents_.reserve(state_.agents.size());
+  for (std::uint32_t agent = 0; agent < state_.agents.size(); ++agent) {
+    const ClusterState::Host& host = state_.agents[agent];
+    Resources& total = totals_[host.of_class];
+    if (total.empty()) total = host.total.filter(is_wanted);
+    agents_.push_back({.free = host.free.filter(is_wanted),
+                       .tasks_max = state_.scenario.cluster[host.of_class].terms.tasks_max,
+                       .open = host.up && host.offered,
+                       .counted = host.up,
+                       .reserves = !total.simple() && !total.reserved().empty()});
+    if (!open(agent)) board_.set_standing(agent, host.up ? Standing::Cordoned : Standing::Gone);
+  }
+}
+
+void Arrangement::add_tasks() {
+  tasks_.reserve(state_.tasks.size());
+  held_.reserve(state_.tasks.size());
+  for (std::uint32_t index = 0; index < state_.tasks.size(); ++index) {
+    const ClusterState::Task& task = state_.tasks[index];
+    tasks_.push_back({.shape = task.shape, .agent = task.agent, .home = task.home});
+    held_.push_back(task.held);
+    if (task.agent == kNowhere) continue;
+    tasks_.back().position = static_cast<std::uint32_t>(tasks_on(task.agent).size());
+    agents_[task.agent].tasks.push_back(index);
+    if (has_rules_) board_.add(state_.shapes[task.shape].kind, task.agent);
+  }
+}
+
+Resources Arrangement::usable(std::uint32_t agent, const std::string& role) const {
+  return agents_[agent].reserves ? usable_by(free(agent), role) : free(agent);
+}
+
+std::optional<std::uint32_t> Arrangement::slots(std::uint32_t agent) const {
+  const std::optional<std::uint32_t>& most = agents_[agent].tasks_max;
+  if (!most) return std::nullopt;
+  return *most - std::min(*most, static_cast<std::uint32_t>(tasks_on(agent).size()));
+}
+
+std::optional<placement::Veto> Arrangement::veto(std::uint32_t shape, std::uint32_t agent) const {
+  return has_rules_ ? board_.veto(state_.shapes[shape].kind, agent) : std::nullopt;
+}
+
+std::optional<Resources> Arrangement::cut(std::uint32_t shape, std::uint32_t agent) const {
+  const ClusterState::Shape& wanted = state_.shapes[shape];
+  const DemandShape& needs = wanted.needs;
+  if (agents_[agent].reserves) {
+    return copy_of(needs, usable(agent, state_.tenants[wanted.tenant].role), 0);
+  }
+  if (needs.ports > 0 || needs.resources.gpus() > Quantity{}) return copy_of(needs, free(agent), 0);
+  return free(agent).contains(needs.resources) ? std::optional(needs.resources) : std::nullopt;
+}
+
+std::string_view Arrangement::forbids(std::uint32_t shape, const Resources& taken) const {
+  if (!books_.any() && state_.scenario.policy.max_offer.empty()) return {};
+  const Quantities amounts = taken.ordinary();
+  if (max_offer_.cap(amounts) != amounts) return "max-offer";
+  const QuotaBooks::Allowance allowed = books_.allowance(state_.shapes[shape].tenant);
+  if (allowed.by_limit.cap(amounts) != amounts) return "quota-limit";
+  if (allowed.by_guarantees.cap(amounts) != amounts) return "quota-guarantee";
+  return {};
+}
+
+std::optional<Resources> Arrangement::grant(std::uint32_t shape, std::uint32_t agent) const {
+  if (!open(agent) || !state_.suits(state_.shapes[shape], agent)) return std::nullopt;
+  std::optional<Resources> taken = cut(shape, agent);
+  if (taken && (veto(shape, agent) || !forbids(shape, *taken).empty())) taken.reset();
+  return taken;
+}
+
+bool Arrangement::admits(std::uint32_t shape, std::uint32_t agent) const {
+  return grant(shape, agent).has_value();
+}
+
+std::uint32_t Arrangement::find(std::uint32_t shape) { return finder_->find(shape); }
+
+std::uint32_t Arrangement::home_of(std::uint32_t task) const {
+  if (!has_rules_ || !rules_of(task).every_agent) return kNowhere;
+  return origin_of(task) != kNowhere ? origin_of(task) : tasks_[task].home;
+}
+
+std::uint32_t Arrangement::new_task(std::uint32_t shape, std::uint32_t home) {
+  journal_.push_back({.kind = Change::Kind::Made});
+  tasks_.push_back({.shape = shape, .home = home});
+  held_.emplace_back();
+  return static_cast<std::uint32_t>(tasks_.size() - 1);
+}
+
+bool Arrangement::put(std::uint32_t task, std::uint32_t agent) {
+  CHECK(agent_of(task) == kNowhere);
+  std::optional<Resources> taken = grant(shape_of(task), agent);
+  if (!taken) return false;
+  if (held_[task] != *taken) {
+    journal_.push_back({.kind = Change::Kind::Held, .task = task});
+    saved_.push_back(std::exchange(held_[task], *std::move(taken)));
+  }
+  enter(task, agent);
+  change_free(agent, free(agent) - held_[task]);
+  return true;
+}
+
+void Arrangement::evict(std::uint32_t task) { leave(task, agent_of(task)); }
+
+void Arrangement::put_back(std::uint32_t task) {
+  const std::uint32_t agent = origin_of(task);
+  CHECK(agent != kNowhere);
+  enter(task, agent);
+  update_free(agent, task);
+}
+
+void Arrangement::enter(std::uint32_t task, std::uint32_t agent) {
+  journal_.push_back(
+      {.kind = Change::Kind::Moved, .agent = agent, .task = task, .before = tasks_[task]});
+  set_task(task, {.shape = shape_of(task),
+                  .agent = agent,
+                  .position = static_cast<std::uint32_t>(tasks_on(agent).size())});
+}
+
+void Arrangement::leave(std::uint32_t task, std::uint32_t origin) {
+  const std::uint32_t agent = agent_of(task);
+  CHECK(agent != kNowhere);
+  journal_.push_back(
+      {.kind = Change::Kind::Moved, .agent = agent, .task = task, .before = tasks_[task]});
+  set_task(task, {.shape = shape_of(task), .origin = origin});
+  update_free(agent, task);
+}
+
+// Exactly one of the old and the new value has an agent.
+void Arrangement::set_task(std::uint32_t task, const Task& now) {
+  const Task old = tasks_[task];
+  const bool enters = now.agent != kNowhere;
+  const Task& seated = enters ? now : old;
+  std::vector<std::uint32_t>& tasks = agents_[seated.agent].tasks;
+  if (enters) tasks.push_back(task);
+  std::swap(tasks[seated.position], tasks.back());
+  tasks_[tasks.back()].position = static_cast<std::uint32_t>(tasks.size() - 1);
+  tasks_[tasks[seated.position]].position = seated.position;
+  if (!enters) tasks.pop_back();
+  tasks_[task] = now;
+
+  const ClusterState::Shape& shape = state_.shapes[now.shape];
+  if (books_.any()) books_.count_task(shape.tenant, held_[task], enters);
+  finder_->touch(seated.agent);
+  if (!enters) finder_->start_over();
+  if (!has_rules_) return;
+  enters ? board_.add(shape.kind, seated.agent) : board_.remove(shape.kind, seated.agent);
+  if (old.origin == now.origin) return;
+  for (const std::uint32_t budget : budgets_[shape.kind]) left_[budget] += enters ? 1 : -1;
+}
+
+// On an overcommitted agent, a task that leaves can free less than it holds.
+void Arrangement::update_free(std::uint32_t agent, std::uint32_t task) {
+  if (!open(agent)) return;
+  const ClusterState::Host& host = state_.agents[agent];
+  if (!host.overcommitted) {
+    const bool there = agent_of(task) == agent;
+    change_free(agent, there ? free(agent) - held_[task] : free(agent) + held_[task]);
+    return;
+  }
+  Resources left = totals_[host.of_class];
+  std::vector<std::uint32_t> tasks = agents_[agent].tasks;
+  std::sort(tasks.begin(), tasks.end());
+  for (const std::uint32_t one : tasks) state_.take(shape_of(one), left);
+  change_free(agent, std::move(left));
+}
+
+void Arrangement::change_free(std::uint32_t agent, Resources free) {
+  journal_.push_back({.kind = Change::Kind::Free, .agent = agent});
+  saved_.push_back(agents_[agent].free);
+  set_free(agent, std::move(free));
+}
+
+void Arrangement::set_free(std::uint32_t agent, Resources free) {
+  if (books_.any() && open(agent)) {
+    books_.count_free(agents_[agent].free, false);
+    books_.count_free(free, true);
+  }
+  agents_[agent].free = std::move(free);
+}
+
+void Arrangement::change_status(std::uint32_t agent, Status status) {
+  journal_.push_back({.kind = Change::Kind::Status,
+                      .status = {board_.standing(agent), open(agent), agents_[agent].counted},
+                      .agent = agent});
+  set_status(agent, status);
+}
+
+void Arrangement::set_status(std::uint32_t agent, Status status) {
+  Agent& one = agents_[agent];
+  if (books_.any()) {
+    if (one.open != status.open) books_.count_free(one.free, status.open);
+    if (one.counted != status.counted) books_.count_reservations(agent, status.counted);
+  }
+  one.open = status.open;
+  one.counted = status.counted;
+  if (board_.standing(agent) != status.standing) board_.set_standing(agent, status.standing);
+  finder_->touch(agent);
+  finder_->start_over();
+}
+
+void Arrangement::cordon(std::uint32_t agent) {
+  if (agents_[agent].counted) change_status(agent, {Standing::Cordoned});
+}
+
+void Arrangement::clear(std::uint32_t agent) {
+  cordon(agent);
+  while (!tasks_on(agent).empty()) {
+    const std::uint32_t task = tasks_on(agent).back();
+    leave(task, has_rules_ && rules_of(task).every_agent ? kNowhere : agent);
+  }
+}
+
+void Arrangement::remove(std::uint32_t agent) {
+  clear(agent);
+  if (!gone(agent)) change_status(agent, {Standing::Gone});
+}
+
+bool Arrangement::add(std::uint32_t agent) {
+  CHECK(gone(agent));
+  const ClusterState::Host& host = state_.agents[agent];
+  change_free(agent, totals_[host.of_class]);
+  change_status(agent, {Standing::Open, host.offered, true});
+  bool whole = true;
+  for (const std::uint32_t shape : everywhere_) {
+    const ClusterState::Shape& wanted = state_.shapes[shape];
+    if (!state_.suits(wanted, agent) || board_.lasting_veto(wanted.kind, agent)) continue;
+    whole = put(new_task(shape, agent), agent) && whole;
+  }
+  return whole;
+}
+
+void Arrangement::roll_back(Mark mark) {
+  for (; journal_.size() > mark; journal_.pop_back()) {
+    const Change& change = journal_.back();
+    switch (change.kind) {
+      case Change::Kind::Made:
+        tasks_.pop_back();
+        held_.pop_back();
+        break;
+      case Change::Kind::Moved:
+        set_task(change.task, change.before);
+        break;
+      case Change::Kind::Free:
+        set_free(change.agent, std::move(saved_.back()));
+        saved_.pop_back();
+        break;
+      case Change::Kind::Held:
+        held_[change.task] = std::move(saved_.back());
+        saved_.pop_back();
+        break;
+      case Change::Kind::Status:
+        set_status(change.agent, change.status);
+        break;
+    }
+  }
+}
+
+std::vector<std::uint32_t> Arrangement::changed_since(Mark mark) const {
+  std::vector<std::uint32_t> agents;
+  for (const Change& change : std::span(journal_).subspan(mark)) {
+    if (change.agent == kNowhere) continue;
+    if (agents.empty() || agents.back() != change.agent) agents.push_back(change.agent);
+  }
+  std::sort(agents.begin(), agents.end());
+  agents.erase(std::unique(agents.begin(), agents.end()), agents.end());
+  return agents;
+}
+
+}  // namespace meseta::cli::planning

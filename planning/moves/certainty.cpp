@@ -1,0 +1,263 @@
+#include "planning/moves/certainty.hpp"
+
+#include <algorithm>
+#include <map>
+#include <numeric>
+#include <vector>
+
+#include "engine/demand/copy.hpp"
+#include "planning/moves/agent_finder.hpp"
+
+namespace meseta::cli::planning {
+
+namespace {
+
+constexpr std::int64_t kProofStepsMax = 3'000'000;
+
+// What it takes to leave agents without room for a task: so many other tasks, and so much of all
+// that they need together. The second is a sum over resources.
+struct Toughness {
+  std::int64_t tasks = 0;
+  double volume = 0;
+
+  void operator+=(const Toughness& other) {
+    tasks += other.tasks;
+    volume += other.volume;
+  }
+};
+
+// A part of a card can spoil all of it.
+Quantities spoiled_by(const DemandShape& needs) {
+  Quantities amounts = quantities_of(needs);
+  const std::int64_t cards = (needs.resources.gpus().milli + 999) / 1000;
+  amounts.set(KnownName::Gpus, Quantity::whole(std::max<std::int64_t>(needs.cards, cards)));
+  return amounts;
+}
+
+class PlaceProof {
+ public:
+  PlaceProof(Arrangement& cluster, std::span<const std::uint32_t> tasks)
+      : cluster_(cluster), state_(cluster.state()) {
+    std::map<std::uint32_t, std::int64_t> shapes;
+    for (const std::uint32_t task : tasks) ++shapes[cluster.shape_of(task)];
+    for (const ClusterState::Task& task : state_.pending) ++shapes[task.shape];
+    for (const auto& [shape, count] : shapes) add_rivals(state_.shapes[shape], count);
+  }
+
+  // With `home`, no other agent counts.
+  [[nodiscard]] bool holds_for(std::uint32_t shape, std::uint32_t home) {
+    const std::uint32_t kind = state_.shapes[shape].kind;
+    const placement::Rules& rules = state_.rules(kind);
+    for (const placement::Neighbours& near : rules.affinity) {
+      if (others_in(near.tasks, kind) > 0) return false;
+    }
+    Threats threats = threats_to(kind);
+    const AgentFinder::Places* levelled = nullptr;
+    for (const placement::SpreadRule& rule : rules.spread) {
+      const std::int64_t others = others_in(rule.tasks, kind);
+      const AgentFinder::Places& places = cluster_.finder().places(rule.per);
+      // The emptiest place is always allowed, but it can be any.
+      const bool levels = rules.spread.size() == 1 && rules.affinity.empty() && !places.single &&
+                          rule.tasks_max == 0 && rule.places_min <= 1;
+      if (others > 0 && levels) levelled = &places;
+      add_threat(threats, rule.per, others);
+    }
+    if (home != kNowhere) {
+      return threats.empty() && !cluster_.veto(shape, home) && outlasts(toughness(shape, home));
+    }
+    std::vector<std::uint32_t> agents(cluster_.finder().agents().rbegin(),
+                                      cluster_.finder().agents().rend());
+    if (some_agent_is_left(shape, agents, threats, false)) return true;
+    if (levelled == nullptr) return false;
+    std::map<std::uint32_t, std::vector<std::uint32_t>> by_place;
+    for (const std::uint32_t agent : agents) {
+      if (!cluster_.gone(agent)) by_place[levelled->of_agent[agent]].push_back(agent);
+    }
+    by_place.erase(0);
+    return std::ranges::all_of(by_place, [&](const auto& place) {
+      return some_agent_is_left(shape, place.second, threats_to(kind), true);
+    });
+  }
+
+ private:
+  // The number of other tasks that can each forbid a whole place, by its property. The key for
+  // single agents is empty.
+  using Threats = std::map<std::string, std::int64_t>;
+
+  void add_rivals(const ClusterState::Shape& shape, std::int64_t count) {
+    const placement::Rules& rules = state_.rules(shape.kind);
+    const Quantities needs = spoiled_by(shape.needs);
+    tasks_ += count;
+    kinds_[shape.kind] += count;
+    largest_ = largest_.max(needs);
+    needs.for_each([&](const ResourceName& name, Quantity amount) {
+      sums_[name] += static_cast<double>(amount.milli) * static_cast<double>(count);
+    });
+    if (!rules.host_ports.empty()) listeners_ += count;
+    for (const placement::Neighbours& apart : rules.anti_affinity) {
+      for (const std::uint32_t kind : cluster_.board().kinds_of(apart.tasks)) {
+        // Among tasks of one kind, the rule counts as the task's own.
+        if (--steps_ > 0 && kind != shape.kind) add_threat(repelled_[kind], apart.per, count);
+      }
+    }
+  }
+
+  void add_threat(Threats& threats, const std::string& per, std::int64_t tasks) {
+    if (tasks > 0) threats[cluster_.finder().places(per).single ? "" : per] += tasks;
+  }
+
+  [[nodiscard]] std::int64_t others_in(const placement::Selector& tasks, std::uint32_t own) {
+    std::int64_t sum = 0;
+    for (const std::uint32_t kind : cluster_.board().kinds_of(tasks)) {
+      --steps_;
+      const auto found = kinds_.find(kind);
+      if (found != kinds_.end()) sum += found->second - (kind == own ? 1 : 0);
+    }
+    return sum;
+  }
+
+  // Without those by `spread`.
+  [[nodiscard]] Threats threats_to(std::uint32_t kind) {
+    const placement::Rules& rules = state_.rules(kind);
+    Threats threats = repelled_[kind];
+    if (!rules.host_ports.empty() && listeners_ > 1) threats[""] += listeners_ - 1;
+    for (const placement::Neighbours& apart : rules.anti_affinity) {
+      add_threat(threats, apart.per, others_in(apart.tasks, kind));
+    }
+    return threats;
+  }
+
+  // Whatever the rules say.
+  [[nodiscard]] Toughness toughness(std::uint32_t shape, std::uint32_t agent) const {
+    const ClusterState::Shape& wanted = state_.shapes[shape];
+    if (!cluster_.open(agent) || !state_.suits(wanted, agent) || !cluster_.cut(shape, agent)) {
+      return {};
+    }
+    const bool counted_alike = wanted.needs.resources.non_scalars().empty() &&
+                               (wanted.needs.cards == 0 || !cluster_.reserves(agent));
+    if (!counted_alike) return {1, 0};
+    const Resources free = cluster_.usable(agent, state_.tenants[wanted.tenant].role);
+    Quantities has = free.quantities();
+    const Cards cards = free.cards();
+    std::int64_t whole = 0;
+    for (std::uint32_t i = 0; i < cards.end(); ++i) whole += cards.get(i) / Cards::kMilliMax;
+    has.set(KnownName::Gpus, Quantity::whole(whole));
+
+    const std::int64_t slots = cluster_.slots(agent).value_or(UINT32_MAX);
+    Toughness least{slots, static_cast<double>(slots) / static_cast<double>(tasks_)};
+    spoiled_by(wanted.needs).for_each([&](const ResourceName& name, Quantity need) {
+      const std::int64_t slack = has.get(name).milli - need.milli;
+      const double all = sums_.at(name);
+      if (static_cast<double>(has.get(name).milli) >= all) return;
+      least.tasks = std::min(least.tasks, std::max<std::int64_t>(slack, 0) / largest_.get(name).milli + 1);
+      least.volume = std::min(least.volume, std::max(static_cast<double>(slack), 0.0) / all);
+    });
+    return least;
+  }
+
+  // The number of tasks counts as one more resource.
+  [[nodiscard]] bool outlasts(const Toughness& sum) const {
+    return steps_ > 0 && (sum.tasks >= tasks_ || sum.volume > static_cast<double>(sums_.size() + 1));
+  }
+
+  // What remains if each threat takes the best place.
+  [[nodiscard]] Toughness after(const Threats& threats, std::span<const std::uint32_t> agents,
+                                const std::vector<Toughness>& values) {
+    Toughness left;
+    for (const Toughness& one : values) left += one;
+    std::int64_t spent = 0;
+    for (const auto& [per, count] : threats) {
+      const auto* const places = per.empty() ? nullptr : &cluster_.finder().places(per);
+      std::vector<Toughness> sums(places == nullptr ? values.size() : places->count);
+      for (std::size_t i = 0; i < values.size(); ++i) {
+        sums[places == nullptr ? i : places->of_agent[agents[i]]] += values[i];
+      }
+      const std::size_t taken = std::min(sums.size(), static_cast<std::size_t>(count));
+      std::ranges::sort(sums, std::greater<>(), &Toughness::volume);
+      for (std::size_t i = 0; i < taken; ++i) left.volume -= sums[i].volume;
+      std::ranges::sort(sums, std::greater<>(), &Toughness::tasks);
+      for (std::size_t i = 0; i < taken; ++i) left.tasks -= sums[i].tasks;
+      spent = std::ranges::count_if(std::span(sums).first(taken),
+                                    [](const Toughness& one) { return one.tasks > 0; });
+    }
+    // A task that takes a place cannot fill another one.
+    if (threats.size() == 1) left.tasks += spent;
+    return left;
+  }
+
+  bool some_agent_is_left(std::uint32_t shape, std::span<const std::uint32_t> agents,
+                          const Threats& threats, bool despite_spread) {
+    std::vector<Toughness> values;
+    for (std::size_t next = 16; values.size() < agents.size() && steps_ > 0; next *= 4) {
+      for (; values.size() < std::min(next, agents.size()); --steps_) {
+        const std::uint32_t agent = agents[values.size()];
+        const auto veto = cluster_.veto(shape, agent);
+        const bool allowed = !veto || (despite_spread && veto->rule == placement::Rule::Spread);
+        values.push_back(allowed ? toughness(shape, agent) : Toughness{});
+      }
+      if (outlasts(after(threats, agents, values))) return true;
+    }
+    return false;
+  }
+
+  Arrangement& cluster_;
+  const ClusterState& state_;
+  std::int64_t steps_ = kProofStepsMax;
+  // Of all tasks that want a place.
+  std::int64_t tasks_ = 0;
+  std::int64_t listeners_ = 0;  // They have host ports.
+  Quantities largest_;
+  std::map<ResourceName, double> sums_;
+  std::map<std::uint32_t, std::int64_t> kinds_;
+  std::map<std::uint32_t, Threats> repelled_;  // By kind.
+};
+
+// Whether more than the known tasks and their agents can decide.
+bool has_unknown_rivals(Arrangement& cluster) {
+  const ClusterState& state = cluster.state();
+  if (state.waiting > state.pending.size()) return true;
+  const bool limited = cluster.books().any() || !state.scenario.policy.max_offer.empty();
+  for (std::uint32_t agent = 0; limited && agent < state.agents.size(); ++agent) {
+    if (cluster.reserves(agent)) return true;
+  }
+  return std::ranges::any_of(state.pending, [&](const ClusterState::Task& task) {
+    return limited || cluster.finder().outranks_any(task.shape);
+  });
+}
+
+}  // namespace
+
+bool surely_placed(Arrangement& cluster, std::span<const std::uint32_t> tasks) {
+  if (tasks.empty()) return true;
+  if (has_unknown_rivals(cluster)) return false;
+  PlaceProof proof(cluster, tasks);
+  std::vector<bool> proved(cluster.state().shapes.size());
+  return std::ranges::all_of(tasks, [&](std::uint32_t task) {
+    const std::uint32_t shape = cluster.shape_of(task);
+    if (proved[shape]) return true;
+    proved[shape] = cluster.home_of(task) == kNowhere;
+    return proof.holds_for(shape, cluster.home_of(task));
+  });
+}
+
+// A task that a budget still holds on its agent spoils no more than one that has moved.
+bool surely_drained(Arrangement& cluster, std::span<const std::uint32_t> agents) {
+  const Arrangement::Mark before = cluster.mark();
+  std::vector<std::uint32_t> tasks;
+  bool can_return = false;
+  for (const std::uint32_t agent : agents) {
+    cluster.cordon(agent);
+    for (const std::uint32_t task : cluster.tasks_on(agent)) {
+      if (cluster.rules_of(task).every_agent) continue;
+      tasks.push_back(task);
+      const auto veto = cluster.veto(cluster.shape_of(task), agent);
+      if (cluster.has_rules() && (!veto || veto->rule != placement::Rule::Cordoned)) can_return = true;
+    }
+  }
+  for (const std::uint32_t task : tasks) cluster.evict(task);
+  const bool sure = !can_return && surely_placed(cluster, tasks);
+  cluster.roll_back(before);
+  return sure;
+}
+
+}  // namespace meseta::cli::planning

@@ -1,0 +1,230 @@
+#include "planning/moves/copy_counter.hpp"
+
+#include <algorithm>
+#include <array>
+#include <optional>
+
+#include "engine/demand/copy.hpp"
+#include "planning/moves/agent_finder.hpp"
+#include "planning/moves/victim_choice.hpp"
+
+namespace meseta::cli::planning {
+
+namespace {
+
+// Tasks take the cards with the least that is enough, and stay with them until one is full.
+std::int64_t copies_on_cards(Cards free, std::uint32_t count, std::uint32_t milli) {
+  std::int64_t copies = 0;
+  while (const std::optional<Cards> chosen = free.tightest(count, milli)) {
+    std::uint32_t rounds = Cards::kMilliMax;
+    const std::uint32_t end = chosen->end();
+    for (std::uint32_t card = 0; card < end; ++card) {
+      if (chosen->get(card) > 0) rounds = std::min(rounds, free.get(card) / milli);
+    }
+    for (std::uint32_t card = 0; card < end; ++card) {
+      if (chosen->get(card) > 0) free.set(card, free.get(card) - rounds * milli);
+    }
+    copies += rounds;
+  }
+  return copies;
+}
+
+}  // namespace
+
+Copies place_copies(Arrangement& cluster, std::uint32_t shape, bool preempt) {
+  cluster.finder().start_over();
+  VictimChoice choice(cluster, 1);
+  Copies made;
+  for (; made.count < kPlacedCopiesMax; ++made.count) {
+    VictimChoice::Victims room{cluster.find(shape), {}};
+    if (room.agent == kNowhere && preempt) room = choice.make_room(shape);
+    if (room.agent == kNowhere) break;
+    CHECK(cluster.put(cluster.new_task(shape), room.agent));
+    if (made.steps.empty() || made.steps.back().agent != room.agent || !room.tasks.empty()) {
+      made.steps.push_back({room.agent, 0, std::move(room.tasks)});
+    }
+    ++made.steps.back().count;
+  }
+  return made;
+}
+
+CopyCounter::CopyCounter(Arrangement& cluster, std::uint32_t shape, bool preempt)
+    : cluster_(cluster),
+      state_(cluster.state()),
+      index_(shape),
+      shape_(state_.shapes[shape]),
+      role_(state_.tenants[shape_.tenant].role),
+      start_(cluster.mark()),
+      preempt_(preempt && cluster.finder().outranks_any(shape)),
+      crowds_(cluster.board().selects_itself(shape_.kind) ||
+              !state_.rules(shape_.kind).host_ports.empty()),
+      needs_(shape_.needs.resources.list()),
+      large_enough_(state_.scenario.cluster.size()) {
+  const ClusterState& state = state_;
+  const bool far = rules_reach_far();
+  const bool limited = cluster.books().any();
+  sums_agents_ = !far && !(limited && (preempt_ || crowds_));
+  order_decides_ = preempt_ ? far || limited : far && cluster.board().selects_itself(shape_.kind);
+  if (shape_.needs.ports > 0 && shape_.needs.resources.ports().empty()) {
+    needs_.push_back(Resource::of(KnownName::Ports, Ranges()));
+  }
+  sums_.resize(Resourcewise + 2 * needs_.size());
+  for (std::uint32_t agent = 0; agent < state.agents.size(); ++agent) {
+    const ClusterState::Host& host = state.agents[agent];
+    if (agent == 0 || state.agents[agent - 1].of_class != host.of_class) {
+      large_enough_[host.of_class] =
+          copy_of(shape_.needs, usable_by(host.total, role_), 0).has_value();
+    }
+    const Counts& counts = of_agent_.emplace_back(count(agent));
+    for (std::size_t i = 0; i < sums_.size(); ++i) sums_[i] += counts[i];
+  }
+}
+
+bool CopyCounter::rules_reach_far() {
+  const auto wide = [&](const auto& rule) { return !cluster_.finder().places(rule.per).single; };
+  const auto levels = [&](const placement::SpreadRule& rule) { return rule.skew_max > 0 || wide(rule); };
+  const auto repels = [&](const placement::Neighbours& rule) {
+    return wide(rule) && std::ranges::binary_search(cluster_.board().kinds_of(rule.tasks), shape_.kind);
+  };
+  const placement::Rules& own = state_.rules(shape_.kind);
+  return !own.affinity.empty() || std::ranges::any_of(own.spread, levels) ||
+         std::ranges::any_of(own.anti_affinity, wide) ||
+         std::ranges::any_of(cluster_.board().layout().kinds, [&](const placement::Rules& other) {
+           return std::ranges::any_of(other.anti_affinity, repels);
+         });
+}
+
+std::int64_t CopyCounter::copies(const Resource& need, const Resources& free) const {
+  if (need.name.is(KnownName::Ports) && shape_.needs.ports > 0) {
+    const std::uint64_t sets = free.ports().count() / (shape_.needs.ports + need.ranges.count());
+    if (need.empty() || sets == 0) return static_cast<std::int64_t>(sets);
+  }
+  if (need.kind != ValueKind::Scalar) return free.to_unreserved().contains(Resources(need)) ? 1 : 0;
+  if (!need.name.is(KnownName::Gpus)) return free.total(need.name).milli / need.scalar.milli;
+  const std::uint32_t cards = shape_.needs.cards;
+  const auto milli = static_cast<std::uint32_t>(need.scalar.milli / cards);
+  if (free.simple()) return copies_on_cards(free.cards(), cards, milli);
+  // A task takes all its cards from one reservation, or from none.
+  std::int64_t sum = 0;
+  free.for_each([&](const Resource& entry) { sum += copies_on_cards(entry.cards, cards, milli); });
+  return sum;
+}
+
+CopyCounter::Counts CopyCounter::count(std::uint32_t agent) {
+  Counts counts(sums_.size());
+  if (!cluster_.open(agent) || !state_.suits(shape_, agent)) return counts;
+  const auto veto = cluster_.veto(index_, agent);
+  if (veto && veto->rule <= placement::Rule::Volume) return counts;
+  counts[Suitable] = 1;
+  if (!large_enough_[state_.agents[agent].of_class]) return counts;
+  counts[LargeEnough] = 1;
+  const Arrangement::Mark before = cluster_.mark();
+  if (preempt_) {
+    for (const std::uint32_t task : possible_victims(cluster_, index_, agent)) cluster_.evict(task);
+  }
+  count_resources(agent, counts);
+  if (sums_agents_ && cluster_.has_rules()) count_rules(agent, counts);
+  cluster_.roll_back(before);
+  return counts;
+}
+
+void CopyCounter::count_rules(std::uint32_t agent, Counts& counts) {
+  std::int64_t placed = 0;
+  while (crowds_ && cluster_.put(cluster_.new_task(index_), agent)) ++placed;
+  const auto veto = cluster_.veto(index_, agent);
+  if (!veto) return;
+  counts[Rulewise + static_cast<std::size_t>(veto->rule)] = counts[Fitting] - placed;
+  counts[Fitting] = placed;
+  for (std::size_t i = Resourcewise + 1; i < counts.size(); i += 2) counts[i] = std::min(counts[i], placed);
+}
+
+void CopyCounter::count_resources(std::uint32_t agent, Counts& counts) const {
+  const Resources free = cluster_.usable(agent, role_);
+  const std::optional<std::uint32_t> slots = cluster_.slots(agent);
+  counts[slots ? Slots : Unlimited] = slots.value_or(1);
+  counts[Fitting] = needs_.empty() ? std::int64_t{kPlacedCopiesMax} : INT64_MAX;
+  if (slots) counts[Fitting] = *slots;
+  for (std::size_t i = 0; i < needs_.size(); ++i) {
+    counts[Resourcewise + 2 * i] = copies(needs_[i], free);
+    counts[Fitting] = std::min(counts[Fitting], counts[Resourcewise + 2 * i]);
+  }
+  if (!cluster_.reserves(agent)) return;
+  const Resources reserved = free.reserved();
+  for (std::size_t i = 0; i < needs_.size(); ++i) {
+    counts[Resourcewise + 2 * i + 1] = std::min(counts[Fitting], copies(needs_[i], reserved));
+  }
+}
+
+// Reservations count for a quota whether they are used or not, so tasks get them in addition.
+void CopyCounter::add_quota_bounds(const Counts& sums, Room& room) const {
+  const QuotaBooks::Allowance allowed = cluster_.books().allowance(shape_.tenant);
+  const auto add = [&](const char* name, const Limits& limits, bool for_each_task) {
+    std::optional<std::int64_t> least;
+    for (std::size_t i = 0; i < needs_.size(); ++i) {
+      const Quantity most = limits.get(needs_[i].name);
+      const Quantity need = needs_[i].scalar;
+      if (most == Limits::kUnlimited || need == Quantity{}) continue;
+      if (for_each_task && need <= most) continue;
+      const std::int64_t tasks = sums[Resourcewise + 2 * i + 1] + most.milli / need.milli;
+      least = std::min(least.value_or(tasks), tasks);
+    }
+    if (least) room.bounds.push_back({name, static_cast<std::uint64_t>(*least)});
+  };
+  add("quota-limit", allowed.by_limit, false);
+  add("quota-guarantee", allowed.by_guarantees, false);
+  add("max-offer", cluster_.max_offer(), true);
+}
+
+Room CopyCounter::summed() {
+  Counts sums = sums_;
+  for (const std::uint32_t agent : cluster_.changed_since(start_)) {
+    const Counts counts = count(agent);
+    for (std::size_t i = 0; i < sums.size(); ++i) sums[i] += counts[i] - of_agent_[agent][i];
+  }
+  Room room{.tasks = static_cast<std::uint64_t>(sums[Fitting])};
+  for (std::size_t i = 0; i < needs_.size(); ++i) {
+    room.bounds.push_back({std::string(needs_[i].name.view()),
+                           static_cast<std::uint64_t>(sums[Resourcewise + 2 * i])});
+  }
+  const std::string slots(name_of(placement::Rule::TasksMax));
+  if (sums[LargeEnough] > 0 && sums[Unlimited] == 0) {
+    room.bounds.push_back({slots, static_cast<std::uint64_t>(sums[Slots])});
+  }
+  room.limit = room.bounds.empty() ? "nothing" : std::ranges::min(room.bounds, {}, &Room::Bound::tasks).name;
+  const auto rules = sums.begin() + Rulewise;
+  if (const auto worst = std::max_element(rules, rules + kRules); *worst > 0) {
+    room.limit = name_of(static_cast<placement::Rule>(worst - rules));
+  }
+  add_quota_bounds(sums, room);
+  for (const Room::Bound& bound : room.bounds) {
+    if (bound.tasks >= room.tasks) continue;
+    room.tasks = bound.tasks;
+    room.limit = bound.name;
+  }
+  if (sums[LargeEnough] == 0) room.limit = sums[Suitable] == 0 ? "no-agent" : "too-large";
+  return room;
+}
+
+Room CopyCounter::room() {
+  Room room = summed();
+  if (sums_agents_) return room;
+  const Arrangement::Mark before = cluster_.mark();
+  room.tasks = place_copies(cluster_, index_, preempt_).count;
+  // The limit is the rule that forbids the most agents with room.
+  std::array<std::uint32_t, kRules> agents{};
+  for (std::uint32_t agent = 0; agent < state_.agents.size(); ++agent) {
+    if (!cluster_.open(agent) || !cluster_.cut(index_, agent)) continue;
+    const auto veto = cluster_.veto(index_, agent);
+    if (veto && veto->rule > placement::Rule::TasksMax) ++agents[static_cast<std::size_t>(veto->rule)];
+  }
+  const bool by_quota = !cluster_.finder().refusal(index_).empty();
+  if (const auto* const worst = std::ranges::max_element(agents); *worst > 0 && !by_quota) {
+    room.limit = name_of(static_cast<placement::Rule>(worst - agents.data()));
+  }
+  cluster_.roll_back(before);
+  // Quotas were read before victims had given back their part.
+  std::erase_if(room.bounds, [&](const Room::Bound& bound) { return bound.tasks < room.tasks; });
+  return room;
+}
+
+}  // namespace meseta::cli::planning

@@ -1,0 +1,336 @@
+#include "planning/moves/moves.hpp"
+
+#include <algorithm>
+#include <deque>
+#include <tuple>
+#include <unordered_set>
+#include <utility>
+
+#include "engine/base/choices.hpp"
+#include "planning/moves/agent_finder.hpp"
+#include "planning/moves/victim_choice.hpp"
+
+namespace meseta::cli::planning {
+
+namespace {
+
+constexpr Site kMixedOrder{"plan.mixed_order"};
+constexpr Site kOtherAgent{"plan.other_agent"};
+// Attempt 0 goes by size, and attempt 1 mixes the small tasks. The others choose other agents too.
+constexpr std::uint32_t kPlainAttempts = 2;
+constexpr std::uint32_t kAttemptsMax = 16;
+// Tasks times agents, up to which all attempts are made: for one answer, and for one step of many.
+constexpr std::size_t kThoroughAnswerMax = 200'000;
+constexpr std::size_t kThoroughStepMax = 500;
+constexpr std::size_t kVictimAgentsMax = 100;
+
+struct Attempt {
+  std::uint32_t number = 0;
+  bool thorough = false;
+  std::unordered_set<std::uint32_t> first = {};  // Shapes that an earlier attempt has stranded.
+};
+
+// Makes one attempt.
+class Mover {
+ public:
+  Mover(Arrangement& cluster, const MoveOptions& options, const Attempt& attempt)
+      : cluster_(cluster),
+        options_(options),
+        attempt_(attempt),
+        choice_(cluster, attempt.thorough ? kVictimAgentsMax : 1) {}
+
+  // Tasks that still have an agent are evicted when their budgets allow it.
+  Moves run(std::span<const std::uint32_t> tasks) && {
+    cluster_.finder().start_over();
+    std::vector<Waiting> all;
+    all.reserve(tasks.size());
+    moves_.all.reserve(tasks.size());
+    for (const std::uint32_t task : tasks) all.push_back(waiting(task));
+    std::sort(all.begin(), all.end());
+    for (const Waiting& one : all) begin(one);
+    while (!ready_.empty()) {
+      pass();
+      if (ready_.empty() && std::exchange(progress_, false)) retry();
+    }
+    for (const Waiting& one : stuck_) give_up(one, {});
+    for (const auto& [budget, held] : held_) {
+      for (const Waiting& one : held) give_up(one, "budget");
+    }
+    return std::move(moves_);
+  }
+
+ private:
+  struct Waiting {
+    std::int64_t urgency;
+    std::uint64_t key;
+    std::uint32_t task;
+    std::uint32_t evicted_before = kNowhere;
+    bool preempted = false;
+
+    bool operator<(const Waiting& other) const {
+      return std::tie(urgency, key, task) < std::tie(other.urgency, other.key, other.task);
+    }
+  };
+
+  [[nodiscard]] std::uint32_t next_move() const {
+    return static_cast<std::uint32_t>(moves_.all.size());
+  }
+
+  [[nodiscard]] Waiting waiting(std::uint32_t task) const {
+    const std::uint32_t shape = cluster_.shape_of(task);
+    const AgentFinder::Traits& traits = cluster_.finder().traits(shape);
+    const bool mixed = attempt_.number % 2 == 1 && (attempt_.number > 1 || !traits.difficult);
+    const std::int64_t priority = options_.preempt ? cluster_.state().shapes[shape].priority : 0;
+    return {.urgency = -2 * priority - (attempt_.first.contains(shape) ? 1 : 0),
+            .key = mixed ? Choices(0).choose(kMixedOrder, task, attempt_.number / 2) | (1ULL << 63U)
+                         : traits.rank,
+            .task = task,
+            .evicted_before = cluster_.origin_of(task) == kNowhere ? kNowhere : next_move()};
+  }
+
+  void begin(Waiting one) {
+    const auto budgets = cluster_.budgets_of(one.task);
+    const bool runs = cluster_.agent_of(one.task) != kNowhere;
+    const bool has_run = runs || cluster_.origin_of(one.task) != kNowhere;
+    if (cluster_.has_rules() && has_run && !cluster_.rules_of(one.task).replaced) {
+      give_up(one, "not-replaced");
+    } else if (!runs) {
+      ready_.push_back(one);
+    } else if (budgets.size() > 1) {
+      give_up(one, "budgets");
+    } else if (!budgets.empty() && cluster_.budget_left(budgets[0]) <= 0) {
+      held_[budgets[0]].push_back(one);
+    } else {
+      cluster_.evict(one.task);
+      one.evicted_before = next_move();
+      ready_.push_back(one);
+    }
+  }
+
+  // Gives each ready task a turn. Victims, and tasks that a budget lets go, are ready afterwards.
+  void pass() {
+    std::vector<Waiting> turn = std::exchange(ready_, {});
+    if (!std::is_sorted(turn.begin(), turn.end())) std::sort(turn.begin(), turn.end());
+    std::unordered_set<std::uint32_t> failed;
+    for (const Waiting& one : turn) {
+      const std::uint32_t shape = cluster_.shape_of(one.task);
+      if (!failed.contains(shape) && settle(one)) continue;
+      if (!cluster_.has_rules()) {
+        give_up(one, options_.explain ? reason_of(cluster_, shape, {}) : "");
+        continue;
+      }
+      if (cluster_.home_of(one.task) == kNowhere) failed.insert(shape);
+      stuck_.push_back(one);
+    }
+  }
+
+  void retry() {
+    const bool all = std::exchange(evicted_, false);
+    std::erase_if(stuck_, [&](const Waiting& one) {
+      if (!all && !cluster_.finder().traits(cluster_.shape_of(one.task)).wavers) return false;
+      ready_.push_back(one);
+      return true;
+    });
+  }
+
+  // Later attempts begin with the emptiest agent, which keeps room beside a task, or with any.
+  [[nodiscard]] std::uint32_t agent_for(std::uint32_t task) {
+    const std::uint32_t shape = cluster_.shape_of(task);
+    const std::uint32_t home = cluster_.home_of(task);
+    if (home != kNowhere) return cluster_.admits(shape, home) ? home : kNowhere;
+    const std::uint32_t found = cluster_.find(shape);
+    if (found == kNowhere || attempt_.number <= kPlainAttempts) return found;
+    const std::vector<std::uint32_t>& agents = cluster_.finder().agents();
+    std::size_t seat = attempt_.number <= 2 * kPlainAttempts
+                           ? 0
+                           : Choices(0).below(agents.size(), kOtherAgent, task, attempt_.number);
+    for (;;) {
+      seat = (seat == 0 ? agents.size() : seat) - 1;
+      if (cluster_.admits(shape, agents[seat])) return agents[seat];
+    }
+  }
+
+  bool settle(const Waiting& one) {
+    VictimChoice::Victims room{agent_for(one.task), {}};
+    if (room.agent == kNowhere && options_.preempt) {
+      room = choice_.make_room(cluster_.shape_of(one.task), cluster_.home_of(one.task));
+    }
+    if (room.agent == kNowhere) return false;
+    const std::uint32_t index = next_move();
+    moves_.all.push_back({one.task, cluster_.origin_of(one.task), room.agent, one.evicted_before, {},
+                          one.preempted, room.tasks});
+    CHECK(cluster_.put(one.task, room.agent));
+    progress_ = progress_ || !stuck_.empty();
+    for (const std::uint32_t task : room.tasks) {
+      Waiting victim = waiting(task);
+      victim.evicted_before = index;
+      victim.preempted = evicted_ = true;
+      ++moves_.victims;
+      begin(victim);
+    }
+    for (const std::uint32_t budget : cluster_.budgets_of(one.task)) release(budget);
+    return true;
+  }
+
+  void release(std::uint32_t budget) {
+    const auto held = held_.find(budget);
+    if (held == held_.end() || held->second.empty() || cluster_.budget_left(budget) <= 0) return;
+    begin(held->second.front());
+    held->second.pop_front();
+    evicted_ = true;
+  }
+
+  void give_up(const Waiting& one, std::string_view why) {
+    const std::uint32_t from = std::min(cluster_.agent_of(one.task), cluster_.origin_of(one.task));
+    moves_.all.push_back({one.task, from, kNowhere, one.evicted_before, why, one.preempted});
+    ++moves_.unplaced;
+  }
+
+  Arrangement& cluster_;
+  const MoveOptions& options_;
+  const Attempt& attempt_;
+  VictimChoice choice_;
+  Moves moves_;
+  std::vector<Waiting> ready_;
+  std::vector<Waiting> stuck_;
+  std::map<std::uint32_t, std::deque<Waiting>> held_;  // By budget.
+  bool progress_ = false;  // Since a stuck task had its turn, like `evicted_`.
+  bool evicted_ = false;
+};
+
+// Mixing the small tasks helps only the small tasks.
+bool worth_another_attempt(Arrangement& cluster, const Moves& moves, const MoveOptions& options,
+                           bool thorough) {
+  if (moves.unplaced <= options.tolerated) return thorough && moves.victims > 0;
+  std::uint64_t small = 0;
+  std::uint64_t stranded = 0;
+  for (const Move& move : moves.all) {
+    if (move.to != kNowhere || cluster.agent_of(move.task) != kNowhere) continue;
+    ++stranded;
+    if (!cluster.finder().traits(cluster.shape_of(move.task)).difficult) ++small;
+  }
+  if (thorough) return stranded > 0;
+  return small > 0 && (!cluster.has_rules() || moves.unplaced - small <= options.tolerated);
+}
+
+void explain_moves(Arrangement& cluster, Moves& moves) {
+  ObstacleCounter counter(cluster);
+  for (Move& move : moves.all) {
+    if (move.to != kNowhere || !move.why.empty()) continue;
+    const std::uint32_t shape = cluster.shape_of(move.task);
+    if (const std::uint32_t home = cluster.home_of(move.task); home != kNowhere) {
+      move.why = reason_of(cluster, shape, obstacles_to(cluster, shape, home));
+      continue;
+    }
+    const auto [found, added] = moves.obstacles.try_emplace(shape);
+    if (added) found->second = counter.count(shape);
+    move.why = reason_of(cluster, shape, found->second);
+  }
+}
+
+Moves best_moves(Arrangement& cluster, std::span<const std::uint32_t> tasks, MoveOptions options) {
+  options.preempt = options.preempt && cluster.state().scenario.policy.preemption.enabled;
+  const std::size_t work = tasks.size() * cluster.state().agents.size();
+  const bool thorough =
+      cluster.has_rules() && work <= (options.explain ? kThoroughAnswerMax : kThoroughStepMax);
+  const Arrangement::Mark start = cluster.mark();
+  const auto make = [&](const Attempt& attempt) {
+    cluster.roll_back(start);
+    return Mover(cluster, options, attempt).run(tasks);
+  };
+  Attempt latest{.thorough = thorough};
+  Attempt best = latest;
+  Moves moves = make(latest);
+  std::pair least(moves.unplaced, moves.victims);
+  while (latest.number + 1 < (thorough ? kAttemptsMax : kPlainAttempts) &&
+         worth_another_attempt(cluster, moves, options, thorough)) {
+    latest = {latest.number + 1, thorough};
+    for (const Move& move : moves.all) {
+      if (latest.number < kPlainAttempts || (move.to != kNowhere && move.victims.empty())) continue;
+      latest.first.insert(cluster.shape_of(move.task));
+    }
+    moves = make(latest);
+    const std::pair harm(moves.unplaced, moves.victims);
+    if (harm > least || (harm == least && thorough)) continue;
+    least = harm;
+    best = latest;
+  }
+  if (best.number != latest.number) moves = make(best);
+  if (options.explain) explain_moves(cluster, moves);
+  return moves;
+}
+
+}  // namespace
+
+Moves place(Arrangement& cluster, std::span<const std::uint32_t> tasks,
+            const MoveOptions& options) {
+  return best_moves(cluster, tasks, options);
+}
+
+Moves drain(Arrangement& cluster, std::span<const std::uint32_t> agents,
+            const MoveOptions& options) {
+  std::vector<std::uint32_t> tasks;
+  for (const std::uint32_t agent : agents) {
+    cluster.cordon(agent);
+    tasks.insert(tasks.end(), cluster.tasks_on(agent).begin(), cluster.tasks_on(agent).end());
+  }
+  const std::size_t ended =
+      std::erase_if(tasks, [&](std::uint32_t task) { return cluster.rules_of(task).every_agent; });
+  Moves moves = best_moves(cluster, tasks, options);
+  moves.ended = ended;
+  return moves;
+}
+
+Moves lose(Arrangement& cluster, std::span<const std::uint32_t> agents, const MoveOptions& options,
+           std::span<const std::uint32_t> more) {
+  std::vector<std::uint32_t> tasks;
+  for (const std::uint32_t agent : agents) {
+    tasks.insert(tasks.end(), cluster.tasks_on(agent).begin(), cluster.tasks_on(agent).end());
+    options.gone ? cluster.remove(agent) : cluster.clear(agent);
+  }
+  const std::size_t ended = std::erase_if(tasks, [&](std::uint32_t task) {
+    const placement::Rules& rules = cluster.rules_of(task);
+    return rules.every_agent || !rules.replaced;
+  });
+  tasks.insert(tasks.end(), more.begin(), more.end());
+  Moves moves = best_moves(cluster, tasks, options);
+  moves.ended = ended;
+  return moves;
+}
+
+std::uint64_t place_waiting(Arrangement& cluster) {
+  std::vector<std::uint32_t> tasks;
+  for (const ClusterState::Task& task : cluster.state().pending) {
+    const std::uint32_t made = cluster.new_task(task.shape, task.home);
+    // A record does not say for which agent such a task waits.
+    if (!cluster.rules_of(made).every_agent || task.home != kNowhere) tasks.push_back(made);
+  }
+  place(cluster, tasks, {.preempt = true, .tolerated = UINT64_MAX});
+  return static_cast<std::uint64_t>(std::ranges::count_if(
+      tasks, [&](std::uint32_t task) { return cluster.agent_of(task) != kNowhere; }));
+}
+
+std::vector<Obstacle> obstacles_of(const Arrangement& cluster, const Moves& moves,
+                                   const Move& move) {
+  const std::string why(move.why);
+  if (move.to != kNowhere) return {};
+  if (why == "not-replaced") return {{why, "nothing starts it again"}};
+  const auto budget = [&](std::size_t i) -> const placement::Budget& {
+    return cluster.state().scenario.budgets[cluster.budgets_of(move.task)[i]];
+  };
+  if (why == "budgets") {
+    return {{why, "both budgets " + budget(0).name + " and " + budget(1).name + " select it"}};
+  }
+  if (why == "budget") {
+    return {{why, "the budget " + budget(0).name +
+                      (budget(0).away_max == 0 ? " allows no eviction"
+                                               : " is used up by tasks without a place")}};
+  }
+  const std::uint32_t shape = cluster.shape_of(move.task);
+  const auto found = moves.obstacles.find(shape);
+  const std::uint32_t home = cluster.home_of(move.task);
+  return found != moves.obstacles.end() && home == kNowhere ? found->second
+                                                            : obstacles_to(cluster, shape, home);
+}
+
+}  // namespace meseta::cli::planning

@@ -1,0 +1,189 @@
+#include "planning/moves/obstacles.hpp"
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+#include "engine/demand/copy.hpp"
+#include "planning/moves/agent_finder.hpp"
+#include "text/readable.hpp"
+
+namespace meseta::cli::planning {
+
+namespace {
+
+// By FreeTree::Amounts.
+constexpr std::array<std::string_view, 5> kLacks{"no-cpus", "no-mem", "no-disk", "no-gpu-card",
+                                                 "no-gpu-card"};
+constexpr std::array<std::string_view, 5> kLackTexts{
+    "too few cpus", "too little mem", "too little disk", "too few gpus", "too few gpus"};
+constexpr std::array<std::string_view, 3> kQuotaReasons{"max-offer", "quota-limit",
+                                                        "quota-guarantee"};
+
+// Counts agents by their first obstacle, and makes each text once.
+class ObstacleTally {
+ public:
+  ObstacleTally(const Arrangement& cluster, std::uint32_t shape, std::vector<Obstacle> known = {})
+      : cluster_(cluster),
+        shape_(shape),
+        wanted_(cluster.state().shapes[shape]),
+        needs_(FreeTree::amounts_of(wanted_.needs)),
+        found_(std::move(known)) {}
+
+  void count(std::uint32_t agent) {
+    const auto veto = cluster_.veto(shape_, agent);
+    if (veto) {
+      count(*veto, agent);
+    } else if (!cluster_.state().suits(wanted_, agent)) {
+      add("no-agent", "other cards, or not offered to its framework");
+    } else if (const auto taken = cluster_.cut(shape_, agent)) {
+      const std::string_view quota = cluster_.forbids(shape_, *taken);
+      if (!quota.empty()) add(quota, limit_in_words(std::string(quota)));
+    } else {
+      count_lack(agent);
+    }
+  }
+
+  void count(placement::Veto veto, std::uint32_t agent) {
+    using enum placement::Rule;
+    const bool of_agent = veto.rule == Taint || veto.rule == TasksMax;
+    const std::pair key(veto, of_agent ? cluster_.state().agents[agent].of_class : 0);
+    const auto [known, added] = vetoes_.try_emplace(key);
+    if (added) {
+      known->second = add(name_of(veto.rule), cluster_.board().explain(veto, wanted_.kind, agent));
+    } else {
+      ++found_[known->second].agents;
+    }
+  }
+
+  [[nodiscard]] std::vector<Obstacle> sorted() && {
+    std::ranges::stable_sort(found_, std::greater<>(), &Obstacle::agents);
+    return std::move(found_);
+  }
+
+ private:
+  std::size_t add(std::string_view rule, std::string_view text) {
+    std::size_t at = 0;
+    while (at < found_.size() && found_[at].text != text) ++at;
+    if (at == found_.size()) found_.push_back({std::string(rule), std::string(text)});
+    ++found_[at].agents;
+    return at;
+  }
+
+  void count_lack(std::uint32_t agent) {
+    const Resources free = cluster_.usable(agent, cluster_.state().tenants[wanted_.tenant].role);
+    const FreeTree::Amounts has = FreeTree::amounts_of(free);
+    for (std::size_t i = 0; i < has.size(); ++i) {
+      if (has[i] >= needs_[i]) continue;
+      add(kLacks[i], kLackTexts[i]);
+      return;
+    }
+    std::string name = wanted_.needs.cards > 0 ? "gpus" : "ports";
+    wanted_.needs.resources.for_each([&](const Resource& need) {
+      if (need.name.is(KnownName::Gpus) || free.to_unreserved().contains(Resources(need))) return;
+      name = need.name.view();
+    });
+    name == "gpus" ? add(kLacks.back(), kLackTexts.back()) : add("no-resource", "not enough " + name);
+  }
+
+  const Arrangement& cluster_;
+  std::uint32_t shape_;
+  const ClusterState::Shape& wanted_;
+  FreeTree::Amounts needs_;
+  std::vector<Obstacle> found_;
+  std::map<std::pair<placement::Veto, std::uint32_t>, std::size_t> vetoes_;
+};
+
+std::string_view reason_without_rules(Arrangement& cluster, std::uint32_t shape) {
+  if (const std::string_view quota = cluster.finder().refusal(shape); !quota.empty()) return quota;
+  const FreeTree::Amounts most = cluster.finder().largest(shape);
+  for (std::size_t i = 0; i < kLacks.size(); ++i) {
+    if (most[i] < cluster.finder().traits(shape).needs[i]) return kLacks[i];
+  }
+  return "no-agent";
+}
+
+}  // namespace
+
+std::vector<Obstacle> ObstacleCounter::count(std::uint32_t shape) {
+  const std::uint32_t kind = cluster_.state().shapes[shape].kind;
+  const auto [found, added] = filters_.try_emplace(cluster_.board().filter_of(kind));
+  Filtered& filtered = found->second;
+  if (added) {
+    ObstacleTally lasting(cluster_, shape);
+    for (std::uint32_t agent = 0; agent < cluster_.state().agents.size(); ++agent) {
+      if (!cluster_.open(agent)) continue;
+      const auto veto = cluster_.board().lasting_veto(kind, agent);
+      veto ? lasting.count(*veto, agent) : filtered.agents.push_back(agent);
+    }
+    filtered.obstacles = std::move(lasting).sorted();
+  }
+  ObstacleTally tally(cluster_, shape, filtered.obstacles);
+  for (const std::uint32_t agent : filtered.agents) tally.count(agent);
+  return std::move(tally).sorted();
+}
+
+std::vector<Obstacle> obstacles_to(const Arrangement& cluster, std::uint32_t shape,
+                                   std::uint32_t only) {
+  if (only == kNowhere) return ObstacleCounter(cluster).count(shape);
+  ObstacleTally tally(cluster, shape);
+  if (cluster.open(only)) tally.count(only);
+  return std::move(tally).sorted();
+}
+
+std::string_view reason_of(Arrangement& cluster, std::uint32_t shape,
+                           const std::vector<Obstacle>& obstacles) {
+  if (!cluster.has_rules()) return reason_without_rules(cluster, shape);
+  const auto has = [&](std::string_view rule) {
+    return std::ranges::any_of(obstacles, [&](const Obstacle& one) { return one.rule == rule; });
+  };
+  for (const std::string_view quota : kQuotaReasons) {
+    if (has(quota)) return quota;
+  }
+  for (const Obstacle& one : obstacles) {
+    if (one.rule == "no-resource") return "no-resource";
+    const auto* const lack = std::find(kLacks.begin(), kLacks.end(), one.rule);
+    if (lack != kLacks.end()) return *lack;
+  }
+  for (auto rule = static_cast<int>(placement::Rule::Affinity); rule > 0; --rule) {
+    const std::string_view name = name_of(static_cast<placement::Rule>(rule));
+    if (has(name)) return name;
+  }
+  return "no-agent";
+}
+
+std::string limit_in_words(const std::string& limit) {
+  using enum placement::Rule;
+  if (limit == "quota-limit") return "the quota limit of the role";
+  if (limit == "quota-guarantee") return "the guarantees of other roles";
+  if (limit == "max-offer") return "policy.max_offer";
+  if (limit == "too-large") return "the size of the agents";
+  if (limit == "no-agent") return "a lack of suitable agents";
+  if (limit == name_of(TasksMax)) return "the number of tasks on an agent";
+  if (limit == name_of(HostPort)) return "host ports";
+  if (limit == name_of(OthersAntiAffinity)) return "the anti-affinity of other tasks";
+  return limit;
+}
+
+std::string obstacles_text(const std::vector<Obstacle>& obstacles) {
+  std::string text;
+  for (const Obstacle& one : obstacles) {
+    text += (text.empty() ? "" : ", ") + one.text;
+    if (one.agents > 0) text += " (" + counted(one.agents, "agent") + ")";
+  }
+  return text.empty() ? "no agent takes tasks" : text;
+}
+
+void write_obstacles(JsonWriter& json, const std::vector<Obstacle>& obstacles) {
+  json.open_array(JsonWriter::Shape::Flat);
+  for (const Obstacle& one : obstacles) {
+    json.open_object(JsonWriter::Shape::Flat);
+    json.key("rule").text(one.rule);
+    json.key("text").text(one.text);
+    json.key("agents").number(one.agents);
+    json.close();
+  }
+  json.close();
+}
+
+}  // namespace meseta::cli::planning

@@ -1,0 +1,48 @@
+// Packing and RoomCounter, which are an arrangement and its counter behind installed headers.
+#include "planning/questions/packing.hpp"
+
+#include "planning/moves/copy_counter.hpp"
+#include "planning/moves/moves.hpp"
+#include "planning/questions/room.hpp"
+
+namespace meseta::cli::planning {
+
+Packing::Packing(const ClusterState& state) : cluster_(std::make_unique<Arrangement>(state)) {
+  for (std::uint32_t task = 0; task < state.tasks.size(); ++task) {
+    if (state.tasks[task].agent == kNowhere) unplaced_.push_back(task);
+  }
+}
+
+Packing::Packing(const Packing& other) : Packing(other.cluster_->state()) {
+  if (other.latest_) remove(other.latest_->first, other.latest_->second);
+}
+
+Packing::~Packing() = default;
+
+Packing::Moves Packing::remove(std::span<const std::uint32_t> agents, std::uint64_t tolerated) {
+  cluster_->roll_back(0);
+  const planning::Moves made = lose(
+      *cluster_, agents, {.explain = !cluster_->has_rules(), .tolerated = tolerated, .gone = true},
+      unplaced_);
+  latest_ = {{agents.begin(), agents.end()}, tolerated};
+  changed_ = cluster_->changed_since(0);
+  Moves moves{.unplaced = made.unplaced};
+  moves.all.reserve(made.all.size());
+  for (const planning::Move& move : made.all) {
+    const bool unexplained = move.to == kNowhere && move.why.empty();
+    moves.all.push_back({move.task, move.to, unexplained ? "no-agent" : move.why});
+  }
+  return moves;
+}
+
+bool Packing::open(std::uint32_t agent) const { return cluster_->open(agent); }
+const Resources& Packing::free(std::uint32_t agent) const { return cluster_->free(agent); }
+const QuotaBooks& Packing::books() const { return cluster_->books(); }
+const Limits& Packing::max_offer() const { return cluster_->max_offer(); }
+
+RoomCounter::RoomCounter(const ClusterState& /*state*/, const Packing& packing, std::uint32_t shape)
+    : counter_(std::make_shared<CopyCounter>(*packing.cluster_, shape, false)) {}
+
+Room RoomCounter::room() const { return counter_->room(); }
+
+}  // namespace meseta::cli::planning

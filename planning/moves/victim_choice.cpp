@@ -1,0 +1,90 @@
+#include "planning/moves/victim_choice.hpp"
+
+#include <algorithm>
+#include <map>
+#include <utility>
+
+#include "engine/resources/role.hpp"
+#include "planning/moves/agent_finder.hpp"
+
+namespace meseta::cli::planning {
+
+std::vector<std::uint32_t> possible_victims(const Arrangement& cluster, std::uint32_t shape,
+                                            std::uint32_t agent) {
+  const ClusterState& state = cluster.state();
+  const ClusterState::Shape& wanted = state.shapes[shape];
+  const std::string& role = state.tenants[wanted.tenant].role;
+  std::vector<std::uint32_t> tasks;
+  for (const std::uint32_t task : cluster.tasks_on(agent)) {
+    const ClusterState::Shape& other = state.shapes[cluster.shape_of(task)];
+    if (other.priority >= wanted.priority) continue;
+    const std::string& guard = state.tenants[other.tenant].guaranteed;
+    if (guard.empty() || guard == role || is_ancestor(guard, role)) tasks.push_back(task);
+  }
+  return tasks;
+}
+
+Priority VictimChoice::priority_of(std::uint32_t task) const {
+  return cluster_.state().shapes[cluster_.shape_of(task)].priority;
+}
+
+// Returns the number of the tasks whose end would break a budget.
+std::size_t VictimChoice::protected_first(std::vector<std::uint32_t>& tasks) const {
+  std::ranges::sort(tasks, {}, [&](std::uint32_t task) { return std::pair(-priority_of(task), task); });
+  std::map<std::uint32_t, std::int64_t> used;
+  auto others = tasks.begin();
+  for (auto task = tasks.begin(); task != tasks.end(); ++task) {
+    bool breaks = false;
+    for (const std::uint32_t budget : cluster_.budgets_of(*task)) {
+      breaks = ++used[budget] > cluster_.budget_left(budget) || breaks;
+    }
+    if (breaks) std::rotate(others++, task, task + 1);
+  }
+  return static_cast<std::size_t>(others - tasks.begin());
+}
+
+std::optional<VictimChoice::Candidate> VictimChoice::candidate(std::uint32_t shape,
+                                                               std::uint32_t agent) {
+  std::vector<std::uint32_t> lower = possible_victims(cluster_, shape, agent);
+  const std::size_t guarded = protected_first(lower);
+  const Arrangement::Mark before = cluster_.mark();
+  for (const std::uint32_t task : lower) cluster_.evict(task);
+  std::optional<Candidate> found;
+  if (cluster_.admits(shape, agent)) found = Candidate{{agent, {}}, {0, kPriorityMin, 0, 0}};
+  for (std::size_t i = 0; found && i < lower.size(); ++i) {
+    const Arrangement::Mark without = cluster_.mark();
+    cluster_.put_back(lower[i]);
+    if (cluster_.admits(shape, agent)) continue;
+    cluster_.roll_back(without);
+    found->victims.tasks.push_back(lower[i]);
+    auto& [broken, highest, count, sum] = found->harm;
+    broken += i < guarded ? 1 : 0;
+    highest = std::max(highest, priority_of(lower[i]));
+    ++count;
+    sum += priority_of(lower[i]);
+  }
+  cluster_.roll_back(before);
+  // Without a victim, only another division of an overcommitted agent has made the room.
+  return found && found->victims.tasks.empty() ? std::nullopt : found;
+}
+
+VictimChoice::Victims VictimChoice::make_room(std::uint32_t shape, std::uint32_t only) {
+  if (!cluster_.finder().outranks_any(shape)) return {};
+  std::optional<Candidate> best;
+  std::size_t seen = 0;
+  if (only != kNowhere) {
+    best = candidate(shape, only);
+  } else {
+    cluster_.finder().each_with_victims(shape, seat_, [&](std::uint32_t agent) {
+      std::optional<Candidate> one = candidate(shape, agent);
+      if (!one) return false;
+      if (!best || one->harm < best->harm) best = std::move(one);
+      return ++seen >= compared_;
+    });
+  }
+  if (!best) return {};
+  for (const std::uint32_t task : best->victims.tasks) cluster_.evict(task);
+  return std::move(best->victims);
+}
+
+}  // namespace meseta::cli::planning

@@ -1,0 +1,52 @@
+// VictimChoice is the choice of the tasks that end to make room for one with a higher priority, as
+// kube-scheduler makes it.
+//
+// All tasks of a lower priority leave an agent. If the task then fits, as many as possible return:
+// first those that a budget protects, and in both groups the highest priority first. The best agent
+// breaks the fewest budgets, then has the lowest highest victim, then the fewest victims.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <tuple>
+#include <vector>
+
+#include "planning/moves/arrangement.hpp"
+
+namespace meseta::cli::planning {
+
+class VictimChoice {
+ public:
+  struct Victims {
+    std::uint32_t agent = kNowhere;
+    std::vector<std::uint32_t> tasks;
+  };
+
+  // `compared`: the most agents with victims that one choice looks at.
+  VictimChoice(Arrangement& cluster, std::size_t compared)
+      : cluster_(cluster), compared_(compared) {}
+
+  // Evicts the victims. The agent then admits the shape. With `only`, no other agent is tried.
+  [[nodiscard]] Victims make_room(std::uint32_t shape, std::uint32_t only = kNowhere);
+
+ private:
+  struct Candidate {
+    Victims victims;
+    std::tuple<std::size_t, Priority, std::size_t, std::int64_t> harm;
+  };
+
+  [[nodiscard]] std::optional<Candidate> candidate(std::uint32_t shape, std::uint32_t agent);
+  std::size_t protected_first(std::vector<std::uint32_t>& tasks) const;
+  [[nodiscard]] Priority priority_of(std::uint32_t task) const;
+
+  Arrangement& cluster_;
+  std::size_t compared_;
+  std::size_t seat_ = 0;
+};
+
+// The tasks of the agent that the shape may end.
+[[nodiscard]] std::vector<std::uint32_t> possible_victims(const Arrangement& cluster,
+                                                          std::uint32_t shape, std::uint32_t agent);
+
+}  // namespace meseta::cli::planning
