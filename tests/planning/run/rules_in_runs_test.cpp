@@ -127,7 +127,7 @@ TEST_F(RulesInRuns, TasksAreEndedOnlyWhereAndIfTheRulesLetTheirSuccessorRun) {
   run("low,8,3,0,2000,,0,,1\nhigh,8,1,300,100,,5,in-b,1\nlater,8,1,700,100,,5,polite,1\n");
   EXPECT_EQ(watch_.starts.at("high"), 3);
   EXPECT_EQ(watch_.starts.at("later"), 20);
-  EXPECT_EQ(watch_.total().killed, 1);
+  EXPECT_EQ(watch_.total().submitted, 6);  // One victim runs again.
 }
 
 TEST_F(RulesInRuns, TasksOfEveryAgentComeAndGoWithAgents) {
