@@ -74,7 +74,10 @@ std::vector<std::string> run_assumptions(const Summary& summary, const RunLayout
   if (layout.any_jobs)
     lines.emplace_back(
         "Each job runs as long and ends as its source says, on whichever agents it gets.");
-  if (summary.tasks.pending + summary.tasks.withdrawn > 0) {
+  if (summary.jobs.too_large > 0) {
+    lines.push_back("The waits of jobs leave out " + counted(summary.jobs.too_large, "job") +
+                    " for which the cluster is too small.");
+  } else if (summary.tasks.pending + summary.tasks.withdrawn > 0) {
     lines.emplace_back(
         "What never started counts with its wait until it was withdrawn or the run ended.");
   }

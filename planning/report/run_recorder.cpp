@@ -198,7 +198,8 @@ void RunRecorder::task_closed(const TaskRecord& task) {
 // Tasks that start apart hold their CPUs at different times, which one line cannot say.
 void RunRecorder::job_closed(const TaskRecord& job) {
   const RunLayout& layout = recording_.layout();
-  recording_.job_closed(job);
+  const JobBook& book = source_.census->jobs().at(job.framework);
+  if (!book.jobs().at(job.job.value_or(0)).too_large) recording_.job_closed(job);
   if (jobs_file_ && layout.frameworks[job.framework].starts_whole)
     jobs_file_->write(jobs_csv_line(job, layout));
 }

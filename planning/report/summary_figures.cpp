@@ -120,8 +120,8 @@ std::string tasks_note(const TaskCounts& tasks) {
 }
 
 FigurePage::Headline spread_headline(const std::string& name, const Spread& spread) {
-  return {name, to_text(spread.p99),
-          "or less for 99 %; median " + to_text(spread.p50) + ", mean " + to_text(spread.mean)};
+  return {name, to_text(spread.mean),
+          "median " + to_text(spread.p50) + ", 99 % within " + to_text(spread.p99)};
 }
 
 }  // namespace
@@ -144,12 +144,12 @@ std::vector<FigurePage::Headline> summary_headlines(const Summary& summary) {
   }
   if (summary.preempts) headlines.push_back(preemptions_headline(summary.preemptions));
   if (summary.jobs.waiting.count > 0) {
-    headlines.push_back(spread_headline("Wait of jobs", summary.jobs.waiting));
+    headlines.push_back(spread_headline("Mean wait of jobs", summary.jobs.waiting));
   } else if (summary.waiting.count > 0) {
-    headlines.push_back(spread_headline("Waiting time", summary.waiting));
+    headlines.push_back(spread_headline("Mean wait", summary.waiting));
   }
   if (summary.launch_latency.count > 0) {
-    headlines.push_back(spread_headline("Launch latency", summary.launch_latency));
+    headlines.push_back(spread_headline("Mean launch latency", summary.launch_latency));
   }
   if (summary.outage.instances > 0) {
     headlines.push_back({"Longest outage", to_text(summary.outage.longest),
@@ -185,7 +185,7 @@ std::vector<FigurePage::Table> summary_tables(const Summary& summary) {
 void put_jobs_first(const Summary& summary, bool only, FigurePage& page) {
   if (only) {
     std::erase_if(page.headlines, [](const FigurePage::Headline& one) {
-      return one.label == "Tasks" || one.label == "Launch latency";
+      return one.label == "Tasks" || one.label == "Mean launch latency";
     });
     page.tables.erase(page.tables.begin());
   }

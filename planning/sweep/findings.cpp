@@ -100,6 +100,7 @@ std::vector<std::size_t> SweepFindings::shown() const {
                                     [&](const Column& column) { return column.name == name; });
     if (found == plan_.columns.end()) continue;
     const auto column = static_cast<std::size_t>(found - plan_.columns.begin());
+    if (usual && found->unit == Measure::Unit::Money && !varies(column)) continue;
     const auto has_it = [&](const Row& row) { return row.values[column].value_or(0) != 0; };
     if (!usual || std::any_of(rows_.begin(), rows_.end(), has_it)) columns.push_back(column);
   }

@@ -1,6 +1,7 @@
 #include "planning/sweep/recommendation.hpp"
 
 #include <algorithm>
+#include <limits>
 #include <optional>
 #include <span>
 #include <utility>
@@ -35,11 +36,26 @@ std::vector<CellGroup> good_cells(const SweepFindings& findings) {
   return good;
 }
 
+// A cluster must not have the shortest waits because it leaves out the largest jobs.
+void keep_most_complete(const SweepFindings& findings, std::vector<CellGroup>& cells) {
+  const std::size_t seeds = findings.plan().seeds.count();
+  const auto left_out = [&](const CellGroup& one) {
+    std::uint64_t jobs = 0;
+    for (const Row& row : std::span(findings.rows()).subspan(one.cells.front() * seeds, seeds))
+      jobs += row.jobs_too_large;
+    return jobs;
+  };
+  std::uint64_t fewest = UINT64_MAX;
+  for (const CellGroup& one : cells) fewest = std::min(fewest, left_out(one));
+  std::erase_if(cells, [&](const CellGroup& one) { return left_out(one) > fewest; });
+}
+
 // With several axes the lines compete, if all are whole. Money is always that of single cells, and
 // an agent without a price must not make its cell the cheapest.
 std::vector<CellGroup> rivals_in(const SweepFindings& findings, std::size_t column) {
   const SweepPlan& plan = findings.plan();
   std::vector<CellGroup> good = good_cells(findings);
+  keep_most_complete(findings, good);
   if (plan.columns[column].unit == Measure::Unit::Money) {
     const auto lacks = [&](const CellGroup& one) { return plan.cells[one.cells.front()].unpriced; };
     const auto alike = [&](const CellGroup& one) { return lacks(one) == lacks(good.front()); };
@@ -67,6 +83,18 @@ std::string setting_of(const Grid& grid, const std::vector<std::string>& labels)
   return text;
 }
 
+// Of two rivals with the same mean, the other shown figures decide. Less is better.
+std::vector<double> marks_of(const SweepFindings& findings, const CellGroup& rival,
+                             const std::vector<std::size_t>& columns) {
+  std::vector<double> marks;
+  for (const std::size_t column : columns) {
+    const auto own = findings.difference(rival.cells, {}, column);
+    const double sign = more_is_better(findings.plan().columns[column].name) ? -1 : 1;
+    marks.push_back(own ? sign * own->mean : std::numeric_limits<double>::infinity());
+  }
+  return marks;
+}
+
 // None: the rivals do not differ.
 std::optional<Ranking> ranking_of(const SweepFindings& findings,
                                   const std::vector<CellGroup>& rivals, std::size_t column) {
@@ -78,6 +106,11 @@ std::optional<Ranking> ranking_of(const SweepFindings& findings,
   }
   std::sort(means.begin(), means.end());
   if (means.size() < 2 || means.front().first == means.back().first) return std::nullopt;
+  const std::vector<std::size_t> shown = findings.shown();
+  const auto marks = [&](const auto& one) { return marks_of(findings, rivals[one.second], shown); };
+  for (std::size_t i = 1; means[i].first == means[0].first; ++i) {
+    if (marks(means[i]) < marks(means[0])) std::swap(means[i], means[0]);
+  }
   Ranking ranking{rivals[means.front().second], sign * means.front().first, means.size() - 1};
   for (const auto& [mean, rival] : std::span(means).subspan(1)) {
     const auto difference = findings.difference(rivals[rival].cells, ranking.best.cells, column);
@@ -136,7 +169,7 @@ Recommendation recommendation_of(const SweepFindings& findings) {
                        : "The scenario has no goals") +
             figure_clause(findings, 0)};
   }
-  const std::vector<CellGroup> good = good_cells(findings);
+  std::vector<CellGroup> good = good_cells(findings);
   if (good.empty()) return {without_good_cell(findings)};
   if (good.size() == 1) {
     return {"Only " + setting_of(grid, good[0].labels) + " meets the goals" +
@@ -148,6 +181,12 @@ Recommendation recommendation_of(const SweepFindings& findings) {
     text = with_separators(good.size()) + " of " + counted(grid.cells(), "setting") +
            " meet the goals; of these, ";
   }
+  const std::size_t before = good.size();
+  keep_most_complete(findings, good);
+  if (good.size() == 1)
+    return {text + setting_of(grid, good[0].labels) + " has room for the most jobs.",
+            good[0].cells};
+  if (good.size() < before) text += "among those with room for the most jobs, ";
   for (const std::size_t column : findings.shown()) {
     const auto ranking = ranking_of(findings, rivals_in(findings, column), column);
     if (!ranking) continue;
@@ -175,6 +214,8 @@ std::string verdict_on_figure(const SweepFindings& findings, std::size_t column,
   std::string text = name;
   if (rivals.front().cells.size() > 1) {
     text = "Over all values of " + plan.grid.axes()[plan.grid.main_axis()].path + ", " + name;
+  } else if (rivals.size() < good_cells(findings).size()) {
+    text = "Where the most jobs have room, " + name;
   } else if (rivals.size() < plan.cells.size()) {
     text = "Where the goals are met, " + name;
   }

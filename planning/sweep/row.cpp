@@ -80,7 +80,8 @@ Row row_of(const Summary& summary, std::span<const Goal> goals, std::span<const 
 
   Row row{.digest = summary.digest.hex(),
           .violations = summary.violations,
-          .warnings = summary.warnings};
+          .warnings = summary.warnings,
+          .jobs_too_large = summary.jobs.too_large};
   for (const Column& column : columns) {
     const auto found = all.find(column.name);
     const bool present = found != all.end() && found->second.present;

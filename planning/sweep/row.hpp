@@ -35,6 +35,7 @@ struct Row {
   std::vector<std::string> violations;
   std::vector<std::string> warnings;
   std::string error;  // Why the run has no values. Such a row is not stored.
+  std::uint64_t jobs_too_large = 0;
 
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
@@ -42,6 +43,7 @@ struct Row {
     v("values", self.values);
     v("violations", self.violations);
     v("warnings", self.warnings);
+    v("jobs_too_large", self.jobs_too_large);
   }
 };
 

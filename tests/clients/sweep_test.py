@@ -17,6 +17,7 @@ from typing import Any
 sys.path.insert(0, os.path.dirname(__file__))
 
 from cluster import MESETA, wait_until
+from report_runs import two_jobs
 from sizes import sized
 from waiting import attempts
 
@@ -159,6 +160,16 @@ class Rows(SweepCase):
         out, _ = self.sweep("--vary", "frameworks.batch.duration=5m,6m")
         self.assertIn("No setting meets the goals, in any seed.", out)
         self.assertNotIn("lowest", out)
+
+    def test_of_equal_cells_the_next_figure_decides(self) -> None:
+        out, _ = self.sweep("--vary", "cluster.*.count=3,4", "--vary", "frameworks.batch.duration=10s,20s,9m", "--seeds", "1",
+                            "--show", "agents", "--show", "utilization.cpus")
+        self.assertIn("cluster.*.count=3 and frameworks.batch.duration=20s has the lowest number of agents", out)
+
+    def test_a_cluster_does_not_win_by_leaving_out_large_jobs(self) -> None:
+        (self.folder / "queue.yaml").write_text(two_jobs(self.folder))
+        self.assertIn("cluster.node.count=4 has room for the most jobs.", self.sweep("--vary", "cluster.node.count=1,4")[0])
+        self.assertIn("cluster.node.count=5 has the lowest mean wait of jobs", self.sweep("--vary", "cluster.node.count=1,4,5")[0])
 
     def test_any_number_of_jobs_gives_the_same_files(self) -> None:
         self.assertEqual(self.sweep(*GRID, "--jobs", "1", "--out", "one"), self.sweep(*GRID, "--jobs", "1024", "--out", "many"))

@@ -85,8 +85,8 @@ class Reports(BrowserCase):
         self.show(self.busy.page)
         summary = self.busy.summary
         for label, value in (("Duration", 1800), ("Tasks", summary["tasks"]["submitted"]), ("CPUs used", summary["utilization"]["cpus"]),
-                             ("GPUs used", summary["utilization"]["gpus"]), ("Waiting time", summary["waiting_ms"]["p99"] / 1000),
-                             ("Launch latency", summary["launch_latency_ms"]["p99"] / 1000)):
+                             ("GPUs used", summary["utilization"]["gpus"]), ("Mean wait", summary["waiting_ms"]["mean"] / 1000),
+                             ("Mean launch latency", summary["launch_latency_ms"]["mean"] / 1000)):
             self.assert_reads(self.figure(label), value)
         self.assertEqual((self.text("#goals h2"), self.text("#goals li span"), self.text("#goals code")),
                          ("1 of 2 goals missed", "✓ met\n✗ missed", "violations == 0\nwaiting.p99 < 1ms"))
@@ -270,6 +270,11 @@ class Reports(BrowserCase):
         self.look_at("gantt")
         first, second = ({tuple(self.script(PIXEL, "gantt", x, (row + 0.5) / 8)) for row in range(8)} for x in (0.25, 0.75))
         self.assertEqual((len(second), first & second), (1, set()))
+
+    def test_a_job_that_can_never_run_is_named_and_not_drawn(self) -> None:
+        self.run_and_show(two_jobs(self.folder), "--set=cluster.node.count=1")
+        self.assertIn("leave out 1 job for which the cluster is too small", self.text("#assumptions"))
+        self.assertLess(amount(self.legend("job-waits")["Longest"])[0], 2)
 
     def show_figures(self, **fields: object) -> None:
         empty = {"title": "cells", "command": "", "headlines": [], "notes": [], "charts": [], "moreCharts": [], "tables": []}

@@ -6,7 +6,7 @@ import {hideTooltip, showTooltip} from '../parts/tooltip.js';
 import {UNITS} from '../parts/units.js';
 
 const GROUPS_MAX = 12;
-const SIZES = [96, 72, 56, 44, 34, 26, 20, 15, 12, 9, 7, 5, 4, 3];  // Of a box with its gap, in pixels.
+const SIZES = [96, 72, 56, 44, 34, 26, 20, 15, 12, 9, 7, 6, 5, 4, 3];  // Of a box with its gap, in pixels.
 const HEIGHT = 480;  // The boxes are as large as this allows.
 const HEADING = 24;
 const LETTER = 6.6;
@@ -54,7 +54,8 @@ function boxes(members, side, top, {size, columns}) {
         ? path('gone', agent => (size >= 12 ? box(agent, 1) : '') + cross(agent))
         : [path('band', agent => box(agent, 1)), path('solid', agent => box(agent, agent[side]))],
       named && some.map(({name, x, y}) =>
-        svg('text', {x: x + wide / 2, y: y + high + 14, 'text-anchor': 'middle'}, ending(name, Math.floor(wide / LETTER)))));
+        svg('text', {x: x + wide / 2, y: y + high + 14, 'text-anchor': 'middle'},
+          ending(name.replace(/\.[a-z].*/i, ''), Math.floor(wide / LETTER)))));
   });
 }
 

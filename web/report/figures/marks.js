@@ -47,17 +47,20 @@ export function bars(series, {steps, x, y, slot, unit}) {
   const labelled = width > 16 && series.every(({values}) => steps.every(step => 6.2 * text(values[step] || 0).length <
     (series.length === 1 ? slot : width)));
   return series.map((one, place) => {
-    const {index, name, values, lows, highs} = one;
+    const {index, name, values, lows, highs, misses = []} = one;
     const middle = step => x(step) + (place - (series.length - 1) / 2) * width;
     const present = steps.filter(step => Number.isFinite(values[step]));
+    const barsAt = some =>
+      barPath(index, some.map(step => `M${middle(step) - half} ${y(0)}V${y(values[step])}h${2 * half}V${y(0)}z`).join(''));
     const uncertain = width < 3 ? [] : present.filter(step => hasInterval(one, step) && lows[step] < highs[step]);
     return svg('g', {class: classOf(index), 'data-series': name},
-      barPath(index, present.map(step => `M${middle(step) - half} ${y(0)}V${y(values[step])}h${2 * half}V${y(0)}z`).join('')),
+      barsAt(present.filter(step => !misses[step])),
+      misses.includes(1) && svg('g', {opacity: 0.35}, barsAt(present.filter(step => misses[step]))),
       svg('path', {class: 'whisker', d: uncertain.map(step =>
         whisker(middle(step), y(lows[step]), y(highs[step]), Math.min(5, half / 2))).join('')}),
       crosses(one, steps, middle, y),
       labelled && present.map(step => svg('text', {
-        class: 'value', x: middle(step), y: y(Math.max(0, values[step], highs[step] || 0)) - 5, 'text-anchor': 'middle',
+        class: 'value', x: middle(step), y: y(Math.max(0, values[step], highs[step] || 0)) - 7, 'text-anchor': 'middle',
       }, text(values[step]))));
   });
 }

@@ -74,12 +74,12 @@ function shares(course, remarks, by, member) {
   return {id: `shares-by-${member}`, title: `Shares by ${member}`, choices: [['resource', [...figures.keys()]]], view};
 }
 
-// A single line would repeat the utilization, and frameworks with a role each the chart of the roles.
+// A single line would repeat the utilization, and roles with one framework each the chart of the frameworks.
 function distinctShares(course, remarks) {
   const curves = by => course[by].map(line => line.dominant.bytes).join();
   return [
-    course.roles.length > 1 && shares(course, remarks, 'roles', 'role'),
-    course.frameworks.length > 1 && curves('frameworks') !== curves('roles') && shares(course, remarks, 'frameworks', 'framework'),
+    course.roles.length > 1 && curves('roles') !== curves('frameworks') && shares(course, remarks, 'roles', 'role'),
+    course.frameworks.length > 1 && shares(course, remarks, 'frameworks', 'framework'),
   ];
 }
 
