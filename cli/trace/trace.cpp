@@ -12,6 +12,7 @@
 #include "cli/flags/module_flags.hpp"
 #include "model/components/trace_jobs.hpp"
 #include "model/reader/reader.hpp"
+#include "model/traces/job_links.hpp"
 #include "planning/run/workload_figures.hpp"
 #include "text/json_writer.hpp"
 #include "text/table.hpp"
@@ -145,6 +146,9 @@ int describe_traces(const Flags& flags) {
   traces.reserve(scenario.traces.size());
   for (std::uint32_t i = 0; i < scenario.traces.size(); ++i) {
     traces.push_back(describe_trace(scenario, i));
+    if (!has_links(scenario.traces[i].jobs)) continue;
+    complain("warning: trace '" + scenario.traces[i].name +
+             "': these figures ignore that jobs wait for jobs; a run shows the critical path");
   }
   if (flags.has("json")) return print_out(descriptions_json(traces, scenario.seed), Met);
   std::string text;

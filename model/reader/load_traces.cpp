@@ -91,6 +91,13 @@ void check_trace_links(const scenario::Trace& from, std::vector<TraceJob>& jobs,
         "more than 20000000 pairs of jobs would wait for each other; expected a smaller scale");
   } else if (const auto chain = longest_chain(jobs); !chain) {
     building.refuse(from, "jobs", chain.error().message);
+  } else if (from.scale() != 1000) {
+    const std::size_t workflows = workflows_of(jobs).size();
+    if (scaled_count(workflows, from.scale()) != workflows) return;
+    building.findings.warn(
+        building.places.of(from, "scale"),
+        "scale has no effect, as it counts whole workflows, and the trace has only " +
+            std::to_string(workflows));
   }
 }
 

@@ -137,13 +137,15 @@ void Csv::skip_titles(Begins begins) {
 
 // A task can have the name `sum`, so a row is left out only if all of it looks like sums.
 bool Csv::skips_total() {
-  const auto label = std::find_if(fields_.begin(), fields_.end(),
-                                  [](std::string_view field) { return !field.empty(); });
-  const auto before = std::exchange(label_, *label);
-  if (!rows_.last() || !before || before == *label || !is_total_word(*label)) return false;
-  const bool sums = label->front() <= 'Z' && std::all_of(label + 1, fields_.end(), [](auto field) {
-                      return field.empty() || read_trace_number(field);
-                    });
+  const std::string_view before = std::exchange(row_before_, rows_.row());
+  if (!rows_.last() || before.empty()) return false;
+  const auto is_text = [](std::string_view field) {
+    return !field.empty() && !read_trace_number(field);
+  };
+  const auto label = std::find_if(fields_.begin(), fields_.end(), is_text);
+  if (label == fields_.end() || !is_total_word(*label)) return false;
+  const bool sums = label->front() <= 'Z' && before.find(*label) == std::string_view::npos &&
+                    std::none_of(label + 1, fields_.end(), is_text);
   warn(
       "the last row, " + quoted(*label) +
       (sums ? ", is a row of sums; it is left out" : ", counts as data; remove it if it has sums"));

@@ -142,11 +142,11 @@ class Csv {
 
   Rows rows_;
   std::span<const std::string_view> columns_;
-  char separator_ = '\0';                  // Unknown before the first row.
-  std::size_t width_ = 0;                  // Number of fields in the first row.
-  std::vector<std::size_t> places_;        // Index of each column among the fields, or kMissing.
-  std::vector<std::string_view> fields_;   // Of the current row.
-  std::optional<std::string_view> label_;  // First field of the row of data before.
+  char separator_ = '\0';                 // Unknown before the first row.
+  std::size_t width_ = 0;                 // Number of fields in the first row.
+  std::vector<std::size_t> places_;       // Index of each column among the fields, or kMissing.
+  std::vector<std::string_view> fields_;  // Of the current row.
+  std::string_view row_before_;           // Empty at the first row of data.
   std::vector<std::string> warnings_;
 };
 

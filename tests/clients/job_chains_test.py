@@ -131,6 +131,7 @@ class Order(ChainsCase):
         self.assertIn("the trace lacks: 1, such as '1' for '7'", self.complaint(0, self.logged((0, 1, 7, 0))))
         scenario = self.listed([job("a", framework="g"), job("b", "a")])
         self.assertIn("with use: model, jobs do not wait", self.complaint(0, scenario, "--set=traces.use=model"))
+        self.assertIn("scale has no effect", self.complaint(0, scenario, "--set=traces.scale=1.3"))
         del scenario["frameworks"][1]
         self.assertIn("no framework selects: 1, such as 'b' for 'a'", self.complaint(0, scenario))
         self.lasts(100, scenario)

@@ -145,6 +145,8 @@ class UntidyFiles(TraceCase):
             scenario.with_name("jobs.csv").write_text(f"name,cpus,mem,duration\na,1,1,5\n{row}\n")
             self.assertIn(warning, meseta("trace", scenario).stderr)
             self.assertEqual(described(scenario)["recorded"]["jobs"], jobs)
+        scenario.with_name("jobs.csv").write_text("cpus,mem,duration,name\n1,1,5,a\n1,1,5,Total\n")
+        self.assertEqual(described(scenario)["recorded"]["jobs"], 1)
 
 
 class KnownProcesses(TraceCase):

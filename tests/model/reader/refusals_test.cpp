@@ -222,7 +222,7 @@ TEST(Refusals, Roles) {
 TEST(Refusals, Frameworks) {
   EXPECT_EQ(refusal_of_load("user: u"),
             "dir/s.yaml:4:14: framework 'f' has nothing to run; expected one of service, batch, "
-            "trace, policy");
+            "trace, stages, policy");
   EXPECT_EQ(refusal_of_load("policy: jobs"),
             "dir/s.yaml:4:32: this program has no policy 'jobs'; expected service, batch or trace");
   EXPECT_EQ(refusal_after_head("frameworks:\n  - {name: f, count: 2, batch: {tasks: 1, task: "

@@ -138,7 +138,8 @@ TEST(Google, AnInstanceRunsAsLongAsAllItsRuns) {
                          .cpus_milli = 2000,
                          .mem_mib = 128,
                          .duration = seconds(80),
-                         .outcome = TraceOutcome::Failed};
+                         .outcome = TraceOutcome::Failed,
+                         .recorded_wait = seconds(10)};
   EXPECT_THAT(
       made.jobs,
       ElementsAre(
@@ -222,14 +223,16 @@ TEST(Philly, AJobHasATaskForEachMachineAndRunsAsLongAsItsAttempts) {
                        .cards = 2,
                        .card_milli = 1000,
                        .duration = hours(26),
-                       .outcome = TraceOutcome::Failed};
+                       .outcome = TraceOutcome::Failed,
+                       .recorded_wait = Duration{}};
   EXPECT_THAT(made.jobs, ElementsAre(TraceJob{.name = "b",
                                               .tasks = 2,
                                               .cpus_milli = 3000,
                                               .mem_mib = 1024,
                                               .cards = 1,
                                               .card_milli = 1000,
-                                              .duration = minutes(1)},
+                                              .duration = minutes(1),
+                                              .recorded_wait = hours(26) + minutes(59)},
                                      twice))
       << made.error;
   EXPECT_THAT(made.warnings, ElementsAre(HasSubstr("GPUs and times: 1, such as 'c'")));
