@@ -25,10 +25,11 @@ namespace {
 
 std::vector<Command>& known() {
   static std::vector<Command> commands{
-      run_command(),        plan_command(),         plan_fit_command(),    plan_size_command(),
-      plan_drain_command(), plan_compact_command(), sweep_command(),       check_command(),
-      replay_command(),     trace_command(),        module_list_command(), module_new_command(),
-      completion_command(), manual_command(),       help_command(),        version_command(),
+      run_command(),         plan_command(),         plan_fit_command(),    plan_size_command(),
+      plan_drain_command(),  plan_compact_command(), plan_shrink_command(), plan_buy_command(),
+      sweep_command(),       check_command(),        replay_command(),      trace_command(),
+      module_list_command(), module_new_command(),   completion_command(),  manual_command(),
+      help_command(),        version_command(),
   };
   return commands;
 }

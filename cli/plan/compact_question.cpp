@@ -1,4 +1,4 @@
-// `meseta plan compact`: what is the smallest cluster that still holds the workload?
+// `meseta plan compact`: how many agents, drawn at random, still hold the workload?
 #include <algorithm>
 #include <numeric>
 
@@ -11,6 +11,7 @@
 #include "planning/questions/compaction.hpp"
 #include "planning/questions/estimate.hpp"
 #include "planning/questions/recorded_state.hpp"
+#include "planning/search/fewest_agents.hpp"
 #include "text/readable.hpp"
 
 namespace meseta::cli::planning {
@@ -28,6 +29,7 @@ struct CompactFigures {
   std::uint32_t present = 0;
   std::vector<Compaction> seeds;
   std::vector<std::size_t> order;  // Of `seeds`, by their agents. Those without an answer are last.
+  FewestAgents fewest = {};
 
   // The 90th percentile, by the nearest rank.
   [[nodiscard]] const Compaction& chosen() const {
@@ -52,8 +54,12 @@ std::string sentence_of_compact(const CompactFigures& figures) {
            counted(std::uint64_t{figures.rules.copies_max} * figures.present, "agent") +
            " of this mix holds the workload.";
   }
-  return "The workload needs " + counted(chosen.agents, "agent") + ", " + figures.share(chosen) +
-         " of the present " + with_separators(figures.present) + ".";
+  const std::optional<std::uint64_t>& enough = figures.fewest.enough;
+  return "If agents are drawn at random, the workload fits on " + counted(chosen.agents, "agent") +
+         ", " + figures.share(chosen) + " of the present " + with_separators(figures.present) +
+         (enough && *enough < chosen.agents ? "; if they are chosen, on " + with_separators(*enough)
+                                            : "") +
+         ". The lower bound is " + with_separators(figures.fewest.bound) + ".";
 }
 
 std::string certainty_of_compact(const CompactFigures& figures) {
@@ -61,9 +67,9 @@ std::string certainty_of_compact(const CompactFigures& figures) {
   std::string text =
       "One seed gives one random order of the agents, and no range; use more --seeds.";
   if (seeds > 1) {
-    text = "This is the 90th percentile of " + counted(seeds, "random order") +
-           " in which agents are removed. They need from " + figures.text(figures.least()) +
-           " to " + figures.text(figures.most()) +
+    text = "The figure for random agents is the 90th percentile of " +
+           counted(seeds, "random order") + " in which agents are removed. They end with " +
+           figures.text(figures.least()) + " to " + figures.text(figures.most()) +
            " agents. The largest number is enough for another order with a chance of at least " +
            percent_text(static_cast<double>(seeds) / static_cast<double>(seeds + 1)) + ".";
   }
@@ -105,7 +111,9 @@ Answer answer_of_compact(const CompactFigures& figures) {
       .question = "compact",
       .sentence = sentence_of_compact(figures),
       .certainty = certainty_of_compact(figures),
-      .headlines = {{"Agents needed", figures.text(chosen), "90th percentile"},
+      .headlines = {{"Agents, drawn at random", figures.text(chosen), "90th percentile"},
+                    {"Lower bound", with_separators(figures.fewest.bound),
+                     "for any choice of agents"},
                     {"Of the present cluster", figures.share(chosen),
                      counted(figures.present, "agent")},
                     {"All seeds",
@@ -114,7 +122,7 @@ Answer answer_of_compact(const CompactFigures& figures) {
   add_compact_notes(figures, answer);
   Answer::Table seeds{.title = "Seeds", .rows = {{"seed", "agents", "of the present"}}};
   PageChart by_seed{.kind = PageChart::Kind::Bars,
-                    .title = "Agents needed with each random order",
+                    .title = "Agents that remain with each random order",
                     .steps_title = "seed",
                     .series = {{.name = "agents"}}};
   for (const std::size_t i : figures.order) {
@@ -136,11 +144,11 @@ Answer answer_of_compact(const CompactFigures& figures) {
     return std::pair(chosen.by_class[i], cluster[i].count);
   });
   Answer::Table mix{.title = "Agents at the 90th percentile",
-                    .rows = {{"class", "present", "needed"}}};
+                    .rows = {{"class", "present", "remaining"}}};
   PageChart by_class{.kind = PageChart::Kind::Bars,
                      .title = "Agents of the largest classes",
                      .steps_title = "class",
-                     .series = {{.name = "present"}, {.name = "needed"}}};
+                     .series = {{.name = "present"}, {.name = "remaining"}}};
   for (const std::size_t i : classes) {
     mix.add([&] {
       return std::vector{cluster[i].name, with_separators(cluster[i].count),
@@ -166,6 +174,8 @@ void write_compact(JsonWriter& json, const CompactFigures& figures) {
   write_agents("agents", figures.chosen());
   write_agents("min", figures.least());
   write_agents("max", figures.most());
+  json.key("bound").number(figures.fewest.bound);
+  if (figures.fewest.enough) json.key("enough").number(*figures.fewest.enough);
   json.key("classes").open_object();
   for (std::size_t i = 0; i < figures.chosen().by_class.size(); ++i) {
     json.key(figures.question.plan.scenario.cluster[i].name).number(figures.chosen().by_class[i]);
@@ -221,6 +231,10 @@ int answer_compact(const Flags& flags) {
   std::ranges::stable_sort(figures.order, {}, [&](std::size_t i) {
     return std::pair(figures.seeds[i].agents == 0, figures.seeds[i].agents);
   });
+  const auto chosen = static_cast<std::uint64_t>(&figures.chosen() - figures.seeds.data());
+  figures.fewest =
+      state ? fewest_recorded(*state, figures.least())
+            : fewest_simulated(scenario, question->seeds.first + chosen, *rules, figures.chosen());
   Answer answer = answer_of_compact(figures);
   if (state) add_preemption_notes(scenario, answer);
   if (state && state->waiting > 0) {
@@ -243,7 +257,7 @@ namespace meseta::cli {
 Command plan_compact_command() {
   static const CommandLine kLine = planning::with_question_flags(
       {.command = "plan compact",
-       .summary = "Find the smallest cluster that still holds the workload.",
+       .summary = "Find how many agents, drawn at random, still hold the workload.",
        .about =
            "Each seed removes agents in a random order, so the mix of machines stays. The "
            "answer is the 90th percentile. The exit status is 1 if no cluster is large enough.",

@@ -11,7 +11,8 @@ Command plan_command() {
       .about = "Each question takes a scenario, and says how certain its answer is."};
   return {Purpose::Simulate, &kLine, [](const Flags& /*flags*/) {
             return bad_input(
-                "missing question; expected fit, size, drain or compact, see `meseta help plan`");
+                "missing question; expected fit, size, drain, compact, shrink or buy, see `meseta "
+                "help plan`");
           }};
 }
 

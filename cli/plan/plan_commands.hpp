@@ -1,4 +1,4 @@
-// `meseta plan` and its questions: fit, size, drain and compact. docs/planning/questions.md has the
+// `meseta plan` and its questions: fit, size, drain, compact, shrink and buy. docs/planning has the
 // method of each.
 #pragma once
 
@@ -11,5 +11,7 @@ Command plan_fit_command();
 Command plan_size_command();
 Command plan_drain_command();
 Command plan_compact_command();
+Command plan_shrink_command();
+Command plan_buy_command();
 
 }  // namespace meseta::cli

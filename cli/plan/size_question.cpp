@@ -18,6 +18,9 @@ struct SizeFigures {
   const std::map<std::int64_t, SizeSearch::Tried>& tried;
   std::optional<std::int64_t> found;
   double share = 0;  // Of the seeds that must be good.
+  std::int64_t bound = 0;
+
+  [[nodiscard]] bool proven() const { return bound == found.value_or(setting.range().last() + 1); }
 
   // The answer, or else the last value. All seeds have run with it.
   [[nodiscard]] std::int64_t shown() const { return found.value_or(setting.range().last()); }
@@ -55,10 +58,12 @@ std::string sentence_of_size(const SizeFigures& figures) {
            seeds + ", and '" + figures.goals[figures.deciding_goal()].expr + "' is missed most.";
   }
   std::string text = "The " + std::string(setting.largest() ? "largest" : "smallest") +
-                     " value that meets the goals is " + setting.assignment(*figures.found) + ": ";
+                     (figures.proven() ? " value" : " value found") + " that meets the goals is " +
+                     setting.assignment(*figures.found) + ": ";
   if (setting.counts_agents() && !setting.largest()) {
     const std::uint32_t agents = figures.tried.at(*figures.found).agents;
-    text = counted(agents, "agent") + (agents == 1 ? " is" : " are") + " needed in total, with " +
+    text = counted(agents, "agent") + (agents == 1 ? " is" : " are") +
+           (figures.proven() ? " needed" : " enough") + " in total, with " +
            setting.assignment(*figures.found) + ": ";
   }
   text += seeds;
@@ -81,9 +86,15 @@ std::string certainty_of_size(const SizeFigures& figures) {
     text += " To show a chance of " + percent_text(figures.share) + " takes at least " +
             counted(seeds, "seed") + " without a miss.";
   }
-  return text + " The search took " + counted(figures.run_count(), "run") + ". It assumes that a " +
-         (figures.setting.largest() ? "lower" : "higher") +
-         " value never makes the goals harder to meet.";
+  text += " The search took " + counted(figures.run_count(), "run") + ".";
+  const bool largest = figures.setting.largest();
+  if (figures.proven()) {
+    return text + " Each " + (largest ? "higher" : "lower") + " value of the range has missed.";
+  }
+  return text + " It assumes that a " + (largest ? "lower" : "higher") +
+         " value never makes the goals harder to meet. Without that, the " +
+         (largest ? "upper" : "lower") + " bound is " + figures.setting.text(figures.bound) +
+         "; --prove tries each value from there.";
 }
 
 void add_size_notes(const SizeFigures& figures, Answer& answer) {
@@ -214,6 +225,9 @@ void write_size(JsonWriter& json, const SizeFigures& figures) {
   };
   json.key("found").boolean(figures.found.has_value());
   if (figures.found) write_value(*figures.found);
+  json.key("bound");
+  figures.bound > range.last() ? json.null() : json.text(setting.text(figures.bound));
+  json.key("proven").boolean(figures.proven());
   json.key("runs_total").number(figures.run_count());
   json.key("tried").open_array();
   for (const std::int64_t index : indices_by_value(figures)) {
@@ -236,10 +250,18 @@ int answer_size(const Flags& flags) {
   const auto setting = Setting::read(*question, flags);
   if (!setting) return bad_input(setting.error().message);
   SizeSearch search(*question, *setting, (*share * question->seeds.count() + 999'999) / 1'000'000);
-  const auto found = search.run();
+  auto found = search.run();
   if (!found) return bad_input(found.error().message);
-  const SizeFigures figures{*setting, question->plan.goals, search.tried(), *found,
-                            static_cast<double>(*share) / 1e6};
+  if (flags.has("prove")) {
+    if (const auto done = search.prove(); !done) return bad_input(done.error().message);
+    if (search.bound() <= setting->range().last()) *found = search.bound();
+  }
+  const SizeFigures figures{*setting,
+                            question->plan.goals,
+                            search.tried(),
+                            *found,
+                            static_cast<double>(*share) / 1e6,
+                            search.bound()};
   return deliver(*question, answer_of_size(figures),
                  [&](JsonWriter& json) { write_size(json, figures); });
 }
@@ -258,6 +280,9 @@ CommandLine line_of_size() {
                         .help = "Share of the seeds that must meet all goals.",
                         .range = "0.0001% to 100%",
                         .standard = "95%"});
+  line.flags.push_back(
+      {.name = "prove",
+       .help = "Try each value before the answer, instead of assuming that it misses."});
   return with_question_flags(std::move(line), "1..20");
 }
 

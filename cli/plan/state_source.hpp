@@ -59,6 +59,13 @@ class StateSource {
     return all;
   }
 
+  // In place of each(): the state of the first seed, in this process.
+  [[nodiscard]] Result<ClusterState> first() {
+    Result<ClusterState> made = state(question_->seeds.first);
+    if (made) facts_.push_back(StateFacts::of(*made));
+    return made;
+  }
+
   // After each(): sets the certainty and adds notes.
   struct Method {
     bool exact = true;  // No order and no heuristic has decided.

@@ -72,7 +72,9 @@ std::uint64_t drop_hopeless_tasks(ClusterState& state) {
       possible[shape] = could_run(shape, agent);
     }
   }
-  return std::erase_if(state.tasks, [&](const auto& task) { return !possible[task.shape]; });
+  return std::erase_if(state.tasks, [&](const auto& task) {
+    return !possible[task.shape] && !state.rules(state.shapes[task.shape].kind).every_agent;
+  });
 }
 
 }  // namespace
@@ -132,13 +134,21 @@ Result<Compaction> compact_simulated(const RunPlan& plan, std::uint64_t seed,
 Compaction compact_recorded(ClusterState state, std::uint64_t seed, const CompactionRules& rules) {
   Compaction found{.by_class = std::vector<std::uint32_t>(state.scenario.cluster.size()),
                    .hopeless = drop_hopeless_tasks(state)};
-  found.tasks = state.tasks.size();
-  found.allowed = found.tasks * rules.pending_per_million / 1'000'000;
-  for (ClusterState::Host& host : state.agents) host.free = host.total;
+  for (ClusterState::Host& host : state.agents) {
+    host.free = host.total;
+    host.overcommitted = false;
+  }
   for (ClusterState::Task& task : state.tasks) {
+    if (state.rules(state.shapes[task.shape].kind).every_agent) {
+      ClusterState::Host& host = state.agents[task.agent];
+      task.held = state.take(task.shape, host.free).value_or(Resources());
+      continue;
+    }
     task.agent = kNowhere;
     task.held = {};
+    ++found.tasks;
   }
+  found.allowed = found.tasks * rules.pending_per_million / 1'000'000;
   const auto present = static_cast<std::uint32_t>(state.agents.size());
   const std::vector<std::uint32_t> order = shuffled_agents(present, seed, 0);
   Packing packing(state);

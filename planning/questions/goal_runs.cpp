@@ -2,7 +2,11 @@
 
 #include <algorithm>
 #include <cmath>
+#include <map>
+#include <set>
 
+#include "engine/base/try.hpp"
+#include "planning/questions/question.hpp"
 #include "planning/trials/trial.hpp"
 
 namespace meseta::cli::planning {
@@ -24,6 +28,38 @@ GoalRun GoalRun::of(const RunPlan& plan, std::uint64_t seed) {
 }
 
 bool GoalRun::good() const { return violation.empty() && std::ranges::all_of(goals, &Value::met); }
+
+Result<void> GoalRuns::add(const RunPlan& plan, const std::vector<std::uint64_t>& seeds,
+                           std::uint64_t misses_max, unsigned jobs) {
+  const PieceOfWork work = [&](std::size_t piece) {
+    return packed(GoalRun::of(plan, seeds[piece]));
+  };
+  Pieces pieces;
+  std::map<std::size_t, Result<std::string>> done;
+  std::uint64_t misses = 0;
+  for (std::size_t started = 0, taken = 0; taken < seeds.size() && misses <= misses_max;) {
+    if (const auto next = done.find(taken); next != done.end()) {
+      if (!next->second) return tl::unexpected(next->second.error());
+      all.push_back(unpacked_as<GoalRun>(*next->second));
+      if (!all.back().good()) ++misses;
+      ++taken;
+    } else if (started < seeds.size() && pieces.running() < jobs) {
+      TRY(pieces.start(started++, work));
+    } else if (auto one = pieces.wait(minutes(1))) {
+      done.emplace(one->piece, std::move(one->result));
+    }
+  }
+  return {};
+}
+
+void GoalRuns::put_misses_first(std::vector<std::uint64_t>& seeds) const {
+  std::set<std::uint64_t> missed;
+  for (const GoalRun& run : all) {
+    if (!run.good()) missed.insert(run.seed);
+  }
+  std::stable_partition(seeds.begin(), seeds.end(),
+                        [&](std::uint64_t seed) { return missed.contains(seed); });
+}
 
 std::uint64_t GoalRuns::good() const {
   return static_cast<std::uint64_t>(std::ranges::count_if(all, &GoalRun::good));

@@ -44,6 +44,11 @@ struct GoalRun {
 struct GoalRuns {
   std::vector<GoalRun> all;
 
+  // Runs the seeds until more than `misses_max` of them have missed. `jobs` changes no result.
+  [[nodiscard]] Result<void> add(const RunPlan& plan, const std::vector<std::uint64_t>& seeds,
+                                 std::uint64_t misses_max, unsigned jobs);
+  void put_misses_first(std::vector<std::uint64_t>& seeds) const;
+
   [[nodiscard]] std::uint64_t good() const;
   [[nodiscard]] std::uint64_t met(std::size_t goal) const;
   // Durations are in seconds. None if no run has measured it.

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <numeric>
-#include <set>
 
 #include "engine/base/try.hpp"
 #include "planning/questions/agent_selection.hpp"
@@ -57,37 +56,30 @@ Result<bool> SizeSearch::passes(std::int64_t index, Demanded demanded) {
     return false;
   }
   tried.agents = agent_count(plan->scenario);
-  TRY(run_seeds(*plan, seeds, demanded.misses - misses(), tried.runs));
-  std::set<std::uint64_t> missed;
-  for (const GoalRun& run : tried.runs.all) {
-    if (!run.good()) missed.insert(run.seed);
-  }
-  std::stable_partition(order_.begin(), order_.end(),
-                        [&](std::uint64_t seed) { return missed.contains(seed); });
-  return missed.size() <= demanded.misses;
+  TRY(tried.runs.add(*plan, seeds, demanded.misses - misses(), question_.jobs));
+  tried.runs.put_misses_first(order_);
+  return misses() <= demanded.misses;
 }
 
-Result<void> SizeSearch::run_seeds(const RunPlan& plan, const std::vector<std::uint64_t>& seeds,
-                                   std::uint64_t misses_max, GoalRuns& runs) const {
-  const PieceOfWork work = [&](std::size_t piece) {
-    return packed(GoalRun::of(plan, seeds[piece]));
-  };
-  Pieces pieces;
-  std::map<std::size_t, Result<std::string>> done;
-  std::uint64_t misses = 0;
-  for (std::size_t started = 0, taken = 0; taken < seeds.size() && misses <= misses_max;) {
-    if (const auto next = done.find(taken); next != done.end()) {
-      if (!next->second) return tl::unexpected(next->second.error());
-      runs.all.push_back(unpacked_as<GoalRun>(*next->second));
-      if (!runs.all.back().good()) ++misses;
-      ++taken;
-    } else if (started < seeds.size() && pieces.running() < question_.jobs) {
-      TRY(pieces.start(started++, work));
-    } else if (auto one = pieces.wait(minutes(1))) {
-      done.emplace(one->piece, std::move(one->result));
-    }
+Result<void> SizeSearch::prove() {
+  const Demanded all{.seeds = order_.size(), .misses = order_.size() - needed_};
+  for (std::int64_t index = 0; index <= setting_.range().last(); ++index) {
+    const auto good = passes(index, all);
+    TRY(good);
+    if (*good) break;
   }
+  if (bound() > 0) TRY(passes(bound() - 1, {.seeds = all.seeds, .misses = all.seeds}));
+  for (auto& [index, one] : tried_) std::ranges::sort(one.runs.all, {}, &GoalRun::seed);
   return {};
+}
+
+std::int64_t SizeSearch::bound() const {
+  std::int64_t first = 0;
+  for (const auto& [index, one] : tried_) {
+    const bool missed = one.runs.all.size() - one.runs.good() > order_.size() - needed_;
+    if (index == first && (missed || !one.invalid.empty())) ++first;
+  }
+  return first;
 }
 
 }  // namespace meseta::cli::planning

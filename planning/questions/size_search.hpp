@@ -33,6 +33,10 @@ class SizeSearch {
 
   // The index of the answer. None if the last value is not enough.
   [[nodiscard]] Result<std::optional<std::int64_t>> run();
+  // After run(): tries each value from the first on, until one is enough. That is then bound().
+  [[nodiscard]] Result<void> prove();
+  // The first index that no runs have ruled out. It rests on no assumption.
+  [[nodiscard]] std::int64_t bound() const;
 
   [[nodiscard]] const std::map<std::int64_t, Tried>& tried() const { return tried_; }
 
@@ -43,8 +47,6 @@ class SizeSearch {
   };
 
   [[nodiscard]] Result<bool> passes(std::int64_t index, Demanded demanded);
-  [[nodiscard]] Result<void> run_seeds(const RunPlan& plan, const std::vector<std::uint64_t>& seeds,
-                                       std::uint64_t misses_max, GoalRuns& runs) const;
 
   const Question& question_;
   const Setting& setting_;

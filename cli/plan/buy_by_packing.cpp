@@ -1,0 +1,140 @@
+// `meseta plan buy` for the tasks of one state.
+
+#include "cli/plan/buy_answer.hpp"
+#include "cli/plan/fit_file.hpp"
+#include "cli/plan/packed_plan.hpp"
+#include "engine/base/number_text.hpp"
+#include "engine/base/try.hpp"
+#include "planning/moves/wanted_workloads.hpp"
+#include "planning/search/agent_facts.hpp"
+#include "planning/search/purchase.hpp"
+#include "text/readable.hpp"
+
+namespace meseta::cli::planning {
+
+namespace {
+
+constexpr std::int64_t kGrowthMilliPercentMax = 10'000'000;
+constexpr std::uint64_t kGrownTasksMax = 2'000'000;
+
+// Returns notes and losses.
+Result<Answer> add_future_tasks(const Flags& flags, PackedPlan& input) {
+  ClusterState& state = input.state;
+  const std::string text = flags.get("growth").value_or("0%");
+  const auto growth = parse_thousandths(text.substr(0, text.size() - 1));
+  if (!text.ends_with('%') || !growth || *growth > kGrowthMilliPercentMax) {
+    return invalid_value("--growth", text, "a percentage from 0% to 10000%");
+  }
+  const std::size_t running = state.tasks.size();
+  const auto per_million = static_cast<std::uint64_t>(10 * *growth);
+  if (running * per_million / 1'000'000 > kGrownTasksMax) {
+    return invalid_value("--growth", text,
+                         "a growth by at most " + counted(kGrownTasksMax, "task"));
+  }
+  const auto files = read_wanted_files(flags, state.scenario);
+  TRY(files);
+  Answer remarks{.notes = files->notes, .losses = files->losses};
+  add_growth(state, per_million);
+  if (per_million > 0)
+    remarks.notes.push_back("The growth of " + text + " adds " +
+                            counted(state.tasks.size() - running, "task") + ".");
+  if (!files->workloads.empty()) {
+    const AddedWorkloads added = add_workloads(state, files->workloads);
+    remarks.notes.push_back(
+        "The files add " + counted(added.tasks.size(), "task") +
+        (added.replaced.empty() ? "."
+                                : ", and replace " + with_separators(added.replaced.size()) + "."));
+  }
+  if (!flags.has("waiting")) return remarks;
+  if (!input.source.recorded())
+    return refuse("--waiting: the state is simulated; expected a recorded one");
+  state.tasks.insert(state.tasks.end(), state.pending.begin(), state.pending.end());
+  remarks.notes.push_back("The mix has room for " + counted(state.pending.size(), "waiting task") +
+                          ".");
+  return remarks;
+}
+
+AgentPicture picture_of_purchase(const ClusterState& state, const Purchase& found) {
+  using enum AgentPicture::Fate;
+  AgentPicture picture{.title = "How full the agents are, before and after"};
+  for (std::size_t i = 0; i < found.agents.size(); ++i) {
+    const Purchase::Agent& agent = found.agents[i];
+    const std::string& group = state.scenario.cluster[agent.of_class].name;
+    if (i < state.agents.size()) {
+      picture.agents.push_back({agent.name, group,
+                                fullness_of(state.agents[i].total, state.agents[i].free.scalars()),
+                                agent.fullness, agent.chosen ? Stays : Goes});
+    } else if (agent.chosen) {
+      picture.agents.push_back({agent.name, group, 0, agent.fullness, Comes});
+    }
+  }
+  return picture;
+}
+
+void write_purchase(JsonWriter& json, const PackedPlan& input, const Purchase& found) {
+  input.write(json, found.exposed, found.held_back);
+  json.key("agents").open_object();
+  for (const Purchase::Agent& agent : found.agents) {
+    if (agent.chosen) json.key(agent.name).text(input.state.scenario.cluster[agent.of_class].name);
+  }
+  json.close();
+  json.key("tasks").open_array();
+  for (const Move& move : found.moves) {
+    json.open_object(JsonWriter::Shape::Flat);
+    input.write_task(json, move.task);
+    json.key("to").text(found.agents[move.to].name);
+    json.close();
+  }
+  json.close();
+}
+
+}  // namespace
+
+Result<int> buy_by_packing(Question& question, const Flags& flags) {
+  if (!flags.has("seeds")) question.seeds.last = question.seeds.first;
+  auto input = PackedPlan::read(question, flags, true);
+  TRY(input);
+  const auto remarks = add_future_tasks(flags, *input);
+  TRY(remarks);
+  const ClusterState& state = input->state;
+  const Scenario& scenario = state.scenario;
+  Purchase::Options options{choice_of_classes(scenario), input->kept, input->domains,
+                            input->effort_percent};
+  for (std::size_t i = 0; i < state.agents.size(); ++i) {
+    if (is_control_plane(scenario.cluster[state.agents[i].of_class])) options.kept[i] = true;
+  }
+  const Purchase found = Purchase::of(state, options);
+  const BoughtMix bought{scenario, options.choice, found.mix, found.bound};
+  Answer answer = bought.answer("holds the tasks");
+  if (!found.mix) {
+    answer.sentence += "; " + found.failure;
+  } else if (!found.exposed.empty()) {
+    answer.sentence += "; " + counted(found.exposed.size(), "task") +
+                       " would have no place after the loss of their " + input->domains.noun;
+  }
+  answer.sentence += ".";
+  answer.losses = remarks->losses;
+  answer.notes.insert(answer.notes.end(), remarks->notes.begin(), remarks->notes.end());
+  if (std::ranges::count(options.kept, false) > 0) {
+    answer.notes.emplace_back(
+        "Tasks can be placed anew, whatever their budgets say. With --keep '*' they stay, and "
+        "agents are only added.");
+  }
+  input->describe(answer, found.exposed, found.held_back);
+  if (flags.has("waiting")) {
+    std::erase_if(answer.notes, [](const std::string& note) {
+      return note.starts_with("No room") && note.find("waiting") != std::string::npos;
+    });
+  }
+  answer.certainty += bought.bound_text();
+  if (found.mix)
+    answer.certainty += " A scheduler can pack less tightly; --growth leaves room for that.";
+  answer.agents = picture_of_purchase(state, found);
+  return deliver(question, std::move(answer), [&](JsonWriter& json) {
+    json.key("method").text("packing");
+    bought.write(json);
+    write_purchase(json, *input, found);
+  });
+}
+
+}  // namespace meseta::cli::planning

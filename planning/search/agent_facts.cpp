@@ -1,0 +1,28 @@
+#include "planning/search/agent_facts.hpp"
+
+#include <algorithm>
+#include <string_view>
+
+namespace meseta::cli::planning {
+
+bool is_control_plane(const AgentClass& agents) {
+  const auto marks = [](std::string_view key) {
+    constexpr std::string_view kRole = "node-role.kubernetes.io/";
+    if (!key.starts_with(kRole)) return key == "node.kubernetes.io/microk8s-controlplane";
+    key.remove_prefix(kRole.size());
+    return key == "control-plane" || key == "controlplane" || key == "master" || key == "etcd";
+  };
+  return std::ranges::any_of(agents.terms.labels, marks, &placement::Label::name) ||
+         std::ranges::any_of(agents.terms.taints, marks, &placement::Taint::key);
+}
+
+double fullness_of(const Resources& total, const Quantities& free) {
+  double most = 0;
+  total.scalars().for_each([&](const ResourceName& name, Quantity all) {
+    most = std::max(most,
+                    1 - static_cast<double>(free.get(name).milli) / static_cast<double>(all.milli));
+  });
+  return most;
+}
+
+}  // namespace meseta::cli::planning

@@ -1,0 +1,118 @@
+#include "planning/search/exhaustion.hpp"
+
+#include <algorithm>
+#include <tuple>
+
+#include "engine/base/choices.hpp"
+#include "planning/search/tight_packing.hpp"
+
+namespace meseta::cli::planning {
+
+namespace {
+
+constexpr Site kTriedMove{"plan.tried_move"};
+constexpr Site kTriedStage{"plan.tried_stage"};
+
+}  // namespace
+
+bool looks_beyond_agent(const placement::Rules& rules) {
+  return !rules.spread.empty() || !rules.affinity.empty() ||
+         std::ranges::any_of(rules.anti_affinity, [](const placement::Neighbours& others) {
+           return others.per != "hostname" && others.per != "kubernetes.io/hostname";
+         });
+}
+
+Exhaustion::Exhaustion(Arrangement& cluster, const std::vector<bool>& marked, Proof& proof)
+    : cluster_(cluster), marked_(marked), proof_(proof) {
+  proof_.effort.spend(cluster.state().agents.size() / 8);
+  for (std::uint32_t agent = 0; agent < cluster.state().agents.size(); ++agent) {
+    if (!cluster.open(agent)) continue;
+    open_.push_back(agent);
+    // The arrangement chooses among reservations, as it does among cards.
+    if (!cluster.free(agent).simple() && !cluster.free(agent).reserved().empty())
+      proof_.gaps = true;
+  }
+}
+
+bool Exhaustion::place(std::span<const std::uint32_t> tasks, std::uint32_t stage,
+                       const std::function<bool(const std::vector<Move>&)>& then) {
+  if (tasks.size() > kTasksMax) {
+    proof_.gaps = true;
+    return false;
+  }
+  const auto needs_of = [&](std::uint32_t task) -> const DemandShape& {
+    return cluster_.state().shapes[cluster_.shape_of(task)].needs;
+  };
+  Round round{{}, {}, stage, true, then};
+  for (const std::uint32_t task : tasks) {
+    round.left.push_back({.task = task, .from = cluster_.agent_of(task)});
+    if (looks_beyond_agent(cluster_.rules_of(task))) round.any_order = false;
+    if (needs_of(task).resources.gpus() != Quantity::whole(needs_of(task).cards))
+      proof_.gaps = true;
+  }
+  std::ranges::stable_sort(round.left, std::greater<>(), [&](const Move& move) {
+    const Resources& needs = needs_of(move.task).resources;
+    return std::tuple(needs.gpus(), needs.cpus(), needs.mem(), cluster_.shape_of(move.task));
+  });
+  const std::uint64_t before = hash_;
+  hash_ += Choices(0).choose(kTriedStage, stage, 0);
+  const bool found = extend(round);
+  hash_ = before;
+  return found;
+}
+
+bool Exhaustion::is_stranded(std::uint32_t task) {
+  const std::uint32_t shape = cluster_.shape_of(task);
+  return cluster_.agent_of(task) == kNowhere &&
+         std::ranges::none_of(open_, [&](std::uint32_t agent) {
+           proof_.effort.spend(1);
+           const auto veto = cluster_.veto(shape, agent);
+           return (!veto || veto->rule >= placement::Rule::Spread) && cluster_.cut(shape, agent);
+         });
+}
+
+bool Exhaustion::extend(Round& round) {
+  if (proof_.effort.spent() ||
+      !seen_.insert(hash_ + Choices(0).choose(kTriedStage, round.stage, 1)).second) {
+    return false;
+  }
+  const Arrangement::Mark mark = cluster_.mark();
+  if (round.left.empty() && round.then(round.done)) return true;
+  // Which task a budget lets go first is not varied.
+  if (!evict_within_budgets(cluster_, round.left, round.done.size()) && !round.any_order)
+    proof_.gaps = true;
+  if (std::ranges::none_of(round.left, [&](const Move& move) { return is_stranded(move.task); })) {
+    for (std::size_t i = 0; i < round.left.size(); ++i) {
+      if (cluster_.agent_of(round.left[i].task) != kNowhere) continue;
+      if (extend_with(round, i)) return true;
+      if (round.any_order) break;
+    }
+  }
+  cluster_.roll_back(mark);
+  return false;
+}
+
+bool Exhaustion::extend_with(Round& round, std::size_t which) {
+  const Move move = round.left[which];
+  const auto at = static_cast<std::ptrdiff_t>(which);
+  round.left.erase(round.left.begin() + at);
+  round.done.push_back(move);
+  const std::uint64_t sort = 2ULL * cluster_.shape_of(move.task) + (marked_[move.task] ? 1 : 0);
+  const std::uint64_t before = hash_;
+  const Arrangement::Mark mark = cluster_.mark();
+  proof_.effort.spend(open_.size());
+  for (const std::uint32_t agent : open_) {
+    if (!cluster_.put(move.task, agent)) continue;
+    proof_.effort.spend(8);
+    round.done.back().to = agent;
+    hash_ = before + Choices(0).choose(kTriedMove, sort, agent);
+    if (extend(round)) return true;
+    cluster_.roll_back(mark);
+  }
+  hash_ = before;
+  round.done.pop_back();
+  round.left.insert(round.left.begin() + at, move);
+  return false;
+}
+
+}  // namespace meseta::cli::planning

@@ -1,0 +1,63 @@
+#include "planning/search/missing_agents.hpp"
+
+#include <algorithm>
+
+#include "planning/money/money_text.hpp"
+#include "planning/search/purchase.hpp"
+#include "text/readable.hpp"
+
+namespace meseta::cli::planning {
+
+namespace {
+
+// It is a part of another answer, which should stay quick.
+constexpr std::uint32_t kMissingEffortPercent = 10;
+
+}  // namespace
+
+MissingAgents missing_agents(const ClusterState& state) {
+  const Scenario& scenario = state.scenario;
+  const Purchase::Options options{.choice = choice_of_classes(scenario),
+                                  .kept = Selection(state.agents.size(), true),
+                                  .effort_percent = kMissingEffortPercent};
+  const Purchase found = Purchase::of(state, options);
+  const bool priced = has_priced_class(scenario);
+  MissingAgents missing{.found = found.mix.has_value(), .by_class = Mix(scenario.cluster.size())};
+  if (!found.mix) {
+    missing.sentence =
+        std::string("More agents of the classes ") + (priced ? "with a price" : "of the scenario") +
+        (found.bound == kBeyondAllPrices ? " do" : " did") + " not help: " + found.failure + ".";
+    return missing;
+  }
+  std::string list;
+  for (std::size_t i = 0; i < scenario.cluster.size(); ++i) {
+    const std::uint32_t more = missing.by_class[i] = (*found.mix)[i] - scenario.cluster[i].count;
+    missing.agents += more;
+    if (more > 0)
+      list += (list.empty() ? "" : ", ") + counted(more, "agent") + " of the class " +
+              scenario.cluster[i].name;
+  }
+  const Int128 price = options.choice.price_of(missing.by_class);
+  const auto narrow = [](Int128 sum) {
+    return static_cast<std::int64_t>(std::min<Int128>(sum, INT64_MAX));
+  };
+  missing.bound = narrow(price - (found.price - found.bound));
+  if (priced) missing.price = narrow(price);
+  if (missing.agents == 0) {
+    missing.sentence = "No agent is missing: placed in another way, all tasks have room.";
+    return missing;
+  }
+  missing.sentence =
+      "Add " + list + (priced ? ", for " + monthly_text(price, scenario.currency) : "") + ". ";
+  if (found.price == found.bound) {
+    missing.sentence += priced ? "Nothing cheaper is enough." : "Fewer are not enough.";
+  } else {
+    missing.sentence += "The lower bound is " +
+                        (priced ? monthly_text(missing.bound, scenario.currency)
+                                : counted(static_cast<std::uint64_t>(missing.bound), "agent")) +
+                        ".";
+  }
+  return missing;
+}
+
+}  // namespace meseta::cli::planning

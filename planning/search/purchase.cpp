@@ -1,0 +1,326 @@
+#include "planning/search/purchase.hpp"
+
+#include <algorithm>
+#include <functional>
+#include <map>
+
+#include "planning/search/agent_facts.hpp"
+#include "planning/search/selection_search.hpp"
+#include "planning/search/tight_packing.hpp"
+
+namespace meseta::cli::planning {
+
+namespace {
+
+constexpr std::uint32_t kBoughtAgentsMax = 1'000'000;
+// New agents that a search has at hand, in addition to twice those of the linear program.
+constexpr std::size_t kExtraSpares = 1'000;
+constexpr std::size_t kSparesMax = 200'000;
+
+ClusterState with_spares(ClusterState state, const Mix& spares) {
+  for (std::uint32_t i = 0; i < spares.size(); ++i) {
+    for (std::uint32_t n = 0; n < spares[i]; ++n) state.add_spare(i);
+  }
+  return state;
+}
+
+// One search, with a limited number of new agents. Its bound holds for any number.
+class Buyer {
+ public:
+  Buyer(const ClusterState& state, const Purchase::Options& options, const Mix& spares)
+      : options_(options),
+        spares_(spares),
+        state_(with_spares(state, spares)),
+        cluster_(state_),
+        reach_(reach_with_spares()),
+        survival_(state_, options.domains) {
+    choose_agents();
+    lift_tasks();
+  }
+
+  // By class: the new agents of the linear program, if nothing fails.
+  std::vector<double> estimate() {
+    for (const std::uint32_t agent : choice_.optional) cluster_.add(agent);
+    const Candidates all = candidates(Survival(state_, {}));
+    Effort effort{100'000'000};
+    const std::vector<double> mix = all.covering.relax(all.covering.range, effort).mix;
+    std::vector<double> by_class(spares_.size());
+    for (std::size_t j = 0; j < mix.size(); ++j)
+      by_class[state_.agents[all.columns[j][0]].of_class] += mix[j];
+    return by_class;
+  }
+
+  Purchase run() {
+    if (!found_.failure.empty()) return std::move(found_);
+    const Arrangement::Mark bare = cluster_.mark();
+    for (const std::uint32_t agent : choice_.optional) cluster_.add(agent);
+    if (!survival_.domains.empty()) {
+      const Arrangement::Mark empty = cluster_.mark();
+      pack_tightly(cluster_, reach_, tasks_);
+      found_.exposed = survival_.excuse(cluster_, reach_, true);
+      cluster_.roll_back(empty);
+    }
+    const Candidates all = candidates(survival_);
+    cluster_.roll_back(bare);
+    SelectionSearch search(
+        {cluster_, reach_, survival_, all},
+        {std::bind_front(&Buyer::quick, this), std::bind_front(&Buyer::thorough, this), true,
+         options_.effort_percent});
+    search.run();
+    found_.bound = std::min(kBeyondAllPrices,
+                            search.bound() + options_.choice.price_of(by_class(choice_.fixed)));
+    if (search.best()) {
+      describe(*search.best());
+    } else {
+      found_.failure = search.failure();
+    }
+    return std::move(found_);
+  }
+
+ private:
+  Reach reach_with_spares() {
+    const Arrangement::Mark before = cluster_.mark();
+    for (std::uint32_t agent = 0; agent < state_.agents.size(); ++agent) {
+      const Arrangement::Mark mark = cluster_.mark();
+      if (state_.agents[agent].spare && !cluster_.add(agent)) cluster_.roll_back(mark);
+      usable_.push_back(cluster_.board().standing(agent) == placement::Standing::Open);
+    }
+    Reach reach(cluster_);
+    cluster_.roll_back(before);
+    return reach;
+  }
+
+  [[nodiscard]] Mix by_class(const Selection& chosen) const {
+    Mix mix(spares_.size());
+    for (std::size_t agent = 0; agent < chosen.size(); ++agent)
+      mix[state_.agents[agent].of_class] += chosen[agent] ? 1U : 0U;
+    return mix;
+  }
+
+  // No other agent suits it.
+  [[nodiscard]] bool is_tied(std::uint32_t task) const {
+    const auto is_own = [&](std::uint32_t agent) { return agent == state_.tasks[task].agent; };
+    return !cluster_.rules_of(task).every_agent &&
+           std::ranges::all_of(reach_.agents_of(cluster_.shape_of(task)), is_own);
+  }
+
+  void choose_agents() {
+    const MixRange& range = options_.choice.range;
+    choice_.prices = options_.choice.prices;
+    for (std::uint32_t agent = 0; agent < state_.agents.size(); ++agent) {
+      const ClusterState::Host& host = state_.agents[agent];
+      choice_.fixed.push_back(
+          !host.spare &&
+          (options_.kept[agent] || range.least[host.of_class] > 0 ||
+           std::ranges::any_of(cluster_.tasks_on(agent), std::bind_front(&Buyer::is_tied, this))));
+    }
+    Mix counts = by_class(choice_.fixed);
+    for (std::uint32_t agent = 0; agent < state_.agents.size(); ++agent) {
+      const std::uint32_t of_class = state_.agents[agent].of_class;
+      if (choice_.fixed[agent]) continue;
+      if (usable_[agent] && ++counts[of_class] <= range.most[of_class])
+        choice_.optional.push_back(agent);
+      if (!cluster_.gone(agent)) cluster_.remove(agent);
+    }
+  }
+
+  void lift_tasks() {
+    for (std::uint32_t task = 0; task < state_.tasks.size(); ++task) {
+      if (cluster_.rules_of(task).every_agent) continue;
+      if (const std::uint32_t agent = cluster_.agent_of(task); agent != kNowhere) {
+        if (options_.kept[agent] || is_tied(task)) continue;
+        cluster_.evict(task);
+      }
+      tasks_.push_back(task);
+    }
+    for (std::uint32_t task = 0; task < state_.tasks.size(); ++task) {
+      const ClusterState::Task& one = state_.tasks[task];
+      if (one.agent == kNowhere && is_tied(task)) {
+        found_.failure = "no class of agents suits " + one.name + ", or is large enough";
+        found_.bound = kBeyondAllPrices;
+        return;
+      }
+      if (one.agent != kNowhere || one.home == kNowhere || cluster_.gone(one.home) ||
+          cluster_.put(task, one.home)) {
+        continue;
+      }
+      found_.failure = one.name + " must run on " + state_.agents[one.home].name + ": " +
+                       obstacles_text(obstacles_to(cluster_, one.shape, one.home));
+      found_.bound = kBeyondAllPrices;
+      return;
+    }
+  }
+
+  Candidates candidates(const Survival& survival) {
+    Candidates all(cluster_, reach_, survival, choice_);
+    for (std::size_t j = 0; j < all.columns.size(); ++j) {
+      const ClusterState::Host& last = state_.agents[all.columns[j].back()];
+      if (!last.spare) continue;
+      all.covering.range.most[j] += options_.choice.range.most[last.of_class] -
+                                    state_.scenario.cluster[last.of_class].count -
+                                    spares_[last.of_class];
+    }
+    return all;
+  }
+
+  void add_chosen(const Selection& chosen) {
+    for (const std::uint32_t agent : choice_.optional) {
+      if (chosen[agent]) cluster_.add(agent);
+    }
+  }
+
+  void quick(Tryout& tryout) {
+    add_chosen(tryout.chosen());
+    Moves moves = pack_tightly(cluster_, reach_, tasks_);
+    tryout.count(moves);
+    if (tryout.mend(unplaced_tasks(moves))) tryout.try_losses();
+    if (tryout.good()) found_.moves = std::move(moves.all);
+  }
+
+  bool thorough(const Selection& chosen, Exhaustion::Proof& proof) {
+    add_chosen(chosen);
+    return Exhaustion(cluster_, survival_.excused, proof).place(tasks_, 0, [&](const auto& moves) {
+      if (!survival_.holds_somehow(cluster_, proof)) return false;
+      found_.moves = moves;
+      return true;
+    });
+  }
+
+  void describe(const Selection& chosen) {
+    add_chosen(chosen);
+    for (const Move& move : found_.moves) CHECK(cluster_.put(move.task, move.to));
+    found_.held_back = survival_.held_back(cluster_);
+    found_.mix = by_class(chosen);
+    found_.price = options_.choice.price_of(*found_.mix);
+    for (std::uint32_t agent = 0; agent < chosen.size(); ++agent) {
+      const ClusterState::Host& host = state_.agents[agent];
+      Quantities free = host.total.scalars();
+      for (const std::uint32_t task : cluster_.tasks_on(agent))
+        free -= state_.shapes[cluster_.shape_of(task)].needs.resources.scalars();
+      found_.agents.push_back(
+          {host.name, host.of_class, chosen[agent], fullness_of(host.total, free)});
+    }
+  }
+
+  const Purchase::Options& options_;
+  Mix spares_;
+  ClusterState state_;
+  Arrangement cluster_;
+  Selection usable_;  // It takes tasks. A new one is large enough for those of every agent.
+  Reach reach_;
+  Survival survival_;
+  Candidates::Options choice_;
+  std::vector<std::uint32_t> tasks_;  // To place.
+  Purchase found_;
+};
+
+Purchase buy_with_enough_spares(const ClusterState& state, const Purchase::Options& options) {
+  const std::vector<AgentClass>& classes = state.scenario.cluster;
+  const auto spares_of = [&](const std::vector<double>& wanted, std::size_t extra) {
+    Mix spares;
+    for (std::size_t i = 0; i < classes.size(); ++i) {
+      const std::uint32_t most =
+          std::max(options.choice.range.most[i], classes[i].count) - classes[i].count;
+      spares.push_back(static_cast<std::uint32_t>(std::min(
+          {extra + static_cast<std::size_t>(2 * wanted[i]), std::size_t{most}, kSparesMax})));
+    }
+    return spares;
+  };
+  std::vector<double> wanted(classes.size());
+  const Mix one_each = spares_of(wanted, 1);
+  // Then each task can have an agent of its own, and another one for a loss.
+  const std::size_t plenty = 2 * state.tasks.size() + 1;
+  std::size_t extra = std::min(plenty, 2 + kExtraSpares / classes.size());
+  if (extra < plenty && std::ranges::max(one_each) > 0) {
+    const std::vector<double> alone = Buyer(state, options, one_each).estimate();
+    // For a loss, the same machines are needed in other domains.
+    std::map<std::int64_t, std::pair<double, double>> by_price;
+    for (std::size_t i = 0; i < classes.size(); ++i) {
+      by_price[options.choice.prices[i]].first += alone[i];
+      by_price[options.choice.prices[i]].second += 1;
+    }
+    for (std::size_t i = 0; i < classes.size(); ++i) {
+      const auto [agents, peers] = by_price[options.choice.prices[i]];
+      wanted[i] = std::max(alone[i], agents / std::max(1.0, peers / 3) / 2);
+    }
+  }
+  for (;; extra *= 8) {
+    const Mix spares = spares_of(wanted, extra);
+    Purchase found = Buyer(state, options, spares).run();
+    if (found.mix || found.bound == kBeyondAllPrices || extra >= plenty ||
+        8 * extra * classes.size() > kSparesMax / 2 || spares == spares_of(wanted, extra + 1)) {
+      return found;
+    }
+  }
+}
+
+}  // namespace
+
+bool has_priced_class(const Scenario& scenario) {
+  return std::ranges::any_of(scenario.cluster,
+                             [](const AgentClass& agents) { return agents.price.has_value(); });
+}
+
+Covering choice_of_classes(const Scenario& scenario) {
+  const bool priced = has_priced_class(scenario);
+  Covering choice;
+  for (const AgentClass& agents : scenario.cluster) {
+    const bool fixed = is_control_plane(agents) || (priced && !agents.price);
+    const std::uint32_t most = std::min(agents.count_max.value_or(kBoughtAgentsMax),
+                                        agents.terms.cordoned ? agents.count : kBoughtAgentsMax);
+    choice.prices.push_back(priced ? agents.price.value_or(0) : 1);
+    choice.range.least.push_back(fixed ? agents.count : 0);
+    choice.range.most.push_back(fixed ? agents.count : most);
+  }
+  return choice;
+}
+
+Purchase Purchase::of(const ClusterState& state, const Options& options) {
+  Purchase anew = buy_with_enough_spares(state, options);
+  Mix present;
+  for (const AgentClass& agents : state.scenario.cluster) present.push_back(agents.count);
+  Options keeping = options;
+  keeping.kept.assign(options.kept.size(), true);
+  if (anew.price <= options.choice.price_of(present) || keeping.kept == options.kept ||
+      !std::ranges::equal(present, options.choice.range.most, std::less_equal<>())) {
+    return anew;
+  }
+  // The present places can be better than any that the search finds, or that the rules allow today.
+  Purchase added = buy_with_enough_spares(state, keeping);
+  if (added.price >= anew.price || (anew.mix && added.exposed.size() > anew.exposed.size()))
+    return anew;
+  added.bound = std::min(added.bound, anew.bound);
+  return added;
+}
+
+void add_growth(ClusterState& state, std::uint64_t per_million) {
+  if (per_million == 0) return;
+  const ClusterState wider = with_spares(state, Mix(state.scenario.cluster.size(), 1));
+  Arrangement cluster(wider);
+  for (auto agent = static_cast<std::uint32_t>(state.agents.size()); agent < wider.agents.size();
+       ++agent)
+    cluster.add(agent);
+  const Reach reach(cluster);
+  std::vector<std::uint32_t> growing;
+  for (std::uint32_t task = 0; task < state.tasks.size(); ++task) {
+    const std::uint32_t agent = state.tasks[task].agent;
+    const std::vector<std::uint32_t>& suitable = reach.agents_of(cluster.shape_of(task));
+    if (agent == kNowhere || cluster.rules_of(task).every_agent ||
+        is_control_plane(state.scenario.cluster[state.agents[agent].of_class]))
+      continue;
+    if (!suitable.empty() && wider.agents[suitable.back()].spare) growing.push_back(task);
+  }
+  std::ranges::stable_sort(growing, {}, [&](std::uint32_t task) { return cluster.shape_of(task); });
+  std::uint64_t due = 999'999;
+  for (const std::uint32_t task : growing) {
+    const ClusterState::Task& model = wider.tasks[task];
+    due += per_million;
+    for (int copy = 1; due >= 1'000'000; due -= 1'000'000, ++copy) {
+      state.tasks.push_back({.name = model.name + "+" + std::to_string(copy),
+                             .framework = model.framework,
+                             .shape = model.shape});
+    }
+  }
+}
+
+}  // namespace meseta::cli::planning

@@ -1,0 +1,232 @@
+#include "planning/search/selection_search.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <set>
+#include <utility>
+
+namespace meseta::cli::planning {
+
+namespace {
+
+// A step is about one look at an agent for a task.
+constexpr std::int64_t kSearchStepsMin = 10'000'000;
+constexpr std::int64_t kSearchStepsMax = 60'000'000;
+constexpr std::int64_t kSearchStepsOfTask = 10'000;
+constexpr std::int64_t kAlgebraSteps = 300'000'000;
+
+}  // namespace
+
+SelectionSearch::SelectionSearch(const Ground& ground, Options options)
+    : ground_(ground),
+      candidates_(ground.candidates),
+      options_(std::move(options)),
+      algebra_{kAlgebraSteps},
+      failures_(candidates_.fixed.size()) {}
+
+Int128 SelectionSearch::price_of(const Selection& chosen) const {
+  return candidates_.covering.price_of(candidates_.mix_of(chosen));
+}
+
+Int128 SelectionSearch::price() const { return best_ ? price_of(*best_) : kBeyondAllPrices; }
+
+std::vector<double> SelectionSearch::surpluses(const Selection& chosen) const {
+  std::vector<double> all;
+  all.reserve(candidates_.supplies.size());
+  for (const Supply& supply : candidates_.supplies)
+    all.push_back(supply.surplus(chosen, ground_.survival));
+  return all;
+}
+
+const Supply* SelectionSearch::lack_without(std::uint32_t agent,
+                                            const std::vector<double>& surplus) const {
+  for (std::size_t i = 0; i < surplus.size(); ++i) {
+    const Supply& supply = candidates_.supplies[i];
+    if (supply.gives[agent] <= surplus[i]) continue;
+    if (!supply.less_a_domain) return &supply;
+    // The agent can be in the domain that does not count.
+    Selection rest = *best_;
+    rest[agent] = false;
+    if (supply.surplus(rest, ground_.survival) < 0) return &supply;
+  }
+  return nullptr;
+}
+
+Tryout SelectionSearch::try_out(const Selection& chosen, const std::vector<double>& reluctance) {
+  const Arrangement::Mark mark = ground_.cluster.mark();
+  Tryout made(ground_, chosen, reluctance, effort_);
+  options_.quick(made);
+  ground_.cluster.roll_back(mark);
+  if (made.good()) best_ = chosen;
+  return made;
+}
+
+void SelectionSearch::start_within(const MixRange& range) {
+  const Covering::Relaxed relaxed = candidates_.covering.relax(range, algebra_);
+  Mix mix;
+  std::vector<double> reluctance;
+  for (std::size_t j = 0; j < range.most.size(); ++j) {
+    mix.push_back(static_cast<std::uint32_t>(std::llround(relaxed.mix[j])));
+    const auto price = static_cast<double>(candidates_.covering.prices[j]);
+    reluctance.push_back(range.most[j] == 0 ? Tryout::kNever
+                                            : relaxed.overprices[j] / std::max(price, 1.0));
+  }
+  if (reluctance_.empty()) {
+    reluctance_ = reluctance;
+    bound_ = relaxed.bound;
+  }
+  settle(candidates_.selection_of(mix), reluctance);
+}
+
+void SelectionSearch::settle(Selection chosen, const std::vector<double>& reluctance) {
+  // Tasks are placed differently in each round, so only a growing margin is sure to end this.
+  std::size_t margin = chosen.size() / 1000;
+  for (std::size_t round = 0; price_of(chosen) < price() && !(best_ && effort_.spent()); ++round) {
+    const Tryout made = try_out(chosen, reluctance);
+    if (made.good()) return;
+    failure_ = made.why();
+    const Selection before = chosen;
+    std::set<std::size_t> columns;
+    for (const std::uint32_t agent : made.wanted()) {
+      chosen[agent] = true;
+      columns.insert(candidates_.column_of[agent]);
+    }
+    const bool blind = columns.empty() || round >= 12;
+    if (blind || round >= 4 || (round > 0 && effort_.spent()))
+      margin = std::min(2 * margin + 1, chosen.size());
+    std::size_t left = margin;
+    for (const std::uint32_t agent : candidates_.optional) {
+      const std::uint32_t column = candidates_.column_of[agent];
+      if (left == 0 || chosen[agent] || reluctance[column] >= Tryout::kNever) continue;
+      if (!blind && !columns.contains(column)) continue;
+      chosen[agent] = true;
+      --left;
+    }
+    if (chosen == before) return;
+  }
+}
+
+void SelectionSearch::trim() {
+  if (!best_) return;
+  std::vector<std::uint32_t> order(candidates_.optional.rbegin(), candidates_.optional.rend());
+  std::ranges::stable_sort(order, std::greater<>(), [&](std::uint32_t agent) {
+    return candidates_.covering.prices[candidates_.column_of[agent]];
+  });
+  // Columns in which an agent had to stay come last, as the effort may not last for all.
+  std::vector<bool> resists(candidates_.columns.size());
+  for (std::size_t batch = 1 + order.size() / 500; !effort_.spent();) {
+    Selection chosen = *best_;
+    std::vector<double> surplus = surpluses(chosen);
+    effort_.spend(surplus.size() * chosen.size() / 32);
+    std::erase_if(order,
+                  [&](std::uint32_t agent) { return !chosen[agent] || !failures_[agent].empty(); });
+    std::vector<std::uint32_t> dropped;
+    for (std::size_t i = 0; i < order.size() && dropped.size() < batch; ++i) {
+      const std::uint32_t agent = order[i];
+      if (options_.equal_agents && resists[candidates_.column_of[agent]]) continue;
+      if (lack_without(agent, surplus) != nullptr) continue;
+      for (std::size_t s = 0; s < surplus.size(); ++s)
+        surplus[s] -= candidates_.supplies[s].gives[agent];
+      chosen[agent] = false;
+      dropped.push_back(agent);
+    }
+    if (dropped.empty()) return;
+    const Tryout made = try_out(chosen, {});
+    batch = made.good() ? 2 * dropped.size() : (dropped.size() + 3) / 4;
+    if (made.good() || dropped.size() > 1) continue;
+    failures_[dropped.front()] = made.why();
+    resists[candidates_.column_of[dropped.front()]] = true;
+    std::ranges::stable_partition(
+        order, [&](std::uint32_t agent) { return !resists[candidates_.column_of[agent]]; });
+  }
+}
+
+// Agents with one price are mostly of one size. It does without all of them, and then without one.
+void SelectionSearch::replace() {
+  const Covering& covering = candidates_.covering;
+  std::set<std::int64_t> tried;
+  for (std::size_t j = 0; best_ && j < covering.prices.size() && !effort_.spent(); ++j) {
+    const auto is_chosen = [&](std::uint32_t agent) -> bool { return (*best_)[agent]; };
+    const std::vector<std::uint32_t>& column = candidates_.columns[j];
+    if (price() <= bound_ || std::ranges::none_of(column, is_chosen)) continue;
+    MixRange others = covering.range;
+    std::vector<double> cheaper = reluctance_;
+    for (std::size_t i = 0; i < cheaper.size(); ++i) {
+      if (covering.prices[i] == covering.prices[j]) others.most[i] = 0;
+      if (covering.prices[i] >= covering.prices[j]) cheaper[i] = Tryout::kNever;
+    }
+    if (tried.insert(covering.prices[j]).second && covering.unmet_by(others.most) == nullptr) {
+      start_within(others);
+    }
+    if (std::ranges::min(cheaper) >= Tryout::kNever) continue;
+    for (Int128 before = kBeyondAllPrices; std::exchange(before, price()) > price();) {
+      const auto last = std::find_if(column.rbegin(), column.rend(), is_chosen);
+      if (last == column.rend()) break;
+      Selection chosen = *best_;
+      chosen[*last] = false;
+      settle(std::move(chosen), cheaper);
+    }
+  }
+}
+
+void SelectionSearch::ascend() {
+  algebra_.left = kAlgebraSteps / 300 * options_.effort_percent;
+  MixQueue queue(candidates_.covering, algebra_);
+  Int128 doubt = kBeyondAllPrices;  // The lowest price of a mix that has failed without a proof.
+  while (const auto mix = queue.front(price())) {
+    if (effort_.spent()) break;
+    const Selection chosen = candidates_.selection_of(*mix);
+    const std::vector<double> surplus = surpluses(chosen);
+    effort_.spend(20 + surplus.size() * chosen.size() / 32);
+    const std::int64_t steps = effort_.left / (doubt == kBeyondAllPrices ? 3 : 50);
+    Exhaustion::Proof proof{{steps}, !options_.equal_agents || candidates_.mix_of(chosen) != *mix};
+    if (std::ranges::all_of(surplus, [](double one) { return one >= 0; }) &&
+        !try_out(chosen, {}).good()) {
+      const Arrangement::Mark mark = ground_.cluster.mark();
+      if (options_.thorough(chosen, proof)) best_ = chosen;
+      ground_.cluster.roll_back(mark);
+      effort_.left -= steps - proof.effort.left;
+    }
+    if (!proof.holds()) doubt = std::min(doubt, candidates_.covering.price_of(*mix));
+    queue.drop({*mix, *mix});
+  }
+  bound_ = std::max(bound_, std::min(doubt, queue.bound()));
+}
+
+void SelectionSearch::run() {
+  const Covering& covering = candidates_.covering;
+  if (covering.unmet_by(covering.range.most) != nullptr) {
+    bound_ = kBeyondAllPrices;
+    failure_ = try_out(candidates_.selection_of(covering.range.most), {}).why();
+    return;
+  }
+  const std::int64_t steps =
+      std::min(kSearchStepsMax,
+               kSearchStepsMin + kSearchStepsOfTask * std::ssize(ground_.cluster.state().tasks)) /
+      100 * options_.effort_percent;
+  // What one phase leaves or overdraws goes to the next.
+  effort_.left = steps / 2;
+  start_within(covering.range);
+  trim();
+  const std::optional<Selection> trimmed = best_;
+  effort_.left += steps / 8;
+  replace();
+  effort_.left += steps / 8;
+  ascend();
+  effort_.left += steps / 4;
+  if (best_ != trimmed) std::ranges::fill(failures_, "");
+  trim();
+}
+
+void SelectionSearch::confirm() { settle(*std::exchange(best_, std::nullopt), reluctance_); }
+
+std::vector<SelectionSearch::Reason> SelectionSearch::reasons() const {
+  std::vector<Reason> all(failures_.size());
+  const std::vector<double> surplus = surpluses(*best_);
+  for (const std::uint32_t agent : candidates_.optional) {
+    if ((*best_)[agent]) all[agent] = {lack_without(agent, surplus), failures_[agent]};
+  }
+  return all;
+}
+
+}  // namespace meseta::cli::planning

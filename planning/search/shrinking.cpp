@@ -1,0 +1,264 @@
+#include "planning/search/shrinking.hpp"
+
+#include <algorithm>
+#include <optional>
+
+#include "planning/search/agent_facts.hpp"
+#include "planning/search/selection_search.hpp"
+#include "planning/search/tight_packing.hpp"
+
+namespace meseta::cli::planning {
+
+namespace {
+
+constexpr std::size_t kSingleColumnsMax = 48;
+constexpr std::size_t kExhaustedDrainsMax = 32;
+// Tasks that are moved to try losses between the steps: in each tryout, and for the final plan.
+constexpr std::size_t kEarlyStepCheckMoves = 2'000;
+constexpr std::size_t kFinalStepCheckMoves = 600'000;
+
+std::vector<std::uint32_t> tasks_to_move(const Arrangement& cluster, std::uint32_t agent) {
+  std::vector<std::uint32_t> tasks;
+  for (const std::uint32_t task : cluster.tasks_on(agent)) {
+    if (!cluster.rules_of(task).every_agent) tasks.push_back(task);
+  }
+  return tasks;
+}
+
+// What keeps an agent in each plan.
+std::optional<Shrinking::Stay> anchor_of(const Arrangement& cluster, const Reach& reach,
+                                         std::uint32_t agent) {
+  using Stay = Shrinking::Stay;
+  const ClusterState& state = cluster.state();
+  if (is_control_plane(state.scenario.cluster[state.agents[agent].of_class])) {
+    return Stay{agent, "control-plane", "it is part of the control plane"};
+  }
+  if (!state.agents[agent].up) return Stay{agent, "down", "it is down, and its tasks are unknown"};
+  for (const std::uint32_t task : tasks_to_move(cluster, agent)) {
+    const std::string& name = state.tasks[task].name;
+    if (!cluster.rules_of(task).replaced)
+      return Stay{agent, "not-replaced", "nothing would start " + name + " again"};
+    const auto budgets = cluster.budgets_of(task);
+    if (budgets.size() > 1)
+      return Stay{agent, "budget", name + " has several budgets, which forbids its eviction"};
+    if (!budgets.empty() && cluster.budget_left(budgets[0]) <= 0) {
+      return Stay{agent, "budget",
+                  "the budget " + state.scenario.budgets[budgets[0]].name +
+                      " forbids the eviction of " + name};
+    }
+    if (std::ranges::all_of(reach.agents_of(cluster.shape_of(task)),
+                            [&](std::uint32_t other) { return other == agent; })) {
+      return Stay{agent, "pinned", "no other agent suits " + name};
+    }
+  }
+  return std::nullopt;
+}
+
+ClusterState with_headroom(ClusterState state, std::uint64_t per_million) {
+  const auto part = [&](Quantity all) {
+    return Quantity{
+        static_cast<std::int64_t>((Int128{all.milli} * per_million + 999'999) / 1'000'000)};
+  };
+  for (ClusterState::Host& host : state.agents) {
+    for (const KnownName name : {KnownName::Cpus, KnownName::Mem}) {
+      const std::int64_t left = host.free.total(name).milli - part(host.total.total(name)).milli;
+      host.free = host.free.shrink_to(name, {std::max<std::int64_t>(left, 0)});
+    }
+  }
+  return state;
+}
+
+// The two tests of a selection. Each that passes writes its steps into the plan.
+class DrainTests {
+ public:
+  DrainTests(const Ground& ground, Shrinking& plan)
+      : ground_(ground), cluster_(ground.cluster), plan_(plan) {
+    const ClusterState& state = cluster_.state();
+    order_matters_ = cluster_.books().any() ||
+                     std::ranges::any_of(state.tasks, [&](const ClusterState::Task& task) {
+                       return looks_beyond_agent(state.rules(state.shapes[task.shape].kind));
+                     });
+  }
+
+  void check_more(std::uint32_t percent) { check_moves_ = kFinalStepCheckMoves / 100 * percent; }
+
+  void quick(Tryout& tryout) {
+    const std::vector<std::uint32_t> leaving = cordon_others(tryout.chosen());
+    // Without rules about other agents, the places for the last step serve each earlier one too.
+    const std::size_t between =
+        order_matters_ && !ground_.survival.domains.empty() && !leaving.empty() ? leaving.size() - 1
+                                                                                : 0;
+    const std::size_t checks =
+        std::min(between, check_moves_ / (1 + cluster_.state().tasks.size()));
+    std::vector<Shrinking::Step> steps;
+    for (std::size_t i = 0; i < leaving.size() && !tryout.over(); ++i) {
+      steps.push_back({leaving[i], take_step(tryout, leaving[i])});
+      const bool due =
+          i < between && (i + 1) * (checks + 1) / (between + 1) > i * (checks + 1) / (between + 1);
+      if (due && tryout.good() && !tryout.try_losses() && tryout.wanted().empty())
+        tryout.want(leaving[i]);
+    }
+    if (!leaving.empty()) tryout.try_losses();
+    if (!tryout.good()) return;
+    plan_.steps = std::move(steps);
+    plan_.unchecked_steps = between - checks;
+  }
+
+  bool thorough(const Selection& chosen, Exhaustion::Proof& proof) {
+    const std::vector<std::uint32_t> leaving = cordon_others(chosen);
+    std::size_t tasks = 0;
+    for (const std::uint32_t agent : leaving) tasks += tasks_to_move(cluster_, agent).size();
+    if (leaving.size() > kExhaustedDrainsMax || tasks > Exhaustion::kTasksMax) {
+      proof.gaps = true;
+      return false;
+    }
+    Exhaustion all(cluster_, ground_.survival.excused, proof);
+    if (!drain_somehow(leaving, all, proof)) return false;
+    plan_.unchecked_steps = 0;
+    return true;
+  }
+
+ private:
+  // The fullest go first, while the others still have large gaps.
+  std::vector<std::uint32_t> cordon_others(const Selection& chosen) {
+    std::vector<std::uint32_t> leaving = ground_.candidates.optional;
+    std::erase_if(leaving, [&](std::uint32_t agent) { return chosen[agent]; });
+    for (const std::uint32_t agent : leaving) cluster_.cordon(agent);
+    return leaving;
+  }
+
+  std::vector<Move> take_step(Tryout& tryout, std::uint32_t agent) {
+    const Arrangement::Mark mark = cluster_.mark();
+    const std::vector<std::uint32_t> tasks = tasks_to_move(cluster_, agent);
+    Moves moves = pack_tightly(cluster_, ground_.reach, tasks);
+    tryout.count(moves);
+    if (moves.unplaced == 0) {
+      cluster_.remove(agent);
+      return std::move(moves.all);
+    }
+    const std::vector<std::uint32_t> left = unplaced_tasks(moves);
+    tryout.fail(left.front());
+    cluster_.roll_back(mark);
+    // It comes back with its tasks, so that later steps can use its room.
+    tryout.want(agent);
+    cluster_.remove(agent);
+    cluster_.add(agent);
+    if (!std::ranges::all_of(tasks,
+                             [&](std::uint32_t task) { return cluster_.put(task, agent); })) {
+      cluster_.roll_back(mark);
+    }
+    return {};
+  }
+
+  bool drain_somehow(const std::vector<std::uint32_t>& leaving, Exhaustion& all,
+                     Exhaustion::Proof& proof) {
+    if (leaving.empty()) plan_.steps.clear();
+    for (const std::uint32_t agent : leaving) {
+      std::vector<std::uint32_t> rest = leaving;
+      std::erase(rest, agent);
+      const auto go_on = [&](const std::vector<Move>& moves) {
+        cluster_.remove(agent);
+        proof.effort.spend(10 * leaving.size());
+        if (!ground_.survival.holds_somehow(cluster_, proof) || !drain_somehow(rest, all, proof))
+          return false;
+        plan_.steps.insert(plan_.steps.begin(), {agent, moves});
+        return true;
+      };
+      if (all.place(tasks_to_move(cluster_, agent), agent, go_on)) return true;
+      if (!order_matters_) break;
+    }
+    return leaving.empty();
+  }
+
+  Ground ground_;
+  Arrangement& cluster_;
+  Shrinking& plan_;
+  bool order_matters_;
+  std::size_t check_moves_ = kEarlyStepCheckMoves;
+};
+
+Candidates::Options shrink_choice(const Arrangement& cluster, const Reach& reach,
+                                  const Selection& kept, Shrinking& plan) {
+  const ClusterState& state = cluster.state();
+  Candidates::Options choice{.fixed = Selection(state.agents.size())};
+  for (std::uint32_t agent = 0; agent < state.agents.size(); ++agent) {
+    auto stay = anchor_of(cluster, reach, agent);
+    if (kept[agent]) stay = Shrinking::Stay{agent, "kept", "--keep names it"};
+    choice.fixed[agent] = stay.has_value();
+    stay ? plan.stays.push_back(*std::move(stay)) : choice.optional.push_back(agent);
+  }
+  std::ranges::stable_sort(choice.optional, std::greater<>(), [&](std::uint32_t agent) {
+    return fullness_of(state.agents[agent].total, state.agents[agent].free.scalars());
+  });
+  plan.by_price =
+      !choice.optional.empty() && std::ranges::all_of(choice.optional, [&](std::uint32_t agent) {
+        return state.scenario.cluster[state.agents[agent].of_class].price.has_value();
+      });
+  for (const AgentClass& agents : state.scenario.cluster)
+    choice.prices.push_back(plan.by_price ? agents.price.value_or(0) : 1);
+  choice.singly = choice.optional.size() <= kSingleColumnsMax;
+  return choice;
+}
+
+void search_steps(Arrangement& cluster, const Reach& reach, const Survival& survival,
+                  const Shrinking::Options& options, Shrinking& plan) {
+  const Candidates::Options choice = shrink_choice(cluster, reach, options.kept, plan);
+  const Candidates candidates(cluster, reach, survival, choice);
+  const Ground ground{cluster, reach, survival, candidates};
+  DrainTests tests(ground, plan);
+  SelectionSearch search(ground, {std::bind_front(&DrainTests::quick, &tests),
+                                  std::bind_front(&DrainTests::thorough, &tests), choice.singly,
+                                  options.effort_percent});
+  search.run();
+  tests.check_more(options.effort_percent);
+  if (plan.unchecked_steps > 0) search.confirm();
+  plan.gap = search.price() - search.bound();
+  const std::vector<SelectionSearch::Reason> reasons = search.reasons();
+  for (const std::uint32_t agent : choice.optional) {
+    if (!(*search.best())[agent]) continue;
+    if (const Supply* const lack = reasons[agent].lack) {
+      plan.stays.push_back({agent, "room", "the others have too little " + lack->what});
+    } else if (!reasons[agent].failure.empty()) {
+      plan.stays.push_back({agent, "no-place", reasons[agent].failure});
+    } else {
+      plan.stays.push_back(
+          {agent, "not-tried",
+           "the plan counts on its room; the search ended before it tried without it"});
+    }
+  }
+  std::ranges::sort(plan.stays, {}, &Shrinking::Stay::agent);
+}
+
+// Takes the steps once more, which also checks them.
+void carry_out(Arrangement& cluster, Shrinking& plan) {
+  for (const Shrinking::Step& step : plan.steps) cluster.cordon(step.agent);
+  for (const Shrinking::Step& step : plan.steps) {
+    for (std::uint32_t i = 0; i < step.moves.size(); ++i) {
+      for (const Move& move : std::span(step.moves).subspan(i)) {
+        if (move.evicted_before == i) cluster.evict(move.task);
+      }
+      CHECK(cluster.put(step.moves[i].task, step.moves[i].to));
+    }
+    cluster.remove(step.agent);
+  }
+}
+
+}  // namespace
+
+Shrinking Shrinking::of(const ClusterState& state, const Options& options) {
+  Shrinking plan;
+  std::optional<ClusterState> narrower;
+  std::optional<Arrangement> cluster(std::in_place, state);
+  const Reach reach(*cluster);
+  Survival survival(state, options.domains);
+  plan.exposed = survival.excuse(*cluster, reach, false);
+  if (options.headroom_per_million > 0) {
+    cluster.emplace(narrower.emplace(with_headroom(state, options.headroom_per_million)));
+  }
+  search_steps(*cluster, reach, survival, options, plan);
+  carry_out(*cluster, plan);
+  plan.held_back = survival.held_back(*cluster);
+  return plan;
+}
+
+}  // namespace meseta::cli::planning

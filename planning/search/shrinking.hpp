@@ -1,0 +1,44 @@
+// Shrinking is a plan to do with fewer agents.
+//
+// All agents that go are cordoned. Then each is drained and removed. So a task moves at most once,
+// and the tasks of the other agents stay.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "planning/search/survival.hpp"
+
+namespace meseta::cli::planning {
+
+struct Shrinking {
+  struct Options {
+    Selection kept;
+    DomainRule domains;
+    std::uint64_t headroom_per_million = 0;  // Of the CPUs and the memory of each agent.
+    std::uint32_t effort_percent = 100;
+  };
+  struct Step {
+    std::uint32_t agent = 0;
+    std::vector<Move> moves;
+  };
+  struct Stay {
+    std::uint32_t agent = 0;
+    std::string_view reason;  // docs/planning/shrink.md has the words.
+    std::string text;
+  };
+
+  [[nodiscard]] static Shrinking of(const ClusterState& state, const Options& options);
+
+  std::vector<Step> steps;
+  std::vector<Stay> stays;
+  std::vector<ExposedTask> exposed;   // Today.
+  std::uint64_t held_back = 0;        // See Survival.
+  std::uint64_t unchecked_steps = 0;  // After which no loss was tried.
+  bool by_price = false;              // If not, each agent counts as 1.
+  Int128 gap = 0;                     // No plan is better by more.
+};
+
+}  // namespace meseta::cli::planning

@@ -1,0 +1,21 @@
+// pack_tightly() places tasks on agents that have hardly more room than all of them need.
+//
+// The first agent with room, which place() takes, often ends with CPUs but no memory, or the other
+// way round. So a task goes to the agent, of a sample, whose free resources stay the most even.
+#pragma once
+
+#include <cstdint>
+#include <span>
+
+#include "planning/moves/moves.hpp"
+#include "planning/search/reach.hpp"
+
+namespace meseta::cli::planning {
+
+// Evicts the tasks that have not moved yet, before the move `next`. False if a budget holds one.
+bool evict_within_budgets(Arrangement& cluster, std::span<Move> moves, std::size_t next);
+
+// The tasks have no agent, or are all that must leave one cordoned agent.
+Moves pack_tightly(Arrangement& cluster, const Reach& reach, std::span<const std::uint32_t> tasks);
+
+}  // namespace meseta::cli::planning

@@ -1,0 +1,59 @@
+// Tryout is one quick try to give all tasks a place on a selection of agents.
+//
+// A strict tryout ends at the first task without a place. One that mends goes on with more agents,
+// and so learns which ones the next selection should have.
+#pragma once
+
+#include <cstdint>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "planning/search/candidates.hpp"
+
+namespace meseta::cli::planning {
+
+// What a search works on.
+struct Ground {
+  Arrangement& cluster;
+  const Reach& reach;
+  const Survival& survival;
+  const Candidates& candidates;
+};
+
+class Tryout {
+ public:
+  static constexpr double kNever = 1e30;
+
+  // `reluctance` says for each column how late its agents are added. Empty: the tryout is strict.
+  Tryout(const Ground& ground, Selection chosen, std::vector<double> reluctance, Effort& effort);
+
+  [[nodiscard]] const Selection& chosen() const { return chosen_; }
+  [[nodiscard]] bool good() const { return why_.empty(); }
+  [[nodiscard]] bool over() const { return !good() && reluctance_.empty(); }
+  // The first failure.
+  [[nodiscard]] const std::string& why() const { return why_; }
+  [[nodiscard]] const std::vector<std::uint32_t>& wanted() const { return wanted_; }
+
+  void count(const Moves& moves);
+  // `lost` is a domain, or kNowhere.
+  void fail(std::uint32_t task, std::uint32_t lost = kNowhere);
+  void want(std::uint32_t agent);
+  // Fails, and then adds agents for these tasks. False if some still have no place.
+  bool mend(std::span<const std::uint32_t> tasks, std::uint32_t lost = kNowhere);
+  // Loses each domain in turn. False if a task has no place then.
+  bool try_losses();
+
+ private:
+  bool add_agent_for(std::uint32_t task, std::uint32_t lost);
+
+  Ground ground_;
+  Selection chosen_;
+  Selection taken_;  // Chosen or wanted.
+  std::vector<double> reluctance_;
+  Effort& effort_;
+  std::string why_;
+  std::vector<std::uint32_t> wanted_;
+};
+
+}  // namespace meseta::cli::planning
