@@ -40,7 +40,10 @@ struct DrainSample {
   MoveList moves;
   std::uint64_t unplaced = 0;
   std::uint64_t held = 0;  // Those of them that cannot be evicted.
+  std::uint64_t by_hand = 0;
   std::uint64_t ended = 0;
+  std::vector<std::uint32_t> full_before;  // By agent, see fullness_of_agents().
+  std::vector<std::uint32_t> full_after;
   std::uint64_t unplaced_after_waiting = 0;
   bool sure = false;
   DrainUse before;
@@ -51,6 +54,9 @@ struct DrainSample {
     v("facts", self.facts);
     v("moves", self.moves);
     v("held", self.held);
+    v("by_hand", self.by_hand);
+    v("full_before", self.full_before);
+    v("full_after", self.full_after);
     v("ended", self.ended);
     v("unplaced_after_waiting", self.unplaced_after_waiting);
     v("sure", self.sure);
@@ -70,6 +76,7 @@ struct DrainFigures {
   std::vector<std::string> agents;
   Estimate moved;
   Estimate unplaced;
+  Estimate by_hand;
   Estimate held;
   Estimate stranded;
   Estimate victims;
@@ -79,9 +86,42 @@ struct DrainFigures {
   std::optional<std::uint64_t> shown_seed;
   GoalRuns with;  // The agents. Both are empty if no goals are checked.
   GoalRuns without;
+
+  [[nodiscard]] bool safe() const { return unplaced.max == 0 && by_hand.max == 0; }
 };
 
-DrainSample look_at_drain(const ClusterState& state, const std::vector<bool>& removed) {
+// The used part of the fullest resource of each agent, in thousandths.
+std::vector<std::uint32_t> fullness_of_agents(const Arrangement& cluster) {
+  const ClusterState& state = cluster.state();
+  std::vector<std::uint32_t> parts;
+  for (std::uint32_t agent = 0; agent < state.agents.size(); ++agent) {
+    DrainUse use{.total = state.agents[agent].total.scalars()};
+    for (const std::uint32_t task : cluster.tasks_on(agent))
+      use.used += state.tasks[task].held.scalars();
+    double most = 0;
+    for (const KnownName name : kDrainedNames) most = std::max(most, use.share(name));
+    parts.push_back(static_cast<std::uint32_t>(1000 * std::min(most, 1.0)));
+  }
+  return parts;
+}
+
+AgentPicture picture_of_drain(const DrainSample& sample, const Scenario& scenario,
+                              const std::vector<bool>& removed) {
+  AgentPicture picture{.title = "The agents before and after the drain"};
+  for (const AgentClass& agents : scenario.cluster) {
+    for (std::uint32_t i = 0; i < agents.count; ++i) {
+      const std::size_t agent = picture.agents.size();
+      picture.agents.push_back(
+          {agent_name(agents, i), agents.name, sample.full_before[agent] / 1000.0,
+           removed[agent] ? 0 : sample.full_after[agent] / 1000.0,
+           removed[agent] ? AgentPicture::Fate::Goes : AgentPicture::Fate::Stays});
+    }
+  }
+  return picture;
+}
+
+DrainSample look_at_drain(const ClusterState& state, const std::vector<bool>& removed,
+                          bool pictured) {
   DrainSample sample;
   std::vector<std::uint32_t> agents;
   for (std::uint32_t i = 0; i < removed.size(); ++i) {
@@ -91,12 +131,17 @@ DrainSample look_at_drain(const ClusterState& state, const std::vector<bool>& re
     if (!removed[i]) sample.after.total += state.agents[i].total.scalars();
   }
   Arrangement cluster(state);
-  const MoveOptions options{.preempt = true, .explain = true};
+  const MoveOptions options{.preempt = true, .explain = true, .by_hand = true};
+  if (pictured) sample.full_before = fullness_of_agents(cluster);
   const Moves moves = drain(cluster, agents, options);
+  if (pictured) sample.full_after = fullness_of_agents(cluster);
   sample.moves = MoveList::of(cluster, moves);
   sample.unplaced = moves.unplaced;
   sample.ended = moves.ended;
-  for (const Move& move : moves.all) sample.held += move.evicted_before == kNowhere ? 1 : 0;
+  for (const Move& move : moves.all) {
+    if (move.evicted_before == kNowhere) ++sample.held;
+    if (!move.preempted && !cluster.rules_of(move.task).replaced) ++sample.by_hand;
+  }
   for (std::uint32_t task = 0; task < state.tasks.size(); ++task) {
     const Quantities held = state.tasks[task].held.scalars();
     const std::uint32_t agent = cluster.agent_of(task);
@@ -118,6 +163,7 @@ DrainFigures figures_of_drain(const std::vector<DrainSample>& samples, const Sce
       .moved = Estimate::of(
           samples, [](const DrainSample& one) { return one.moves.all.size() - one.unplaced; }),
       .unplaced = Estimate::of(samples, std::mem_fn(&DrainSample::unplaced)),
+      .by_hand = Estimate::of(samples, std::mem_fn(&DrainSample::by_hand)),
       .held = Estimate::of(samples, std::mem_fn(&DrainSample::held)),
       .stranded =
           Estimate::of(samples, [](const DrainSample& one) { return one.unplaced - one.held; }),
@@ -175,6 +221,9 @@ std::string sentence_of_drain(const DrainFigures& figures) {
     text += figures.sure ? " and every task has a place"
                          : " and every task has a place if the scheduler chooses well";
   }
+  if (figures.by_hand.max > 0)
+    text +=
+        "; it is not safe, as " + figures.by_hand.words("task") + " must be started again by hand";
   if (figures.with.all.empty()) return text + ".";
   return text + "; " + figures.without.of_all(figures.without.good()) +
          " seeds meet the goals (before: " + with_separators(figures.with.good()) + ").";
@@ -209,7 +258,7 @@ Answer answer_of_drain(const DrainFigures& figures) {
                 .headlines = {{"Agents removed", with_separators(figures.agents.size()), ""},
                               {"Tasks that move", figures.moved.text(), ""},
                               {"Tasks without a place", figures.unplaced.text(), ""}},
-                .status = figures.unplaced.max > 0 ? Missed : Met};
+                .status = figures.safe() ? Met : Missed};
   Answer::Table uses{.title = "Utilization", .rows = {{"resource", "before", "after"}}};
   PageChart chart{.kind = PageChart::Kind::Bars,
                   .title = "Utilization before and after",
@@ -264,8 +313,8 @@ void write_drain(JsonWriter& json, const DrainFigures& figures, const std::vecto
     json.close();
   }
   if (figures.shown_seed) json.key("tasks_seed").number(*figures.shown_seed);
-  json.key("safe").boolean(figures.unplaced.max == 0);
-  json.key("certain").boolean(figures.sure);
+  json.key("safe").boolean(figures.safe());
+  json.key("certain").boolean(figures.safe() && figures.sure);
   figures.shown->moves.write(json.key("tasks"));
 }
 
@@ -289,8 +338,9 @@ int answer_drain(const Flags& flags) {
   if (!removed) return bad_input(removed.error().message);
   auto source = StateSource::read(*question, flags);
   if (!source) return bad_input(source.error().message);
-  const auto samples = source->each<DrainSample>(
-      [&](const ClusterState& state) { return look_at_drain(state, *removed); });
+  const auto samples = source->each<DrainSample>([&](const ClusterState& state) {
+    return look_at_drain(state, *removed, question->out.has_value());
+  });
   if (!samples) return bad_input(samples.error().message);
 
   DrainFigures figures = figures_of_drain(*samples, plan.scenario, *removed);
@@ -304,6 +354,7 @@ int answer_drain(const Flags& flags) {
     if (!ran) return bad_input(ran.error().message);
   }
   Answer answer = answer_of_drain(figures);
+  if (question->out) answer.agents = picture_of_drain(*figures.shown, plan.scenario, *removed);
   source->describe(answer, {.exact = figures.sure, .preempts = true});
   if (figures.held.max == 0 || figures.stranded.max > 0) {
     answer.certainty += placement_certainty(figures.unplaced.max == 0, figures.sure);

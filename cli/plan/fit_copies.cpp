@@ -24,7 +24,8 @@ constexpr std::size_t kChartedDomainsMax = 15;
 // Where copies are placed one by one, the count is repeated for the largest domains: for at least
 // so many, and until so many copies and agents have been looked at.
 constexpr std::size_t kRecountedDomainsMin = 4;
-constexpr std::uint64_t kRecountStepsMax = 1'000'000;
+constexpr std::uint64_t kRecountStepsMax = 300'000;
+constexpr std::uint64_t kStepsOfPreemption = 5;
 
 struct FitLoss {
   std::uint64_t lost = 0;  // Tasks of the domain.
@@ -99,6 +100,8 @@ struct FitFigures {
     Estimate fit;
     std::string limit;
     bool counted;
+
+    [[nodiscard]] bool guessed() const { return !counted && fit.max > 0; }
   };
 
   Estimate now;
@@ -151,11 +154,12 @@ void count_after_losses(Arrangement& cluster, CopyCounter& counter, const Failur
     FitLoss& loss = sample.losses[order[i].second];
     const std::vector<std::uint32_t>& agents = domains.list[order[i].second].agents;
     for (const std::uint32_t agent : agents) loss.lost += cluster.tasks_on(agent).size();
-    loss.unplaced = lose(cluster, agents, {.preempt = true}).unplaced;
-    loss.counted = counter.sums_agents() || i < kRecountedDomainsMin || steps < kRecountStepsMax;
+    loss.unplaced = lose(cluster, agents, {.preempt = true, .by_hand = true}).unplaced;
+    loss.counted = counter.sums_agents() || (i < kRecountedDomainsMin && loss.unplaced == 0) ||
+                   steps < kRecountStepsMax;
     Room room = loss.counted ? counter.room() : counter.summed();
     if (!loss.counted && room.tasks > sample.now.tasks) room = sample.now;
-    steps += room.tasks + state.agents.size();
+    steps += room.tasks * (counter.preempts() ? kStepsOfPreemption : 1) + state.agents.size();
     loss.room = room.tasks;
     loss.limit = room.limit;
     cluster.roll_back(0);
@@ -282,7 +286,7 @@ Answer answer_of_fit(const FitFigures& figures, const FailureDomains& domains) {
     losses.add([&]() -> std::vector<std::string> {
       return {
           one.domain->name, one.limit,           with_separators(one.domain->agents.size()),
-          one.lost.text(),  one.unplaced.text(), (one.counted ? "" : "about ") + one.fit.text()};
+          one.lost.text(),  one.unplaced.text(), (one.guessed() ? "about " : "") + one.fit.text()};
     });
     if (by_loss.steps.size() > kChartedDomainsMax) continue;
     by_loss.steps.push_back(one.domain->name);
@@ -325,7 +329,7 @@ void add_rules_to_fit(const FitFigures& figures, const FailureDomains& domains, 
         "Lost agents still count as places for spread, as failed nodes do until they are deleted.");
   }
   const auto guessed = static_cast<std::uint64_t>(
-      std::ranges::count(figures.domains, false, &FitFigures::Domain::counted));
+      std::ranges::count_if(figures.domains, &FitFigures::Domain::guessed));
   if (guessed == 0) return;
   answer.certainty += " For the loss of the " + counted(guessed, "smallest " + domains.noun) +
                       ", the number of new tasks is an estimate that can be too high.";

@@ -1,5 +1,6 @@
 // `meseta plan fit`: how many more tasks of a shape fit, now and after the loss of a domain?
 #include "cli/plan/fit_copies.hpp"
+#include "cli/plan/fit_file.hpp"
 #include "cli/plan/plan_commands.hpp"
 #include "cli/plan/question_flags.hpp"
 #include "cli/plan/state_source.hpp"
@@ -11,6 +12,9 @@ namespace {
 int answer_fit(const Flags& flags) {
   const auto question = read_question(*plan_fit_command().line, flags);
   if (!question) return bad_input(question.error().message);
+  const auto files = read_wanted_files(flags, question->plan.scenario);
+  if (!files) return bad_input(files.error().message);
+  if (!files->workloads.empty()) return answer_fit_of_files(*question, flags, *files);
   const auto task = read_wanted_task(flags, question->plan.scenario);
   if (!task) return bad_input(task.error().message);
   const auto copies = count_copies(*question, flags, *task);
@@ -24,8 +28,10 @@ CommandLine line_of_fit() {
       .summary = "Count how many more tasks fit, now and after the loss of a failure domain.",
       .about =
           "The tasks of a lost domain are placed first. Placement rules, priorities, quotas and "
-          "reservations count.",
+          "reservations count. With --file, the exit status is 1 if the workloads do not fit.",
       .flags = wanted_task_flags()};
+  const std::vector<Flag> files = wanted_file_flags();
+  line.flags.insert(line.flags.begin() + 1, files.begin(), files.end());
   line.flags.push_back(
       {.name = "failure-domain",
        .value = "KIND",

@@ -27,7 +27,8 @@ MoveList MoveList::of(const Arrangement& cluster, const Moves& moves,
       list.shapes.push_back(to_string(state.shapes[task.shape].needs.resources));
     }
     list.all.push_back({task.name, task.framework, shapes[task.shape], name(move.from),
-                        name(move.to), std::string(move.why), move.evicted_before, move.preempted});
+                        name(move.to), std::string(move.why), move.evicted_before, move.preempted,
+                        move.from == kNowhere || cluster.rules_of(move.task).replaced});
     for (const std::uint32_t victim : move.victims) {
       list.all.back().victims.push_back(state.tasks[victim].name);
     }
@@ -50,6 +51,7 @@ Answer::Table MoveList::table(const std::string& title, bool placed) const {
     made.add([&]() -> std::vector<std::string> {
       std::string last = placed ? move.to : move.why;
       if (move.stop != kNowhere) last = obstacles_text(stops[move.stop]);
+      if (placed && !move.replaced) last += ", if it is started by hand";
       for (const std::string& victim : move.victims) {
         last += (&victim == move.victims.data() ? ", preempts " : ", ") + victim;
       }
@@ -76,6 +78,7 @@ void MoveList::write(JsonWriter& json) const {
     json.key("evicted_before");
     move.evicted_before == kNowhere ? json.null() : json.number(move.evicted_before);
     if (move.preempted) json.key("preempted").boolean(true);
+    if (!move.replaced) json.key("replaced").boolean(false);
     write_name_list(json.key("victims"), move.victims);
     json.close();
   }

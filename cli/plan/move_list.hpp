@@ -20,6 +20,7 @@ struct MoveList {
     std::string why;
     std::uint32_t evicted_before = kNowhere;
     bool preempted = false;
+    bool replaced = true;
     std::uint32_t stop = kNowhere;
     std::vector<std::string> victims = {};
 
@@ -33,6 +34,7 @@ struct MoveList {
       v("why", self.why);
       v("evicted_before", self.evicted_before);
       v("preempted", self.preempted);
+      v("replaced", self.replaced);
       v("stop", self.stop);
       v("victims", self.victims);
     }

@@ -10,6 +10,7 @@
 #include "model/components/unwrap.hpp"
 #include "model/scenario/priorities.hpp"
 #include "placement/rule_text.hpp"
+#include "planning/manifests/manifests.hpp"
 #include "text/known_names.hpp"
 #include "text/re2_matchers.hpp"
 
@@ -19,7 +20,7 @@ namespace {
 
 Result<Resources> read_task_resources(const std::string& text, const Scenario& scenario) {
   const std::string place = quoted_value("--task", text) + ": ";
-  auto resources = parse_resources(text);
+  auto resources = parse_resources(with_plain_amounts(text));
   if (!resources) return refuse(place + resources.error().message);
   std::set<std::string> known{"cpus", "disk", "gpus", "mem"};
   for (const AgentClass& agents : scenario.cluster) {

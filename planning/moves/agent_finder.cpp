@@ -107,7 +107,8 @@ void AgentFinder::add_row(const std::string& role, std::vector<std::uint32_t> ag
   const auto row = static_cast<std::uint32_t>(rows_.size());
   for (std::uint32_t place = 0; place < agents.size(); ++place) {
     const std::uint32_t agent = agents[place] = std::get<5>(keys[place]);
-    seats_[agent].push_back({row, place, row > 0 && cluster_.usable(agent, role).reserved().empty()});
+    seats_[agent].push_back(
+        {row, place, row > 0 && cluster_.usable(agent, role).reserved().empty()});
   }
   rows_.push_back({role, std::move(agents), FreeTree(keys.size())});
 }
@@ -145,6 +146,12 @@ void AgentFinder::touch(std::uint32_t agent) {
   for (Level& level : levels_) level.stale.add(agent);
 }
 
+void AgentFinder::focus(std::uint32_t shape) {
+  if (std::exchange(focused_, shape) == shape) return;
+  roomy_.assign(seats_.size() / kSeatBits + 1, 0);
+  stale_ = Stale(seats_.size());
+}
+
 void AgentFinder::refresh() {
   stale_.take([&](std::uint32_t agent) {
     const bool full = !cluster_.open(agent) || cluster_.slots(agent) == 0U;
@@ -154,6 +161,10 @@ void AgentFinder::refresh() {
       const bool closed = full || (seat.used_up && free.reserved().empty());
       row.tree.set(seat.place, closed ? FreeTree::kClosed : FreeTree::amounts_of(free));
     }
+    if (focused_ == kNowhere) return;
+    const std::size_t seat = seats_[agent][0].place;
+    roomy_[seat / kSeatBits] &= ~bit_of_seat(seat);
+    if (!full && cluster_.cut(focused_, agent)) roomy_[seat / kSeatBits] |= bit_of_seat(seat);
   });
 }
 
@@ -161,7 +172,8 @@ const FreeTree& AgentFinder::level_of(Priority priority) {
   auto level = std::ranges::find(levels_, priority, &Level::priority);
   if (level == levels_.end()) {
     if (levels_.size() == kPriorityLevelsMax) levels_.pop_back();
-    level = levels_.insert(levels_.end(), {priority, FreeTree(seats_.size()), Stale(seats_.size())});
+    level =
+        levels_.insert(levels_.end(), {priority, FreeTree(seats_.size()), Stale(seats_.size())});
   }
   level->stale.take([&](std::uint32_t agent) {
     FreeTree::Amounts sums = FreeTree::amounts_of(cluster_.free(agent));
@@ -186,7 +198,8 @@ AgentFinder::Bits& AgentFinder::suitable(std::uint32_t shape) {
   const bool anywhere = tenant.excluded.empty() && tenant.excluded_spares.empty();
   FilterKey key{cluster_.board().filter_of(wanted.kind), anywhere ? kNowhere : wanted.tenant,
                 wanted.models};
-  bits = &filters_.try_emplace(std::move(key), seats_.size() / kSeatBits + 1, UINT64_MAX).first->second;
+  bits = &filters_.try_emplace(std::move(key), seats_.size() / kSeatBits + 1, UINT64_MAX)
+              .first->second;
   return *bits;
 }
 
@@ -285,6 +298,10 @@ std::uint32_t AgentFinder::find(std::uint32_t shape) {
   search.refusal = {};
   if (const std::uint32_t agent = find_reserved(shape); agent != kNowhere) return agent;
   Sweep sweep{shape, rows_[0].tree, false};
+  if (shape == focused_) {
+    sweep.left = suitable(shape);
+    for (std::size_t word = 0; word < roomy_.size(); ++word) sweep.left[word] &= roomy_[word];
+  }
   std::size_t& next = search.next[1];
   for (const std::size_t end : {seats_.size(), next}) {
     for (; (next = next_allowed(sweep, next, end)) < end; ++next) {

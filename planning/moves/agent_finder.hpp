@@ -47,9 +47,14 @@ class AgentFinder {
   // Agents may have more room than before.
   void start_over() { ++epoch_; }
 
+  // Keeps track of the agents with enough for one shape, whose search often starts over.
+  void focus(std::uint32_t shape);
+
   [[nodiscard]] std::uint32_t find(std::uint32_t shape);
   // The quota that has ended the latest search for the shape, or empty.
-  [[nodiscard]] std::string_view refusal(std::uint32_t shape) const { return searches_[shape].refusal; }
+  [[nodiscard]] std::string_view refusal(std::uint32_t shape) const {
+    return searches_[shape].refusal;
+  }
   // Visits the agents that might admit the shape without their tasks of a lower priority, until
   // `enough` returns true. It must leave the cluster as it is. `seat` is where the round begins,
   // and gets where it has ended.
@@ -104,7 +109,7 @@ class AgentFinder {
     std::uint32_t shape;
     const FreeTree& tree;
     bool preempting;
-    Bits left = {};  // Empty: all that are suitable.
+    Bits left = {};             // Empty: all that are suitable.
     placement::Veto veto = {};  // The latest, and the places of its rule.
     const Places* places = nullptr;
   };
@@ -134,6 +139,8 @@ class AgentFinder {
   std::map<std::pair<std::uint32_t, placement::Veto>, Priority> lowest_selected_;
   std::map<FilterKey, Bits> filters_;
   std::map<std::string, Places> places_;
+  std::uint32_t focused_ = kNowhere;
+  Bits roomy_;  // For the focused shape.
   std::uint64_t epoch_ = 0;
 };
 

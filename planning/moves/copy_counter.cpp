@@ -33,6 +33,7 @@ std::int64_t copies_on_cards(Cards free, std::uint32_t count, std::uint32_t mill
 
 Copies place_copies(Arrangement& cluster, std::uint32_t shape, bool preempt) {
   cluster.finder().start_over();
+  if (preempt && cluster.finder().outranks_any(shape)) cluster.finder().focus(shape);
   VictimChoice choice(cluster, 1);
   Copies made;
   for (; made.count < kPlacedCopiesMax; ++made.count) {
@@ -82,9 +83,12 @@ CopyCounter::CopyCounter(Arrangement& cluster, std::uint32_t shape, bool preempt
 
 bool CopyCounter::rules_reach_far() {
   const auto wide = [&](const auto& rule) { return !cluster_.finder().places(rule.per).single; };
-  const auto levels = [&](const placement::SpreadRule& rule) { return rule.skew_max > 0 || wide(rule); };
+  const auto levels = [&](const placement::SpreadRule& rule) {
+    return rule.skew_max > 0 || wide(rule);
+  };
   const auto repels = [&](const placement::Neighbours& rule) {
-    return wide(rule) && std::ranges::binary_search(cluster_.board().kinds_of(rule.tasks), shape_.kind);
+    return wide(rule) &&
+           std::ranges::binary_search(cluster_.board().kinds_of(rule.tasks), shape_.kind);
   };
   const placement::Rules& own = state_.rules(shape_.kind);
   return !own.affinity.empty() || std::ranges::any_of(own.spread, levels) ||
@@ -135,7 +139,8 @@ void CopyCounter::count_rules(std::uint32_t agent, Counts& counts) {
   if (!veto) return;
   counts[Rulewise + static_cast<std::size_t>(veto->rule)] = counts[Fitting] - placed;
   counts[Fitting] = placed;
-  for (std::size_t i = Resourcewise + 1; i < counts.size(); i += 2) counts[i] = std::min(counts[i], placed);
+  for (std::size_t i = Resourcewise + 1; i < counts.size(); i += 2)
+    counts[i] = std::min(counts[i], placed);
 }
 
 void CopyCounter::count_resources(std::uint32_t agent, Counts& counts) const {
@@ -190,7 +195,8 @@ Room CopyCounter::summed() {
   if (sums[LargeEnough] > 0 && sums[Unlimited] == 0) {
     room.bounds.push_back({slots, static_cast<std::uint64_t>(sums[Slots])});
   }
-  room.limit = room.bounds.empty() ? "nothing" : std::ranges::min(room.bounds, {}, &Room::Bound::tasks).name;
+  room.limit =
+      room.bounds.empty() ? "nothing" : std::ranges::min(room.bounds, {}, &Room::Bound::tasks).name;
   const auto rules = sums.begin() + Rulewise;
   if (const auto worst = std::max_element(rules, rules + kRules); *worst > 0) {
     room.limit = name_of(static_cast<placement::Rule>(worst - rules));
@@ -215,7 +221,8 @@ Room CopyCounter::room() {
   for (std::uint32_t agent = 0; agent < state_.agents.size(); ++agent) {
     if (!cluster_.open(agent) || !cluster_.cut(index_, agent)) continue;
     const auto veto = cluster_.veto(index_, agent);
-    if (veto && veto->rule > placement::Rule::TasksMax) ++agents[static_cast<std::size_t>(veto->rule)];
+    if (veto && veto->rule > placement::Rule::TasksMax)
+      ++agents[static_cast<std::size_t>(veto->rule)];
   }
   const bool by_quota = !cluster_.finder().refusal(index_).empty();
   if (const auto* const worst = std::ranges::max_element(agents); *worst > 0 && !by_quota) {

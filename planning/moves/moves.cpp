@@ -92,7 +92,7 @@ class Mover {
     const auto budgets = cluster_.budgets_of(one.task);
     const bool runs = cluster_.agent_of(one.task) != kNowhere;
     const bool has_run = runs || cluster_.origin_of(one.task) != kNowhere;
-    if (cluster_.has_rules() && has_run && !cluster_.rules_of(one.task).replaced) {
+    if (has_run && (one.preempted || !options_.by_hand) && !cluster_.rules_of(one.task).replaced) {
       give_up(one, "not-replaced");
     } else if (!runs) {
       ready_.push_back(one);
@@ -157,8 +157,13 @@ class Mover {
     }
     if (room.agent == kNowhere) return false;
     const std::uint32_t index = next_move();
-    moves_.all.push_back({one.task, cluster_.origin_of(one.task), room.agent, one.evicted_before, {},
-                          one.preempted, room.tasks});
+    moves_.all.push_back({one.task,
+                          cluster_.origin_of(one.task),
+                          room.agent,
+                          one.evicted_before,
+                          {},
+                          one.preempted,
+                          room.tasks});
     CHECK(cluster_.put(one.task, room.agent));
     progress_ = progress_ || !stuck_.empty();
     for (const std::uint32_t task : room.tasks) {
@@ -290,7 +295,7 @@ Moves lose(Arrangement& cluster, std::span<const std::uint32_t> agents, const Mo
   }
   const std::size_t ended = std::erase_if(tasks, [&](std::uint32_t task) {
     const placement::Rules& rules = cluster.rules_of(task);
-    return rules.every_agent || !rules.replaced;
+    return rules.every_agent || (!rules.replaced && !options.by_hand);
   });
   tasks.insert(tasks.end(), more.begin(), more.end());
   Moves moves = best_moves(cluster, tasks, options);

@@ -1,4 +1,5 @@
-// Moves is how a group of tasks has got agents in an arrangement. Each move was allowed at its turn.
+// Moves is how a group of tasks has got agents in an arrangement. Each move was allowed at its
+// turn.
 //
 // Tasks with few agents to choose from go first, then the largest. Those that wait for affinity or
 // spread are tried again. If some find no room, other orders are tried, and the best result stays.
@@ -43,6 +44,8 @@ struct MoveOptions {
   std::uint64_t tolerated = 0;  // With no more tasks without a place, no other order is tried.
   // For lose(). If not, the agents still count for `spread`, as failed nodes do in Kubernetes.
   bool gone = false;
+  bool by_hand =
+      false;  // Tasks that are not `replaced` move like the others, unless they are victims.
 };
 
 // The tasks must have no agent.

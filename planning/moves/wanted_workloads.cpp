@@ -1,0 +1,147 @@
+#include "planning/moves/wanted_workloads.hpp"
+
+#include <algorithm>
+#include <optional>
+#include <string_view>
+#include <unordered_map>
+
+#include "model/components/scenario_board.hpp"
+
+namespace meseta::cli::planning {
+
+namespace {
+
+// Kubernetes makes its suffixes without vowels, so `web-cache-x7k2p` is no pod of `web`.
+bool is_generated_suffix(std::string_view text, std::size_t least, std::size_t most) {
+  return text.size() >= least && text.size() <= most &&
+         text.find_first_not_of("bcdfghjklmnpqrstvwxz2456789") == std::string_view::npos;
+}
+
+// `rest` is what follows the name of the workload in the name of a task.
+bool is_named_after(const std::string& kind, std::string_view rest) {
+  if (kind == "Pod" || rest.size() < 2) return kind == "Pod" && rest.empty();
+  if (kind == "job" || kind.ends_with("Job")) return false;
+  if (rest.front() != (kind == "service" ? '.' : '-')) return false;
+  rest.remove_prefix(1);
+  if (kind == "service" || kind == "StatefulSet") {
+    return rest.find_first_not_of("0123456789") == std::string_view::npos;
+  }
+  if (kind != "Deployment" && kind != "Rollout") return is_generated_suffix(rest, 5, 5);
+  const std::size_t dash = rest.find('-');
+  return dash != std::string_view::npos && is_generated_suffix(rest.substr(0, dash), 6, 10) &&
+         is_generated_suffix(rest.substr(dash + 1), 5, 5);
+}
+
+class WorkloadAdder {
+ public:
+  WorkloadAdder(ClusterState& state, const std::vector<WantedWorkload>& workloads)
+      : state_(state), workloads_(workloads), old_(workloads.size()) {
+    for (std::uint32_t i = 0; i < workloads.size(); ++i) by_name_.emplace(workloads[i].name, i);
+  }
+
+  AddedWorkloads add() && {
+    remove_old_tasks();
+    for (std::uint32_t i = 0; i < workloads_.size(); ++i) {
+      added_.replaces.push_back(old_[i].size());
+      workloads_[i].rules.every_agent ? add_to_every_agent(i) : add_copies(i);
+    }
+    return std::move(added_);
+  }
+
+ private:
+  bool claim(const ClusterState::Task& task) {
+    const ClusterState::Shape& shape = state_.shapes[task.shape];
+    const std::string_view name = std::string_view(task.name).substr(task.name.find('/') + 1);
+    for (std::size_t end = name.size(); end > 0 && end <= name.size();
+         end = name.find_last_of("-.", end - 1)) {
+      for (auto [one, last] = by_name_.equal_range(name.substr(0, end)); one != last; ++one) {
+        const WantedWorkload& workload = workloads_[one->second];
+        if (!is_named_after(workload.kind, name.substr(end)) ||
+            workload.role != state_.tenants[shape.tenant].role ||
+            (!workload.rules.every_agent && old_[one->second].size() == workload.count)) {
+          continue;
+        }
+        old_[one->second].push_back(shape.kind);
+        added_.replaced.push_back(task.name);
+        return true;
+      }
+    }
+    return false;
+  }
+
+  void remove_old_tasks() {
+    std::vector<bool> changed(state_.agents.size());
+    std::erase_if(state_.tasks, [&](const ClusterState::Task& task) {
+      if (task.agent == kNowhere || !claim(task)) return false;
+      changed[task.agent] = true;
+      state_.agents[task.agent].free = state_.agents[task.agent].total;
+      return true;
+    });
+    for (ClusterState::Task& task : state_.tasks) {
+      if (task.agent != kNowhere && changed[task.agent]) state_.seat(task);
+    }
+    state_.waiting -= std::erase_if(state_.pending, [&](const auto& task) { return claim(task); });
+  }
+
+  std::uint32_t shape_with(const WantedWorkload& workload, placement::Rules rules) {
+    ClusterState::Shape shape{.needs = workload.needs,
+                              .tenant = state_.tenant_of(nullptr, workload.role),
+                              .kind = state_.add_kind(std::move(rules))};
+    state_.rank(shape, nullptr, workload.needs.priority);
+    return state_.shape_of(std::move(shape));
+  }
+
+  void add_task(std::uint32_t workload, std::uint32_t number, std::uint32_t shape,
+                std::uint32_t home) {
+    added_.tasks.push_back(static_cast<std::uint32_t>(state_.tasks.size()));
+    state_.tasks.push_back({.name = workloads_[workload].name + "#" + std::to_string(number + 1),
+                            .framework = frameworks_ + workload,
+                            .shape = shape,
+                            .home = home});
+  }
+
+  void add_copies(std::uint32_t index) {
+    const WantedWorkload& workload = workloads_[index];
+    const std::uint32_t usual = shape_with(workload, workload.rules);
+    for (std::uint32_t i = 0; i < workload.count; ++i) {
+      const auto& volumes = state_.rules(i < old_[index].size() ? old_[index][i] : 0).volumes;
+      if (volumes.empty() || volumes == workload.rules.volumes) {
+        add_task(index, i, usual, kNowhere);
+        continue;
+      }
+      placement::Rules bound = workload.rules;
+      bound.volumes.insert(bound.volumes.end(), volumes.begin(), volumes.end());
+      add_task(index, i, shape_with(workload, std::move(bound)), kNowhere);
+    }
+  }
+
+  void add_to_every_agent(std::uint32_t index) {
+    const WantedWorkload& workload = workloads_[index];
+    const std::uint32_t shape = shape_with(workload, workload.rules);
+    placement::Layout layout = layout_of(state_.scenario);
+    layout.kinds = {workload.rules};
+    const placement::Board board = board_of(std::move(layout));
+    std::uint32_t number = 0;
+    for (std::uint32_t agent = 0; agent < board.layout().agents.size(); ++agent) {
+      const auto veto = board.veto(0, agent);
+      if (veto && veto->rule <= placement::Rule::Constraint) continue;
+      if (state_.agents[agent].up && state_.agents[agent].offered)
+        add_task(index, number++, shape, agent);
+    }
+  }
+
+  ClusterState& state_;
+  const std::vector<WantedWorkload>& workloads_;
+  std::uint32_t frameworks_ = framework_count(state_.scenario);
+  std::unordered_multimap<std::string_view, std::uint32_t> by_name_;
+  std::vector<std::vector<std::uint32_t>> old_;  // By workload: the kinds of the replaced tasks.
+  AddedWorkloads added_;
+};
+
+}  // namespace
+
+AddedWorkloads add_workloads(ClusterState& state, const std::vector<WantedWorkload>& workloads) {
+  return WorkloadAdder(state, workloads).add();
+}
+
+}  // namespace meseta::cli::planning
