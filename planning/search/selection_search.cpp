@@ -136,8 +136,9 @@ void SelectionSearch::trim() {
     if (made.good() || dropped.size() > 1) continue;
     failures_[dropped.front()] = made.why();
     resists[candidates_.column_of[dropped.front()]] = true;
-    std::ranges::stable_partition(
-        order, [&](std::uint32_t agent) { return !resists[candidates_.column_of[agent]]; });
+    std::stable_partition(order.begin(), order.end(), [&](std::uint32_t agent) {
+      return !resists[candidates_.column_of[agent]];
+    });
   }
 }
 

@@ -113,8 +113,8 @@ Moves pack_evenly(Arrangement& cluster, const Reach& reach, std::span<const std:
     again = std::erase_if(left, [](const Move& move) { return move.to != kNowhere; }) > 0;
   }
   // Tasks that only wait for a budget explain nothing.
-  std::ranges::stable_partition(
-      left, [&](const Move& move) { return cluster.agent_of(move.task) == kNowhere; });
+  std::stable_partition(left.begin(), left.end(),
+                        [&](const Move& move) { return cluster.agent_of(move.task) == kNowhere; });
   moves.unplaced = left.size();
   moves.all.insert(moves.all.end(), left.begin(), left.end());
   return moves;
