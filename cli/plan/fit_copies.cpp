@@ -406,8 +406,9 @@ Result<CopiesAnswer> count_copies(const Question& question, const Flags& flags,
 
   const auto figures = std::make_shared<FitFigures>(figures_of_fit(*std::move(samples), *domains));
   Answer answer = answer_of_fit(*figures, *domains);
-  const bool exact = !figures->shown.order_decides && !figures->shown.cut_short &&
-                     figures->after_waiting.mean == figures->now.mean;
+  const bool exact =
+      !figures->shown.order_decides && !figures->shown.cut_short &&
+      (!figures->shown.has_rules || figures->after_waiting.mean == figures->now.mean);
   source->describe(answer, {.exact = exact, .preempts = true});
   answer.certainty +=
       " After a loss, the lost tasks go to the fullest agents with room. Another placement can "

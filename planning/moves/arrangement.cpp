@@ -169,16 +169,26 @@ std::uint32_t Arrangement::new_task(std::uint32_t shape, std::uint32_t home) {
 }
 
 bool Arrangement::put(std::uint32_t task, std::uint32_t agent) {
-  CHECK(agent_of(task) == kNowhere);
   std::optional<Resources> taken = grant(shape_of(task), agent);
   if (!taken) return false;
-  if (held_[task] != *taken) {
+  hold(task, agent, *std::move(taken));
+  return true;
+}
+
+void Arrangement::put_admitted(std::uint32_t task, std::uint32_t agent) {
+  std::optional<Resources> taken = cut(shape_of(task), agent);
+  CHECK(taken.has_value());
+  hold(task, agent, *std::move(taken));
+}
+
+void Arrangement::hold(std::uint32_t task, std::uint32_t agent, Resources taken) {
+  CHECK(agent_of(task) == kNowhere);
+  if (held_[task] != taken) {
     journal_.push_back({.kind = Change::Kind::Held, .task = task});
-    saved_.push_back(std::exchange(held_[task], *std::move(taken)));
+    saved_.push_back(std::exchange(held_[task], std::move(taken)));
   }
   enter(task, agent);
   change_free(agent, free(agent) - held_[task]);
-  return true;
 }
 
 void Arrangement::evict(std::uint32_t task) { leave(task, agent_of(task)); }
@@ -286,6 +296,10 @@ void Arrangement::cordon(std::uint32_t agent) {
 
 void Arrangement::clear(std::uint32_t agent) {
   cordon(agent);
+  for (const std::uint32_t task : tasks_on(agent)) {
+    __builtin_prefetch(&tasks_[task]);
+    __builtin_prefetch(&held_[task]);
+  }
   while (!tasks_on(agent).empty()) {
     const std::uint32_t task = tasks_on(agent).back();
     leave(task, has_rules_ && rules_of(task).every_agent ? kNowhere : agent);

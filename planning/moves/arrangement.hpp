@@ -86,6 +86,8 @@ class Arrangement {
   std::uint32_t new_task(std::uint32_t shape, std::uint32_t home = kNowhere);
   // The task must have no agent. False, and no change, if this one does not admit it.
   bool put(std::uint32_t task, std::uint32_t agent);
+  // The same for an agent that is known to admit it.
+  void put_admitted(std::uint32_t task, std::uint32_t agent);
   // Whatever its budgets say.
   void evict(std::uint32_t task);
   // Undoes an eviction, whatever the rules say. No new task must have come to the agent since.
@@ -140,6 +142,7 @@ class Arrangement {
   void add_agents();
   void add_tasks();
   [[nodiscard]] std::optional<Resources> grant(std::uint32_t shape, std::uint32_t agent) const;
+  void hold(std::uint32_t task, std::uint32_t agent, Resources taken);
   void enter(std::uint32_t task, std::uint32_t agent);
   void leave(std::uint32_t task, std::uint32_t origin);
   void set_task(std::uint32_t task, const Task& now);

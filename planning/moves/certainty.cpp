@@ -149,7 +149,8 @@ class PlaceProof {
       const std::int64_t slack = has.get(name).milli - need.milli;
       const double all = sums_.at(name);
       if (static_cast<double>(has.get(name).milli) >= all) return;
-      least.tasks = std::min(least.tasks, std::max<std::int64_t>(slack, 0) / largest_.get(name).milli + 1);
+      least.tasks =
+          std::min(least.tasks, std::max<std::int64_t>(slack, 0) / largest_.get(name).milli + 1);
       least.volume = std::min(least.volume, std::max(static_cast<double>(slack), 0.0) / all);
     });
     return least;
@@ -157,7 +158,8 @@ class PlaceProof {
 
   // The number of tasks counts as one more resource.
   [[nodiscard]] bool outlasts(const Toughness& sum) const {
-    return steps_ > 0 && (sum.tasks >= tasks_ || sum.volume > static_cast<double>(sums_.size() + 1));
+    return steps_ > 0 &&
+           (sum.tasks >= tasks_ || sum.volume > static_cast<double>(sums_.size() + 1));
   }
 
   // What remains if each threat takes the best place.
@@ -212,11 +214,30 @@ class PlaceProof {
   std::map<std::uint32_t, Threats> repelled_;  // By kind.
 };
 
+// Whether a quota could stop a task, if all of them counted for its role.
+bool quotas_can_bind(const Arrangement& cluster, std::span<const std::uint32_t> tasks) {
+  const ClusterState& state = cluster.state();
+  if (!cluster.books().any() && state.scenario.policy.max_offer.empty()) return false;
+  std::vector<std::uint32_t> shapes;
+  for (const std::uint32_t task : tasks) shapes.push_back(cluster.shape_of(task));
+  for (const ClusterState::Task& task : state.pending) shapes.push_back(task.shape);
+  Quantities sum;
+  for (const std::uint32_t shape : shapes) {
+    const Quantities needs = state.shapes[shape].needs.resources.scalars();
+    if (!sum.addable(needs) || cluster.max_offer().cap(needs) != needs) return true;
+    sum += needs;
+  }
+  return std::ranges::any_of(shapes, [&](std::uint32_t shape) {
+    const QuotaBooks::Allowance allowed = cluster.books().allowance(state.shapes[shape].tenant);
+    return allowed.by_limit.cap(sum) != sum || allowed.by_guarantees.cap(sum) != sum;
+  });
+}
+
 // Whether more than the known tasks and their agents can decide.
-bool has_unknown_rivals(Arrangement& cluster) {
+bool has_unknown_rivals(Arrangement& cluster, std::span<const std::uint32_t> tasks) {
   const ClusterState& state = cluster.state();
   if (state.waiting > state.pending.size()) return true;
-  const bool limited = cluster.books().any() || !state.scenario.policy.max_offer.empty();
+  const bool limited = quotas_can_bind(cluster, tasks);
   for (std::uint32_t agent = 0; limited && agent < state.agents.size(); ++agent) {
     if (cluster.reserves(agent)) return true;
   }
@@ -229,7 +250,7 @@ bool has_unknown_rivals(Arrangement& cluster) {
 
 bool surely_placed(Arrangement& cluster, std::span<const std::uint32_t> tasks) {
   if (tasks.empty()) return true;
-  if (has_unknown_rivals(cluster)) return false;
+  if (has_unknown_rivals(cluster, tasks)) return false;
   PlaceProof proof(cluster, tasks);
   std::vector<bool> proved(cluster.state().shapes.size());
   return std::ranges::all_of(tasks, [&](std::uint32_t task) {
@@ -251,7 +272,8 @@ bool surely_drained(Arrangement& cluster, std::span<const std::uint32_t> agents)
       if (cluster.rules_of(task).every_agent) continue;
       tasks.push_back(task);
       const auto veto = cluster.veto(cluster.shape_of(task), agent);
-      if (cluster.has_rules() && (!veto || veto->rule != placement::Rule::Cordoned)) can_return = true;
+      if (cluster.has_rules() && (!veto || veto->rule != placement::Rule::Cordoned))
+        can_return = true;
     }
   }
   for (const std::uint32_t task : tasks) cluster.evict(task);

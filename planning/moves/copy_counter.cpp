@@ -40,7 +40,7 @@ Copies place_copies(Arrangement& cluster, std::uint32_t shape, bool preempt) {
     VictimChoice::Victims room{cluster.find(shape), {}};
     if (room.agent == kNowhere && preempt) room = choice.make_room(shape);
     if (room.agent == kNowhere) break;
-    CHECK(cluster.put(cluster.new_task(shape), room.agent));
+    cluster.put_admitted(cluster.new_task(shape), room.agent);
     if (made.steps.empty() || made.steps.back().agent != room.agent || !room.tasks.empty()) {
       made.steps.push_back({room.agent, 0, std::move(room.tasks)});
     }

@@ -164,7 +164,7 @@ class Mover {
                           {},
                           one.preempted,
                           room.tasks});
-    CHECK(cluster_.put(one.task, room.agent));
+    cluster_.put_admitted(one.task, room.agent);
     progress_ = progress_ || !stuck_.empty();
     for (const std::uint32_t task : room.tasks) {
       Waiting victim = waiting(task);
@@ -260,7 +260,17 @@ Moves best_moves(Arrangement& cluster, std::span<const std::uint32_t> tasks, Mov
     least = harm;
     best = latest;
   }
-  if (best.number != latest.number) moves = make(best);
+  // Without the order of priorities, all tasks may have room without a victim.
+  const bool peace_tried = options.explain && least.second > 0;
+  if (peace_tried) {
+    cluster.roll_back(start);
+    MoveOptions peaceful = options;
+    peaceful.preempt = false;
+    peaceful.explain = thorough;
+    moves = best_moves(cluster, tasks, peaceful);
+    if (moves.unplaced == 0) return moves;
+  }
+  if (peace_tried || best.number != latest.number) moves = make(best);
   if (options.explain) explain_moves(cluster, moves);
   return moves;
 }

@@ -6,10 +6,10 @@
 #include "engine/constraints/constraint_filter.hpp"
 #include "engine/demand/copy.hpp"
 #include "engine/resources/role.hpp"
-#include "model/scenario/priorities.hpp"
 #include "model/components/scenario_board.hpp"
 #include "model/components/unwrap.hpp"
 #include "model/components/workloads.hpp"
+#include "model/scenario/priorities.hpp"
 #include "text/re2_matchers.hpp"
 
 namespace meseta::cli::planning {
@@ -30,8 +30,10 @@ std::string guaranteed_role(const PolicySpec& policy, const std::string& role) {
   return nearest;
 }
 
-// The agents that the master does not offer to the framework. With `spares`, one new agent of each class.
-std::vector<bool> excluded_agents(const Scenario& scenario, const FrameworkSpec& framework, bool spares) {
+// The agents that the master does not offer to the framework. With `spares`, one new agent of each
+// class.
+std::vector<bool> excluded_agents(const Scenario& scenario, const FrameworkSpec& framework,
+                                  bool spares) {
   const PolicySpec& policy = scenario.policy;
   const bool no_cards = policy.filter_gpu_resources && !framework.capabilities.gpu_resources &&
                         !framework.runs_services();
@@ -96,29 +98,32 @@ std::uint32_t ClusterState::tenant_of(const FrameworkSpec* framework, const std:
     tenant.priorities = priorities_of_role(scenario.policy, role);
     tenant.guaranteed = guaranteed_role(scenario.policy, role);
   }
-  const auto [found, added] = tenant_index_.try_emplace({role, tenant.excluded, tenant.excluded_spares},
-                                                        static_cast<std::uint32_t>(tenants.size()));
+  const auto [found, added] = tenant_index_.try_emplace(
+      {role, tenant.excluded, tenant.excluded_spares}, static_cast<std::uint32_t>(tenants.size()));
   if (added) tenants.push_back(std::move(tenant));
   return found->second;
 }
 
 std::uint32_t ClusterState::shape_of(Shape shape) {
   const auto [found, added] = shape_index_.try_emplace(
-      {shape.kind, shape.tenant, shape.needs.cards, shape.needs.ports, shape.priority, shape.preempts, shape.needs.resources, shape.models},
+      {shape.kind, shape.tenant, shape.needs.cards, shape.needs.ports, shape.priority,
+       shape.preempts, shape.needs.resources, shape.models},
       static_cast<std::uint32_t>(shapes.size()));
   if (added) shapes.push_back(std::move(shape));
   return found->second;
 }
 
 // In Kubernetes each pod can preempt, and a namespace has no highest priority.
-void ClusterState::rank(Shape& shape, const FrameworkSpec* framework, std::optional<Priority> own) const {
+void ClusterState::rank(Shape& shape, const FrameworkSpec* framework,
+                        std::optional<Priority> own) const {
   if (!scenario.policy.preemption.enabled) return;
   const bool pod = scenario.imported_from == "kubernetes";
   const RolePriorities& role = tenants[shape.tenant].priorities;
   const auto usual = framework == nullptr ? std::nullopt : framework->priority;
   shape.priority = pod ? role.asked(own, usual) : role.effective(own, usual);
-  shape.preempts = rules(shape.kind).preempts &&
-                   (pod || framework == nullptr || framework->runs_services() || can_preempt(*framework));
+  shape.preempts =
+      rules(shape.kind).preempts &&
+      (pod || framework == nullptr || framework->runs_services() || can_preempt(*framework));
 }
 
 std::uint32_t ClusterState::add_kind(placement::Rules rules) {
@@ -131,8 +136,12 @@ std::uint32_t ClusterState::add_spare(std::uint32_t of_class) {
   const Resources total = !agents.empty() && agents.back().of_class == of_class
                               ? agents.back().total
                               : agent_info(members).resources.filter(is_for_any_task);
-  agents.push_back({.name = spare_name(members, ++spares_[of_class]), .of_class = of_class,
-                    .total = total, .free = total, .up = false, .spare = true});
+  agents.push_back({.name = spare_name(members, ++spares_[of_class]),
+                    .of_class = of_class,
+                    .total = total,
+                    .free = total,
+                    .up = false,
+                    .spare = true});
   return static_cast<std::uint32_t>(agents.size() - 1);
 }
 
@@ -151,6 +160,12 @@ bool ClusterState::has_rules() const {
 // A record does not say which cards or reservations a task has, so it takes them as a new one does.
 std::optional<Resources> ClusterState::take(std::uint32_t shape, Resources& free) const {
   const DemandShape& needs = shapes[shape].needs;
+  const bool plain =
+      needs.ports == 0 && needs.resources.simple() && needs.resources.gpus() == Quantity{};
+  if (plain && free.contains(needs.resources) && (free.simple() || free.reserved().empty())) {
+    free -= needs.resources;
+    return needs.resources;
+  }
   const Resources usable = usable_by(free, tenants[shapes[shape].tenant].role);
   std::optional<Resources> copy = copy_of(needs, usable, 0);
   if (copy) {

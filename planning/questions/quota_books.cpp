@@ -52,11 +52,12 @@ void QuotaBooks::count_reservations(std::uint32_t agent, bool there) {
 }
 
 void QuotaBooks::count_free(const Resources& free, bool there) {
-  there ? pool_ += free.ordinary() : pool_ -= free.ordinary();
+  const Quantities amounts = free.simple() ? free.scalars() : free.ordinary();
+  there ? pool_ += amounts : pool_ -= amounts;
 }
 
 void QuotaBooks::count_task(std::uint32_t tenant, const Resources& held, bool there) {
-  const Quantities amounts = held.ordinary();
+  const Quantities amounts = held.simple() ? held.scalars() : held.ordinary();
   there ? quotas_.charge(roles_[tenant], amounts) : quotas_.discharge(roles_[tenant], amounts);
 }
 

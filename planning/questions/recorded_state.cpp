@@ -1,6 +1,7 @@
 #include "planning/questions/recorded_state.hpp"
 
 #include <algorithm>
+#include <array>
 #include <string_view>
 #include <unordered_map>
 
@@ -27,6 +28,48 @@ ClusterState::Shape shape_of_job(const TraceJob& job, std::uint32_t tenant) {
 // Jobs can have millions of tasks. Those beyond this number are only counted.
 constexpr std::size_t kPendingTasksMax = 200'000;
 
+// The last job with each hash of its amounts. It saves most searches for a shape.
+class RecentShapes {
+ public:
+  // kNowhere if it is unknown. The caller then sets it.
+  std::uint32_t& of(const TraceJob& job, std::uint32_t framework) {
+    if (!job.models.empty() || !job.resources.empty() || !job.rules.empty())
+      return other_ = kNowhere;
+    const Key key{framework,
+                  job.cpus_milli,
+                  job.mem_mib,
+                  job.disk_mib,
+                  job.cards,
+                  job.card_milli,
+                  job.priority.value_or(kNoPriority)};
+    std::uint64_t hash = 0;
+    for (const std::int64_t part : key)
+      hash = (hash ^ static_cast<std::uint64_t>(part)) * 0x9E3779B97F4A7C15;
+    auto& slot = slots_[hash >> (64 - kBits)];
+    if (slot.first != key) slot = {key, kNowhere};
+    return slot.second;
+  }
+
+ private:
+  using Key = std::array<std::int64_t, 7>;
+  static constexpr unsigned kBits = 11;
+
+  std::vector<std::pair<Key, std::uint32_t>> slots_{1U << kBits, {Key{}, kNowhere}};
+  std::uint32_t other_ = kNowhere;
+};
+
+// The jobs of a framework are scattered over the trace.
+void prefetch_job(const std::vector<TraceJob>& jobs, const std::vector<std::uint32_t>& order,
+                  std::size_t at) {
+  if (at >= order.size()) return;
+  const TraceJob& job = jobs[order[at]];
+  for (const void* const part : std::initializer_list<const void*>{
+           &job.name, &job.cpus_milli, &job.models, &job.agent, &job.rules, &job.resources}) {
+    __builtin_prefetch(part);
+  }
+  __builtin_prefetch(jobs[order[at - 4]].agent.data());
+}
+
 }  // namespace
 
 bool has_recorded_state(const Scenario& scenario) {
@@ -48,24 +91,38 @@ ClusterState recorded_state(const Scenario& scenario) {
   for (std::uint32_t i = 0; i < state.agents.size(); ++i) by_name.emplace(state.agents[i].name, i);
   const KindNames kinds(scenario);
   std::vector<ClusterState::Shape> later;
+  RecentShapes recent;
   std::uint32_t next = 0;
   for (const FrameworkSpec& spec : scenario.frameworks) {
     const std::uint32_t framework = std::exchange(next, next + spec.count);
     if (!spec.trace || spec.count == 0) continue;
     const std::uint32_t tenant = state.tenant_of(&spec, spec.role);
+    const std::vector<TraceJob>& jobs = scenario.traces[spec.trace->trace].jobs;
+    state.tasks.reserve(jobs.size());
+    std::size_t ahead = 8;
     for (const std::uint32_t index : spec.trace->jobs) {
-      const TraceJob& job = scenario.traces[spec.trace->trace].jobs[index];
+      prefetch_job(jobs, spec.trace->jobs, ahead++);
+      const TraceJob& job = jobs[index];
       const auto agent = by_name.find(job.agent);
       const bool waits = agent == by_name.end();
       if (waits && job.submit != Duration{}) continue;
       if (waits) state.waiting += job.tasks;
       if (waits && state.pending.size() + job.tasks > kPendingTasksMax) continue;
-      ClusterState::Shape made = shape_of_job(job, tenant);
-      made.kind = kinds.kind(spec, job.rules);
-      state.rank(made, &spec, job.priority);
+      const auto make = [&] {
+        ClusterState::Shape made = shape_of_job(job, tenant);
+        made.kind = kinds.kind(spec, job.rules);
+        state.rank(made, &spec, job.priority);
+        return made;
+      };
       // Shapes of running tasks are numbered first, so waiting tasks do not change their order.
-      const std::uint32_t shape = waits ? static_cast<std::uint32_t>(later.size()) : state.shape_of(made);
-      if (waits) later.push_back(std::move(made));
+      auto shape = static_cast<std::uint32_t>(later.size());
+      if (waits) {
+        later.push_back(make());
+      } else {
+        std::uint32_t& known = recent.of(job, framework);
+        if (known == kNowhere) known = state.shape_of(make());
+        shape = known;
+      }
       std::vector<ClusterState::Task>& tasks = waits ? state.pending : state.tasks;
       for (std::uint32_t i = 0; i < job.tasks; ++i) {
         tasks.push_back({.name = job.tasks == 1 ? job.name : job.name + '.' + std::to_string(i),
