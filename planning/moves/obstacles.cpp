@@ -83,7 +83,8 @@ class ObstacleTally {
       if (need.name.is(KnownName::Gpus) || free.to_unreserved().contains(Resources(need))) return;
       name = need.name.view();
     });
-    name == "gpus" ? add(kLacks.back(), kLackTexts.back()) : add("no-resource", "not enough " + name);
+    name == "gpus" ? add(kLacks.back(), kLackTexts.back())
+                   : add("no-resource", "not enough " + name);
   }
 
   const Arrangement& cluster_;

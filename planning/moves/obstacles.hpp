@@ -39,7 +39,7 @@ class ObstacleCounter {
 
  private:
   struct Filtered {
-    std::vector<Obstacle> obstacles;  // That never change.
+    std::vector<Obstacle> obstacles;    // That never change.
     std::vector<std::uint32_t> agents;  // Without such an obstacle.
   };
 

@@ -21,9 +21,9 @@ Packing::~Packing() = default;
 
 Packing::Moves Packing::remove(std::span<const std::uint32_t> agents, std::uint64_t tolerated) {
   cluster_->roll_back(0);
-  const planning::Moves made = lose(
-      *cluster_, agents, {.explain = !cluster_->has_rules(), .tolerated = tolerated, .gone = true},
-      unplaced_);
+  const planning::Moves made =
+      lose(*cluster_, agents,
+           {.explain = !cluster_->has_rules(), .tolerated = tolerated, .gone = true}, unplaced_);
   latest_ = {{agents.begin(), agents.end()}, tolerated};
   changed_ = cluster_->changed_since(0);
   Moves moves{.unplaced = made.unplaced};

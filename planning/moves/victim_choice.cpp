@@ -30,7 +30,8 @@ Priority VictimChoice::priority_of(std::uint32_t task) const {
 
 // Returns the number of the tasks whose end would break a budget.
 std::size_t VictimChoice::protected_first(std::vector<std::uint32_t>& tasks) const {
-  std::ranges::sort(tasks, {}, [&](std::uint32_t task) { return std::pair(-priority_of(task), task); });
+  std::ranges::sort(tasks, {},
+                    [&](std::uint32_t task) { return std::pair(-priority_of(task), task); });
   std::map<std::uint32_t, std::int64_t> used;
   auto others = tasks.begin();
   for (auto task = tasks.begin(); task != tasks.end(); ++task) {

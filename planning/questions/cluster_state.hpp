@@ -23,15 +23,15 @@ struct ClusterState {
     std::uint32_t of_class = 0;
     Resources total;
     Resources free;
-    bool up = true;       // If not, it has no tasks and does not count.
-    bool offered = true;  // If not, it gets no new tasks.
-    bool spare = false;  // It is not up, and a plan can add it.
+    bool up = true;              // If not, it has no tasks and does not count.
+    bool offered = true;         // If not, it gets no new tasks.
+    bool spare = false;          // It is not up, and a plan can add it.
     bool overcommitted = false;  // Its tasks hold more than `total` minus `free`.
   };
   // Frameworks that can use the same resources.
   struct Tenant {
     std::string role;
-    std::vector<bool> excluded;  // By agent. Empty: none is.
+    std::vector<bool> excluded;              // By agent. Empty: none is.
     std::vector<bool> excluded_spares = {};  // The same by class.
     RolePriorities priorities = {};
     std::string guaranteed = {};  // The nearest role with a guarantee: this one, or one above it.
@@ -93,9 +93,11 @@ struct ClusterState {
   std::vector<placement::Rules> more_kinds;
 
  private:
-  using ShapeKey = std::tuple<std::uint32_t, std::uint32_t, std::uint32_t, std::uint32_t, Priority, bool, Resources, std::vector<std::string>>;
+  using ShapeKey = std::tuple<std::uint32_t, std::uint32_t, std::uint32_t, std::uint32_t, Priority,
+                              bool, Resources, std::vector<std::string>>;
 
-  std::map<std::tuple<std::string, std::vector<bool>, std::vector<bool>>, std::uint32_t> tenant_index_;
+  std::map<std::tuple<std::string, std::vector<bool>, std::vector<bool>>, std::uint32_t>
+      tenant_index_;
   std::map<ShapeKey, std::uint32_t> shape_index_;
   std::map<std::uint32_t, std::uint32_t> spares_;  // Their number, by class.
 };
