@@ -45,10 +45,12 @@ class RulesCase(PlanCase):
 class Fit(RulesCase):
     def test_each_flag_is_a_rule(self) -> None:
         scenario = self.cluster(
-            [node("a", labels={"hall": "x"}, tasks_max=3), node("b", labels={"hall": "y"}), node("c", taints=["gpu"]), node("d", cordoned=True)],
+            [node("a", labels={"hall": "x"}, tasks_max=3), node("b", labels={"hall": "y"}), node("c", taints=["gpu"]),
+             node("d", cordoned=True)],
             "shy,a,0,shy", rules=[WEB, {"name": "shy", "anti_affinity": [{"tasks": ["app == web"]}]}])
         for flags, count in (([], 6), (["--toleration", "gpu"], 10), (["--constraint", "hall == x"], 2), (["--host-port", "80"], 2),
-                             (["--label", "app=web"], 4), (["--rules", "web"], 4), (["--spread", "hall"], 5), (["--one-per", "hostname"], 2)):
+                             (["--label", "app=web"], 4), (["--rules", "web"], 4), (["--spread", "hall"], 5),
+                             (["--one-per", "hostname"], 2)):
             answer = self.plan("fit", scenario, "--task", "cpus:500m;mem:1Gi", *flags)
             self.assertEqual((answer["fit_now"]["mean"], sum(step["count"] for step in answer["placements"])), (count, count), flags)
             self.assertEqual(answer["exact"], "--spread" not in flags)
@@ -71,7 +73,8 @@ class Fit(RulesCase):
 
     def test_waiting_tasks_can_take_the_room(self) -> None:
         scenario = self.cluster([node("a", cordoned=True), node("b")], "runs,a,2", "waits,,3", "never,,9")
-        self.assertIn("4 more tasks fit now, limited by cpus, or 1 after the waiting", self.plan("fit", scenario, "--task", "cpus:1")["answer"])
+        self.assertIn("4 more tasks fit now, limited by cpus, or 1 after the waiting",
+                      self.plan("fit", scenario, "--task", "cpus:1")["answer"])
         answer = self.drain(scenario)
         self.assertFalse(answer["certain"])
         self.assertIn("If the waiting tasks are placed first, there is no place for 1 task.", answer["notes"])
@@ -101,7 +104,8 @@ class Drain(RulesCase):
             scenario = self.cluster([node("a"), node("b", cpus)], *(f"t{i},a,1,web" for i in range(3)), rules=[WEB], budgets=budgets)
             answer = self.drain(scenario, int(expected[-1] != "b"))
             self.assertEqual([to for _, to in places(answer)], expected)
-            self.assertEqual([move["evicted_before"] for move in answer["tasks"]], [None if "budget" in to else i for i, to in enumerate(expected)])
+            self.assertEqual([move["evicted_before"] for move in answer["tasks"]],
+                             [None if "budget" in to else i for i, to in enumerate(expected)])
 
     def test_tasks_that_do_not_move(self) -> None:
         rules = [{"name": "logs", "every_agent": True}, {"name": "bare", "replaced": False}]
@@ -120,7 +124,8 @@ class Drain(RulesCase):
             self.assertEqual(self.drain(scenario, 1)["tasks"][0]["victims"], [victim])
 
     def test_simulated_tasks_keep_their_rules(self) -> None:
-        scenario = self.scenario([node("a"), node("b")], [service("web", 2, "cpus:1;mem:1", rules="web")], rules=[{**WEB, "host_ports": ["80"]}])
+        scenario = self.scenario([node("a"), node("b")], [service("web", 2, "cpus:1;mem:1", rules="web")],
+                                 rules=[{**WEB, "host_ports": ["80"]}])
         self.assertEqual(stops(self.drain(scenario, 1)["tasks"][0]), {"host-port": 1})
 
     def test_services_keep_their_constraints_and_their_data(self) -> None:
@@ -150,12 +155,14 @@ class File(RulesCase):
 
     def test_a_replacement_stays_with_its_volume(self) -> None:
         rules = [{"name": "db", "volumes": [{"any_of": [{"all": ["hostname == a"]}]}]}]
-        answer = self.fit(self.cluster([node("a"), node("b", 8)], "db-0,a,1,db", rules=rules), workload("db", 1, "6", "StatefulSet"), status=1)
+        answer = self.fit(self.cluster([node("a"), node("b", 8)], "db-0,a,1,db", rules=rules),
+                          workload("db", 1, "6", "StatefulSet"), status=1)
         self.assertEqual((stops(answer["workloads"][0]), answer["missing"]["found"]), ({"volume": 1, "no-cpus": 1}, False))
 
     def test_a_services_file(self) -> None:
         scenario = self.cluster([node("a", more=";ports:[31000-31001]")], "t,a,1")
-        answer = self.fit(scenario, {"services": [{"name": "web", "command": "true", "instances": 3, "resources": "cpus:1", "ports": [80]}]}, status=1)
+        answer = self.fit(scenario, {"services": [{"name": "web", "command": "true", "instances": 3,
+                                                   "resources": "cpus:1", "ports": [80]}]}, status=1)
         self.assertEqual((answer["placed"], answer["fit_now"]["mean"], answer["limited_by"]), (2, 2, "ports"))
 
 
