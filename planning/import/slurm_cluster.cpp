@@ -91,6 +91,7 @@ void SlurmCluster::add(const SlurmNodes& nodes) {
       made.instance_type = nodes.instance_type;
       if (!devices->other.empty())
         into_.lose(kSlurmOthersLoss, devices->other, {Errs::Either, 0, 1});
+      if (state.empty()) into_.lose("nodes without a state take jobs", name, {Errs::Optimistic, 0, 1});
       if (nodes.threads > 1) {
         into_.lose("Slurm can round the CPUs of new jobs up to whole cores", name,
                    {Errs::Optimistic, 0, 1});

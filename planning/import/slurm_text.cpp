@@ -36,7 +36,7 @@ class SlurmTable {
     do {
       if (snapshot_.error || !next_line()) return false;
       fields_ = split();
-    } while (fields_ == headings_);
+    } while (fields_ == headings_ || skips_sums());
     // Without bars, an empty last column cannot be seen, and a reason has several words.
     if (!bars_ && fields_.size() + 1 == headings_.size()) fields_.emplace_back();
     if (!bars_ && headings_.back().find("REASON") != std::string_view::npos) {
@@ -82,9 +82,15 @@ class SlurmTable {
     snapshot_.fail("line " + std::to_string(rows_.number()) + ": " + message);
   }
 
+  bool skips_sums() {
+    if (fields_.empty() || !is_total_word(fields_.front())) return false;
+    snapshot_.remark("left out rows of sums", std::string(fields_.front()));
+    return true;
+  }
+
   bool next_line() {
     while (rows_.next().value_or(false)) {
-      if (!trimmed(rows_.row()).empty()) return true;
+      if (rows_.row().find_first_not_of(" \t|-+=`") != std::string_view::npos) return true;
     }
     return false;
   }
@@ -184,6 +190,7 @@ SlurmJob job_of_row(SlurmTable& table, ClusterSnapshot& snapshot) {
   const SlurmResources of_node = table.value({"TRES_PER_NODE", "GRES"}, slurm_resources, expected);
   job.sum.complete_gpus(of_job, 1);
   job.sum.complete_gpus(of_node, job.sum.nodes);
+  if (job.sum.other.empty()) job.sum.other = separated(slurm_items(table.text({"LICENSES"})), ",");
   job.names_model = !of_job.gpu_models.empty() || !of_node.gpu_models.empty();
   return job;
 }

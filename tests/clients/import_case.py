@@ -82,6 +82,19 @@ class ImportTest(unittest.TestCase):
             found.update({name: value[1] if value else "" for name in re.findall(r'[^\s,"\]]+', names)})
         return found
 
+    def losses(self) -> str:
+        return "".join(re.findall(r"^  - \{what: .*\n", self.read(), re.MULTILINE))
+
+    def fits(self, resources: str, *flags: str) -> int:
+        ran = self.meseta("plan", "fit", "cluster.yaml", "--task", resources, "--json", *flags)
+        self.assertIn(ran.returncode, (0, 1), ran.stderr)
+        return int(json.loads(ran.stdout)["fit_now"]["min"])
+
+    def drains(self, agents: str) -> bool:
+        ran = self.meseta("plan", "drain", "cluster.yaml", "--agents", agents)
+        self.assertIn(ran.returncode, (0, 1), ran.stderr)
+        return ran.returncode == 0
+
     def summary(self, *flags: str) -> Json:
         ran = self.meseta("run", "cluster.yaml", "--json", *flags)
         self.assertEqual(ran.returncode, 0, ran.stderr)

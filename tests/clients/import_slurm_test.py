@@ -20,13 +20,13 @@ def wrapped(number: int | None) -> Json:
 
 class Slurm(ImportTest):
     def test_a_completing_job_without_nodes_is_left_out(self) -> None:
-        queue = "JOBID|ACCOUNT|PARTITION|STATE|NODES|CPUS|MIN_MEMORY|NODELIST\n1|a|cpu|COMPLETING|1|1|1G|\n2|a|cpu|RUNNING|1|1|1G|n01\n"
+        queue = "JOBID|ACCOUNT|PARTITION|STATE|NODES|CPUS|MIN_MEMORY|NODELIST\n1|a|cpu|COMPLETING|1|1|1G|\n2|a|cpu|RUNNING|1|1|1G|n02\n"
         self.assertIn("neither run nor wait: 1", self.imported(queue, self.example("sinfo.txt")))
         self.assertEqual(list(self.tasks("agent")), ["2"])
 
     def test_the_example(self) -> None:
         self.imported(self.example("squeue.txt"), self.example("sinfo.txt"))
-        self.assertEqual(list(self.agents("name")), ["g1", "g2", "n01", "n02", "n03", "n04"])
+        self.assertEqual(list(self.agents("name")), ["g1", "g2", "n01", "n02", "n03", "n04", "n07"])
         self.assertEqual((self.agents("devices")["g1"], self.agents("attributes")["n01"]),
                          ("a100", "ib:true;partition-cpu:true;partition-short:true"))
         self.assertEqual(self.tasks("framework", "agent", "cpus", "mem", "cards", "models", "tasks", "duration"), {
@@ -95,7 +95,7 @@ class Slurm(ImportTest):
                 "1.0": ("n1", "2", "1000", "3", "", "1", "3000"), "1.1": ("n2", "6", "3000", "1", "", "1", "3000"),
                 "2": ("", "1", "1024", "2", "t4", "6", "")})
             results.append(self.read())
-        self.assertEqual(self.agents("resources"), dict.fromkeys(hosts, "cpus:8;mem:9000;gpus:4"))
+        self.assertEqual(self.agents("resources"), dict.fromkeys([*hosts, "n3"], "cpus:8;mem:9000;gpus:4"))
         self.assertEqual(len(set(results)), 1)
 
     def test_bad_tables_name_the_line_and_the_command(self) -> None:
@@ -107,7 +107,83 @@ class Slurm(ImportTest):
             self.refused("line 2: NODELIST is .*; expected hosts such as", SINFO + f"{hosts}|8|100\n")
         self.refused("job '7' has the array", SINFO + "n|1|1\n", SQUEUE + "7_[1,3,5|PD||cpu=1\n")
         self.refused("too many tasks; expected at most 10000000", SQUEUE + "7_[1-1000000]|PD||cpu=11,node=11\n")
+        self.refused("line 2: MEMORY is '256.000'", SINFO + "n|1|256.000\n")
+        self.refused("line 1: 'n': there is no RealMemory", "NodeName=n CPUTot=4 State=IDLE\n")
+        self.refused("line 1: 'n': CPUTot is 'x'", "NodeName=n CPUTot=x RealMemory=1 State=IDLE\n")
+        self.refused("these are jobs; expected them from squeue", "JobId=1 JobName=a\n")
         self.refused("there are no agents", SQUEUE)
+
+
+def node(name: str, cpus: int = 8, used: int = 0, features: str = "(null)") -> str:
+    return (f"NodeName={name} Arch=x86_64\n   CPUAlloc={used} CPUTot={cpus}\n   AvailableFeatures={features}\n   Gres=fpga:2\n"
+            f"   OS=Linux 6.1 #1 SMP\n   RealMemory=9000 AllocMem=0\n   MemSpecLimit=1000\n   State={'MIXED' if used else 'IDLE'}\n"
+            "   Comment=once CPUTot=99\n\n")
+
+
+def jobs(*each: Json) -> Json:
+    return {"jobs": [{"job_id": i, "partition": "p", "job_state": "RUNNING", "nodes": "a", "tres_req_str": "cpu=1", **one}
+                     for i, one in enumerate(each)]}
+
+
+PLAIN = "PartitionName=p\n   Nodes=ALL\n   State=UP\n\nNo reservations in the system\n"
+
+
+class Rules(ImportTest):
+    def test_whole_sources_lose_nothing_also_on_one_line(self) -> None:
+        text = node("a", used=1) + node("b") + PLAIN
+        for form in (text, text.replace("\n   ", " "), "$ scontrol show node\r\n" + text.replace("\n", "\r\n")):
+            self.assertEqual(self.imported(form, jobs({"tres_per_node": "gres:fpga:1"})), "")
+            self.assertEqual(self.agents("resources"), dict.fromkeys("ab", "cpus:8;mem:8000;fpga:2"))
+        self.assertEqual((self.losses(), self.fits("fpga:1")), ("", 3))
+
+    def test_what_nodes_report_counts_without_their_jobs(self) -> None:
+        for nodes, free in ((node("a", used=6), 2), ({"nodes": [{"name": "a", "cpus": 8, "alloc_cpus": 5}]}, 3),
+                            ("NODELIST CPUS MEMORY CPUS(A/I/O/T)\na 8 1 4/4/0/8\n", 4), ("NODELIST CPUS MEMORY STATE\na 8 1 alloc\n", 0)):
+            self.imported(nodes, jobs({}))
+            self.assertEqual(self.fits("cpus:1"), free)
+        self.imported("NODELIST CPUS MEMORY STATE\na 8 1 mix\n", jobs({}))
+        self.assertRegex(self.losses(), "only listed jobs count.*agents: 1, errs: optimistic")
+
+    def test_a_row_of_sums_is_no_node(self) -> None:
+        self.assertIn("rows of sums: 1, 'Total'", self.imported(SINFO + "a|4|100\nb|4|100\n--|--|--\nTotal|8|200\n"))
+        self.assertEqual(list(self.agents("name")), ["a", "b"])
+        self.assertIn('without a state take jobs", agents: 2', self.losses())
+
+    def test_reserved_nodes_are_for_the_jobs_of_their_reservation(self) -> None:
+        self.imported("NODELIST CPUS MEMORY STATE\na 8 1 idle\nb 8 1 reserved\n")
+        self.assertEqual(self.fits("cpus:8"), 1)
+        reservations = ("ReservationName=r Nodes=a,b State=ACTIVE\nReservationName=later Nodes=d State=INACTIVE\n"
+                        "ReservationName=cores Nodes=c\n     NodeName=c CoreIDs=0-1\n   State=ACTIVE\n")
+        self.imported("".join(map(node, "abcd")), reservations, jobs({"resv_name": "r"}))
+        self.assertEqual((self.fits("cpus:8"), self.drains("a"), self.drains("a,b")), (1, True, False))
+        self.assertRegex(self.losses(), r"some cores.*agents: 1}\n.*begin later.*agents: 1, errs: optimistic")
+
+    def test_partitions_can_be_down_or_exclusive(self) -> None:
+        partitions = ("PartitionName=p Nodes=a State=UP AllowAccounts=x\nPartitionName=off Nodes=b State=DOWN\n"
+                      "PartitionName=whole Nodes=c State=UP OverSubscribe=EXCLUSIVE\n")
+        self.imported("".join(map(node, "abc")), partitions, jobs({}))
+        self.assertEqual((self.fits("cpus:1"), self.fits("cpus:1", "--framework", "p"), self.drains("a")), (8, 7, False))
+        self.assertRegex(self.losses(), "who may use partitions.*agents: 1, errs: optimistic")
+
+    def test_a_job_moves_only_where_its_wishes_hold(self) -> None:
+        nodes = node("a", features="x,y,z") + node("b", features="x") + PLAIN
+        cases: list[tuple[Json, bool]] = [
+            ({"features": "x&y"}, False), ({"features": "y|x"}, True), ({"features": "x|y&z"}, False), ({"features": "x|(y&z)"}, True),
+            ({"features": "[y|z]"}, False), ({"shared": "none"}, False), ({"exclusive": ["true"]}, False),
+            ({"shared": "user", "user_name": "ann"}, True), ({"shared": "user", "user_name": "bob"}, False),
+            ({"excluded_nodes": "b"}, False), ({"required_nodes": "a"}, False), ({"requeue": False}, False),
+            ({"nodes": "a,b", "tres_req_str": "cpu=2"}, False)]
+        for wishes, moves in cases:
+            for flags, first in (((), "a"), (("--anonymous",), "agent-1")):
+                self.imported(nodes, jobs(wishes, {"nodes": "b", "user_name": "ann"}), flags=flags)
+                self.assertEqual(self.drains(first), moves, (wishes, flags))
+
+    def test_features_in_tables_and_those_that_rules_cannot_say(self) -> None:
+        self.imported(node("a"), "JOBID|FEATURES|STATE|NODELIST|TRES_ALLOC\n1|x|y|R|a|cpu=1\n")
+        self.assertIn("any_of: [{all: [x]}, {all: [y]}]", self.read())
+        self.assertIn("lacks RESERVATION, OVER_SUBSCRIBE", self.losses())
+        self.imported(node("a"), jobs(*({"features": text} for text in ("[x*1&y*2]", "x&", "(" * 999, "&".join(["(x|y)"] * 7)))))
+        self.assertIn('--constraint of jobs", tasks: 4, errs: optimistic', self.losses())
 
 
 if __name__ == "__main__":

@@ -79,7 +79,7 @@ class SavedState(ImportTest):
         text = self.example("cluster-state.json")
         self.assertEqual(subprocess.run([sys.executable, "tools/example_cluster.py"], capture_output=True, text=True, check=True).stdout,
                          text)
-        self.assertEqual(self.imported(text), "")
+        self.assertEqual(self.imported(text), "meseta: warning: a master does not know by which rules frameworks place their tasks\n")
         used = dict.fromkeys(self.agents("name"), 0.0)
         for row in self.read("cluster-tasks.csv").splitlines()[1:]:
             used[row.split(",")[2]] += float(row.split(",")[3])
@@ -102,27 +102,65 @@ class SavedState(ImportTest):
         tasks = [task("a1", "h", role="a", executor_id="e"), task("a2", "h", role="a", executor_id="e"),
                  task("b1", "h", mem=0.5, role="b/c"),
                  task("done", "h", state="TASK_FINISHED"), task("away", "elsewhere", role="a"),
-                 task("half", "h", role="a", resources={"gpus": 0.5, "fpga": 1, "ports": "[1-2]"})]
+                 task("half", "h", role="a", resources={"gpus": 0.5, "fpga": 1, "ports": "[31001-31002]"})]
         executors = [{"executor_id": name, "slave_id": "id-h", "role": "a", "resources": {"cpus": 0.1, "mem": 32}}
                      for name in ("e", "idle")]
-        warnings = self.imported(state([agent("h", resources={"cpus": 8, "mem": 999.9, "gpus": 1}, attributes={"gpu_model": "T4"})],
+        warnings = self.imported(state([agent("h", resources={"cpus": 8, "mem": 999.9, "gpus": 1, "fpga": 2, "keys": "{a}"},
+                                              attributes={"gpu_model": "T4"})],
                                        framework("f", *tasks, roles=["a", "b/c"], executors=executors), framework("empty")))
         self.assertEqual(self.tasks("framework", "cpus", "mem", "card_milli"), {
-            "a1": ("f.a", "1.1", "160", ""), "a2": ("f.a", "1", "128", ""), "b1": ("f.b-c", "1", "1", ""), "half": ("f.a", "0", "0", "500"),
+            "a1": ("f.a", "1.1", "160", ""), "a2": ("f.a", "1", "128", ""), "b1": ("f.b-c", "1", "0", ""), "half": ("f.a", "0", "0", "500"),
             "idle": ("f.a", "0.1", "32", "")})
-        self.assertEqual((self.agents("resources"), self.agents("devices")), ({"h": "cpus:8;mem:999;gpus:1"}, {"h": "T4"}))
-        for loss in ("have ended: 1, 'done'", "not listed: 1, 'away'", "gpus: 1, 'fpga'", "ports of tasks: 1, 'half'",
+        self.assertEqual((self.agents("resources"), self.agents("devices")), ({"h": "cpus:8;mem:999.9;gpus:1;fpga:2"}, {"h": "T4"}))
+        self.assertEqual([self.tasks("resources")[name] for name in ("b1", "half")], [("mem:0.5",), ("fpga:1",)])
+        self.assertNotRegex(self.losses(), "have ended|frameworks without")
+        self.assertIn('and without it", tasks: 1, errs: optimistic}', self.losses())
+        for loss in ("have ended: 1, 'done'", "not listed: 1, 'away'", "ranges: 1, 'keys'", "ports of tasks: 1, 'half'",
                      "without tasks: 1, 'empty'"):
             self.assertIn(loss, warnings)
         self.assertEqual(self.summary()["tasks"]["running"], 5)
 
-    def test_agents_that_take_no_tasks_are_left_out_unless_all_are_wanted(self) -> None:
+    def test_agents_that_take_no_tasks_are_cordoned_unless_all_are_wanted(self) -> None:
         source = state([agent("up"), agent("off", active=False), agent("leaving", drain_info={"state": "DRAINING"})],
                        framework("f", task("t", "up"), task("u", "leaving")))
-        self.assertIn("left out the tasks of agents that were left out: 1, 'u'", self.imported(source))
-        self.assertEqual((list(self.agents("name")), list(self.tasks())), (["up"], ["t"]))
-        self.assertEqual(self.imported(source, flags=("--all-agents",)), "")
-        self.assertEqual((len(self.agents("name")), len(self.tasks())), (3, 2))
+        self.imported(source)
+        self.assertEqual((self.agents("cordoned"), list(self.tasks())), ({"up": "", "off": "true", "leaving": "true"}, ["t", "u"]))
+        self.assertEqual(self.fits("cpus:1"), 3)
+        self.imported(source, flags=("--all-agents",))
+        self.assertEqual(self.fits("cpus:1"), 10)
+        self.assertIn('no new tasks", agents: 2, errs: optimistic}', self.losses())
+
+    def test_hidden_tasks_count_also_in_reservations(self) -> None:
+        self.imported(state([agent("h", 8, used_resources={"cpus": 7}, reserved_resources={"db": {"cpus": 4}})],
+                            framework("f", task("t", "h"), role="db")))
+        self.assertEqual((self.fits("cpus:1"), self.fits("cpus:1", "--role", "db")), (0, 1))
+        self.assertIn('without rules on each", agents: 1}', self.losses())
+
+    def test_an_agent_that_is_too_small_for_its_tasks_is_a_loss(self) -> None:
+        self.imported(state([agent("h")], framework("f", task("t", "h", 3), task("u", "h", 3))))
+        self.assertIn('some of these wait", tasks: 2, agents: 1}', self.losses())
+
+    def test_volumes_and_fixed_ports_hold_tasks(self) -> None:
+        for port in (80, 31000):
+            tasks = [task(host, host, resources={"cpus": 1, "ports": f"[{port}-{port}]"}) for host in "ab"]
+            self.imported(state([agent("a"), agent("b")], framework("f", *tasks)))
+            self.assertEqual(self.drains("a"), port == 31000)
+        volume = {**scalar("disk", 10), "disk": {"persistence": {"id": "v"}}, "allocation_info": {"role": "db"}}
+        agents = [agent(host, resources={"disk": 99}, used_resources_full=[volume] * (host == "a b")) for host in ("a b", "c")]
+        for resources, moves in (({"disk": 10}, False), ({"disk": 9}, True), ([volume], False), ([scalar("disk", 10)], True)):
+            self.imported(state(agents, framework("f", task("t", "a b", resources=resources), role="db")))
+            self.assertEqual((self.drains("a-b"), '"hostname == a-b"' in self.read()), (moves, not moves), resources)
+
+    def test_offer_constraints_hold_also_without_names(self) -> None:
+        group = [{"selector": {"attribute_name": "secret"}, "predicate": {"text_matches": {"regex": "secret[0-2]"}}},
+                 {"selector": {"pseudoattributeType": "ZONE"}, "predicate": {"textNotEquals": {"value": "secret1"}}}]
+        constraints = {"role_constraints": {"*": {"groups": [{"attribute_constraints": group}]}}}
+        source = state([agent(f"h{i}", 2 ** i, attributes={"secret": f"secret{i}"}, domain=zone("r", f"secret{i}")) for i in range(4)],
+                       framework("framework-1", task("t", "h0"), offer_constraints=constraints))
+        for flags in ((), ("--domain-from", "secret"), ("--anonymous",)):
+            self.imported(source, flags=flags)
+            self.assertEqual(self.fits("cpus:1", "--framework", "framework-1"), 4, flags)
+        self.assertNotIn("secret", self.read())
 
     def test_domains_come_from_attributes_and_serial_numbers_make_no_classes(self) -> None:
         def source(count: int) -> dict[str, object]:
@@ -182,7 +220,7 @@ class Anonymous(ImportTest):
             self.imported(*sources)
             self.assertIn("secret", self.read())
             warnings = self.imported(*sources, flags=("--anonymous",))
-            self.assertNotRegex(self.read() + self.read("cluster-tasks.csv") + warnings, "secret|987654|kubernetes.io")
+            self.assertNotRegex(self.read() + self.read("cluster-tasks.csv") + warnings, "secret|987654|kubernetes.io/arch")
         self.assertIn("cpus(role-2/role-3):1", self.read())
         self.assertIn("role: role-2/role-1\n", self.read())
 
@@ -230,7 +268,7 @@ class Files(ImportTest):
         self.refused("the file is YAML", "apiVersion: v1\n")
         self.refused("from Kubernetes, an earlier one from Mesos", good, self.example("kubernetes.json"))
         self.refused("there are no agents", state([]))
-        self.refused("or --all-agents", state([agent("h", active=False)]))
+        self.refused("no agent exists and has resources", state([agent("h", 0, 0)]))
         for cpus in (-1, "4", 1_000_000_001):
             self.refused("source-0: 'h': cpus is .*; expected a number from 0 to 1000000000", state([agent("h", cpus)]))
         self.refused("--master is given together with files", good, flags=("--master", f"127.0.0.1:{closed_port(self)}"))
@@ -240,7 +278,7 @@ class Files(ImportTest):
         self.imported(state([agent("h", 1_000_000_000)]))
 
     def test_the_page_shows_what_happens(self) -> None:
-        check_page(self, "docs/planning/importing.md", self.folder, 7, lambda text: text.replace("scenarios/examples", EXAMPLES))
+        check_page(self, "docs/planning/importing.md", self.folder, 10, lambda text: text.replace("scenarios/examples", EXAMPLES))
 
 
 if __name__ == "__main__":
