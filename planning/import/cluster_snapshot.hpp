@@ -117,9 +117,7 @@ struct ClusterSnapshot {
   std::map<std::string, std::int64_t> weights;      // Thousandths, by role.
   std::map<std::string, SeenQuota> quotas;          // By role.
   std::map<std::string, SeenLoss> losses;           // By their text.
-  std::map<std::string, std::string>
-      gpu_models;              // Those of agents, by each name that tasks can use.
-  bool has_task_list = false;  // A source lists tasks, perhaps none.
+  bool has_task_list = false;                       // A source lists tasks, perhaps none.
   bool has_role_list = false;
   std::optional<bool> preemption;  // Absent: no source says whether it is on.
   std::map<std::string, std::string> preemption_settings;  // By their field in a policy.

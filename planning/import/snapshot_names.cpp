@@ -230,6 +230,10 @@ class SnapshotRenamer {
       return role;
     });
     fill(table, kRoleForm, anonymous_);
+    if (snapshot_.system == SeenSystem::Kubernetes) {
+      table["default"] = "default";  // That of a new task without a role.
+      namespaces_ = table;
+    }
     each_role([&](const std::string& role) {
       if (role == kEverybody) return role;
       std::string made;
@@ -346,8 +350,8 @@ class SnapshotRenamer {
                [&](const std::string& value) { values[value]; });
     fill(keys, kLabelForm, true);
     fill(values, kValueForm, true);
-    // A task without a namespace has `default`.
-    for (const std::string kept : {"", "default"}) values[kept] = kept;
+    for (const auto& [name, role] : namespaces_) values[name] = role;
+    values[""] = "";
     values[std::string(placement::kOwnName)] = placement::kOwnName;
     each_label(
         [&](std::string& key) {
@@ -424,6 +428,7 @@ class SnapshotRenamer {
 
   ClusterSnapshot& snapshot_;
   bool anonymous_;
+  Table namespaces_;  // Their roles, by which questions name them.
   Table properties_;  // Those that rules name.
 };
 

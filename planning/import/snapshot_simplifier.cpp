@@ -77,8 +77,11 @@ void settle_cordon(SeenAgent& agent, bool all_agents, ClusterSnapshot& snapshot)
 // Offer constraints and the questions about domains see only attributes.
 void take_labels(SeenAgent& agent) {
   for (const auto& [name, value] : agent.terms.labels) {
-    if (!name.starts_with('.'))
-      agent.attributes.emplace(name, value == placement::kOwnName ? agent.name : value);
+    // The dot keeps these labels apart from the properties of the same names.
+    const bool dotted = name == ".zone" || name == ".region" || name == ".domain";
+    if (name.starts_with('.') && !dotted) continue;
+    agent.attributes.emplace(name.substr(dotted ? 1 : 0),
+                             value == placement::kOwnName ? agent.name : value);
   }
   for (const char* const name :
        {"node.kubernetes.io/instance-type", "beta.kubernetes.io/instance-type", "instance_type",
@@ -206,8 +209,6 @@ void simplify_tasks(ClusterSnapshot& snapshot, const std::set<std::string>& gone
     seen.reserve(framework.tasks.size());
     kept.reserve(framework.tasks.size());
     for (SeenTask& task : framework.tasks) {
-      const auto model = snapshot.gpu_models.find(task.gpu_model);
-      if (model != snapshot.gpu_models.end()) task.gpu_model = model->second;
       const char* loss = round_task(task);
       // A simulation runs a task without resources only if it has rules.
       if (task.rules == 0 && framework.rules == 0 && task.needs == SeenAmounts()) {

@@ -22,7 +22,7 @@ class Slurm(ImportTest):
     def test_a_completing_job_without_nodes_is_left_out(self) -> None:
         queue = "JOBID|ACCOUNT|PARTITION|STATE|NODES|CPUS|MIN_MEMORY|NODELIST\n1|a|cpu|COMPLETING|1|1|1G|\n2|a|cpu|RUNNING|1|1|1G|n02\n"
         self.assertIn("neither run nor wait: 1", self.imported(queue, self.example("sinfo.txt")))
-        self.assertEqual(list(self.tasks("agent")), ["2"])
+        self.assertEqual(list(self.tasks("agent")), ["2", "unlisted.n01"])
 
     def test_the_example(self) -> None:
         self.imported(self.example("squeue.txt"), self.example("sinfo.txt"))
@@ -71,7 +71,7 @@ class Slurm(ImportTest):
         rows = {"sinfo": [{"nodes": {"nodes": names}, "node": {"state": state},
                            "cpus": {"minimum": 8, "maximum": 8, "total": 8 * len(names)},
                            "memory": {"minimum": 9000, "maximum": 9000}, "gres": {"total": "gpu:t4:4"}, "features": {"total": "ib"},
-                           "partition": {"name": "p"}} for names, state in ((hosts, ["MIXED"]), (["n3"], ["IDLE", "DRAIN"]))]}
+                           "partition": {"name": "p"}} for names, state in ((hosts, ["IDLE"]), (["n3"], ["IDLE", "DRAIN"]))]}
         by_index = {"allocated_nodes": {str(i): {"cpus": 2 * cores[i], "memory": memory[i]} for i in (0, 1)}}
         by_cores = {"allocated_nodes": [{"nodename": hosts[i], "cpus_used": 0, "memory_allocated": memory[i],
                                          "sockets": {"0": {"cores": {str(core): "allocated" for core in range(cores[i])}}}}

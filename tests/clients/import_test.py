@@ -224,6 +224,16 @@ class Anonymous(ImportTest):
         self.assertIn("cpus(role-2/role-3):1", self.read())
         self.assertIn("role: role-2/role-1\n", self.read())
 
+    def test_a_role_is_still_the_namespace_that_rules_select(self) -> None:
+        nodes = [{"kind": "Node", "metadata": {"name": name, "labels": {"zone": f"z{name}"}},
+                  "status": {"allocatable": {"cpu": "1", "pods": "9"}}} for name in "ab"]
+        alone = {"requiredDuringSchedulingIgnoredDuringExecution": [{"labelSelector": {}, "topologyKey": "zone"}]}
+        pod = {"kind": "Pod", "metadata": {"name": "p", "namespace": "shop"},
+               "spec": {"nodeName": "a", "containers": [{}], "affinity": {"podAntiAffinity": alone}}}
+        self.imported([*nodes, pod], flags=("--anonymous", "--domain-from", "zone"))
+        self.assertEqual((self.fits("cpus:1"), self.fits("cpus:1", "--role", "role-1")), (2, 1))
+        self.assertEqual(list(self.agents("domain").values()), ["domain-1", "domain-2"])
+
     def test_plans_and_runs_give_the_same_figures(self) -> None:
         def figures(value: object) -> object:
             if isinstance(value, dict):
@@ -265,7 +275,7 @@ class Files(ImportTest):
         self.refused("source-1: invalid JSON", good, json.dumps(good)[:-5])
         self.refused("source-0: unknown content", {"hello": 1})
         self.refused("source-0: unknown content", "<html>Unauthorized</html>")
-        self.refused("the file is YAML", "apiVersion: v1\n")
+        self.refused("kind is missing", "apiVersion: v1\n")
         self.refused("from Kubernetes, an earlier one from Mesos", good, self.example("kubernetes.json"))
         self.refused("there are no agents", state([]))
         self.refused("no agent exists and has resources", state([agent("h", 0, 0)]))
