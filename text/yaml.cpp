@@ -198,7 +198,8 @@ class TreeBuilder final : public YAML::EventHandler {
       const auto first =
           std::find_if(parent.node.entries.begin(), parent.node.entries.end(),
                        [&](const YamlEntry& entry) { return entry.key == node.text; });
-      if (sink_ == nullptr) {
+      // At the top it is two documents without `---`, of which the first would be lost.
+      if (sink_ == nullptr || (stack_.size() == 1 && !parent.keys.contains("items"))) {
         throw Stop{node.place, "key " + meseta::quoted(node.text) +
                                    " is given twice, first in line " +
                                    std::to_string(first->place.line) + "; expected each key once"};

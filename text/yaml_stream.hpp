@@ -1,5 +1,5 @@
 // read_yaml_stream() is the reader of the YAML of other programs. It allows what parse_yaml() does
-// not: several documents, any size, deep nesting, tags, and repeated keys, of which the last
+// not: several documents, any size, deep nesting, tags, and repeated inner keys, of which the last
 // counts.
 #pragma once
 

@@ -77,6 +77,9 @@ class ClusterReader {
     const Field metadata = object["metadata"];
     if (!kinds_.contains(kind)) kinds_.emplace(kind);
     if (kind.ends_with("List")) {
+      // kubectl writes the kind of a list last, and YAML stays valid if it is cut off.
+      if (object["apiVersion"] && !object["kind"])
+        into_.lose("a list has no kind, so its file can be cut off");
       has_last_page_[std::string(kind)] |= metadata["continue"].text().empty();
       return;
     }
@@ -256,17 +259,26 @@ class ClusterReader {
     }
   }
 
-  // Equal machines report sizes that differ by some KiB. Requests of whole MiB cannot use these,
-  // and
-  // they would split the classes of agents.
+  // Equal machines report sizes that differ by some KiB, which would split the classes of agents.
+  // Requests of whole MiB cannot use the fraction. With others, equal machines get their least one.
   void round_nodes() {
+    std::set<std::string> reduced;
     for (const auto size : {&SeenAmounts::mem, &SeenAmounts::disk}) {
-      const auto has_fraction = [&](const PodGroup& group) {
-        return group.needs.*size % 1000 != 0;
-      };
-      if (std::any_of(groups_.begin(), groups_.end(), has_fraction)) continue;
-      for (SeenAgent& agent : into_.agents) agent.total.*size -= agent.total.*size % 1000;
+      const bool matters = std::ranges::any_of(
+          groups_, [&](const PodGroup& group) { return group.needs.*size % 1000 != 0; });
+      std::map<std::int64_t, std::set<std::int64_t>> sizes;  // By whole MiB.
+      for (const SeenAgent& agent : into_.agents)
+        sizes[agent.total.*size / 1000].insert(agent.total.*size);
+      for (SeenAgent& agent : into_.agents) {
+        std::int64_t& own = agent.total.*size;
+        const std::int64_t kept = matters ? *sizes[own / 1000].begin() : own / 1000 * 1000;
+        if (matters && kept < own) reduced.insert(agent.name);
+        own = kept;
+      }
     }
+    for (const std::string& name : reduced)
+      into_.lose("nodes that differ by less than a MiB have the size of the smallest", name,
+                 {Errs::Pessimistic, 0, 1});
   }
 
   void check_pod_list() {

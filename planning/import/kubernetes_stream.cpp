@@ -2,10 +2,12 @@
 
 #include <algorithm>
 #include <array>
+#include <cctype>
 
 #include "engine/base/try.hpp"
 #include "engine/resources/compact_json.hpp"
 #include "engine/resources/text_cursor.hpp"
+#include "model/traces/table.hpp"
 #include "text/yaml_stream.hpp"
 
 namespace meseta::cli::kubernetes {
@@ -51,8 +53,22 @@ bool is_json(std::string_view head) {
   return head.starts_with('{') && behind(head.substr(1), " \t\r\n").starts_with('"');
 }
 
+// A misspelt kind would be skipped like a custom one.
+void check_spelling(Field kind) {
+  const std::string_view text = kind.text();
+  const auto is_letter = [](unsigned char c) { return std::isalnum(c) != 0 || c == '-'; };
+  if (!std::all_of(text.begin(), text.end(), is_letter)) kind.refuse("a kind such as Pod");
+  for (const std::string_view known :
+       {"Pod", "Node", "Deployment", "StatefulSet", "DaemonSet", "ReplicaSet", "Job", "CronJob",
+        "PodDisruptionBudget", "ResourceQuota", "LimitRange"}) {
+    if (text == known) return;
+    if (same_word(text, known)) kind.refuse(known);
+  }
+}
+
 // The API server leaves out the kind of the items of a `NodeList`.
 std::string_view kind_of(Field object, std::string_view list) {
+  check_spelling(object["kind"]);
   if (const std::string_view own = object["kind"].text(); !own.empty()) return own;
   if (list != "List" && list.ends_with("List")) return list.substr(0, list.size() - 4);
   if (object["items"]) return "List";

@@ -119,16 +119,6 @@ DemandShape demand_of(SeenAmounts needs, const PodShape& pod) {
   return made;
 }
 
-bool runs_already(Labels labels, const std::string& space, const Scenario& cluster) {
-  if (labels.empty()) return false;
-  labels.push_back({kNamespace, space});
-  return std::ranges::any_of(cluster.rules, [&](const placement::Rules& set) {
-    return std::ranges::all_of(labels, [&](const placement::Label& label) {
-      return std::ranges::count(set.labels, label) > 0;
-    });
-  });
-}
-
 }  // namespace
 
 ManifestReader::ManifestReader(const Scenario& cluster, std::string space, Manifests& into)
@@ -250,8 +240,6 @@ void ManifestReader::add_workload(Field object, const Waiting& workload) {
   adapt_to_cluster(shape, needs, cluster_, facts_);
   for (const auto& [what, errs] : shape.losses) lose(what, errs, count);
   if (needs == SeenAmounts{}) without_requests_.push_back(name);
-  if (runs_already(read_labels(pod["metadata"]["labels"]), space, cluster_))
-    present_.push_back(name);
   into_.workloads.push_back(
       {kind, name, space, count, demand_of(std::move(needs), shape), std::move(shape.rules)});
 }
@@ -288,7 +276,6 @@ Result<void> ManifestReader::finish() {
   };
   note("Skipped", kinds);
   note("These request no resources", without_requests_);
-  note("These count in addition to the pods with their labels that the cluster has", present_);
   return {};
 }
 

@@ -43,7 +43,6 @@ class ManifestReader {
   std::map<std::string, std::int64_t> replicas_min_;
   std::map<std::string, std::uint64_t> skipped_;  // By kind.
   std::vector<std::string> without_requests_;
-  std::vector<std::string> present_;
 };
 
 }  // namespace meseta::cli::kubernetes
