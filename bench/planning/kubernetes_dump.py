@@ -11,7 +11,7 @@ from pathlib import Path
 sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "tests/kubernetes"))
 
 import objects
-from objects import GPU, HOST, REQUIRED, TYPE, ZONE, Json, condition
+from objects import GPU, HOST, REGION, REQUIRED, TYPE, ZONE, Json, condition
 
 ZONES = ("eu-1a", "eu-1b", "eu-1c")
 # CPUs, GiB and cards of a node.
@@ -51,7 +51,7 @@ class Dump:
         # Equal machines report slightly different memory.
         room = {"cpu": f"{host.free[0]}m", "memory": f"{1024 * host.free[1] + self.choose.choice((340, 348, 356))}Ki", "pods": "110",
                 "ephemeral-storage": "95491281146", **({GPU: str(cards)} if cards else {})}
-        labels = {"kubernetes.io/arch": "amd64", "kubernetes.io/os": "linux", "topology.kubernetes.io/region": "eu-1", ZONE: zone,
+        labels = {"kubernetes.io/arch": "amd64", "kubernetes.io/os": "linux", REGION: "eu-1", ZONE: zone,
                   TYPE: f"{pool}-{cpus}", "pool": pool}
         taints = [] if pool in OPEN else [{"key": "pool", "value": pool, "effect": "NoSchedule"}]
         self.items.append(objects.node(host.name, labels, room, taints, cordoned=index % 250 == 249))

@@ -93,18 +93,19 @@ class Comparison:
                 stranded.append(pod)
         return stranded
 
-    def require_stranded(self, pods: list[Json]) -> None:
+    def require_stranded(self, pods: list[Json], drained: list[str]) -> None:
+        before = [*self.real.nodes.values(), *self.real.pods.values(), *self.real.budgets]
         for pod in pods:
             if name_of(pod) in self.real.pods:
                 require(not self.real.evict(name_of(pod)), f"no budget forbids the eviction of {name_of(pod)}")
                 continue
-            node = self.real.schedule(pod).node
-            if node and node in self.draining():
-                return
-            require(not node, f"after Meseta's moves, the scheduler has {node} for {name_of(pod)}")
-
-    def draining(self) -> list[str]:
-        return [name for name, node in self.real.nodes.items() if node["spec"].get("unschedulable")]
+            verdict = self.real.schedule(pod)
+            if verdict.node in drained:  # It tolerates the cordon.
+                self.real.become(before)
+                found = [node for node in self.real.nodes if node not in drained and self.real.schedule(renamed(pod, node), node).node]
+            else:
+                found = [verdict.node]
+            require(not any(found), f"after Meseta's moves, the scheduler has {found} for {name_of(pod)}")
 
     def require_no_room(self, pods: list[Json], label: str) -> None:
         """In the state that the scheduler's choices have made, Meseta refuses these pods too."""
@@ -169,7 +170,7 @@ class Comparison:
         self.begin_drain(nodes)
         stranded = self.follow(answer["tasks"])
         require(answer["safe"] == (not stranded and not self.movable(nodes)), "`safe` contradicts the moves")
-        self.require_stranded(stranded)
+        self.require_stranded(stranded, nodes)
         self.begin_drain(nodes)
         pending = self.drain_freely(nodes)
         drained = not pending and not self.movable(nodes)

@@ -6,6 +6,7 @@ from typing import Any
 Json = dict[str, Any]
 
 HOST = "kubernetes.io/hostname"
+REGION = "topology.kubernetes.io/region"
 ZONE = "topology.kubernetes.io/zone"
 TYPE = "node.kubernetes.io/instance-type"
 GPU = "nvidia.com/gpu"

@@ -8,9 +8,10 @@ Other objects that decide are made before the scheduler starts, and never change
 import contextlib
 import json
 import os
+import queue
 import threading
 from collections import deque
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 import objects
 from control_plane import PATIENCE, ControlPlane, path_of
@@ -103,9 +104,18 @@ class RealCluster:
         if node:
             new["spec"]["schedulerName"] = f"only-{node}"
         uid = self.api.create(new)["metadata"]["uid"]
-        victims = []
+        victims: list[Json] = []
+        nominated = ""
         while True:
-            line = self.events.get(timeout=PATIENCE)
+            try:
+                line = self.events.get(timeout=2 if nominated else PATIENCE)
+            except queue.Empty:
+                if not nominated:
+                    raise RuntimeError(f"no verdict on {name_of(pod)}:\n{b''.join(self.log).decode()}") from None
+                # If only the anti-affinity of its victims was in the way, the scheduler does not try again for minutes.
+                self.api.call("DELETE", path_of("Pod", name_of(pod)))
+                self.await_queue()
+                return replace(self.schedule(pod, nominated), victims=victims)
             if uid.encode() not in line and b"PreemptionByScheduler" not in line:
                 continue
             event = json.loads(line)
@@ -119,7 +129,7 @@ class RealCluster:
                 self.pods[name_of(seen)] = {**new, "spec": {**new["spec"], "nodeName": seen["spec"]["nodeName"]}}
                 self.may_retry = False
                 return Verdict(seen["spec"]["nodeName"], "", victims)
-            elif refusals and not seen["status"].get("nominatedNodeName"):
+            elif refusals and not (nominated := seen["status"].get("nominatedNodeName", "")):
                 self.api.call("DELETE", path_of("Pod", name_of(seen)))
                 self.may_retry = True
                 return Verdict("", refusals[0], victims)
