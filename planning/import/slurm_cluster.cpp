@@ -91,7 +91,8 @@ void SlurmCluster::add(const SlurmNodes& nodes) {
       made.instance_type = nodes.instance_type;
       if (!devices->other.empty())
         into_.lose(kSlurmOthersLoss, devices->other, {Errs::Either, 0, 1});
-      if (state.empty()) into_.lose("nodes without a state take jobs", name, {Errs::Optimistic, 0, 1});
+      if (state.empty())
+        into_.lose("nodes without a state take jobs", name, {Errs::Optimistic, 0, 1});
       if (nodes.threads > 1) {
         into_.lose("Slurm can round the CPUs of new jobs up to whole cores", name,
                    {Errs::Optimistic, 0, 1});
@@ -209,10 +210,11 @@ void SlurmCluster::add_running(const Placed& placed, std::map<std::string, Room>
       unexplained.push_back(rooms[placed.hosts[i]].unexplained[name]);
     }
     const bool known = std::ranges::max(weights) > 0;
+    const bool all_report = std::ranges::all_of(placed.hosts, [&](const std::string& host) {
+      return nodes_.contains(host) && into_.agents[nodes_.at(host)].used[name] > 0;
+    });
     const std::int64_t reported =
-        std::ranges::min(unexplained) == 0
-            ? 0
-            : std::accumulate(unexplained.begin(), unexplained.end(), std::int64_t{0});
+        all_report ? std::accumulate(unexplained.begin(), unexplained.end(), std::int64_t{0}) : 0;
     guessed = guessed || (!known && needs.size() > 1 && reported != sum);
     const auto shares = known ? split_by_weight(sum, weights)
                               : split_by_room(sum, reported >= sum ? unexplained : free);

@@ -144,6 +144,11 @@ class Rules(ImportTest):
         self.imported("NODELIST CPUS MEMORY STATE\na 8 1 mix\n", jobs({}))
         self.assertRegex(self.losses(), "only listed jobs count.*agents: 1, errs: optimistic")
 
+    def test_jobs_are_split_within_what_their_nodes_report(self) -> None:
+        self.imported(node("a", used=8) + node("b", used=2), SQUEUE + "1|R|a,b|cpu=5\n2|R|a,b|cpu=5\n")
+        self.assertEqual(self.fits("cpus:1"), 6)
+        self.assertIn("guessed what jobs have", self.losses())
+
     def test_a_row_of_sums_is_no_node(self) -> None:
         self.assertIn("rows of sums: 1, 'Total'", self.imported(SINFO + "a|4|100\nb|4|100\n--|--|--\nTotal|8|200\n"))
         self.assertEqual(list(self.agents("name")), ["a", "b"])

@@ -80,11 +80,21 @@ ClusterSnapshot ruled_snapshot() {
     made.agents.push_back(agent);
   }
   const placement::Selector web = only("secret in (secret-web, '')");
-  made.rules = {{},
-      {.name = "secret-a", .labels = {{"secret", "secret-web"}, {".empty", ""}}, .constraints = only("secret-level > 1"),
-       .tolerations = {{"secret", "secret"}}, .host_ports = {{53, "udp", "192.0.2.1"}}},
-      {.name = "secret-b", .any_of = {only("hostname == secret5"), only("secret-level !~ [01]")}, .every_agent = true, .preempts = false, .replaced = false},
-      {.name = "secret-c", .affinity = {{web, "secret-level"}}, .anti_affinity = {{web, "secret-serial"}}},
+  made.rules = {
+      {},
+      {.name = "secret-a",
+       .labels = {{"secret", "secret-web"}, {".empty", ""}},
+       .constraints = only("secret-level > 1"),
+       .tolerations = {{"secret", "secret"}},
+       .host_ports = {{53, "udp", "192.0.2.1"}}},
+      {.name = "secret-b",
+       .any_of = {only("hostname == secret5"), only("secret-level !~ [01]")},
+       .every_agent = true,
+       .preempts = false,
+       .replaced = false},
+      {.name = "secret-c",
+       .affinity = {{web, "secret-level"}},
+       .anti_affinity = {{web, "secret-serial"}}},
       {.name = "secret-d", .spread = {{web, "secret-level", 1, 1, 2, false, true}}},
       {.name = "secret-e", .volumes = {{{only("secret-serial in (secret4s, secret5)")}}}}};
   made.budgets = {{"secret", web, 0}};
