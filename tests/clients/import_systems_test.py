@@ -98,7 +98,8 @@ class Kubernetes(ImportTest):
         warnings = self.imported(objects(node("plain", {"node-role.kubernetes.io/worker": ""}), node("cards", spec=taint("nvidia.com/gpu")),
                                          node("control", spec=taint("node-role.kubernetes.io/control-plane")),
                                          node("lost", ready="Unknown")))
-        self.assertEqual(self.agents("attributes"), {"cards": "", "control": "", "lost": "", "plain": "node-role.kubernetes.io/worker:true"})
+        self.assertEqual(self.agents("attributes"),
+                         {"cards": "", "control": "", "lost": "", "plain": "node-role.kubernetes.io/worker:true"})
         for loss in ("are not ready", "no source lists tasks"):
             self.assertIn(loss, warnings)
 

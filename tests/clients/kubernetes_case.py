@@ -57,5 +57,5 @@ class KubernetesTest(ImportTest):
         """The nodes that get copies of such a pod."""
         return "".join(sorted({one["to"] for one in self.fit([pod("new", "", labels, **spec), *others])["placements"]}))
 
-    def losses(self, answer: Json) -> str:
+    def losses_in(self, answer: Json) -> str:
         return "\n".join(f"{loss['errs']} {loss['tasks']} {loss['what']}" for loss in answer.get("losses", []))

@@ -108,7 +108,7 @@ class Rules(KubernetesTest):
             thing("StorageClass", "disk", allowedTopologies=[{"matchLabelExpressions": [{"key": ZONE, "values": ["z"]}]}])])
         self.assertEqual([self.hosts(volumes=mounting(name)) for name in claims], ["a", "abd", "c"])
         drain = self.plan("drain", "--agents", "a")
-        self.assertEqual((drain["safe"], self.losses(drain)), (False, ""))
+        self.assertEqual((drain["safe"], self.losses_in(drain)), (False, ""))
 
     def test_priorities(self) -> None:
         full = asking({"cpu": "4"})
@@ -151,7 +151,7 @@ class Rules(KubernetesTest):
                        budget(selector={"matchLabels": {index: "7"}})])
         self.assertEqual(len(set(self.tasks("rules").values())), 2)
         apart = {"podAntiAffinity": {REQUIRED: [{"labelSelector": {"matchLabels": {"id": "3"}}, "topologyKey": HOST}]}}
-        self.assertIn("lacks the pod label id", self.losses(self.fit(pod("new", affinity=apart))))
+        self.assertIn("lacks the pod label id", self.losses_in(self.fit(pod("new", affinity=apart))))
 
     def test_losses_have_a_direction_and_a_count(self) -> None:
         real = node("b")
@@ -179,7 +179,7 @@ class Rules(KubernetesTest):
             "either 0 .* last page": [{"kind": "PodList", "metadata": {"continue": "x"}, "items": []}]}
         for loss, objects in cases.items():
             self.imported([node("a"), pod("plain", "a"), *objects])
-            self.assertRegex(self.losses(self.plan("fit", "--task", "cpus:1")), loss)
+            self.assertRegex(self.losses_in(self.plan("fit", "--task", "cpus:1")), loss)
 
 
 class Forms(KubernetesTest):

@@ -77,7 +77,7 @@ class Manifests(KubernetesTest):
                                 "optimistic 3 the storage classes": [stateful],
                                 "optimistic 0 .* kind Kafka": [pod("new"), thing("Kafka", "k", spec={"kafka": {"replicas": 3}})],
                                 "optimistic 1 .* webhook": [pod("new"), meshed]}.items():
-            self.assertRegex(self.losses(self.fit(manifests)), loss)
+            self.assertRegex(self.losses_in(self.fit(manifests)), loss)
 
     def test_mistakes(self) -> None:
         for error, manifests in (("Pod 'p': cpus is '1'; expected cpu, memory", pod("p", containers=asking({"cpus": 1}))),
