@@ -306,6 +306,12 @@ void World::charge_calls() {
 
 void World::after_turn() {
   if (limited_) charge_calls();
+  if (cast_.chained()) {
+    for (const std::uint32_t framework : cast_.take_unaware()) {
+      const NodeId node = process(Boot::Role::Scheduler, framework).node;
+      if (node.valid()) loop_.post(node, SimCast::wake_alarm(), clock_.now());
+    }
+  }
   if (failover_.active()) {
     failover_.look(
         leader(), cast_.count(Boot::Role::Scheduler),

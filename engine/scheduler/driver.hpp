@@ -56,10 +56,12 @@ class Driver : public Component {
   [[nodiscard]] bool ended() const { return standing_ == Standing::Ended; }
   [[deprecated("use ended")]] bool over() const { return ended(); }
 
+  // An alarm of the kind Policy wakes the policy, also if it has asked for none.
+  enum class AlarmKind : std::uint32_t { Link, Reconcile, Policy };
+
  private:
   friend class Calls;
 
-  enum class AlarmKind : std::uint32_t { Link, Reconcile, Policy };
   enum class Standing : std::uint8_t {
     Unsubscribed,
     Storing,  // The master has answered, the id is not durable yet.

@@ -7,6 +7,7 @@
 #include "model/components/unwrap.hpp"
 #include "model/components/volume_use.hpp"
 #include "model/scenario/leadership.hpp"
+#include "model/workload/job_chains.hpp"
 #include "model/workload/load_follower.hpp"
 #include "modules/loader/modules.hpp"
 #include "services/policy.hpp"
@@ -87,12 +88,14 @@ ScenarioComponents::ScenarioComponents(const Scenario& scenario, std::uint64_t s
   if (hands_over(scenario)) master_options_.handover_grace = kSimulatedSessionTimeout;
   for (const AgentClass& agent_class : scenario.cluster) add_agents(agent_class);
   for (const FrameworkSpec& framework : scenario.frameworks) add_frameworks(framework);
-  chain_jobs(scenario, choices_, census);
+  chains_ = chain_jobs(scenario, choices_, census);
   fronts_.resize(frameworks_.size());
   policies_.resize(frameworks_.size());
   counts_.resize(frameworks_.size());
   watches_.resize(frameworks_.size());
 }
+
+std::vector<std::uint32_t> ScenarioComponents::take_unaware() { return chains_->take_unaware(); }
 
 void ScenarioComponents::add_agents(const AgentClass& agent_class) {
   AgentInfo info = agent_info(agent_class);

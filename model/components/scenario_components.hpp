@@ -63,6 +63,14 @@ class ScenarioComponents : public ComponentFactory {
   // Resources of all agents together.
   [[nodiscard]] const Quantities& total() const { return total_; }
 
+  // Whether jobs wait for jobs. Then, after each event, a backend posts wake_alarm() to the
+  // frameworks of take_unaware() that are up.
+  [[nodiscard]] bool chained() const { return chains_ != nullptr; }
+  [[nodiscard]] std::vector<std::uint32_t> take_unaware();
+  [[nodiscard]] static Alarm wake_alarm() {
+    return {static_cast<std::uint32_t>(Driver::AlarmKind::Policy)};
+  }
+
   // Gets each invariant that a custom policy violates. Without it, the first are kept in
   // violations().
   using OnViolation = std::function<void(std::uint32_t framework, const std::string& what)>;
@@ -105,6 +113,7 @@ class ScenarioComponents : public ComponentFactory {
   OnViolation on_violation_;
   std::vector<std::string> violations_;
   Quantities total_;
+  JobChains* chains_ = nullptr;  // The census owns them.
 };
 
 MasterOptions master_options(const PolicySpec& policy);

@@ -121,7 +121,7 @@ Duration stage_task_duration(const TraceLoad& load, std::uint32_t stage, std::ui
               load.start == TraceLoad::Start::Apart ? task : 0);
 }
 
-void chain_jobs(const Scenario& scenario, const Choices& choices, Census& census) {
+JobChains* chain_jobs(const Scenario& scenario, const Choices& choices, Census& census) {
   std::map<std::uint32_t, LoadsByFramework> by_trace;
   std::uint32_t next = 0;
   for (const FrameworkSpec& spec : scenario.frameworks) {
@@ -136,6 +136,7 @@ void chain_jobs(const Scenario& scenario, const Choices& choices, Census& census
     chain_trace(scenario, loads, choices, *chains);
     for (const auto& [framework, load] : loads) census.jobs(framework).follow(chains, framework);
   }
+  return chains.get();
 }
 
 }  // namespace meseta

@@ -13,6 +13,7 @@
 namespace meseta {
 
 class Census;
+class JobChains;
 
 struct TraceJobs {
   std::span<const TraceJob> jobs;    // Those of the scenario, or `drawn`.
@@ -29,7 +30,8 @@ struct TraceJobs {
                                            std::uint32_t task, const Choices& choices);
 
 // Lets the books of frameworks follow JobChains, if their trace has stages or jobs that wait for
-// jobs. It comes before their policies are made.
-void chain_jobs(const Scenario& scenario, const Choices& choices, Census& census);
+// jobs. It comes before their policies are made. Null if no book follows any.
+[[nodiscard]] JobChains* chain_jobs(const Scenario& scenario, const Choices& choices,
+                                    Census& census);
 
 }  // namespace meseta

@@ -33,8 +33,6 @@ void JobChains::add(std::span<const TraceJob> jobs, std::span<const Selection> s
         if (before == kNone) continue;
         graph_.nodes[before].followers.push_back(node);
         ++progress_[node].awaited;
-        if (progress_[before].framework != selection.framework)
-          member.watched.insert(watch_of(node));
       }
       if (progress_[node].awaited == 0) member.released.emplace(job.submit, node);
     }
@@ -42,22 +40,10 @@ void JobChains::add(std::span<const TraceJob> jobs, std::span<const Selection> s
   }
 }
 
-JobChains::Timed JobChains::watch_of(std::uint32_t node) const {
-  const TraceJob& job = *graph_.nodes[node].job;
-  return {job.submit - job.think, node};
-}
-
 void JobChains::look(std::uint32_t framework, Duration now) {
   Member& member = members_.at(framework);
   for (const std::uint32_t node : member.unseen) release(node, now);
   member.unseen.clear();
-  member.looked = now - now % kLookInterval;
-}
-
-std::optional<Duration> JobChains::next_look(std::uint32_t framework) const {
-  const Member& member = members_.at(framework);
-  if (member.watched.empty()) return std::nullopt;
-  return std::max(member.looked + kLookInterval, member.watched.begin()->first);
 }
 
 std::optional<Duration> JobChains::next_submit(std::uint32_t framework) const {
@@ -100,7 +86,6 @@ void JobChains::task_ended(std::uint32_t framework, std::uint32_t position, Dura
 void JobChains::release(std::uint32_t node, Duration now) {
   const TraceJob& job = *graph_.nodes[node].job;
   Member& member = members_.at(progress_[node].framework);
-  member.watched.erase(watch_of(node));
   member.released.emplace(std::max(job.submit, now + job.think), node);
 }
 
@@ -109,7 +94,9 @@ void JobChains::release_for_other(std::uint32_t node) {
   const std::uint32_t other = progress_[node].framework;
   const auto is_other = [&](const Census::Removal& removal) { return removal.framework == other; };
   if (std::any_of(census_.removals().begin(), census_.removals().end(), is_other)) return;
-  members_.at(other).unseen.push_back(node);
+  std::vector<std::uint32_t>& unseen = members_.at(other).unseen;
+  if (unseen.empty()) unaware_.push_back(other);
+  unseen.push_back(node);
   census_.busy(other, true);
   census_.stuck(other, false);
 }

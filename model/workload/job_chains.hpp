@@ -5,8 +5,8 @@
 // 1. A job has ended when none of its tasks will run again, for whatever reason.
 // 2. A job waits for its framework's own run of another job, or else for that of the first
 //    framework that has it. It does not wait for a job that no framework has.
-// 3. No message goes from one framework to another. So while a job of another could release one of
-//    its own, a framework looks every kLookInterval.
+// 3. No message goes from one framework to another. So when one releases a job of another, the
+//    backend must wake that one: see take_unaware().
 // 4. Held jobs keep no framework busy, so a job that never runs does not keep the run from ending.
 //
 // Times count from the start of the run, on the clock of the framework.
@@ -18,7 +18,6 @@
 #include <memory>
 #include <optional>
 #include <queue>
-#include <set>
 #include <span>
 #include <utility>
 #include <vector>
@@ -31,8 +30,6 @@ class Census;
 
 class JobChains {
  public:
-  static constexpr Duration kLookInterval = seconds(1);
-
   struct Selection {
     std::uint32_t framework = 0;
     std::vector<std::uint32_t> which;  // Indices of jobs, increasing.
@@ -52,7 +49,8 @@ class JobChains {
 
   // Notes what other frameworks have released.
   void look(std::uint32_t framework, Duration now);
-  [[nodiscard]] std::optional<Duration> next_look(std::uint32_t framework) const;
+  // The frameworks that have got a reason to look since the last call.
+  [[nodiscard]] std::vector<std::uint32_t> take_unaware() { return std::exchange(unaware_, {}); }
   [[nodiscard]] std::optional<Duration> next_submit(std::uint32_t framework) const;
   // The job of next_submit(), as its position in `which`.
   [[nodiscard]] std::uint32_t take(std::uint32_t framework);
@@ -72,12 +70,8 @@ class JobChains {
     std::uint32_t first = 0;  // Its nodes have the numbers from this one on.
     std::priority_queue<Timed, std::vector<Timed>, std::greater<>> released;
     std::vector<std::uint32_t> unseen;  // Released by other frameworks.
-    std::set<Timed> watched;            // Held or unseen, with a job of another before them.
-    Duration looked;
   };
 
-  // An earlier release changes nothing for the job.
-  [[nodiscard]] Timed watch_of(std::uint32_t node) const;
   void release(std::uint32_t node, Duration now);
   void release_for_other(std::uint32_t node);
 
@@ -86,6 +80,7 @@ class JobChains {
   JobGraph graph_;
   std::vector<Progress> progress_;
   std::map<std::uint32_t, Member> members_;  // By framework.
+  std::vector<std::uint32_t> unaware_;
   Duration last_end_;
 };
 

@@ -71,8 +71,6 @@ class Load {
   virtual void preempted(std::uint32_t task, Time now, Submissions& to) {
     ended(task, TaskState::Lost, now, to);
   }
-  // Whether something happens at next() for certain. If not, the load at most looks for news.
-  [[nodiscard]] virtual bool expects() const { return next() != kTimeMax; }
 };
 
 // Names for tasks without a name of their own: `17`, and `17.2` for its third attempt.

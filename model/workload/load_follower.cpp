@@ -90,7 +90,8 @@ void LoadFollower::settle(Calls& calls) {
   }
   const bool goes_on = !refused_ && (!load_->exhausted() || !live_.empty());
   census_.busy(options_.framework, goes_on || waits_);
-  census_.stuck(options_.framework, waits_ && outlook.tried && !goes_on && !load_->expects());
+  census_.stuck(options_.framework,
+                waits_ && outlook.tried && !goes_on && load_->next() == kTimeMax);
 }
 
 void LoadFollower::want_offers(bool wanted, bool revive, Calls& calls) {

@@ -137,7 +137,7 @@ void Runner::settle(Calls& calls) {
     next == kTimeMax ? calls.sleep() : calls.wake(next);
   }
   census_.busy(options_.framework, !exhausted || waiting_ > 0 || live_ > 0);
-  const bool can_change = !exhausted || live_ > 0 || load_->expects();
+  const bool can_change = !exhausted || live_ > 0 || load_->next() != kTimeMax;
   census_.stuck(options_.framework, waiting_ > 0 && !can_change);
 }
 

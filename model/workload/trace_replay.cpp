@@ -62,8 +62,6 @@ bool TraceReplay::exhausted() const {
                    : submitted_ == which_.size();
 }
 
-bool TraceReplay::expects() const { return !exhausted() || !deadlines_.empty(); }
-
 Time TraceReplay::deadline_of(std::uint32_t number) const {
   const TraceJob& of = job(number);
   if (!of.deadline || !chained()) return time_of(of.deadline);
@@ -80,15 +78,12 @@ Time TraceReplay::next_deadline() const {
   return deadlines_.empty() ? kTimeMax : deadlines_.front().at;
 }
 
-Time TraceReplay::next() const {
-  const Time due = std::min(next_submit(), next_deadline());
-  return chained() ? std::min(due, time_of(chains_->next_look(book_->framework()))) : due;
-}
+Time TraceReplay::next() const { return std::min(next_submit(), next_deadline()); }
 
 void TraceReplay::advance(Time now, Submissions& to) {
   now_ = now;
   if (chained()) chains_->look(book_->framework(), now - start_);
-  while (std::min(next_submit(), next_deadline()) <= now) {
+  while (next() <= now) {
     if (next_submit() <= next_deadline()) {
       submit_job(to);
       continue;

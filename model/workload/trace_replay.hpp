@@ -43,7 +43,6 @@ class TraceReplay final : public Load {
   void ended(std::uint32_t task, TaskState state, Time now, Submissions& to) override;
   void preempted(std::uint32_t task, Time now, Submissions& to) override;
   [[nodiscard]] bool exhausted() const override;
-  [[nodiscard]] bool expects() const override;
   [[nodiscard]] TaskScript script(std::uint32_t task, std::uint32_t attempt) const override;
   [[nodiscard]] Text name(std::uint32_t task, std::uint32_t attempt) const override;
   [[nodiscard]] std::string_view agent(std::uint32_t task) const override;

@@ -106,6 +106,22 @@ class Order(ChainsCase):
             jobs = [job("a", duration=9000), job("b", "a", framework="g")]
             self.assertEqual(self.summary(self.listed(jobs, faults=faults))["jobs"]["submitted"], 1)
 
+    def test_a_process_that_never_returns_does_not_hang_the_run(self) -> None:
+        for where in {"framework": "f"}, {"framework": "g"}, {"master": "leader"}:
+            scenario = self.listed([job("a"), job("b", "a", framework="g")], faults=[{"at": "10s", "kind": "crash", **where}])
+            self.assertFalse(self.summary(scenario)["critical_path"]["complete"])
+
+    def test_a_framework_that_was_away_finds_its_released_job(self) -> None:
+        for kind in "crash", "pause", "keep_offers":
+            faults = [{"at": "90s", "kind": kind, "framework": "g", "for": "30s"}]
+            summary = self.summary(self.listed([job("a"), job("b", "a", framework="g")], faults=faults))
+            self.assertEqual(summary["tasks"]["finished"], 2, kind)
+
+    def test_real_frameworks_wait_for_each_other(self) -> None:
+        scenario = self.listed([job("a", duration=0.1), job("b", "a", framework="g", duration=0.1)])
+        path = self.summary(scenario, "--backend", "linux")["critical_path"]
+        self.assertEqual((path["names"], path["complete"]), (["a", "b"], True))
+
     def test_a_lost_job_runs_again_first(self) -> None:
         faults = [{"at": "100s", "kind": "lose", "agents": "node-0001", "for": "200s"}]
         for start in STARTS:

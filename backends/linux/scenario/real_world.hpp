@@ -63,6 +63,7 @@ class RealWorld final : private Observer {
   RealWorld(const Scenario& scenario, Census& census, Options options);
 
   void handled(const Handled& what, std::span<const Want> wants) override;
+  void wake_frameworks(const Handled& what);
   void sample();
   void finish();
   [[nodiscard]] Point point() const;
@@ -73,6 +74,7 @@ class RealWorld final : private Observer {
   ScenarioComponents cast_;
   std::unique_ptr<Daemon> daemon_;
   std::vector<ProcessComponent> frameworks_;  // They own components of the daemon's loop.
+  std::map<std::uint32_t, NodeId> nodes_;     // By framework, if jobs wait for jobs.
 
   Time begin_;
   Time end_;
