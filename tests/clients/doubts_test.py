@@ -39,6 +39,7 @@ class Doubts(unittest.TestCase):
         doubts = ["This can be too optimistic: the real cluster can have less room.", "ports are unknown (3 tasks, 1 agent)"]
         for command in (FIT, ["plan", "drain", "--agents=node-0001"], ["plan", "compact"],
                         ["plan", "size", "--setting=cluster.node.count", "--seeds=1..2"],
+                        ["plan", "shrink"], ["plan", "buy", "--set=cluster.node.price=1/h"],
                         ["run"], ["run", "--set=policy.compare_with=[random]"], ["sweep", "--seeds=1"]):
             with self.subTest(command):
                 text = self.output(head, *command, "--out", self.folder / "out")
