@@ -276,6 +276,15 @@ class Reports(BrowserCase):
         self.assertIn("leave out 1 job for which the cluster is too small", self.text("#assumptions"))
         self.assertLess(amount(self.legend("job-waits")["Longest"])[0], 2)
 
+    def test_recorded_waits_and_the_critical_path_are_in_the_summary(self) -> None:
+        scenario = two_jobs(self.folder)
+        rest = "100 1 -1 -1 1 300 -1 1" + " -1" * 5
+        (self.folder / "two.swf").write_text(f"1 0 20 {rest} -1 -1\n2 90 40 {rest} 1 0\n")
+        self.run_and_show(scenario)
+        self.assertEqual(self.rows("Recorded and simulated", "Of 2 jobs", "Recorded")[0], ["mean wait", "30 s"])
+        self.assert_reads(self.figure("Critical path"), 200)
+        self.assertRegex(self.text("#assumptions"), r"2 jobs waited 30 s on average.*critical path of 2 jobs")
+
     def show_figures(self, **fields: object) -> None:
         empty = {"title": "cells", "command": "", "headlines": [], "notes": [], "charts": [], "moreCharts": [], "tables": []}
         data = json.dumps({"kind": "figures", "page": {**empty, **fields}})
