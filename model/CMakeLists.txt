@@ -1,5 +1,5 @@
 # In the direction of dependencies.
-meseta_library(model_traces FOLDER traces DEPS text engine_event INTERNAL drawn_days job_links odd_rows usage_record usage_sums)
+meseta_library(model_traces FOLDER traces DEPS text engine_event INTERNAL drawn_days job_links odd_rows sacct sacct_row slurm_words usage_record usage_sums)
 meseta_library(model_workload FOLDER workload DEPS model_traces engine_allocator engine_scheduler placement COLD workload/job_runner_demand workload/volume_churn
   INTERNAL job_chains job_graph rule_book)
 meseta_library(model_scenario FOLDER scenario DEPS model_workload services INTERNAL longest_chain price priorities)

@@ -1,6 +1,6 @@
 # Hot is what runs for each event, task or agent.
 meseta_library(planning DEPS backends_sim model_reader
-  INTERNAL "(import|manifests|money|moves|search)/.*" launch_terms figure_words job_ledger run_answer recommendation
+  INTERNAL "(import|manifests|money|moves|search)/.*" launch_terms figure_words job_ledger recorded_figures run_answer recommendation
   COLD sweep/* trials/* !trials/trial run/crash_report run/module_arguments run/run_plan run/unsupported
        report/*_page report/document report/figure_words report/run_answer report/summary_figures search/goal_* search/missing_agents
        questions/estimate questions/goal_runs questions/question questions/setting questions/size_* questions/value_range)

@@ -13,6 +13,7 @@
 #include "model/traces/job_links.hpp"
 #include "model/traces/openb.hpp"
 #include "model/traces/philly.hpp"
+#include "model/traces/sacct.hpp"
 #include "model/traces/swf.hpp"
 #include "model/traces/table.hpp"
 #include "model/traces/task_list.hpp"
@@ -180,6 +181,8 @@ Recording google_jobs(const TraceSource& source) {
 
 Recording azure_jobs(const TraceSource& source) { return parsed_file(source, "jobs", read_azure); }
 
+Recording sacct_jobs(const TraceSource& source) { return parsed_file(source, "jobs", read_sacct); }
+
 PhillyCard philly_card(const scenario::Trace& from) {
   return {.cpus_milli = from.cpus_per_processor(), .mem_mib = from.mem_per_processor()};
 }
@@ -249,6 +252,12 @@ const std::vector<TraceFormat>& trace_formats() {
        .parallel = true,
        .nodes = philly_nodes,
        .jobs = philly_jobs},
+      {.id = Trace::SACCT,
+       .name = "sacct",
+       .files = "jobs",
+       .fields = {"jobs"},
+       .parallel = true,
+       .jobs = sacct_jobs},
   };
   return kFormats;
 }

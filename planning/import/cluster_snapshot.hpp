@@ -60,6 +60,16 @@ struct SeenAgent {
   std::multimap<std::string, std::int64_t> volumes = {};  // The sizes of those in use, by role.
 };
 
+// What has happened to a task of a history, as in TraceJob.
+struct SeenPast {
+  Duration submit;
+  Duration duration;
+  std::optional<Duration> wait;
+  std::optional<Duration> estimate;
+  std::optional<Duration> deadline;
+  bool failed = false;
+};
+
 struct SeenTask {
   std::string name;
   std::string agent;  // The id of its agent. Empty: it waits.
@@ -70,6 +80,7 @@ struct SeenTask {
   std::optional<Priority> priority = {};  // Its own, or that of its framework.
   std::uint32_t rules = 0;                // From ClusterSnapshot::add_rules(). 0: its framework's.
   std::optional<bool> has_volume = {};    // Of its agent. Absent: the source does not say.
+  std::optional<SeenPast> past = {};
 };
 
 struct SeenFramework {
@@ -119,6 +130,7 @@ struct ClusterSnapshot {
   std::map<std::string, SeenLoss> losses;           // By their text.
   bool has_task_list = false;                       // A source lists tasks, perhaps none.
   bool has_role_list = false;
+  bool replays = false;            // Its tasks are those of a history, and each has a past.
   std::optional<bool> preemption;  // Absent: no source says whether it is on.
   std::map<std::string, std::string> preemption_settings;  // By their field in a policy.
   // The first bad value. Readers continue with a harmless one, so that they need no branches.

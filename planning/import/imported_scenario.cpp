@@ -34,13 +34,17 @@ class UnwrittenTaskList final : public FileReader {
 std::string snapshot_summary(const ClusterSnapshot& snapshot) {
   std::uint64_t running = 0;
   std::uint64_t waiting = 0;
+  std::uint64_t jobs = 0;
   for (const auto& [key, framework] : snapshot.frameworks) {
+    jobs += framework.tasks.size();
     for (const SeenTask& task : framework.tasks)
       (task.agent.empty() ? waiting : running) += task.count;
   }
   return counted(snapshot.agents.size(), "agent") + ", " +
          counted(snapshot.frameworks.size(), "framework") + ", " +
-         counted(running, "running task") + ", " + with_separators(waiting) + " waiting";
+         (snapshot.replays
+              ? counted(jobs, "recorded job")
+              : counted(running, "running task") + ", " + with_separators(waiting) + " waiting");
 }
 
 // Limits alone cannot contradict each other.
@@ -130,6 +134,7 @@ ScenarioText commented_scenario(const ClusterSnapshot& snapshot, const ImportOpt
 }  // namespace
 
 Result<ImportedScenario> import_snapshot(ClusterSnapshot snapshot, const ImportOptions& options) {
+  if (snapshot.error) return tl::unexpected(*snapshot.error);
   TRY(simplify_snapshot(snapshot, options.simplify));
   snapshot.currency = options.currency;
   if (options.prices) TRY(set_prices(snapshot, *options.prices));

@@ -14,6 +14,7 @@
 #include <string_view>
 #include <vector>
 
+#include "model/traces/sacct.hpp"
 #include "planning/import/cluster_snapshot.hpp"
 #include "planning/import/slurm_values.hpp"
 #include "text/page_values.hpp"
@@ -89,8 +90,8 @@ class SlurmCluster {
 
   // Adds the jobs to the snapshot.
   void finish();
-  // After finish(): the rules that this job would have if it waited.
-  [[nodiscard]] std::uint32_t rules_for(const SlurmJob& job) { return rules_of({.job = job}); }
+  // Adds the jobs of the log instead.
+  void replay(SacctLog& log);  // history_of_slurm.cpp
 
  private:
   struct Placed {

@@ -12,6 +12,9 @@ namespace meseta::cli {
 Result<void> SnapshotReader::add(const std::string& content, const std::string& source) {
   const std::string_view text = trimmed(content);
   if (text.empty()) return refuse(source + ": the file is empty; expected the state of a cluster");
+  const auto past = history_.add(content, source);
+  TRY(past);
+  if (*past != SeenSystem::Unknown) return added(*past, source);
   if (kubernetes::has_objects(text)) return add_kubernetes(TextStream(content), source);
   if (!text.starts_with('{') && !text.starts_with('[')) {
     return added(slurm_.read_text(content) ? SeenSystem::Slurm : SeenSystem::Unknown, source);
@@ -51,7 +54,7 @@ Result<void> SnapshotReader::added(SeenSystem system, const std::string& source)
     return refuse(
         source +
         ": unknown content; expected /state or /roles of a master, the JSON or YAML of `kubectl "
-        "get nodes,pods`, or the output of sinfo or squeue, as JSON or with its headings");
+        "get nodes,pods`, or the output of sinfo, squeue or sacct, as JSON or with its headings");
   }
   if (snapshot_.system != SeenSystem::Unknown && snapshot_.system != system) {
     return refuse(source + ": the file is from " + system_name(system) + ", an earlier one from " +
@@ -62,7 +65,7 @@ Result<void> SnapshotReader::added(SeenSystem system, const std::string& source)
 }
 
 ClusterSnapshot SnapshotReader::finish() {
-  slurm_.finish();
+  history_.empty() ? slurm_.finish() : history_.finish(slurm_, snapshot_);
   if (snapshot_.system == SeenSystem::Kubernetes) kubernetes_.finish();
   return std::move(snapshot_);
 }

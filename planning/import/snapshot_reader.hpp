@@ -4,6 +4,7 @@
 #include <string>
 
 #include "planning/import/cluster_snapshot.hpp"
+#include "planning/import/history_reader.hpp"
 #include "planning/import/kubernetes_objects.hpp"
 #include "planning/import/slurm_cluster.hpp"
 #include "text/page_values.hpp"
@@ -31,6 +32,7 @@ class SnapshotReader {
 
   ClusterSnapshot snapshot_;
   SlurmCluster slurm_{snapshot_};
+  HistoryReader history_;
   KubernetesCluster kubernetes_{snapshot_};
 };
 

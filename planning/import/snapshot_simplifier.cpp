@@ -215,7 +215,7 @@ void simplify_tasks(ClusterSnapshot& snapshot, const std::set<std::string>& gone
         task.rules =
             snapshot.add_rules({.name = "no-resources", .labels = {{"resources", "none"}}});
       }
-      if (!seen.insert(task.name + ' ' + task.agent).second) {
+      if (!task.past && !seen.insert(task.name + ' ' + task.agent).second) {
         snapshot.remark("left out tasks that were listed before", task.name);
         continue;
       }
@@ -304,7 +304,7 @@ Result<void> simplify_snapshot(ClusterSnapshot& snapshot, const SimplifyOptions&
     return refuse("no agent exists and has resources; expected at least one");
   }
   simplify_tasks(snapshot, gone);
-  if (snapshot.system == SeenSystem::Mesos) settle_master_rules(snapshot);
+  if (snapshot.system == SeenSystem::Mesos && !snapshot.replays) settle_master_rules(snapshot);
   if (!options.domain_from.empty()) TRY(take_domains(snapshot, options.domain_from));
   unify_single_labels(snapshot);
   simplify_attributes(snapshot);

@@ -11,6 +11,7 @@
 #include "engine/resources/quantity.hpp"
 #include "engine/resources/role.hpp"
 #include "planning/import/rules_yaml.hpp"
+#include "text/numbers.hpp"
 #include "text/page_values.hpp"
 #include "text/yaml.hpp"
 
@@ -246,12 +247,23 @@ std::string seen_frameworks_text(const ClusterSnapshot& snapshot) {
     for (std::string_view role = framework.role; !role.empty(); role = parent(role)) {
       on_demand = on_demand || reserving.contains(role);
     }
-    if (on_demand) text += "    offers: on_demand\n";
+    const bool queued = snapshot.replays && snapshot.system == SeenSystem::Slurm;
+    if ((on_demand || snapshot.replays) && !queued) text += "    offers: on_demand\n";
     if (framework.rules != 0)
       text += "    rules: " + yaml_word(snapshot.rules[framework.rules].name) + "\n";
-    text += "    trace: {select: {framework: " + name + "}}\n";
+    text += "    trace: {select: {framework: " + name + (queued ? "}, start: easy}\n" : "}}\n");
   }
   return text;
+}
+
+// The columns from `duration` to `failed`.
+std::string past_fields(const SeenPast& past) {
+  std::string text;
+  for (const auto time : {std::optional(past.duration), std::optional(past.submit), past.wait,
+                          past.estimate, past.deadline}) {
+    text += (time ? decimal(time->ns, 9) : "") + ",";
+  }
+  return text + (past.failed ? "1" : "0");
 }
 
 // The columns `cards`, `card_milli` and `models`. A task has equal parts of its cards.
@@ -268,7 +280,8 @@ ScenarioText snapshot_scenario(const ClusterSnapshot& snapshot, const ScenarioHe
   ScenarioText made;
   for (const std::string& comment : head.comments) made.yaml += "# " + comment + "\n";
   made.yaml += "name: " + yaml_word(head.name) + "\n";
-  made.yaml += snapshot.system == SeenSystem::Slurm
+  made.yaml += snapshot.replays ? ""
+               : snapshot.system == SeenSystem::Slurm
                    ? "duration: 1d  # Jobs run until their time limit.\n"
                    : "duration: 10m  # The tasks do not end.\n";
   made.yaml += seen_origin_text(snapshot);
@@ -301,6 +314,7 @@ std::vector<std::string> class_names_of(const std::vector<SeenAgent>& agents) {
 std::string snapshot_task_list(const ClusterSnapshot& snapshot) {
   if (snapshot.frameworks.empty()) return "";
   std::string text = "name,framework,agent,cpus,mem,disk,cards,card_milli,models,tasks,duration";
+  if (snapshot.replays) text += ",submit,wait,estimate,deadline,failed";
   const bool ranked = has_task_priorities(snapshot);
   const bool ruled = any_seen_task(snapshot, [](const SeenTask& task) { return task.rules != 0; });
   const bool further = any_seen_task(snapshot, has_further_resources);
@@ -317,7 +331,9 @@ std::string snapshot_task_list(const ClusterSnapshot& snapshot) {
       add(std::to_string(task.needs.disk / 1000));
       add(card_fields(task));
       add(std::to_string(task.count));
-      add(task.seconds_left ? std::to_string(*task.seconds_left) : "");
+      add(task.past           ? past_fields(*task.past)
+          : task.seconds_left ? std::to_string(*task.seconds_left)
+                              : "");
       if (ranked) add(task.priority ? std::to_string(*task.priority) : "");
       if (ruled) add(snapshot.rules[task.rules].name);
       if (further) add(has_further_resources(task) ? further_resources_text(task.needs) : "");

@@ -9,6 +9,7 @@
 #include "planning/run/critical_path.hpp"
 #include "planning/run/job_figures.hpp"
 #include "planning/run/large_jobs.hpp"
+#include "planning/run/recorded_figures.hpp"
 #include "planning/run/run_plan.hpp"
 
 namespace meseta::cli {
@@ -113,6 +114,7 @@ Summary summary_of(const EndedRun& run, Tally& tally) {
   fill_critical_path(tally, summary);
   fill_use(run, summary);
   fill_job_figures(tally, run.end, summary);
+  summary.recorded = recorded_figures(run, tally);
   summary.violations = run.cast.violations();
   return summary;
 }

@@ -12,9 +12,11 @@
 #include "model/traces/google.hpp"
 #include "model/traces/openb.hpp"
 #include "model/traces/philly.hpp"
+#include "model/traces/sacct.hpp"
 #include "model/traces/scaling.hpp"
 #include "model/traces/swf.hpp"
 #include "model/traces/task_list.hpp"
+#include "model/traces/usage_sums.hpp"
 #include "model/traces/workload_model.hpp"
 #include "tests/fuzz/fuzzer.hpp"
 
@@ -52,6 +54,11 @@ void fuzz(std::string_view input) {
   use_jobs(read_azure(input, "input"));
   use_jobs(read_philly_jobs(input, "input", {}));
   use_jobs(read_task_list(input, "input"));
+  use_jobs(read_sacct(input, "input"));
+  if (std::vector<UsageFile> files; read_usage_files(input, "input", files)) {
+    const auto record = merge_usage_files(files);
+    if (record) std::ignore = sum_usage(*record, {record->from, record->to, {&UsageTask::role}});
+  }
   std::ignore = read_google_machines(input, "input", largest);
   std::ignore = read_philly_machines(input, "input", {});
   std::ignore = parse_openb_nodes(input, "input");

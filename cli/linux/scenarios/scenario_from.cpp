@@ -85,7 +85,9 @@ Result<void> read_import_sources(const Flags& flags, SnapshotReader& reader) {
   } else if (flags.has("master") && flags.source("master").empty()) {
     return refuse("--master is given together with files; expected one of them");
   }
-  for (const std::string& file : files) TRY(reader.add_file(file));
+  const auto all = with_usage_files(files);
+  TRY(all);
+  for (const std::string& file : *all) TRY(reader.add_file(file));
   return {};
 }
 
@@ -136,7 +138,8 @@ std::vector<Command> scenario_commands() {
                 "such a master, the output of `kubectl get nodes,pods -A -o json`, or that of "
                 "Slurm's `sinfo --json` or `squeue --json`. Tables of sinfo and squeue, and "
                 "`scontrol show node`, `partition` and `reservation` are read, "
-                "too. `-` is the standard input. Warnings say what was left out.",
+                "too. With the output of `sacct`, or a master's --usage-dir, the scenario replays "
+                "the recorded jobs. `-` is the standard input. Warnings say what was left out.",
        .flags = {
            {.name = "out",
             .value = "FILE",

@@ -1,0 +1,192 @@
+// The tables of sacct: with a separator, or with columns of fixed widths above a row of dashes.
+#include <algorithm>
+#include <initializer_list>
+#include <utility>
+
+#include "engine/base/try.hpp"
+#include "model/traces/sacct_row.hpp"
+#include "model/traces/table.hpp"
+
+namespace meseta {
+
+namespace {
+
+class SacctTable {
+ public:
+  using enum SacctFields::Column;
+
+  SacctTable(std::string_view bytes, std::string_view file) : rows_(bytes, file) {}
+
+  // A title, or the command, can stand above them.
+  bool find_headings() {
+    constexpr std::size_t kTitleRowsMax = 20;
+    while (rows_.number() < kTitleRowsMax && rows_.next().value_or(false)) {
+      for (const char separator : {'|', '\t', ';', ',', ' '}) {
+        separator_ = separator;
+        if (separator == ' ' && !find_widths()) continue;
+        name_columns();
+        if (has({JobId, JobIdRaw}) && has({Submit, Start, Elapsed, AllocCpus, NCpus, AllocTres}))
+          return true;
+      }
+    }
+    return false;
+  }
+
+  Result<SacctRows> read() {
+    if (!has({Submit}) || !has({Start}) || !has({End, Elapsed, ElapsedRaw}) ||
+        !has({AllocTres, ReqTres, AllocCpus, NCpus, ReqCpus})) {
+      return rows_.refuse_row(
+          "a column is missing; expected at least those of `sacct -P -o "
+          "JobID,Submit,Start,End,AllocTRES`");
+    }
+    const std::string_view headings = rows_.row();
+    for (;;) {
+      const auto more = rows_.next();
+      TRY(more);
+      if (!*more) return std::move(made_);
+      const bool empty = rows_.row().find_first_not_of("-|,;\t ") == std::string_view::npos;
+      if (!empty && rows_.row() != headings) TRY(add_row());
+    }
+  }
+
+ private:
+  // Two free texts take so many further cells.
+  struct Surplus {
+    std::size_t first = 0;
+    std::size_t first_cells = 0;
+    std::size_t second = 0;
+    std::size_t second_cells = 0;
+  };
+
+  [[nodiscard]] bool has(std::initializer_list<SacctFields::Column> any) const {
+    return std::find_first_of(columns_.begin(), columns_.end(), any.begin(), any.end()) !=
+           columns_.end();
+  }
+
+  bool find_widths() {
+    Rows next = rows_;
+    const std::string_view dashes = next.next().value_or(false) ? next.row() : "";
+    ends_.clear();
+    if (dashes.find_first_not_of("- ") != std::string_view::npos) return false;
+    for (std::size_t at = dashes.find('-'); at < dashes.size(); at = dashes.find('-', at)) {
+      at = std::min(dashes.find(' ', at), dashes.size());
+      ends_.push_back(at);
+    }
+    return !ends_.empty();
+  }
+
+  // sacct itself writes no quotes, but a spreadsheet does.
+  void split() {
+    const std::string_view row = rows_.row();
+    cells_.clear();
+    for (std::size_t at = 0; separator_ == ' ' ? cells_.size() < ends_.size() : at <= row.size();) {
+      const std::string_view rest = row.substr(std::min(at, row.size()));
+      const std::size_t quote =
+          trimmed(rest.substr(0, 2)).starts_with('"') ? rest.find('"', rest.find('"') + 1) + 1 : 0;
+      const std::size_t size = separator_ == ' '
+                                   ? ends_[cells_.size()] - at
+                                   : std::min(rest.find(separator_, quote), rest.size());
+      cells_.push_back(rest.substr(0, size));
+      at += size + 1;
+    }
+  }
+
+  static std::string_view content(std::string_view cell) {
+    cell = trimmed(cell);
+    const bool in_quotes = cell.size() > 1 && cell.starts_with('"') && cell.ends_with('"');
+    return in_quotes ? trimmed(cell.substr(1, cell.size() - 2)) : cell;
+  }
+
+  void name_columns() {
+    constexpr std::array<std::string_view, 8> kFree = {
+        "JobName", "Constraints",  "SubmitLine",    "WorkDir",
+        "Comment", "AdminComment", "SystemComment", "Extra"};
+    const auto& names = SacctFields::kNames;
+    split();
+    columns_.clear();
+    free_.clear();
+    for (const std::string_view cell : cells_) {
+      const auto same = [&](std::string_view name) { return same_word(name, content(cell)); };
+      if (free_.size() < kFree.size() && std::any_of(kFree.begin(), kFree.end(), same))
+        free_.push_back(columns_.size());
+      columns_.push_back(static_cast<SacctFields::Column>(
+          std::find_if(names.begin(), names.end(), same) - names.begin()));
+    }
+  }
+
+  [[nodiscard]] SacctFields fields(const Surplus& surplus) const {
+    SacctFields made;
+    for (std::size_t i = 0, cell = 0; i < columns_.size() && cell < cells_.size(); ++i, ++cell) {
+      const char* const begin = cells_[cell].data();
+      if (i == surplus.first) cell += surplus.first_cells;
+      if (i == surplus.second) cell += surplus.second_cells;
+      if (columns_[i] == Count) continue;
+      made.texts[columns_[i]] = content({begin, cells_[cell].data() + cells_[cell].size()});
+    }
+    return made;
+  }
+
+  // sacct does not escape its separator. Such a row counts if it can be read in only one way.
+  [[nodiscard]] Result<SacctRow> row_of_other_width() const {
+    constexpr std::size_t kSurplusMax = 32;
+    const std::size_t surplus = cells_.size() - columns_.size();
+    std::vector<SacctRow> ways;
+    for (std::size_t a = 0; a < free_.size() && surplus <= kSurplusMax; ++a) {
+      for (std::size_t b = a; b < free_.size(); ++b) {
+        for (std::size_t cells = a == b ? surplus : 1; cells <= surplus; ++cells) {
+          auto row = sacct_row(fields({free_[a], cells, free_[b], surplus - cells}));
+          if (row && (ways.empty() || ways.back() != *row)) ways.push_back(*std::move(row));
+        }
+      }
+    }
+    if (ways.size() == 1) return std::move(ways.front());
+    return refuse("the row has " + std::to_string(cells_.size()) + " fields; expected " +
+                  std::to_string(columns_.size()));
+  }
+
+  Result<void> add_row() {
+    split();
+    while (cells_.size() > columns_.size() && trimmed(cells_.back()).empty() && separator_ != '|') {
+      cells_.pop_back();
+    }
+    const SacctFields plain = fields({});
+    if (plain.is_step()) return {};
+    for (const auto column : {JobId, Partition, Constraints, Reservation, AllocTres, ReqTres}) {
+      const std::string_view text = plain.texts[column];
+      if (separator_ != ' ' || !text.ends_with('+')) continue;
+      const std::string name(SacctFields::kNames[column]);
+      return rows_.refuse_field(text, name + " is cut off at " + meseta::quoted(text) +
+                                          "; expected `sacct -P`, or a width as in " + name +
+                                          "%100");
+    }
+    auto row = cells_.size() == columns_.size() ? sacct_row(plain) : row_of_other_width();
+    if (row) {
+      if (row->id.find('.') == std::string::npos) made_.rows.push_back(*std::move(row));
+    } else if (made_.unreadable++ == 0) {
+      made_.first_error = rows_.refuse_row(row.error().message).value().message;
+    }
+    return {};
+  }
+
+  Rows rows_;
+  char separator_ = '|';                      // A blank: the widths are fixed.
+  std::vector<std::size_t> ends_;             // Of columns with fixed widths.
+  std::vector<SacctFields::Column> columns_;  // Count: it is not read.
+  std::vector<std::size_t> free_;             // Columns that can contain the separator.
+  std::vector<std::string_view> cells_;
+  SacctRows made_;
+};
+
+}  // namespace
+
+bool is_sacct_table(std::string_view bytes) { return SacctTable(bytes, "").find_headings(); }
+
+Result<SacctRows> read_sacct_table(std::string_view bytes, std::string_view file) {
+  SacctTable table(bytes, file);
+  if (table.find_headings()) return table.read();
+  return refuse(std::string(file) +
+                ":1: there are no headings such as JobID and Submit; expected the output of sacct, "
+                "without --noheader");
+}
+
+}  // namespace meseta

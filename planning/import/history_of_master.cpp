@@ -1,0 +1,152 @@
+// Makes a snapshot of the record of a master.
+#include <algorithm>
+#include <utility>
+
+#include "model/traces/table.hpp"
+#include "model/workload/agent_classes.hpp"
+#include "planning/import/history_reader.hpp"
+#include "text/numbers.hpp"
+#include "text/readable.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+class RecordImport {
+ public:
+  RecordImport(const UsageRecord& record, ClusterSnapshot& into)
+      : record_(record), into_(into), begin_(record.tasks.front().start) {
+    for (const UsageTask& task : record.tasks) {
+      begin_ = std::min(begin_, task.wanted.value_or(task.start));
+      end_ = std::max(end_, task.end);
+    }
+    begin_ = std::max(begin_, record.from);
+  }
+
+  void run() {
+    if (end_ - begin_ > seconds(kTraceSecondsMax)) {
+      return into_.fail("the record covers more than ten years; expected fewer files");
+    }
+    add_agents();
+    for (const UsageTask& task : record_.tasks) add_task(task);
+    into_.lose("the record has no constraints, ports, dynamic reservations or drains", "",
+               {Errs::Optimistic, record_.tasks.size()});
+    if (!std::exchange(into_.has_role_list, true)) {
+      into_.lose("the record has no weights and quotas; add a file with /roles", "",
+                 {Errs::Either});
+    }
+    if (record_.waiting > 0) {
+      into_.lose("left out tasks that still wait at the end", "",
+                 {Errs::Optimistic, record_.waiting});
+    }
+    if (record_.gaps.empty()) return;
+    Duration length;
+    std::uint64_t events = 0;
+    for (const UsageGap& gap : record_.gaps) {
+      length = std::min(length + (gap.to - gap.from), record_.to - record_.from);
+      events += gap.events;
+    }
+    into_.lose("tasks can be missing: the record has " + counted(record_.gaps.size(), "gap") +
+                   " of " + to_text(length) +
+                   (events > 0 ? ", and has lost " + counted(events, "event") : ""),
+               "", {Errs::Optimistic});
+  }
+
+ private:
+  SeenAmounts amounts_of(const UsageAmounts& recorded) {
+    SeenAmounts made;
+    for (const auto& [name, milli] : recorded) {
+      made[name] = std::min(milli, kSeenMilliMax);
+      if (milli > kSeenMilliMax) into_.lose("reduced amounts to 1000000000", name, {Errs::Either});
+    }
+    return made;
+  }
+
+  SeenAgent agent_of(const UsageAgent& agent) {
+    SeenAgent made{.id = agent.id,
+                   .name = agent.hostname,
+                   .total = amounts_of(agent.resources),
+                   .attributes = agent.attributes};
+    for (const auto& [role, part] : agent.reserved) made.reserved[role] = amounts_of(part);
+    if (!agent.domain.empty()) made.domain = {agent.domain};
+    const auto model = made.attributes.find(std::string(AgentClasses::kModelAttribute));
+    if (made.total.gpus > 0 && model != made.attributes.end()) made.gpu_model = model->second;
+    return made;
+  }
+
+  // A machine that comes back with a new id is the same agent. Its old id can last a little longer.
+  void add_agents() {
+    struct Stay {
+      Duration length;
+      Time end;
+    };
+    std::vector<Stay> stays;
+    std::multimap<std::string_view, std::size_t> by_host;
+    into_.agents.clear();
+    for (const UsageAgent& agent : record_.agents) {
+      const Duration length = std::min(agent.end, end_) - std::max(agent.start, begin_);
+      if (length < Duration{}) continue;
+      const auto [first, last] = by_host.equal_range(agent.hostname);
+      auto same = std::find_if(first, last, [&](const auto& one) {
+        return stays[one.second].end < agent.end &&
+               stays[one.second].end - agent.start < agent.end - stays[one.second].end;
+      });
+      if (same == last) {
+        same = by_host.emplace(agent.hostname, stays.size());
+        stays.emplace_back();
+        into_.agents.push_back(agent_of(agent));
+      }
+      Stay& stay = stays[same->second];
+      stay = {std::min(stay.length + length - agent.away, end_ - begin_), agent.end};
+      agents_[agent.id] = into_.agents[same->second].id;
+    }
+    for (std::size_t i = 0; i < stays.size(); ++i) {
+      if (stays[i].length.ns >= (end_ - begin_).ns / 100 * 99) continue;
+      into_.lose("agents that came or went serve all the time", into_.agents[i].name,
+                 {Errs::Optimistic, 0, 1});
+    }
+  }
+
+  void add_task(const UsageTask& task) {
+    using Fate = UsageTask::Fate;
+    const auto lose = [&](const char* what, Errs errs) { into_.lose(what, task.id, {errs, 1}); };
+    const Time start = std::max(task.start, begin_);
+    const Time submit = std::max(task.wanted.value_or(start), begin_);
+    SeenPast past{.submit = submit - begin_,
+                  .duration = std::max(task.end, start) - start,
+                  .failed = task.fate == Fate::Failed};
+    const bool ran_before = task.start < begin_;
+    if (!ran_before && task.wanted) past.wait = start - submit;
+    if (!ran_before && !task.wanted) {
+      lose("tasks whose wait is unknown are submitted when they started", Errs::Optimistic);
+    }
+    if (task.fate == Fate::Runs) lose("tasks that still run end with the record", Errs::Optimistic);
+    if (task.fate == Fate::Unknown)
+      lose("tasks whose end is unknown end when last seen", Errs::Optimistic);
+    if (task.executor)
+      lose("left out the resources of executors, and groups of tasks", Errs::Optimistic);
+    SeenFramework& framework = into_.frameworks[task.role + ' ' + task.framework_name];
+    framework.name = task.framework_name;
+    framework.role = task.role;
+    framework.tasks.push_back({.name = task.id,
+                               .agent = ran_before ? agents_[task.agent] : "",
+                               .needs = amounts_of(task.resources),
+                               .priority = task.priority,
+                               .past = past});
+  }
+
+  const UsageRecord& record_;
+  ClusterSnapshot& into_;
+  Time begin_;  // Of the replay.
+  Time end_;
+  std::map<std::string, std::string> agents_;  // Their ids in the snapshot.
+};
+
+}  // namespace
+
+void add_usage_record(const UsageRecord& record, ClusterSnapshot& into) {
+  if (record.tasks.empty()) return into.fail("the record has no task; expected at least one");
+  RecordImport(record, into).run();
+}
+
+}  // namespace meseta::cli

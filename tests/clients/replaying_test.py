@@ -1,0 +1,143 @@
+#!/usr/bin/env python3
+"""Tests replays of sacct and of a master's record, and their comparison with the recorded waits.
+
+The files in sacct/ are from Slurm 22.05 with three nodes. The JSON has only some keys of each job.
+"""
+
+import json
+import os
+import subprocess
+import sys
+import unittest
+from pathlib import Path
+from typing import Any
+
+sys.path.insert(0, os.path.dirname(__file__))
+
+from import_case import Json
+from usage_case import UsageTest, agent, at, end, task
+
+TABLE = Path("tests/clients/sacct/jobs.txt").read_text(encoding="utf-8")
+JSON = Path("tests/clients/sacct/jobs.json").read_text(encoding="utf-8")
+NODES = Path("scenarios/examples/sacct-nodes.txt").read_text(encoding="utf-8")
+COLUMNS = ("submit", "wait", "duration", "deadline", "tasks", "cpus", "mem", "cards", "models", "failed")
+HEAD = "JobID|JobName|Submit|Start|End|State|Partition|AllocTRES|Constraints\n"
+
+
+def row(number: int, partition: str = "batch", name: str = "job", features: str = "") -> str:
+    return f"{number}|{name}|1900000000|1900000000|1900000100|COMPLETED|{partition}|cpu=4,node=1|{features}\n"
+
+
+def fixed(table: str, width: int) -> str:
+    rows = [line.split("|") for line in table.splitlines()]
+    rows.insert(1, ["-" * width] * len(rows[0]))
+    return "".join("".join(f"{cell if len(cell) <= width else cell[:width - 1] + '+':>{width}} " for cell in cells) + "\n" for cells in rows)
+
+
+class Sacct(UsageTest):
+    def jobs(self, *sources: Any) -> dict[str, str]:
+        self.imported(NODES, *sources)
+        return {name: ",".join(values) for name, values in self.tasks(*COLUMNS).items()}
+
+    def test_each_kind_of_job(self) -> None:
+        jobs = self.jobs(TABLE)
+        for kind, name, expected in (
+                ("with steps, on two nodes", "1", "0,1,20,,2,4,2000,0,,0"), ("of an array", "2_2", "1,20,10,,1,2,1000,0,,0"),
+                ("requeued", "3", "0,1,7,,1,1,2048,2,a100,0"), ("its next attempt", "3-2", "13,6,15,,1,1,2048,2,a100,0"),
+                ("failed, on any GPU", "4", "0,8,10,,1,1,500,1,,1"), ("eligible later", "5", "30,2,5,,1,1,500,0,,0"),
+                ("cancelled", "6", "0,,0,8,8,1,500,0,,0"), ("on unequal nodes", "8", "21,11,10,,5,1,500,0,,0"),
+                ("running", "13", "58,0,12,,2,4,2000,0,,0"), ("of a waiting array", "14-3", "59,,0,70,6,1,500,0,,0")):
+            self.assertEqual(jobs[name], expected, kind)
+        summary = self.summary()
+        self.assertEqual((len(jobs), summary["recorded"]["jobs"], summary["tasks"]["pending"]), (19, 11, 0))
+        self.assertAlmostEqual(summary["recorded"]["waiting_ms"]["mean"], 97_000 / 11, places=3)
+        self.assertIn("jobs that still run", json.dumps(summary["losses"]))
+
+    def test_all_forms_give_the_same_jobs(self) -> None:
+        expected = self.jobs(TABLE)
+        old = json.loads(JSON.replace('"elapsed": 13', '"elapsed": 12'))  # It was taken a second later.
+        new = json.loads(json.dumps(old))
+        for job in new["jobs"]:
+            job["state"]["current"] = [job["state"]["current"]]
+            for part, key in (("time", "limit"), ("array", "task_id")):
+                job[part][key] = {"set": job[part][key] is not None, "infinite": False, "number": job[part][key] or 0}
+        in_quotes = "".join('"' + line.replace("|", '","') + '"\r\n' for line in TABLE.splitlines())
+        for number, sources in enumerate(([old], [new], [fixed(TABLE, 70)], [TABLE.replace("\n", "|\n")], ["January\n" + in_quotes],
+                                          [TABLE + TABLE], [TABLE, old])):
+            self.assertEqual(self.jobs(*sources), expected, number)
+
+    def test_columns_of_older_versions(self) -> None:
+        self.assertEqual(self.jobs("JobIDRaw|Submit|Eligible|Start|End|State|NNodes|NCPUS|ReqMem|ReqGRES\n"
+                                   "1|1900000000|1900000000|1900000005|1900000009|TIMEOUT|2|4|100Mc|gpu:1\n"
+                                   "2|1900000000|1900000000|1900000007|1900000007|CANCELLED by 5|1|1|2Gn|\n"
+                                   "3|1900000000|Unknown|Unknown|Unknown|PENDING|1|1|2Gn|\n"),
+                         {"1": "0,5,4,,2,2,200,1,,1", "2": "0,,0,7,1,1,2048,0,,0"})
+
+    def test_partitions_and_features_keep_jobs_from_free_nodes(self) -> None:
+        for more, seconds in (({}, 0), ({"partition": "gpu", "name": "a|b"}, 100), ({"features": "fast|new"}, 100)):
+            self.imported(NODES, HEAD + row(1, **more) + row(2, **more))
+            self.assertAlmostEqual(self.summary()["recorded"]["simulated_waiting_ms"]["max"] / 1000, seconds, delta=3, msg=more)
+
+    def test_bad_input_is_refused_or_is_a_loss(self) -> None:
+        self.refused("lists no nodes", TABLE)
+        self.refused("source-1:3:.*AllocTRES is cut off", NODES, fixed(TABLE, 19))
+        self.refused("a column is missing", NODES, "JobID|Partition|AllocCPUS|State\n1|batch|1|COMPLETED\n")
+        self.refused("source-1:2: Submit is '12/28/", NODES, TABLE.replace("2026-12-28T", "12/28/2026 "))
+        self.refused("no job", NODES, HEAD)
+        self.refused("invalid JSON", NODES, JSON[:-100])
+        self.refused("clusters 'other' and 'lab'", NODES, JSON.replace('"lab"', '"other"', 1))
+        self.assertIn("source-1:3", self.imported(NODES, HEAD + row(1) + row(2)[:20]))
+        self.assertIn("rows that cannot be read", json.dumps(self.summary()["losses"]))
+
+    def test_as_a_trace_its_jobs_can_be_selected(self) -> None:
+        self.write("cluster.yaml", {"name": "lab", "cluster": [{"name": "n", "count": 1, "resources": "cpus:8;mem:8000"}],
+                                    "traces": [{"format": "sacct", "jobs": self.write("jobs.txt", TABLE)}],
+                                    "frameworks": [{"name": "bio", "trace": {"select": {"account": "biology", "partition": "batch"}}}]})
+        recorded = self.summary()["recorded"]
+        self.assertEqual((recorded["jobs"], recorded["waiting_ms"]["mean"]), (3, 20_000))
+
+    def test_the_example_is_within_a_tenth_of_the_real_slurm(self) -> None:
+        self.imported(NODES, self.example("sacct.txt"))
+        both = self.summary()["recorded"]
+        self.assertAlmostEqual(both["simulated_waiting_ms"]["mean"] / both["waiting_ms"]["mean"], 1, delta=0.1)
+        self.assertAlmostEqual(both["simulated_utilization"]["cpus"] / both["utilization"]["cpus"], 1, delta=0.1)
+
+
+class Records(UsageTest):
+    def test_both_sides_are_of_the_same_jobs_and_the_same_time(self) -> None:
+        self.file(0, 9, agent(), task("a", 1, wanted=at(1)), end("a", 2), task("a", 4, wanted=at(1)), end("a", 5), task("b", 6), end("b", 7))
+        self.output("scenario", "from", ".")
+        both = self.summary()["recorded"]
+        self.assertEqual((both["jobs"], both["waiting_ms"]["mean"], both["makespan_seconds"], both["utilization"]["cpus"]),
+                         (2, 5_400_000, 14_400, 0.5))
+        self.assertAlmostEqual(both["simulated_waiting_ms"]["mean"], 1_800_000, delta=2000)
+        self.assertAlmostEqual(both["simulated_utilization"]["cpus"], 1, delta=0.01)
+        self.assertRegex(self.output("run", "cluster.yaml"), "(?s)recorded.*1h 30m")
+        self.assertEqual(self.summary("--set", "duration=2h")["recorded"]["waiting_ms"]["max"], 7_200_000)
+        for setting in ("scale=2", "use=shuffled", "use=model", "submit=at_start"):
+            self.assertNotIn("recorded", self.summary("--set", f"traces.{setting}"), setting)
+
+    def test_what_a_record_lacks_is_a_loss_and_a_machine_with_a_new_id_is_one_agent(self) -> None:
+        self.file(1, 2, agent(), task("before", 0, wanted=at(0)))
+        self.file(3, 5, agent("a2", 3), task("plain", 4, agent="a2"))
+        self.output("scenario", "from", ".")
+        self.assertEqual(self.tasks("agent", "submit", "wait", "duration"), {"before": ("node", "0", "", "3600"), "plain": ("", "10800", "", "3600")})
+        summary: Json = self.summary()
+        self.assertEqual((summary["agents"], summary["tasks"]["finished"], "recorded" in summary), (1, 2, False))
+        for loss in ("1 gap of 1", "wait is unknown", "end is unknown", "still run", "came or went", "no weights"):
+            self.assertIn(loss, json.dumps(summary["losses"]))
+        self.output("scenario", "from", ".", "--force", "--anonymous")
+        self.assertNotRegex(self.read() + self.read("cluster-tasks.csv"), r"\b(node|plain|batch|eng|ann)\b")
+
+    def test_a_record_without_tasks_is_refused(self) -> None:
+        self.is_refused("has no task", "scenario", "from", self.file(0, 1, agent()))
+
+    def test_real_daemons_with_a_queue_are_recorded_and_replayed(self) -> None:
+        ran = subprocess.run([sys.executable, "bench/replay.py", "--seeds=1", "--agents=1", "--tasks=12", "--seconds=0.3", "--load=5"],
+                             capture_output=True, text=True, timeout=300, check=False)
+        self.assertEqual(ran.returncode, 0, ran.stderr)
+        self.assertEqual(ran.stdout.splitlines()[1].split()[:2], ["1", "12"])
+
+
+if __name__ == "__main__":
+    unittest.main()
