@@ -11,7 +11,7 @@ mkdir -p "$out/corpus"
 case $name in
   json | protobuf) cp tests/fuzz/seeds/calls/* "$out/corpus" ;;
   yaml) cp scenarios/*.yaml tests/fuzz/seeds/yaml/* "$out/corpus" ;;
-  traces) cp scenarios/traces/*.{csv,json,swf} "$out/corpus" ;;
+  traces) cp scenarios/traces/*.{csv,json,swf} tests/clients/sacct/* "$out/corpus" ;;
   *) cp "tests/fuzz/seeds/$name"/* "$out/corpus" ;;
 esac
 

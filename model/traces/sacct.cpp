@@ -69,6 +69,9 @@ Result<void> SacctLog::add(std::string_view bytes, std::string_view file) {
   if (read->unreadable > 0) {
     note("left out rows that cannot be read", read->first_error, true, read->unreadable);
   }
+  if (!read->has_constraints) {
+    note("without Constraints, jobs need no features", read->rows[0].id, true, read->rows.size());
+  }
   std::move(read->rows.begin(), read->rows.end(), std::back_inserter(rows_));
   std::string_view cluster;
   for (const SacctRow& row : rows_) {

@@ -94,7 +94,7 @@ class SacctValues {
     if (blank(column) || is_sacct_word(text(column), {"UNLIMITED", "Partition_Limit", "INVALID"})) {
       return std::nullopt;
     }
-    const Number found = cli::slurm_seconds(text(column));
+    const Number found = (column == raw ? cli::slurm_count : cli::slurm_seconds)(text(column));
     if (!found) fail(column, column == raw ? "a number" : "a time such as 1-02:30:00");
     return std::min(found.value_or(0) * (column == raw ? unit : 1), kTraceSecondsMax);
   }

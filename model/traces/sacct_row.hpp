@@ -71,6 +71,7 @@ struct SacctRows {
   std::vector<SacctRow> rows;
   std::uint64_t unreadable = 0;
   std::string first_error;
+  bool has_constraints = true;  // The column.
 };
 
 // Errors have no place.

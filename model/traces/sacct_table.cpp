@@ -39,6 +39,7 @@ class SacctTable {
           "a column is missing; expected at least those of `sacct -P -o "
           "JobID,Submit,Start,End,AllocTRES`");
     }
+    made_.has_constraints = has({Constraints});
     const std::string_view headings = rows_.row();
     for (;;) {
       const auto more = rows_.next();
@@ -126,6 +127,11 @@ class SacctTable {
     return made;
   }
 
+  // A text has its separators inside, not at its ends.
+  [[nodiscard]] bool is_one_text(std::size_t cell, std::size_t more) const {
+    return more == 0 || (!cells_[cell].empty() && !cells_[cell + more].empty());
+  }
+
   // sacct does not escape its separator. Such a row counts if it can be read in only one way.
   [[nodiscard]] Result<SacctRow> row_of_other_width() const {
     constexpr std::size_t kSurplusMax = 32;
@@ -134,6 +140,8 @@ class SacctTable {
     for (std::size_t a = 0; a < free_.size() && surplus <= kSurplusMax; ++a) {
       for (std::size_t b = a; b < free_.size(); ++b) {
         for (std::size_t cells = a == b ? surplus : 1; cells <= surplus; ++cells) {
+          if (!is_one_text(free_[a], cells) || !is_one_text(free_[b] + cells, surplus - cells))
+            continue;
           auto row = sacct_row(fields({free_[a], cells, free_[b], surplus - cells}));
           if (row && (ways.empty() || ways.back() != *row)) ways.push_back(*std::move(row));
         }

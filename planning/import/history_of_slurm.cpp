@@ -1,4 +1,5 @@
 // The part of SlurmCluster that puts the jobs of sacct on today's nodes.
+#include <algorithm>
 #include <utility>
 
 #include "model/traces/sacct.hpp"
@@ -23,6 +24,27 @@ SeenTask task_of_sacct(const TraceJob& job) {
                            .failed = job.outcome == TraceOutcome::Failed}};
 }
 
+// The queue of each partition. Those with common nodes share one, which has the name of the first.
+std::map<std::string, std::string> queues_of(
+    const std::map<std::string, SlurmPartition>& partitions) {
+  std::map<std::string, std::string> queues;
+  std::map<std::string_view, std::string> first_of;  // By node.
+  const bool joined = std::ranges::any_of(
+      partitions, [](const auto& one) { return one.second.nodes.contains("ALL"); });
+  for (const auto& [name, partition] : partitions) {
+    queues[name] = joined ? partitions.begin()->first : name;
+    for (const std::string& node : partition.nodes) {
+      const std::string own = queues[name];
+      const std::string other = queues[first_of.try_emplace(node, name).first->second];
+      if (own == other) continue;
+      for (auto& one : queues) {
+        if (one.second == std::max(own, other)) one.second = std::min(own, other);
+      }
+    }
+  }
+  return queues;
+}
+
 }  // namespace
 
 void SlurmCluster::replay(SacctLog& log) {
@@ -44,14 +66,18 @@ void SlurmCluster::replay(SacctLog& log) {
   apply_partitions();
   into_.lose("today's nodes serve all the time, without outages or reservations", "",
              {Errs::Optimistic, 0, nodes_.size()});
-  into_.lose("jobs wait in one queue, without Slurm's priorities and limits", "",
+  into_.lose("jobs start by EASY backfilling, without Slurm's priorities and limits", "",
              {Errs::Either, jobs->size()});
   for (const auto& [what, one] : log.differences()) {
     into_.lose(what, one.example, {one.less_load ? Errs::Optimistic : Errs::Either, one.jobs});
     into_.losses[what].count = one.jobs;
   }
-  SeenFramework& all = into_.frameworks["slurm"] = {.name = "slurm", .role = "*"};
+  const std::map<std::string, std::string> queues = queues_of(partitions_);
   for (const auto& [job, row] : *jobs) {
+    const auto queue = queues.find(row->partition.substr(0, row->partition.find(',')));
+    const std::string name = queue == queues.end() ? "slurm" : queue->second;
+    SeenFramework& all =
+        into_.frameworks.try_emplace(name, SeenFramework{.name = name, .role = "*"}).first->second;
     const std::size_t known = into_.rules.size();
     SeenTask& task = all.tasks.emplace_back(task_of_sacct(job));
     task.rules = rules_of(

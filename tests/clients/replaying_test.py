@@ -78,14 +78,21 @@ class Sacct(UsageTest):
             self.imported(NODES, HEAD + row(1, **more) + row(2, **more))
             self.assertAlmostEqual(self.summary()["recorded"]["simulated_waiting_ms"]["max"] / 1000, seconds, delta=3, msg=more)
 
+    def test_partitions_with_common_nodes_share_a_queue(self) -> None:
+        self.imported(NODES + "n2 short 4 8000 (null) (null) idle\n", HEAD + row(1, "short") + row(2) + row(3, "gpu") + row(4, "old"))
+        self.assertEqual(self.tasks("framework"), {"1": ("batch",), "2": ("batch",), "3": ("gpu",), "4": ("slurm",)})
+
     def test_bad_input_is_refused_or_is_a_loss(self) -> None:
         self.refused("lists no nodes", TABLE)
         self.refused("source-1:3:.*AllocTRES is cut off", NODES, fixed(TABLE, 19))
         self.refused("a column is missing", NODES, "JobID|Partition|AllocCPUS|State\n1|batch|1|COMPLETED\n")
         self.refused("source-1:2: Submit is '12/28/", NODES, TABLE.replace("2026-12-28T", "12/28/2026 "))
+        self.refused("has 11 fields", NODES, HEAD.replace("Constraints", "Constraints|Comment") + row(1, features="a|b|c"))
         self.refused("no job", NODES, HEAD)
         self.refused("invalid JSON", NODES, JSON[:-100])
         self.refused("clusters 'other' and 'lab'", NODES, JSON.replace('"lab"', '"other"', 1))
+        self.assertNotIn("cannot be read", self.imported(NODES, HEAD.replace("Constraints", "Constraints|Comment") + row(1, features="a|b|")))
+        self.assertIn("without Constraints", self.imported(NODES, HEAD.replace("Constraints", "Comment") + row(1)))
         self.assertIn("source-1:3", self.imported(NODES, HEAD + row(1) + row(2)[:20]))
         self.assertIn("rows that cannot be read", json.dumps(self.summary()["losses"]))
 
