@@ -171,8 +171,7 @@ class Buyer {
 
   void quick(Tryout& tryout) {
     add_chosen(tryout.chosen());
-    Moves moves = pack_tightly(cluster_, reach_, tasks_);
-    tryout.count(moves);
+    Moves moves = tryout.pack(tasks_);
     if (tryout.mend(unplaced_tasks(moves))) tryout.try_losses();
     if (tryout.good()) found_.moves = std::move(moves.all);
   }

@@ -42,6 +42,22 @@ struct LargeEnough {
   std::vector<std::size_t> of_shape;
 };
 
+void measure_groups(const ClusterState& state, std::vector<Reach::Group>& groups) {
+  double cpus = 1;
+  double mem = 1;
+  for (const ClusterState::Task& task : state.tasks) {
+    cpus += static_cast<double>(state.shapes[task.shape].needs.resources.cpus().milli);
+    mem += static_cast<double>(state.shapes[task.shape].needs.resources.mem().milli);
+  }
+  for (Reach::Group& group : groups) {
+    for (const std::uint32_t agent : group.agents) {
+      group.cpus += static_cast<double>(state.agents[agent].total.cpus().milli) /
+                    static_cast<double>(group.agents.size());
+    }
+    group.mem = group.cpus * mem / cpus;
+  }
+}
+
 }  // namespace
 
 Reach::Reach(const Arrangement& cluster) {
@@ -52,7 +68,7 @@ Reach::Reach(const Arrangement& cluster) {
   };
   std::uint32_t cordoned = 0;
   while (cordoned < state.agents.size() && !is_cordoned(cordoned)) ++cordoned;
-  for (const auto& host : state.agents) sizes.push_back({host.total.cpus(), host.total.mem()});
+
   const LargeEnough large(state);
   std::map<std::tuple<std::uint32_t, bool, std::uint32_t, std::size_t, std::vector<std::string>>,
            std::uint32_t>
@@ -81,6 +97,7 @@ Reach::Reach(const Arrangement& cluster) {
     }
     group_of.push_back(found->second);
   }
+  measure_groups(state, groups);
 }
 
 }  // namespace meseta::cli::planning

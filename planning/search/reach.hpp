@@ -25,14 +25,11 @@ struct Reach {
   struct Group {
     Selection has;
     std::vector<std::uint32_t> agents;
+    // The CPUs of its mean agent, and the memory that tasks need with so many, in thousandths.
+    double cpus = 1;
+    double mem = 1;
   };
 
-  struct Size {
-    Quantity cpus;
-    Quantity mem;
-  };
-
-  std::vector<Size> sizes;              // By agent.
   std::vector<Group> groups;            // No two are equal.
   std::vector<std::uint32_t> group_of;  // By shape.
 };

@@ -11,9 +11,26 @@ namespace {
 
 // A step is about one look at an agent for a task.
 constexpr std::int64_t kSearchStepsMin = 10'000'000;
-constexpr std::int64_t kSearchStepsMax = 60'000'000;
+constexpr std::int64_t kSearchStepsMax = 180'000'000;
 constexpr std::int64_t kSearchStepsOfTask = 10'000;
 constexpr std::int64_t kAlgebraSteps = 300'000'000;
+
+void add_in_turn(const Candidates& candidates, std::set<std::size_t> columns, std::size_t count,
+                 Selection& chosen) {
+  for (auto next = columns.begin(); count > 0 && !columns.empty();) {
+    if (next == columns.end()) next = columns.begin();
+    const std::vector<std::uint32_t>& column = candidates.columns[*next];
+    const auto agent =
+        std::ranges::find_if(column, [&](std::uint32_t one) { return !chosen[one]; });
+    if (agent == column.end()) {
+      next = columns.erase(next);
+      continue;
+    }
+    chosen[*agent] = true;
+    --count;
+    ++next;
+  }
+}
 
 }  // namespace
 
@@ -94,14 +111,9 @@ void SelectionSearch::settle(Selection chosen, const std::vector<double>& reluct
     const bool blind = columns.empty() || round >= 12;
     if (blind || round >= 4 || (round > 0 && effort_.spent()))
       margin = std::min(2 * margin + 1, chosen.size());
-    std::size_t left = margin;
-    for (const std::uint32_t agent : candidates_.optional) {
-      const std::uint32_t column = candidates_.column_of[agent];
-      if (left == 0 || chosen[agent] || reluctance[column] >= Tryout::kNever) continue;
-      if (!blind && !columns.contains(column)) continue;
-      chosen[agent] = true;
-      --left;
-    }
+    for (std::size_t j = 0; blind && j < reluctance.size(); ++j) columns.insert(j);
+    std::erase_if(columns, [&](std::size_t j) { return reluctance[j] >= Tryout::kNever; });
+    add_in_turn(candidates_, std::move(columns), margin, chosen);
     if (chosen == before) return;
   }
 }

@@ -5,7 +5,6 @@
 
 #include "planning/search/agent_facts.hpp"
 #include "planning/search/selection_search.hpp"
-#include "planning/search/tight_packing.hpp"
 
 namespace meseta::cli::planning {
 
@@ -130,8 +129,7 @@ class DrainTests {
   std::vector<Move> take_step(Tryout& tryout, std::uint32_t agent) {
     const Arrangement::Mark mark = cluster_.mark();
     const std::vector<std::uint32_t> tasks = tasks_to_move(cluster_, agent);
-    Moves moves = pack_tightly(cluster_, ground_.reach, tasks);
-    tryout.count(moves);
+    Moves moves = tryout.pack(tasks);
     if (moves.unplaced == 0) {
       cluster_.remove(agent);
       return std::move(moves.all);
@@ -217,7 +215,7 @@ void search_steps(Arrangement& cluster, const Reach& reach, const Survival& surv
   for (const std::uint32_t agent : choice.optional) {
     if (!(*search.best())[agent]) continue;
     if (const Supply* const lack = reasons[agent].lack) {
-      plan.stays.push_back({agent, "room", "the others have too little " + lack->what});
+      plan.stays.push_back({agent, "room", "the others do not have enough " + lack->what});
     } else if (!reasons[agent].failure.empty()) {
       plan.stays.push_back({agent, "no-place", reasons[agent].failure});
     } else {

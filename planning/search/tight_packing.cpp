@@ -11,22 +11,28 @@ namespace meseta::cli::planning {
 namespace {
 
 constexpr Site kSampledAgent{"plan.sampled_agent"};
-constexpr std::size_t kSampleLooks = 64;
-constexpr std::size_t kSampleFits = 12;
+
+constexpr std::size_t kSampleLooks = 100;
+constexpr std::size_t kSampleFits = 20;
 constexpr std::size_t kSecondOpinionTasksMax = 100;
 
-double part_of_amount(Quantity some, Quantity all) {
-  return static_cast<double>(some.milli) /
-         static_cast<double>(std::max<std::int64_t>(all.milli, 1));
+double part_of_amount(Quantity some, double all) { return static_cast<double>(some.milli) / all; }
+
+// An earmark gets a margin, as small gaps on many agents are of no use.
+double harm_to_earmark(double earmark, double left) {
+  const double lack = 1.3 * earmark + std::min(0.1, 3 * earmark) - left;
+  return lack > 1e-9 ? std::min(2.0, 100 * earmark) + 10 * lack : 0;
 }
 
-std::uint32_t evenest_agent(Arrangement& cluster, const Reach& reach, std::uint32_t task) {
+std::uint32_t evenest_agent(Arrangement& cluster, const Reach& reach, std::uint32_t task,
+                            std::span<const Earmark> earmarks) {
   const std::uint32_t shape = cluster.shape_of(task);
   const Resources& needs = cluster.state().shapes[shape].needs.resources;
   const std::vector<std::uint32_t>& agents = reach.agents_of(shape);
   // The finder knows about cards and reservations.
   if (agents.empty() || needs.gpus() > Quantity{} || cluster.books().any())
     return cluster.find(shape);
+  const Reach::Group& total = reach.groups[reach.group_of[shape]];
   const Quantity cpus = needs.cpus();
   const Quantity mem = needs.mem();
   // A prime above any number of agents reaches each of them once.
@@ -41,19 +47,25 @@ std::uint32_t evenest_agent(Arrangement& cluster, const Reach& reach, std::uint3
     ++looks;
     const Resources& free = cluster.free(agent);
     if (free.cpus() < cpus || free.mem() < mem) continue;
-    const Reach::Size& total = reach.sizes[agent];
+
     const double free_cpus = part_of_amount(free.cpus(), total.cpus);
     const double free_mem = part_of_amount(free.mem(), total.mem);
     const double own_cpus = part_of_amount(cpus, total.cpus);
     const double own_mem = part_of_amount(mem, total.mem);
-    double harm = (free_cpus - free_mem) * (own_mem - own_cpus) / (own_cpus + own_mem + 1e-9);
+    double harm = (free_cpus - free_mem) * (own_mem - own_cpus) / (own_cpus + own_mem + 1e-9) /
+                  (free_cpus + free_mem + 0.05);
     // Large gaps are kept, and so are agents with free cards, and the last places below
     // `tasks_max`.
-    harm += std::min(free_cpus, free_mem) / 4 + (free.gpus() > Quantity{} ? 4 : 0);
+    harm += std::min(free_cpus, free_mem) / 8 + (free.gpus() > Quantity{} ? 4 : 0);
     if (const auto slots = cluster.slots(agent)) {
       harm += std::max(0.0,
                        std::min(free_cpus, free_mem) / (*slots + 1) - std::max(own_cpus, own_mem)) *
               20;
+    }
+    if (!earmarks.empty()) {
+      const Earmark& kept = earmarks[agent];
+      harm += std::max(harm_to_earmark(kept.cpus / total.cpus, free_cpus - own_cpus),
+                       harm_to_earmark(kept.mem / total.mem, free_mem - own_mem));
     }
     if (harm < best.first && !cluster.admits(shape, agent)) continue;
     ++fits;
@@ -71,10 +83,10 @@ std::vector<Move> hardest_first(const Arrangement& cluster, const Reach& reach,
     const std::uint32_t shape = cluster.shape_of(task);
     const Resources& needs = cluster.state().shapes[shape].needs.resources;
     const std::vector<std::uint32_t>& agents = reach.agents_of(shape);
-    const Reach::Size total = agents.empty() ? Reach::Size{} : reach.sizes[agents.front()];
+    const Reach::Group& total = reach.groups[reach.group_of[shape]];
     double size =
         std::max(part_of_amount(needs.cpus(), total.cpus), part_of_amount(needs.mem(), total.mem)) +
-        part_of_amount(needs.gpus(), Quantity::whole(1));
+        part_of_amount(needs.gpus(), 1000);
     const bool small = size < 0.3;
     const placement::Rules& rules = cluster.rules_of(task);
     if (!rules.spread.empty() || !rules.anti_affinity.empty() || !rules.host_ports.empty() ||
@@ -90,7 +102,8 @@ std::vector<Move> hardest_first(const Arrangement& cluster, const Reach& reach,
   return moves;
 }
 
-Moves pack_evenly(Arrangement& cluster, const Reach& reach, std::span<const std::uint32_t> tasks) {
+Moves pack_evenly(Arrangement& cluster, const Reach& reach, std::span<const std::uint32_t> tasks,
+                  std::span<const Earmark> earmarks) {
   std::vector<Move> left = hardest_first(cluster, reach, tasks);
   Moves moves;
   moves.all.reserve(left.size());
@@ -100,7 +113,7 @@ Moves pack_evenly(Arrangement& cluster, const Reach& reach, std::span<const std:
     for (Move& move : left) {
       if (cluster.agent_of(move.task) != kNowhere || cluster.shape_of(move.task) == failed)
         continue;
-      move.to = evenest_agent(cluster, reach, move.task);
+      move.to = evenest_agent(cluster, reach, move.task, earmarks);
       if (move.to == kNowhere) {
         failed = cluster.shape_of(move.task);
         continue;
@@ -137,16 +150,17 @@ bool evict_within_budgets(Arrangement& cluster, std::span<Move> moves, std::size
   return all;
 }
 
-Moves pack_tightly(Arrangement& cluster, const Reach& reach, std::span<const std::uint32_t> tasks) {
+Moves pack_tightly(Arrangement& cluster, const Reach& reach, std::span<const std::uint32_t> tasks,
+                   std::span<const Earmark> earmarks) {
   const Arrangement::Mark mark = cluster.mark();
-  Moves even = pack_evenly(cluster, reach, tasks);
+  Moves even = pack_evenly(cluster, reach, tasks, earmarks);
   if (even.unplaced == 0 || tasks.size() > kSecondOpinionTasksMax) return even;
   cluster.roll_back(mark);
   const std::uint32_t from = cluster.agent_of(tasks.front());
   Moves other = from == kNowhere ? place(cluster, tasks) : drain(cluster, {&from, 1});
   if (other.unplaced == 0) return other;
   cluster.roll_back(mark);
-  return pack_evenly(cluster, reach, tasks);
+  return pack_evenly(cluster, reach, tasks, earmarks);
 }
 
 }  // namespace meseta::cli::planning

@@ -4,8 +4,6 @@
 #include <set>
 #include <utility>
 
-#include "planning/search/tight_packing.hpp"
-
 namespace meseta::cli::planning {
 
 namespace {
@@ -23,7 +21,54 @@ Tryout::Tryout(const Ground& ground, Selection chosen, std::vector<double> reluc
       taken_(chosen_),
       reluctance_(std::move(reluctance)),
       effort_(effort) {
-  effort_.spend(100 + 5 * chosen_.size());
+  effort_.spend(100 + 5 * chosen_.size() + ground.cluster.state().tasks.size());
+  earmark();
+}
+
+void Tryout::earmark() {
+  const ClusterState& state = ground_.cluster.state();
+  const std::vector<Reach::Group>& groups = ground_.reach.groups;
+  std::vector<Earmark> drained(groups.size());
+  std::vector<Earmark> exposed(groups.size());
+  for (std::uint32_t task = 0; task < state.tasks.size(); ++task) {
+    if (ground_.cluster.rules_of(task).every_agent) continue;
+    const std::uint32_t shape = ground_.cluster.shape_of(task);
+    const auto add_to = [&](std::vector<Earmark>& sums) {
+      Earmark& sum = sums[ground_.reach.group_of[shape]];
+      sum.cpus += static_cast<double>(state.shapes[shape].needs.resources.cpus().milli);
+      sum.mem += static_cast<double>(state.shapes[shape].needs.resources.mem().milli);
+    };
+    const std::uint32_t agent = ground_.cluster.agent_of(task);
+    if (agent != kNowhere && !chosen_[agent]) add_to(drained);
+    if (!ground_.survival.excused[task]) add_to(exposed);
+  }
+  std::vector<std::size_t> sizes;
+  std::vector<std::size_t> widest(chosen_.size());
+  for (std::size_t i = 0; i < groups.size(); ++i) {
+    sizes.push_back(static_cast<std::size_t>(std::ranges::count_if(
+        groups[i].agents, [&](std::uint32_t agent) -> bool { return chosen_[agent]; })));
+    if (drained[i].cpus + exposed[i].cpus == 0) continue;
+    for (const std::uint32_t agent : groups[i].agents)
+      widest[agent] = std::max(widest[agent], sizes[i]);
+  }
+  earmarks_.resize(chosen_.size());
+  for (std::size_t i = 0; i < groups.size(); ++i) {
+    const std::size_t domains = std::min(sizes[i], ground_.survival.domains.size());
+    const double lost = domains < 2 ? 0 : 1 / static_cast<double>(domains - 1);
+    for (const std::uint32_t agent : groups[i].agents) {
+      if (!chosen_[agent] || 4 * sizes[i] > 3 * widest[agent]) continue;
+      earmarks_[agent].cpus +=
+          (drained[i].cpus + lost * exposed[i].cpus) / static_cast<double>(sizes[i]);
+      earmarks_[agent].mem +=
+          (drained[i].mem + lost * exposed[i].mem) / static_cast<double>(sizes[i]);
+    }
+  }
+}
+
+Moves Tryout::pack(std::span<const std::uint32_t> tasks) {
+  Moves moves = pack_tightly(ground_.cluster, ground_.reach, tasks, earmarks_);
+  count(moves);
+  return moves;
 }
 
 void Tryout::count(const Moves& moves) {

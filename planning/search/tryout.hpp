@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "planning/search/candidates.hpp"
+#include "planning/search/tight_packing.hpp"
 
 namespace meseta::cli::planning {
 
@@ -35,7 +36,8 @@ class Tryout {
   [[nodiscard]] const std::string& why() const { return why_; }
   [[nodiscard]] const std::vector<std::uint32_t>& wanted() const { return wanted_; }
 
-  void count(const Moves& moves);
+  // Leaves room for the tasks that later drains and losses move.
+  Moves pack(std::span<const std::uint32_t> tasks);
   // `lost` is a domain, or kNowhere.
   void fail(std::uint32_t task, std::uint32_t lost = kNowhere);
   void want(std::uint32_t agent);
@@ -45,12 +47,15 @@ class Tryout {
   bool try_losses();
 
  private:
+  void earmark();
+  void count(const Moves& moves);
   bool add_agent_for(std::uint32_t task, std::uint32_t lost);
 
   Ground ground_;
   Selection chosen_;
   Selection taken_;  // Chosen or wanted.
   std::vector<double> reluctance_;
+  std::vector<Earmark> earmarks_;
   Effort& effort_;
   std::string why_;
   std::vector<std::uint32_t> wanted_;

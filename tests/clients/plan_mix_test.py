@@ -3,6 +3,7 @@
 
 import itertools
 import os
+import pathlib
 import sys
 import unittest
 
@@ -160,6 +161,11 @@ class Buy(MixCase):
         self.assertEqual(self.plan("buy", path, "--seeds", 1, "--goal", "tasks.running > 9", status=1)["answer"], "No mix meets the goals.")
         self.refused(("buy", path, "--growth", "5%"), "--skip-goals")
         self.assertEqual(self.plan("buy", path, "--skip-goals", "--set", "cluster.a.count=9", *NO_LOSS)["price"], min(good))
+
+    def test_the_example_of_the_manual(self) -> None:
+        page = pathlib.Path("docs/planning/buy.md").read_text()
+        (self.folder / "offer.yaml").write_text(page.split("```yaml")[1].split("```")[0])
+        self.assertIn(self.plan("buy", self.folder / "offer.yaml")["answer"], page)
 
     def test_refuses_what_it_cannot_do(self) -> None:
         self.refused(("buy", self.shop(), "--growth", "10001%"), "0% to 10000%")
