@@ -23,9 +23,10 @@ ROOT = Path(__file__).resolve().parents[1]
 sys.path.insert(0, str(ROOT / "tests/clients"))
 os.environ.setdefault("MESETA", str(ROOT / "build/meseta"))
 
-from cluster import Daemon, meseta, wait_until  # noqa: E402
+from cluster import Daemon, meseta  # noqa: E402
 from framework import scalar  # noqa: E402
 from usage_case import on_demand  # noqa: E402
+from waiting import wait_until  # noqa: E402
 
 AGENT_CPUS = 8
 SIZES = (1, 1, 2, 4)  # CPUs.
@@ -85,7 +86,7 @@ def record(folder: str, seed: int, options: argparse.Namespace) -> list[float]:
         for number in range(options.agents):
             stack.callback(Daemon("agent", "--master", f"127.0.0.1:{master.port}", "--hostname", f"node{number}",
                                   "--resources", f"cpus:{AGENT_CPUS};mem:1024;disk:100").close)
-        wait_until(lambda: master.page("/metrics/snapshot").get("master/slaves_active") == options.agents)
+        wait_until(lambda: bool(master.page("/metrics/snapshot").get("master/slaves_active") == options.agents))
         teams = [Team(master, role) for role in ("physics", "biology")]
         serving = [threads.submit(team.serve, options.tasks // 2) for team in teams]
         due = time.monotonic()
@@ -101,7 +102,7 @@ def record(folder: str, seed: int, options: argparse.Namespace) -> list[float]:
 def output(*arguments: str) -> str:
     ran = meseta(*arguments)
     assert ran.returncode == 0, ran.stderr
-    return ran.stdout
+    return str(ran.stdout)
 
 
 def main() -> None:

@@ -26,7 +26,8 @@ std::int64_t queued_at(const SacctRow& row) {
 
 // An eligible time can be in the future.
 std::int64_t last_seen(const SacctRow& row) {
-  return std::max(row.submit, row.end.value_or(row.start.value_or(0) + row.elapsed.value_or(0)));
+  const std::int64_t start = row.start.value_or(0);
+  return std::max({row.submit, start, row.end.value_or(start + row.elapsed.value_or(0))});
 }
 
 // The nodes of a job that has not started are only the fewest that it would take.

@@ -1,6 +1,7 @@
 // The tables of sacct: with a separator, or with columns of fixed widths above a row of dashes.
 #include <algorithm>
 #include <initializer_list>
+#include <map>
 #include <utility>
 
 #include "engine/base/try.hpp"
@@ -51,12 +52,12 @@ class SacctTable {
   }
 
  private:
-  // Two free texts take so many further cells.
-  struct Surplus {
-    std::size_t first = 0;
-    std::size_t first_cells = 0;
-    std::size_t second = 0;
-    std::size_t second_cells = 0;
+  // The further cells that free texts take, by their columns.
+  using Surplus = std::map<std::size_t, std::size_t>;
+  struct Readings {
+    Surplus surplus;
+    std::vector<SacctRow> rows;
+    int steps_left = 10'000;
   };
 
   [[nodiscard]] bool has(std::initializer_list<SacctFields::Column> any) const {
@@ -119,35 +120,40 @@ class SacctTable {
     SacctFields made;
     for (std::size_t i = 0, cell = 0; i < columns_.size() && cell < cells_.size(); ++i, ++cell) {
       const char* const begin = cells_[cell].data();
-      if (i == surplus.first) cell += surplus.first_cells;
-      if (i == surplus.second) cell += surplus.second_cells;
+      if (surplus.contains(i)) cell += surplus.at(i);
       if (columns_[i] == Count) continue;
       made.texts[columns_[i]] = content({begin, cells_[cell].data() + cells_[cell].size()});
     }
     return made;
   }
 
-  // A text has its separators inside, not at its ends.
-  [[nodiscard]] bool is_one_text(std::size_t cell, std::size_t more) const {
-    return more == 0 || (!cells_[cell].empty() && !cells_[cell + more].empty());
+  // Gives the cells that are left to the free texts from `text` on.
+  void find_readings(std::size_t text, std::size_t left, Readings& found) const {
+    if (--found.steps_left < 0) return;
+    if (left == 0) {
+      auto row = sacct_row(fields(found.surplus));
+      if (row && (found.rows.empty() || found.rows.back() != *row))
+        found.rows.push_back(*std::move(row));
+    }
+    if (left == 0 || text == free_.size()) return;
+    const std::size_t first = free_[text] + (cells_.size() - columns_.size() - left);
+    for (std::size_t more = 0; more <= left && found.steps_left >= 0; ++more) {
+      // A text has its separators inside, not at its ends.
+      if (more > 0 && (cells_[first].empty() || cells_[first + more].empty())) continue;
+      found.surplus[free_[text]] = more;
+      find_readings(text + 1, left - more, found);
+    }
+    found.surplus.erase(free_[text]);
   }
 
   // sacct does not escape its separator. Such a row counts if it can be read in only one way.
   [[nodiscard]] Result<SacctRow> row_of_other_width() const {
     constexpr std::size_t kSurplusMax = 32;
-    const std::size_t surplus = cells_.size() - columns_.size();
-    std::vector<SacctRow> ways;
-    for (std::size_t a = 0; a < free_.size() && surplus <= kSurplusMax; ++a) {
-      for (std::size_t b = a; b < free_.size(); ++b) {
-        for (std::size_t cells = a == b ? surplus : 1; cells <= surplus; ++cells) {
-          if (!is_one_text(free_[a], cells) || !is_one_text(free_[b] + cells, surplus - cells))
-            continue;
-          auto row = sacct_row(fields({free_[a], cells, free_[b], surplus - cells}));
-          if (row && (ways.empty() || ways.back() != *row)) ways.push_back(*std::move(row));
-        }
-      }
+    Readings found;
+    if (columns_.size() < cells_.size() && cells_.size() <= columns_.size() + kSurplusMax) {
+      find_readings(0, cells_.size() - columns_.size(), found);
     }
-    if (ways.size() == 1) return std::move(ways.front());
+    if (found.rows.size() == 1 && found.steps_left >= 0) return std::move(found.rows.front());
     return refuse("the row has " + std::to_string(cells_.size()) + " fields; expected " +
                   std::to_string(columns_.size()));
   }

@@ -31,7 +31,8 @@ def row(number: int, partition: str = "batch", name: str = "job", features: str 
 def fixed(table: str, width: int) -> str:
     rows = [line.split("|") for line in table.splitlines()]
     rows.insert(1, ["-" * width] * len(rows[0]))
-    return "".join("".join(f"{cell if len(cell) <= width else cell[:width - 1] + '+':>{width}} " for cell in cells) + "\n" for cells in rows)
+    return "".join("".join(f"{cell if len(cell) <= width else cell[:width - 1] + '+':>{width}} " for cell in cells) + "\n"
+                   for cells in rows)
 
 
 class Sacct(UsageTest):
@@ -82,16 +83,22 @@ class Sacct(UsageTest):
         self.imported(NODES + "n2 short 4 8000 (null) (null) idle\n", HEAD + row(1, "short") + row(2) + row(3, "gpu") + row(4, "old"))
         self.assertEqual(self.tasks("framework"), {"1": ("batch",), "2": ("batch",), "3": ("gpu",), "4": ("slurm",)})
 
+    def test_several_texts_of_a_row_can_have_the_separator(self) -> None:
+        table = "SubmitLine|" + HEAD + "ls | wc|" + row(1, name="a|b", features="fast|new")
+        self.assertEqual(self.jobs(table), {"1": "0,0,100,,1,4,0,0,,0"})
+
     def test_bad_input_is_refused_or_is_a_loss(self) -> None:
+        commented = HEAD.replace("Constraints", "Constraints|Comment")
         self.refused("lists no nodes", TABLE)
         self.refused("source-1:3:.*AllocTRES is cut off", NODES, fixed(TABLE, 19))
         self.refused("a column is missing", NODES, "JobID|Partition|AllocCPUS|State\n1|batch|1|COMPLETED\n")
         self.refused("source-1:2: Submit is '12/28/", NODES, TABLE.replace("2026-12-28T", "12/28/2026 "))
-        self.refused("has 11 fields", NODES, HEAD.replace("Constraints", "Constraints|Comment") + row(1, features="a|b|c"))
+        self.refused("has 11 fields", NODES, commented + row(1, features="a|b|c"))
+        self.refused("more than ten years", NODES, HEAD + row(1).replace("1900000000|1900000100", "4000000000|1900000100"))
         self.refused("no job", NODES, HEAD)
         self.refused("invalid JSON", NODES, JSON[:-100])
         self.refused("clusters 'other' and 'lab'", NODES, JSON.replace('"lab"', '"other"', 1))
-        self.assertNotIn("cannot be read", self.imported(NODES, HEAD.replace("Constraints", "Constraints|Comment") + row(1, features="a|b|")))
+        self.assertNotIn("cannot be read", self.imported(NODES, commented + row(1, features="a|b|")))
         self.assertIn("without Constraints", self.imported(NODES, HEAD.replace("Constraints", "Comment") + row(1)))
         self.assertIn("source-1:3", self.imported(NODES, HEAD + row(1) + row(2)[:20]))
         self.assertIn("rows that cannot be read", json.dumps(self.summary()["losses"]))
@@ -112,7 +119,8 @@ class Sacct(UsageTest):
 
 class Records(UsageTest):
     def test_both_sides_are_of_the_same_jobs_and_the_same_time(self) -> None:
-        self.file(0, 9, agent(), task("a", 1, wanted=at(1)), end("a", 2), task("a", 4, wanted=at(1)), end("a", 5), task("b", 6), end("b", 7))
+        self.file(0, 9, agent(), task("a", 1, wanted=at(1)), end("a", 2), task("a", 4, wanted=at(1)), end("a", 5),
+                  task("b", 6), end("b", 7))
         self.output("scenario", "from", ".")
         both = self.summary()["recorded"]
         self.assertEqual((both["jobs"], both["waiting_ms"]["mean"], both["makespan_seconds"], both["utilization"]["cpus"]),
@@ -128,7 +136,8 @@ class Records(UsageTest):
         self.file(1, 2, agent(), task("before", 0, wanted=at(0)))
         self.file(3, 5, agent("a2", 3), task("plain", 4, agent="a2"))
         self.output("scenario", "from", ".")
-        self.assertEqual(self.tasks("agent", "submit", "wait", "duration"), {"before": ("node", "0", "", "3600"), "plain": ("", "10800", "", "3600")})
+        self.assertEqual(self.tasks("agent", "submit", "wait", "duration"),
+                         {"before": ("node", "0", "", "3600"), "plain": ("", "10800", "", "3600")})
         summary: Json = self.summary()
         self.assertEqual((summary["agents"], summary["tasks"]["finished"], "recorded" in summary), (1, 2, False))
         for loss in ("1 gap of 1", "wait is unknown", "end is unknown", "still run", "came or went", "no weights"):
