@@ -52,7 +52,9 @@ void DemandAges::set_demand(SessionId session, const RoleDemand& demand, Time no
   const FrameworkId* const id = sessions_.find(session);
   if (id == nullptr) return;
   Asker& asker = frameworks_[*id];
-  const bool dated = asker.is_new || asker.roles.contains(demand.role);
+  // Without shapes the role has had ordinary offers, for which these tasks may have waited.
+  const auto known = asker.roles.find(demand.role);
+  const bool dated = known == asker.roles.end() ? asker.is_new : !known->second.empty();
   Shapes& shapes = asker.roles[demand.role];
   Shapes before = std::exchange(shapes, {});
   for (const CountedShape& one : demand.shapes) {
