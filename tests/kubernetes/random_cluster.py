@@ -32,6 +32,7 @@ class RandomCluster(random.Random):
     def __init__(self, seed: int) -> None:
         super().__init__(seed)
         self.density = self.choice((0.4, 0.8, 1.3))  # Of the rules.
+        self.crowding = 1 + seed % 2  # A factor for pods, for the rules between them, and for priorities.
         self.free: dict[str, dict[str, int]] = {}
         self.needs: dict[str, dict[str, int]] = {}  # By application.
         self.items: list[Json] = []
@@ -107,9 +108,9 @@ class RandomCluster(random.Random):
             made = objects.node_affinity(*({"matchExpressions": self.sample(NODE_CONDITIONS, self.few())} if self.chance(0.85) else
                                            {"matchFields": [condition("metadata.name", self.choice(("In", "NotIn")), "n1")]}
                                            for _ in range(self.few())))
-        if self.rule(0.15):
+        if self.rule(0.15 * self.crowding):
             made["podAffinity"] = {REQUIRED: [self.neighbours(app, 0.3, (ZONE, ZONE, HOST)) for _ in range(self.few())]}
-        if self.rule(0.22):
+        if self.rule(0.22 * self.crowding):
             made["podAntiAffinity"] = {REQUIRED: [self.neighbours(app, 0.4, (HOST, HOST, HOST, ZONE, "disk")) for _ in range(self.few())]}
         elif self.rule(0.1):
             made["podAntiAffinity"] = {PREFERRED: [{"weight": 50, "podAffinityTerm": self.neighbours(app, 0.5, (HOST,))}]}
@@ -139,11 +140,11 @@ class RandomCluster(random.Random):
             spec["tolerations"] = [{"operator": "Exists"}] if self.chance(0.08) else self.sample(TOLERATIONS, 3)
         if self.rule(0.1):
             spec["nodeSelector"] = self.choice(({"disk": "ssd"}, {ZONE: "b"}, {"disk": ""}))
-        if self.rule(0.25):
+        if self.rule(0.25 * self.crowding):
             spec["topologySpreadConstraints"] = [self.spread(app, key) for key in self.sample((ZONE, HOST, "disk"), self.few())]
         if self.rule(0.1):
             spec["volumes"] = objects.mounts(f"{namespace}/{self.choice(list(VOLUMES))}")
-        if self.rule(0.2):
+        if self.rule(0.2 * self.crowding):
             spec["priorityClassName"] = self.choice(("low", "high", "high", "polite"))
         labels = {"app": app, "version": self.choice("12"), **({"tier": self.choice(("front", "back"))} if self.chance(0.7) else {})}
         return objects.pod(f"{namespace}/{app}", labels, spec, "ReplicaSet", app)
@@ -165,7 +166,7 @@ class RandomCluster(random.Random):
     def add_app(self, app: str) -> None:
         """Only resources decide where its pods run."""
         template = self.template(app)
-        for index in range(self.randint(1, len(self.free) // 2 + self.keeps_rules)):
+        for index in range(self.randint(1, len(self.free) // 2 + self.keeps_rules) * self.crowding):
             roomy = [name for name, free in self.free.items() if all(need <= free.get(key, 0) for key, need in self.needs[app].items())]
             if roomy:
                 self.run(template, str(index), self.choice(roomy))
