@@ -34,7 +34,7 @@ std::optional<Shrinking::Stay> anchor_of(const Arrangement& cluster, const Reach
   }
   if (!state.agents[agent].up) return Stay{agent, "down", "it is down, and its tasks are unknown"};
   for (const std::uint32_t task : tasks_to_move(cluster, agent)) {
-    const std::string& name = state.tasks[task].name;
+    const std::string name = task_words(state, task);
     if (!cluster.rules_of(task).replaced)
       return Stay{agent, "not-replaced", "nothing would start " + name + " again"};
     const auto budgets = cluster.budgets_of(task);

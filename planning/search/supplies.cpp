@@ -97,7 +97,7 @@ class SupplyFinder {
   using Amount = std::function<std::int64_t(std::uint32_t)>;
 
   [[nodiscard]] std::string like(std::uint32_t shape) const {
-    return " for tasks like " + state_.tasks[tasks_[shape].front()].name;
+    return " for tasks like " + task_words(state_, tasks_[shape].front());
   }
   [[nodiscard]] std::int64_t slots(std::uint32_t agent) const {
     return cluster_.slots(agent).value_or(kAnyNumberOfTasks);

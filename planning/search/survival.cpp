@@ -180,6 +180,15 @@ std::uint64_t Survival::held_back(Arrangement& cluster) const {
   return most;
 }
 
+std::string task_words(const ClusterState& state, std::uint32_t task) {
+  std::uint32_t index = state.tasks[task].framework;
+  for (const FrameworkSpec& spec : state.scenario.frameworks) {
+    if (index < spec.count) return state.tasks[task].name + " of " + framework_name(spec, index);
+    index -= spec.count;
+  }
+  return state.tasks[task].name;
+}
+
 std::string why_no_place(Arrangement& cluster, std::uint32_t task) {
   const std::vector<Obstacle> obstacles = obstacles_to(cluster, cluster.shape_of(task));
   return obstacles.empty() ? "no agent is left" : obstacles_text(obstacles);

@@ -54,7 +54,9 @@ struct Survival {
   std::vector<bool> excused;                    // By task of the state.
 };
 
-// `too little cpus (3 agents)`
+// `7 of web`, as names are unique only in a framework.
+[[nodiscard]] std::string task_words(const ClusterState& state, std::uint32_t task);
+// `too little mem (3 agents)`
 [[nodiscard]] std::string why_no_place(Arrangement& cluster, std::uint32_t task);
 [[nodiscard]] std::vector<std::uint32_t> unplaced_tasks(const Moves& moves);
 

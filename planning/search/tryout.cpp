@@ -79,7 +79,7 @@ void Tryout::count(const Moves& moves) {
 
 void Tryout::fail(std::uint32_t task, std::uint32_t lost) {
   if (!good()) return;
-  why_ = "no place found for " + ground_.cluster.state().tasks[task].name +
+  why_ = "no place found for " + task_words(ground_.cluster.state(), task) +
          (lost == kNowhere ? "" : " " + ground_.survival.after(lost)) + ": " +
          why_no_place(ground_.cluster, task);
 }

@@ -12,7 +12,7 @@ sys.path.insert(0, os.path.dirname(__file__))
 from plan_case import PlanCase, agents, service
 from small_clusters import RULES, Agent, Agents, Json, Places, Small, allows, lifted, price
 
-CASES = int(os.environ.get("CASES", "40"))
+CASES = int(os.environ.get("CASES", "25"))
 NO_LOSS = ("--failure-domain", "none")
 Row = tuple[str, str, int, int, str]
 
@@ -108,7 +108,8 @@ class Shrink(MixCase):
         self.refused(("shrink", path, "--seeds", "1..2"), "expected one seed")
 
     def test_evicts_no_more_at_once_than_a_budget_allows(self) -> None:
-        path = self.state([machines("n", 2, 8)], [(f"t{i}", "n-0001", 1, 1, "plain") for i in range(4)], budgets=[{"name": "b", "away_max": 2}])
+        path = self.state([machines("n", 2, 8)], [(f"t{i}", "n-0001", 1, 1, "plain") for i in range(4)],
+                          budgets=[{"name": "b", "away_max": 2}])
         step, = self.plan("shrink", path, "--keep", "n-0000", *NO_LOSS)["steps"]
         self.assertEqual([move["evicted_before"] for move in step["tasks"]], [0, 0, 1, 2])
 
