@@ -69,6 +69,7 @@ class SimpleYaml {
   }
 
   bool read_key(YamlNode& map) {
+    ++nodes_;
     YamlEntry entry{.place = place()};
     if (!read_text(entry.key) || peek() != ':' || (peek(1) != ' ' && peek(1) != '\n')) return false;
     if (entry.key.size() > kKeyBytesMax || map.entries.size() == kKeysMax ||
@@ -89,6 +90,7 @@ class SimpleYaml {
   }
 
   bool read_flow(YamlNode& node, std::size_t depth) {
+    if (++nodes_ > kYamlNodesMax) return false;
     node.place = place();
     const bool is_list = peek() == '[';
     if (!is_list && peek() != '{') {
@@ -114,6 +116,7 @@ class SimpleYaml {
 
   bool read_block(YamlNode& node, std::size_t depth) {
     if (depth > kYamlDepthMax) return false;
+    ++nodes_;
     const bool is_list = at_dash();
     node.kind = is_list ? YamlNode::Kind::List : YamlNode::Kind::Map;
     node.place = place();
@@ -131,6 +134,7 @@ class SimpleYaml {
   }
 
   std::string_view text_;
+  std::size_t nodes_ = 0;
   std::size_t at_ = 0;
   std::size_t line_begin_ = 0;
   std::uint32_t line_ = 1;

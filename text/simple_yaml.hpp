@@ -10,6 +10,9 @@
 
 namespace meseta {
 
+// Keys and values of one tree, for both readers. Each takes about 120 bytes.
+inline constexpr std::size_t kYamlNodesMax = 1 << 22;
+
 // The tree that yaml-cpp gives, with the same places. Nothing for any other text, valid or not.
 [[nodiscard]] std::optional<YamlNode> parse_simple_yaml(std::string_view text);
 

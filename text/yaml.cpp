@@ -6,11 +6,11 @@
 #include <yaml-cpp/parser.h>
 
 #include <algorithm>
+#include <istream>
 #include <map>
 #include <optional>
 #include <set>
 #include <span>
-#include <sstream>
 #include <utility>
 
 #include "engine/resources/text_cursor.hpp"
@@ -45,6 +45,8 @@ class TreeBuilder final : public YAML::EventHandler {
   explicit TreeBuilder(const YamlSink& sink) : sink_(&sink), depth_max_(kStreamDepthMax) {}
 
   [[nodiscard]] YamlNode take() { return std::move(root_); }
+  [[nodiscard]] std::size_t nodes() const { return nodes_; }
+  [[nodiscard]] TextPlace last_place() const { return last_place_; }
   // The map or list that was begun last and has not ended, or null.
   [[nodiscard]] const YamlNode* unclosed() const {
     return stack_.empty() ? nullptr : &stack_.back().node;
@@ -108,7 +110,12 @@ class TreeBuilder final : public YAML::EventHandler {
             .override_index = override_index_};
   }
 
-  YamlNode make(YamlNode::Kind kind, const YAML::Mark& mark, const std::string& tag) const {
+  YamlNode make(YamlNode::Kind kind, const YAML::Mark& mark, const std::string& tag) {
+    last_place_ = place(mark);
+    if (++nodes_ - nodes_handed_over_ > kYamlNodesMax) {
+      throw Stop{last_place_, "there are too many keys and values; expected at most " +
+                                  std::to_string(kYamlNodesMax)};
+    }
     if (!tag.empty() && tag != "?" && sink_ == nullptr) {
       throw Stop{place(mark), "YAML tags such as " + meseta::quoted(tag) +
                                   " are not supported; expected only the value"};
@@ -161,7 +168,8 @@ class TreeBuilder final : public YAML::EventHandler {
     }
   }
 
-  void hand_over(const YamlNode& node, const YamlNode& document) const {
+  void hand_over(const YamlNode& node, const YamlNode& document) {
+    nodes_handed_over_ = nodes_;
     if (const auto taken = (*sink_)(node, document); !taken)
       throw Stop{node.place, taken.error().message};
   }
@@ -222,6 +230,9 @@ class TreeBuilder final : public YAML::EventHandler {
   std::int32_t override_index_ = -1;
   const YamlSink* sink_ = nullptr;  // Null: the text is read strictly.
   std::size_t depth_max_ = kYamlDepthMax;
+  std::size_t nodes_ = 0;
+  std::size_t nodes_handed_over_ = 0;
+  TextPlace last_place_;
   int document_at_ = -1;
   int documents_ = 0;
   YamlNode root_;
@@ -303,6 +314,38 @@ Stop explain(const YAML::Exception& error, const YamlNode* unclosed, std::string
   return {place, "invalid YAML: " + error.msg + "; expected a map such as 'key: value'"};
 }
 
+// yaml-cpp keeps all that could still become a key, such as a list in brackets, with over 100 bytes
+// of memory for each byte. So it gets only so much text without making a node.
+class StreamBuffer final : public std::streambuf {
+ public:
+  StreamBuffer(TextStream& text, const TreeBuilder& builder) : text_(text), builder_(builder) {}
+
+ private:
+  static constexpr std::size_t kPieceBytes = 64 << 10;
+  static constexpr std::size_t kAheadBytesMax = 4 << 20;
+
+  int_type underflow() override {
+    if (text_.view().empty() && !text_.more()) return traits_type::eof();
+    if (std::exchange(nodes_seen_, builder_.nodes()) != builder_.nodes()) ahead_ = 0;
+    if (ahead_ >= kAheadBytesMax) {
+      throw Stop{builder_.last_place(),
+                 "the next value has more than 4 MiB; expected a shorter text, or a map or list "
+                 "without brackets"};
+    }
+    piece_ = text_.view().substr(0, kPieceBytes);
+    ahead_ += piece_.size();
+    text_.consume(piece_.size());
+    setg(piece_.data(), piece_.data(), piece_.data() + piece_.size());
+    return traits_type::to_int_type(piece_.front());
+  }
+
+  TextStream& text_;
+  const TreeBuilder& builder_;
+  std::string piece_;
+  std::size_t nodes_seen_ = 0;
+  std::size_t ahead_ = 0;
+};
+
 Result<YamlNode> build_nodes(std::string_view text, std::int32_t override_index,
                              const Sources& sources) {
   const auto refuse_there = [&](TextPlace place, const std::string& message) {
@@ -326,7 +369,9 @@ Result<YamlNode> build_nodes(std::string_view text, std::int32_t override_index,
   }
   TreeBuilder builder(override_index);
   try {
-    std::istringstream stream{std::string(text)};
+    TextStream whole{std::string(text)};
+    StreamBuffer buffer(whole, builder);
+    std::istream stream(&buffer);
     YAML::Parser parser(stream);
     while (parser.HandleNextDocument(builder)) {
     }
@@ -339,30 +384,13 @@ Result<YamlNode> build_nodes(std::string_view text, std::int32_t override_index,
   }
 }
 
-class StreamBuffer final : public std::streambuf {
- public:
-  explicit StreamBuffer(TextStream& text) : text_(text) {}
-
- private:
-  int_type underflow() override {
-    if (text_.view().empty() && !text_.more()) return traits_type::eof();
-    piece_ = text_.view();
-    text_.consume(piece_.size());
-    setg(piece_.data(), piece_.data(), piece_.data() + piece_.size());
-    return traits_type::to_int_type(piece_.front());
-  }
-
-  TextStream& text_;
-  std::string piece_;
-};
-
 }  // namespace
 
 Result<void> read_yaml_stream(TextStream& text, const Sources& sources, const YamlSink& sink) {
   const std::string head(text.view());
   TreeBuilder builder(sink);
   try {
-    StreamBuffer buffer(text);
+    StreamBuffer buffer(text, builder);
     std::istream stream(&buffer);
     YAML::Parser parser(stream);
     while (parser.HandleNextDocument(builder)) {
