@@ -1,5 +1,7 @@
 #include "model/components/scenario_components.hpp"
 
+#include <map>
+#include <string_view>
 #include <utility>
 
 #include "engine/base/check.hpp"
@@ -39,6 +41,32 @@ struct Scheduler final : Component {
   std::shared_ptr<InvariantWatch> watch;  // Null unless it is a custom one with invariants.
   Driver driver;
 };
+
+// TraceReplay gives a task without resources 0.001 MB. Its recorded agent gets as much more, so
+// that it pushes no other task from a full agent.
+void add_room_for_empty_tasks(const Scenario& scenario, std::vector<Ref<AgentInfo>>& agents,
+                              Quantities& total) {
+  if (scenario.rules.empty()) return;
+  std::map<std::string_view, std::int64_t> tasks;
+  for (const TraceSpec& trace : scenario.traces) {
+    for (const TraceJob& job : trace.jobs) {
+      if (job.cpus_milli == 0 && job.mem_mib == 0 && job.disk_mib == 0 && job.cards == 0 &&
+          job.resources.empty() && !job.rules.empty()) {
+        tasks[job.agent] += job.tasks;
+      }
+    }
+  }
+  for (Ref<AgentInfo>& agent : agents) {
+    const auto found = tasks.find(agent->hostname.view());
+    if (found == tasks.end() || found->second > kQuantityMax.milli - agent->resources.mem().milli)
+      continue;
+    const Resources more(Resource::of(KnownName::Mem, Quantity{found->second}));
+    AgentInfo info = *agent;
+    info.resources += more;
+    total += more.scalars();
+    agent = make_ref(std::move(info));
+  }
+}
 
 }  // namespace
 
@@ -87,6 +115,7 @@ ScenarioComponents::ScenarioComponents(const Scenario& scenario, std::uint64_t s
   master_options_.allocator.seed = seed;
   if (hands_over(scenario)) master_options_.handover_grace = kSimulatedSessionTimeout;
   for (const AgentClass& agent_class : scenario.cluster) add_agents(agent_class);
+  add_room_for_empty_tasks(scenario, agents_, total_);
   for (const FrameworkSpec& framework : scenario.frameworks) add_frameworks(framework);
   chains_ = chain_jobs(scenario, choices_, census);
   fronts_.resize(frameworks_.size());

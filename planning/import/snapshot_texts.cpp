@@ -212,8 +212,11 @@ std::string seen_origin_text(const ClusterSnapshot& snapshot) {
 
 std::string seen_policy_text(const ClusterSnapshot& snapshot) {
   const bool preempts = snapshot.preemption.value_or(false);
-  if (snapshot.weights.empty() && snapshot.quotas.empty() && !preempts) return "";
+  const bool of_pods = snapshot.system == SeenSystem::Kubernetes;
+  if (snapshot.weights.empty() && snapshot.quotas.empty() && !preempts && !of_pods) return "";
   std::string text = "\npolicy:\n";
+  // A pod can take the last bit of a node.
+  if (of_pods) text += "  min_allocatable_resources: \"cpus:0.001|mem:0.001\"\n";
   if (preempts) {
     text += "  preemption: true\n";
     for (const auto& [name, value] : snapshot.preemption_settings) {
