@@ -1,6 +1,7 @@
 // Daemons are the pods of daemon sets, and static pods. They end with their nodes.
 #include <algorithm>
 #include <set>
+#include <tuple>
 #include <utility>
 
 #include "model/components/scenario_board.hpp"
@@ -11,7 +12,7 @@ namespace meseta::cli::kubernetes {
 namespace {
 
 struct Daemon {
-  std::vector<PodGroup*> versions;  // The most common one first.
+  std::vector<PodGroup*> versions;  // The largest first, and of those the most common.
   std::set<std::string_view> nodes;
   std::size_t waiting = 0;
 };
@@ -87,7 +88,10 @@ std::map<std::string, Daemon> find_daemons(std::vector<PodGroup>& groups) {
     if (group.owner_kind == "Node") group.shape.rules.tolerations = {placement::Toleration{}};
     for (const PodGroup::Member& member : group.members) daemon.nodes.insert(member.node);
     daemon.versions.push_back(&group);
-    if (group.members.size() > daemon.versions.front()->members.size()) {
+    const auto rank = [](const PodGroup& one) {
+      return std::tuple(one.needs.cpus, one.needs.mem, one.members.size());
+    };
+    if (rank(group) > rank(*daemon.versions.front())) {
       std::swap(daemon.versions.front(), daemon.versions.back());
     }
   }
@@ -112,18 +116,27 @@ void settle_daemons(std::vector<PodGroup>& groups, const DaemonSets& sets, Clust
     if (missing > 0) {
       into.lose("daemon sets report pods that the files lack", name,
                 {Errs::Optimistic, static_cast<std::uint64_t>(missing)});
-    } else if (daemon.versions.empty()) {
+    } else if (daemon.versions.empty() && daemon.waiting == 0) {
       into.remark("left out daemon sets that run on no node", name);
     }
   }
   std::vector<Daemon*> unexplained;
   std::vector<std::pair<PodGroup*, const PodGroup*>> equals;
   for (auto& [name, daemon] : daemons) {
+    if (daemon.versions.empty() && daemon.waiting > 0) {
+      into.lose("new nodes get no pod of daemon sets whose pods all wait", name,
+                {Errs::Optimistic, daemon.waiting});
+    }
     if (daemon.versions.empty()) continue;
     PodGroup* const usual = daemon.versions.front();
     // A new node gets one pod, also while the daemon set is being updated.
     for (PodGroup* const other : daemon.versions) {
-      if (other->shape.rules != usual->shape.rules) {
+      if (other->needs != usual->needs) {
+        other->shape.losses
+            ["the pods of a daemon set differ in their requests; new nodes get the largest"] =
+            Errs::Either;
+      }
+      if (other->shape.rules != usual->shape.rules || other->needs != usual->needs) {
         other->shape.rules.constraints = {having(kNothing)};
       } else if (other != usual) {
         equals.emplace_back(other, usual);

@@ -95,7 +95,10 @@ class ClusterReader {
                         group.find(".k8s.io/") == std::string_view::npos;
     if (kind == "Node" && !custom) {
       into_.agents.push_back(read_node(object));
-      has_kubelets_ |= !object["status"]["nodeInfo"]["kubeletVersion"].text().empty();
+      if (!object["spec"] || !metadata["labels"] || !object["status"]["allocatable"]["pods"]) {
+        into_.lose("nodes lack fields that each real one has, so taints or limits can be missing",
+                   into_.agents.back().name, {Errs::Either, 0, 1});
+      }
     } else if (kind == "DaemonSet") {
       daemon_sets_[name] = read_daemon_set(object);
     } else if (kind == "PodDisruptionBudget") {
@@ -168,6 +171,11 @@ class ClusterReader {
       groups_.back().shape.rules.name =
           space + "." + (owner.name.empty() ? name : std::string(owner.name));
       apply_state(groups_.back());
+      if (!pod["spec"]["schedulerName"]) {
+        groups_.back()
+            .shape.losses["pods lack fields that each real one has, so rules can be missing"] =
+            Errs::Either;
+      }
     }
     groups_[known->second].members.push_back(
         {std::move(name), std::string(node), names.size() - 1});
@@ -251,7 +259,7 @@ class ClusterReader {
         const std::string* const driver = label_of(claim, ".driver");
         if (driver == nullptr) continue;
         const auto limit = attach_limits_.find(*driver);
-        if (limit == attach_limits_.end() ? has_kubelets_ : volumes[*driver] > limit->second) {
+        if (limit == attach_limits_.end() || volumes[*driver] > limit->second) {
           group.shape.losses["left out the limits on the volumes that a node can attach"] =
               Errs::Optimistic;
         }
@@ -298,21 +306,25 @@ class ClusterReader {
     }
   }
 
-  // The output of kubectl does not say what was asked for. Nodes without kubelets are made up, and
-  // then the files are all that there is.
+  // The output of kubectl does not say what was asked for.
   void check_completeness() {
     std::uint64_t pods = 0;
     for (const auto& [space, names] : pods_) pods += names.size();
-    if (has_kubelets_ && pods > 0) check_pod_list();
+    if (has("Pod")) check_pod_list();
     // Each cluster has these, so they show that the whole command of the manual was used.
     const bool asked_for_all = has("PriorityClass") && has("Namespace") && has("CSINode");
     if (pods > 0 && !has("PodDisruptionBudget")) {
-      if (has_kubelets_ && !asked_for_all) {
+      if (!asked_for_all) {
         into_.lose("disruption budgets can forbid a drain, if `kubectl get pdb -A` lists any", "",
                    {Errs::Optimistic, pods});
       } else {
         into_.remark("the files have no disruption budgets, so the cluster is taken to have none");
       }
+    }
+    if (!asked_for_all && !(has("ResourceQuota") && has("LimitRange"))) {
+      into_.lose(
+          "quotas and limit ranges can stop pods, if `kubectl get quota,limits -A` lists any", "",
+          {Errs::Optimistic, pods});
     }
     for (const auto& [kind, complete] : has_last_page_) {
       if (!complete)
@@ -354,7 +366,6 @@ class ClusterReader {
   std::set<std::pair<std::string, std::string>> lost_quotas_;  // The loss, and the namespace.
   std::set<std::string, std::less<>> kinds_;
   std::map<std::string, bool> has_last_page_;  // By the kind of the list.
-  bool has_kubelets_ = false;
 };
 
 }  // namespace kubernetes

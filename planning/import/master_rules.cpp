@@ -59,10 +59,13 @@ void note_unlike_constraints(ClusterSnapshot& snapshot) {
   }
 }
 
-// Pages show only the sum of a task's disk, and the volumes that each role uses on an agent.
+// Pages show only the sum of a task's disk, and at best the volumes that each role uses on an
+// agent.
 bool may_have_volume(const SeenTask& task, const std::string& role, const SeenAgent& agent) {
-  const auto [first, last] = agent.volumes.equal_range(role);
-  return std::any_of(first, last, [&](const auto& one) { return one.second <= task.needs.disk; });
+  return std::ranges::any_of(agent.volumes, [&](const auto& one) {
+    return one.second <= task.needs.disk &&
+           (role == one.first || role.starts_with(one.first + "/"));
+  });
 }
 
 }  // namespace

@@ -203,6 +203,14 @@ class MasterStateReader {
                          json_milli(object_in(entry, "/scalar/value"), to.name, "disk", into_));
     }
     bool special = false;
+    // /state has only sums, so any reserved disk can be a volume.
+    for (const auto& [role, part] : to.reserved) {
+      if (part.disk == 0 || has_list(agent, "total_resources") ||
+          has_list(agent, "used_resources_full"))
+        continue;
+      to.volumes.emplace(role, 1);
+      special = true;
+    }
     const auto look_at = [&](const std::vector<Json>& entries) {
       for (const Json entry : entries) {
         special = special || (json_at(entry, "disk") &&

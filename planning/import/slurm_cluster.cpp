@@ -260,6 +260,7 @@ void SlurmCluster::finish() {
   if (nodes_.empty()) return;
   apply_partitions();
   apply_reservations();
+  check_settings();
   for (const std::string& name : maybe_busy_) {
     if (with_known_use_.contains(name)) continue;
     into_.lose(

@@ -44,6 +44,7 @@ struct SlurmPartition {
   bool exclusive = false;
   bool limited = false;  // It refuses some jobs for which it has room.
   bool shares = false;   // It oversubscribes or preempts.
+  bool has_time_limit = false;
 };
 
 struct SlurmReservation {
@@ -117,6 +118,7 @@ class SlurmCluster {
   // slurm_rules.cpp
   void apply_partitions();
   void apply_reservations();
+  void check_settings();
   [[nodiscard]] placement::Rules partition_rules(const SlurmJob& job) const;
   [[nodiscard]] std::uint32_t rules_of(const Placed& placed);
   void add_sharing(const Placed& placed, placement::Rules& to);
@@ -132,7 +134,8 @@ class SlurmCluster {
   std::map<std::string, SlurmPartition> partitions_;
   std::map<std::string, SlurmReservation> reservations_;
   bool has_reservation_list_ = false;
-  std::set<std::string> reserved_;  // Nodes, like the next two.
+  std::map<std::string, std::string> settings_;  // Some of `scontrol show config`.
+  std::set<std::string> reserved_;               // Nodes, like the next two.
   std::set<std::string> maybe_busy_;
   std::set<std::string> with_known_use_;
   std::set<std::string> exclusive_users_;

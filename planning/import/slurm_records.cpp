@@ -1,6 +1,5 @@
-// The part of SlurmCluster that reads `scontrol show node`, `partition` and `reservation`, also
-// with
-// --oneliner. One file can have all three.
+// The part of SlurmCluster that reads `scontrol show node`, `partition`, `reservation` and
+// `config`, also with --oneliner. One file can have them all.
 #include <algorithm>
 #include <utility>
 
@@ -103,12 +102,16 @@ void describe_partition(const SlurmRecord& record, SlurmPartition& to) {
       {"RootOnly", "NO"},
       {"ReqResv", "NO"},
       {"ExclusiveUser", "NO"},
+      {"MaxNodes", "UNLIMITED"},
+      {"SelectTypeParameters", "NONE"},
       {"MaxCPUsPerNode", "UNLIMITED"},
       {"MaxCPUsPerSocket", "UNLIMITED"},
       {"MaxMemPerNode", "UNLIMITED"},
       {"MaxMemPerCPU", "UNLIMITED"}};
   for (std::string& node : record.hosts("Nodes")) to.nodes.insert(std::move(node));
   to.described = true;
+  to.has_time_limit = record.differs("MaxTime", "UNLIMITED");
+  to.limited = record.differs("MinNodes", "0") && record.differs("MinNodes", "1");
   to.up = record.text("State") == "UP";
   to.exclusive = record.text("OverSubscribe") == "EXCLUSIVE";
   to.shares = (!to.exclusive && record.differs("OverSubscribe", "NO")) ||
@@ -135,11 +138,16 @@ bool SlurmCluster::read_records(std::string_view text) {
                            .flexible = flags.find("FLEX") != std::string::npos ||
                                        flags.find("ANY_NODES") != std::string::npos};
   };
-  bool without_reservations = false;
+  bool has_other_rows = false;
   for (meseta::Rows rows(text, ""); !into_.error && rows.next().value_or(false);) {
     const std::string_view row = trimmed(rows.row());
     const std::string_view key = row.substr(0, row.find('='));
-    if (row == "No reservations in the system") has_reservation_list_ = without_reservations = true;
+    if (row == "No reservations in the system") has_reservation_list_ = has_other_rows = true;
+    if (key.ends_with(' ') &&
+        (key.starts_with("AccountingStorage") || key.starts_with("SelectType"))) {
+      settings_[std::string(trimmed(key))] = trimmed(row.substr(key.size() + 1));
+      has_other_rows = true;
+    }
     if (key == "JobId" || key.starts_with("JOBID")) {
       into_.fail("line " + std::to_string(rows.number()) +
                  ": these are jobs; expected them from squeue, in a file of their own");
@@ -154,7 +162,7 @@ bool SlurmCluster::read_records(std::string_view text) {
     if (record) record->add(row);
   }
   close();
-  return record || without_reservations;
+  return record || has_other_rows;
 }
 
 }  // namespace meseta::cli

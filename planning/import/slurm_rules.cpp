@@ -49,7 +49,8 @@ void SlurmCluster::apply_partitions() {
       all = {.described = all.described && partition.described,
              .exclusive = all.exclusive && partition.exclusive,
              .limited = all.limited || partition.limited,
-             .shares = all.shares || partition.shares};
+             .shares = all.shares || partition.shares,
+             .has_time_limit = all.has_time_limit || partition.has_time_limit};
     }
     if (!all.up && agent.closed.empty()) agent.closed = "are in no partition that is up";
     if (all.up && all.exclusive) agent.terms.tasks_max = 1;
@@ -59,8 +60,24 @@ void SlurmCluster::apply_partitions() {
     if (all.limited)
       into_.lose("left out who may use partitions, and their limits", node,
                  {Errs::Optimistic, 0, 1});
+    if (all.has_time_limit)
+      into_.lose("left out the time limits of partitions", node, {Errs::Optimistic, 0, 1});
     if (all.shares)
       into_.lose("left out oversubscription and preemption", node, {Errs::Pessimistic, 0, 1});
+  }
+}
+
+void SlurmCluster::check_settings() {
+  const LossExtent all{Errs::Optimistic, 0, nodes_.size()};
+  const std::string& enforced = settings_["AccountingStorageEnforce"];
+  if (enforced.empty()) {
+    into_.lose("accounts and QOS can have limits; add `scontrol show config`", "", all);
+  } else if (enforced != "none") {
+    into_.lose("left out the limits of accounts and QOS", "", all);
+  }
+  if (settings_["SelectType"] == "select/linear" ||
+      settings_["SelectTypeParameters"].find("CR_SOCKET") != std::string::npos) {
+    into_.lose("Slurm gives new jobs whole nodes or sockets", "", all);
   }
 }
 

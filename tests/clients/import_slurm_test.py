@@ -125,7 +125,7 @@ def jobs(*each: Json) -> Json:
                      for i, one in enumerate(each)]}
 
 
-PLAIN = "PartitionName=p\n   Nodes=ALL\n   State=UP\n\nNo reservations in the system\n"
+PLAIN = "PartitionName=p\n   Nodes=ALL\n   State=UP\n\nNo reservations in the system\nAccountingStorageEnforce = none\n"
 
 
 class Rules(ImportTest):
@@ -135,6 +135,14 @@ class Rules(ImportTest):
             self.assertEqual(self.imported(form, jobs({"tres_per_node": "gres:fpga:1"})), "")
             self.assertEqual(self.agents("resources"), dict.fromkeys("ab", "cpus:8;mem:8000;fpga:2"))
         self.assertEqual((self.losses(), self.fits("fpga:1")), ("", 3))
+
+    def test_limits_that_are_not_read_are_losses(self) -> None:
+        for old, new, loss in (("AccountingStorageEnforce = none", "", "add `scontrol show config`"),
+                               ("none", "limits", "limits of accounts"),
+                               ("UP", "UP MaxTime=01:00:00", "time limits"), ("UP", "UP MaxNodes=1", "their limits"),
+                               ("UP", "UP MinNodes=2", "their limits"), ("none", "none\nSelectType   = select/linear", "whole nodes")):
+            self.imported(node("a", used=1) + PLAIN.replace(old, new), jobs({}))
+            self.assertRegex(self.losses(), f"^.*{loss}.*agents: 1, errs: optimistic}}$")
 
     def test_what_nodes_report_counts_without_their_jobs(self) -> None:
         for nodes, free in ((node("a", used=6), 2), ({"nodes": [{"name": "a", "cpus": 8, "alloc_cpus": 5}]}, 3),

@@ -12,10 +12,11 @@ import urllib.request
 
 sys.path.insert(0, os.path.dirname(__file__))
 
+from busy_cluster import Constrained, get
 from cluster import Daemon, closed_port, started, wait_until
 from docs_test import check_page
 from framework import scalar
-from import_case import EXAMPLES, ImportTest, agent, framework, state, task
+from import_case import EXAMPLES, ImportTest, Json, agent, framework, state, task
 
 
 def zone(region: str, name: str) -> dict[str, object]:
@@ -69,6 +70,36 @@ class LiveMaster(ImportTest):
                         [call("GET_STATE"), call("GET_ROLES"), call("GET_QUOTA")]):
             self.imported(*sources)
             self.assertEqual((self.read().replace("a, b", "a,b"), self.read("cluster-tasks.csv")), (live.replace("a, b", "a,b"), tasks))
+
+    def test_volumes_and_offer_constraints_hold_its_tasks(self) -> None:
+        master = started(self, Daemon("master", "--allocation-interval=20ms"))
+        at = ("--master", f"127.0.0.1:{master.port}")
+        for rack in ("a1", "a2", "b1"):
+            started(self, Daemon("agent", *at, "--hostname", rack, "--attributes", f"rack:{rack}",
+                                 "--resources", "cpus:4;mem:512;disk(eng):100"))
+        wait_until(lambda: len(master.page("/slaves")["slaves"]) == 3)
+        db = Constrained("127.0.0.1", master.port, name="db", role="eng")
+        db.subscribe()
+        self.addCleanup(db.disconnect)
+        offers: dict[str, Json] = {}
+        while len(offers) < 2:
+            offers.update({offer["hostname"]: offer for offer in db.next("OFFERS")["offers"]["offers"]})
+        disk, = (one for one in offers["a1"]["resources"] if one["name"] == "disk")
+        volume = {**disk, "disk": {"persistence": {"id": "data"}, "volume": {"container_path": "data", "mode": "RW"}}}
+        store = {"name": "store", "task_id": {"value": "store"}, "agent_id": offers["a1"]["agent_id"], "command": {"value": "sleep 1000"},
+                 "resources": [scalar("cpus", 1), scalar("mem", 32), volume]}
+        db.call("ACCEPT", accept={"offer_ids": [offers["a1"]["id"]], "operations": [
+            {"type": "CREATE", "create": {"volumes": [volume]}}, {"type": "LAUNCH", "launch": {"task_infos": [store]}}]})
+        db.state_of("store", "TASK_RUNNING")
+        db.launch(offers["a2"], "front", "sleep 1000", cpus=1)
+        db.state_of("front", "TASK_RUNNING")
+        answer = get(master, "/api/v1", body={"type": "GET_STATE"}, method="POST").body
+        for sources in ([], [master.page("/slaves"), master.page("/frameworks")], [answer]):
+            self.imported(*sources, flags=() if sources else at)
+            self.assertEqual((self.drains("a1"), self.drains("a2")), (False, True))
+            self.assertEqual((self.fits("cpus:1"), self.fits("cpus:1", "--framework", "db")), (10, 6))
+            self.assertEqual("may have a persistent volume" in self.losses(), answer not in sources)
+            self.assertEqual(self.summary()["tasks"]["running"], 2)
 
     def test_a_master_that_does_not_answer_is_an_error(self) -> None:
         self.refused("127.0.0.1", flags=("--master", f"127.0.0.1:{closed_port(self)}", "--request-timeout", "1s"))

@@ -26,7 +26,8 @@ def asking(requests: Json) -> list[Json]:
 
 
 def pod(name: str, on: str = "", labels: Json | None = None, owner: str = "ReplicaSet", **spec: Any) -> Json:
-    made = thing("Pod", name, labels, spec={"nodeName": on, "containers": asking({"cpu": "1"}), **spec})
+    made = thing("Pod", name, labels, spec={"nodeName": on, "schedulerName": "default-scheduler",
+                                            "containers": asking({"cpu": "1"}), **spec})
     made["metadata"]["ownerReferences"] = [{"kind": owner, "name": "owner", "controller": True}] if owner else []
     return made
 
@@ -41,6 +42,11 @@ def on_nodes(*terms: Json) -> Json:
 
 def mounting(claim: str) -> list[Json]:
     return [{"name": "v", "persistentVolumeClaim": {"claimName": claim}}]
+
+
+# With these, a dump looks complete.
+WHOLE = [thing("Namespace", "default"), thing("PriorityClass", "system-node-critical", value=2000001000),
+         thing("CSINode", "a", spec={"drivers": [{"name": "disk"}]}), pod("kube-system/dns", "a", containers=[{}])]
 
 
 class KubernetesTest(ImportTest):

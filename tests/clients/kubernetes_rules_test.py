@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """Tests that the objects of Kubernetes become the right rules and losses, in each form of file."""
 
+import csv
 import gzip
 import json
 import os
@@ -11,7 +12,7 @@ from typing import Any
 sys.path.insert(0, os.path.dirname(__file__))
 
 from import_case import Json
-from kubernetes_case import HOST, REQUIRED, ZONE, KubernetesTest, asking, expression, mounting, node, on_nodes, pod, thing
+from kubernetes_case import HOST, REQUIRED, WHOLE, ZONE, KubernetesTest, asking, expression, mounting, node, on_nodes, pod, thing
 
 WEB = {"app": "web"}
 
@@ -101,6 +102,7 @@ class Rules(KubernetesTest):
     def test_volumes(self) -> None:
         claims = {"near": {"volumeName": "near"}, "old": {"volumeName": "old"}, "new": {"storageClassName": "disk"}}
         self.imported([
+            *WHOLE, pod("other", "b"),
             pod("db", "a", volumes=mounting("near")), *(node(name, {ZONE: zone}) for name, zone in zip("abc", "xyz")), node("d"),
             *(thing("PersistentVolumeClaim", name, spec=spec) for name, spec in claims.items()),
             thing("PersistentVolume", "near", spec={"nodeAffinity": {"required": {"nodeSelectorTerms": [expression(ZONE, "In", "x")]}}}),
@@ -153,17 +155,41 @@ class Rules(KubernetesTest):
         apart = {"podAntiAffinity": {REQUIRED: [{"labelSelector": {"matchLabels": {"id": "3"}}, "topologyKey": HOST}]}}
         self.assertIn("lacks the pod label id", self.losses_in(self.fit(pod("new", affinity=apart))))
 
+    def test_a_new_node_gets_the_largest_pod_of_a_daemon_set_and_a_removed_one_takes_its_own(self) -> None:
+        self.imported([*map(node, "ab"), daemon("a"), daemon("b", containers=asking({"cpu": "3"}))])
+        self.assertEqual([self.fits("cpus:1", f"--set=cluster.4c-8g.count={count}") for count in (1, 2, 3)], [3, 4, 5])
+        self.assertEqual([self.summary(f"--set=cluster.4c-8g.count={count}")["tasks"]["submitted"] for count in (1, 3)], [1, 3])
+        self.assertIn("differ in their requests", self.losses())
+
+    def test_a_run_starts_each_pod_on_its_node_even_if_that_is_full_or_cordoned(self) -> None:
+        full = asking({"cpu": "4", "memory": "8Gi"})
+        self.imported([node("a"), node("b", unschedulable=True), node("c"), pod("high", "a", containers=full, priority=2 * 10**9),
+                       pod("lab/idle", "a", containers=[{}]), pod("low", "b", containers=full, priority=-1),
+                       pod("web/urgent", "b", containers=[{}], priority=5)])
+        self.summary("--out", "out")
+        jobs = csv.DictReader(self.read("out/jobs.csv").splitlines())
+        self.assertEqual({job["job_id"]: (job["metadata"].rpartition("agent=")[2],) for job in jobs}, self.tasks("agent"))
+
+    def test_only_a_whole_dump_is_exact(self) -> None:
+        whole = [*WHOLE, node("a"), pod("p", "a", volumes=mounting("c")), thing("PersistentVolumeClaim", "c", spec={"volumeName": "v"}),
+                 thing("PersistentVolume", "v", spec={"csi": {"driver": "disk"}})]
+        for missing, loss in ((None, "^$"), (WHOLE[0], "disruption budgets"), (WHOLE[1], "quotas and limit ranges"), (WHOLE[2], "attach"),
+                              (WHOLE[3], "one namespace")):
+            self.imported([item for item in whole if item is not missing])
+            answer = self.plan("fit", "--task", "cpus:1")
+            self.assertRegex(self.losses_in(answer), loss)
+            self.assertEqual(answer["exact"], missing is None)
+
     def test_losses_have_a_direction_and_a_count(self) -> None:
-        real = node("b")
-        real["status"]["nodeInfo"] = {"kubeletVersion": "v1.34.0"}
         disk = [thing("PersistentVolumeClaim", "c", spec={"volumeName": "v", "accessModes": ["ReadWriteOnce"]}),
                 thing("PersistentVolume", "v", spec={"csi": {"driver": "disk"}}), pod("p", "a", volumes=mounting("c"))]
         term = {"labelSelector": {}, "namespaceSelector": {"matchLabels": WEB}, "topologyKey": HOST}
         cases: dict[str, list[Json]] = {
-            "^$": disk, "optimistic 1 the zones of volumes": disk[2:], "optimistic 1 .* attach": [*disk, real],
+            "^$": disk, "optimistic 1 the zones of volumes": disk[2:],
+            "optimistic 1 .* attach": [*disk, thing("CSINode", "b", spec={"drivers": [{"name": "disk", "allocatable": {"count": 0}}]})],
             "optimistic 2 pods that share": [*disk, pod("q", "a", volumes=mounting("c"))],
-            "optimistic 0 .* one namespace": [real], "optimistic 1 disruption budgets": [real],
-            "most nodes": [real, node("c"), pod("kube-system/dns", "a")],
+            "most nodes": [node("b"), node("c")], "either 0 nodes lack fields": [{**node("b"), "spec": None}],
+            "either 1 pods lack fields": [pod("p", "a", schedulerName=None)], "optimistic 1 .* all wait": [daemon("")],
             "either 2 .* other schedulers": [pod(name, "a", schedulerName="gang") for name in "pq"],
             "optimistic 1 .* gates": [pod("p", schedulingGates=[{"name": "g"}])],
             "optimistic 1 .* resource claims": [pod("p", "a", resourceClaims=[{"name": "c"}])],
@@ -178,7 +204,7 @@ class Rules(KubernetesTest):
             "either 0 .* cut off": [{"apiVersion": "v1", "items": []}],
             "either 0 .* last page": [{"kind": "PodList", "metadata": {"continue": "x"}, "items": []}]}
         for loss, objects in cases.items():
-            self.imported([node("a"), pod("plain", "a"), *objects])
+            self.imported([*WHOLE, node("a"), pod("plain", "a"), *objects])
             self.assertRegex(self.losses_in(self.plan("fit", "--task", "cpus:1")), loss)
 
 
@@ -206,6 +232,7 @@ class Forms(KubernetesTest):
         self.refused("'p': tolerations is a map; expected a list", pod("p", tolerations={"key": "k"}))
         self.refused("'p': operator is 'in'; expected one of In, NotIn", pod("p", affinity=on_nodes(expression("k", "in", "v"))))
         self.refused("source-0:4:1: a Node: name is missing", "kind: List\nitems: []\n---\nkind: Node\n")
+        self.refused("the next value has more than 4 MiB", "kind: List\nitems:\n- [" + ("x" * 9999 + ",") * 500 + "]")
         self.refused("kind is 'pod'; expected Pod", thing("pod", "p"))
         self.refused("unexpected character", "kind: List\n---\n,\n")
         self.refused("'forbidden'; expected objects", {"kind": "Status", "message": "forbidden"})

@@ -7,7 +7,7 @@ import unittest
 
 sys.path.insert(0, os.path.dirname(__file__))
 
-from kubernetes_case import REQUIRED, ZONE, KubernetesTest, asking, node, pod, thing
+from kubernetes_case import REQUIRED, WHOLE, ZONE, KubernetesTest, asking, node, pod, thing
 
 CHART = """---
 # Source: shop/templates/nothing.yaml
@@ -71,6 +71,7 @@ class Manifests(KubernetesTest):
             self.assertEqual(self.fit(wanted)["fit_now"]["min"], copies, wanted)
 
     def test_losses(self) -> None:
+        self.imported([*WHOLE, node("a"), pod("p", "a")])
         stateful = thing("StatefulSet", "db", spec={"replicas": 3, "template": pod("db"), "volumeClaimTemplates": [{}]})
         meshed = thing("Namespace", "shop", {"istio-injection": "enabled"})
         for loss, manifests in {"^$": [pod("new")], "either 1 unknown priority": [pod("new", priorityClassName="gold")],

@@ -41,6 +41,9 @@ def main() -> None:
                           {"cpu": "7910m", "memory": memory, "pods": "58"}, [TAINT] if pool == "data" else [])
              for pool, (count, kind, memory) in POOLS.items() for zone in "abc" for index in range(count)]
     lasting = [objects.make("Namespace", "shop")]
+    for name in map(objects.name_of, nodes):
+        driver = {"name": "disk.example.org", "nodeID": name, "allocatable": {"count": 25}}
+        lasting.append(objects.make("CSINode", name, spec={"drivers": [driver]}))
     logs = {**spec_of("logs", "100m", "200Mi"), "tolerations": [{"operator": "Exists"}]}
     pods = [objects.pod(f"kube-system/logs-{name}", {"app": "logs"}, objects.daemon_spec(logs, name), "DaemonSet", "logs")
             for name in map(objects.name_of, nodes)]

@@ -137,7 +137,7 @@ std::vector<Command> scenario_commands() {
        .about = "Without files it asks a master of Meseta or Mesos. A file has /state or /roles of "
                 "such a master, the output of `kubectl get nodes,pods -A -o json`, or that of "
                 "Slurm's `sinfo --json` or `squeue --json`. Tables of sinfo and squeue, and "
-                "`scontrol show node`, `partition` and `reservation` are read, "
+                "`scontrol show node`, `partition`, `reservation` and `config` are read, "
                 "too. With the output of `sacct`, or a master's --usage-dir, the scenario replays "
                 "the recorded jobs. `-` is the standard input. Warnings say what was left out.",
        .flags = {
