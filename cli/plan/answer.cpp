@@ -119,6 +119,7 @@ int deliver(const Question& question, Answer answer,
   answer.sentence = with_capital(answer.sentence);
   const std::vector<ImportLoss>& lost = question.plan.scenario.losses;
   answer.losses.insert(answer.losses.begin(), lost.begin(), lost.end());
+  answer.sentence += doubt_of_answer(loss_summaries(answer.losses));
   if (!answer.losses.empty() && answer.certainty.starts_with(kExactWord)) {
     answer.certainty.replace(0, kExactWord.size(), "Computed");
   }

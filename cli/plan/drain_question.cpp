@@ -81,6 +81,7 @@ struct DrainFigures {
   Estimate stranded;
   Estimate victims;
   bool sure = false;
+  bool lacks_room = false;  // The real cluster can have less than the scenario.
   std::vector<Use> uses;
   const DrainSample* shown = nullptr;  // The first with the most tasks without a place.
   std::optional<std::uint64_t> shown_seed;
@@ -169,6 +170,7 @@ DrainFigures figures_of_drain(const std::vector<DrainSample>& samples, const Sce
           Estimate::of(samples, [](const DrainSample& one) { return one.unplaced - one.held; }),
       .victims = Estimate::of(samples, [](const DrainSample& one) { return one.moves.victims; }),
       .sure = std::ranges::all_of(samples, &DrainSample::sure),
+      .lacks_room = can_lack_room(scenario.losses),
       .shown = &*std::ranges::max_element(samples, {}, &DrainSample::unplaced)};
   std::size_t agent = 0;
   for (const AgentClass& agents : scenario.cluster) {
@@ -279,6 +281,13 @@ Answer answer_of_drain(const DrainFigures& figures) {
   const DrainSample& shown = *figures.shown;
   answer.tables = {uses, shown.moves.table("Tasks without a place" + seed, false),
                    shown.moves.table("Tasks that move" + seed, true)};
+  shown.moves.note_budgets(answer);
+  if (std::ranges::count(shown.moves.all, name_of(placement::Rule::Spread), &MoveList::Entry::why) >
+      0) {
+    answer.notes.emplace_back(
+        "Drained agents still count as places for spread. A task that it stops may find a place "
+        "once they are deleted.");
+  }
   if (shown.ended > 0) {
     answer.notes.push_back("Tasks that run on every agent end with theirs: " +
                            with_separators(shown.ended) + " of them.");
@@ -314,7 +323,7 @@ void write_drain(JsonWriter& json, const DrainFigures& figures, const std::vecto
   }
   if (figures.shown_seed) json.key("tasks_seed").number(*figures.shown_seed);
   json.key("safe").boolean(figures.safe());
-  json.key("certain").boolean(figures.safe() && figures.sure);
+  json.key("certain").boolean(figures.safe() && figures.sure && !figures.lacks_room);
   figures.shown->moves.write(json.key("tasks"));
 }
 
@@ -357,7 +366,8 @@ int answer_drain(const Flags& flags) {
   if (question->out) answer.agents = picture_of_drain(*figures.shown, plan.scenario, *removed);
   source->describe(answer, {.exact = figures.sure, .preempts = true});
   if (figures.held.max == 0 || figures.stranded.max > 0) {
-    answer.certainty += placement_certainty(figures.unplaced.max == 0, figures.sure);
+    answer.certainty +=
+        placement_certainty(figures.unplaced.max == 0, figures.sure, figures.lacks_room);
   }
   if (has_goals) add_drain_goals(figures, plan.goals, answer);
   return deliver(*question, std::move(answer), [&](JsonWriter& json) {

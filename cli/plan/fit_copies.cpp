@@ -319,6 +319,10 @@ void add_rules_to_fit(const FitFigures& figures, const FailureDomains& domains, 
                            ", and there is no other place for " +
                            with_separators(shown.victims.unplaced) + " of them.");
   }
+  if (shown.victims.unplaced > 0)
+    answer.sentence +=
+        " There is no place for " + counted(shown.victims.unplaced, "victim") + seed + ".";
+  shown.victims.note_budgets(answer);
   if (shown.order_decides) {
     answer.certainty +=
         " The place of one copy decides where the next can go, so a scheduler can fit more or "
@@ -408,6 +412,7 @@ Result<CopiesAnswer> count_copies(const Question& question, const Flags& flags,
   Answer answer = answer_of_fit(*figures, *domains);
   const bool exact =
       !figures->shown.order_decides && !figures->shown.cut_short &&
+      std::ranges::none_of(figures->domains, &FitFigures::Domain::guessed) &&
       (!figures->shown.has_rules || figures->after_waiting.mean == figures->now.mean);
   source->describe(answer, {.exact = exact, .preempts = true});
   answer.certainty +=

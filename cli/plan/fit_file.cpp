@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <tuple>
 
 #include "cli/plan/fit_copies.hpp"
 #include "cli/plan/move_list.hpp"
@@ -9,6 +10,7 @@
 #include "engine/base/try.hpp"
 #include "engine/resources/text_form.hpp"
 #include "planning/moves/certainty.hpp"
+#include "planning/moves/rolling_update.hpp"
 #include "planning/moves/wanted_workloads.hpp"
 #include "planning/questions/agent_selection.hpp"
 #include "planning/search/missing_agents.hpp"
@@ -45,10 +47,13 @@ struct FileSample {
   std::uint64_t unplaced_after_waiting = 0;
   bool sure = false;
   std::vector<std::string> replaced;
+  std::vector<std::string> stalled;  // Workloads whose rolling update finds no room.
+  std::uint64_t update_victims = 0;
   MoveList moves;
   MissingAgents missing;
 
-  [[nodiscard]] bool fits() const { return moves.unplaced == 0; }
+  [[nodiscard]] bool has_room() const { return moves.unplaced == 0; }
+  [[nodiscard]] bool fits() const { return has_room() && stalled.empty(); }
   [[nodiscard]] std::uint64_t stranded_victims() const { return moves.unplaced - (tasks - placed); }
 
   template <class Self, class V>
@@ -61,6 +66,8 @@ struct FileSample {
     v("unplaced_after_waiting", self.unplaced_after_waiting);
     v("sure", self.sure);
     v("replaced", self.replaced);
+    v("stalled", self.stalled);
+    v("update_victims", self.update_victims);
     v("moves", self.moves);
     v("missing", self.missing);
   }
@@ -97,11 +104,17 @@ FileSample look_at_files(ClusterState& state, const std::vector<WantedWorkload>&
     sample.peaceful = sample.tasks - place(cluster, added.tasks, {.explain = true}).unplaced;
     cluster.roll_back(0);
   }
-  if (!sample.fits()) {
+  if (!sample.has_room()) {
     sample.missing = missing_agents(state);
     return sample;
   }
-  sample.sure = moves.victims == 0 && surely_placed(cluster, added.tasks);
+  const RollingUpdate update = roll_out(state, added);
+  sample.update_victims = update.victims;
+  for (const auto& [workload, obstacles] : update.stalled) {
+    sample.stalled.push_back(names[workload]);
+    sample.workloads[workload].obstacles = obstacles;
+  }
+  sample.sure = update.sure && moves.victims == 0 && surely_placed(cluster, added.tasks);
   if (!sample.sure && place_waiting(cluster) > 0) {
     sample.unplaced_after_waiting = place(cluster, added.tasks, options).unplaced;
   }
@@ -111,7 +124,11 @@ FileSample look_at_files(ClusterState& state, const std::vector<WantedWorkload>&
 std::string sentence_of_files(const FileSample& sample) {
   const std::string tasks = counted(sample.tasks, "task");
   std::string text;
-  if (!sample.fits()) {
+  if (const std::size_t stalled = sample.stalled.size(); stalled > 0) {
+    text = "It does not fit as a rolling update: " + sample.stalled.front() +
+           (stalled > 1 ? " and " + counted(stalled - 1, "other") + " find" : " finds") +
+           " no room beside the old tasks. If those end first, there is a place for " + tasks;
+  } else if (!sample.has_room()) {
     text =
         "It does not fit: there is a place for " + with_separators(sample.placed) + " of " + tasks;
   } else {
@@ -124,7 +141,9 @@ std::string sentence_of_files(const FileSample& sample) {
   }
   if (sample.stranded_victims() > 0)
     text += ", and none for " + counted(sample.stranded_victims(), "victim");
-  return text + (sample.fits() ? "." : ". " + sample.missing.sentence);
+  if (sample.update_victims > sample.moves.victims)
+    text += "; the rolling update preempts " + counted(sample.update_victims, "task");
+  return text + (sample.has_room() ? "." : ". " + sample.missing.sentence);
 }
 
 Answer answer_of_files(const FileSample& sample, const Manifests& files) {
@@ -172,8 +191,7 @@ Answer answer_of_files(const FileSample& sample, const Manifests& files) {
       sample.replaced.empty()
           ? "No task of the cluster is named after these workloads, so all count in addition."
           : "The new tasks replace " + counted(sample.replaced.size(), "task") +
-                " of the same workloads. The old ones end first; a rolling update needs more "
-                "room.");
+                " of the same workloads. The placements are those if the old ones end first.");
   if (sample.unplaced_after_waiting > 0) {
     answer.notes.push_back("If the waiting tasks are placed first, there is no place for " +
                            counted(sample.unplaced_after_waiting, "task") + ".");
@@ -204,7 +222,9 @@ void write_missing_agents(JsonWriter& json, const MissingAgents& missing,
 void write_fit_of_files(JsonWriter& json, const FileSample& sample, const Manifests& files,
                         const Scenario& scenario) {
   json.key("fits").boolean(sample.fits());
-  json.key("certain").boolean(sample.sure);
+  json.key("certain").boolean(sample.sure && !can_lack_room(scenario.losses) &&
+                              !can_lack_room(files.losses));
+  write_name_list(json.key("stalled"), sample.stalled);
   json.key("placed").number(sample.placed);
   json.key("placed_without_preemption").number(sample.peaceful);
   json.key("workloads").open_array();
@@ -221,7 +241,7 @@ void write_fit_of_files(JsonWriter& json, const FileSample& sample, const Manife
   }
   json.close();
   json.key("missing");
-  sample.fits() ? json.null() : write_missing_agents(json, sample.missing, scenario);
+  sample.has_room() ? json.null() : write_missing_agents(json, sample.missing, scenario);
   write_name_list(json.key("replaced"), sample.replaced);
   sample.moves.write(json.key("tasks"));
 }
@@ -290,21 +310,29 @@ int answer_fit_of_files(const Question& question, const Flags& flags, const Mani
   const auto samples = source->each<FileSample>(
       [&](ClusterState& state) { return look_at_files(state, files.workloads); });
   if (!samples) return bad_input(samples.error().message);
-  const FileSample& worst = *std::ranges::max_element(
-      *samples, {}, [](const FileSample& one) { return std::pair(one.moves.unplaced, !one.sure); });
+  const FileSample& worst = *std::ranges::max_element(*samples, {}, [](const FileSample& one) {
+    return std::tuple(one.moves.unplaced, one.stalled.size(), !one.sure);
+  });
   const std::uint64_t seed =
       question.seeds.first + static_cast<std::uint64_t>(&worst - samples->data());
 
   Answer answer = answer_of_files(worst, files);
   const bool counted_exactly = !copies || copies->answer.certainty.starts_with("Exact");
   source->describe(answer, {.exact = worst.sure && counted_exactly, .preempts = true});
-  answer.certainty += placement_certainty(worst.fits(), worst.sure);
+  answer.certainty += placement_certainty(
+      worst.fits(), worst.sure,
+      can_lack_room(question.plan.scenario.losses) || can_lack_room(files.losses));
+  worst.moves.note_budgets(answer);
   if (samples->size() > 1)
     answer.certainty += " The answer is that of the worst seed, " + std::to_string(seed) + ".";
   if (copies) {
-    answer.notes.insert(answer.notes.begin(),
-                        "Copies of " + files.workloads.front().name +
-                            ", counting those of the file: " + copies->answer.sentence);
+    const std::string text = "Copies of " + files.workloads.front().name +
+                             ", counting those of the file: " + copies->answer.sentence;
+    if (flags.has("failure-domain")) {
+      answer.sentence += " " + text;
+    } else {
+      answer.notes.insert(answer.notes.begin(), text);
+    }
     answer.headlines.push_back(copies->answer.headlines.front());
     answer.headlines.back().label = "Copies that fit";
     answer.more_charts = copies->answer.charts;

@@ -1,9 +1,11 @@
 #include "cli/plan/move_list.hpp"
 
+#include <algorithm>
 #include <map>
 #include <tuple>
 
 #include "engine/resources/text_form.hpp"
+#include "text/readable.hpp"
 
 namespace meseta::cli::planning {
 
@@ -19,6 +21,7 @@ MoveList MoveList::of(const Arrangement& cluster, const Moves& moves,
   };
   std::vector<std::uint32_t> shapes(state.shapes.size(), kNowhere);
   std::map<std::tuple<std::uint32_t, std::uint32_t, std::string_view>, std::uint32_t> stops;
+  std::vector<std::uint64_t> victims_of(state.scenario.budgets.size());
   list.all.reserve(moves.all.size());
   for (const Move& move : moves.all) {
     const ClusterState::Task& task = state.tasks[move.task];
@@ -31,6 +34,11 @@ MoveList MoveList::of(const Arrangement& cluster, const Moves& moves,
                         move.from == kNowhere || cluster.rules_of(move.task).replaced});
     for (const std::uint32_t victim : move.victims) {
       list.all.back().victims.push_back(state.tasks[victim].name);
+    }
+    for (const std::uint32_t index : cluster.budgets_of(move.task)) {
+      const placement::Budget& budget = state.scenario.budgets[index];
+      if (move.preempted && victims_of[index]++ == budget.away_max)
+        list.broken.push_back(budget.name);
     }
     if (move.to != kNowhere || !cluster.has_rules()) continue;
     const auto [stop, added] = stops.try_emplace({task.shape, cluster.home_of(move.task), move.why},
@@ -85,16 +93,29 @@ void MoveList::write(JsonWriter& json) const {
   json.close();
 }
 
+void MoveList::note_budgets(Answer& answer) const {
+  if (broken.empty()) return;
+  answer.sentence += " The preemption breaks the budget " + broken.front() +
+                     (broken.size() > 1 ? " and " + counted(broken.size() - 1, "other") : "") + ".";
+}
+
 void write_name_list(JsonWriter& json, const std::vector<std::string>& names) {
   json.open_array(JsonWriter::Shape::Flat);
   for (const std::string& name : names) json.text(name);
   json.close();
 }
 
-std::string placement_certainty(bool placed, bool sure) {
+bool can_lack_room(const std::vector<ImportLoss>& losses) {
+  return std::ranges::any_of(
+      losses, [](const ImportLoss& loss) { return loss.errs != ImportLoss::Errs::Pessimistic; });
+}
+
+std::string placement_certainty(bool placed, bool sure, bool lacks_room) {
   if (!placed)
     return " This is the best placement that was found. Another can leave more or fewer tasks "
            "without a place.";
+  if (sure && lacks_room)
+    return " No known rule can leave a task without a place, but what is left out can.";
   return sure ? " Each task has a place whatever the scheduler chooses. It can choose other agents "
                 "than these."
               : " A placement exists, but a scheduler that chooses other agents or another order "

@@ -46,6 +46,7 @@ struct MoveList {
   std::vector<std::vector<Obstacle>> stops;
   std::uint64_t unplaced = 0;
   std::uint64_t victims = 0;
+  std::vector<std::string> broken = {};  // Budgets with more victims than they allow.
 
   // The moves must be the latest changes of the cluster, and all their tasks must be in its state.
   [[nodiscard]] static MoveList of(const Arrangement& cluster, const Moves& moves,
@@ -54,12 +55,15 @@ struct MoveList {
   // The tasks with a place, or those without.
   [[nodiscard]] Answer::Table table(const std::string& title, bool placed) const;
   void write(JsonWriter& json) const;
+  // Adds the broken budgets to the first line.
+  void note_budgets(Answer& answer) const;
 
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     v("all", self.all);
     v("owners", self.owners);
     v("shapes", self.shapes);
+    v("broken", self.broken);
     v("stops", self.stops);
     v("unplaced", self.unplaced);
     v("victims", self.victims);
@@ -68,7 +72,10 @@ struct MoveList {
 
 void write_name_list(JsonWriter& json, const std::vector<std::string>& names);
 
+// Whether the real cluster can have less room than an answer says.
+[[nodiscard]] bool can_lack_room(const std::vector<ImportLoss>& losses);
+
 // What an answer can say about the choices of the real scheduler.
-[[nodiscard]] std::string placement_certainty(bool placed, bool sure);
+[[nodiscard]] std::string placement_certainty(bool placed, bool sure, bool lacks_room);
 
 }  // namespace meseta::cli::planning

@@ -45,6 +45,13 @@ std::string doubts_text(std::span<const LossSummary> losses) {
   return text;
 }
 
+std::string doubt_of_answer(std::span<const LossSummary> losses) {
+  if (losses.empty()) return "";
+  const std::string errs = common_direction(losses);
+  return " Some facts are left out, so this can be " +
+         (errs == "either" ? "wrong" : "too " + errs) + ".";
+}
+
 void write_losses(JsonWriter& json, std::span<const LossSummary> losses) {
   json.key("errs");
   losses.empty() ? json.null() : json.text(common_direction(losses));

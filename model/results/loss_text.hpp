@@ -15,6 +15,8 @@ namespace meseta {
 [[nodiscard]] std::vector<std::string> doubts_of(std::span<const LossSummary> losses);
 // The same for a terminal, after an empty line.
 [[nodiscard]] std::string doubts_text(std::span<const LossSummary> losses);
+// A short sentence, after a space, for the line of the answer itself.
+[[nodiscard]] std::string doubt_of_answer(std::span<const LossSummary> losses);
 // The keys `errs` and `losses`.
 void write_losses(JsonWriter& json, std::span<const LossSummary> losses);
 

@@ -1,6 +1,7 @@
 #include "planning/manifests/kubernetes_manifests.hpp"
 
 #include <algorithm>
+#include <charconv>
 #include <utility>
 
 #include "engine/resources/text_cursor.hpp"
@@ -38,6 +39,20 @@ std::int64_t wanted_pods(Field spec, std::string_view kind) {
   if (!kind.ends_with("Job")) return spec["replicas"].integer(0, kReplicasMax).value_or(1);
   return std::min(spec["parallelism"].integer(0, kReplicasMax).value_or(1),
                   spec["completions"].integer().value_or(kReplicasMax));
+}
+
+void read_update_strategy(Field strategy, WantedWorkload& into) {
+  if (strategy["type"].choice({"RollingUpdate", "Recreate"}) == "Recreate") return;
+  const Field limit = strategy["rollingUpdate"]["maxUnavailable"];
+  const std::string text = limit ? limit.scalar() : "25%";
+  std::uint32_t number = 0;
+  const auto [rest, error] = std::from_chars(text.data(), text.data() + text.size(), number);
+  const bool percent = std::string_view(rest) == "%";
+  if (error != std::errc{} || (percent ? number > 100 : *rest != '\0'))
+    limit.refuse("a number of pods, or 0% to 100%");
+  const bool surges = !is_one_of(strategy["rollingUpdate"]["maxSurge"].scalar(), {"0", "0%"});
+  into.unavailable_percent = percent ? number : 0;
+  into.unavailable_max = std::max(percent ? 0U : number, surges ? 0U : 1U);
 }
 
 Labels controller_labels(std::string_view kind, const std::string& name) {
@@ -242,6 +257,9 @@ void ManifestReader::add_workload(Field object, const Waiting& workload) {
   if (needs == SeenAmounts{}) without_requests_.push_back(name);
   into_.workloads.push_back(
       {kind, name, space, count, demand_of(std::move(needs), shape), std::move(shape.rules)});
+  into_.workloads.back().autoscaled =
+      !spec["replicas"] || (count > 0 && replicas_min_[kind + "/" + space + "/" + name] > 0);
+  if (kind == "Deployment") read_update_strategy(spec["strategy"], into_.workloads.back());
 }
 
 void ManifestReader::lose(const std::string& what, Errs errs, std::uint64_t tasks) {

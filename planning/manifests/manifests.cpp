@@ -30,6 +30,9 @@ Result<void> read_wanted_services(const ServicesFile& file, Manifests& into) {
         Resource::of(KnownName::Disk, Quantity{std::int64_t{task.data.megabytes} * 1000}));
     made.needs.cards = static_cast<std::uint32_t>((made.needs.resources.gpus().milli + 999) / 1000);
     made.rules.every_agent = terms.everywhere;
+    made.unavailable_max = terms.update.unavailable;
+    // An instance with data must stop before its replacement can have them.
+    if (task.data.megabytes == 0) made.unavailable_percent = 0;
     into.workloads.push_back(std::move(made));
   }
   return {};

@@ -23,6 +23,10 @@ struct WantedWorkload {
   std::uint32_t count = 1;  // It can be 0. With `rules.every_agent` it has no meaning.
   DemandShape needs;        // With `cards`, `ports` and `priority`. The resources can be empty.
   placement::Rules rules;
+  bool autoscaled = false;  // If more than `count` tasks run, that is their number.
+  // How many tasks can be missing during an update: the larger of the two, rounded down.
+  std::uint32_t unavailable_max = 0;
+  std::uint32_t unavailable_percent = 100;
 };
 
 struct Manifests {

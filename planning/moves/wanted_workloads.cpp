@@ -57,11 +57,10 @@ class WorkloadAdder {
       for (auto [one, last] = by_name_.equal_range(name.substr(0, end)); one != last; ++one) {
         const WantedWorkload& workload = workloads_[one->second];
         if (!is_named_after(workload.kind, name.substr(end)) ||
-            workload.role != state_.tenants[shape.tenant].role ||
-            (!workload.rules.every_agent && old_[one->second].size() == workload.count)) {
+            workload.role != state_.tenants[shape.tenant].role) {
           continue;
         }
-        old_[one->second].push_back(shape.kind);
+        old_[one->second].push_back(task);
         added_.replaced.push_back(task.name);
         return true;
       }
@@ -103,8 +102,16 @@ class WorkloadAdder {
   void add_copies(std::uint32_t index) {
     const WantedWorkload& workload = workloads_[index];
     const std::uint32_t usual = shape_with(workload, workload.rules);
-    for (std::uint32_t i = 0; i < workload.count; ++i) {
-      const auto& volumes = state_.rules(i < old_[index].size() ? old_[index][i] : 0).volumes;
+    std::vector<ClusterState::Task>& old = old_[index];
+    // The lowest numbers remain, with their volumes.
+    std::ranges::sort(old, {}, [](const ClusterState::Task& task) {
+      return std::pair(task.name.size(), std::string_view(task.name));
+    });
+    const auto count =
+        std::max<std::uint64_t>(workload.count, workload.autoscaled ? old.size() : 0);
+    for (std::uint32_t i = 0; i < count; ++i) {
+      const auto& volumes =
+          state_.rules(i < old.size() ? state_.shapes[old[i].shape].kind : 0).volumes;
       if (volumes.empty() || volumes == workload.rules.volumes) {
         add_task(index, i, usual, kNowhere);
         continue;
@@ -113,6 +120,10 @@ class WorkloadAdder {
       bound.volumes.insert(bound.volumes.end(), volumes.begin(), volumes.end());
       add_task(index, i, shape_with(workload, std::move(bound)), kNowhere);
     }
+    const auto away = std::max<std::uint64_t>(workload.unavailable_max,
+                                              count * workload.unavailable_percent / 100);
+    std::erase_if(old, [](const ClusterState::Task& task) { return task.agent == kNowhere; });
+    if (away < count && !old.empty()) added_.overlaps[index] = {count - away, std::move(old)};
   }
 
   void add_to_every_agent(std::uint32_t index) {
@@ -134,7 +145,7 @@ class WorkloadAdder {
   const std::vector<WantedWorkload>& workloads_;
   std::uint32_t frameworks_ = framework_count(state_.scenario);
   std::unordered_multimap<std::string_view, std::uint32_t> by_name_;
-  std::vector<std::vector<std::uint32_t>> old_;  // By workload: the kinds of the replaced tasks.
+  std::vector<std::vector<ClusterState::Task>> old_;  // By workload.
   AddedWorkloads added_;
 };
 

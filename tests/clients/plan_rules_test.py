@@ -67,6 +67,7 @@ class Fit(RulesCase):
         scenario = self.cluster([node("a", 6), node("b", 1)], "small,a,1,,-1", "large,a,3,,-2", policy=PREEMPTION)
         answer = self.plan("fit", scenario, "--task", "cpus:2")
         self.assertIn("3 more tasks fit now by preemption (1 without)", answer["answer"])
+        self.assertIn("no place for 1 victim.", answer["answer"])
         self.assertEqual([step["victims"] for step in answer["placements"]], [[], ["large"], ["small"]])
         self.assertEqual({move["task"]: move["to"] for move in answer["victims"]}, {"small": "b", "large": None})
         self.assertEqual(self.plan("fit", scenario, "--task", "cpus:2", "--priority=-1")["fit_now"]["mean"], 2)
@@ -123,6 +124,17 @@ class Drain(RulesCase):
                                     rules=[WEB], budgets=[{"name": "web", "tasks": ["app"], "away_max": away_max}])
             self.assertEqual(self.drain(scenario, 1)["tasks"][0]["victims"], [victim])
 
+    def test_a_preemption_that_breaks_a_budget_is_named(self) -> None:
+        for away_max in (0, 1):
+            scenario = self.cluster([node("a"), node("b"), node("c", 1)], "high,a,4", "low,b,1,web,-1", policy=PREEMPTION,
+                                    rules=[WEB], budgets=[{"name": "web", "tasks": ["app"], "away_max": away_max}])
+            self.assertEqual("breaks the budget web" in self.drain(scenario)["answer"], away_max == 0)
+
+    def test_a_drained_agent_counts_for_spread(self) -> None:
+        rules = [{**WEB, "spread": [{"tasks": ["app == web"], "per": "hostname"}]}]
+        answer = self.drain(self.cluster([node("a"), node("b")], "t,a,1,web", "u,b,1,web", rules=rules), 1)
+        self.assertIn("once they are deleted", answer["notes"][0])
+
     def test_simulated_tasks_keep_their_rules(self) -> None:
         scenario = self.scenario([node("a"), node("b")], [service("web", 2, "cpus:1;mem:1", rules="web")],
                                  rules=[{**WEB, "host_ports": ["80"]}])
@@ -149,9 +161,45 @@ class File(RulesCase):
         self.refused(["fit", scenario, "--file", self.folder / "new.yaml", "--task", "cpus:1"], "--task")
 
     def test_a_workload_replaces_only_its_own_tasks(self) -> None:
-        scenario = self.cluster([node("a")], "web-5d8f7c9b64-x7k2p,a,2", "web-caches-x7k2p,a,1")
+        scenario = self.cluster([node("a", 5)], "web-5d8f7c9b64-x7k2p,a,2", "web-caches-x7k2p,a,1")
         answer = self.fit(scenario, workload("web", 2, "1"))
-        self.assertEqual((answer["replaced"], answer["certain"], answer["fit_now"]["mean"]), (["web-5d8f7c9b64-x7k2p"], True, 3))
+        self.assertEqual((answer["replaced"], answer["certain"], answer["fit_now"]["mean"]), (["web-5d8f7c9b64-x7k2p"], True, 4))
+        self.assertIn("after the loss", self.plan("fit", scenario, "--file", self.folder / "new.yaml", "--failure-domain=agent")["answer"])
+
+    def running_web(self, count: int, cpus: int, *rows: str, **more: object) -> str:
+        return self.cluster([node("a", cpus)], *(f"web-5d8f7c9b64-x7k2{end},a,1" for end in "bcdf"[:count]), *rows, **more)
+
+    def test_a_rolling_update_needs_room_beside_the_old_tasks(self) -> None:
+        for count, cpus, strategy, fits, certain in (
+                (3, 3, {}, False, False), (3, 4, {}, True, False), (3, 6, {}, True, True), (4, 4, {}, True, False),
+                (3, 3, {"type": "Recreate"}, True, True), (3, 3, {"rollingUpdate": {"maxSurge": 0}}, True, False),
+                (3, 3, {"rollingUpdate": {"maxUnavailable": "34%"}}, True, False),
+                (4, 4, {"rollingUpdate": {"maxUnavailable": 0}}, False, False)):
+            with self.subTest(count=count, cpus=cpus, strategy=strategy):
+                web = workload("web", count, "1")
+                web["spec"]["strategy"] = strategy
+                answer = self.fit(self.running_web(count, cpus), web, status=int(not fits))
+                self.assertEqual((answer["fits"], answer["certain"], answer["stalled"]), (fits, certain, [] if fits else ["web"]))
+                self.assertEqual(stops(answer["workloads"][0]), {} if fits else {"no-cpus": 1})
+
+    def test_a_service_starts_its_new_instance_first(self) -> None:
+        for unavailable, stalled in ((0, ["web"]), (1, [])):
+            web = {"name": "web", "role": "default", "command": "true", "resources": "cpus:3", "update": {"unavailable": unavailable}}
+            answer = self.fit(self.cluster([node("a")], "web.1,a,3"), {"services": [web]}, status=len(stalled))
+            self.assertEqual(answer["stalled"], stalled)
+
+    def test_a_rolling_update_can_preempt(self) -> None:
+        answer = self.fit(self.running_web(1, 2, "low,a,1,,-1", policy=PREEMPTION), workload("web", 1, "1"))
+        self.assertIn("the rolling update preempts 1 task", answer["answer"])
+
+    def test_without_replicas_all_running_tasks_get_the_new_size(self) -> None:
+        scenario, web = self.running_web(4, 4), workload("web", 1, "2")
+        self.assertEqual(len(self.fit(scenario, web)["replaced"]), 4)
+        scaler = {"apiVersion": "autoscaling/v2", "kind": "HorizontalPodAutoscaler", "metadata": {"name": "web"},
+                  "spec": {"scaleTargetRef": {"kind": "Deployment", "name": "web"}}}
+        self.assertIn("2 of 4 tasks", self.fit(scenario, web, scaler, status=1)["answer"])
+        del web["spec"]["replicas"]
+        self.assertIn("2 of 4 tasks", self.fit(scenario, web, status=1)["answer"])
 
     def test_a_replacement_stays_with_its_volume(self) -> None:
         rules = [{"name": "db", "volumes": [{"any_of": [{"all": ["hostname == a"]}]}]}]

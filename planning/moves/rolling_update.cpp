@@ -1,0 +1,82 @@
+#include "planning/moves/rolling_update.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "planning/moves/certainty.hpp"
+#include "planning/moves/moves.hpp"
+#include "planning/moves/victim_choice.hpp"
+
+namespace meseta::cli::planning {
+
+namespace {
+
+// One workload on its way. One new task at a time needs the least room, whatever surge is allowed.
+struct RollingWorkload {
+  std::uint64_t running_min = 0;
+  std::vector<std::uint32_t> old;
+  std::vector<std::uint32_t> fresh;
+  std::size_t placed = 0;
+
+  // Whether a task has ended or started.
+  bool advance(Arrangement& cluster, std::uint64_t& victims) {
+    const std::pair before(old.size(), placed);
+    VictimChoice choice(cluster, 1);
+    for (;;) {
+      for (; !old.empty() && old.size() + placed > running_min; old.pop_back()) {
+        if (cluster.agent_of(old.back()) != kNowhere) cluster.evict(old.back());
+      }
+      if (placed == fresh.size()) break;
+      const std::uint32_t shape = cluster.shape_of(fresh[placed]);
+      VictimChoice::Victims room{cluster.find(shape), {}};
+      if (room.agent == kNowhere) room = choice.make_room(shape);
+      if (room.agent == kNowhere) break;
+      victims += room.tasks.size();
+      cluster.put_admitted(fresh[placed++], room.agent);
+    }
+    return before != std::pair(old.size(), placed);
+  }
+};
+
+}  // namespace
+
+RollingUpdate roll_out(const ClusterState& state, const AddedWorkloads& added) {
+  if (added.overlaps.empty()) return {};
+  ClusterState both = state;
+  std::map<std::uint32_t, RollingWorkload> rolling;
+  std::vector<std::uint32_t> all = added.tasks;
+  for (const auto& [workload, overlap] : added.overlaps) {
+    rolling[workload].running_min = overlap.running_min;
+    for (const ClusterState::Task& task : overlap.old) {
+      all.push_back(static_cast<std::uint32_t>(both.tasks.size()));
+      rolling[workload].old.push_back(all.back());
+      both.seat(both.tasks.emplace_back(task));
+    }
+  }
+  Arrangement cluster(both);
+  const bool side_by_side = place(cluster, added.tasks).unplaced == 0;
+  cluster.roll_back(0);
+  if (side_by_side) {
+    // Old tasks end in any order, so the proof takes them as rivals that can be anywhere.
+    for (std::size_t i = added.tasks.size(); i < all.size(); ++i) cluster.evict(all[i]);
+    return {.sure = surely_placed(cluster, all)};
+  }
+  std::vector<std::uint32_t> others;
+  const std::uint32_t frameworks = framework_count(state.scenario);
+  for (const std::uint32_t task : added.tasks) {
+    const auto own = rolling.find(state.tasks[task].framework - frameworks);
+    (own == rolling.end() ? others : own->second.fresh).push_back(task);
+  }
+  RollingUpdate update{.victims = place(cluster, others, {.preempt = true}).victims, .sure = false};
+  for (bool progress = true; std::exchange(progress, false);) {
+    for (auto& [workload, one] : rolling) progress |= one.advance(cluster, update.victims);
+  }
+  // Without old tasks, only this order has failed, and the caller knows a better one.
+  for (const auto& [workload, one] : rolling) {
+    if (one.old.empty()) continue;
+    update.stalled[workload] = obstacles_to(cluster, cluster.shape_of(one.fresh[one.placed]));
+  }
+  return update;
+}
+
+}  // namespace meseta::cli::planning
