@@ -12,6 +12,9 @@ namespace meseta::cli {
 // The same as a title.
 [[nodiscard]] std::string figure_words(std::string_view figure);
 
+// `agents in gpu` for `cluster.gpu.count`, and `latency of network` for `network.latency`.
+[[nodiscard]] std::string setting_phrase(std::string_view path);
+
 [[nodiscard]] std::string with_capital(std::string text);
 
 }  // namespace meseta::cli

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "model/results/loss_text.hpp"
 #include "model/results/money_figures.hpp"
 #include "model/results/summary_text.hpp"
 #include "planning/report/figure_words.hpp"
@@ -51,7 +52,7 @@ std::string run_answer(const Summary& summary, const RunLayout& layout) {
     text += (money.unpriced_agents > 0 ? ", for at least " : ", for ") +
             money_text(money.monthly, money.currency) + " a month";
   }
-  return with_capital(text) + ".";
+  return with_capital(text) + "." + doubt_of_answer(summary.losses);
 }
 
 std::vector<std::string> scenario_assumptions(const Summary& summary) {

@@ -73,14 +73,15 @@ std::string name_of_rival(const CellGroup& rival) {
 }
 
 // `cluster.a.count=3 and policy.allocator=drf`
-std::string setting_of(const Grid& grid, const std::vector<std::string>& labels) {
+std::string setting_of(const Grid& grid, const std::vector<std::string>& labels, bool in_words) {
   const bool line = labels.size() < grid.axes().size();
   std::string text;
   for (std::size_t i = 0; i < labels.size(); ++i) {
-    text += (i > 0 ? " and " : "") + grid.axes()[line && i >= grid.main_axis() ? i + 1 : i].path +
-            "=" + labels[i];
+    const std::string& path = grid.axes()[line && i >= grid.main_axis() ? i + 1 : i].path;
+    text +=
+        (i > 0 ? " and " : "") + (in_words ? setting_phrase(path) + " = " : path + "=") + labels[i];
   }
-  return text;
+  return in_words ? "\"" + text + "\"" : text;
 }
 
 // Of two rivals with the same mean, the other shown figures decide. Less is better.
@@ -145,7 +146,7 @@ std::string figure_clause(const SweepFindings& findings, std::size_t cell) {
   return ".";
 }
 
-std::string without_good_cell(const SweepFindings& findings) {
+std::string without_good_cell(const SweepFindings& findings, bool in_words) {
   const Grid& grid = findings.plan().grid;
   std::size_t closest = 0;
   for (std::size_t cell = 1; cell < grid.cells(); ++cell) {
@@ -154,13 +155,14 @@ std::string without_good_cell(const SweepFindings& findings) {
   }
   if (findings.seeds_that_meet_goals(closest) == 0)
     return "No setting meets the goals, in any seed.";
-  return "No setting meets the goals reliably; with " + setting_of(grid, grid.labels(closest)) +
-         " they are met " + seeds_clause(findings, closest) + ".";
+  return "No setting meets the goals reliably; with " +
+         setting_of(grid, grid.labels(closest), in_words) + " they are met " +
+         seeds_clause(findings, closest) + ".";
 }
 
 }  // namespace
 
-Recommendation recommendation_of(const SweepFindings& findings) {
+Recommendation recommendation_of(const SweepFindings& findings, bool in_words) {
   const SweepPlan& plan = findings.plan();
   const Grid& grid = plan.grid;
   const bool has_goals = !plan.cells.front().goals.empty();
@@ -170,9 +172,9 @@ Recommendation recommendation_of(const SweepFindings& findings) {
             figure_clause(findings, 0)};
   }
   std::vector<CellGroup> good = good_cells(findings);
-  if (good.empty()) return {without_good_cell(findings)};
+  if (good.empty()) return {without_good_cell(findings, in_words)};
   if (good.size() == 1) {
-    return {"Only " + setting_of(grid, good[0].labels) + " meets the goals" +
+    return {"Only " + setting_of(grid, good[0].labels, in_words) + " meets the goals" +
                 figure_clause(findings, good[0].cells[0]),
             good[0].cells};
   }
@@ -184,25 +186,28 @@ Recommendation recommendation_of(const SweepFindings& findings) {
   const std::size_t before = good.size();
   keep_most_complete(findings, good);
   if (good.size() == 1)
-    return {text + setting_of(grid, good[0].labels) + " has room for the most jobs.",
+    return {text + setting_of(grid, good[0].labels, in_words) + " has room for the most jobs.",
             good[0].cells};
   if (good.size() < before) text += "among those with room for the most jobs, ";
   for (const std::size_t column : findings.shown()) {
     const auto ranking = ranking_of(findings, rivals_in(findings, column), column);
     if (!ranking) continue;
     const std::string& name = plan.columns[column].name;
-    text += setting_of(grid, ranking->best.labels) +
+    text += setting_of(grid, ranking->best.labels, in_words) +
             (more_is_better(name) ? " has the highest " : " has the lowest ") +
             figure_phrase(name) + ", " + value_with_unit(plan, column, ranking->mean);
+    const std::string& along = grid.axes()[grid.main_axis()].path;
     if (ranking->best.cells.size() > 1)
-      text += " over all values of " + grid.axes()[grid.main_axis()].path;
+      text += " over all values of " + (in_words ? setting_phrase(along) : along);
+    if (plan.seeds.count() == 1) text += ", with a single seed";
     const std::size_t close = plan.seeds.count() > 1 ? ranking->close.size() : 0;
     if (close > 0)
       text += ", but " + counted(close, "other") + (close == 1 ? " is" : " are") +
               " not clearly different";
     return {text + ".", ranking->best.cells};
   }
-  return {text + setting_of(grid, good[0].labels) + " is the first, and the figures favour none."};
+  return {text + setting_of(grid, good[0].labels, in_words) +
+          " is the first, and the figures favour none."};
 }
 
 std::string verdict_on_figure(const SweepFindings& findings, std::size_t column,

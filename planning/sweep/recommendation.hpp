@@ -15,7 +15,9 @@ struct Recommendation {
 };
 
 // By the first shown figure in which the cells differ.
-[[nodiscard]] Recommendation recommendation_of(const SweepFindings& findings);
+// Without `in_words`, settings are named as for `--set`.
+[[nodiscard]] Recommendation recommendation_of(const SweepFindings& findings,
+                                               bool in_words = false);
 
 // Names the best by this figure, and those that the seeds cannot tell from it. `name` stands for
 // the figure. Empty if there is nothing to choose from.

@@ -40,11 +40,12 @@ void draw_seeds(const SweepFindings& findings, std::size_t column, PageChart& ch
   }
 }
 
-// `true` alone would not say what is true.
+// `true` or a number alone would not say what it is about.
 std::string name_of_line(const Grid& grid, std::vector<std::string> labels) {
   for (std::size_t i = 0; i < labels.size(); ++i) {
-    if (labels[i] != "true" && labels[i] != "false") continue;
-    labels[i].insert(0, grid.axes()[i < grid.main_axis() ? i : i + 1].path + "=");
+    if (labels[i] != "true" && labels[i] != "false" && labels[i].find_first_of("0123456789") != 0)
+      continue;
+    labels[i].insert(0, setting_phrase(grid.axes()[i < grid.main_axis() ? i : i + 1].path) + " = ");
   }
   return labels.empty() ? "mean" : listed_labels(labels);
 }
@@ -52,7 +53,7 @@ std::string name_of_line(const Grid& grid, std::vector<std::string> labels) {
 void draw_cells(const SweepFindings& findings, std::size_t column, PageChart& chart) {
   const Grid& grid = findings.plan().grid;
   const std::size_t along = grid.main_axis();
-  chart.steps_title = grid.axes()[along].path;
+  chart.steps_title = setting_phrase(grid.axes()[along].path);
   chart.steps = grid.axes()[along].labels;
   chart.positions = positions_on(grid.axes()[along]);
   chart.kind = chart.positions.empty() ? PageChart::Kind::Bars : PageChart::Kind::Lines;
@@ -120,7 +121,7 @@ FigurePage sweep_page(const SweepFindings& findings) {
       .command = plan.command,
       .notes = sweep_verdicts(findings, true),
       .tables = tables_of_sweep(findings),
-      .answer = recommendation_of(findings).sentence,
+      .answer = recommendation_of(findings, true).sentence + doubt_of_answer(sweep_losses(plan)),
       .doubts = doubts_of(sweep_losses(plan)),
       .assumptions = assumptions_of_sweep(findings)};
   const std::vector<std::size_t> shown = findings.shown();

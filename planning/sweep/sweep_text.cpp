@@ -166,9 +166,9 @@ std::vector<std::string> sweep_notes(const SweepFindings& findings) {
 std::string sweep_text(const SweepFindings& findings) {
   const SweepPlan& plan = findings.plan();
   const std::size_t axes = plan.grid.axes().size();
-  std::string text = sweep_title(plan) + "\n\n" + recommendation_of(findings).sentence + "\n" +
-                     doubts_text(sweep_losses(plan)) + "\n" +
-                     table(sweep_table(findings), axes, 2) + "\n";
+  std::string text = sweep_title(plan) + "\n\n" + recommendation_of(findings).sentence +
+                     doubt_of_answer(sweep_losses(plan)) + "\n" + doubts_text(sweep_losses(plan)) +
+                     "\n" + table(sweep_table(findings), axes, 2) + "\n";
   if (const auto money = sweep_money_table(findings); !money.empty())
     text += table(money, axes, 2) + "\n";
   for (const std::string& note : sweep_notes(findings)) (text += note) += '\n';

@@ -46,10 +46,18 @@ class Doubts(unittest.TestCase):
                 self.assertIn("\n  - ".join(doubts), text)
                 page = page_of(self.folder / "out")
                 self.assertEqual(page["doubts"], doubts)
+                self.assertNotIn("whatever", json.dumps(page))
+                if "compare_with" not in command[-1]:
+                    self.assertIn("so this can be too optimistic.", page["answer"])
                 self.assertNotIn("Exact", text + json.dumps(page))
                 answer = json.loads(self.output(head, *command, "--json"))
                 answer = answer["runs"][1]["summary"] if "compare_with" in command[-1] else answer
                 self.assertEqual((answer["errs"], answer["losses"], answer.get("exact", False)), ("optimistic", [PORTS], False))
+
+    def test_a_drain_is_certain_only_if_no_loss_can_take_room(self) -> None:
+        for errs in ("optimistic", "either", "pessimistic"):
+            answer = json.loads(self.output(f"losses: [{{what: a, errs: {errs}}}]", "plan", "drain", "--agents=node-0000", "--json"))
+            self.assertEqual((answer["safe"], answer["certain"]), (True, errs == "pessimistic"))
 
     def test_without_losses_an_answer_is_exact(self) -> None:
         answer = json.loads(self.output("", *FIT, "--json"))

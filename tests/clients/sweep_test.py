@@ -17,7 +17,7 @@ from typing import Any
 sys.path.insert(0, os.path.dirname(__file__))
 
 from cluster import MESETA, wait_until
-from report_runs import two_jobs
+from report_runs import page_of, two_jobs
 from sizes import sized
 from waiting import attempts
 
@@ -151,6 +151,7 @@ class Rows(SweepCase):
     def test_only_cells_that_meet_the_goals_are_recommended(self) -> None:
         out, _ = self.sweep("--vary", "cluster.*.count=1,3,4", "--show", "utilization.cpus", "--out", "out")
         self.assertIn("2 of 3 settings meet the goals; of these, cluster.*.count=3 has the highest use of CPUs, ", out)
+        self.assertIn('"agents in each class = 3" has the highest', page_of(self.folder / "out")["answer"])
         self.assertIn("Where the goals are met, utilization.cpus is highest with 3, clearly.", out)
         self.assertEqual([(line["meets_goals"], line["recommended"]) for line in self.lines("out/cells.jsonl")],
                          [(False, False), (True, True), (True, False)])

@@ -239,7 +239,7 @@ class Reports(BrowserCase):
         scenario.write_text(SERIAL + "losses: [{what: <b>ports are unknown, tasks: 3, errs: optimistic}]\n")
         for number, (sentence, *command) in enumerate([
                 ("3 tasks waited 10", "run"), ("Tasks wait ", "run", "--set=policy.compare_with=[random]"),
-                ("cluster.only.count=3 has the lowest mean wait of tasks", "sweep", "--vary=cluster.only.count=1,3", "--seeds=1..2"),
+                ('"agents in only = 3" has the lowest mean wait of tasks', "sweep", "--vary=cluster.only.count=1,3", "--seeds=1..2"),
                 (" fit", "plan", "fit", "--task=cpus:1;mem:1", "--seeds=1")]):
             meseta(*command, scenario, "--out", self.folder / f"kind-{number}")
             self.show(self.folder / f"kind-{number}/report.html")
