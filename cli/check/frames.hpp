@@ -14,6 +14,8 @@ namespace meseta::cli {
 
 // The largest size of a frame.
 inline constexpr std::size_t kFrameBytesMax = std::size_t{1} << 30U;
+// Both ends are the same program, so all fields are sent. Scenarios have some that kEncoding lacks.
+inline constexpr std::uint32_t kFrameEncoding = UINT32_MAX;
 
 // Waits while the pipe is full. False: the other end is closed.
 [[nodiscard]] bool write_all(int file, std::string_view bytes);
@@ -27,7 +29,7 @@ inline constexpr std::size_t kFrameBytesMax = std::size_t{1} << 30U;
 template <class... T>
 [[nodiscard]] bool write_frame(int file, const T&... values) {
   std::string bytes(sizeof(std::uint32_t), '\0');
-  Encoder encoder(bytes);
+  Encoder encoder(bytes, kFrameEncoding);
   (encoder.encode(values), ...);
   const auto size = static_cast<std::uint32_t>(bytes.size() - sizeof(std::uint32_t));
   std::memcpy(bytes.data(), &size, sizeof(size));
@@ -36,7 +38,7 @@ template <class... T>
 
 template <class... T>
 [[nodiscard]] bool decode_frame(std::string_view payload, T&... values) {
-  Decoder decoder;
+  Decoder decoder(kFrameEncoding);
   decoder.feed(payload);
   (decoder.decode(values), ...);
   return decoder.done();
