@@ -151,9 +151,9 @@ Recording listed_jobs(const TraceSource& source) {
       source, "jobs", source.from.priorities() ? read_task_list_with_priorities : read_task_list);
   Recording made = Recording::with_labels({"framework"});
   made.warnings = std::move(list.warnings);
-  made.jobs.reserve(list.jobs.size());
-  for (std::size_t i = 0; i < list.jobs.size(); ++i) {
-    made.add(std::move(list.jobs[i]), {list.frameworks[i]});
+  made.jobs = std::move(list.jobs);  // A second list would double the memory of a large trace.
+  for (std::uint32_t i = 0; i < made.jobs.size(); ++i) {
+    if (!list.frameworks[i].empty()) made.labels[0].jobs[list.frameworks[i]].push_back(i);
   }
   return made;
 }

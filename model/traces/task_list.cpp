@@ -173,6 +173,7 @@ TaskList ordered_by_submission(TaskList list) {
   std::vector<std::uint32_t> place(order.size());
   for (std::uint32_t i = 0; i < order.size(); ++i) place[order[i]] = i;
   TaskList ordered{.warnings = std::move(list.warnings)};
+  ordered.jobs.reserve(order.size());
   for (const std::size_t row : order) {
     for (std::uint32_t& other : list.jobs[row].after) other = place[other];
     ordered.jobs.push_back(std::move(list.jobs[row]));
@@ -187,6 +188,9 @@ Result<TaskList> read_task_rows(std::string_view bytes, std::string_view file, b
   auto csv = Csv::open(bytes, file, columns, TaskRow::kRequired);
   TRY(csv);
   TaskList list;
+  constexpr std::size_t kReservedMax = 2'000'000;  // Lines need not be rows.
+  list.jobs.reserve(
+      std::min<std::size_t>(std::count(bytes.begin(), bytes.end(), '\n'), kReservedMax));
   std::vector<NamedLink> links;
   std::array<OddRows, TaskRow::kColumns.size()> unknown;
   for (;;) {
