@@ -5,6 +5,7 @@
 #include <tuple>
 #include <utility>
 
+#include "services/agent_rules.hpp"
 #include "services/crowds.hpp"
 #include "services/instance_launch.hpp"
 #include "services/instance_shape.hpp"
@@ -57,6 +58,13 @@ bool OfferPool::admits(Service& service, const TaskSpec& task, const Offer& offe
     return false;
   }
   return true;
+}
+
+bool OfferPool::vetoed(Service& service, const Offer& offer) const {
+  if (rules_ == nullptr) return false;
+  const std::string rule = rules_->veto(service, *offer.info);
+  if (!rule.empty()) note_misfit(service, offer.info->hostname.str(), "is ruled out: " + rule);
+  return !rule.empty();
 }
 
 std::vector<OfferPool::Candidate> OfferPool::candidates(Service& service, const TaskSpec& task,
@@ -114,6 +122,8 @@ std::vector<OfferPool::Placed> OfferPool::place(Service& service, const TaskSpec
         !disk.empty() || (!task.spread.empty() && crowds.places.staying.in(best->in_place) > 0);
     if (crowded) {
       note_misfit(service, best->place, "has the most instances that spread allows");
+    } else if (vetoed(service, offer)) {
+      if (!preemption_) service.compares_from = {};
     } else if (!share || no_better) {
       note_misfit(service, offer.info->hostname.str(),
                   share ? kHasMaintenance : "lacks " + share.error().message);
@@ -125,6 +135,7 @@ std::vector<OfferPool::Placed> OfferPool::place(Service& service, const TaskSpec
       offer.resources -= share->resources + disk;
       crowds.places.add(best->in_place, true);
       crowds.hosts.add(best->on_host, true);
+      if (rules_ != nullptr) rules_->add(service, *offer.info);
       placed.push_back({best->offer, best->place, *std::move(share)});
       std::push_heap(left.begin(), left.end());
       continue;
@@ -141,7 +152,8 @@ std::optional<OfferPool::Placed> OfferPool::place_on(std::size_t offer, Service&
                                                      std::uint64_t turn) {
   Offer& from = held_[offer].offer;
   if (!from.shape.empty() && !from.shape.view().starts_with(service.name + kSeatMark)) return {};
-  if (from.role.view() != task.role || !admits(service, task, from)) return {};
+  if (from.role.view() != task.role || !admits(service, task, from) || vetoed(service, from))
+    return {};
   const Quantities amounts = resources_of(task).scalars();
   auto share = share_of(from.resources, amounts, same_ports(task.ports, ports), turn);
   if (!share) share = share_of(from.resources, amounts, task.ports, turn);
@@ -151,6 +163,7 @@ std::optional<OfferPool::Placed> OfferPool::place_on(std::size_t offer, Service&
   }
   service.misfits.erase(from.info->hostname.str());
   from.resources -= share->resources;
+  if (rules_ != nullptr) rules_->add(service, *from.info);
   return Placed{.offer = offer, .share = *std::move(share)};
 }
 

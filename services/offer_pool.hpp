@@ -20,6 +20,7 @@
 
 namespace meseta::services {
 
+class AgentRules;
 struct Crowds;
 
 class OfferPool {
@@ -37,6 +38,7 @@ class OfferPool {
   void add(std::span<const Offer> offers, Time now);
   void remove(std::span<const OfferId> offers);
   void clear();
+  void obey(AgentRules& rules) { rules_ = &rules; }
   // With preemption, tasks may have ended for a copy. So planned maintenance does not count there.
   void set_preemption(bool enabled) { preemption_ = enabled; }
   [[nodiscard]] bool has_copies() const;  // Whether an offer was made on demand.
@@ -74,6 +76,7 @@ class OfferPool {
                                                   Crowds& crowds);
 
   [[nodiscard]] bool admits(Service& service, const TaskSpec& task, const Offer& offer);
+  [[nodiscard]] bool vetoed(Service& service, const Offer& offer) const;
 
   AgentFilter filter_;
   std::vector<Held> held_;
@@ -81,6 +84,7 @@ class OfferPool {
   std::set<Text> gathering_;  // The roles that wait for more offers to compare.
   bool preemption_ = false;
   Time horizon_{INT64_MIN};
+  AgentRules* rules_ = nullptr;
 };
 
 }  // namespace meseta::services

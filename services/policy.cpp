@@ -8,6 +8,7 @@
 #include "engine/event/decoder.hpp"
 #include "services/address_book.hpp"
 #include "services/agent_roster.hpp"
+#include "services/agent_rules.hpp"
 #include "services/data_offers.hpp"
 #include "services/image_pulls.hpp"
 #include "services/job_runs.hpp"
@@ -91,6 +92,12 @@ ServicesPolicy::ServicesPolicy(State state, std::shared_ptr<Host> host,
 
 ServicesPolicy::~ServicesPolicy() = default;
 
+void ServicesPolicy::obey(std::shared_ptr<AgentRules> rules) {
+  rules_ = std::move(rules);
+  offers_.obey(*rules_);
+  rooms_->obey(*rules_);
+}
+
 Result<std::string> ServicesPolicy::change(const Change& change, const ChangeFacts& facts) {
   auto lines = make_change(change, facts, state_);
   if (lines) touch_all();
@@ -160,7 +167,16 @@ void ServicesPolicy::subscribed(FrameworkId, Time now, Calls& calls) {
 void ServicesPolicy::disconnected(Time, Calls&) { offers_.clear(); }
 
 void ServicesPolicy::offered(std::span<const Offer> offers, Time now, Calls& calls) {
-  offers_.add(offers, now);
+  std::vector<Offer> labelled;
+  if (rules_) {
+    labelled.assign(offers.begin(), offers.end());
+    for (Offer& offer : labelled) offer.info = rules_->labelled(*offer.info);
+    offers_.add(labelled, now);
+    std::erase_if(labelled, [&](const Offer& offer) { return rules_->closed(*offer.info); });
+    offers = labelled;
+  } else {
+    offers_.add(offers, now);
+  }
   agents_->note_offers(offers, now);
   if (host_->master_preempts()) rooms_->note_offers(offers);
   wake_soon(now, calls);
@@ -334,8 +350,10 @@ void ServicesPolicy::wake_soon(Time now, Calls& calls) {
 void ServicesPolicy::woken(Time now, Calls& calls) {
   next_change_ = host_->make_changes(state_, now);
   const Time next = std::min(next_change_, calls.subscribed() ? step(now, calls) : kTimeMax);
-  std::erase_if(state_.services, [](const Service& one) {
-    return one.removed && one.instances.empty() && one.volumes.empty();
+  std::erase_if(state_.services, [&](const Service& one) {
+    const bool gone = one.removed && one.instances.empty() && one.volumes.empty();
+    if (gone && rules_) rules_->recount(one);
+    return gone;
   });
   wake_at_ = std::max(next, now + kStepDelay);
   next == kTimeMax ? calls.sleep() : calls.wake(wake_at_);

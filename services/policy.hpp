@@ -43,6 +43,8 @@ class ServicesPolicy final : public SchedulerPolicy {
 
   [[nodiscard]] const State& state() const { return state_; }
   [[nodiscard]] Host& host() const { return *host_; }
+  // Only before it has started.
+  void obey(std::shared_ptr<AgentRules> rules);
   // woken() must be called after each of these three.
   [[nodiscard]] Result<std::string> change(const Change& change, const ChangeFacts& facts = {});
   // All agents, whenever they change. Without this call the policy knows those that it is offered.
@@ -104,6 +106,7 @@ class ServicesPolicy final : public SchedulerPolicy {
   std::unique_ptr<DataOffers> data_;
   std::uint64_t revisions_ = 0;
   Duration wall_offset_;
+  std::shared_ptr<AgentRules> rules_;  // Can be null.
 };
 
 }  // namespace meseta::services

@@ -5,6 +5,7 @@
 
 #include "services/address_book.hpp"
 #include "services/agent_roster.hpp"
+#include "services/agent_rules.hpp"
 #include "services/dependency_graph.hpp"
 #include "services/image_pulls.hpp"
 #include "services/instance_launch.hpp"
@@ -21,6 +22,7 @@ namespace {
 
 constexpr Duration kKillRepeat = seconds(30);  // A master does not repeat a kill that is lost.
 constexpr Duration kFollowersCheck = seconds(1);
+constexpr Duration kRulesReview = seconds(5);
 constexpr Duration kClockJumpMin = milliseconds(100);
 
 // In format 1, `root` meant the user of the image, and no user meant it only in Docker.
@@ -68,6 +70,7 @@ std::vector<Service*> ServicesPolicy::due_services(Time now) {
   for (Service& service : state_.services) {
     searches = searches || service.terms.everywhere;
     if (service.due <= now) publish(service);
+    if (service.due <= now && rules_) rules_->recount(service);
   }
   agents_->watch(searches, now);
   for (Service& service : state_.services) {
@@ -98,7 +101,10 @@ Time ServicesPolicy::step(Time now, Calls& calls) {
     if (now < service.backoff.until()) service.due = std::min(service.due, service.backoff.until());
     OfferRequests::Need need =
         service.has_seats() ? fill_seats(service, now) : launch_missing(service, now);
+    if (rules_) rules_->recount(service);
     const bool asks = need.missing > 0 || !need.whole.empty();
+    // No event tells of the tasks of other frameworks.
+    if (asks && rules_) service.due = std::min(service.due, now + kRulesReview);
     const bool more =
         std::exchange(service.unplaced, need.missing) < need.missing && service.has_seats();
     needs_new_ones = (!std::exchange(service.asked, asks) && asks) || more || needs_new_ones;

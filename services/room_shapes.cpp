@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "engine/constraints/limits.hpp"
+#include "services/agent_rules.hpp"
 #include "services/crowds.hpp"
 #include "services/data_offers.hpp"
 #include "services/instance_shape.hpp"
@@ -87,6 +88,11 @@ bool RoomShapes::meets(const std::vector<Constraint>& constraints, const AgentIn
                      [&](const Constraint& one) { return filter_.holds(one, agent); });
 }
 
+bool RoomShapes::takes(const Need& need, const TaskSpec& task, const AgentInfo& agent) {
+  const bool vetoed = rules_ != nullptr && !rules_->veto(*need.service, agent).empty();
+  return !vetoed && meets(task.constraints, agent);
+}
+
 bool RoomShapes::master_can_test(const Constraint& constraint) const {
   const std::string& name = constraint.property;
   const ConstraintLimits limits;
@@ -109,6 +115,10 @@ bool RoomShapes::master_can_test(const Constraint& constraint) const {
 std::optional<RoomShapes::Groups> RoomShapes::groups_for(Need& need,
                                                          const std::vector<Constraint>& constraints,
                                                          Time now) {
+  if (rules_ != nullptr) {
+    return rules_->groups(
+        *need.service, [&](const AgentInfo& one) { return meets(constraints, one); }, now);
+  }
   if (constraints.empty()) return Groups();
   const auto can_test = [this](const Constraint& one) { return master_can_test(one); };
   if (constraints.size() <= kHostsMax &&
@@ -176,7 +186,7 @@ void RoomShapes::add_free(Need& need, const TaskSpec& task, std::uint32_t count,
 void RoomShapes::add_volume(Need& need, const TaskSpec& task, const DataVolume& volume) {
   const auto agent = agents_.find(volume.agent);
   const bool known = agent != agents_.end();
-  if (known && !meets(task.constraints, *agent->second)) return;
+  if (known && !takes(need, task, *agent->second)) return;
   // Only all offers show that it was changed from outside.
   need.reviews = need.reviews || known || !told_;
   const auto with_ports = [&](const std::vector<Port>& ports) {
@@ -214,7 +224,7 @@ void RoomShapes::add_seats(Need& need, std::span<const Seat> empty) {
       if (agent == agents_.end() || hosts[agent->second->hostname] > 1 ||
           need.rooms.size() == kHostsMax) {
         ++unnamed;
-      } else if (meets(task.constraints, *agent->second)) {
+      } else if (takes(need, task, *agent->second)) {
         DemandShape shape =
             shape_of(service.name + kSeatMark + meseta::to_string(seat.agent), task, task.ports);
         shape.constraints = {only_host(agent->second->hostname.str())};

@@ -25,6 +25,7 @@ class RoomShapes {
   RoomShapes(Owner owner, std::shared_ptr<TextMatchers> matchers)
       : owner_(std::move(owner)), filter_(std::move(matchers)) {}
 
+  void obey(const AgentRules& rules) { rules_ = &rules; }
   // Without tell() it knows the agents that were offered.
   void tell(std::span<const KnownAgent> agents);
   void note_offers(std::span<const Offer> offers);
@@ -39,6 +40,7 @@ class RoomShapes {
   using Groups = std::vector<ConstraintGroup>;
 
   [[nodiscard]] bool meets(const std::vector<Constraint>& constraints, const AgentInfo& agent);
+  [[nodiscard]] bool takes(const Need& need, const TaskSpec& task, const AgentInfo& agent);
   [[nodiscard]] bool master_can_test(const Constraint& constraint) const;
   // No value: no agent is known to match.
   [[nodiscard]] std::optional<Groups> groups_for(Need& need,
@@ -50,6 +52,7 @@ class RoomShapes {
   AgentFilter filter_;
   std::map<AgentId, Ref<AgentInfo>> agents_;  // Those that can be offered.
   bool told_ = false;
+  const AgentRules* rules_ = nullptr;
 };
 
 }  // namespace meseta::services

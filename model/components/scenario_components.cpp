@@ -11,6 +11,7 @@
 #include "model/scenario/leadership.hpp"
 #include "model/workload/job_chains.hpp"
 #include "model/workload/load_follower.hpp"
+#include "model/workload/rule_book.hpp"
 #include "modules/loader/modules.hpp"
 #include "services/policy.hpp"
 #include "text/re2_matchers.hpp"
@@ -128,6 +129,10 @@ std::vector<std::uint32_t> ScenarioComponents::take_unaware() { return chains_->
 
 void ScenarioComponents::add_agents(const AgentClass& agent_class) {
   AgentInfo info = agent_info(agent_class);
+  if (const RuleBook* const rules = classes_.rules(); rules != nullptr && agent_class.count > 0) {
+    const std::uint32_t of = rules->class_of(static_cast<std::uint32_t>(agents_.size()));
+    info.attributes.list.insert(info.attributes.list.begin(), RuleBook::class_mark(of));
+  }
   const Quantities each = info.resources.scalars();
   for (std::uint32_t member = 0; member < agent_class.count; ++member) {
     info.hostname = Text(agent_name(agent_class, member));

@@ -1,5 +1,6 @@
 #include "model/components/workloads.hpp"
 
+#include <algorithm>
 #include <map>
 #include <string>
 #include <utility>
@@ -8,6 +9,7 @@
 
 #include "engine/base/check.hpp"
 #include "engine/resources/text_form.hpp"
+#include "model/components/booked_services.hpp"
 #include "model/components/job_terms.hpp"
 #include "model/components/scenario_board.hpp"
 #include "model/components/simulated_services.hpp"
@@ -113,6 +115,25 @@ std::unique_ptr<Kind> take_policy(CustomPolicy& policy) {
   return found == nullptr ? nullptr : std::move(*found);
 }
 
+// Null if it would change nothing.
+std::shared_ptr<RuleBook> rule_book_of(const Scenario& scenario) {
+  const bool labels_matter =
+      std::any_of(scenario.frameworks.begin(), scenario.frameworks.end(),
+                  [](const FrameworkSpec& one) { return one.runs_services(); }) &&
+      std::any_of(scenario.cluster.begin(), scenario.cluster.end(),
+                  [](const AgentClass& one) { return !one.terms.labels.empty(); });
+  if (!labels_matter && !has_rules(scenario)) return nullptr;
+  placement::Layout layout = layout_of(scenario);
+  const auto& preemption = scenario.policy.preemption;
+  Duration grace;
+  for (const FrameworkSpec& framework : scenario.frameworks) {
+    add_service_kinds(framework.changes, layout);
+    if (preemption.enabled)
+      grace = std::max(grace, std::min(framework.grace, preemption.grace_max));
+  }
+  return std::make_shared<RuleBook>(std::move(layout), std::make_shared<Re2Matchers>(), grace);
+}
+
 }  // namespace
 
 AgentInfo agent_info(const AgentClass& agents) {
@@ -135,10 +156,7 @@ AgentClasses agent_classes(const Scenario& scenario) {
     classes.push_back({Text(agents.name), agents.count, agent_info(agents)});
   }
   AgentClasses made(std::move(classes));
-  if (has_rules(scenario)) {
-    made.set_rules(
-        std::make_shared<RuleBook>(layout_of(scenario), std::make_shared<Re2Matchers>()));
-  }
+  made.set_rules(rule_book_of(scenario));
   PinnedJobs pinned = pinned_jobs(scenario);
   made.pins() = {.any = pinned.any, .refused = std::move(pinned.refused)};
   return made;
@@ -148,10 +166,12 @@ std::unique_ptr<SchedulerPolicy> make_policy(const Scenario& scenario, const Fra
                                              std::uint32_t framework, const Choices& choices,
                                              AgentClasses& classes, Census& census) {
   if (spec.runs_services()) {
-    return std::make_unique<services::ServicesPolicy>(
+    auto policy = std::make_unique<services::ServicesPolicy>(
         services::State(),
         std::make_shared<SimulatedServices>(spec.changes, scenario.policy.preemption.enabled),
         std::make_shared<Re2Matchers>());
+    if (classes.rules() != nullptr) policy->obey(booked_services(*classes.rules()));
+    return policy;
   }
   CustomPolicy custom = custom_policy_of(spec);
   if (auto own = take_policy<SchedulerPolicy>(custom)) return own;

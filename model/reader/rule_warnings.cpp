@@ -13,6 +13,16 @@ namespace meseta {
 
 namespace {
 
+bool depends_on_tasks(const Scenario& made) {
+  const auto counts = [](const placement::Rules& one) {
+    return !one.affinity.empty() || !one.anti_affinity.empty() || !one.spread.empty() ||
+           !one.host_ports.empty();
+  };
+  return std::any_of(made.rules.begin(), made.rules.end(), counts) ||
+         std::any_of(made.cluster.begin(), made.cluster.end(),
+                     [](const AgentClass& one) { return one.terms.tasks_max.has_value(); });
+}
+
 void check_parallel_jobs(const scenario::Framework& from, const FrameworkSpec& framework,
                          const Scenario& made, const Building& building) {
   for (const std::uint32_t index : framework.trace->jobs) {
@@ -25,11 +35,30 @@ void check_parallel_jobs(const scenario::Framework& from, const FrameworkSpec& f
   }
   if (!has_rules(made)) return;
   const JobRunner::Terms terms = job_terms(made, framework);
-  if (!terms.on_demand && terms.limits.empty()) return;
+  if (terms.on_demand || terms.limits.empty() || !depends_on_tasks(made)) return;
   building.findings.warn(
       building.places.of(from, "trace"),
-      "with a quota limit or preemption, parallel jobs ask for agents without regard to placement "
-      "rules; they obey the rules, but can wait although there is room");
+      "with a quota limit, parallel jobs ask for agents without regard to the rules that count "
+      "tasks; they obey these, but can wait although there is room");
+}
+
+void warn_of_shared_sets(const scenario::Scenario& from, const Scenario& made,
+                         const Building& building) {
+  const KindNames names(made);
+  std::map<std::uint32_t, std::uint32_t> users;
+  for (int i = 0; i < from.frameworks_size(); ++i) {
+    const FrameworkSpec& framework = made.frameworks[static_cast<std::size_t>(i)];
+    const std::uint32_t kind =
+        framework.service ? names.kind(framework, framework.service->task.rules) : 0;
+    if (kind == 0 || !made.rules[kind - 1].every_agent) continue;
+    users[kind] += framework.count;
+    if (users[kind] < 2) continue;
+    building.findings.warn(building.places.of(from.frameworks(i), "service"),
+                           "several services have the rules " +
+                               meseta::quoted(made.rules[kind - 1].name) +
+                               " with every_agent, and an agent takes only one such task; expected "
+                               "a set of rules for each");
+  }
 }
 
 // An anti-affinity per a property that no agent has forbids nothing.
@@ -71,16 +100,7 @@ void check_use_of_rules(const scenario::Scenario& from, const Scenario& made,
                            "a policy that makes its own tasks knows no placement rules, and the "
                            "rules of others do not count its tasks");
   }
-  const auto has_terms = [](const AgentClass& agents) {
-    return agents.terms != placement::AgentTerms{};
-  };
-  if (!made.frameworks.empty() && made.frameworks.back().runs_services() &&
-      (any || std::any_of(made.cluster.begin(), made.cluster.end(), has_terms))) {
-    building.findings.warn(building.places.of(from, "cluster"),
-                           "in a run, services and jobs obey only their own constraints and "
-                           "spread, as on real agents: they see no labels, taints, tasks_max or "
-                           "cordons, and other rules do not count them");
-  }
+  warn_of_shared_sets(from, made, building);
   if (made.imported_from.empty() && !made.rules.empty())
     warn_of_unknown_places(from, made, building);
 }

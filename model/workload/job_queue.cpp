@@ -174,7 +174,7 @@ void JobQueue::unbook(std::uint32_t need, const std::vector<Share>& shares) cons
 }
 
 std::optional<JobQueue::Reservation> JobQueue::reserve(const Job& job, Time now) {
-  if (known(job.need).reach < job.tasks) return std::nullopt;
+  if (known(job.need).reach < job.tasks || ruled_out_.contains(job.id)) return std::nullopt;
   const Need& need = needs_[job.need];
   Reservation made{.job = job, .at = now};
   future_.resize(agents_.size());
@@ -198,7 +198,10 @@ std::optional<JobQueue::Reservation> JobQueue::reserve(const Job& job, Time now)
     }
   }
   // If rules forbid the job although none runs, waiting does not help it.
-  if (options_.rules != nullptr && running_.empty()) return std::nullopt;
+  if (options_.rules != nullptr && running_.empty()) {
+    if (made.copies >= job.tasks) ruled_out_.insert(job.id);
+    return std::nullopt;
+  }
   if (made.copies >= job.tasks) return made;
   known(job.need).reach = made.copies;
   return std::nullopt;

@@ -15,13 +15,13 @@
 // 3. A job is out of reach if it would not fit after all running jobs have ended. It gets no
 //    reservation, and the job after it counts as the first.
 // 4. If other tasks keep a job from an agent by a rule, its reservation counts on that agent only
-// when
-//    all jobs there have ended.
+//    when all jobs there have ended. If rules forbid it while no job runs, it stays out of reach.
 #pragma once
 
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <span>
 #include <utility>
 #include <vector>
@@ -119,6 +119,7 @@ class JobQueue {
   std::vector<Job> waiting_;
   std::map<std::pair<Time, std::uint32_t>, std::vector<Share>> running_;  // By estimated end.
   std::map<std::uint32_t, Time> ends_;                                    // By job.
+  std::set<std::uint32_t> ruled_out_;                                     // Jobs, see rule 4.
 
   // Valid during start().
   std::span<Agent> agents_;

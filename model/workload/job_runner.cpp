@@ -60,6 +60,7 @@ JobRunner::JobRunner(Options options, Terms terms, std::unique_ptr<TraceReplay> 
   }
   terms_.turns = std::max(terms_.turns, 1U);
   requests_ = std::make_unique<Requests>(terms_.role, kOfferCopiesMax, shapes_);
+  if (classes.rules() != nullptr) requests_->obey(*classes.rules(), placer(), true);
 }
 
 std::string JobRunner::violated() const { return policy_ ? policy_->violated() : ""; }
@@ -272,7 +273,8 @@ void JobRunner::launch_job(const JobQueue::Start& start,
   ++running_;
   const Ref<Resources>& plain = placer().resources(job.entry.need);
   // A task that names no priority would get that of the shape in whose offer it is launched.
-  const bool shapes_differ = requests_ && options().tasks.preemption;
+  const bool shapes_differ =
+      (requests_ || classes().rules() != nullptr) && options().tasks.preemption;
   const auto priority = shapes_differ ? std::optional(job.entry.priority) : std::nullopt;
   std::uint32_t task = job.first;
   for (const JobQueue::Share& share : start.shares) {

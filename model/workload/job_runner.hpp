@@ -106,6 +106,8 @@ class JobRunner final : public LoadFollower {
   Outlook ask_for_jobs(Calls& calls);
   void hold_if_asked(std::span<const Offer> offers, Calls& calls);
   void ask_for(std::optional<JobQueue::Job> job, Calls& calls);
+  void ask_by_rules(Calls& calls);
+  [[nodiscard]] CountedShape allowed_copies(const JobQueue::Job& job);
   // Lowers `changes` to the time at which the answer can be another one.
   [[nodiscard]] std::optional<JobQueue::Job> next_job(Time& changes) const;
 
@@ -118,6 +120,7 @@ class JobRunner final : public LoadFollower {
   std::unique_ptr<Requests> requests_;  // For all waiting jobs. Null without limits, and on demand.
   std::unique_ptr<Requests> job_request_;  // For `asked_`. Null unless it is on demand.
   std::optional<JobQueue::Job> asked_;
+  RoleDemand ruled_;                   // With placement rules: the last call for `asked_`.
   std::set<std::uint32_t> set_aside_;  // Waiting jobs that were asked for in vain.
   std::vector<Job> jobs_;
   std::vector<std::uint32_t> agent_of_;     // By task, once it is launched.

@@ -5,7 +5,9 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/demand/validation.hpp"
 #include "model/workload/job_runner.hpp"
+#include "model/workload/rule_book.hpp"
 
 namespace meseta {
 
@@ -53,13 +55,69 @@ void JobRunner::ask_for(std::optional<JobQueue::Job> job, Calls& calls) {
     asked_ = job;
     idle_since_ = kTimeMax;
   }
-  if (auto demand = job_request_->take()) calls.request(*std::move(demand));
-  if (!same && !held_.empty()) calls.decline({.offers = held_.take_all(), .refuse = Duration{}});
+  std::vector<OfferId> unwanted;
+  if (!same && !held_.empty()) unwanted = held_.take_all();
+  if (job && classes().rules() != nullptr) {
+    ask_by_rules(calls);
+  } else if (auto demand = job_request_->take()) {
+    calls.request(*std::move(demand));
+  }
+  if (!unwanted.empty()) calls.decline({.offers = std::move(unwanted), .refuse = Duration{}});
+}
+
+void JobRunner::ask_by_rules(Calls& calls) {
+  const CountedShape copies = allowed_copies(*asked_);
+  if (auto demand = job_request_->take()) {
+    ruled_ = *std::move(demand);
+  } else if (ruled_.shapes[0].count == copies.count && *ruled_.shapes[0].shape == *copies.shape) {
+    return;
+  }
+  ruled_.shapes = {copies};
+  calls.request(ruled_);
+}
+
+// The copies that it holds, and more on the agents that would be allowed if those were launched.
+CountedShape JobRunner::allowed_copies(const JobQueue::Job& job) {
+  RuleBook& rules = *classes().rules();
+  const Need& need = queue_.need(job.need);
+  std::vector<std::pair<std::uint32_t, std::uint32_t>> unused;  // Sites with numbers of copies.
+  std::uint32_t count = 0;
+  for (const JobQueue::Agent& on : held_.agents()) {
+    const std::uint32_t copies = on.free.copies(need, job.tasks);
+    if (copies > 0) count += unused.emplace_back(on.site, copies).second;
+  }
+  std::vector<std::uint32_t> booked;
+  for (std::size_t before = SIZE_MAX; std::exchange(before, booked.size()) != booked.size();) {
+    for (auto& [site, copies] : unused) {
+      for (; copies > 0 && booked.size() < job.tasks && rules.allows(need.kind, site); --copies) {
+        rules.add(need.kind, booked.emplace_back(site));
+      }
+    }
+  }
+  std::vector<bool> open(rules.sites());
+  for (std::uint32_t at = 0; at < open.size(); ++at) {
+    open[at] = need.accepts(classes().model(rules.class_of(at))) && rules.allows(need.kind, at);
+  }
+  for (const std::uint32_t site : booked) rules.remove(need.kind, site);
+
+  DemandShape shape = *job_request_->shape_of(job.need);
+  if (!rules.rules(need.kind).preempts) shape.priority = kPriorityMin;
+  if (auto groups =
+          rules.choice(open, static_cast<std::uint64_t>(now().ns / rules.turn().ns)).groups) {
+    shape.constraints = *std::move(groups);
+    const std::uint32_t missing = job.tasks - static_cast<std::uint32_t>(booked.size());
+    count += rules.goes_singly(need.kind) ? std::min(missing, 1U) : missing;
+  } else {
+    count = 0;
+  }
+  return {make_ref(std::move(shape)), std::min(count, kShapeCountMax)};
 }
 
 LoadFollower::Outlook JobRunner::ask_for_jobs(Calls& calls) {
   const bool queued = asked_ && jobs_[asked_->id].stage == Stage::Queued;
-  if (std::exchange(changed_, false) && queued && !held_.empty()) {
+  // No event tells what other frameworks do, and their tasks count for rules.
+  const bool ruled = classes().rules() != nullptr;
+  if ((std::exchange(changed_, false) || ruled) && queued && !held_.empty()) {
     if (const auto start = queue_.start_only(*asked_, held_.agents(), now())) {
       launch_jobs({&*start, 1}, false, calls);
       idle_since_ = kTimeMax;
@@ -79,6 +137,7 @@ LoadFollower::Outlook JobRunner::ask_for_jobs(Calls& calls) {
   Time next = kTimeMax;
   ask_for(next_job(next), calls);
   want_offers(true, false, calls);
+  if (ruled && asked_) next = std::min(next, now() + RuleBook::kLook);
 
   idle_since_ = asked_ && running_ == 0 ? std::min(idle_since_, now()) : kTimeMax;
   if (idle_since_ != kTimeMax) next = std::min(next, idle_since_ + patience);

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "model/workload/job_runner.hpp"
+#include "model/workload/rule_book.hpp"
 
 namespace meseta {
 
@@ -119,12 +120,21 @@ Time JobRunner::next_turn(Time from) const {
 
 void JobRunner::give_back(Calls& calls) {
   if (held_.empty()) return;
+  // A launch elsewhere can open an agent, and frees nothing there.
+  const RuleBook* const rules = classes().rules();
+  const auto can_open = [&](const JobQueue::Job& job) {
+    return rules->can_open(queue_.need(job.need).kind);
+  };
+  const bool soon =
+      rules != nullptr && std::any_of(queue_.waiting().begin(), queue_.waiting().end(), can_open);
   calls.decline(
-      {.offers = held_.take_all(), .refuse = std::max(options().refuse, kFilterBetweenTurns)});
+      {.offers = held_.take_all(),
+       .refuse = std::max(options().refuse, soon ? terms_.gathering : kFilterBetweenTurns)});
 }
 
 void JobRunner::request(Calls& calls) {
   const std::vector<JobQueue::Job>& waiting = queue_.waiting();
+  if (classes().rules() != nullptr) requests_->follow_rules(now());
   if (!requests_->outdated()) return;
   for (auto i = static_cast<std::uint32_t>(waiting.size()); i-- > 0;) {
     requests_->set_first(waiting[i].need, {Time{}, i});

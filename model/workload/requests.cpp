@@ -36,21 +36,32 @@ void Requests::launched(std::uint32_t demand) {
   if (entries_[demand].count_max == 1) entries_[demand].stale = outdated_ = true;
 }
 
-void Requests::obey(const RuleBook& rules, const Placer& placer) {
+void Requests::obey(const RuleBook& rules, const Placer& placer, bool lasting) {
+  lasting_ = lasting;
   rules_ = &rules;
   placer_ = &placer;
 }
 
-void Requests::follow_rules(std::uint64_t turn) {
-  const bool due = std::exchange(turn_, turn) != turn;
-  if (!due && !outdated_) return;
+Time Requests::follow_rules(Time now) {
+  const std::int64_t look = now.ns / RuleBook::kLook.ns;
+  const Time next{(look + 1) * RuleBook::kLook.ns};
+  const bool due = std::exchange(look_, look) != look;
+  if (!due && !outdated_) return next;
   for (const std::uint32_t demand : listed_) {
-    const Entry& entry = entries_[demand];
-    const bool can_differ = entry.partial || entry.changes != rules_->changes();
-    if (entry.waiting > 0 && (entry.stale || (due && can_differ))) choose_agents(demand);
+    Entry& entry = entries_[demand];
+    if (entry.waiting == 0) continue;
+    // The clock may have been set back.
+    const bool over = now < entry.turn_began || now - entry.turn_began >= rules_->turn();
+    const bool turns = entry.partial && !entry.stale && over;
+    if (turns) ++entry.turn;
+    if (turns || entry.stale) entry.turn_began = next - RuleBook::kLook;
+    const bool can_differ = due && !lasting_ && entry.changes != rules_->changes();
+    if (entry.stale || turns || can_differ) choose_agents(demand);
   }
   // So shapes that find no room do not keep the others out of all calls.
-  outdated_ = outdated_ || (due && partial_);
+  const auto turn = static_cast<std::uint64_t>(now.ns / rules_->turn().ns);
+  if (std::exchange(turn_, turn) != turn && partial_) outdated_ = true;
+  return next;
 }
 
 // The names stand for the models of cards, too. A task that ends no other asks with the lowest
@@ -60,12 +71,17 @@ void Requests::choose_agents(std::uint32_t demand) {
   const std::uint32_t kind = placer_->kind(demand);
   std::vector<bool> classes(rules_->classes());
   for (std::uint32_t of = 0; of < classes.size(); ++of) classes[of] = !placer_->verdict(demand, of);
-  RuleBook::Choice choice = rules_->choice(kind, classes, turn_);
+  std::vector<bool> open(rules_->sites());
+  for (std::uint32_t at = 0; at < open.size(); ++at) {
+    open[at] = classes[rules_->class_of(at)] &&
+               (lasting_ ? rules_->most(kind, at) > 0 : rules_->allows(kind, at));
+  }
+  RuleBook::Choice choice = rules_->choice(open, entry.turn);
   DemandShape shape = *shape_of(demand);
   std::uint32_t count_max = 0;
-  if (choice.groups) count_max = rules_->goes_singly(kind) ? 1 : UINT32_MAX;
+  if (choice.groups) count_max = !lasting_ && rules_->goes_singly(kind) ? 1 : UINT32_MAX;
   shape.constraints = std::move(choice.groups).value_or(std::vector<ConstraintGroup>());
-  if (!rules_->rules(kind).preempts) shape.priority = kPriorityMin;
+  if (!lasting_ && !rules_->rules(kind).preempts) shape.priority = kPriorityMin;
   entry.stale = false;
   entry.partial = choice.partial;
   entry.changes = rules_->changes();

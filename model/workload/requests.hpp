@@ -34,10 +34,11 @@ class Requests {
   [[nodiscard]] bool outdated() const { return outdated_; }
 
   // From now on each shape names the agents that its rules allow. Both must outlive this.
-  void obey(const RuleBook& rules, const Placer& placer);
-  // Looks which agents these are. Other frameworks change them, so it must come again and again.
-  // If they are too many to name, each `turn` has others.
-  void follow_rules(std::uint64_t turn);
+  // With `lasting`, only those rules count that do not depend on other tasks.
+  void obey(const RuleBook& rules, const Placer& placer, bool lasting = false);
+  // Looks which agents these are. Other frameworks change them, so it returns when it must come
+  // again.
+  Time follow_rules(Time now);
 
   // The call to make now, if one is needed.
   [[nodiscard]] std::optional<RoleDemand> take();
@@ -55,6 +56,8 @@ class Requests {
     bool stale = true;                     // Its agents must be looked up before the next call.
     bool partial = false;                  // Its shape names only some of them.
     std::uint64_t changes = 0;             // Of the RuleBook, when they were looked up.
+    std::uint64_t turn = 0;                // It chooses these.
+    Time turn_began;
   };
 
   void choose_agents(std::uint32_t demand);
@@ -68,7 +71,9 @@ class Requests {
   bool partial_ = false;  // The last call did not have all that waits.
   const RuleBook* rules_ = nullptr;
   const Placer* placer_ = nullptr;
-  std::uint64_t turn_ = 0;
+  bool lasting_ = false;
+  std::int64_t look_ = 0;
+  std::uint64_t turn_ = 0;  // Of the shapes, if they are too many.
 };
 
 }  // namespace meseta

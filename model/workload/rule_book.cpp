@@ -25,9 +25,10 @@ placement::Layout with_one_on_each(placement::Layout layout) {
 
 }  // namespace
 
-RuleBook::RuleBook(placement::Layout layout, std::shared_ptr<TextMatchers> matchers)
+RuleBook::RuleBook(placement::Layout layout, std::shared_ptr<TextMatchers> matchers, Duration grace)
     : board_(with_one_on_each(std::move(layout)), std::move(matchers)),
-      first_sites_(board_.layout().classes.size() + 1) {
+      first_sites_(board_.layout().classes.size() + 1),
+      grace_(grace) {
   const placement::Layout& all = board_.layout();
   for (std::uint32_t i = 0; i < all.kinds.size(); ++i) kinds_.insert(Text(all.kinds[i].name), i);
   for (std::uint32_t i = 0; i < all.agents.size(); ++i) {
@@ -44,9 +45,13 @@ std::uint32_t RuleBook::kind(const Text& rules) const {
 
 std::uint32_t RuleBook::site(AgentId agent, const Text& hostname) {
   if (const std::uint32_t* const known = sites_.find(agent)) return *known;
+  return sites_[agent] = site(hostname);
+}
+
+std::uint32_t RuleBook::site(const Text& hostname) const {
   const std::uint32_t* const named = named_sites_.find(hostname);
   CHECK(named != nullptr);
-  return sites_[agent] = *named;
+  return *named;
 }
 
 void RuleBook::add(std::uint32_t kind, std::uint32_t site) {
@@ -77,32 +82,63 @@ bool RuleBook::goes_singly(std::uint32_t kind) const {
   return !rules(kind).host_ports.empty() || board_.selects_itself(kind);
 }
 
-RuleBook::Choice RuleBook::choice(std::uint32_t kind, const std::vector<bool>& classes,
-                                  std::uint64_t turn) const {
-  std::vector<std::uint32_t> open;
-  std::vector<std::uint32_t> closed;
-  for (std::uint32_t at = 0; at < sites(); ++at) {
-    (classes[class_of(at)] && allows(kind, at) ? open : closed).push_back(at);
+Attribute RuleBook::class_mark(std::uint32_t of_class) {
+  Attribute mark;
+  mark.name = Text("meseta.class");
+  mark.text = Text("c" + std::to_string(of_class));
+  return mark;
+}
+
+AttributeConstraint RuleBook::host_test(std::uint32_t site, bool equals) const {
+  using Test = AttributePredicate::Kind;
+  return {
+      {AttributeSelector::Kind::Hostname},
+      {equals ? Test::TextEquals : Test::TextNotEquals, Text(board_.layout().agents[site].name)}};
+}
+
+// It names the agents of a class, or the class without some, or all agents without some.
+RuleBook::Choice RuleBook::choice(const std::vector<bool>& open, std::uint64_t turn) const {
+  std::vector<std::uint32_t> all;
+  std::vector<bool> by_class;
+  std::size_t tests = 0;
+  for (std::uint32_t of = 0; of < classes(); ++of) {
+    const std::size_t before = all.size();
+    std::size_t closed = 0;
+    for (std::uint32_t at = first_sites_[of]; at < first_sites_[of + 1]; ++at) {
+      if (open[at]) all.push_back(at);
+      closed += open[at] ? 0 : 1;
+    }
+    by_class.push_back(closed + 1 < all.size() - before);
+    tests += std::min(closed + 1, all.size() - before);
   }
-  if (open.empty()) return {};
-  const auto test = [&](AttributePredicate::Kind is, std::uint32_t at) {
-    return AttributeConstraint{{AttributeSelector::Kind::Hostname},
-                               {is, Text(board_.layout().agents[at].name)}};
-  };
+  if (all.empty()) return {};
   std::vector<ConstraintGroup> groups;
-  if (closed.size() <= std::min(open.size(), kNamedAgentsMax)) {
-    if (!closed.empty()) groups.emplace_back();
-    for (const std::uint32_t at : closed) {
-      groups[0].constraints.push_back(test(AttributePredicate::Kind::TextNotEquals, at));
+  if (sites() - all.size() <= std::min(tests, kNamedAgentsMax)) {
+    if (all.size() < sites()) groups.emplace_back();
+    for (std::uint32_t at = 0; at < sites(); ++at) {
+      if (!open[at]) groups[0].constraints.push_back(host_test(at, false));
     }
     return {std::move(groups)};
   }
-  const std::size_t named = std::min(open.size(), kNamedAgentsMax);
-  for (std::size_t i = 0; i < named; ++i) {
-    groups.push_back(
-        {{test(AttributePredicate::Kind::TextEquals, open[(turn * named + i) % open.size()])}});
+  if (tests > kNamedAgentsMax) {
+    for (std::size_t i = 0; i < kNamedAgentsMax; ++i) {
+      groups.push_back({{host_test(all[(turn * kNamedAgentsMax + i) % all.size()], true)}});
+    }
+    return {std::move(groups), true};
   }
-  return {std::move(groups), named < open.size()};
+  for (std::uint32_t of = 0; of < classes(); ++of) {
+    if (by_class[of]) {
+      const Attribute mark = class_mark(of);
+      groups.emplace_back().constraints.push_back(
+          {{AttributeSelector::Kind::AttributeName, mark.name},
+           {AttributePredicate::Kind::TextEquals, mark.text}});
+    }
+    for (std::uint32_t at = first_sites_[of]; at < first_sites_[of + 1]; ++at) {
+      if (by_class[of] && !open[at]) groups.back().constraints.push_back(host_test(at, false));
+      if (!by_class[of] && open[at]) groups.push_back({{host_test(at, true)}});
+    }
+  }
+  return {std::move(groups)};
 }
 
 }  // namespace meseta

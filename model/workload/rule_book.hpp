@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "engine/base/lookup.hpp"
+#include "engine/base/time.hpp"
 #include "engine/constraints/offer_constraints.hpp"
 #include "placement/board.hpp"
 
@@ -17,9 +18,15 @@ namespace meseta {
 
 class RuleBook {
  public:
-  // The agents of a class must follow each other.
-  RuleBook(placement::Layout layout, std::shared_ptr<TextMatchers> matchers);
+  static constexpr Duration kLook = seconds(2);  // A demand follows the tasks of others so often.
 
+  // The agents of a class must follow each other. `grace` is the longest of a victim.
+  RuleBook(placement::Layout layout, std::shared_ptr<TextMatchers> matchers, Duration grace);
+
+  // Each agent must have this attribute, so that a demand can name its class.
+  [[nodiscard]] static Attribute class_mark(std::uint32_t of_class);
+
+  [[nodiscard]] const placement::Board& board() const { return board_; }
   [[nodiscard]] std::uint32_t kind(const Text& rules) const;
   [[nodiscard]] const placement::Rules& rules(std::uint32_t kind) const {
     return board_.layout().kinds[kind];
@@ -27,6 +34,7 @@ class RuleBook {
   // The agent must be one of the scenario. From then on its id is enough.
   std::uint32_t site(AgentId agent, const Text& hostname);
   [[nodiscard]] std::uint32_t site(AgentId agent) const { return *sites_.find(agent); }
+  [[nodiscard]] std::uint32_t site(const Text& hostname) const;
   [[nodiscard]] std::uint32_t sites() const { return first_sites_.back(); }
   [[nodiscard]] std::size_t classes() const { return first_sites_.size() - 1; }
   [[nodiscard]] std::uint32_t class_of(std::uint32_t site) const {
@@ -49,15 +57,18 @@ class RuleBook {
   // Whether it depends on the agent of one task where the next one may go.
   [[nodiscard]] bool goes_singly(std::uint32_t kind) const;
 
-  // For a demand: the agents of these classes that allow the kind now.
+  // For a demand: the sites that are `open`.
   struct Choice {
     std::optional<std::vector<ConstraintGroup>> groups;  // No value: there is none.
     bool partial = false;  // They are too many to name, so `turn` has chosen some.
   };
-  [[nodiscard]] Choice choice(std::uint32_t kind, const std::vector<bool>& classes,
-                              std::uint64_t turn) const;
+  [[nodiscard]] Choice choice(const std::vector<bool>& open, std::uint64_t turn) const;
+  // If agents took turns faster, the room of victims would no longer be asked for when they end.
+  [[nodiscard]] Duration turn() const { return grace_ > Duration{} ? grace_ + kLook * 2 : kLook; }
 
  private:
+  [[nodiscard]] AttributeConstraint host_test(std::uint32_t site, bool equals) const;
+
   placement::Board board_;
   Lookup<Text, std::uint32_t> kinds_;
   Lookup<Text, std::uint32_t> named_sites_;
@@ -65,6 +76,7 @@ class RuleBook {
   std::vector<std::uint32_t> first_sites_;        // By class, and one more.
   mutable Lookup<std::uint64_t, bool> excluded_;  // By filter and class.
   std::uint64_t changes_ = 0;
+  Duration grace_;
 };
 
 }  // namespace meseta

@@ -9,12 +9,6 @@
 
 namespace meseta {
 
-namespace {
-
-constexpr Duration kRulesLook = seconds(2);
-
-}  // namespace
-
 Runner::Runner(Options options, std::unique_ptr<Load> load, AgentClasses& classes, Census& census)
     : options_(options),
       load_(std::move(load)),
@@ -115,9 +109,7 @@ void Runner::settle(Calls& calls) {
   const bool exhausted = load_->exhausted();
   Time next = std::min(load_->next(), next_poll_);
   if (requests_ && classes_.rules() != nullptr && waiting_ > 0) {
-    const std::int64_t turn = now_.ns / kRulesLook.ns;
-    requests_->follow_rules(static_cast<std::uint64_t>(turn));
-    next = std::min(next, Time{(turn + 1) * kRulesLook.ns});
+    next = std::min(next, requests_->follow_rules(now_));
   }
   if (requests_) {
     if (auto demand = requests_->take()) calls.request(*std::move(demand));

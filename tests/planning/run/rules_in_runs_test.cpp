@@ -55,13 +55,14 @@ rules:
   - {name: apart, labels: {app: x}, anti_affinity: [{tasks: [app == x]}]}
   - {name: alone, anti_affinity: [{per: hostname}]}
   - {name: even, labels: {app: y}, spread: [{tasks: [app == y], per: zone}]}
+  - {name: zoned, labels: {app: z}, anti_affinity: [{tasks: [app == z], per: zone}]}
   - {name: in-b, constraints: [zone == b]}
   - {name: polite, preempts: false}
   - {name: each, every_agent: true}
 traces: [{format: tasks, jobs: t.csv, priorities: true}]
 policy: {quotas: [{role: r, priority_max: 9}]}
 frameworks: [{name: f, role: r, trace: {start: apart}}]
-)",
+)" + more_,
                           "s.yaml", settings_, files, &warnings_);
   }
 
@@ -79,6 +80,7 @@ frameworks: [{name: f, role: r, trace: {start: apart}}]
     return most;
   }
 
+  std::string more_;  // Of the scenario.
   std::vector<std::string> settings_;
   std::vector<std::string> warnings_;
   Watch watch_;
@@ -128,6 +130,73 @@ TEST_F(RulesInRuns, TasksAreEndedOnlyWhereAndIfTheRulesLetTheirSuccessorRun) {
   EXPECT_EQ(watch_.starts.at("high"), 3);
   EXPECT_EQ(watch_.starts.at("later"), 20);
   EXPECT_EQ(watch_.total().submitted, 6);  // One victim runs again.
+}
+
+TEST_F(RulesInRuns, NoTaskEndsInVainWhereAgentsAreTooManyToName) {
+  settings_ = {"frameworks.f.offers=on_demand", "policy.preemption=true",
+               "frameworks.f.grace=30s",        "cluster.a.count=599",
+               "cluster.tainted.count=300",     "duration=4m"};
+  run("low,8,600,0,2000,,0,,1\nhigh,8,5,100,2000,,5,,1\n");
+  EXPECT_EQ(watch_.total().submitted, 610);
+}
+
+TEST_F(RulesInRuns, AParallelJobEndsOnlyTasksWhoseRoomItCanUse) {
+  settings_ = {"frameworks.f.offers=on_demand", "policy.preemption=true",
+               "frameworks.f.trace.start=fcfs"};
+  run("a,8,1,0,2000,,0,,1\nb,8,1,0,2000,,0,,1\nc,8,1,0,2000,,0,,1\n"
+      "high,1,2,300,100,,5,zoned,1\nlater,8,1,700,100,,5,polite,1\n");
+  EXPECT_EQ(watch_.starts.at("high.1"), 3);
+  EXPECT_EQ(watch_.starts.at("later"), 20);
+  EXPECT_EQ(watch_.total().submitted, 8);
+}
+
+TEST_F(RulesInRuns, AQuotaLimitIsNotSpentOnForbiddenAgents) {
+  settings_ = {"policy.quotas=[{role: r, limits: 'cpus:8'}]", "frameworks.f.trace.start=easy",
+               "cluster.b.resources=cpus:9;mem:9000"};
+  run("j,4,2,0,100,,0,in-b,1\n");
+  EXPECT_EQ(watch_.starts.at("j.0"), 0);
+}
+
+TEST_F(RulesInRuns, JobsPassTogetherOneThatTheRulesNeverAllow) {
+  settings_ = {"frameworks.f.trace.start=fcfs"};
+  run("never,1,3,0,100,,0,zoned,1\nj,1,1,10,500,,0,,1\nk,1,1,700,500,,0,,1\n");
+  EXPECT_EQ(watch_.starts.at("k"), 7);
+}
+
+TEST_F(RulesInRuns, ServicesKeepToOpenAgentsAndTheirLimits) {
+  more_ = "services: [{name: web, instances: 9, command: x}]";
+  settings_ = {"cluster.a.tasks_max=2", "cluster.b.tasks_max=2"};
+  EXPECT_THAT(run("j,1,1,100,100,,0,,1\n"), ElementsAre(2, 2, 2));
+  EXPECT_FALSE(watch_.starts.contains("j"));
+}
+
+TEST_F(RulesInRuns, ServicesSeeLabelsAndOthersSeeServices) {
+  more_ = "services: [{name: web, instances: all, command: x, constraints: [disk == ssd]}]";
+  settings_ = {"cluster.b.labels={disk: ssd}", "cluster.tainted.labels={disk: ssd}",
+               "rules.polite.affinity=[{tasks: [service == web]}]"};
+  EXPECT_THAT(run("j,1,2,0,100,,0,polite,1\n"), ElementsAre(3));
+}
+
+TEST_F(RulesInRuns, AServiceEndsATaskOnlyOnAnAgentWithItsLabel) {
+  more_ =
+      "services: [{name: web, command: x, role: r, priority: 5, constraints: [disk], depends_on: "
+      "[first]}]\n"
+      "jobs: [{name: first, command: x, role: r, priority: 5, constraints: [small], resources: "
+      "'cpus:1;mem:64'}]";
+  settings_ = {"cluster.b.labels={disk: ssd}",     "policy.preemption=true",
+               "frameworks.f.offers=on_demand",    "cluster.closed.cordoned=false",
+               "cluster.closed.labels={small: x}", "cluster.closed.resources=cpus:2;mem:1024"};
+  run("low,8,3,0,9000,,0,,1\n");
+  EXPECT_EQ(watch_.starts.size(), 6);  // The service is updated once.
+  EXPECT_EQ(watch_.of(0).submitted, 4);
+}
+
+TEST_F(RulesInRuns, TwoServicesWithOneSetForEveryAgentAreTold) {
+  settings_ = {
+      "frameworks=[{name: d, count: 2, rules: each, service: {instances: 9, task: {resources: "
+      "'cpus:1'}}}]"};
+  EXPECT_TRUE(read("j,1,1,0,1,,0,,1\n"));
+  EXPECT_THAT(warnings_, Contains(HasSubstr("several services have the rules 'each'")));
 }
 
 TEST_F(RulesInRuns, TasksOfEveryAgentComeAndGoWithAgents) {
