@@ -77,7 +77,8 @@ std::vector<TraceJob> drawn_jobs(const TraceSpec& trace, const TraceLoad& load,
       .draw({.scale_milli = scale_milli,
              .length = trace.length,
              .entity = selection,
-             .days_entity = load.trace},
+             .days_entity = load.trace,
+             .even = trace.even_model},
             choices);
 }
 

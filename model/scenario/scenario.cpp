@@ -80,6 +80,9 @@ std::optional<Scenario> decode_scenario(std::string_view bytes, std::uint32_t en
   decoder.feed(bytes);
   std::optional<Scenario> scenario(std::in_place);
   decoder.decode(*scenario);
+  for (TraceSpec& trace : scenario->traces) {
+    if (encoding < 13 && trace.use == TraceSpec::Use::Model) trace.even_model = true;
+  }
   if (!decoder.done()) scenario.reset();
   return scenario;
 }

@@ -34,6 +34,7 @@ struct TraceSpec {
   Use use = Use::Recorded;
   std::optional<std::int64_t> scale_milli;  // Factor of the number of jobs. Without: 1.
   std::optional<Duration> length;           // Of the arrivals of a model. Without: as recorded.
+  bool even_model = false;                  // Only in older histories, see WorkloadModel.
 
   friend bool operator==(const TraceSpec&, const TraceSpec&) = default;
   template <class Self, class V>
@@ -43,6 +44,7 @@ struct TraceSpec {
     visit_since(10, v, "use", self.use);
     visit_since(10, v, "scale_milli", self.scale_milli);
     visit_since(10, v, "length", self.length);
+    visit_since(13, v, "even_model", self.even_model);
   }
 };
 

@@ -106,8 +106,7 @@ Duration WorkloadModel::gap_after(std::uint32_t index) const {
 
 void WorkloadModel::draw_runs(const Options& options, const Choices& choices,
                               std::vector<TraceJob>& made) const {
-  const auto order = shuffled_runs(static_cast<std::uint32_t>(later_.size()), later_count(options),
-                                   options.entity, choices);
+  const std::vector<std::uint32_t> order = run_order(options, choices);
   if (order.empty()) return;
   // The gaps are stretched to fill the length. The last one is split between both ends.
   Int128 all = 1;
@@ -122,15 +121,29 @@ void WorkloadModel::draw_runs(const Options& options, const Choices& choices,
   }
 }
 
-std::vector<TraceJob> WorkloadModel::draw(const Options& options, const Choices& choices) const {
-  const std::uint64_t initial = initial_count(options);
-  std::vector<TraceJob> made;
-  made.reserve(initial + later_count(options));
+std::vector<std::uint32_t> WorkloadModel::initial_order(const Options& options,
+                                                        const Choices& choices) const {
   const auto size = static_cast<std::uint32_t>(initial_.size());
-  const Shuffle order(size, choices, kInitialOrder, options.entity);
-  for (std::uint64_t i = 0; i < initial; ++i) {
-    const std::uint32_t job = initial_[order.place_of(static_cast<std::uint32_t>(i % size))];
-    made.push_back(modelled_job(jobs_[job], i / size + 1, start_));
+  const Shuffle shuffle(size, choices, kInitialOrder, options.entity);
+  std::vector<std::uint32_t> order(initial_count(options));
+  for (std::size_t i = 0; i < order.size(); ++i) {
+    order[i] = initial_[shuffle.place_of(static_cast<std::uint32_t>(i % size))];
+  }
+  return order;
+}
+
+std::vector<std::uint32_t> WorkloadModel::run_order(const Options& options,
+                                                    const Choices& choices) const {
+  return shuffled_runs(static_cast<std::uint32_t>(later_.size()), later_count(options),
+                       options.entity, choices);
+}
+
+std::vector<TraceJob> WorkloadModel::draw(const Options& options, const Choices& choices) const {
+  if (options.even) return draw_evenly(options, choices);
+  std::vector<TraceJob> made;
+  made.reserve(initial_count(options) + later_count(options));
+  for (const std::uint32_t job : initial_order(options, choices)) {
+    made.push_back(modelled_job(jobs_[job], made.size() / initial_.size() + 1, start_));
   }
   if (length_ < DailyCycle::kLengthMin) {
     draw_runs(options, choices, made);

@@ -30,6 +30,7 @@ class WorkloadModel {
     std::optional<Duration> length;  // Of the arrivals. Without: as recorded.
     std::uint64_t entity = 0;        // Names the random choices.
     std::uint64_t days_entity = 0;   // Names the order of days, which selections of a trace share.
+    bool even = false;               // Only for older histories, see even_model.cpp.
   };
 
   // Fitted to the jobs with the indices `which`, over the time of all `jobs`. Both are ordered by
@@ -47,6 +48,13 @@ class WorkloadModel {
  private:
   [[nodiscard]] std::uint64_t initial_count(const Options& options) const;
   [[nodiscard]] std::uint64_t later_count(const Options& options) const;
+  // Indices of jobs, and indices in `later_`.
+  [[nodiscard]] std::vector<std::uint32_t> initial_order(const Options& options,
+                                                         const Choices& choices) const;
+  [[nodiscard]] std::vector<std::uint32_t> run_order(const Options& options,
+                                                     const Choices& choices) const;
+  [[nodiscard]] std::vector<TraceJob> draw_evenly(const Options& options,
+                                                  const Choices& choices) const;
   // From the job with this index in `later_` to the next one.
   [[nodiscard]] Duration gap_after(std::uint32_t index) const;
   void draw_runs(const Options& options, const Choices& choices, std::vector<TraceJob>& made) const;
