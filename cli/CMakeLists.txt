@@ -1,7 +1,8 @@
 find_package(Boost 1.81 CONFIG REQUIRED COMPONENTS program_options)
 
 # The commands that need only the simulator.
-meseta_library(cli EXCEPT memory INTERNAL command_reference empty_variables fit_copies fit_file move_list shipped_scenarios usage_command usage_output DEPS planning Boost::program_options
+meseta_library(cli EXCEPT memory INTERNAL buy_answer command_reference empty_variables fit_copies fit_file move_list packed_plan
+  shipped_scenarios usage_command usage_output DEPS planning Boost::program_options
   COLD * !replay/* !plan/drain_question !plan/fit_copies !plan/move_list)
 meseta_embed(cli module_templates "${PROJECT_SOURCE_DIR}/modules/templates")
 

@@ -1,5 +1,6 @@
 # In the direction of dependencies.
-meseta_library(model_traces FOLDER traces DEPS text engine_event INTERNAL drawn_days job_links odd_rows sacct sacct_row slurm_words usage_record usage_sums)
+meseta_library(model_traces FOLDER traces DEPS text engine_event COLD traces/even_model
+  INTERNAL drawn_days job_links odd_rows sacct sacct_row slurm_words usage_record usage_sums)
 meseta_library(model_workload FOLDER workload DEPS model_traces engine_allocator engine_scheduler placement COLD workload/job_runner_demand workload/volume_churn
   INTERNAL job_chains job_graph rule_book)
 meseta_library(model_scenario FOLDER scenario DEPS model_workload services INTERNAL longest_chain price priorities)
@@ -13,7 +14,7 @@ if(reader)
   meseta_library(model_reader FOLDER reader DEPS model_components modules_loader engine_authorizer engine_limiter api_scenario_proto
                  COLD reader/build_allocators reader/build_costs reader/build_custom_policy reader/build_faults reader/build_policy
                       reader/build_service* reader/build_stages reader/cost_profile reader/overrides reader/priority_warnings
-                      reader/foreign_format reader/services_file reader/short_forms reader/zone_rule
+                      reader/foreign_format reader/older_import reader/services_file reader/short_forms reader/zone_rule
                  INTERNAL build_rules build_service_parts every_agent foreign_format older_import priority_warnings rule_warnings
                           services_file short_forms zone_rule)
   meseta_embed(model_reader embedded_cost_profiles "${PROJECT_SOURCE_DIR}/scenarios/profiles")

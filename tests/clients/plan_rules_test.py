@@ -5,6 +5,7 @@ import json
 import unittest
 from typing import Any
 
+from docs_test import check_page
 from plan_case import PlanCase, agents, service
 
 Json = dict[str, Any]
@@ -212,6 +213,11 @@ class File(RulesCase):
         answer = self.fit(scenario, {"services": [{"name": "web", "command": "true", "instances": 3,
                                                    "resources": "cpus:1", "ports": [80]}]}, status=1)
         self.assertEqual((answer["placed"], answer["fit_now"]["mean"], answer["limited_by"]), (2, 2, "ports"))
+
+
+class Manual(unittest.TestCase):
+    def test_the_page_of_the_rules(self) -> None:
+        check_page(self, "docs/planning/rules.md", ".", 1, lambda text: text)
 
 
 if __name__ == "__main__":
