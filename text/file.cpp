@@ -11,6 +11,7 @@
 #include <string_view>
 #include <utility>
 
+#include "text/input_file.hpp"
 #include "text/text_encoding.hpp"
 
 namespace meseta {
@@ -134,8 +135,13 @@ Result<std::string> DiskFiles::read(const std::string& path) {
     return refuse("cannot read " + path + ": " + std::strerror(error) +
                   "; expected a readable file");
   };
-  const std::unique_ptr<std::FILE, CloseFile> file(std::fopen(path.c_str(), "rbe"));
-  if (!file) return refuse_with(errno);
+  const int input = open_input(path);
+  if (input < 0) return refuse_with(errno);
+  const std::unique_ptr<std::FILE, CloseFile> file(::fdopen(input, "rb"));
+  if (!file) {
+    ::close(input);
+    return refuse_with(errno);
+  }
   std::string bytes;
   // A text that grows needs twice the memory. Pipes have no size.
   std::error_code unknown;

@@ -8,6 +8,7 @@
 
 #include "engine/base/try.hpp"
 #include "text/file.hpp"
+#include "text/input_file.hpp"
 #include "text/text_encoding.hpp"
 
 namespace meseta {
@@ -17,8 +18,10 @@ TextStream::TextStream(std::string text) : buffer_(std::move(text)), end_(buffer
 }
 
 Result<TextStream> TextStream::open(const std::string& path) {
-  gzFile file = gzopen(path.c_str(), "rbe");
+  const int input = open_input(path);
+  gzFile file = input < 0 ? nullptr : gzdopen(input, "rb");
   if (file == nullptr) {
+    if (input >= 0) ::close(input);
     return refuse("cannot read " + path + ": " + std::strerror(errno) +
                   "; expected a readable file");
   }

@@ -1,0 +1,18 @@
+// open_input() opens a file that a user has named, for reading.
+#pragma once
+
+#include <fcntl.h>
+#include <unistd.h>
+
+#include <string>
+
+namespace meseta {
+
+// A new descriptor, or -1 with errno. It also works for a standard input that cannot be opened by
+// its path: a socket, or a pipe of another user.
+[[nodiscard]] inline int open_input(const std::string& path) {
+  const int file = ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
+  return file < 0 && path == "/dev/stdin" ? ::fcntl(STDIN_FILENO, F_DUPFD_CLOEXEC, 0) : file;
+}
+
+}  // namespace meseta
