@@ -1,9 +1,9 @@
 find_package(Boost 1.81 CONFIG REQUIRED COMPONENTS program_options)
 
 # The commands that need only the simulator.
-meseta_library(cli EXCEPT memory INTERNAL buy_answer command_reference empty_variables fit_copies fit_file move_list packed_plan
+meseta_library(cli EXCEPT memory INTERNAL buy_answer command_reference empty_variables fit_copies fit_file fit_sample move_list packed_plan
   shipped_scenarios usage_command usage_output DEPS planning Boost::program_options
-  COLD * !replay/* !plan/drain_question !plan/fit_copies !plan/move_list)
+  COLD * !replay/* !plan/drain_question !plan/fit_copies !plan/fit_sample !plan/move_list)
 meseta_embed(cli module_templates "${PROJECT_SOURCE_DIR}/modules/templates")
 
 # The program finds the scenarios by this link in the build, and by this relative path in an installation.

@@ -3,15 +3,14 @@
 #include <algorithm>
 #include <map>
 #include <memory>
-#include <numeric>
 
+#include "cli/plan/fit_sample.hpp"
 #include "cli/plan/move_list.hpp"
 #include "cli/plan/question_flags.hpp"
 #include "cli/plan/state_source.hpp"
 #include "cli/plan/wanted_task.hpp"
 #include "engine/base/try.hpp"
 #include "engine/resources/text_form.hpp"
-#include "planning/moves/copy_counter.hpp"
 #include "planning/questions/estimate.hpp"
 #include "planning/questions/failure_domains.hpp"
 #include "text/readable.hpp"
@@ -21,75 +20,6 @@ namespace meseta::cli::planning {
 namespace {
 
 constexpr std::size_t kChartedDomainsMax = 15;
-// Where copies are placed one by one, the count is repeated for the largest domains: for at least
-// so many, and until so many copies and agents have been looked at.
-constexpr std::size_t kRecountedDomainsMin = 4;
-constexpr std::uint64_t kRecountStepsMax = 300'000;
-constexpr std::uint64_t kStepsOfPreemption = 5;
-
-struct FitLoss {
-  std::uint64_t lost = 0;  // Tasks of the domain.
-  std::uint64_t unplaced = 0;
-  std::uint64_t room = 0;  // New tasks that fit beside the moved tasks.
-  std::string limit;
-  bool counted = true;  // If not, `room` is an estimate.
-
-  // The tasks that ran come first.
-  [[nodiscard]] std::uint64_t fit() const { return unplaced > 0 ? 0 : room; }
-
-  template <class Self, class V>
-  static void visit_fields(Self& self, V&& v) {
-    v("lost", self.lost);
-    v("unplaced", self.unplaced);
-    v("room", self.room);
-    v("limit", self.limit);
-    v("counted", self.counted);
-  }
-};
-
-struct FitStep {
-  std::string to;
-  std::uint64_t count = 0;
-  std::vector<std::string> victims;
-
-  template <class Self, class V>
-  static void visit_fields(Self& self, V&& v) {
-    v("to", self.to);
-    v("count", self.count);
-    v("victims", self.victims);
-  }
-};
-
-struct FitSample {
-  StateFacts facts;
-  Room now;
-  std::vector<FitLoss> losses;  // By domain.
-  std::uint64_t peaceful = 0;   // Without preemption.
-  std::uint64_t after_waiting = 0;
-  bool has_rules = false;  // If not, the rest is empty.
-  bool order_decides = false;
-  bool cut_short = false;  // More may fit.
-  bool spreads = false;
-  std::vector<FitStep> steps;
-  MoveList victims;
-  std::vector<Obstacle> obstacles;
-
-  template <class Self, class V>
-  static void visit_fields(Self& self, V&& v) {
-    v("facts", self.facts);
-    v("now", self.now);
-    v("losses", self.losses);
-    v("peaceful", self.peaceful);
-    v("after_waiting", self.after_waiting);
-    v("has_rules", self.has_rules);
-    v("order_decides", self.order_decides);
-    v("cut_short", self.cut_short);
-    v("spreads", self.spreads);
-    v("steps", self.steps);
-    v("victims", self.victims);
-    v("obstacles", self.obstacles);
-  }
-};
 
 struct FitFigures {
   struct Domain {
@@ -113,80 +43,6 @@ struct FitFigures {
   Estimate after_waiting;
   FitSample shown;  // That of the first seed.
 };
-
-void place_fitting_copies(Arrangement& cluster, std::uint32_t shape, FitSample& sample) {
-  const ClusterState& state = cluster.state();
-  const Copies copies = place_copies(cluster, shape, true);
-  std::vector<std::uint32_t> victims;
-  for (const Copies::Step& step : copies.steps) {
-    sample.steps.push_back({state.agents[step.agent].name, step.count, {}});
-    for (const std::uint32_t task : step.victims) {
-      victims.push_back(task);
-      sample.steps.back().victims.push_back(state.tasks[task].name);
-    }
-  }
-  if (copies.count < kPlacedCopiesMax) {
-    sample.now.tasks = copies.count;
-    sample.obstacles = obstacles_to(cluster, shape);
-  } else {
-    sample.cut_short =
-        sample.now.tasks == copies.count || state.shapes[shape].needs.resources.empty();
-  }
-  Moves moves = place(cluster, victims, {.explain = true, .tolerated = UINT64_MAX});
-  for (Move& move : moves.all) move.preempted = true;
-  sample.victims = MoveList::of(cluster, moves);
-  cluster.roll_back(0);
-}
-
-void count_after_losses(Arrangement& cluster, CopyCounter& counter, const FailureDomains& domains,
-                        FitSample& sample) {
-  const ClusterState& state = cluster.state();
-  std::vector<std::pair<std::int64_t, std::size_t>> order;
-  for (const FailureDomains::Domain& domain : domains.list) {
-    order.emplace_back(0, order.size());
-    for (const std::uint32_t agent : domain.agents)
-      order.back().first -= state.agents[agent].total.cpus().milli;
-  }
-  if (!counter.sums_agents()) std::sort(order.begin(), order.end());
-  sample.losses.resize(order.size());
-  std::uint64_t steps = 0;
-  for (std::size_t i = 0; i < order.size(); ++i) {
-    FitLoss& loss = sample.losses[order[i].second];
-    const std::vector<std::uint32_t>& agents = domains.list[order[i].second].agents;
-    for (const std::uint32_t agent : agents) loss.lost += cluster.tasks_on(agent).size();
-    loss.unplaced = lose(cluster, agents, {.preempt = true, .by_hand = true}).unplaced;
-    loss.counted = counter.sums_agents() || (i < kRecountedDomainsMin && loss.unplaced == 0) ||
-                   steps < kRecountStepsMax;
-    Room room = loss.counted ? counter.room() : counter.summed();
-    if (!loss.counted && room.tasks > sample.now.tasks) room = sample.now;
-    steps += room.tasks * (counter.preempts() ? kStepsOfPreemption : 1) + state.agents.size();
-    loss.room = room.tasks;
-    loss.limit = room.limit;
-    cluster.roll_back(0);
-  }
-}
-
-FitSample look_at_fit(ClusterState& state, const WantedTask& task, const FailureDomains& domains) {
-  ClusterState::Shape wanted{task.needs, task.models, state.tenant_of(task.framework, task.role)};
-  if (task.rules) wanted.kind = state.add_kind(*task.rules);
-  state.rank(wanted, task.framework, task.priority);
-  const std::uint32_t shape = state.shape_of(wanted);
-  Arrangement cluster(state);
-  CopyCounter counter(cluster, shape, true);
-  FitSample sample{.now = counter.room(),
-                   .has_rules = cluster.has_rules(),
-                   .order_decides = counter.order_decides()};
-  if (sample.has_rules) place_fitting_copies(cluster, shape, sample);
-  for (const placement::Rules& rules : cluster.board().layout().kinds) {
-    for (const placement::SpreadRule& rule : rules.spread) sample.spreads |= rule.skew_max > 0;
-  }
-  sample.peaceful =
-      counter.preempts() ? CopyCounter(cluster, shape, false).room().tasks : sample.now.tasks;
-  sample.after_waiting = place_waiting(cluster) > 0 ? counter.room().tasks : sample.now.tasks;
-  cluster.roll_back(0);
-  count_after_losses(cluster, counter, domains, sample);
-  return sample;
-}
 
 template <class Get>
 std::string commonest_limit(const std::vector<FitSample>& samples, Get get) {

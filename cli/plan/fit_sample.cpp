@@ -1,0 +1,93 @@
+#include "cli/plan/fit_sample.hpp"
+
+#include <algorithm>
+
+#include "planning/moves/copy_counter.hpp"
+
+namespace meseta::cli::planning {
+
+namespace {
+
+// Where copies are placed one by one, the count is repeated for the largest domains: for at least
+// so many, and until so many copies and agents have been looked at.
+constexpr std::size_t kRecountedDomainsMin = 4;
+constexpr std::uint64_t kRecountStepsMax = 300'000;
+constexpr std::uint64_t kStepsOfPreemption = 5;
+
+void place_fitting_copies(Arrangement& cluster, std::uint32_t shape, FitSample& sample) {
+  const ClusterState& state = cluster.state();
+  const Copies copies = place_copies(cluster, shape, true);
+  std::vector<std::uint32_t> victims;
+  for (const Copies::Step& step : copies.steps) {
+    sample.steps.push_back({state.agents[step.agent].name, step.count, {}});
+    for (const std::uint32_t task : step.victims) {
+      victims.push_back(task);
+      sample.steps.back().victims.push_back(state.tasks[task].name);
+    }
+  }
+  if (copies.count < kPlacedCopiesMax) {
+    sample.now.tasks = copies.count;
+    sample.obstacles = obstacles_to(cluster, shape);
+  } else {
+    sample.cut_short =
+        sample.now.tasks == copies.count || state.shapes[shape].needs.resources.empty();
+  }
+  Moves moves = place(cluster, victims, {.explain = true, .tolerated = UINT64_MAX});
+  for (Move& move : moves.all) move.preempted = true;
+  sample.victims = MoveList::of(cluster, moves);
+  cluster.roll_back(0);
+}
+
+void count_after_losses(Arrangement& cluster, CopyCounter& counter, const FailureDomains& domains,
+                        FitSample& sample) {
+  const ClusterState& state = cluster.state();
+  std::vector<std::pair<std::int64_t, std::size_t>> order;
+  for (const FailureDomains::Domain& domain : domains.list) {
+    order.emplace_back(0, order.size());
+    for (const std::uint32_t agent : domain.agents)
+      order.back().first -= state.agents[agent].total.cpus().milli;
+  }
+  if (!counter.sums_agents()) std::sort(order.begin(), order.end());
+  sample.losses.resize(order.size());
+  std::uint64_t steps = 0;
+  for (std::size_t i = 0; i < order.size(); ++i) {
+    FitLoss& loss = sample.losses[order[i].second];
+    const std::vector<std::uint32_t>& agents = domains.list[order[i].second].agents;
+    for (const std::uint32_t agent : agents) loss.lost += cluster.tasks_on(agent).size();
+    loss.unplaced = lose(cluster, agents, {.preempt = true, .by_hand = true}).unplaced;
+    loss.counted = counter.sums_agents() || (i < kRecountedDomainsMin && loss.unplaced == 0) ||
+                   steps < kRecountStepsMax;
+    Room room = loss.counted ? counter.room() : counter.summed();
+    if (!loss.counted && room.tasks > sample.now.tasks) room = sample.now;
+    steps += room.tasks * (counter.preempts() ? kStepsOfPreemption : 1) + state.agents.size();
+    loss.room = room.tasks;
+    loss.limit = room.limit;
+    cluster.roll_back(0);
+  }
+}
+
+}  // namespace
+
+FitSample look_at_fit(ClusterState& state, const WantedTask& task, const FailureDomains& domains) {
+  ClusterState::Shape wanted{task.needs, task.models, state.tenant_of(task.framework, task.role)};
+  if (task.rules) wanted.kind = state.add_kind(*task.rules);
+  state.rank(wanted, task.framework, task.priority);
+  const std::uint32_t shape = state.shape_of(wanted);
+  Arrangement cluster(state);
+  CopyCounter counter(cluster, shape, true);
+  FitSample sample{.now = counter.room(),
+                   .has_rules = cluster.has_rules(),
+                   .order_decides = counter.order_decides()};
+  if (sample.has_rules) place_fitting_copies(cluster, shape, sample);
+  for (const placement::Rules& rules : cluster.board().layout().kinds) {
+    for (const placement::SpreadRule& rule : rules.spread) sample.spreads |= rule.skew_max > 0;
+  }
+  sample.peaceful =
+      counter.preempts() ? CopyCounter(cluster, shape, false).room().tasks : sample.now.tasks;
+  sample.after_waiting = place_waiting(cluster) > 0 ? counter.room().tasks : sample.now.tasks;
+  cluster.roll_back(0);
+  count_after_losses(cluster, counter, domains, sample);
+  return sample;
+}
+
+}  // namespace meseta::cli::planning
