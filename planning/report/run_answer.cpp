@@ -89,8 +89,8 @@ std::vector<std::string> run_assumptions(const Summary& summary, const RunLayout
                     ". If the scenario is that cluster, the difference is the error of the model.");
   }
   if (const CriticalPath& path = summary.critical_path; path.jobs > 0) {
-    lines.push_back("No cluster runs the jobs in less than " + to_text(path.length) +
-                    ", the critical path of " + chain_text(path) + ".");
+    lines.push_back("Unless a job is withdrawn or killed, no cluster runs the jobs in less than " +
+                    to_text(path.length) + ", the critical path of " + chain_text(path) + ".");
   }
   return lines;
 }
