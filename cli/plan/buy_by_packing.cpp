@@ -26,6 +26,7 @@ Result<Answer> add_future_tasks(const Flags& flags, PackedPlan& input) {
     return invalid_value("--growth", text, "a percentage from 0% to 10000%");
   }
   const std::size_t running = state.tasks.size();
+  const std::uint64_t unlisted = state.waiting - state.pending.size();
   const auto per_million = static_cast<std::uint64_t>(10 * *growth);
   if (running * per_million / 1'000'000 > kGrownTasksMax) {
     return invalid_value("--growth", text,
@@ -48,6 +49,11 @@ Result<Answer> add_future_tasks(const Flags& flags, PackedPlan& input) {
   if (!flags.has("waiting")) return remarks;
   if (!input.source.recorded())
     return refuse("--waiting: the state is simulated; expected a recorded one");
+  if (unlisted > 0) {
+    remarks.losses.push_back({.what = "waiting tasks that are too many to place",
+                              .tasks = unlisted,
+                              .errs = ImportLoss::Errs::Optimistic});
+  }
   state.tasks.insert(state.tasks.end(), state.pending.begin(), state.pending.end());
   remarks.notes.push_back("The mix has room for " + counted(state.pending.size(), "waiting task") +
                           ".");
@@ -113,7 +119,7 @@ Result<int> buy_by_packing(Question& question, const Flags& flags) {
                        " would have no place after the loss of their " + input->domains.noun;
   }
   answer.sentence += ".";
-  answer.losses = remarks->losses;
+  if (!found.too_small.empty()) answer.notes.push_back(found.too_small_text(scenario));
   answer.notes.insert(answer.notes.end(), remarks->notes.begin(), remarks->notes.end());
   if (std::ranges::count(options.kept, false) > 0) {
     answer.notes.emplace_back(
@@ -125,7 +131,9 @@ Result<int> buy_by_packing(Question& question, const Flags& flags) {
     std::erase_if(answer.notes, [](const std::string& note) {
       return note.starts_with("No room") && note.find("waiting") != std::string::npos;
     });
+    answer.losses.clear();  // The waiting tasks include those whose agent is missing.
   }
+  answer.losses.insert(answer.losses.end(), remarks->losses.begin(), remarks->losses.end());
   answer.certainty += bought.bound_text();
   if (found.mix)
     answer.certainty += " A scheduler can pack less tightly; --growth leaves room for that.";

@@ -240,6 +240,7 @@ int answer_compact(const Flags& flags) {
   if (state && state->waiting > 0) {
     answer.notes.push_back("Not counted: " + counted(state->waiting, "waiting task") +
                            ". Add --simulate to place them too.");
+    add_loss_of_missing_agents(scenario, answer);
   }
   if (const std::string note = unrecorded_note(scenario, "--simulate"); state && !note.empty()) {
     answer.notes.push_back(note);

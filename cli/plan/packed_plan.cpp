@@ -56,7 +56,7 @@ void PackedPlan::describe(Answer& answer, const std::vector<ExposedTask>& expose
                                    (exposed.empty()
                                         ? "."
                                         : ", except for " + counted(exposed.size(), "task") +
-                                              " that would have no place anyway."));
+                                              " for which no place was found anyway."));
   if (held_back > 0) {
     answer.notes.push_back("After such a loss, rules for spread can hold back " +
                            counted(held_back, "task") +

@@ -1,6 +1,7 @@
 #include "cli/plan/state_source.hpp"
 
 #include <algorithm>
+#include <unordered_set>
 
 #include "engine/base/number_text.hpp"
 #include "planning/questions/agent_selection.hpp"
@@ -55,6 +56,27 @@ std::string unrecorded_note(const Scenario& scenario, const std::string& remedy)
   return "The recorded state has no tasks of the framework " + others.front() +
          (others.size() > 1 ? " and of " + counted(others.size() - 1, "other") : "") + ". Add " +
          remedy + " to simulate them.";
+}
+
+void add_loss_of_missing_agents(const Scenario& scenario, Answer& answer) {
+  std::unordered_set<std::string> present;
+  for (const AgentClass& agents : scenario.cluster) {
+    for (std::uint32_t i = 0; i < agents.count; ++i) present.insert(agent_name(agents, i));
+  }
+  std::unordered_set<std::string> missing;
+  std::uint64_t tasks = 0;
+  for (const FrameworkSpec& spec : scenario.frameworks) {
+    if (!spec.trace || spec.count == 0) continue;
+    for (const std::uint32_t index : spec.trace->jobs) {
+      const TraceJob& job = scenario.traces[spec.trace->trace].jobs[index];
+      if (job.agent.empty() || job.submit != Duration{} || present.contains(job.agent)) continue;
+      missing.insert(job.agent);
+      tasks += job.tasks;
+    }
+  }
+  if (tasks == 0) return;
+  answer.losses.push_back({"room for tasks whose recorded agent is not in the scenario", tasks,
+                           missing.size(), ImportLoss::Errs::Optimistic});
 }
 
 void add_preemption_notes(const Scenario& scenario, Answer& answer, bool preempts) {
@@ -112,6 +134,7 @@ void StateSource::describe(Answer& answer, Method method) const {
   add_preemption_notes(scenario, answer, method.preempts);
   if (const Estimate waiting = figure(&StateFacts::waiting); waiting.max > 0) {
     answer.notes.push_back("No room is kept for " + waiting.words("waiting task") + ".");
+    if (recorded_) add_loss_of_missing_agents(scenario, answer);
   }
   if (const std::uint64_t tasks = facts_.front().overcommitted; tasks > 0) {
     answer.notes.push_back("The agents have too little for " + counted(tasks, "recorded task") +

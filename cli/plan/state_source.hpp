@@ -86,6 +86,9 @@ class StateSource {
   std::vector<StateFacts> facts_;
 };
 
+// In a recorded state, tasks wait if the scenario lacks their agent, as after a lowered `count`.
+void add_loss_of_missing_agents(const Scenario& scenario, Answer& answer);
+
 // Says what an answer that places tasks by itself makes of preemption and lending.
 void add_preemption_notes(const Scenario& scenario, Answer& answer, bool preempts = false);
 

@@ -27,6 +27,7 @@ MissingAgents missing_agents(const ClusterState& state) {
     missing.sentence =
         std::string("More agents of the classes ") + (priced ? "with a price" : "of the scenario") +
         (found.bound == kBeyondAllPrices ? " do" : " did") + " not help: " + found.failure + ".";
+    if (!found.too_small.empty()) missing.sentence += " " + found.too_small_text(scenario);
     return missing;
   }
   std::string list;

@@ -7,6 +7,7 @@
 #include "planning/search/agent_facts.hpp"
 #include "planning/search/selection_search.hpp"
 #include "planning/search/tight_packing.hpp"
+#include "text/readable.hpp"
 
 namespace meseta::cli::planning {
 
@@ -78,11 +79,30 @@ class Buyer {
   }
 
  private:
+  // False if the agent itself has no room for its tasks with `every_agent`. Quotas and rules about
+  // neighbours do not count here, as they depend on which other agents are chosen.
+  bool joins(std::uint32_t agent) {
+    const auto lacks_room = [&](std::uint32_t shape) {
+      const ClusterState::Shape& wanted = state_.shapes[shape];
+      const auto is_one = [&](std::uint32_t task) { return cluster_.shape_of(task) == shape; };
+      if (!state_.suits(wanted, agent) || cluster_.board().lasting_veto(wanted.kind, agent) ||
+          std::ranges::any_of(cluster_.tasks_on(agent), is_one)) {
+        return false;
+      }
+      const auto veto = cluster_.veto(shape, agent);
+      return !cluster_.cut(shape, agent) || (veto && veto->rule < placement::Rule::Spread);
+    };
+    if (cluster_.add(agent) || std::ranges::none_of(cluster_.every_agent_shapes(), lacks_room))
+      return true;
+    found_.too_small.insert(state_.agents[agent].of_class);
+    return false;
+  }
+
   Reach reach_with_spares() {
     const Arrangement::Mark before = cluster_.mark();
     for (std::uint32_t agent = 0; agent < state_.agents.size(); ++agent) {
       const Arrangement::Mark mark = cluster_.mark();
-      if (state_.agents[agent].spare && !cluster_.add(agent)) cluster_.roll_back(mark);
+      if (state_.agents[agent].spare && !joins(agent)) cluster_.roll_back(mark);
       usable_.push_back(cluster_.board().standing(agent) == placement::Standing::Open);
     }
     Reach reach(cluster_);
@@ -118,9 +138,11 @@ class Buyer {
     for (std::uint32_t agent = 0; agent < state_.agents.size(); ++agent) {
       const std::uint32_t of_class = state_.agents[agent].of_class;
       if (choice_.fixed[agent]) continue;
-      if (usable_[agent] && ++counts[of_class] <= range.most[of_class])
-        choice_.optional.push_back(agent);
       if (!cluster_.gone(agent)) cluster_.remove(agent);
+      const Arrangement::Mark mark = cluster_.mark();
+      if (usable_[agent] && joins(agent) && ++counts[of_class] <= range.most[of_class])
+        choice_.optional.push_back(agent);
+      cluster_.roll_back(mark);
     }
   }
 
@@ -163,21 +185,26 @@ class Buyer {
     return all;
   }
 
-  void add_chosen(const Selection& chosen) {
-    for (const std::uint32_t agent : choice_.optional) {
-      if (chosen[agent]) cluster_.add(agent);
-    }
+  // False if one of them does not get all its tasks with `every_agent`.
+  bool add_chosen(const Selection& chosen) {
+    return std::ranges::all_of(choice_.optional, [&](std::uint32_t agent) {
+      return !chosen[agent] || cluster_.add(agent);
+    });
   }
 
   void quick(Tryout& tryout) {
-    add_chosen(tryout.chosen());
+    if (!add_chosen(tryout.chosen()))
+      return tryout.fail("a quota or a rule stops a task that must run on every agent");
     Moves moves = tryout.pack(tasks_);
     if (tryout.mend(unplaced_tasks(moves))) tryout.try_losses();
     if (tryout.good()) found_.moves = std::move(moves.all);
   }
 
   bool thorough(const Selection& chosen, Exhaustion::Proof& proof) {
-    add_chosen(chosen);
+    if (!add_chosen(chosen)) {
+      proof.gaps = true;  // They might have a place after the other tasks.
+      return false;
+    }
     return Exhaustion(cluster_, survival_.excused, proof).place(tasks_, 0, [&](const auto& moves) {
       if (!survival_.holds_somehow(cluster_, proof)) return false;
       found_.moves = moves;
@@ -202,6 +229,7 @@ class Buyer {
   }
 
   const Purchase::Options& options_;
+  Purchase found_;
   Mix spares_;
   ClusterState state_;
   Arrangement cluster_;
@@ -210,7 +238,6 @@ class Buyer {
   Survival survival_;
   Candidates::Options choice_;
   std::vector<std::uint32_t> tasks_;  // To place.
-  Purchase found_;
 };
 
 Purchase buy_with_enough_spares(const ClusterState& state, const Purchase::Options& options) {
@@ -288,8 +315,18 @@ Purchase Purchase::of(const ClusterState& state, const Options& options) {
   Purchase added = buy_with_enough_spares(state, keeping);
   if (added.price >= anew.price || (anew.mix && added.exposed.size() > anew.exposed.size()))
     return anew;
-  added.bound = std::min(added.bound, anew.bound);
+  // If they beat the bound for new places, a mix that keeps only some of them can be cheaper still.
+  added.bound = added.price < anew.bound ? options.choice.price_of(options.choice.range.least)
+                                         : std::min(added.bound, anew.bound);
+  added.too_small.merge(anew.too_small);
   return added;
+}
+
+std::string Purchase::too_small_text(const Scenario& scenario) const {
+  std::string names = scenario.cluster[*too_small.begin()].name;
+  if (too_small.size() > 1) names += " and of " + counted(too_small.size() - 1, "other");
+  return "Agents of the class " + names +
+         " are no choice, as they have no room for the tasks that run on every agent.";
 }
 
 void add_growth(ClusterState& state, std::uint64_t per_million) {

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -31,6 +32,8 @@ struct Purchase {
   };
 
   [[nodiscard]] static Purchase of(const ClusterState& state, const Options& options);
+  // `too_small` must not be empty.
+  [[nodiscard]] std::string too_small_text(const Scenario& scenario) const;
 
   std::optional<Mix> mix;  // By class.
   Int128 price = kBeyondAllPrices;
@@ -38,8 +41,9 @@ struct Purchase {
   std::string failure;        // If there is no mix.
   std::vector<Agent> agents;  // Those of the state are first.
   std::vector<Move> moves;
-  std::vector<ExposedTask> exposed;  // Even with many agents of all classes.
-  std::uint64_t held_back = 0;       // See Survival.
+  std::vector<ExposedTask> exposed;   // Even with many agents of all classes.
+  std::uint64_t held_back = 0;        // See Survival.
+  std::set<std::uint32_t> too_small;  // Classes without room for the tasks with `every_agent`.
 };
 
 // Adds copies of the tasks that are not tied to their agents, evenly over their shapes.

@@ -84,6 +84,10 @@ void Tryout::fail(std::uint32_t task, std::uint32_t lost) {
          why_no_place(ground_.cluster, task);
 }
 
+void Tryout::fail(const std::string& why) {
+  if (good()) why_ = why;
+}
+
 void Tryout::want(std::uint32_t agent) {
   if (agent == kNowhere || taken_[agent] || ground_.candidates.column_of[agent] == kNowhere) return;
   taken_[agent] = true;

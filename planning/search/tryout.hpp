@@ -40,6 +40,7 @@ class Tryout {
   Moves pack(std::span<const std::uint32_t> tasks);
   // `lost` is a domain, or kNowhere.
   void fail(std::uint32_t task, std::uint32_t lost = kNowhere);
+  void fail(const std::string& why);
   void want(std::uint32_t agent);
   // Fails, and then adds agents for these tasks. False if some still have no place.
   bool mend(std::span<const std::uint32_t> tasks, std::uint32_t lost = kNowhere);

@@ -2,13 +2,17 @@
 """Tests `meseta plan shrink` and `buy`. CASES=N compares more random clusters with brute force."""
 
 import itertools
+import json
 import os
 import pathlib
+import socket
+import subprocess
 import sys
 import unittest
 
 sys.path.insert(0, os.path.dirname(__file__))
 
+from cluster import MESETA
 from plan_case import PlanCase, agents, service
 from small_clusters import RULES, Agent, Agents, Json, Places, Small, allows, lifted, price
 
@@ -28,7 +32,8 @@ def one_each(name: str, count: int, cpus: int, rules: str = "plain") -> list[Row
 class MixCase(PlanCase):
     def state(self, cluster: list[Json], rows: list[Row], **more: object) -> str:
         (self.folder / "tasks.csv").write_text("name,agent,cpus,mem,rules\n" + "".join(",".join(map(str, row)) + "\n" for row in rows))
-        kinds = {**RULES, "daemon": {"every_agent": True}, "bare": {"replaced": False}, "local": {"constraints": ["hostname == n-0003"]}}
+        kinds = {**RULES, "daemon": {"every_agent": True, "tolerations": ["special"]}, "bare": {"replaced": False},
+                 "local": {"constraints": ["hostname == n-0003"]}}
         rules = [{"name": name, "labels": {"app": name}, **fields} for name, fields in kinds.items()]
         return str(self.scenario(cluster, [{"name": "all", "trace": {}}], traces=[{"format": "tasks", "jobs": "tasks.csv"}], rules=rules,
                                  currency="EUR", **more))
@@ -39,10 +44,12 @@ class MixCase(PlanCase):
 
 class BruteForce(MixCase):
     def ask(self, question: str, small: Small) -> Json:
-        cluster = [agents(of.name, sum(agent.of == of for agent in small.agents), f"cpus:{of.cpus};mem:{of.mem}", domain=f"eu/{of.zone}",
-                          labels={"site": of.zone}, taints=["special"] * of.tainted, tasks_max=of.tasks_max, price=f"{of.price}/month",
-                          count_max=2) for of in small.classes]
+        """Each agent also gets a task that runs on every agent, and just the room for it."""
+        cluster = [agents(of.name, sum(agent.of == of for agent in small.agents), f"cpus:{of.cpus + 2};mem:{of.mem + 1}",
+                          domain=f"eu/{of.zone}", labels={"site": of.zone}, taints=["special"] * of.tainted, tasks_max=of.tasks_max + 1,
+                          price=f"{of.price}/month", count_max=2) for of in small.classes]
         rows = [(task.name, at.name, task.cpus, task.mem, task.rules) for task, at in sorted(small.places)]
+        rows += [(f"on-{at.name}", at.name, 2, 1, "daemon") for at in sorted(small.agents)]
         answer: Json = self.plan(question, self.state(cluster, rows), "--failure-domain", small.domain, status=None)
         return answer
 
@@ -147,6 +154,28 @@ class Buy(MixCase):
                         "    spec: {containers: [{name: web, resources: {requests: {cpu: 7}}}]}\n")
         self.assertEqual(self.plan("buy", self.shop(), "--file", file, "--keep", "*", *NO_LOSS)["classes"], {"n": 10, "large": 3})
 
+    def test_drops_agents_that_are_too_small_for_a_new_task_of_every_agent(self) -> None:
+        file = self.folder / "logs.yaml"
+        file.write_text("apiVersion: apps/v1\nkind: DaemonSet\nmetadata: {name: logs}\nspec:\n"
+                        "  selector: {matchLabels: {app: logs}}\n  template:\n    metadata: {labels: {app: logs}}\n"
+                        "    spec: {containers: [{name: logs, resources: {requests: {cpu: 5}}}]}\n")
+        answer = self.plan("buy", self.shop(), "--file", file, *NO_LOSS)
+        self.assertEqual(answer["classes"], {"n": 0, "large": 4})
+        self.assertIn("the class n are no choice", " ".join(answer["notes"]))
+
+    def test_only_chosen_agents_use_the_quota_of_their_tasks(self) -> None:
+        cluster = [machines("n", 10, 4, 50), machines("large", 0, 16, 170)]
+        path = self.state(cluster, one_each("n", 10, 3) + one_each("n", 10, 1, "daemon"),
+                          policy={"quotas": [{"role": "team", "limits": "cpus:45"}]})
+        answer = self.plan("buy", path, "--set", "frameworks.all.role=team", *NO_LOSS)
+        self.assertEqual((answer["classes"], answer["bound"]), ({"n": 0, "large": 2}, 340))
+
+    def test_does_not_call_the_present_mix_the_cheapest_because_tasks_cannot_move(self) -> None:
+        path = self.state([machines("n", 3, 8, 50, cordoned=True), machines("dear", 0, 8, 900)], one_each("n", 1, 3))
+        answer = self.plan("buy", path, *NO_LOSS)
+        self.assertEqual((answer["price"], answer["proven"]), (150, False))
+        self.assertLessEqual(answer["bound"], self.plan("shrink", path, *NO_LOSS)["price"])
+
     def test_a_simulated_mix_is_the_cheapest_of_all_runs(self) -> None:
         cluster = [machines("a", 1, 4, 50, count_max=4), machines("b", 0, 9, 80, count_max=2), machines("c", 0, 7, 70, count_max=2)]
         path = self.scenario(cluster, [service("web", 9, "cpus:3;mem:64")], goals=["tasks.pending == 0"])
@@ -172,6 +201,29 @@ class Buy(MixCase):
         self.refused(("buy", self.shop(), "--growth", "10001%"), "0% to 10000%")
         self.refused(("buy", self.shop(), "--share", "50%"), "nothing is simulated")
         self.refused(("buy", self.state([machines("n", 1, 8)], one_each("n", 1, 1))), "no class of agents has a price")
+
+
+class Inputs(MixCase):
+    def test_answers_say_that_tasks_have_lost_their_recorded_agent(self) -> None:
+        path = self.state([machines("n", 3, 8, 10)], one_each("n", 5, 2) + [("late", "", 1, 1, "plain")])
+        for question, *flags in (("fit", "--task", "cpus:7"), ("drain", "--agents", "n-0000"), ("shrink",), ("buy",), ("compact",)):
+            answer = self.plan(question, path, *flags, status=None)
+            self.assertFalse(answer["exact"], question)
+            self.assertEqual([(one["tasks"], one["agents"], one["errs"]) for one in answer["losses"]], [(2, 2, "optimistic")], question)
+        self.assertEqual(self.plan("buy", path, "--waiting")["losses"], [])
+
+    def test_reads_a_standard_input_that_cannot_be_opened_again(self) -> None:
+        node = {"kind": "Node", "status": {"allocatable": {"cpu": "4", "memory": "4Gi", "pods": "9"},
+                                           "conditions": [{"type": "Ready", "status": "True"}]}}
+        pod = {"kind": "Pod", "spec": {"containers": [{"name": "a", "resources": {"requests": {"cpu": "1"}}}]}}
+        for words, item in (("scenario from -", node), ("plan fit cluster.yaml --file -", pod)):
+            ours, theirs = socket.socketpair()
+            with ours, theirs:
+                ours.sendall(json.dumps({"apiVersion": "v1", "metadata": {"name": "a"}, **item}).encode())
+                ours.shutdown(socket.SHUT_WR)
+                ran = subprocess.run([os.path.abspath(MESETA), *words.split()], stdin=theirs.fileno(), cwd=self.folder,
+                                     capture_output=True, check=False)
+            self.assertEqual(ran.returncode, 0, ran.stderr)
 
 
 class Bounds(MixCase):

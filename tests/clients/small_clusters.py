@@ -14,6 +14,10 @@ RULES: dict[str, Json] = {
     "zonal": {"anti_affinity": [{"tasks": ["app == zonal"], "per": "site"}]},
     "spread": {"spread": [{"tasks": ["app == spread"], "per": "site"}]},
     "beside": {"affinity": [{"tasks": ["app == plain"], "per": "site"}]},
+    "even": {"spread": [{"tasks": ["app == even"], "per": "hostname"}]},
+    "flock": {"affinity": [{"tasks": ["app == flock"], "per": "hostname"}]},
+    "shy": {"anti_affinity": [{"tasks": ["app == plain"]}]},
+    "picky": {"constraints": ["site != a"]},
     "port": {"host_ports": ["80"]},
     "tolerant": {"tolerations": ["special"]},
     "volume": {"volumes": [{"any_of": [{"all": ["site == a"]}]}]},
@@ -51,13 +55,22 @@ def allows(task: Task, agent: Agent, places: Places, agents: Agents) -> bool:
     of = agent.of
     if sum(one.cpus for one in there) > of.cpus or sum(one.mem for one in there) > of.mem or len(there) > of.tasks_max:
         return False
+    if {"shy", "plain"} <= {one.rules for one in there}:
+        return False
     if of.tainted:
         return task.rules == "tolerant"
 
     def within(zone: str, rules: str) -> int:
         return sum(one.rules == rules and at.of.zone == zone for one, at in places)
 
+    peers = [at for one, at in places if one.rules == task.rules]
     match task.rules:
+        case "even":
+            return peers.count(agent) == min(map(peers.count, agents))
+        case "flock":
+            return not peers or agent in peers
+        case "picky":
+            return of.zone != "a"
         case "apart" | "port":
             return sum(one.rules == task.rules for one in there) == 1
         case "zonal":
