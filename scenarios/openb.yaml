@@ -3,7 +3,7 @@
 #
 #     build/meseta run scenarios/openb.yaml
 #
-# scenarios/traces has a small sample in the same format, made by make_samples.py. For the real trace,
+# scenarios/traces has a small sample in the same format, with made-up pods and waits. For the real trace,
 # download `cluster-trace-gpu-v2023/csv` from github.com/alibaba/clusterdata and name the folder:
 #
 #     build/meseta run scenarios/openb.yaml --set traces.dir=../shared/traces

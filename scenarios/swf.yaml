@@ -4,7 +4,7 @@
 #     build/meseta run scenarios/swf.yaml
 #     build/meseta run scenarios/swf.yaml --set frameworks.hpc.trace.start=fcfs
 #
-# The sample is made by make_samples.py. Logs of the archive can be used as they are:
+# The sample is made up, also its waits. Logs of the archive can be used as they are:
 #
 #     build/meseta run scenarios/swf.yaml --set traces.dir=../logs --set traces.jobs=KTH-SP2.swf.gz
 name: swf

@@ -343,7 +343,11 @@ std::string makespan_text(const CriticalPath& path) {
 std::string summary_text(const Summary& summary, const TextOptions& options) {
   std::string text = heading(summary) + totals(summary);
   if (!options.chart.empty()) text += std::string(options.chart) + "\n";
-  if (summary.recorded.jobs > 0) text += table(recorded_rows(summary.recorded), 1, 2) + "\n";
+  if (summary.recorded.jobs > 0) {
+    text += table(recorded_rows(summary.recorded), 1, 2) +
+            "  This tests the model only with a real trace and its cluster. Those in "
+            "scenarios/traces are made up.\n\n";
+  }
   text += frameworks(summary, options.frameworks_max);
   text += money_table(summary.money, options.frameworks_max);
   text += victims_table(summary, options.frameworks_max);

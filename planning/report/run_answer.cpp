@@ -83,10 +83,11 @@ std::vector<std::string> run_assumptions(const Summary& summary, const RunLayout
         "What never started counts with its wait until it was withdrawn or the run ended.");
   }
   if (const RecordedFigures& recorded = summary.recorded; recorded.jobs > 0) {
-    lines.push_back("In the real cluster, " + counted(recorded.jobs, "job") + " waited " +
+    lines.push_back("In the trace, " + counted(recorded.jobs, "job") + " waited " +
                     to_text(recorded.waiting.mean) + " on average, and here " +
                     to_text(recorded.simulated_waiting.mean) +
-                    ". If the scenario is that cluster, the difference is the error of the model.");
+                    ". With a real trace and its cluster, the difference is the error of the "
+                    "model. Those in scenarios/traces are made up.");
   }
   if (const CriticalPath& path = summary.critical_path; path.jobs > 0) {
     lines.push_back("Unless a job is withdrawn or killed, no cluster runs the jobs in less than " +

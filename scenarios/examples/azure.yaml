@@ -3,7 +3,7 @@
 #
 #     build/meseta run scenarios/examples/azure.yaml
 #
-# The sample is made by make_samples.py. For the real table of 2017 or 2019, set traces.dir and
+# The sample is made up. For the real table of 2017 or 2019, set traces.dir and
 # traces.jobs=vmtable.csv.gz, and add hosts or set traces.scale=0.01.
 name: azure
 

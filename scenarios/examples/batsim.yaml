@@ -2,7 +2,7 @@
 #
 #     build/meseta run scenarios/examples/batsim.yaml
 #
-# The sample is made by make_samples.py. For your own workload, set traces.dir and traces.jobs, and give the
+# The sample is made up. For your own workload, set traces.dir and traces.jobs, and give the
 # cluster `nb_res` CPUs.
 name: batsim
 

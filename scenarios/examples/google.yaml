@@ -3,7 +3,7 @@
 #
 #     build/meseta run scenarios/examples/google.yaml
 #
-# The sample is made by make_samples.py. For a part of the real trace, set traces.dir, traces.nodes and
+# The sample is made up, also its waits. For a part of the real trace, set traces.dir, traces.nodes and
 # traces.jobs.
 name: google
 

@@ -3,7 +3,7 @@
 #
 #     build/meseta run scenarios/examples/philly.yaml
 #
-# The sample is made by make_samples.py. For the real trace, set traces.dir, traces.nodes=cluster_machine_list
+# The sample is made up, also its waits. For the real trace, set traces.dir, traces.nodes=cluster_machine_list
 # and traces.jobs=cluster_job_log.
 name: philly
 

@@ -127,7 +127,7 @@ class Records(UsageTest):
                          (2, 5_400_000, 14_400, 0.5))
         self.assertAlmostEqual(both["simulated_waiting_ms"]["mean"], 1_800_000, delta=2000)
         self.assertAlmostEqual(both["simulated_utilization"]["cpus"], 1, delta=0.01)
-        self.assertRegex(self.output("run", "cluster.yaml"), "(?s)recorded.*1h 30m")
+        self.assertRegex(self.output("run", "cluster.yaml"), "(?s)recorded.*1h 30m.*made up")
         self.assertEqual(self.summary("--set", "duration=2h")["recorded"]["waiting_ms"]["max"], 7_200_000)
         for setting in ("scale=2", "use=shuffled", "use=model", "submit=at_start"):
             self.assertNotIn("recorded", self.summary("--set", f"traces.{setting}"), setting)
