@@ -60,9 +60,10 @@ Duration length_of_gaps(const UsageSums& sums) {
 std::string usage_gaps_text(const UsageSums& sums) {
   constexpr std::size_t kShownMax = 10;
   if (sums.complete()) return "";
-  std::string text = "\nThe sums can be too low. The record has " +
-                     counted(sums.gaps.size(), "gap") + ", " + to_text(length_of_gaps(sums)) +
-                     " in all:\n";
+  std::string text = "\nThe sums can be too low.";
+  text += sums.gaps.empty() ? "\n"
+                            : " The record has " + counted(sums.gaps.size(), "gap") + ", " +
+                                  to_text(length_of_gaps(sums)) + " in all:\n";
   for (const UsageGap& gap : std::span(sums.gaps).first(std::min(sums.gaps.size(), kShownMax))) {
     text += "  " + utc_text(gap.from.ns) + " for " + to_text(gap.to - gap.from) + ": ";
     if (gap.why == "unrecorded") {
@@ -73,9 +74,15 @@ std::string usage_gaps_text(const UsageSums& sums) {
     }
   }
   if (sums.gaps.size() > kShownMax) text += "  --json lists the others.\n";
-  if (sums.ends_unknown == 0) return text;
-  return text + "The end of " + counted(sums.ends_unknown, "task") +
+  if (sums.total.ends_unknown == 0) return text;
+  return text + "The end of " + counted(sums.total.ends_unknown, "task") +
          " is unknown. Each counts until it was last seen.\n";
+}
+
+std::string usage_executors_text(const UsageSum& total) {
+  if (total.with_executor == 0) return "";
+  return "\nThe sums leave out the resources of the executors of " +
+         counted(total.with_executor, "task") + ".\n";
 }
 
 // For JSON and CSV. An empty value is unknown.
@@ -85,7 +92,9 @@ std::vector<std::pair<std::string, std::string>> usage_figures(const UsageSum& s
       {"tasks", std::to_string(sum.tasks)},
       {"started", std::to_string(sum.started)},
       {"waits_known", std::to_string(sum.waits)},
-      {"wait_mean_seconds", sum.waits == 0 ? "" : usage_seconds(mean_recorded_wait(sum))}};
+      {"wait_mean_seconds", sum.waits == 0 ? "" : usage_seconds(mean_recorded_wait(sum))},
+      {"ends_unknown", std::to_string(sum.ends_unknown)},
+      {"with_executor", std::to_string(sum.with_executor)}};
   for (const std::string& name : summed_resources(all)) {
     figures.emplace_back(hours_key(name), held_hours(sum, name));
   }
@@ -119,7 +128,7 @@ std::string usage_sums_text(const UsageSums& sums, const std::vector<std::string
   add({"total"}, sums.total);
   return "From " + utc_text(sums.from.ns) + " to " + utc_text(sums.to.ns) + ", " +
          to_text(sums.to - sums.from) + "\n\n" + shown_table(std::move(rows), by.size()) +
-         usage_gaps_text(sums);
+         usage_gaps_text(sums) + usage_executors_text(sums.total);
 }
 
 std::string usage_sums_json(const UsageSums& sums, const std::vector<std::string>& by) {
@@ -137,7 +146,7 @@ std::string usage_sums_json(const UsageSums& sums, const std::vector<std::string
   json.key("from").text(utc_text(sums.from.ns));
   json.key("to").text(utc_text(sums.to.ns));
   json.key("complete").boolean(sums.complete());
-  json.key("ends_unknown").number(sums.ends_unknown);
+  json.key("ends_unknown").number(sums.total.ends_unknown);
   json.key("gaps").open_array();
   for (const UsageGap& gap : sums.gaps) {
     json.open_object(JsonWriter::Shape::Flat);

@@ -87,6 +87,7 @@ class UsageLines {
     using enum UsageTask::Fate;
     if (state == "TASK_FINISHED") return Finished;
     if (state == "TASK_FAILED") return Failed;
+    if (state == "TASK_GONE" || state == "TASK_LOST" || state == "TASK_DROPPED") return Gone;
     return state == "TASK_UNREACHABLE" ? Unreachable : Ended;
   }
 

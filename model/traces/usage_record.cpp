@@ -7,6 +7,10 @@ namespace meseta {
 
 namespace {
 
+// An agent that has restarted reports its tasks as running. Within this time it finds out which of
+// them are gone, but not since when.
+constexpr Duration kUsageRecoveryMax = minutes(1);
+
 class UsageMerger {
  public:
   // `to` is the time up to which the file is complete.
@@ -40,7 +44,9 @@ class UsageMerger {
  private:
   struct Latest {
     std::size_t task = 0;
-    Time start;  // As its latest master has it.
+    Time start;   // As its latest master has it.
+    Time unseen;  // No master saw it from then
+    Time back;    // until its agent registered again.
   };
 
   static std::string key_of(const std::string& framework, const std::string& task,
@@ -60,6 +66,7 @@ class UsageMerger {
   }
 
   void add(UsageAgent agent, Time to) {
+    registered_[agent.id].insert(agent.start);
     const auto [known, fresh] = agents_.try_emplace(agent.id, made_.agents.size());
     if (fresh) made_.agents.push_back({.start = agent.start});
     UsageAgent& kept = made_.agents[known->second];
@@ -77,23 +84,37 @@ class UsageMerger {
     left_.insert(end.agent);
   }
 
+  // If clocks differ, a file of the first master can come after one of its successor.
+  [[nodiscard]] bool repeats(const UsageTask& task, const Latest& latest) const {
+    return task.start == latest.start || task.start == made_.tasks[latest.task].start;
+  }
+
   // A framework can use the id of an ended task again.
   [[nodiscard]] bool continues(const UsageTask& task, const Latest& latest) const {
     const UsageTask& known = made_.tasks[latest.task];
-    return task.start == latest.start || (task.found && (is_open(known) || task.start < known.end));
+    return repeats(task, latest) ||
+           (task.found && (known.end_is_unknown() || task.start < known.end));
   }
 
-  static bool is_open(const UsageTask& task) {
-    return task.fate == UsageTask::Fate::Unknown || task.fate == UsageTask::Fate::Unreachable;
+  void note_return(Latest& latest) {
+    const UsageTask& known = made_.tasks[latest.task];
+    const std::set<Time>& times = registered_[known.agent];
+    const auto back = times.lower_bound(known.end);
+    if (back == times.end()) return;
+    latest.unseen = known.end;
+    latest.back = *back;
   }
 
   void add(UsageTask task, Time to) {
     const auto [found, fresh] = tasks_.try_emplace(key_of(task.framework, task.id, task.agent));
     Latest& latest = found->second;
     const bool same = !fresh && continues(task, latest);
-    latest.start = task.start;
-    if (!same) {
-      latest.task = made_.tasks.size();
+    if (same) {
+      if (repeats(task, latest) && !made_.tasks[latest.task].end_is_unknown()) return;
+      latest.start = task.start;
+      if (task.found) note_return(latest);
+    } else {
+      latest = {.task = made_.tasks.size(), .start = task.start};
       made_.tasks.push_back(std::move(task));
     }
     UsageTask& kept = made_.tasks[latest.task];
@@ -105,16 +126,25 @@ class UsageMerger {
   void end_task(const UsageFile::End& end) {
     const auto found = tasks_.find(key_of(end.framework, end.task, end.agent));
     if (found == tasks_.end()) return;
-    UsageTask& task = made_.tasks[found->second.task];
-    if (!is_open(task)) return;
-    task.end = std::max(end.at, task.start);
+    const Latest& latest = found->second;
+    UsageTask& task = made_.tasks[latest.task];
+    if (!task.end_is_unknown()) return;
+    const bool seen = running_.erase(latest.task) > 0;
+    if (end.fate == UsageTask::Fate::Gone) {
+      if (!seen) return;
+      if (latest.back <= end.at && end.at < latest.back + kUsageRecoveryMax) {
+        task.end = std::max(latest.unseen, task.start);
+        return;
+      }
+    }
+    task.end = std::max(end.at, seen ? task.start : task.end);
     task.fate = end.fate;
-    running_.erase(found->second.task);
   }
 
   UsageRecord made_;
   std::map<std::string, std::size_t> agents_;
   std::set<std::string> left_;
+  std::map<std::string, std::set<Time>> registered_;  // By agent.
   std::map<std::string, Latest> tasks_;
   std::set<std::size_t> running_;  // At the end of the latest file.
   std::map<Time, UsageGap> gaps_;  // The files before and after a gap both have it.

@@ -40,7 +40,7 @@ struct UsageAgent {
 };
 
 struct UsageTask {
-  enum class Fate : std::uint8_t { Runs, Finished, Failed, Unreachable, Ended, Unknown };
+  enum class Fate : std::uint8_t { Runs, Finished, Failed, Unreachable, Gone, Ended, Unknown };
 
   std::string framework;  // Its id.
   std::string id;
@@ -56,6 +56,10 @@ struct UsageTask {
   bool executor = false;  // It has one, whose resources are not in the record.
   Time end;               // If it runs or its fate is unknown: when it was last seen.
   Fate fate = Fate::Runs;
+
+  [[nodiscard]] bool end_is_unknown() const {
+    return fate == Fate::Unknown || fate == Fate::Unreachable;
+  }
 };
 
 // A time of which starts and ends can be missing.

@@ -28,13 +28,14 @@ UsageSums sum_usage(const UsageRecord& record, const UsageSums::Options& options
   for (const UsageTask& task : record.tasks) {
     const bool started = task.start >= from;
     if (std::max(task.start, from) >= options.to || (!started && task.end <= from)) continue;
-    if (task.fate == UsageTask::Fate::Unknown && task.end < options.to) ++made.ends_unknown;
     const Duration ran = std::min(task.end, options.to) - std::max(task.start, from);
     std::vector<std::string> key;
     key.reserve(options.by.size());
     for (const auto field : options.by) key.push_back(task.*field);
     for (UsageSum* const sum : {&made.groups[key], &made.total}) {
       ++sum->tasks;
+      if (task.end_is_unknown() && task.end < options.to) ++sum->ends_unknown;
+      if (task.executor) ++sum->with_executor;
       for (const auto& [name, milli] : task.resources)
         sum->held[name] += Int128{milli} * (ran.ns / 1000);
       if (started) ++sum->started;

@@ -15,6 +15,8 @@ struct UsageSum {
   std::uint64_t tasks = 0;
   std::uint64_t started = 0;  // In the window.
   std::uint64_t waits = 0;    // Those of them whose wait is known.
+  std::uint64_t ends_unknown = 0;
+  std::uint64_t with_executor = 0;
   Int128 waited_ns = 0;
   std::map<std::string, Int128> held;  // Thousandths times microseconds, by resource.
 };
@@ -31,9 +33,8 @@ struct UsageSums {
   std::map<std::vector<std::string>, UsageSum> groups;
   UsageSum total;
   std::vector<UsageGap> gaps;  // With the parts of the window that are outside of the record.
-  std::uint64_t ends_unknown = 0;
 
-  [[nodiscard]] bool complete() const { return gaps.empty() && ends_unknown == 0; }
+  [[nodiscard]] bool complete() const { return gaps.empty() && total.ends_unknown == 0; }
 };
 
 [[nodiscard]] UsageSums sum_usage(const UsageRecord& record, const UsageSums::Options& options);

@@ -121,7 +121,7 @@ class RecordImport {
       lose("tasks whose wait is unknown are submitted when they started", Errs::Optimistic);
     }
     if (task.fate == Fate::Runs) lose("tasks that still run end with the record", Errs::Optimistic);
-    if (task.fate == Fate::Unknown)
+    if (task.end_is_unknown())
       lose("tasks whose end is unknown end when last seen", Errs::Optimistic);
     if (task.executor)
       lose("left out the resources of executors, and groups of tasks", Errs::Optimistic);

@@ -18,7 +18,7 @@ import disk
 from cluster import RESOURCES, Cluster, Daemon, launched, leads, run_task, started, wait_until
 from framework import Framework, scalar
 from import_case import Json
-from usage_case import UsageTest, at, end, mark, on_demand, task
+from usage_case import UsageTest, agent, at, end, mark, on_demand, task
 
 
 class Sums(UsageTest):
@@ -29,6 +29,7 @@ class Sums(UsageTest):
         self.assertTrue(sums["complete"])
         self.assertEqual(sums["groups"][0], {
             "role": "eng", "principal": "ann", "tasks": 2, "started": 2, "waits_known": 1, "wait_mean_seconds": 1800,
+            "ends_unknown": 0, "with_executor": 0,
             "cpus_hours": 12, "mem_gb_hours": 3, "disk_gb_hours": 0, "gpus_hours": 0, "fpga_hours": 0})
         row = list(csv.DictReader(self.output("usage", ".", "--csv").splitlines()))[1]
         self.assertEqual([row[key] for key in ("principal", "gpus_hours", "wait_mean_seconds", "gap_seconds")], ["'=bo", "1", "", "0"])
@@ -54,6 +55,28 @@ class Sums(UsageTest):
         self.assertRegex(self.output("usage", "."), "(?s)too low.*1 gap.*The end of 1 task is unknown")
         self.assertIn(",7200,", self.output("usage", ".", "--csv"))
         self.assertIn(",86400,", self.output("usage", ".", "--csv", "--from", "2029-12-31", "--to", "2030-01-01"))
+
+    def test_a_task_counts_once_if_the_clock_of_a_new_leader_is_behind(self) -> None:
+        self.file(0, 4, task("a", 1), task("b", 1))
+        self.file(4, 4.1, task("a", 1), task("b", 1))
+        self.file(3.9, 6, task("a", 1.1, found=True), task("b", 1.1, found=True), end("b", 5))
+        self.file(6, 7, task("a", 1.1, found=True))
+        total = self.answer("usage", ".")["total"]
+        self.assertEqual((total["tasks"], total["cpus_hours"]), (2, 20))
+
+    def test_the_time_in_which_a_machine_was_off_does_not_count(self) -> None:
+        self.file(0, 2, task("a", 1), task("b", 1), task("c", 1), task("d", 1))
+        self.file(50, 60, agent(start=50), end("a", 50, "TASK_GONE"), end("b", 3), task("c", 1.1, found=True),
+                  task("d", 1.1, found=True), end("c", 50.001, "TASK_GONE"), end("d", 51, "TASK_GONE"))
+        sums = self.answer("usage", ".")
+        self.assertEqual((sums["total"]["cpus_hours"], sums["ends_unknown"]), (2 + 4 + 2 + 100, 2))
+
+    def test_each_form_tells_of_unreachable_tasks_and_executors(self) -> None:
+        self.file(0, 9, task("a", 1), end("a", 2, "TASK_UNREACHABLE"), task("b", 3, executor=True))
+        self.assertFalse(self.answer("usage", ".")["complete"])
+        (row,) = csv.DictReader(self.output("usage", ".", "--csv").splitlines())
+        self.assertEqual((row["ends_unknown"], row["with_executor"]), ("1", "1"))
+        self.assertRegex(self.output("usage", "."), "(?s)too low.\nThe end of 1 task is unknown.*executors of 1 task")
 
     def test_only_the_last_line_can_be_cut_off(self) -> None:
         text = self.read(self.file(0, 2, task("a", 1), {"type": "of a later release"}))
@@ -166,6 +189,33 @@ class Masters(UsageTest):
         self.assertEqual((sums["total"]["tasks"], sums["ends_unknown"], [gap["why"] for gap in sums["gaps"]]), (1, 0, ["unrecorded"]))
         ran = self.lines("task_end")[0]["at"] - self.lines("task")[0]["start"]
         self.assertAlmostEqual(sums["total"]["cpus_hours"], ran * 0.1 / 3600, delta=1e-6)
+
+    def unreachable_task(self) -> tuple[Daemon, Daemon]:
+        """Its master, and its agent, which is paused. The task ends when there is a file `end`."""
+        master = started(self, Daemon("master", "--usage-dir", self.folder))
+        wait_until(lambda: leads(master))
+        node = started(self, Daemon("agent", "--master", f"127.0.0.1:{master.port}", *RESOURCES))
+        launched(self, master, "long", f"while test -d {self.folder} -a ! -e {self.folder}/end; do sleep 0.1; done",
+                 checkpoint=True, capabilities=[{"type": "PARTITION_AWARE"}])
+        master.stop()
+        master.command += ["--agent-ping-timeout", "1secs", "--max-agent-ping-timeouts", "2"]
+        master.start()
+        wait_until(lambda: len(self.lines("task")) >= 2)
+        node.process.send_signal(signal.SIGSTOP)
+        self.addCleanup(node.process.send_signal, signal.SIGCONT)
+        wait_until(lambda: self.lines("task_end"))
+        return master, node
+
+    def test_a_task_that_ends_while_it_is_unreachable_does_not_count_until_its_agent_returns(self) -> None:
+        master, node = self.unreachable_task()
+        master.stop()
+        node.process.send_signal(signal.SIGCONT)
+        self.write("end", "")
+        wait_until(lambda: "TASK_FINISHED" in json.dumps(node.page("/state")))
+        del master.command[-4:]
+        master.start()
+        wait_until(lambda: self.lines("task_end")[-1]["state"] == "TASK_FINISHED")
+        self.assertLess(self.lines("task_end")[-1]["at"], self.lines("meseta-usage")[-1]["at"])
 
     def test_a_full_queue_is_a_gap_after_which_running_tasks_are_known_again(self) -> None:
         cluster = started(self, Cluster("--usage-dir", self.folder, "--usage-max-queue", "1"))

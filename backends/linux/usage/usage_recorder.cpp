@@ -12,6 +12,7 @@ namespace {
 constexpr Duration kUsageTick = milliseconds(100);
 constexpr Duration kUsageMarkInterval = seconds(10);
 constexpr Duration kUsageRetryInterval = seconds(1);
+constexpr Duration kUsageReportAgeMax = minutes(1);
 
 UsageAmounts usage_amounts(const Resources& resources) {
   UsageAmounts made;
@@ -61,12 +62,13 @@ void UsageRecorder::handled(const Handled& what, std::span<const Want> wants,
     hand_over(std::max(what.now, handed_), true);
   }
   if (what.event.kind() == kind_of<RegisterAgent>) {
-    for (const RegisterAgent::Running& one : what.event.as<RegisterAgent>().tasks) {
-      if (one.task && one.since != Time{}) reported_[{one.framework, one.task->name}] = one.since;
+    const auto& message = what.event.as<RegisterAgent>();
+    Report& said = reports_[message.agent] = {.at = what.now};
+    for (const RegisterAgent::Running& one : message.tasks) {
+      if (one.task && one.since != Time{}) said.since[{one.framework, one.task->name}] = one.since;
     }
   }
   for (const MasterNews& one : news) note(one, what);
-  reported_.clear();
   demands_.handled(what, wants);
 }
 
@@ -116,8 +118,9 @@ void UsageRecorder::add_task(const MasterNews& news, const Handled& what) {
       .found = what.event.kind() == kind_of<RegisterAgent> || what.event.kind() == kind_of<Stored>,
       .executor = static_cast<bool>(info.executor)});
   const TaskId id{status.framework, status.task};
-  if (const auto since = reported_.find(id); since != reported_.end()) {
-    task->start = std::min(since->second, what.now);
+  if (const auto said = reports_.find(status.agent); task->found && said != reports_.end()) {
+    const auto since = said->second.since.find(id);
+    if (since != said->second.since.end()) task->start = std::min(since->second, what.now);
   }
   if (is_terminal(status.state)) {
     return enqueue({.task = task, .end = task->start, .state = to_string(status.state)}, what.now);
@@ -143,10 +146,13 @@ void UsageRecorder::enqueue(UsageEvent event, Time now) {
 void UsageRecorder::tick() {
   reactor_.after(kUsageTick, [this] { tick(); });
   demands_.forget_answered(master_.offer_table());
+  const Time now = reactor_.clock().now();
+  std::erase_if(reports_, [&](const auto& one) {
+    return agents_.contains(one.first) || now - one.second.at > kUsageReportAgeMax;
+  });
   auto outcome = writer_.outcome();
   if (!outcome) return;
   report(*std::move(outcome));
-  const Time now = reactor_.clock().now();
   const bool urgent = outcome_.wants_file || !batch_.events.empty();
   const Duration pause = !outcome_.error.empty() ? kUsageRetryInterval
                          : urgent                ? Duration{}

@@ -36,6 +36,12 @@ class UsageRecorder {
   void handled(const Handled& what, std::span<const Want> wants, std::span<const MasterNews> news);
 
  private:
+  // What an agent has said when it asked to register.
+  struct Report {
+    Time at;
+    std::map<TaskId, Time> since;  // When its tasks reached their states.
+  };
+
   void note(const MasterNews& news, const Handled& what);
   void add_task(const MasterNews& news, const Handled& what);
   void end_task(const StatusUpdate& status, Time now);
@@ -54,7 +60,7 @@ class UsageRecorder {
   DemandAges demands_;
   std::map<AgentId, std::shared_ptr<const UsageAgent>> agents_;
   std::unordered_map<TaskId, std::shared_ptr<const UsageTask>, LookupHash> tasks_;
-  std::map<TaskId, Time> reported_;  // When the tasks of the present event reached their states.
+  std::map<AgentId, Report> reports_;  // An unreachable agent is added in a later event.
   UsageBatch batch_;
   Time handed_;  // The latest batch.
   UsageFolder::Outcome outcome_;
