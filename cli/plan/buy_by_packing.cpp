@@ -123,7 +123,7 @@ Result<int> buy_by_packing(Question& question, const Flags& flags) {
   answer.notes.insert(answer.notes.end(), remarks->notes.begin(), remarks->notes.end());
   if (std::ranges::count(options.kept, false) > 0) {
     answer.notes.emplace_back(
-        "Tasks can be placed anew, whatever their budgets say. With --keep '*' they stay, and "
+        "Tasks can be placed again, whatever their budgets say. With --keep '*' they stay, and "
         "agents are only added.");
   }
   input->describe(answer, found.exposed, found.held_back);

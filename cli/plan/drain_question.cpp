@@ -42,6 +42,7 @@ struct DrainSample {
   std::uint64_t held = 0;  // Those of them that cannot be evicted.
   std::uint64_t by_hand = 0;
   std::uint64_t ended = 0;
+  std::uint64_t can_return = 0;
   std::vector<std::uint32_t> full_before;  // By agent, see fullness_of_agents().
   std::vector<std::uint32_t> full_after;
   std::uint64_t unplaced_after_waiting = 0;
@@ -58,6 +59,7 @@ struct DrainSample {
     v("full_before", self.full_before);
     v("full_after", self.full_after);
     v("ended", self.ended);
+    v("can_return", self.can_return);
     v("unplaced_after_waiting", self.unplaced_after_waiting);
     v("sure", self.sure);
     v("unplaced", self.unplaced);
@@ -142,6 +144,9 @@ DrainSample look_at_drain(const ClusterState& state, const std::vector<bool>& re
   for (const Move& move : moves.all) {
     if (move.evicted_before == kNowhere) ++sample.held;
     if (!move.preempted && !cluster.rules_of(move.task).replaced) ++sample.by_hand;
+    const std::uint32_t from = state.tasks[move.task].agent;
+    if (!cluster.has_rules() || move.preempted || from == kNowhere) continue;
+    if (!cluster.veto(cluster.shape_of(move.task), from)) ++sample.can_return;
   }
   for (std::uint32_t task = 0; task < state.tasks.size(); ++task) {
     const Quantities held = state.tasks[task].held.scalars();
@@ -287,6 +292,10 @@ Answer answer_of_drain(const DrainFigures& figures) {
     answer.notes.emplace_back(
         "Drained agents still count as places for spread. A task that it stops may find a place "
         "once they are deleted.");
+  }
+  if (shown.can_return > 0) {
+    answer.notes.push_back("Tasks that tolerate the cordon can be put back on a drained agent: " +
+                           with_separators(shown.can_return) + " of them.");
   }
   if (shown.ended > 0) {
     answer.notes.push_back("Tasks that run on every agent end with theirs: " +

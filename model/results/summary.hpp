@@ -147,7 +147,7 @@ struct RecordedFigures {
   friend bool operator==(const RecordedFigures&, const RecordedFigures&) = default;
 };
 
-// The longest chain of jobs that wait for each other. No cluster runs the jobs in less time.
+// The longest chain of jobs that wait for each other. No cluster runs all of them in less time.
 struct CriticalPath {
   std::uint64_t jobs = 0;          // 0: no job waits for another.
   std::vector<std::string> names;  // Of the first of them.

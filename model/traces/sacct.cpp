@@ -85,7 +85,7 @@ Result<void> SacctLog::add(std::string_view bytes, std::string_view file) {
   return {};
 }
 
-// A requeued job is submitted anew. Of the rows of one attempt, the latest one stays.
+// A requeued job is submitted again. Of the rows of one attempt, the latest one stays.
 void SacctLog::drop_repeated_rows() {
   const auto key = [](const SacctRow& of) {
     return std::tuple(of.submit, of.id.size(), std::string_view(of.id), !of.end, -last_seen(of));

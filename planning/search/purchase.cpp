@@ -302,23 +302,24 @@ Covering choice_of_classes(const Scenario& scenario) {
 }
 
 Purchase Purchase::of(const ClusterState& state, const Options& options) {
-  Purchase anew = buy_with_enough_spares(state, options);
+  Purchase repacked = buy_with_enough_spares(state, options);
   Mix present;
   for (const AgentClass& agents : state.scenario.cluster) present.push_back(agents.count);
   Options keeping = options;
   keeping.kept.assign(options.kept.size(), true);
-  if (anew.price <= options.choice.price_of(present) || keeping.kept == options.kept ||
+  if (repacked.price <= options.choice.price_of(present) || keeping.kept == options.kept ||
       !std::ranges::equal(present, options.choice.range.most, std::less_equal<>())) {
-    return anew;
+    return repacked;
   }
   // The present places can be better than any that the search finds, or that the rules allow today.
   Purchase added = buy_with_enough_spares(state, keeping);
-  if (added.price >= anew.price || (anew.mix && added.exposed.size() > anew.exposed.size()))
-    return anew;
+  if (added.price >= repacked.price ||
+      (repacked.mix && added.exposed.size() > repacked.exposed.size()))
+    return repacked;
   // If they beat the bound for new places, a mix that keeps only some of them can be cheaper still.
-  added.bound = added.price < anew.bound ? options.choice.price_of(options.choice.range.least)
-                                         : std::min(added.bound, anew.bound);
-  added.too_small.merge(anew.too_small);
+  added.bound = added.price < repacked.bound ? options.choice.price_of(options.choice.range.least)
+                                             : std::min(added.bound, repacked.bound);
+  added.too_small.merge(repacked.too_small);
   return added;
 }
 

@@ -20,7 +20,7 @@ namespace meseta::cli::planning {
 struct Purchase {
   struct Options {
     Covering choice;  // By class. `least` is 0, or all present agents.
-    Selection kept;   // These agents stay with their tasks. All other tasks are placed anew.
+    Selection kept;   // These agents stay with their tasks. All other tasks are placed again.
     DomainRule domains = {};
     std::uint32_t effort_percent = 100;
   };

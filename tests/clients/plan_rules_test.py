@@ -215,6 +215,14 @@ class File(RulesCase):
         self.assertEqual((answer["placed"], answer["fit_now"]["mean"], answer["limited_by"]), (2, 2, "ports"))
 
 
+class Cordons(RulesCase):
+    def test_a_drain_names_the_tasks_that_can_return(self) -> None:
+        file = self.cluster([node("a"), node("b")], "one,a,1,any", "two,a,1", rules=[{"name": "any", "tolerations": ["*"]}])
+        answer = self.plan("drain", file, "--agents", "a")
+        self.assertFalse(answer["certain"])
+        self.assertIn("Tasks that tolerate the cordon can be put back on a drained agent: 1 of them.", answer["notes"])
+
+
 class Manual(unittest.TestCase):
     def test_the_page_of_the_rules(self) -> None:
         check_page(self, "docs/planning/rules.md", ".", 1, lambda text: text)

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Runs the commands of docs/planning/kubernetes.md, and opens their report. MESETA_REWRITE=1 takes the page's picture anew."""
+"""Runs the commands of docs/planning/kubernetes.md, and opens their report. MESETA_REWRITE=1 takes the page's picture again."""
 
 import os
 import re
