@@ -176,13 +176,15 @@ class Comparison:
         drained = not pending and not self.movable(nodes)
         if pending:
             self.require_no_room(pending, f"drained-{'-'.join(nodes)}")
+        # A loss of the import takes `certain` away, but the sentence still makes the claim.
+        certain = "if the scheduler chooses well" not in answer["answer"]
         if answer["safe"] == drained:
-            outcome = "both leave a pod" if not drained else "both safe, and called certain" if answer["certain"] else "both safe"
+            outcome = "both leave a pod" if not drained else "both safe, and called certain" if certain else "both safe"
         elif drained:
             require("Exact" not in answer["certainty"], "exactly not safe, but the scheduler has drained the nodes")
             outcome = "only the scheduler's choices leave room; after Meseta's it refuses too"
         else:
-            require(not answer["certain"], f"certain, but these are left: {[*map(name_of, pending), *self.movable(nodes)]}")
+            require(not certain, f"certain, but these are left: {[*map(name_of, pending), *self.movable(nodes)]}")
             require(pending or all({"operator": "Exists"} in self.pod(name)["spec"].get("tolerations", []) for name in self.movable(nodes)),
                     "safe, but a budget keeps a pod")
             outcome = ("only Meseta's choices leave room; after the scheduler's it refuses too" if pending else
