@@ -7,11 +7,15 @@ meseta_proto(api_scenario_proto meseta/scenario.proto)
 meseta_wants(daemons linux)
 if(daemons)
   find_package(simdjson REQUIRED)
-  file(GLOB_RECURSE schemas CONFIGURE_DEPENDS mesos/*.proto)
+  file(GLOB_RECURSE schemas CONFIGURE_DEPENDS mesos/v1/*.proto)
   meseta_proto(api_mesos_proto ROOT api ${schemas})
+  # libmesos.so has it, too.
+  set_target_properties(api_mesos_proto PROPERTIES POSITION_INDEPENDENT_CODE ON)
+  target_compile_options(api_mesos_proto PRIVATE -fno-semantic-interposition)
   # Old clients use deprecated fields.
   target_compile_options(api_mesos_proto INTERFACE -Wno-deprecated-declarations)
-  meseta_library(api DEPS engine_event services text api_mesos_proto simdjson::simdjson
+  meseta_proto(api_v0_proto ROOT api mesos/internal/messages.proto)
+  meseta_library(api DEPS engine_event services text api_mesos_proto api_v0_proto simdjson::simdjson
                  COLD refill service_group payload_priorities group_container service_group task_limits volume_uses
                       agent_call agent_client client_task daemon_call framework_file master_info secret unknown_fields master/policy_responses
                       fields/default_container fields/field_table fields/older_agents fields/watched_fields)

@@ -15,7 +15,7 @@ endforeach()
 meseta_library(backends_linux DEPS netlink api model_components model_reader model_results PkgConfig::sqlite3
                                    PkgConfig::libacl PkgConfig::libcap PkgConfig::libcrypt PkgConfig::libjwt PkgConfig::libseccomp OpenSSL::SSL ZLIB::ZLIB spdlog::spdlog
                EXCEPT ${not_built}
-               COLD coordination/* election/* namespaces/* scenario/* secrets/* usage/usage_folder usage/usage_writer volumes/* web/* log/log_toggle container/persistent_volume
+               COLD client/* coordination/* election/* namespaces/* scenario/* secrets/* usage/usage_folder usage/usage_writer volumes/* web/* log/log_toggle container/persistent_volume
                     daemon/* !daemon/daemon !daemon/local_master !daemon/agent_transport !daemon/task_changes
                     endpoints/agent/* !endpoints/agent/*_feed endpoints/operators/*setting* endpoints/operators/obstacle_words
                     endpoints/operators/preemption_* metrics/preemption_metrics metrics/service_metrics pages/cluster_timeline

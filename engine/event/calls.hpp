@@ -122,6 +122,14 @@ struct Reconcile {
   }
 };
 
+// Rescinds the framework's offers. It gets no others until it subscribes again, but keeps its
+// session and its tasks. Only the v0 protocol has this call.
+struct DeactivateFramework {
+  static constexpr const char* kName = "deactivate_framework";
+  template <class Self, class V>
+  static void visit_fields(Self&, V&&) {}
+};
+
 // Ends the framework. Its tasks are killed and its id cannot be used again.
 struct Teardown {
   static constexpr const char* kName = "teardown";

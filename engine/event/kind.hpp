@@ -44,7 +44,8 @@ using EventTypes =
              ReactivateAgent, DrainAgent, MarkAgentGone, Drain, MissedTasks, UnregisterAgent,
              ExecutorFailure, SubscribeExecutor, ExecutorSubscribed, ExecutorUpdate,  // executors
              ExecutorAcknowledged, LaunchTasks, ShutdownExecutor, MessageToExecutor,  //
-             MessageToFramework, KillFrameworkTask, TaskChecked, AgentRefused, RequestOffers>;
+             MessageToFramework, KillFrameworkTask, TaskChecked, AgentRefused, RequestOffers,
+             DeactivateFramework>;
 
 using Kind = std::uint16_t;
 

@@ -200,6 +200,8 @@ void dispatch_call(State& m, const Turn& turn) {
       return on_call<Suppress>(m, turn);
     case kind_of<Revive>:
       return on_call<Revive>(m, turn);
+    case kind_of<DeactivateFramework>:
+      return on_call<DeactivateFramework>(m, turn);
     case kind_of<RequestOffers>:
       return on_call<RequestOffers>(m, turn);
     case kind_of<Reconcile>:

@@ -60,7 +60,7 @@ Allocator::Subscription terms(const FrameworkRecord& framework, std::span<const 
           .name = framework.info->name,
           .roles = framework.info->roles,
           .suppressed = suppressed,
-          .active = framework.state == FrameworkState::Connected,
+          .active = framework.active(),
           .capabilities = framework.info->capabilities,
           .smallest_offers = framework.info->smallest_offers,
           .constraints = framework.constraints,
@@ -127,6 +127,7 @@ void connect(State& m, Slot slot, const Turn& turn) {
   const Body subscription = std::exchange(framework.subscription, Body{});
   adopt(m, slot, subscription.as<Subscribe>().suppressed_roles, turn.now);
   framework.state = FrameworkState::Connected;
+  framework.deactivated = false;
   m.allocator->activate_framework(framework.id);
   ++m.stats.frameworks_subscribed;
   turn.out.send(framework.session, Subscribed{framework.id});
@@ -193,7 +194,7 @@ void subscribe_again(State& m, Slot slot, const Subscribe& call, const Turn& tur
   if (call.framework.cluster == m.cluster) framework.id.cluster = m.cluster;
   const Ref<FrameworkInfo> next = changed(framework.info, call.info);
   const bool storing = framework.storing();
-  const bool repeated = framework.session == turn.event.session;
+  const bool repeated = framework.session == turn.event.session && !framework.deactivated;
   if (repeated && !storing && next.same(framework.info)) {
     // The suppressed roles may have changed.
     m.allocator->update_framework(terms(framework, call.suppressed_roles));
@@ -372,6 +373,19 @@ void refuse_framework(State& m, SessionId session, std::string_view reason, cons
   m.sessions.erase(session);
   forget_calls(m, slot);  // They came after the refused call.
   disconnect_framework(m, slot, turn);
+}
+
+void on(State& m, const DeactivateFramework&, Slot framework, const Turn& turn) {
+  FrameworkRecord& record = m.frameworks[framework];
+  if (!record.active()) return;
+  record.deactivated = true;
+  std::vector<OfferTable::Number> offers;
+  for_each<&OfferRecord::of_framework>(m.offers, record.offers,
+                                       [&](OfferTable::Number offer) { offers.push_back(offer); });
+  rescind_offers(m, offers, turn);
+  withdraw_inverse_offers(m, framework);
+  m.allocator->deactivate_framework(record.id);
+  announce_framework(m, MasterNews::Kind::FrameworkUpdated, framework);
 }
 
 void on(State& m, const Suppress& call, Slot framework, const Turn&) {

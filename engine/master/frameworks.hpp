@@ -30,6 +30,7 @@ void disarm_framework(State& m, Slot framework, const Turn& turn);
 // Sends an error and closes the session.
 void refuse_framework(State& m, SessionId session, std::string_view reason, const Turn& turn);
 
+void on(State& m, const DeactivateFramework& call, Slot framework, const Turn& turn);
 void on(State& m, const Suppress& call, Slot framework, const Turn& turn);
 void on(State& m, const Revive& call, Slot framework, const Turn& turn);
 

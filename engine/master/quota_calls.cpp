@@ -32,7 +32,7 @@ std::size_t frameworks_in(const State& m, const Text& role) {
   const auto slots = m.frameworks.ordered();
   const auto count = std::count_if(slots.begin(), slots.end(), [&](Slot slot) {
     const FrameworkRecord& framework = m.frameworks[slot];
-    if (framework.state != FrameworkState::Connected) return false;
+    if (!framework.active()) return false;
     const std::vector<Text>& roles = framework.info->roles;
     return std::any_of(roles.begin(), roles.end(),
                        [&](const Text& own) { return lies_within(own, role); });

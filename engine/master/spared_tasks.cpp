@@ -81,7 +81,7 @@ void disarm_drain(State& m, Slot slot, const Turn& turn) {
 void ask_to_leave(State& m, Slot agent, const Turn& turn) {
   for (const auto& [id, deadline] : drain_deadlines(m, m.agents[agent])) {
     const Slot framework = m.frameworks.find(id);
-    if (m.frameworks[framework].state != FrameworkState::Connected) continue;
+    if (!m.frameworks[framework].active()) continue;
     make_drain_offer(m, agent, framework, deadline, turn);
   }
 }

@@ -21,10 +21,11 @@ _BELOW_PLANNING = _SIM + ["api", "backends"]
 # The rooms of larger folders, the lowest first: each may include those before it.
 _MODEL = ["traces", "workload", "scenario", "components"]
 _LINUX = [
-    "os", "reactor", "net", "coordination", "store", "netlink", "container", "fetch", "pull", "volumes", "secrets", "devices",
-    "isolators", "init", "containerizers", "hooks", "launcher", "log", "election", "metrics", "pages", "transport", "endpoints",
-    "web", "services", "namespaces", "usage", "daemon", "scenario",
+    "os", "reactor", "net", "coordination", "client", "store", "netlink", "container", "fetch", "pull", "volumes", "secrets", "devices",
+    "isolators", "init", "containerizers", "hooks", "launcher", "log", "election", "metrics", "pages", "transport",
+    "libprocess", "endpoints", "web", "services", "namespaces", "usage", "daemon", "scenario",
 ]
+_LIBMESOS = ["drivers", "state", "jni"]
 _PLANNING = ["money", "report", "run", "trials", "sweep", "import", "manifests", "questions", "moves", "search", "rehearsal", "calibrate"]
 _CLI = [
     "flags", "manual", "run", "replay", "trace", "check", "sweep", "plan", "module", "usage",
@@ -65,6 +66,7 @@ LAYERS: dict[str, list[str]] = {
     "backends/sim": _SIM,
     "backends/linux": [],  # Each file belongs in a room.
     **_floors("backends/linux", _LINUX, _SIM + ["api"]),
+    **_floors("libmesos", _LIBMESOS, _ENGINE + ["text", "api"] + [f"backends/linux/{room}" for room in _LINUX[:_LINUX.index("store")]]),
     **_floors("planning", _PLANNING, _BELOW_PLANNING),
     "cli": _BELOW_PLANNING + ["planning", "cli"],  # main() and the list of subcommands.
     **_floors("cli", _CLI, _BELOW_PLANNING + ["planning"]),
@@ -76,7 +78,7 @@ LAYERS: dict[str, list[str]] = {
 OLDER_PATH_USERS = ["tests/install/released"]
 
 # Generated protobuf headers: the codec, the scenario reader, and their tests.
-PROTOBUF_USERS = ["api", "model/reader", "tests/api", "tests/model/reader"]
+PROTOBUF_USERS = ["api", "libmesos", "model/reader", "tests/api", "tests/model/reader"]
 
 # Headers that compile slowly or belong to one library, and the folders that hide them from all others:
 # path, or folder of headers: (who may include it, what the others use). Tests may include them all.

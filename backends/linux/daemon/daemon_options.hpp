@@ -14,6 +14,7 @@
 #include "backends/linux/daemon/whitelist_watch.hpp"
 #include "backends/linux/launcher/host_launcher.hpp"
 #include "backends/linux/launcher/sandbox_gc.hpp"
+#include "backends/linux/libprocess/v0_options.hpp"
 #include "backends/linux/log/event_log.hpp"
 #include "backends/linux/net/security.hpp"
 #include "engine/agent/agent.hpp"
@@ -85,6 +86,9 @@ struct DaemonOptions {
   std::string usage_dir;  // Where the master records its tasks. Empty: it does not.
   std::int64_t usage_bytes_max = 256U << 20U;
   std::uint32_t usage_queue_max = 200'000;  // Events that wait for the disk.
+
+  V0Options v0;
+  std::string java_library;  // libmesos.so, for MESOS_NATIVE_JAVA_LIBRARY of tasks. Empty: none.
 };
 
 }  // namespace meseta

@@ -8,11 +8,14 @@
 
 namespace meseta {
 
+class Messenger;
+
 struct DaemonServices {
   Reactor& reactor;
   SessionRouter& router;
   BatchingStore& store;
   EventLog& log;
+  Messenger* messenger = nullptr;  // Null: the v0 protocol is off.
 };
 
 }  // namespace meseta

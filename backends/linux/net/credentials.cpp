@@ -69,6 +69,11 @@ bool Credentials::matches(const Credential& given) const {
   return false;
 }
 
+std::optional<std::string> Credentials::stored_secret(const std::string& principal) const {
+  const auto found = secrets_.find(principal);
+  return found == secrets_.end() ? std::nullopt : std::optional(found->second);
+}
+
 Result<std::string> authorization_of(std::string_view json) {
   const auto read = parse_json(json);
   TRY(read);

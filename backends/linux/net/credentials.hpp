@@ -29,6 +29,8 @@ class Credentials {
   // With hashes it takes milliseconds, and as long for an unknown principal.
   [[nodiscard]] bool matches(const Credential& given) const;
   [[nodiscard]] bool has_hashes() const { return !a_hash_.empty(); }
+  // The secret or its hash, as the file has it. None: the principal is unknown.
+  [[nodiscard]] std::optional<std::string> stored_secret(const std::string& principal) const;
 
  private:
   std::map<std::string, std::string> secrets_;  // By principal.

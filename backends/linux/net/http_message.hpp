@@ -26,6 +26,10 @@ struct HttpRequest {
   std::optional<std::string> principal;  // Of the client, if it is authenticated.
   bool by_socket_file = false;
   bool from_known_page = false;  // See KnownSites.
+  bool http_1_0 = false;
+  // The two ends of its connection: IPv4, in the byte order of this computer. 0: it has none.
+  std::uint32_t peer_ip = 0;
+  std::uint32_t own_ip = 0;
 
   // The value of a header, or empty. The case of the name does not matter.
   [[nodiscard]] std::string_view header(std::string_view name) const;
@@ -55,6 +59,7 @@ struct HttpResponse {
   std::function<HttpPart(std::string& text)> rest;
   // Set if other clients get the same parts: returns the one that `rest` has just appended.
   std::function<std::shared_ptr<GzipPart>()> shared_part;
+  bool silent = false;  // Nothing is sent, for a client that reads no answers.
 };
 
 [[nodiscard]] HttpResponse json_response(std::string body);

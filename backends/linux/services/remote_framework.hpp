@@ -14,8 +14,8 @@
 #include <string>
 
 #include "api/framework_codec.hpp"
+#include "backends/linux/client/master_stream.hpp"
 #include "backends/linux/services/call_pacer.hpp"
-#include "backends/linux/services/master_stream.hpp"
 #include "engine/scheduler/driver.hpp"
 
 namespace meseta {

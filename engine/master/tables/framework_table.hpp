@@ -76,6 +76,10 @@ struct FrameworkRecord {
 
   // All roles that it has had. Tasks and offers refer to a role by its index.
   std::vector<Text> roles;
+  bool deactivated = false;  // By its own call.
+
+  // Whether it can get offers.
+  [[nodiscard]] bool active() const { return state == FrameworkState::Connected && !deactivated; }
 
   std::uint16_t place_of(const Text& role) {
     const auto found = std::find(roles.begin(), roles.end(), role);

@@ -62,9 +62,10 @@ TEST(Schema, CostsMayBeGivenForEveryMessageAndNothingElse) {
   const Descriptor& costs = *scenario::MessageCosts::descriptor();
   for (int i = 0; i < costs.field_count(); ++i) types.emplace(costs.field(i)->name());
   // The types before RegisterAgent and one later type are reports to a component, not messages
-  // between two of them.
+  // between two of them. No simulated framework deactivates itself.
   for (Kind kind = 0; kind < kKinds; ++kind) {
-    const bool message = kind >= kind_of<RegisterAgent> && kind != kind_of<TaskChecked>;
+    const bool message = kind >= kind_of<RegisterAgent> && kind != kind_of<TaskChecked> &&
+                         kind != kind_of<DeactivateFramework>;
     EXPECT_EQ(types.contains(kind_name(kind)), message) << kind_name(kind);
   }
 }

@@ -10,9 +10,9 @@
 #include <memory>
 #include <string>
 
+#include "backends/linux/client/master_link.hpp"
 #include "backends/linux/net/http_client.hpp"
 #include "backends/linux/reactor/reactor.hpp"
-#include "backends/linux/services/master_link.hpp"
 
 namespace meseta {
 

@@ -1,4 +1,4 @@
-#include "backends/linux/services/master_stream.hpp"
+#include "backends/linux/client/master_stream.hpp"
 
 #include <charconv>
 #include <chrono>
