@@ -20,6 +20,8 @@
 
 namespace meseta {
 
+class HttpExchange;
+
 class Messenger {
  public:
   struct Incoming {
@@ -30,6 +32,7 @@ class Messenger {
     std::uint32_t peer_ip = 0;
     bool local = false;   // The sender is on this computer.
     bool oldest = false;  // It has the form of libmesos 0.21 and earlier.
+    std::weak_ptr<HttpExchange> connection;
   };
   using Receiver = std::function<void(const Incoming&)>;
 
@@ -60,6 +63,11 @@ class Messenger {
                                                    Broken broken) = 0;
   // On a connection of its own.
   virtual void send(const Pid& from, const Pid& to, const api::v0::Message& message) = 0;
+  // The sender is no stranger. If there are too many connections, its own is among the last to go.
+  virtual void trust(const Incoming& message) = 0;
+  // The connection of `message` is not closed for being idle while the result exists: an executor
+  // would end itself. Strangers must not be able to cause this.
+  [[nodiscard]] virtual std::shared_ptr<void> keep(const Incoming& message) = 0;
   // Logs and counts a message that has no effect. The protocol cannot tell its sender.
   virtual void drop(const Incoming& message, const std::string& why) = 0;
 };

@@ -17,10 +17,11 @@ struct V0Options {
   bool enabled = false;
   // A sender can claim an address in these, besides that of its connection.
   std::vector<Network> claimable;
-  std::uint32_t connections_max = 5'000;        // Outgoing ones.
-  std::int64_t queue_bytes_max = 64U << 20U;    // Unsent, of one connection.
-  std::int64_t queues_bytes_max = 256U << 20U;  // Of all together.
-  Duration connect_timeout = seconds(10);
+  std::uint32_t connections_max = 5'000;          // Outgoing ones.
+  std::uint32_t address_connections_max = 1'000;  // Of these, to one IP address.
+  std::int64_t queue_bytes_max = 64U << 20U;      // Unsent, of one connection.
+  std::int64_t queues_bytes_max = 256U << 20U;    // Of all together.
+  Duration connect_timeout = seconds(10);         // Also for the last messages of a connection.
   Duration authentication_timeout = seconds(15);
 };
 
