@@ -41,6 +41,7 @@ meseta_part(WEB "Web page" NEEDS LINUX PACKAGES "libjs-dygraphs DATA DYGRAPHS_DI
 meseta_part(LUA "Lua module" PACKAGES "liblua5.4-dev PKG_CONFIG lua lua5.4-c++")
 # Without it, simulating a million tasks takes a fifth longer.
 meseta_part(JEMALLOC "jemalloc" FOR all PACKAGES "libjemalloc-dev PKG_CONFIG jemalloc jemalloc")
+meseta_part(LIBMESOS "libmesos" EXTRA NEEDS ZOOKEEPER PACKAGES "default-jdk-headless JDK JNI_INCLUDE_DIR jni.h")
 
 add_subdirectory(engine)
 meseta_subdirectory(text FOR sim linux)
@@ -53,6 +54,9 @@ meseta_subdirectory(backends/sim FOR sim)
 meseta_subdirectory(backends/linux FOR linux)
 meseta_subdirectory(planning FOR all)
 meseta_subdirectory(cli FOR all)
+if(MESETA_WITH_LIBMESOS)
+  add_subdirectory(libmesos)
+endif()
 
 if(BUILD_TESTING OR BUILD_BENCHMARKS)
   add_subdirectory(bench/allocator bench/allocator_workloads)  # build/bench/allocator is the program.

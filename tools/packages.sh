@@ -8,7 +8,7 @@
 set -euo pipefail
 
 basic=(
-  build-essential clang cmake ninja-build pkg-config ccache mold git python3 curl dpkg-dev file
+  build-essential clang cmake ninja-build pkg-config ccache mold git python3 curl dpkg-dev file patchelf
   libboost1.81-dev libboost-program-options1.81-dev libprotobuf-dev protobuf-compiler
   libyaml-cpp-dev libsimdjson-dev libsqlite3-dev libcrypt-dev libjwt-dev libseccomp-dev libre2-dev
   libexpected-dev zlib1g-dev libjemalloc-dev libssl-dev openssl libarchive-dev libcurl4-openssl-dev

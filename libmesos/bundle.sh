@@ -1,0 +1,55 @@
+#!/usr/bin/env bash
+# Makes a folder with libmesos.so, each library that it needs but those of glibc, and their copyright notices.
+#
+# usage: libmesos/bundle.sh LIBRARY FOLDER [STRIP]     STRIP: the program that removes the symbols of LIBRARY
+#
+# The copies get names of their own, such as libmesos-stdc++.so.6. Under its usual name the loader would take the library
+# that the JVM has already loaded or that LD_LIBRARY_PATH offers, and fail if that one is older.
+set -euo pipefail
+library=$1 folder=$2 strip=${3:-true}
+of_glibc='^(ld-linux.*|ld64|lib(c|m|dl|rt|pthread|resolv))[.]so'
+
+copy_notice() { # FILE NAME
+  local package
+  # dpkg knows some files of /usr/lib by their path in /lib.
+  if package=$(dpkg-query --search "$1" 2>/dev/null || dpkg-query --search "${1#/usr}" 2>/dev/null) &&
+    [[ -f /usr/share/doc/${package%%:*}/copyright ]]; then
+    {
+      # shellcheck disable=SC2016  # dpkg-query's own format.
+      dpkg-query --show --showformat 'From the package ${Package} ${Version}, whose source is ${source:Package}.\n\n' "${package%%: *}"
+      cat "/usr/share/doc/${package%%:*}/copyright"
+    } >"$new/$2.copyright"
+  else
+    echo "bundle: found no copyright notice for $1. Add it before you pass $folder on." >&2
+  fi
+}
+
+# Each file needs its own RUNPATH, as that is not inherited. Old versions of patchelf can do only one change at a time.
+adopt() { # NAME
+  local name names file
+  names=$(patchelf --print-needed "$new/$1")
+  for name in $names; do
+    if [[ $name =~ $of_glibc ]]; then continue; fi
+    local own=libmesos-${name#lib}
+    patchelf --replace-needed "$name" "$own" "$new/$1"
+    if [[ ! -e $new/$own ]]; then
+      file=$(realpath -e "$(sed -n "s/^\t$name => \(.*\) (0x.*/\1/p" <<<"$found")")
+      install -m 644 "$file" "$new/$own"
+      copy_notice "$file" "$own"
+      adopt "$own"
+    fi
+  done
+  patchelf --set-soname "$1" "$new/$1"
+  # shellcheck disable=SC2016  # For the loader.
+  patchelf --set-rpath '$ORIGIN' "$new/$1"
+}
+
+umask 022
+found=$(ldd "$library")
+new=$folder.new
+rm -rf "$new"
+install -D -m 644 "$library" "$new/libmesos.so"
+"$strip" "$new/libmesos.so" # First, as strip can damage what patchelf has written.
+adopt libmesos.so
+rm -rf "$folder"
+mv "$new" "$folder"

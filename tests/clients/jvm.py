@@ -1,0 +1,42 @@
+"""Finds what the tests of libmesos need: the library, a JDK, and Spark with its jar of Mesos.
+
+LIBMESOS names another library than the one beside the program, and SPARK_HOME another Spark than that of tools/spark.sh.
+The jar is that of Mesos 1.4.3, and has protobuf in the package org.apache.mesos.protobuf.
+"""
+
+import os
+import shutil
+import subprocess
+import unittest
+from pathlib import Path
+
+from cluster import MESETA
+
+LIBRARY = Path(os.environ.get("LIBMESOS") or Path(MESETA).parent / "libmesos/lib/libmesos.so").resolve()
+SPARK_HOME = Path(subprocess.check_output([Path(__file__).resolve().parents[2] / "tools/spark.sh", "--where"], text=True).strip())
+JAR = SPARK_HOME / "jars/mesos-1.4.3-shaded-protobuf.jar"
+JAVA = shutil.which("java") or "java"
+JAVAC = shutil.which("javac") or "javac"
+# A short-lived JVM needs about half of the processor time with these.
+QUICK = ("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:-UsePerfData")
+
+
+def missing() -> str:
+    """Why the tests cannot run, or nothing."""
+    needs = {"a JDK (package default-jdk-headless)": shutil.which(JAVAC), f"{LIBRARY} (./dev libmesos)": LIBRARY.is_file(),
+             "Spark 3.5 with its jar of Mesos (tools/spark.sh, or SPARK_HOME)": JAR.is_file()}
+    return next((f"needs {what}" for what, present in needs.items() if not present), "")
+
+
+needs_jvm = unittest.skipIf(missing(), missing())
+
+
+def compile_java(classes: Path, *sources: Path | str, classpath: Path | str = JAR) -> str:
+    """Returns the class path with which they run."""
+    subprocess.run([JAVAC, *(f"-J{flag}" for flag in QUICK), "-proc:none", "-cp", classpath, "-d", classes, *sources], check=True)
+    return f"{classes}:{classpath}"
+
+
+def environment(**more: str) -> dict[str, str]:
+    """For a JVM that loads the library."""
+    return {**os.environ, "MESOS_NATIVE_JAVA_LIBRARY": str(LIBRARY), **more}
