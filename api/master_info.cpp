@@ -11,6 +11,11 @@ std::string master_info(const MasterAddress& master) {
   return to_json(info);
 }
 
+std::string master_info_as_protobuf(const std::string& json) {
+  mesos::v1::MasterInfo info;
+  return from_json(json, info) ? info.SerializeAsString() : "";
+}
+
 std::string address_in_master_info(std::string_view json) {
   mesos::v1::MasterInfo info;
   if (!from_json(json, info)) return "";

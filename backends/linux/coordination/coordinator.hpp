@@ -34,6 +34,8 @@ struct StoreAccess {
   StoreUrl url;
   std::shared_ptr<const Tls> tls;  // Null: plain connections.
   Duration session_timeout = seconds(10);
+  // Turns the `info` of a seat into protobuf, for old clients of ZooKeeper. Null: they get none.
+  std::string (*protobuf_info)(const std::string& info) = nullptr;
 };
 
 class Coordinator {

@@ -127,7 +127,9 @@ Result<std::unique_ptr<MasterStore>> MasterStore::open(Reactor& reactor, EventLo
     TRY(election);
     return std::make_unique<MasterInFolder>(reactor, log, options, *std::move(election));
   }
-  auto keeper = SeatKeeper::of(options.store);
+  StoreAccess access = options.store;
+  if (options.v0.enabled) access.protobuf_info = api::master_info_as_protobuf;
+  auto keeper = SeatKeeper::of(access);
   if (!keeper) return refuse("--store: " + keeper.error().message);
   auto lock = lock_work(options.work);
   TRY(lock);

@@ -23,7 +23,10 @@ std::string number_of_node(const std::string& name) {
 class ZooKeeperCoordinator final : public Coordinator {
  public:
   ZooKeeperCoordinator(const StoreAccess& access, std::function<void()> changed)
-      : access_(access), changed_(std::move(changed)), own_(access.url.path + "/meseta") {}
+      : access_(access),
+        changed_(std::move(changed)),
+        own_(access.url.path + "/meseta"),
+        old_clients_(access.url.path + "/v0") {}
 
   Result<Head> head() override {
     const auto session = connected();
@@ -86,9 +89,19 @@ class ZooKeeperCoordinator final : public Coordinator {
                                     .for_all_readers = true};
     seated_in_ = *session;
     report_path_ = own_ + "/reports/" + token;
-    const Outcome outcome = (*session)->apply(
-        {for_clients, {.kind = Kind::Create, .path = report_path_, .ephemeral = true}});
-    if (outcome.kind != Outcome::Kind::Done) return refuse(outcome.why);
+    std::vector<Session::Step> steps{
+        for_clients, {.kind = Kind::Create, .path = report_path_, .ephemeral = true}};
+    std::string folders;  // Errors name PATH anyway.
+    std::string protobuf;
+    if (access_.protobuf_info != nullptr) {
+      folders = "creating nodes there and in " + old_clients_ + ": ";
+      protobuf = access_.protobuf_info(info);
+      Session::Step& for_old_clients = steps.emplace_back(for_clients);
+      for_old_clients.path = old_clients_ + "/info_";
+      for_old_clients.bytes = protobuf;
+    }
+    const Outcome outcome = (*session)->apply(steps);
+    if (outcome.kind != Outcome::Kind::Done) return refuse(folders + outcome.why);
     return (*session)->granted_timeout();
   }
 
@@ -193,12 +206,13 @@ class ZooKeeperCoordinator final : public Coordinator {
       end = own_.find('/', end + 1);
       folders.push_back(own_.substr(0, end));
     }
+    if (access_.protobuf_info != nullptr) folders.push_back(old_clients_);
     folders.insert(folders.end(), {own_ + "/parts", own_ + "/reports"});
     Outcome refusal{.kind = Outcome::Kind::Done};
     for (const std::string& folder : folders) {
       Outcome made = session.apply({{.kind = Kind::Create,
                                      .path = folder,
-                                     .for_all_readers = folder.size() <= own_.size()}});
+                                     .for_all_readers = !folder.starts_with(own_ + "/")}});
       made.why = folder + ": " + made.why;
       if (made.kind == Outcome::Kind::Unknown) return made;
       if (made.kind == Outcome::Kind::Refused) refusal = std::move(made);
@@ -212,6 +226,7 @@ class ZooKeeperCoordinator final : public Coordinator {
   const StoreAccess access_;
   const std::function<void()> changed_;
   const std::string own_;  // The folder that clients of Mesos ignore.
+  const std::string old_clients_;
   std::weak_ptr<Session> seated_in_;
   std::string report_path_;
   std::mutex mutex_;

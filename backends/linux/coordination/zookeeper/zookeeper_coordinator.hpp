@@ -4,13 +4,15 @@
 //     PATH/meseta/reports/TOKEN    the report of that master
 //     PATH/meseta/head
 //     PATH/meseta/parts/NAME
+//     PATH/v0/info_0000000007      MasterInfo as protobuf, if the master has the v0 protocol
 //
-// One transaction creates the two nodes of a seat, and its number tells that they belong together.
-// With a login all can read the first, and only the login can read the others.
+// One transaction creates the nodes of a seat, and its number tells that they belong together.
+// With a login all can read MasterInfo, and only the login can read the rest.
 //
 // pymesos reads the child of PATH whose name sorts first. So no other name may sort before these,
 // not even the `info_` of Mesos before 0.24. Without masters it reads `meseta`, and gives up if it
-// may not. So all can read that folder itself.
+// may not. So all can read that folder itself. libmesos before 0.23 exits if the lowest number is
+// that of a `json.info_`, so it needs the folder `v0`, which all other clients skip.
 #pragma once
 
 #include <functional>
