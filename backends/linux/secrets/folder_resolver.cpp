@@ -47,7 +47,7 @@ Result<std::string> read_secret(const Descriptor& file) {
     return refuse("expected a regular file");
   std::string bytes(kSecretBytesMax + 1, '\0');
   for (std::size_t size = 0; size < bytes.size();) {
-    const ssize_t more = read(file.get(), bytes.data() + size, bytes.size() - size);
+    const ssize_t more = ::read(file.get(), bytes.data() + size, bytes.size() - size);
     if (more < 0) return refuse(strerror(errno));
     if (more == 0) return bytes.substr(0, size);
     size += static_cast<std::size_t>(more);

@@ -106,7 +106,7 @@ void UsageFolder::begin_file(const UsageBatch& batch) {
   std::int64_t size = 0;
   if (!append(file.get(), size, head + gaps, *batch.present,
               usage_mark_line(batch.at, batch.waiting))) {
-    if (file.get() >= 0) unlink(path.c_str());
+    if (file.get() >= 0) ::unlink(path.c_str());
     return lose(0, batch.at, "disk");
   }
   file_ = std::move(file);
@@ -135,7 +135,7 @@ void UsageFolder::remove_oldest_files() {
   std::int64_t sum = size_;
   for (const auto& [path, size] : older_) sum += size;
   for (; sum > bytes_max_ && !older_.empty(); older_.pop_front()) {
-    unlink(older_.front().first.c_str());
+    ::unlink(older_.front().first.c_str());
     sum -= older_.front().second;
   }
 }
