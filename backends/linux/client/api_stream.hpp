@@ -4,8 +4,8 @@
 //     the thread of run()    open --> received, received, ... --> returns why it has ended
 //     a thread of its own             calls, on a second connection --> answered, answered, ...
 //
-//   1. Calls arrive in order. They do not wait for the answers to earlier ones.
-//   2. No call is sent twice. One that gets no answer ends the subscription.
+//   1. Calls arrive in order. All that wait leave together, when the earlier ones are answered.
+//   2. No call arrives twice. One that gets no answer ends the subscription.
 //   3. When run() returns, both connections are closed, and no callback runs or follows.
 //
 // All functions are thread-safe, and no lock is held during a callback.
@@ -24,7 +24,8 @@ class ApiStream {
  public:
   struct Options {
     std::string path = "/api/v1/scheduler";
-    Duration pause;  // If set, calls go one at a time, and this follows each answer.
+    bool pipelined = true;  // Else no call can overtake one that is refused.
+    Duration pause;         // After the answers to the calls that have left together.
   };
   struct Opened {
     std::unique_ptr<RecordStream> events;  // With status 200.
@@ -43,6 +44,10 @@ class ApiStream {
     std::vector<std::string> unanswered;   // Calls that may have had one.
   };
 
+  static constexpr const char* kStreamIdHeader = "Mesos-Stream-Id";
+  // Empty if the daemon has given none.
+  [[nodiscard]] static std::string stream_id(const RecordStream& events);
+
   explicit ApiStream(Options options);
   ~ApiStream();  // Not during run().
   ApiStream(const ApiStream&) = delete;
@@ -50,6 +55,8 @@ class ApiStream {
 
   // Once.
   End run(std::string subscribe, const Callbacks& callbacks);
+  // Only in `received`: how long the daemon can be silent from now on.
+  void set_timeout(Duration timeout);
   // Makes run() return at once, or when its present callback has. Calls that wait are not sent.
   void close();
 
@@ -61,8 +68,8 @@ class ApiStream {
   [[nodiscard]] bool drained(Duration patience = {});
 
  private:
-  class Calls;
-  std::unique_ptr<Calls> calls_;
+  struct State;
+  std::unique_ptr<State> state_;
 };
 
 }  // namespace meseta

@@ -1,27 +1,23 @@
-// A MasterStream is one subscription: the events from a master, and the calls that belong to it.
+// A MasterStream is an ApiStream for a scheduler that runs in a reactor.
 //
-// Requests block, so one thread reads the stream and another sends the calls, in order. A call that
-// is not accepted ends the subscription: later calls must not overtake it. Events and the end are
-// reported in the reactor's thread, and none follows the destructor, which does not wait for the
-// network.
+// A call that is not accepted ends the subscription: later calls must not overtake it. Events and
+// the end are reported in the reactor's thread, and none follows the destructor, which does not
+// wait for the network.
 #pragma once
 
 #include <functional>
 #include <memory>
 #include <string>
 
+#include "backends/linux/client/api_stream.hpp"
 #include "backends/linux/client/master_link.hpp"
-#include "backends/linux/net/http_client.hpp"
 #include "backends/linux/reactor/reactor.hpp"
 
 namespace meseta {
 
 class MasterStream final : public MasterLink {
  public:
-  struct Opened {
-    std::unique_ptr<RecordStream> events;
-    HttpClient master;  // For the calls.
-  };
+  using Opened = ApiStream::Opened;
   struct Callbacks {
     // Sends SUBSCRIBE. It runs in another thread, and so must own all that it uses.
     std::function<Result<Opened>(const HttpRequest&)> open;

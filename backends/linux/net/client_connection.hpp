@@ -9,6 +9,7 @@
 #include <cstdint>
 #include <memory>
 #include <optional>
+#include <span>
 #include <string>
 
 #include "backends/linux/net/caller.hpp"
@@ -33,13 +34,20 @@ class ClientConnection : public std::enable_shared_from_this<ClientConnection> {
 
   // `host`: the value of the Host header. `chunked`: the body comes from send_chunk() instead.
   void send(const std::string& host, const HttpRequest& request, bool chunked, Done done);
+  // One request for each body. Their answers can be read before this is done.
+  void send_each(const std::string& host, const HttpRequest& request,
+                 std::span<const std::string> bodies, Done done);
   void send_chunk(const std::string& part, Done done);  // An empty one is the last.
   void read_head(Done done);
+  // Reads an answer without a body if it has arrived with the last one, which saves a turn of the
+  // event loop. Otherwise nothing changes.
+  [[nodiscard]] bool take_short_answer();
   void ask(const std::string& host, const HttpRequest& request, Done done);  // send, read_head.
   // Appends to body() until that has at least `bytes`, or the answer is whole.
   void read_body(std::size_t bytes, Done done);
 
   [[nodiscard]] HttpResponse head() const;
+  [[nodiscard]] unsigned status() const;
   [[nodiscard]] std::string status_line() const;
   // The target of a redirect as masters write it, `//HOST:PORT/PATH`, without the first slashes.
   [[nodiscard]] std::optional<std::string> redirection() const;
@@ -48,10 +56,13 @@ class ClientConnection : public std::enable_shared_from_this<ClientConnection> {
   // Forgets a whole answer, so that send() can follow. False: the connection takes no more
   // requests.
   [[nodiscard]] bool reuse();
+  // The same after send_each(), so that read_head() can follow.
+  [[nodiscard]] bool next_answer();
 
  private:
   struct Answer;
 
+  [[nodiscard]] std::string first_lines(const std::string& host, const HttpRequest& request) const;
   void write(std::string text, Done done);
   [[nodiscard]] Socket::Done as_result(Done done);
 

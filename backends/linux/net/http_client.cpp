@@ -1,6 +1,7 @@
 #include "backends/linux/net/http_client.hpp"
 
 #include <algorithm>
+#include <boost/asio/post.hpp>
 #include <chrono>
 #include <optional>
 
@@ -25,7 +26,11 @@ class Records final : public RecordStream {
         timeout_(timeout),
         is_replaced_(std::move(is_replaced)) {}
 
-  void set_timeout(Duration timeout) { timeout_ = timeout; }
+  void set_timeout(Duration timeout) override { timeout_ = timeout; }
+  void interrupt() override {
+    boost::asio::post(io_, [this] { connection_->socket()->cut(); });
+  }
+  [[nodiscard]] const std::string& address() const override { return address_; }
 
   Result<void> ask(const std::string& address, const HttpRequest& request,
                    const HttpClient::NextPart& next = {}) {

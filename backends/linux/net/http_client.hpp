@@ -31,6 +31,12 @@ class RecordStream {
   [[nodiscard]] virtual Result<std::string> next() = 0;
   // Whether the server has ended the stream, and nothing of it was lost.
   [[nodiscard]] virtual bool whole() const = 0;
+  // Of the server that has answered, after all redirects.
+  [[nodiscard]] virtual const std::string& address() const = 0;
+  // How long the server can be silent from now on.
+  virtual void set_timeout(Duration timeout) = 0;
+  // Ends the wait of next(), present or later. Only this is thread-safe.
+  virtual void interrupt() = 0;
 };
 
 class HttpClient {
@@ -48,6 +54,9 @@ class HttpClient {
   }
   [[nodiscard]] static Result<HttpClient> of(const std::string& addresses, Caller caller,
                                              Timeouts timeouts);
+
+  [[nodiscard]] const Caller& caller() const { return caller_; }
+  [[nodiscard]] const Timeouts& timeouts() const { return timeouts_; }
 
   // It is asked again and again while a master is silent. True ends the request or the stream.
   using IsReplaced = std::function<bool(const std::string& address)>;

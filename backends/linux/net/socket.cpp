@@ -1,5 +1,6 @@
 #include "backends/linux/net/socket.hpp"
 
+#include <fcntl.h>
 #include <poll.h>
 
 #include <algorithm>
@@ -32,6 +33,11 @@ bool is_tls_error(error_code error, std::initializer_list<int> reasons) {
   return error.category() == asio::error::get_ssl_category() &&
          std::find(reasons.begin(), reasons.end(),
                    ERR_GET_REASON(static_cast<unsigned long>(error.value()))) != reasons.end();
+}
+
+// Asio opens sockets without this, and a child process would keep the connection alive.
+void close_on_exec(Socket::Native& socket) {
+  if (socket.is_open()) fcntl(socket.native_handle(), F_SETFD, FD_CLOEXEC);
 }
 
 }  // namespace
@@ -109,10 +115,12 @@ void Socket::connect_to(const std::vector<Protocol::endpoint>& endpoints, Ready 
                       [self = shared_from_this(), ready = std::move(ready)](
                           error_code error, const Protocol::endpoint&) {
                         if (error) return ready(refuse(self->reason_of(error)));
+                        close_on_exec(self->socket_);  // Each endpoint has a new descriptor.
                         if (!self->tls_stream_) return ready({});
                         self->verify_host();
                         self->handshake(true, ready);
                       });
+  close_on_exec(socket_);
 }
 
 void Socket::verify_host() {
