@@ -37,6 +37,8 @@ class DriverListener {
   // The first and the last thing on the thread of callbacks, which ends with stop or abort.
   virtual void thread_began() {}
   virtual void thread_ends() {}
+  // On that thread, when no callback has come for 20 ms.
+  virtual void thread_rests() {}
   // The last callback. The driver is aborted already.
   virtual void error(const std::string& message) = 0;
 };

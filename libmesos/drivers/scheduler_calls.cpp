@@ -1,0 +1,139 @@
+// What becomes of a call: it is sent, lost for want of a master, or refused.
+#include <utility>
+
+#include "libmesos/drivers/scheduler_session.hpp"
+#include "libmesos/drivers/subscriber.hpp"
+
+namespace meseta::libmesos {
+
+namespace {
+
+template <class Visit>
+void for_each_launched(mesos::v1::scheduler::Call::Accept& accept, Visit visit) {
+  using Operation = mesos::v1::Offer::Operation;
+  for (Operation& operation : *accept.mutable_operations()) {
+    if (operation.type() == Operation::LAUNCH && operation.has_launch()) {
+      for (auto& task : *operation.mutable_launch()->mutable_task_infos()) visit(task);
+    } else if (operation.type() == Operation::LAUNCH_GROUP && operation.has_launch_group()) {
+      auto& group = *operation.mutable_launch_group()->mutable_task_group();
+      for (auto& task : *group.mutable_tasks()) visit(task);
+    }
+  }
+}
+
+void give_executors_to(const mesos::v1::FrameworkID& id,
+                       mesos::v1::scheduler::Call::Accept& accept) {
+  const auto fill = [&](auto& holder) {
+    if (holder.has_executor() && !holder.executor().has_framework_id()) {
+      *holder.mutable_executor()->mutable_framework_id() = id;
+    }
+  };
+  for_each_launched(accept, fill);
+  for (auto& operation : *accept.mutable_operations()) {
+    if (operation.has_launch_group()) fill(*operation.mutable_launch_group());
+  }
+}
+
+}  // namespace
+
+SchedulerSession::Call SchedulerSession::acknowledgement_of(const TaskStatus& status) {
+  Call call;
+  if (status.uuid().empty() || !status.has_agent_id()) return call;
+  call.set_type(Call::ACKNOWLEDGE);
+  *call.mutable_acknowledge()->mutable_agent_id() = status.agent_id();
+  *call.mutable_acknowledge()->mutable_task_id() = status.task_id();
+  call.mutable_acknowledge()->set_uuid(status.uuid());
+  return call;
+}
+
+DriverStatus SchedulerSession::submit(Call& call) {
+  std::unique_lock lock(mutex_);
+  if (const DriverStatus now = status(); now != DriverStatus::Running) return now;
+  if (prepare(call) && !send(call)) lose(call);
+  const auto stream = stream_;
+  lock.unlock();
+  if (stream) stream->wait_for_room();
+  return DriverStatus::Running;
+}
+
+// Completes the call, and notes what it changes. False: it is invalid, which has been reported.
+bool SchedulerSession::prepare(Call& call) {
+  Result<void> valid;
+  switch (call.type()) {
+    case Call::ACCEPT:
+      give_executors_to(terms_.info().id(), *call.mutable_accept());
+      for (const auto& id : call.accept().offer_ids()) offers_.erase(id.value());
+      break;
+    case Call::DECLINE:
+      for (const auto& id : call.decline().offer_ids()) offers_.erase(id.value());
+      break;
+    case Call::SUPPRESS:
+    case Call::REVIVE:
+      valid = terms_.suppress(call);
+      if (!valid) warn(Call::Type_Name(call.type()) + " is refused: " + valid.error().message);
+      break;
+    case Call::UPDATE_FRAMEWORK:
+      valid = terms_.update(*call.mutable_update_framework());
+      if (!valid) fail(valid.error().message);
+      break;
+    default:
+      break;
+  }
+  return valid.has_value();
+}
+
+bool SchedulerSession::send(Call& call) {
+  *call.mutable_framework_id() = terms_.info().id();
+  return connected_ && stream_->send(call.SerializePartialAsString());
+}
+
+// The next subscription makes up for the other calls.
+void SchedulerSession::lose(Call& call) {
+  const Call::Type type = call.type();
+  if (type != Call::ACCEPT && type != Call::KILL && type != Call::MESSAGE &&
+      type != Call::RECONCILE)
+    return;
+  warn(Call::Type_Name(type) + " is dropped: no master is connected");
+  if (type != Call::ACCEPT) return;
+  TaskStatus status;
+  const bool aware = terms_.has(mesos::v1::FrameworkInfo::Capability::PARTITION_AWARE);
+  status.set_state(aware ? mesos::v1::TASK_DROPPED : mesos::v1::TASK_LOST);
+  status.set_reason(TaskStatus::REASON_MASTER_DISCONNECTED);
+  status.set_message("Master disconnected");
+  end_tasks(call, std::move(status));
+}
+
+void SchedulerSession::end_tasks(Call& call, TaskStatus status) {
+  const std::chrono::duration<double> now = std::chrono::system_clock::now().time_since_epoch();
+  status.set_source(TaskStatus::SOURCE_MASTER);
+  status.set_timestamp(now.count());
+  for_each_launched(*call.mutable_accept(), [&](const mesos::v1::TaskInfo& task) {
+    status.mutable_task_id()->set_value(task.task_id().value());
+    status.mutable_agent_id()->set_value(task.agent_id().value());
+    tell_update(status);
+  });
+}
+
+// A v0 framework sees no answers, so it would wait for its tasks and keep the offers for ever.
+bool SchedulerSession::hear_refusal(const std::string& bytes, const HttpResponse& answer) {
+  Call call;
+  if (!blames_call(answer) || !call.ParsePartialFromString(bytes)) return false;
+  const std::string why = reason_in(answer);
+  const std::lock_guard lock(mutex_);
+  warn(Call::Type_Name(call.type()) + " is refused: " + why);
+  if (call.type() == Call::UPDATE_FRAMEWORK) fail(why);
+  if (call.type() != Call::ACCEPT) return true;
+  // With the default filter, or the framework would repeat its mistake at once.
+  Call decline;
+  decline.set_type(Call::DECLINE);
+  *decline.mutable_decline()->mutable_offer_ids() = call.accept().offer_ids();
+  send(decline);
+  TaskStatus status;
+  status.set_state(mesos::v1::TASK_ERROR);
+  status.set_reason(TaskStatus::REASON_TASK_INVALID);
+  status.set_message(why);
+  end_tasks(call, std::move(status));
+  return true;
+}
+
+}  // namespace meseta::libmesos

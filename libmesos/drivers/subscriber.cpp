@@ -1,0 +1,91 @@
+#include "libmesos/drivers/subscriber.hpp"
+
+#include <boost/algorithm/string/replace.hpp>
+#include <utility>
+
+#include "engine/base/try.hpp"
+#include "mesos/v1/scheduler/scheduler.pb.h"
+
+namespace meseta::libmesos {
+
+namespace {
+
+bool names_another_stream(const HttpResponse& answer) {
+  return answer.status == 400 && answer.body.starts_with("The Mesos-Stream-Id does not match");
+}
+
+// Daemons and the HTTP client give advice for commands.
+std::string for_drivers(const std::string& text) {
+  return boost::replace_all_copy(text, "--ssl-enabled", "LIBPROCESS_SSL_ENABLED=true");
+}
+
+}  // namespace
+
+std::string reason_in(const HttpResponse& answer) {
+  const std::string line = answer.body.substr(0, answer.body.find('\n'));
+  return line.empty() ? "status " + std::to_string(answer.status) : line;
+}
+
+bool blames_call(const HttpResponse& answer) {
+  if (answer.status == 403) return answer.body.starts_with("Not authorized");
+  if (names_another_stream(answer) || answer.body.starts_with("Unknown framework")) return false;
+  return answer.status == 400 || answer.status == 413;
+}
+
+Subscriber::Subscriber(MasterFinder::Options access, const DriverLife& life)
+    : finder_(std::make_shared<MasterFinder>(std::move(access))), life_(life) {}
+
+void Subscriber::confirm(const std::string& framework_id) {
+  framework_id_ = framework_id;
+  confirmed_ = true;
+}
+
+Result<ApiStream::Opened> Subscriber::open(const HttpRequest& subscribe) {
+  const auto leader = finder_->leader(finder_->options().timeout);
+  if (!leader) return refuse(for_drivers(leader.error().message));
+  auto opened = open_at(*leader, subscribe);
+  if (opened) return opened;
+  finder_->put_last(*leader);
+  return refuse(for_drivers(opened.error().message));
+}
+
+Result<ApiStream::Opened> Subscriber::open_at(const std::string& leader,
+                                              const HttpRequest& subscribe) {
+  const HttpClient master = finder_->leader_client(leader);
+  if (confirmed_) TRY(check_succession(master, subscribe));
+  // The search can take long, and another driver may have followed this one.
+  if (life_.status() != DriverStatus::Running) return refuse("the driver has ended");
+  auto events = master.open(subscribe);
+  if (!events || (*events)->head().status == 200) confirmed_ = false;
+  TRY(events);
+  address_ = (*events)->address();
+  const HttpResponse& answer = (*events)->head();
+  if (answer.status == 200) {
+    stream_id_ = ApiStream::stream_id(**events);
+    return ApiStream::Opened{*std::move(events), master};
+  }
+  if (answer.status == 401) {
+    refusal_ = master.caller().authorization.empty()
+                   ? "Framework is not authenticated: the master requires a credential"
+                   : "Master refused authentication";
+  } else if (answer.status == 403 || blames_call(answer)) {
+    refusal_ = for_drivers(reason_in(answer));
+  }
+  return refuse(address_ + ": " + reason_in(answer));
+}
+
+Result<void> Subscriber::check_succession(const HttpClient& master, HttpRequest request) {
+  mesos::v1::scheduler::Call call;
+  call.set_type(mesos::v1::scheduler::Call::REQUEST);
+  call.mutable_framework_id()->set_value(framework_id_);
+  call.mutable_request();
+  request.body = call.SerializeAsString();
+  request.headers.emplace_back(ApiStream::kStreamIdHeader, stream_id_);
+  const auto answer = master.ask(request);
+  TRY(answer);
+  if (names_another_stream(*answer)) refusal_ = "Framework failed over";
+  if (refusal_ || answer->status >= 500) return refuse(reason_in(*answer));
+  return {};
+}
+
+}  // namespace meseta::libmesos
