@@ -66,8 +66,9 @@ Coordinator::Outcome::Kind outcome_of_code(int code) {
   if (code == ZOK) return Kind::Done;
   if (code == ZBADVERSION || code == ZNONODE || code == ZNODEEXISTS) return Kind::Conflict;
   constexpr int kQuotaExceeded = -125;
-  const bool refused =
-      code == ZNOAUTH || code == ZINVALIDACL || code == ZBADARGUMENTS || code == kQuotaExceeded;
+  const bool refused = code == ZNOAUTH || code == ZINVALIDACL || code == ZBADARGUMENTS ||
+                       code == ZNOTEMPTY || code == ZNOCHILDRENFOREPHEMERALS ||
+                       code == kQuotaExceeded;
   return refused ? Kind::Refused : Kind::Unknown;
 }
 
@@ -202,6 +203,11 @@ Result<std::vector<ZooKeeperSession::Node>> ZooKeeperSession::nodes(
     nodes.push_back(*std::move(node));
   }
   return nodes;
+}
+
+bool ZooKeeperSession::is_final(const Refusal& failure) {
+  return failure.message == zookeeper_error(ZNOAUTH) ||
+         failure.message == zookeeper_error(ZBADARGUMENTS);
 }
 
 void ZooKeeperSession::catch_up(const std::string& path) {

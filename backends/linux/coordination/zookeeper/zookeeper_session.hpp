@@ -57,6 +57,8 @@ class ZooKeeperSession {
                                                           bool watched = false);
   [[nodiscard]] Result<std::vector<Node>> nodes(const std::string& folder,
                                                 std::span<const std::string> names);
+  // Whether one of these two has failed for a reason that another attempt would meet again.
+  [[nodiscard]] static bool is_final(const Refusal& failure);
   // Lets the server catch up with its leader before it answers the next call.
   void catch_up(const std::string& path);
   // One transaction. The version is that of the node of the last step.

@@ -1,0 +1,158 @@
+#include "libmesos/state/state_nodes.hpp"
+
+#include <algorithm>
+#include <optional>
+
+#include "engine/base/try.hpp"
+#include "libmesos/drivers/driver_life.hpp"
+
+namespace meseta::libmesos {
+
+namespace {
+
+// ZooKeeper does not refuse a longer request, but closes the connection.
+constexpr std::size_t kStateRequestBytesMax = 1U << 20U;
+constexpr std::size_t kStateRequestHeadBytes = 128;
+// Only those on a connection count. Without a bound, one request could hold up all others.
+constexpr int kStateAttemptsMax = 8;
+constexpr std::chrono::milliseconds kStateRetryPause{200};
+
+auto refuse_unconfirmed_write() {
+  return refuse("ZooKeeper has confirmed none of " + std::to_string(kStateAttemptsMax) +
+                " attempts; check its jute.maxbuffer, and fetch the variable to see its state");
+}
+
+}  // namespace
+
+Result<void> StateNodes::connect() {
+  if (session_ && !session_->ended()) return session_->await_connection();
+  session_.reset();
+  const auto opened = ZooKeeperSession::open(access_, {});
+  TRY(opened);
+  session_ = *opened;
+  return {};
+}
+
+template <class Ask>
+auto StateNodes::until_answered(const StateFuture& future, const Ask& ask) -> decltype(ask()) {
+  for (int attempts = 0; !future.cancelled() && (patient_ || reachable_);) {
+    const Result<void> connected = connect();
+    if (std::exchange(reachable_, connected.has_value()) != connected.has_value()) {
+      log_line("ZooKeeperState at " + access_.url.shown() + ": " +
+               (connected ? "connected" : connected.error().message + "; operations wait"));
+    }
+    if (connected) {
+      // Otherwise a server that lags could hide a write, or show a conflict where none is.
+      session_->catch_up("/");
+      auto answer = ask();
+      if (answer || ZooKeeperSession::is_final(answer.error()) || ++attempts == kStateAttemptsMax) {
+        return answer;
+      }
+    }
+    future.wait(kStateRetryPause);
+  }
+  return refuse("no server answers, and the state is finalized");
+}
+
+Result<StateNodes::Found> StateNodes::read(const std::string& name, const StateFuture& future) {
+  const auto nodes = until_answered(future, [&] {
+    return session_->nodes(access_.url.path, {&name, 1});
+  });
+  TRY(nodes);
+  const ZooKeeperSession::Node& node = nodes->front();
+  if (!node.exists) return Found{};
+  const auto variable = variable_of_node(name, node.bytes);
+  TRY(variable);
+  return Found{.variable = *variable, .version = node.version, .created_by = node.created_by};
+}
+
+Result<StateNodes::Outcome::Kind> StateNodes::write(const Step& step, StateFuture& future) {
+  if (!future.begin_write()) return refuse("it is cancelled");
+  const Outcome outcome = session_->apply({step});
+  if (outcome.kind == Outcome::Kind::Refused) return refuse(outcome.why);
+  return outcome.kind;
+}
+
+// It looks first, since ZooKeeper refuses even a folder that exists if its parent belongs to
+// others. After a lost connection the caller's next attempt comes here again.
+Result<void> StateNodes::make_folders() {
+  const std::string& path = access_.url.path;
+  for (std::size_t end = 0; end < path.size();) {
+    end = path.find('/', end + 1);
+    const std::string folder = path.substr(0, end);
+    const auto found = session_->nodes("", std::vector{folder.substr(1)});
+    if (!found || found->front().exists) continue;
+    const Outcome made =
+        session_->apply({{.kind = Step::Kind::Create, .path = folder, .for_all_readers = true}});
+    if (made.kind == Outcome::Kind::Refused) return refuse(folder + ": " + made.why);
+  }
+  return {};
+}
+
+Result<StateAnswer> StateNodes::fetch(const std::string& name, const StateFuture& future) {
+  const auto found = read(name, future);
+  TRY(found);
+  return found->variable ? found->variable : new_variable(name, "");
+}
+
+Result<StateAnswer> StateNodes::store(const StateVariable& variable, StateFuture& future) {
+  const SharedVariable next = new_variable(variable.name, variable.value);
+  const std::string path = access_.url.path + "/" + variable.name;
+  const std::string bytes = node_of_variable(*next);
+  if (kStateRequestHeadBytes + path.size() + bytes.size() > kStateRequestBytesMax) {
+    return refuse("the value has " + std::to_string(variable.value.size()) +
+                  " bytes; with its name and path it must be below 1 MiB");
+  }
+  std::optional<Found> doubted;  // What was there before a write whose answer was lost.
+  for (int attempt = 0;; ++attempt) {
+    const auto found = read(variable.name, future);
+    TRY(found);
+    if (found->variable && found->variable->uuid == next->uuid) return next;
+    if (doubted && (found->version > std::int64_t{doubted->version} + 1 ||
+                    (doubted->variable && found->created_by != doubted->created_by))) {
+      return refuse(
+          "the answer was lost and others have changed the variable since, so it may have been "
+          "stored; fetch it again");
+    }
+    if (found->variable && found->variable->uuid != variable.uuid) return SharedVariable();
+    if (attempt == kStateAttemptsMax) return refuse_unconfirmed_write();
+    const auto outcome = write({.kind = found->variable ? Step::Kind::Set : Step::Kind::Create,
+                                .path = path,
+                                .bytes = bytes,
+                                .version = found->version,
+                                .for_all_readers = true},
+                               future);
+    TRY(outcome);
+    if (*outcome == Outcome::Kind::Done) return next;
+    if (*outcome == Outcome::Kind::Unknown) doubted = *found;
+    if (*outcome == Outcome::Kind::Conflict && !found->variable) TRY(make_folders());
+  }
+}
+
+Result<StateAnswer> StateNodes::expunge(const StateVariable& variable, StateFuture& future) {
+  std::optional<Found> doubted;
+  for (int attempt = 0;; ++attempt) {
+    const auto found = read(variable.name, future);
+    TRY(found);
+    if (doubted && found->created_by != doubted->created_by) return StateAnswer(true);
+    if (!found->variable || found->variable->uuid != variable.uuid) return StateAnswer(false);
+    if (attempt == kStateAttemptsMax) return refuse_unconfirmed_write();
+    const auto outcome = write({.kind = Step::Kind::Remove,
+                                .path = access_.url.path + "/" + variable.name,
+                                .version = found->version},
+                               future);
+    TRY(outcome);
+    if (*outcome == Outcome::Kind::Done) return StateAnswer(true);
+    if (*outcome == Outcome::Kind::Unknown) doubted = *found;
+  }
+}
+
+Result<StateAnswer> StateNodes::names(const StateFuture& future) {
+  const std::string folder = access_.url.path.empty() ? "/" : access_.url.path;
+  auto children = until_answered(future, [&] { return session_->children(folder); });
+  TRY(children);
+  std::sort(children->begin(), children->end());
+  return *std::move(children);
+}
+
+}  // namespace meseta::libmesos
