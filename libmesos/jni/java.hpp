@@ -1,0 +1,142 @@
+// Java is the JVM as one attached thread sees it.
+//
+//   1. After a Java exception each function throws JavaThrew, and leaves the exception pending.
+//   2. native_method() ends each C++ exception, as none may reach the JVM.
+//   3. Each reference has an owner, so a thread that never returns to Java leaks none.
+#pragma once
+
+#include <jni.h>
+
+#include <chrono>
+#include <exception>
+#include <memory>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+// Begins the definition of a native method of the package org.apache.mesos. The JVM tries the name
+// without a signature first, so overloads must not have that one.
+#define MESOS_NATIVE(type, name) extern "C" JNIEXPORT type JNICALL Java_org_apache_mesos_##name
+
+namespace meseta::libmesos {
+
+inline constexpr jint kJniVersion = JNI_VERSION_1_6;
+
+struct JavaThrew {};
+
+struct DeleteLocal {
+  JNIEnv* env = nullptr;
+  void operator()(jobject object) const { env->DeleteLocalRef(object); }
+};
+struct DeleteGlobal {
+  JavaVM* vm = nullptr;
+  bool weak = false;
+  void operator()(jobject object) const;  // On any thread.
+};
+using LocalRef = std::unique_ptr<_jobject, DeleteLocal>;
+using GlobalRef = std::unique_ptr<_jobject, DeleteGlobal>;
+
+template <class Reference>
+jclass as_class(const Reference& reference) {
+  return static_cast<jclass>(reference.get());
+}
+
+class Java {
+ public:
+  explicit Java(JNIEnv* env) : env_(env) {}
+
+  JNIEnv* operator->() const { return env_; }
+  [[nodiscard]] JavaVM* vm() const;
+
+  void check() const {
+    if (env_->ExceptionCheck() == JNI_TRUE) throw JavaThrew();
+  }
+  template <class T>
+  T checked(T result) const {
+    check();
+    return result;
+  }
+  [[noreturn]] void raise(const char* type, std::string_view message) const;
+  // Raises NullPointerException for null.
+  void require(jobject object, std::string_view what) const;
+  // Also raises ClassCastException, as the JVM does not check the elements of collections.
+  void require(jobject object, jclass type, std::string_view what) const;
+  // As check(), but an exception of this class is cleared.
+  void forgive(const char* exception_type) const;
+  // Turns the C++ exception that is being handled into a pending one of Java.
+  void pass_exception() const noexcept;
+
+  [[nodiscard]] LocalRef own(jobject result) const { return checked(LocalRef(result, {env_})); }
+  [[nodiscard]] GlobalRef keep(jobject object) const;
+  [[nodiscard]] GlobalRef keep_weakly(jobject object) const;
+
+  // Finds the classes of the jar only within a native method: other threads lack its class loader.
+  [[nodiscard]] LocalRef find_class(const char* name) const;
+  [[nodiscard]] jmethodID method(const char* type, const char* name, const char* signature) const;
+  [[nodiscard]] jfieldID field(const char* type, const char* name, const char* signature) const;
+  // Both give null if the jar is too old for it.
+  [[nodiscard]] LocalRef class_if_present(const char* name) const;
+  [[nodiscard]] jfieldID field_if_present(const char* type, const char* name,
+                                          const char* signature) const;
+
+  template <class... Arguments>
+  LocalRef construct(const char* type, const char* signature, Arguments... arguments) const {
+    return own(env_->NewObject(as_class(find_class(type)), method(type, "<init>", signature),
+                               arguments...));
+  }
+  template <class... Arguments>
+  LocalRef call_static(const char* type, const char* name, const char* signature,
+                       Arguments... arguments) const {
+    const LocalRef found = find_class(type);
+    jmethodID id = checked(env_->GetStaticMethodID(as_class(found), name, signature));
+    return own(env_->CallStaticObjectMethod(as_class(found), id, arguments...));
+  }
+
+  [[nodiscard]] std::string bytes_of(jobject array, std::string_view what) const;
+  [[nodiscard]] LocalRef byte_array(std::string_view bytes) const;
+  // Texts are real UTF-8. That of JNI's own functions differs for U+0000 and beyond U+FFFF.
+  [[nodiscard]] std::string text_of(jobject string, std::string_view what) const;
+  [[nodiscard]] LocalRef string(std::string_view text) const;
+  [[nodiscard]] std::chrono::nanoseconds duration_of(jlong count, jobject time_unit) const;
+
+  // `convert` gives the bytes of an element.
+  template <class Convert>
+  std::vector<std::string> elements_of(jobject collection, const Convert& convert) const {
+    const LocalRef owner = array_of(collection);
+    auto* const array = static_cast<jobjectArray>(owner.get());
+    std::vector<std::string> elements(static_cast<std::size_t>(env_->GetArrayLength(array)));
+    jsize index = 0;
+    for (std::string& element : elements) {
+      element = convert(own(env_->GetObjectArrayElement(array, index++)).get());
+    }
+    return elements;
+  }
+  // An ArrayList, which its receiver may change. `convert` gives the object of an element.
+  template <class Convert>
+  LocalRef list(std::span<const std::string> elements, const Convert& convert) const {
+    LocalRef result = empty_list();
+    for (const std::string& element : elements) add(result.get(), convert(element).get());
+    return result;
+  }
+
+ private:
+  [[nodiscard]] LocalRef array_of(jobject collection) const;
+  [[nodiscard]] LocalRef empty_list() const;
+  void add(jobject to_list, jobject element) const;
+
+  JNIEnv* env_;
+};
+
+template <class Body>
+auto native_method(JNIEnv* env, const Body& body) noexcept {
+  const Java java(env);
+  try {
+    return body(java);
+  } catch (...) {
+    java.pass_exception();
+    return decltype(body(java))();
+  }
+}
+
+}  // namespace meseta::libmesos

@@ -1,0 +1,68 @@
+#include "libmesos/jni/message_class.hpp"
+
+#include <utility>
+
+#include "api/v0/old_parsers.hpp"
+
+namespace meseta::libmesos {
+
+namespace {
+
+using api::v0::Release;
+
+template <class Message>
+std::string fitted_as(const std::string& bytes, Release release) {
+  Message message;
+  if (!message.ParsePartialFromString(bytes)) return bytes;
+  api::v0::fit(message, release);
+  return message.SerializePartialAsString();
+}
+
+// The driver itself fits the states of tasks.
+std::string fitted_message(const std::string& name, const std::string& bytes, Release release) {
+  if (name == "Offer") return fitted_as<mesos::v1::Offer>(bytes, release);
+  if (name == "TaskInfo") return fitted_as<mesos::v1::TaskInfo>(bytes, release);
+  if (name == "ExecutorInfo") return fitted_as<mesos::v1::ExecutorInfo>(bytes, release);
+  if (name == "FrameworkInfo") return fitted_as<mesos::v1::FrameworkInfo>(bytes, release);
+  if (name == "SlaveInfo") return fitted_as<mesos::v1::AgentInfo>(bytes, release);
+  return bytes;
+}
+
+}  // namespace
+
+std::string protos_type(const std::string& name) {
+  return "Lorg/apache/mesos/Protos$" + name + ";";
+}
+
+MessageClass::MessageClass(Java java, std::string name, const std::string& outer)
+    : name_(std::move(name)) {
+  const std::string type = outer + "$" + name_;
+  class_ = java.keep(java.find_class(type.c_str()).get());
+  to_bytes_ = java.method(type.c_str(), "toByteArray", "()[B");
+  parse_ = java.checked(
+      java->GetStaticMethodID(as_class(class_), "parseFrom", ("([B)L" + type + ";").c_str()));
+}
+
+std::string MessageClass::bytes_of(Java java, jobject message) const {
+  java.require(message, as_class(class_), name_);
+  return java.bytes_of(java.own(java->CallObjectMethod(message, to_bytes_)).get(), name_);
+}
+
+std::vector<std::string> MessageClass::bytes_of_each(Java java, jobject collection) const {
+  return java.elements_of(collection, [&](jobject message) { return bytes_of(java, message); });
+}
+
+LocalRef MessageClass::parse(Java java, const std::string& bytes) const {
+  const auto attempt = [&](const std::string& form) {
+    return java->CallStaticObjectMethod(as_class(class_), parse_, java.byte_array(form).get());
+  };
+  jobject message = attempt(bytes);
+  for (const Release release : {Release::From028, Release::From022, Release::From020}) {
+    if (java->ExceptionCheck() == JNI_FALSE) break;
+    java.forgive("java/io/IOException");  // The base of InvalidProtocolBufferException.
+    message = attempt(fitted_message(name_, bytes, release));
+  }
+  return java.own(message);
+}
+
+}  // namespace meseta::libmesos
