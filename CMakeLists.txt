@@ -41,7 +41,7 @@ meseta_part(WEB "Web page" NEEDS LINUX PACKAGES "libjs-dygraphs DATA DYGRAPHS_DI
 meseta_part(LUA "Lua module" PACKAGES "liblua5.4-dev PKG_CONFIG lua lua5.4-c++")
 # Without it, simulating a million tasks takes a fifth longer.
 meseta_part(JEMALLOC "jemalloc" FOR all PACKAGES "libjemalloc-dev PKG_CONFIG jemalloc jemalloc")
-meseta_part(LIBMESOS "libmesos" EXTRA NEEDS ZOOKEEPER PACKAGES "default-jdk-headless JDK JNI_INCLUDE_DIR jni.h")
+meseta_part(LIBMESOS "libmesos" EXTRA NEEDS ZOOKEEPER PACKAGES "default-jdk-headless JDK JNI_INCLUDE_DIR jni.h" "patchelf PROGRAM PATCHELF patchelf")
 
 add_subdirectory(engine)
 meseta_subdirectory(text FOR sim linux)

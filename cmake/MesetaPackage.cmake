@@ -1,4 +1,4 @@
-# The Debian packages meseta, meseta-modules and meseta-dev: `./dev package`. Each is a group of install
+# The Debian packages meseta, meseta-modules, meseta-dev and meseta-libmesos: `./dev package`. Each is a group of install
 # components, so together they have the files of `cmake --install --strip` with the prefix /usr.
 
 set(CPACK_GENERATOR DEB)
@@ -44,6 +44,7 @@ set(CPACK_DEBIAN_PROGRAMS_DESCRIPTION "The master, the agent, the simulator and 
 set(CPACK_DEBIAN_PROGRAMS_PACKAGE_SHLIBDEPS ON)
 set(CPACK_DEBIAN_PROGRAMS_PACKAGE_DEPENDS "systemd | systemd-standalone-sysusers | systemd-sysusers")
 set(CPACK_DEBIAN_PROGRAMS_PACKAGE_RECOMMENDS "meseta-modules, ca-certificates, logrotate, tzdata")
+set(CPACK_DEBIAN_PROGRAMS_PACKAGE_SUGGESTS meseta-libmesos)
 set(CPACK_DEBIAN_PROGRAMS_PACKAGE_CONTROL_EXTRA "${debian}/conffiles" "${debian}/postinst" "${debian}/prerm" "${debian}/postrm")
 
 meseta_package(MODULES meseta-modules package_modules)
@@ -60,6 +61,20 @@ set(boost "${Boost_VERSION_MAJOR}.${Boost_VERSION_MINOR}")
 string(JOIN ", " CPACK_DEBIAN_DEV_PACKAGE_DEPENDS "${same_meseta}" libboost${boost}-dev libboost-program-options${boost}-dev
        libexpected-dev libprotobuf-dev libre2-dev libsimdjson-dev libyaml-cpp-dev pkg-config zlib1g-dev)
 set(CPACK_DEBIAN_DEV_PACKAGE_RECOMMENDS "cmake (>= 3.25), g++ | clang, make | ninja-build")
+
+# It does not depend on meseta, as the machine of a framework needs nothing else.
+if(TARGET libmesos)
+  meseta_package(JVM meseta-libmesos libmesos)
+  install(FILES "${debian}/libmesos.lintian-overrides" RENAME meseta-libmesos
+          DESTINATION "${CMAKE_INSTALL_DATAROOTDIR}/lintian/overrides" COMPONENT debian_JVM)
+  set(CPACK_DEBIAN_JVM_DESCRIPTION "The library libmesos.so, with which Spark and other frameworks on the JVM\nreach a cluster of Meseta.")
+  set(CPACK_DEBIAN_JVM_PACKAGE_SECTION java)
+  # The libraries that it brings were built for the glibc of this system.
+  execute_process(COMMAND getconf GNU_LIBC_VERSION OUTPUT_VARIABLE glibc)
+  string(REGEX MATCH "[0-9.]+" glibc "${glibc}")
+  set(CPACK_DEBIAN_JVM_PACKAGE_DEPENDS "libc6 (>= ${glibc})")
+  set(CPACK_DEBIAN_JVM_PACKAGE_SUGGESTS default-jre-headless)
+endif()
 
 get_property(CPACK_MESETA_LEFT_OUT GLOBAL PROPERTY meseta_parts_left_out)
 set(CPACK_PROJECT_CONFIG_FILE "${PROJECT_SOURCE_DIR}/cmake/MesetaPackageCheck.cmake")

@@ -51,5 +51,6 @@ rm -rf "$new"
 install -D -m 644 "$library" "$new/libmesos.so"
 "$strip" "$new/libmesos.so" # First, as strip can damage what patchelf has written.
 adopt libmesos.so
+install -m 644 "$(dirname "$0")/../packaging/debian/copyright" "$new/libmesos.so.copyright"
 rm -rf "$folder"
 mv "$new" "$folder"

@@ -76,6 +76,10 @@ if(TARGET meseta)
   meseta_install_script(version version_test.py "${PROJECT_BINARY_DIR}" ${PROJECT_VERSION})
 endif()
 
+if(TARGET libmesos)
+  meseta_install_script(libmesos libmesos_test.py "${PROJECT_BINARY_DIR}" ENVIRONMENT "CXX=${CMAKE_CXX_COMPILER}")
+endif()
+
 meseta_install_script(package_names package_names_test.py)
 
 # The tests of a part are left out with it. So a developer's tests must not pass if a package is missing.
@@ -98,6 +102,8 @@ if(NOT left_out AND PROJECT_IS_TOP_LEVEL)
                         ENVIRONMENT "MESETA_PACKAGES=${packages}" ${building})
   meseta_install_script(lintian packages_test.py "${PROJECT_BINARY_DIR}" Lintian BUSY 60 ENVIRONMENT "MESETA_PACKAGES=${packages}")
   meseta_install_script(chroot chroot_test.py "${PROJECT_BINARY_DIR}" BUSY 180 TIMEOUT 1800 ENVIRONMENT "MESETA_PACKAGES=${packages}")
+  meseta_install_script(guides guides_test.py "${PROJECT_BINARY_DIR}" OWN_NETWORK BUSY 60 TIMEOUT 1200
+                        ENVIRONMENT "MESETA_PACKAGES=${packages}" "MESETA=$<TARGET_FILE:meseta>")
   set_tests_properties(install.make_packages PROPERTIES FIXTURES_SETUP packages)
-  set_tests_properties(install.packages install.lintian install.chroot PROPERTIES FIXTURES_REQUIRED packages)
+  set_tests_properties(install.packages install.lintian install.chroot install.guides PROPERTIES FIXTURES_REQUIRED packages)
 endif()

@@ -68,7 +68,7 @@ class CleanDebian(unittest.TestCase):
                               apt-get install {PACKAGES}/*.deb
                               meseta version
                               cp /usr/bin/meseta /srv/client
-                              dpkg --purge meseta-dev meseta-modules meseta
+                              dpkg --purge meseta-libmesos meseta-dev meseta-modules meseta
                               apt-get install sudo logrotate
                               rm /var/lib/apt/lists/*_Packages*  # Each later call of apt would read them again.
                               useradd --create-home newcomer
@@ -77,7 +77,7 @@ class CleanDebian(unittest.TestCase):
 
     def tearDown(self) -> None:
         self.system.shell("""systemctl stop 'test-*'
-                             dpkg --purge meseta-dev meseta-modules meseta
+                             dpkg --purge meseta-libmesos meseta-dev meseta-modules meseta
                              systemctl reset-failed
                              rm -rf /var/lib/meseta""")
 
@@ -176,7 +176,7 @@ class CleanDebian(unittest.TestCase):
         pid = self.start_sleeper()
         self.system.shell("apt-get remove meseta; systemctl stop test-sleeper")
         self.system.wait_for(f"test ! -e /proc/{pid} && ! grep ^meseta /proc/[0-9]*/comm")
-        self.system.shell("test -e /etc/meseta/master.yaml; apt-get purge meseta")
+        self.system.shell("test -e /etc/meseta/master.yaml; apt-get purge meseta; dpkg --purge meseta-libmesos")
         left = self.system.shell("find / -xdev -path /srv -prune -o -name '*meseta*' -print -prune")
         self.assertEqual(left, "/var/lib/meseta")
 

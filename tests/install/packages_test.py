@@ -22,6 +22,8 @@ FOLDERS = {"meseta": r"bin|lib/(systemd/system|sysusers.d|meseta/mesos)|"
                      r"meseta/monitoring|meseta/scenarios(/\w+)?)",
            "meseta-modules": r"lib/meseta/modules|share/meseta/policies",
            "meseta-dev": r"include/meseta/.*|lib/meseta|lib/cmake/meseta"}
+if "CPACK_DEBIAN_JVM_PACKAGE_NAME" in (BUILD / "CPackConfig.cmake").read_text(encoding="utf-8"):  # It needs a JDK.
+    FOLDERS["meseta-libmesos"] = "lib/meseta/libmesos"
 SETTINGS = {"etc/meseta/master.yaml", "etc/meseta/agent.yaml", "etc/meseta/up.yaml", "etc/logrotate.d/meseta"}
 FIRST_PAGES = {f"usr/share/doc/meseta/{name}.md" for name in ("README", "ARCHITECTURE", "CONTRIBUTING", "STYLE")}
 # What the CMake package looks for, and the Debian package that has it.
@@ -43,7 +45,7 @@ def files(root: Path) -> set[str]:
 
 def about(package: str) -> set[str]:
     return {f"usr/share/doc/{package}/copyright", f"usr/share/doc/{package}/changelog.gz"} | (
-        {"usr/share/lintian/overrides/meseta"} if package == "meseta" else set())
+        {f"usr/share/lintian/overrides/{package}"} if package in ("meseta", "meseta-libmesos") else set())
 
 
 class Packages(unittest.TestCase):

@@ -17,16 +17,16 @@ from pathlib import Path
 
 PAGE = Path("docs/start/installing.md").read_text(encoding="utf-8")
 TITLES = {"LINUX": "Linux backend", "DOCKER": "Docker containerizer", "WEB": "Web page", "LUA": "Lua module",
-          "JEMALLOC": "jemalloc", "ZOOKEEPER": "Masters on ZooKeeper", "ETCD": "Masters on etcd"}
+          "JEMALLOC": "jemalloc", "ZOOKEEPER": "Masters on ZooKeeper", "ETCD": "Masters on etcd", "LIBMESOS": "libmesos"}
 DEVELOPER = ("-DDEVELOPER=ON", "-DBUILD_TESTING=ON", "-DBUILD_BENCHMARKS=ON")
 SIMULATOR = {"meseta", "cli", "backends_sim"}
 DAEMONS = {"api", "backends_linux", "cli_linux", "meseta_init", "meseta_fetch", "meseta_pull"}
-TARGETS = {"LINUX": DAEMONS, "DOCKER": {"meseta_docker"}, "LUA": {"meseta_lua"}}
+TARGETS = {"LINUX": DAEMONS, "DOCKER": {"meseta_docker"}, "LUA": {"meseta_lua"}, "LIBMESOS": {"libmesos"}}
 # The targets and tests that need a part, by example.
 DEVELOPER_TARGETS = {"LINUX": {"backends_linux_test", "api_test", "fuzzers", "bench_daemon", "bench_pages"},
                      "DOCKER": {"bench_docker"}, "LUA": {"modules_lua_test"}}
 TESTS = {"LINUX": {"clients.framework", "install.units", "bench.network"}, "DOCKER": {"clients.docker", "clients.podman"},
-         "WEB": {"clients.web_files"}, "LUA": {"install.modules"}}
+         "WEB": {"clients.web_files"}, "LUA": {"install.modules"}, "LIBMESOS": {"install.libmesos"}}
 
 
 def packages_of(part: str) -> list[str]:
@@ -91,6 +91,10 @@ class Case(unittest.TestCase):
     def setUp(self) -> None:
         self.build = Path(self.enterContext(tempfile.TemporaryDirectory(prefix="meseta-"))).resolve() / "build"
         self.mirror = Mirror(self.build.parent / "root")
+        # Nothing is compiled, so this is enough of a JDK.
+        self.jni = self.mirror.root / "jdk/include/jni.h"
+        self.jni.parent.mkdir(parents=True)
+        self.jni.touch()
 
     def configure(self, *options: str, hidden: Iterable[Path] = ()) -> Configured:
         """All calls of a test use one build folder, as a user does after installing or removing a package."""
@@ -104,7 +108,8 @@ class Case(unittest.TestCase):
             ["cmake", "-S", ".", "-B", str(build), "-G", "Ninja", "-DBUILD_TESTING=OFF", "-DBUILD_BENCHMARKS=OFF",
              f"-DCMAKE_FIND_ROOT_PATH={root}", *(f"-DCMAKE_FIND_ROOT_PATH_MODE_{kind}=ONLY" for kind in ("INCLUDE", "LIBRARY", "PACKAGE")),
              *options],
-            env={**os.environ, "PKG_CONFIG_PATH": "", "PKG_CONFIG_LIBDIR": ":".join(f"{root}{folder}" for folder in search)},
+            env={**os.environ, "JAVA_HOME": "/jdk", "PKG_CONFIG_PATH": "",
+                 "PKG_CONFIG_LIBDIR": ":".join(f"{root}{folder}" for folder in search)},
             check=False, text=True, capture_output=True)
         self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
         model = json.loads(next(api.glob("reply/codemodel-v2-*.json")).read_text(encoding="utf-8"))
@@ -116,6 +121,8 @@ class Case(unittest.TestCase):
         """The named parts are left out for these reasons, and all others are built."""
         if "LINUX" in reasons:
             reasons["DOCKER"] = reasons["WEB"] = reasons["ZOOKEEPER"] = reasons["ETCD"] = "needs MESETA_LINUX"
+        if "ZOOKEEPER" in reasons:
+            reasons["LIBMESOS"] = "needs MESETA_ZOOKEEPER"
         self.assertEqual(configured.summary,
                          {title: f"not built ({reasons[part]})" if part in reasons else "built" for part, title in TITLES.items()})
         self.assertLessEqual(SIMULATOR, set(configured.targets))
@@ -160,7 +167,7 @@ class Options(Case):
         configured = self.configure(*DEVELOPER)
         self.expect(configured)
         self.assertEqual(configured.warnings, [])
-        for parts in ["LINUX"], ["DOCKER", "LUA", "ZOOKEEPER"], ["WEB", "JEMALLOC", "ETCD"]:
+        for parts in ["LINUX"], ["DOCKER", "LUA", "ZOOKEEPER"], ["WEB", "JEMALLOC", "ETCD", "LIBMESOS"]:
             with self.subTest(parts):
                 configured = self.configure(*DEVELOPER, *(f"-DMESETA_{one}={'OFF' if one in parts else 'ON'}" for one in TITLES))
                 self.expect(configured, **{part: f"MESETA_{part} is OFF" for part in parts})
@@ -178,6 +185,13 @@ class Packages(Case):
                 missing = [package for number, package in enumerate(packages, 1) if number >> bit & 1]
                 with self.subTest(missing):
                     self.expect_missing(self.configure(hidden=files_of(*missing)), part, *missing)
+
+    def test_without_a_jdk_only_libmesos_is_left_out_and_nothing_warns(self) -> None:
+        self.jni.unlink()
+        configured = self.configure(*DEVELOPER, hidden=Path("/usr/lib").glob("jvm"))
+        self.expect(configured, LIBMESOS="missing default-jdk-headless")
+        self.assertEqual(configured.warnings, [])
+        self.assertIn("install.packages", configured.tests())
 
     def test_a_library_with_another_api_is_named_with_its_version(self) -> None:
         own = next(file for file in files_of("libjwt-dev") if file.name == "libjwt.pc")
