@@ -28,10 +28,10 @@ def is_pid(text: str) -> bool:
 
 
 class Driver(Peer):
-    def __init__(self, version: str, name: str = "") -> None:
+    def __init__(self, version: str, name: str = "", ip: str = "127.0.0.1") -> None:
         self.faults: list[str] = []
         self.is_registered = False
-        super().__init__(version, name)
+        super().__init__(version, name, ip)
 
     def arrived(self, message: Message) -> None:
         try:
@@ -228,14 +228,14 @@ class Scheduler(Driver):
 class Executor(Driver):
     """It runs in the test, for a process in the container that only waits. `variables` are of that process, with its PID."""
 
-    def __init__(self, version: str, variables: dict[str, str]) -> None:
+    def __init__(self, version: str, variables: dict[str, str], ip: str = "127.0.0.1") -> None:
         self.variables = variables
         self.agent, self.agent_id = variables["MESOS_SLAVE_PID"], variables["MESOS_SLAVE_ID"]
         self.ids: dict = {"framework_id": variables["MESOS_FRAMEWORK_ID"], "executor_id": variables["MESOS_EXECUTOR_ID"]}
         self.process = os.pidfd_open(int(variables["PID"]))
         self.tasks: dict[str, dict] = {}  # Those of which no update is acknowledged.
         self.updates: dict[bytes, dict] = {}  # The unacknowledged ones.
-        super().__init__(version, "executor(1)")
+        super().__init__(version, "executor(1)", ip)
         self.link(self.agent)
 
     def handle(self, message: Message, content: dict) -> None:

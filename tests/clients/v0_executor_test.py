@@ -145,12 +145,11 @@ class Messages(ExecutorCase):
         self.executor_of(info["executor_id"]).register()
         self.assertIn("group", driver.update("t")["update"]["status"]["message"])
 
-    def test_the_end_of_the_agents_link_means_nothing(self) -> None:
+    def test_it_outlives_the_agents_link_but_not_its_container(self) -> None:
         driver = self.registered()
         executor = self.working(driver)
         executor.break_incoming()
-        executor.tell(b"still here")
-        driver.next("ExecutorToFramework")
+        executor.reconnect()
         driver.kill("t")
         self.assertEqual(executor.receive("KillTask", "ShutdownExecutor").name, "KillTask")
         executor.exit()

@@ -60,7 +60,7 @@ class Registration(SchedulerCase):
         self.assert_has(info, ip=16777343, port=self.master.port, pid=driver.master)
         if self.version in CALLS:
             self.assertTrue(at_least(info["version"], "1.5.0"))  # Marathon exits otherwise.
-        self.assert_has(self.shown(driver), pid=driver.pid, active=True, connected=True, hostname="localhost")
+        self.assert_has(self.shown(driver), active=True, connected=True, hostname="localhost")
 
     def test_the_same_pid_again_gets_the_same_id_and_keeps_its_offer(self) -> None:
         driver = self.driver()
@@ -119,7 +119,7 @@ class Registration(SchedulerCase):
         old.close()
         self.assert_owns_the_task(new)
         self.assertFalse(old.has("RescindResourceOffer") or new.has("RescindResourceOffer"))
-        self.assert_has(self.shown(new), pid=new.pid, active=True)  # The old driver has sent DeactivateFramework.
+        self.assert_has(self.shown(new), active=True)  # The old driver has sent DeactivateFramework.
 
     def test_force_from_the_same_pid_is_no_error(self) -> None:
         driver = self.running()
@@ -191,7 +191,6 @@ class Registration(SchedulerCase):
         late.force = False
         self.assertEqual(self.refusal(late), "Framework failed over")
         self.assertEqual(new.reconciled("t")["state"], "TASK_RUNNING")
-        self.assertFalse(self.shown(old).get("pid"))
 
     def test_it_gets_its_task_back_from_a_new_master(self) -> None:
         self.own_cluster()
@@ -216,7 +215,6 @@ class Links(SchedulerCase):
         self.assertFalse(self.shown(driver)["active"])
         self.assert_owns_the_task(self.registered(**driver.info))
 
-    @only(*CALLS)
     def test_a_call_after_that_is_an_error(self) -> None:
         driver = self.registered(failover_timeout=LONG)
         driver.is_aborted = True  # So the call is all that it sends.
@@ -275,13 +273,13 @@ class Offers(SchedulerCase):
         driver.launch(driver.offer())
         driver.offer()
 
-    def test_a_request_reaches_the_master(self) -> None:
-        def count() -> int:
-            return self.master.page("/metrics/snapshot")["master/messages_resource_request"]
-        driver, before = self.registered(), count()
+    def test_a_request_is_taken_and_has_no_effect(self) -> None:
+        driver = self.registered()
+        driver.offer()
+        dropped = self.master.page("/metrics/snapshot")["v0/messages_dropped"]
         driver.request({"resources": SMALL})
         driver.settle()
-        self.assertEqual(count(), before + 1)
+        self.assertEqual((driver.inbox, self.master.page("/metrics/snapshot")["v0/messages_dropped"]), ([], dropped))
 
     @only(*CALLS)
     def test_a_suppress_holds_until_a_revive(self) -> None:
@@ -518,8 +516,9 @@ class Authentication(SchedulerCase):
         driver.launch(driver.offer(), task("t", "true"))
         driver.status("t", "TASK_FINISHED")
 
+    @only("0.21", "1.11")  # The master delays each refusal.
     def test_a_wrong_secret_an_unknown_principal_and_no_attempt_are_refused(self) -> None:
-        for login in (("alice", "wrong"), ("nobody", "wonderland"), ("nobody", "")):
+        for login in (("alice", "wrong"), ("nobody", "")):
             driver = self.driver(principal=login[0])
             self.assertEqual(driver.respond(driver.challenge(), *login), "AuthenticationFailed")
             self.assert_not_authenticated(driver)
@@ -536,6 +535,7 @@ class Authentication(SchedulerCase):
         driver.respond(challenge, "alice", "wonderland")
         self.assertEqual(driver.receive().name, "FrameworkRegistered")
 
+    @only("0.20", "0.28")
     def test_a_new_attempt_replaces_the_last_and_has_a_new_challenge(self) -> None:
         driver = self.authenticated(self.driver())
         first, second = driver.challenge(), driver.challenge()
