@@ -25,7 +25,7 @@ constexpr MesosFlag not_taken(Words name, Words why, Words usual = {}) {
 // One line for each flag.
 // clang-format off
 constexpr Words kOwnElection = "modules cannot elect or find the leader; use --store of the masters, and its URL in --master";
-constexpr Words kBasicOnly = "agents and frameworks use HTTP authentication, not SASL; use --credentials or --http-authenticators";
+constexpr Words kNoSaslModules = "v0 schedulers use CRAM-MD5, and all others HTTP authentication; use --credentials or --http-authenticators";
 constexpr Words kRegistry = "the registry is in the store of --zk, or else a SQLite file in --work-dir";
 constexpr Words kOnePolicy = "one policy orders both roles and frameworks";
 constexpr Words kRetries = "authentication is part of the registration; use --registration-backoff-factor";
@@ -77,13 +77,13 @@ constexpr MesosFlag kOfMaster[]{
     applied("agent_reregister_timeout"),
     applied("allocation_interval"),
     renamed("allocator", "allocation-policy", "modules must be built for Meseta", "HierarchicalDRF"),
-    renamed("authenticate", "authenticate-frameworks", "it applies to the HTTP API"),
+    renamed("authenticate", "authenticate-frameworks", "it applies to the v0 protocol and to the HTTP API"),
     applied("authenticate_agents"),
-    applied("authenticate_frameworks", "it applies to the HTTP API"),
+    applied("authenticate_frameworks", "it applies to the v0 protocol and to the HTTP API"),
     renamed("authenticate_http", "authenticate-http-readwrite"),
-    renamed("authenticate_http_frameworks", "authenticate-frameworks"),
-    ignored("authentication_v0_timeout", "there is no v0 API; frameworks use the HTTP API with --credentials"),
-    not_taken("authenticators", kBasicOnly, "crammd5"),
+    renamed("authenticate_http_frameworks", "authenticate-frameworks", "it applies to the v0 protocol, too"),
+    applied("authentication_v0_timeout"),
+    not_taken("authenticators", kNoSaslModules, "crammd5"),
     renamed("authorizers", "authorizer", "a module is asked in addition to --acls, not instead", "local"),
     applied("cluster"),
     applied("credentials", "only in JSON"),

@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "backends/linux/launcher/cgroup_delegation.hpp"
+#include "backends/linux/libprocess/http_messenger.hpp"
 #include "backends/linux/log/request_log.hpp"
 #include "backends/linux/namespaces/services_endpoint.hpp"
 #include "backends/linux/net/address.hpp"
@@ -157,8 +158,10 @@ void set_cgroup_home(DaemonOptions& options) {
 
 Daemon::Daemon(Options options, const Containerizers::Factory& containerizers)
     : options_(std::move(options)),
+      messenger_(std::make_unique<HttpMessenger>(reactor_, log_, options_.v0,
+                                                 options_.security.caller.tls)),
       master_(policy_of(options_)),
-      agents_({reactor_, router_, store_, log_}, options_, containerizers,
+      agents_(services(), options_, containerizers,
               [this](const ContainerEvent& event) { engine_observer_.container_step(event); }),
       authenticator_(reactor_, options_.security.credentials, options_.security.credentials_file),
       readers_{options_.master.empty() ? "mesos-master-readonly" : "mesos-agent-readonly",
@@ -174,6 +177,9 @@ Daemon::Daemon(Options options, const Containerizers::Factory& containerizers)
       http_(
           reactor_,
           [this](const HttpRequest& request, const std::shared_ptr<HttpExchange>& exchange) {
+            if (const auto message = MessageHead::of(request)) {
+              return messenger_->handle(*message, request, exchange);
+            }
             serve(request, logged(log_, request, exchange));
           },
           {.connections = connections_max(options_)},
@@ -202,6 +208,10 @@ Result<std::unique_ptr<Daemon>> Daemon::start(Options options) {
   std::unique_ptr<Daemon> daemon(new Daemon(std::move(options), *containerizers));
   TRY(daemon->begin());
   return daemon;
+}
+
+DaemonServices Daemon::services() {
+  return {reactor_, router_, store_, log_, options_.v0.enabled ? messenger_.get() : nullptr};
 }
 
 Result<void> Daemon::begin() {
@@ -238,6 +248,10 @@ Result<void> Daemon::listen() {
   const auto port = http_.listen(options_.ip, options_.port, options_.security.caller.tls);
   TRY(port);
   options_.port = *port;
+  messenger_->set_address({.ip = parse_ipv4(options_.ip).value_or(0),
+                           .port = *port,
+                           .advertised_ip = parse_ipv4(options_.advertise_ip).value_or(0),
+                           .advertised_port = options_.advertise_port});
   sites_ = sites_of(options_, *port, options_.master);
   if (!options_.socket_file.empty()) {
     TRY(http_.listen_at(options_.socket_file));
@@ -262,7 +276,11 @@ Result<void> Daemon::listen() {
                        },
                    .agent_trouble = [this](NodeId agent) { return router_.trouble(agent); },
                    .volumes = agents_.volumes(),
-                   .security_metrics = [this](MetricWriter& out) { security_watch_.write(out); }});
+                   .security_metrics =
+                       [this](MetricWriter& out) {
+                         security_watch_.write(out);
+                         messenger_->write_metrics(out);
+                       }});
   return {};
 }
 
@@ -271,9 +289,8 @@ Result<void> Daemon::add_master() {
   reactor_.loop().dispatcher().observe(&observer);
   if (master_store_) {
     reactor_.loop().dispatcher().observe(&pages_.add_master(observer));
-    local_master_ =
-        std::make_unique<LocalMaster>(DaemonServices{reactor_, router_, store_, log_}, options_,
-                                      master_, *master_store_, pages_, daemon_calls_);
+    local_master_ = std::make_unique<LocalMaster>(services(), options_, master_, *master_store_,
+                                                  pages_, daemon_calls_);
     master_node_ = local_master_->node();
     return {};
   }
@@ -348,6 +365,7 @@ void Daemon::authenticate(HttpRequest& head,
   if (head.path.find('%') != std::string::npos) head.path = plain_path(head.path);
   if (const auto refusal = sites_.refusal(head))
     return admit(head, tl::unexpected(*refusal), decided);
+  if (const auto message = MessageHead::of(head)) return decided(messenger_->admit(*message, head));
   head.from_known_page = sites_.knows_page(head);
   authenticator_.identify(head, [=, this, &head](const Authenticator::Identity& identity) {
     const bool unknown = identity && !identity->has_value() && options_.security.authenticator;

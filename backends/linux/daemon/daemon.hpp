@@ -32,6 +32,8 @@
 
 namespace meseta {
 
+class HttpMessenger;
+
 class Daemon {
  public:
   using Options = DaemonOptions;
@@ -56,6 +58,7 @@ class Daemon {
  private:
   Daemon(Options options, const Containerizers::Factory& containerizers);
 
+  [[nodiscard]] DaemonServices services();
   [[nodiscard]] Result<void> begin();
   [[nodiscard]] Result<void> lock_folder();
   [[nodiscard]] Result<void> listen();
@@ -81,7 +84,8 @@ class Daemon {
   BatchingStore store_{reactor_};
   EventLog log_{options_.log_level};
   SecurityWatch security_watch_{reactor_, log_, options_.security, options_.store.tls};
-  Master master_;  // Not part of the loop if the master is remote.
+  std::unique_ptr<HttpMessenger> messenger_;  // Also if v0 is off, to tell senders so.
+  Master master_;                             // Not part of the loop if the master is remote.
   EngineObserver engine_observer_{log_, master_};
   LostAgentHook lost_agents_{options_.hook.get(), master_, engine_observer_};
   PendingUpdates pending_updates_{reactor_, router_, master_, lost_agents_};

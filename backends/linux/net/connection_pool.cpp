@@ -14,12 +14,28 @@ ConnectionPool::Place::Place(ConnectionPool& pool, std::function<void()> close)
 
 void ConnectionPool::Place::wait() {
   if (in_ != &self_) return;
-  in_ = useful_ ? &pool_.useful_ : &pool_.others_;
-  in_->splice(in_->end(), self_);
-  if (pool_.connections_ <= pool_.connections_max_) return;
+  enter();
+  if (kept() || pool_.connections_ <= pool_.connections_max_) return;
   Place& oldest = *(pool_.others_.empty() ? pool_.useful_ : pool_.others_).front();
   oldest.leave();
   oldest.close_();
+}
+
+void ConnectionPool::Place::keep() {
+  ++keepers_;
+  if (in_ != &self_) enter();
+}
+
+void ConnectionPool::Place::release() {
+  --keepers_;
+  if (in_ != &self_) enter();
+}
+
+void ConnectionPool::Place::enter() {
+  leave();
+  in_ = useful_ ? &pool_.useful_ : &pool_.others_;
+  if (kept()) in_ = &pool_.kept_;
+  in_->splice(in_->end(), self_);
 }
 
 void ConnectionPool::Place::leave() {

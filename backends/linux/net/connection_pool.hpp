@@ -4,7 +4,7 @@
 // An idle connection has no timeout: a client that uses it again would lose its call. If there are
 // too many connections, the server closes the one that has been idle for the longest time.
 // Connections on which it has accepted a call are closed only when there are no others, because
-// their clients have authenticated.
+// their clients have authenticated. One that is kept is never closed.
 #pragma once
 
 #include <cstddef>
@@ -33,15 +33,21 @@ class ConnectionPool {
     void wait();                           // The connection is idle. It may be closed at once.
     void leave();                          // The connection is busy.
     void set_useful() { useful_ = true; }  // A call was accepted on it.
+    void keep();                           // Until release() is called as often.
+    void release();
+    [[nodiscard]] bool kept() const { return keepers_ > 0; }
 
    private:
     friend class ConnectionPool;
+    void enter();
+
     ConnectionPool& pool_;
     std::function<void()> close_;
     std::list<Place*> self_{this};
     std::list<Place*>::iterator at_ = self_.begin();
     std::list<Place*>* in_ = &self_;  // The list that has the element: this one or the pool's.
     bool useful_ = false;
+    std::size_t keepers_ = 0;
   };
 
  private:
@@ -49,6 +55,7 @@ class ConnectionPool {
   std::size_t connections_ = 0;
   std::list<Place*> others_;  // The longest idle first.
   std::list<Place*> useful_;
+  std::list<Place*> kept_;
 };
 
 // Bytes that several holders share, up to a limit.

@@ -61,8 +61,7 @@ class Connection final : public HttpExchange, public std::enable_shared_from_thi
     place_.wait();
     error_code ignored;  // If the client has disconnected already, read() notices it.
     socket_->native().set_option(asio::ip::tcp::no_delay(true), ignored);
-    local_ = socket_->has_local_peer();
-    by_socket_file_ = socket_->is_socket_file();
+    ends_ = socket_->ends();
     socket_->accept([self = shared_from_this()](const Result<void>& ready) {
       if (ready) return self->read();
       if (!self->socket_->peer_speaks_http()) return self->shut();
@@ -75,7 +74,8 @@ class Connection final : public HttpExchange, public std::enable_shared_from_thi
     received_ = nullptr;
     drains_ = !reader_.complete();
     const bool keep_alive = reader_.parser().keep_alive() && !drains_;
-    if (from.status < 300 && request.method == "POST") place_.set_useful();
+    if (from.status < 300 && request.method == "POST" && !one_way_) place_.set_useful();
+    if (from.silent) return keep_alive ? go_on() : after_held([this] { shut(); });
     if (keep_alive && is_plain_acceptance(from)) return hold_answer();
     if (held_.size() > 0) return after_held([this, from] { answer(from); });
     auto answer = std::make_shared<Answer>();
@@ -139,6 +139,15 @@ class Connection final : public HttpExchange, public std::enable_shared_from_thi
                       });
   }
 
+  void set_useful() override { place_.set_useful(); }
+
+  std::shared_ptr<void> keep_open() override {
+    place_.keep();
+    return {this, [weak = weak_from_this()](void*) {
+              if (const auto self = weak.lock()) self->place_.release();
+            }};
+  }
+
  private:
   template <class Message>
   static void set(const HttpHeaders& headers, Message& message) {
@@ -152,11 +161,14 @@ class Connection final : public HttpExchange, public std::enable_shared_from_thi
   }
 
   void read_head() {
+    reader_.set_privileged(place_.kept());
     reader_.read_head([self = shared_from_this()](const std::optional<HttpResponse>& failure) {
       if (failure) return self->refuse_rest(*failure);
       HttpRequest& request = self->reader_.request();
-      request.local = self->local_;
-      request.by_socket_file = self->by_socket_file_;
+      request.local = self->ends_.local;
+      request.by_socket_file = self->ends_.socket_file;
+      request.own_ip = self->ends_.own_ip;
+      request.peer_ip = self->ends_.peer_ip;
       if (!self->service_.admit) return self->admitted({});
       self->service_.admit(
           request, [self](const HttpServer::Admission& admission) { self->admitted(admission); });
@@ -171,6 +183,8 @@ class Connection final : public HttpExchange, public std::enable_shared_from_thi
         admitted(admission);
       });
     }
+    one_way_ = admission.one_way;
+    unread_ = admission.unread;
     if (admission.refusal) return refuse(*admission.refusal);
     if (reader_.request().principal) place_.leave();
     const bool fits = reader_.body_length() <= admission.body;
@@ -198,6 +212,10 @@ class Connection final : public HttpExchange, public std::enable_shared_from_thi
 
   void hold_answer() {
     held_.add();
+    go_on();
+  }
+
+  void go_on() {
     if (handling_) {
       accepted_ = true;
     } else {
@@ -208,7 +226,9 @@ class Connection final : public HttpExchange, public std::enable_shared_from_thi
   // Handles the requests that have arrived with the last one, as long as each is accepted at once.
   void handle_batch() {
     in_batch_ = true;
-    while (accepted_ && held_.size() < limits_.held_answers_max && reader_.has_similar_head()) {
+    std::size_t handled = 0;
+    while (accepted_ && std::max(++handled, held_.size()) < limits_.held_answers_max &&
+           reader_.has_similar_head(one_way_)) {
       accepted_ = false;
       read_ahead_ = true;
       read_head();
@@ -219,14 +239,17 @@ class Connection final : public HttpExchange, public std::enable_shared_from_thi
   }
 
   void read_after_held() {
-    held_.send([self = shared_from_this()](bool sent) { sent ? self->read() : self->shut(); });
+    if (held_.size() == 0) return reactor_.post([self = shared_from_this()] { self->read(); });
+    held_.send([self = shared_from_this()](bool sent) {
+      sent || self->one_way_ ? self->read() : self->shut();
+    });
   }
 
   // If the held answers cannot be sent, the socket is closed, so what `next` does with it fails.
   void after_held(std::function<void()> next) {
     if (held_.size() == 0) return next();
     held_.send([self = shared_from_this(), next = std::move(next)](bool sent) {
-      if (!sent) self->socket_->cut();
+      if (!sent && !self->one_way_) self->socket_->cut();
       next();
     });
   }
@@ -235,8 +258,9 @@ class Connection final : public HttpExchange, public std::enable_shared_from_thi
     if (streamed_) return handle();
     reader_.read_body(bytes_max,
                       [self = shared_from_this()](const std::optional<HttpResponse>& failure) {
-                        if (failure) return self->refuse_rest(*failure);
-                        self->handle();
+                        if (!failure) return self->handle();
+                        if (self->unread_) self->unread_(self->reader_.request(), *failure);
+                        self->refuse_rest(*failure);
                       });
   }
 
@@ -360,10 +384,11 @@ class Connection final : public HttpExchange, public std::enable_shared_from_thi
   HeldAnswers held_;
   std::array<char, 512> ignored_{};
   Received received_;
+  decltype(HttpServer::Admission::unread) unread_;
+  Socket::Ends ends_;
   bool streamed_ = false;   // The handler receives the body in parts.
   bool receiving_ = false;  // A read of such a part, or of what is ignored, is under way.
-  bool local_ = false;
-  bool by_socket_file_ = false;
+  bool one_way_ = false;
   bool handling_ = false;  // The handler is being called.
   bool accepted_ = false;  // It has answered during that call, and the answer is held.
   bool in_batch_ = false;

@@ -53,6 +53,10 @@ class HttpExchange {
   [[nodiscard]] virtual bool disconnected() = 0;
   // Turns the connection into a stream of frames.
   virtual void upgrade(std::function<void(std::shared_ptr<FrameStream>)> upgraded) = 0;
+
+  // These two are about its connection (connection_pool.hpp), and can be called after the answer.
+  virtual void set_useful() {}
+  [[nodiscard]] virtual std::shared_ptr<void> keep_open() { return nullptr; }  // While it exists.
 };
 
 }  // namespace meseta

@@ -34,6 +34,11 @@ class HttpServer {
     // The handler is called without the body, and receives it in parts. A body in chunks then has
     // no limit.
     bool streamed = false;
+    // The client need not wait for the answer, and success does not show that it is known. Its next
+    // request is handled with this one whatever its path is, and also if it has disconnected.
+    bool one_way = false;
+    // Called in place of the handler if the body cannot be read. May be empty.
+    std::function<void(const HttpRequest&, const HttpResponse& failure)> unread;
   };
   // Calls `decided` once, now or later. `head` has no body yet. It exists until then, and its
   // principal can be set.

@@ -15,7 +15,7 @@ void RequestParser::on_request_impl(boost::beast::http::verb, View method, View 
   request_.path = target.substr(0, mark);
   if (mark != View::npos) request_.query = target.substr(mark + 1);
   request_.headers.reserve(kUsualHeaders);
-  speaks_http_1_1_ = version >= 11;
+  request_.http_1_0 = version < 11;
 }
 
 void RequestParser::on_field_impl(boost::beast::http::field, View name, View value, Error&) {

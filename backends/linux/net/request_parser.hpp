@@ -18,7 +18,7 @@ class RequestParser final : public boost::beast::http::basic_parser<true> {
   [[nodiscard]] HttpRequest& request() { return request_; }
   [[nodiscard]] const HttpRequest& request() const { return request_; }
   // Whether the client knows chunks and interim responses, which HTTP/1.0 does not have.
-  [[nodiscard]] bool speaks_http_1_1() const { return speaks_http_1_1_; }
+  [[nodiscard]] bool speaks_http_1_1() const { return !request_.http_1_0; }
 
  private:
   using Error = boost::system::error_code;
@@ -36,7 +36,6 @@ class RequestParser final : public boost::beast::http::basic_parser<true> {
   void on_finish_impl(Error&) override {}
 
   HttpRequest request_;
-  bool speaks_http_1_1_ = true;
 };
 
 }  // namespace meseta

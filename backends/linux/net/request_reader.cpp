@@ -66,7 +66,7 @@ bool RequestReader::has_body() const {
   return complete() || (!parser_->chunked() && body_length() <= buffer_.size());
 }
 
-bool RequestReader::has_similar_head() const {
+bool RequestReader::has_similar_head(bool any_path) const {
   std::string_view text = unparsed();
   const auto skip = [&](std::string_view word) {
     if (!text.starts_with(word) || !text.substr(word.size()).starts_with(' ')) return false;
@@ -74,7 +74,8 @@ bool RequestReader::has_similar_head() const {
     return true;
   };
   const HttpRequest& last = parser_->request();
-  return skip(last.method) && skip(last.path) && text.find("\r\n\r\n") != std::string_view::npos;
+  return skip(last.method) && (any_path || skip(last.path)) &&
+         text.find("\r\n\r\n") != std::string_view::npos;
 }
 
 std::string_view RequestReader::unparsed() const {
@@ -114,6 +115,7 @@ void RequestReader::parse(Done done) {
 
 bool RequestReader::count_bytes() {
   const std::size_t bytes = request().body.size() + buffer_.size();
+  if (privileged_ && bytes <= kShortMax) return true;
   return share_.set(bytes > kShortMax ? shared_.long_requests : shared_.short_requests, bytes);
 }
 

@@ -58,7 +58,9 @@ class RequestReader {
   // Whether read_body() will not have to wait.
   [[nodiscard]] bool has_body() const;
   // Whether the whole head of the next request has arrived, with the method and path of this one.
-  [[nodiscard]] bool has_similar_head() const;
+  [[nodiscard]] bool has_similar_head(bool any_path) const;
+  // Whether short requests are read even if other connections have used up the shared limit.
+  void set_privileged(bool privileged) { privileged_ = privileged; }
 
  private:
   [[nodiscard]] std::string_view unparsed() const;
@@ -76,6 +78,7 @@ class RequestReader {
   ByteBudget::Share share_;
   std::optional<std::size_t> body_max_;  // Set while the body is being read.
   bool in_parts_ = false;
+  bool privileged_ = false;
 };
 
 }  // namespace meseta

@@ -109,6 +109,12 @@ void Socket::connect_to_loopback(bool ipv6, std::uint16_t port, Ready ready) {
   connect_to({end}, std::move(ready));
 }
 
+void Socket::connect_to_ipv4(std::uint32_t ip, std::uint16_t port, Ready ready) {
+  const tcp::endpoint end(asio::ip::address_v4(ip), port);
+  host_ = end.address().to_string();
+  connect_to({end}, std::move(ready));
+}
+
 void Socket::connect_to(const std::vector<Protocol::endpoint>& endpoints, Ready ready) {
   expires_after(kConnectMax);
   asio::async_connect(socket_, endpoints,
@@ -166,18 +172,18 @@ void Socket::write_some(const Parts<asio::const_buffer>& parts, Done done) {
   socket_.async_write_some(parts, std::move(done));
 }
 
-bool Socket::is_socket_file() const {
-  error_code error;
-  return socket_.local_endpoint(error).data()->sa_family == AF_UNIX;
-}
-
-bool Socket::has_local_peer() const {
+Socket::Ends Socket::ends() {
   error_code error;
   const Protocol::endpoint own = socket_.local_endpoint(error);
-  const Protocol::endpoint peer = error ? own : socket_.remote_endpoint(error);
-  if (error) return false;
-  if (own.data()->sa_family == AF_UNIX) return true;
-  // The kernel uses the address of the destination also for the client, unless that chose another.
+  if (error) return {};
+  if (own.data()->sa_family == AF_UNIX) return {.local = true, .socket_file = true};
+  Protocol::endpoint peer = socket_.remote_endpoint(error);
+  if (error) {  // The peer has reset the connection, but what it has sent can still be read.
+    peer = own;
+    auto size = static_cast<socklen_t>(peer.size());
+    if (getsockopt(socket_.native_handle(), SOL_SOCKET, SO_PEERNAME, peer.data(), &size) != 0)
+      return {};
+  }
   const auto address_of = [](const Protocol::endpoint& end) {
     tcp::endpoint known;
     known.resize(end.size());
@@ -185,7 +191,12 @@ bool Socket::has_local_peer() const {
     return known.address();
   };
   const asio::ip::address address = address_of(peer);
-  return address.is_loopback() || address == address_of(own);
+  // The kernel uses the address of the destination also for the client, unless that chose another.
+  const bool local = address.is_loopback() || address == address_of(own);
+  if (!address.is_v4()) return {.local = local};
+  return {.local = local,
+          .own_ip = address_of(own).to_v4().to_uint(),
+          .peer_ip = address.to_v4().to_uint()};
 }
 
 void Socket::close() {

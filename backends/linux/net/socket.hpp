@@ -45,6 +45,8 @@ class Socket : public std::enable_shared_from_this<Socket> {
   void accept(Ready ready);
   // As connect(), but the socket is opened at once, and so in the caller's network namespace.
   void connect_to_loopback(bool ipv6, std::uint16_t port, Ready ready);
+  // The same for any address, in the byte order of this computer.
+  void connect_to_ipv4(std::uint32_t ip, std::uint16_t port, Ready ready);
 
   // Sets the deadline of all operations; then the socket is closed. This is cheap: the timer is not
   // set again for a later deadline, but checks it when it goes off.
@@ -63,9 +65,14 @@ class Socket : public std::enable_shared_from_this<Socket> {
   [[nodiscard]] bool peer_speaks_http() const { return peer_speaks_http_; }
   // Whether the peer has closed the connection. There may still be data to read.
   [[nodiscard]] bool disconnected();
-  // Whether the peer is on this computer.
-  [[nodiscard]] bool has_local_peer() const;
-  [[nodiscard]] bool is_socket_file() const;
+
+  struct Ends {
+    bool local = false;  // The peer is on this computer.
+    bool socket_file = false;
+    std::uint32_t own_ip = 0;  // IPv4, in the byte order of this computer. 0: it has none.
+    std::uint32_t peer_ip = 0;
+  };
+  [[nodiscard]] Ends ends();
 
   [[nodiscard]] executor_type get_executor() { return socket_.get_executor(); }
   [[nodiscard]] Native& native() { return socket_; }

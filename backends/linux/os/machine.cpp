@@ -71,6 +71,18 @@ std::string reachable_ip(const std::string& ip) {
   return found;
 }
 
+std::vector<std::uint32_t> machine_ips() {
+  ifaddrs* all = nullptr;
+  if (getifaddrs(&all) != 0) return {};
+  std::vector<std::uint32_t> ips;
+  for (const ifaddrs* one = all; one != nullptr; one = one->ifa_next) {
+    if (one->ifa_addr == nullptr || one->ifa_addr->sa_family != AF_INET) continue;
+    ips.push_back(ntohl(reinterpret_cast<const sockaddr_in*>(one->ifa_addr)->sin_addr.s_addr));
+  }
+  freeifaddrs(all);
+  return ips;
+}
+
 void raise_file_limit() {
   rlimit files{};
   getrlimit(RLIMIT_NOFILE, &files);

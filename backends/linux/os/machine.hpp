@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <string>
+#include <vector>
 
 #include "engine/resources/resources.hpp"
 
@@ -19,6 +20,8 @@ namespace meseta {
 // The address at which others reach a server that listens on `ip`. For 0.0.0.0 (all addresses) it
 // is the first address that is not a loopback address.
 [[nodiscard]] std::string reachable_ip(const std::string& ip);
+// All its IPv4 addresses, in its byte order.
+[[nodiscard]] std::vector<std::uint32_t> machine_ips();
 
 // Raises the limit of open files and sockets of this process to its maximum.
 void raise_file_limit();

@@ -142,6 +142,7 @@ Result<Daemon::Options> options_of(const Flags& flags, const Kind& kind, const C
   reload_on_sighup();
   Daemon::Options options = kind.options;
   options.init = path_of_init();
+  options.java_library = shipped_java_library();
   if (const std::string given = flags.get("master").value_or(""); !given.empty()) {
     const auto masters = parse_master_flag(given);
     TRY(masters);

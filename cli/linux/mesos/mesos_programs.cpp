@@ -2,10 +2,12 @@
 
 #include <algorithm>
 #include <boost/algorithm/string/replace.hpp>
+#include <cstdlib>
 #include <utility>
 
 #include "cli/flags/exit_status.hpp"
 #include "cli/flags/flag_sources.hpp"
+#include "cli/flags/flag_text.hpp"
 #include "cli/flags/module_flags.hpp"
 #include "cli/linux/mesos/mesos_store.hpp"
 #include "cli/linux/mesos/mesos_translation.hpp"
@@ -45,6 +47,17 @@ std::optional<std::string> take_setting(MesosSettings& settings, const std::stri
   std::string value = found->value;
   settings.erase(found);
   return value;
+}
+
+// Mesos always serves the v0 protocol. But it believes each claim of an address, by default.
+Result<void> add_v0_default(const CommandLine& line, Flags& flags) {
+  const std::string variable = "LIBPROCESS_REQUIRE_PEER_ADDRESS_IP_MATCH";
+  const char* const match = std::getenv(variable.c_str());
+  if (match != nullptr && bool_text(match) == "false") {
+    complain("warning: " + variable +
+             ": ignored: the addresses must match, except in --v0-networks");
+  }
+  return flags.add(*line.find("v0-api"), "true", "");
 }
 
 // Mesos listens on all addresses, with or without authentication.
@@ -92,6 +105,7 @@ Result<Flags> flags_of_mesos(MesosDaemon daemon, const Command& command, const C
   if (added) added = add_sources(line, flags);
   if (added) added = choose_mesos_store(line, translation->zk_of_only_master, flags);
   if (added) added = add_mesos_defaults(daemon, line, flags);
+  if (added) added = add_v0_default(line, flags);
   TRY(added);
   for (const std::string& warning : unknown_variables(line, {other.line})) {
     complain("warning: " + warning);

@@ -106,6 +106,7 @@ OptionFlags executor_options() {
       duration_flag("executor-shutdown-grace-period",
                     "Time for executors to shut down when asked to. Then they are killed.",
                     executor_grace, {Duration{}, days(1)}),
+      java_library_option(),
   };
 }
 

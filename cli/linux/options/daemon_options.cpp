@@ -86,7 +86,8 @@ OptionFlags daemon_options() {
                         read_acls,
                         show_nothing};
   return joined({in_group("General", general), network_options(),
-                 in_group("Authentication and authorization", {acls}), daemon_module_options()});
+                 in_group("Authentication and authorization", {acls}), v0_options(),
+                 daemon_module_options()});
 }
 
 }  // namespace meseta::cli

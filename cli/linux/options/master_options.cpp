@@ -247,7 +247,7 @@ OptionFlags master_options() {
                  in_group("Preemption", preemption_options()),
                  in_group("Services", namespace_options()),
                  in_group("Record of usage", usage_options()),
-                 in_group("Agent health", agent_health_options())});
+                 in_group("Agent health", agent_health_options()), master_v0_options()});
 }
 
 }  // namespace meseta::cli

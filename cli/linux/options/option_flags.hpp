@@ -104,6 +104,11 @@ void show_other_flags(const CommandLine& line, const Flags& flags, Daemon::Optio
 [[nodiscard]] OptionFlags port_mapping_options();
 [[nodiscard]] OptionFlags sandbox_options();
 [[nodiscard]] OptionFlags secret_options();
+[[nodiscard]] OptionFlags v0_options();
+[[nodiscard]] OptionFlags master_v0_options();
+[[nodiscard]] OptionFlag java_library_option();
+// The libmesos.so that was built or installed with this program. Empty: there is none.
+[[nodiscard]] std::string shipped_java_library();
 // Also parts of the above: the flags that select modules.
 [[nodiscard]] OptionFlags daemon_module_options();
 [[nodiscard]] OptionFlags agent_module_options();

@@ -1,0 +1,128 @@
+// The options of the v0 protocol, and of the library with which JVM frameworks run.
+#include <unistd.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <system_error>
+
+#include "backends/linux/libprocess/pid.hpp"
+#include "cli/flags/init_path.hpp"
+#include "cli/linux/options/option_flags.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+constexpr const char* kV0Group = "The v0 protocol";
+constexpr std::size_t kV0NetworksMax = 256;
+
+// An address with bits after its prefix is refused: the network would be wider than it looks.
+std::optional<V0Options::Network> parse_v0_network(const std::string& text) {
+  const std::size_t slash = text.find('/');
+  const auto ip = parse_ipv4(text.substr(0, slash));
+  const auto prefix =
+      parse_number("", slash == std::string::npos ? "32" : text.substr(slash + 1), 0, 32);
+  if (!ip || !prefix || (*ip & (std::uint64_t{UINT32_MAX} >> *prefix)) != 0) return std::nullopt;
+  return V0Options::Network{.ip = *ip, .prefix = static_cast<std::uint8_t>(*prefix)};
+}
+
+Result<void> read_v0_networks(const std::string& text, Daemon::Options& to) {
+  for (std::size_t begin = 0; begin <= text.size();) {
+    const std::string one = text.substr(begin, text.find(',', begin) - begin);
+    const auto network = parse_v0_network(one);
+    if (!network) {
+      return invalid_value("--v0-networks", one,
+                           "an IPv4 address, or a network such as 10.1.0.0/16");
+    }
+    if (to.v0.claimable.size() == kV0NetworksMax) {
+      return refuse("--v0-networks: expected at most 256 networks");
+    }
+    to.v0.claimable.push_back(*network);
+    begin += one.size() + 1;
+  }
+  return {};
+}
+
+Result<void> read_java_library(const std::string& text, Daemon::Options& to) {
+  to.java_library.clear();
+  if (text == "none") return {};
+  std::error_code error;
+  if (!std::filesystem::is_regular_file(text, error)) {
+    return invalid_value("--java-library", text, "a file that exists, or none");
+  }
+  to.java_library = std::filesystem::absolute(text, error);  // Tasks start in other folders.
+  return {};
+}
+
+bool& v0_enabled(Daemon::Options& o) { return o.v0.enabled; }
+std::uint32_t& v0_connections(Daemon::Options& o) { return o.v0.connections_max; }
+std::uint32_t& v0_address_connections(Daemon::Options& o) { return o.v0.address_connections_max; }
+std::int64_t& v0_queue(Daemon::Options& o) { return o.v0.queue_bytes_max; }
+std::int64_t& v0_queues(Daemon::Options& o) { return o.v0.queues_bytes_max; }
+Duration& v0_connect_time(Daemon::Options& o) { return o.v0.connect_timeout; }
+Duration& v0_authentication_time(Daemon::Options& o) { return o.v0.authentication_timeout; }
+
+}  // namespace
+
+OptionFlags v0_options() {
+  constexpr Range kQueueBytes{1U << 10U, std::uint64_t{16} << 30U};
+  return in_group(
+      kV0Group,
+      {
+          bool_flag("v0-api",
+                    "Serve schedulers and executors that use the v0 protocol of Mesos. The daemon "
+                    "then connects to the addresses that they claim.",
+                    v0_enabled),
+          parsed_flag({.name = "v0-networks",
+                       .value = "CIDR,...",
+                       .help = "Networks in which a v0 driver can claim another address than that "
+                               "of its connection, as behind NAT.",
+                       .standard = "none"},
+                      read_v0_networks, show_nothing),
+          count_flag("v0-connections-max",
+                     "Number of connections to v0 drivers, at most a quarter of the files that the "
+                     "daemon can open.",
+                     v0_connections, {1, 1'000'000}),
+          count_flag("v0-address-connections-max",
+                     "Number of connections to the v0 drivers at one IP address.",
+                     v0_address_connections, {1, 1'000'000}),
+          bytes_flag("v0-queue-size-max",
+                     "Size of the unsent messages for one v0 driver. With more it is disconnected.",
+                     v0_queue, kQueueBytes),
+          bytes_flag("v0-queue-total-max",
+                     "Size of the unsent messages for all v0 drivers. With more, the one with the "
+                     "longest queue is disconnected.",
+                     v0_queues, kQueueBytes),
+          duration_flag(
+              "v0-connect-timeout",
+              "Time to connect to a v0 driver, and to send the last messages of a connection.",
+              v0_connect_time, {milliseconds(1), minutes(10)}),
+      });
+}
+
+OptionFlags master_v0_options() {
+  return in_group(kV0Group, {duration_flag("authentication-v0-timeout",
+                                           "Time for a v0 scheduler to authenticate with CRAM-MD5.",
+                                           v0_authentication_time, {milliseconds(1), days(1)})});
+}
+
+OptionFlag java_library_option() {
+  return parsed_flag(
+      {.name = "java-library",
+       .value = "FILE",
+       .help = "The libmesos.so that tasks find in MESOS_NATIVE_JAVA_LIBRARY, or none.",
+       .standard = "that of Meseta, if it is installed"},
+      read_java_library, [](const Daemon::Options& o) { return o.java_library; });
+}
+
+std::string shipped_java_library() {
+  const std::filesystem::path programs = std::filesystem::path(path_of_init()).parent_path();
+  // In a build, and in an installation.
+  for (const char* const folder : {"libmesos/lib", "../lib/meseta/libmesos"}) {
+    const std::filesystem::path file = (programs / folder / "libmesos.so").lexically_normal();
+    if (access(file.c_str(), R_OK) == 0) return file;
+  }
+  return {};
+}
+
+}  // namespace meseta::cli
