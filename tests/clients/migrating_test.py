@@ -45,7 +45,7 @@ class Flags(ModuleCase):
                 ran = meseta(program, "--ip=127.0.0.1", "--print-config", *(f"--{row.name}=x" for row in listed))
                 self.assertEqual((ran.returncode, ran.stderr.splitlines()), (status, [form.format(row.name, row.words) for row in listed]))
             ran = meseta(program, "--ip=127.0.0.1", "--print-config", *(f"--{row.name}={row.usual}" for row in rows(program) if row.usual))
-            self.assertEqual((ran.returncode, ran.stdout, ran.stderr), (0, 'ip: "127.0.0.1"\n', ""))
+            self.assertEqual((ran.returncode, ran.stdout, ran.stderr), (0, 'ip: "127.0.0.1"\nv0_api: true\n', ""))
 
     def values(self) -> dict[str, str]:
         """As they are written for Mesos."""
@@ -67,7 +67,7 @@ class Flags(ModuleCase):
                    "enforce_container_disk_quota enforce_container_ports docker_volume_chown"),
             **same("15secs", "agent_ping_timeout allocation_interval container_disk_watch_interval container_ports_watch_interval "
                    "executor_reregistration_timeout executor_shutdown_grace_period oversubscribed_resources_interval "
-                   "qos_correction_interval_min registration_backoff_factor"),
+                   "qos_correction_interval_min registration_backoff_factor authentication_v0_timeout"),
             **same("10mins", "agent_reregister_timeout offer_timeout disk_watch_interval executor_registration_timeout recovery_timeout"),
             **same("100", "max_agent_ping_timeouts max_completed_frameworks max_completed_tasks_per_framework registry_max_agent_count "
                    "offer_constraints_re2_max_program_size"),
@@ -125,10 +125,15 @@ class Flags(ModuleCase):
         self.assertEqual(self.config("mesos-agent", "--master=file://" + self.write("zk", url + "\n"))["master"], url)
 
     def test_it_listens_like_mesos_and_says_so(self) -> None:
-        self.assertEqual(self.config("mesos-master"), {"ip": "0.0.0.0", "insecure": True})
+        self.assertEqual(self.config("mesos-master"), {"ip": "0.0.0.0", "insecure": True, "v0_api": True})
+        self.assertIs(self.config("mesos-agent", "--no-v0-api")["v0_api"], False)
+        self.assertIs(self.config("mesos-master", MESETA_V0_API="false")["v0_api"], False)
+        self.assertIn("--v0-networks", meseta("mesos-master", "--print-config", LIBPROCESS_REQUIRE_PEER_ADDRESS_IP_MATCH="0").stderr)
         self.assertIn("add --authenticate-http-readonly, or --insecure", meseta("mesos-agent", "--print-config").stderr)
-        self.assertEqual(self.config("mesos-agent", "--authenticate_http_readonly"), {"ip": "0.0.0.0", "authenticate_http_readonly": True})
-        self.assertEqual(self.config("mesos-master", "--no-insecure", LIBPROCESS_IP="10.0.0.1"), {"ip": "10.0.0.1", "insecure": False})
+        self.assertEqual(self.config("mesos-agent", "--authenticate_http_readonly"),
+                         {"ip": "0.0.0.0", "authenticate_http_readonly": True, "v0_api": True})
+        self.assertEqual(self.config("mesos-master", "--no-insecure", LIBPROCESS_IP="10.0.0.1"),
+                         {"ip": "10.0.0.1", "insecure": False, "v0_api": True})
         self.assertIn("put LIBPROCESS_ before", meseta("mesos-master", "--print-config", SSL_ENABLED="true").stderr)
 
     def test_errors_name_the_flag(self) -> None:
@@ -151,6 +156,7 @@ class Flags(ModuleCase):
         wrapper = ("mesos-init-wrapper", "master", f"--etc={self.folder}")
         self.assertEqual(self.config(*wrapper, "--weights=b=3"), {"hostname": "one", "cluster": "two", "ip": "127.0.0.1", "port": "1",
                                                                   "work_dir": "/two", "weights": "b=3", "filter_gpu_resources": False,
+                                                                  "v0_api": True,
                                                                   "store": "zk://zk.example:2181/mesos"})
         self.write("mesos/zk", "")
         self.write("mesos-master/quorum", "2")

@@ -170,15 +170,21 @@ void LinkPool::end(Channel& channel, const std::string& why) {
   if (!channel.linked && channel.unsent_bytes == 0) return;
   unlink(channel);
   ++broken_;
-  if (lines_.allows(reactor_.clock().now())) {
-    // A link also breaks when its peer ends as it should.
-    const LogLevel level = channel.unsent_bytes > 0 ? LogLevel::Warning : LogLevel::Info;
-    log_.write(level, "v0_link_broken",
-               {{"to", channel.to.str()}, {"why", why}, {"skipped", lines_.take_skipped()}});
-  }
+  log_end(channel, why);
   reactor_.post([kept, why] {
     if (kept->broken) std::exchange(kept->broken, nullptr)(why);
   });
+}
+
+void LinkPool::log_end(const Channel& channel, const std::string& why) {
+  if (!lines_.allows(reactor_.clock().now())) return;
+  if (channel.unsent_bytes == 0) {  // This is also how a driver ends as it should.
+    log_.write(LogLevel::Info, "v0_link_closed",
+               {{"to", channel.to.str()}, {"why", why}, {"skipped", lines_.take_skipped()}});
+  } else {
+    log_.write(LogLevel::Warning, "v0_link_broken",
+               {{"to", channel.to.str()}, {"why", why}, {"skipped", lines_.take_skipped()}});
+  }
 }
 
 void LinkPool::write_metrics(MetricWriter& out) const {

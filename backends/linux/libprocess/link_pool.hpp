@@ -52,6 +52,7 @@ class LinkPool {
   void unlink(Channel& channel);
   void close(Channel& channel);
   void end(Channel& channel, const std::string& why);
+  void log_end(const Channel& channel, const std::string& why);
 
   Reactor& reactor_;
   EventLog& log_;
