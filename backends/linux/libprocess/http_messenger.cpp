@@ -65,7 +65,8 @@ void HttpMessenger::handle(const MessageHead& head, const HttpRequest& request,
                       .peer_ip = request.peer_ip,
                       .local = request.local,
                       .oldest = head.oldest,
-                      .connection = exchange});
+                      .connection = exchange,
+                      .http_1_0 = request.http_1_0});
   } else {
     note_drop(head, request.peer_ip,
               "this daemon has no process '" + std::string(head.receiver) + "'");

@@ -33,6 +33,7 @@ class Messenger {
     bool local = false;   // The sender is on this computer.
     bool oldest = false;  // It has the form of libmesos 0.21 and earlier.
     std::weak_ptr<HttpExchange> connection;
+    bool http_1_0 = false;
   };
   using Receiver = std::function<void(const Incoming&)>;
 
