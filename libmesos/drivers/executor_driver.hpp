@@ -36,12 +36,13 @@ class ExecutorDriver {
   ExecutorDriver& operator=(const ExecutorDriver&) = delete;
 
   DriverStatus start();
-  // Both wait some seconds at most for the agent to take the last updates.
+  // Both wait some seconds at most for the agent to take the last updates. stop() also waits for
+  // an agent that restarts.
   DriverStatus stop();
   DriverStatus abort();
   DriverStatus join();
 
-  // The end of a task waits in the same way, so the process can exit at once after it.
+  // The end of a task waits for a connected agent, too, so the process can exit at once after it.
   DriverStatus send_status_update(const std::string& task_status);
   DriverStatus send_framework_message(const std::string& data);
 

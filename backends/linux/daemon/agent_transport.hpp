@@ -32,6 +32,8 @@ class AgentTransport final : public Transport {
 
   // The address of the containers, which use the network of this computer.
   void set_ip(std::string ip) { ip_ = std::move(ip); }
+  // Ends the message of tasks whose executor has not registered in time.
+  void set_registration_hint(std::string hint) { registration_hint_ = std::move(hint); }
   [[nodiscard]] const TaskChanges& changes() const { return changes_; }
 
   void open(NodeId from, NodeId peer) override { next_.open(from, peer); }
@@ -61,6 +63,7 @@ class AgentTransport final : public Transport {
   Bodies& bodies_;
   const HostLauncher& launcher_;
   std::string ip_;
+  std::string registration_hint_;
   std::map<Key, Known> tasks_;
   std::deque<Key> ended_;  // In the order in which they are forgotten.
   TaskChanges changes_;

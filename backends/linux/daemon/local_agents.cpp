@@ -9,6 +9,7 @@
 #include "api/command.hpp"
 #include "backends/linux/container/task_folder.hpp"
 #include "backends/linux/daemon/refilling_agent.hpp"
+#include "backends/linux/endpoints/v0/executor_receiver.hpp"
 #include "backends/linux/launcher/container_launcher.hpp"
 #include "backends/linux/launcher/service_unit.hpp"
 #include "backends/linux/os/folder_tree.hpp"
@@ -106,6 +107,17 @@ SandboxOptions sandboxes_of(const DaemonOptions& options) {
   return sandboxes;
 }
 
+DriverVariables driver_variables(const DaemonOptions& options) {
+  return {.java_library = options.java_library,
+          .agent_ip = options.v0.enabled ? reachable_ip(options.ip) : ""};
+}
+
+std::string registration_hint(const DaemonOptions& options) {
+  if (!options.v0.enabled) return "; if it speaks the v0 protocol, the agent needs --v0-api";
+  return options.security.executors ? "; --authenticate-http-executors rules out the v0 protocol"
+                                    : "";
+}
+
 std::vector<Ref<TaskInfo>> tasks_of_executor(const Agent& agent, FrameworkId framework,
                                              const Text& process) {
   std::vector<Ref<TaskInfo>> tasks;
@@ -130,7 +142,8 @@ LocalAgents::LocalAgents(const DaemonServices& services, const DaemonOptions& op
                     ? options.launcher(services.reactor)
                     : std::make_unique<ContainerLauncher>(
                           services.reactor, options.init, options.recovery_timeout, containerizers,
-                          sandboxes_of(options), counting(std::move(observe)), options.hook)),
+                          sandboxes_of(options), counting(std::move(observe)), options.hook,
+                          driver_variables(options))),
       transport_(services.router, services.reactor.loop().dispatcher().bodies(), *launcher_),
       sandbox_gc_(services.reactor, options.sandbox_gc,
                   [this](const SandboxGc::Run& run) {
@@ -141,6 +154,7 @@ LocalAgents::LocalAgents(const DaemonServices& services, const DaemonOptions& op
       executors_(services.reactor, services.router, *launcher_, options.security.executors) {
   volumes_ = std::make_shared<LocalVolumes>(services.reactor, options.sandbox_gc.pause,
                                             logging_volumes(services.log));
+  transport_.set_registration_hint(registration_hint(options));
   services.reactor.loop().attach_volumes(*volumes_);
   launcher_->on_full_disk([this](std::function<void()> done) { sandbox_gc_.run(std::move(done)); });
 }
@@ -204,6 +218,7 @@ Result<std::string> LocalAgents::add(const DaemonInfo& info) {
   if (index == 0 && !options_.launcher) check_service(services_);
   transport_.set_ip(info.ip);
   executors_.add(node, *tokens);
+  TRY(receive_v0(access.pid, folder));
   const KeptFiles kept = ContainerLauncher::kept_files(options_.sandboxes, folder);
   sandbox_gc_.add(folder, kept);
   caches_.insert(kept.fetched);
@@ -216,6 +231,21 @@ Result<std::string> LocalAgents::add(const DaemonInfo& info) {
       .emplace_back(services_, *launcher_, agent, node, options_.oversubscription)
       .start()
       .map([&] { return std::string(folder); });
+}
+
+Result<void> LocalAgents::receive_v0(const std::string& pid, const std::string& folder) {
+  if (services_.messenger == nullptr) return {};
+  const auto own = Pid::parse(pid);
+  if (!own) return refuse("--v0-api: " + own.error().message);
+  v0_executors_.push_back(std::make_unique<ExecutorReceiver>(
+      RemoteExecutor::Host{services_.reactor, services_.router, *launcher_, nodes_.back()},
+      *agents_.back(), *services_.messenger, services_.log,
+      ExecutorReceiver::Options{
+          .pid = *own,
+          .work = folder,
+          .tokens_required = options_.security.executors,
+          .reconnect_timeout = options_.agent.executor_reregistration_timeout}));
+  return {};
 }
 
 AgentStatus LocalAgents::status() const {

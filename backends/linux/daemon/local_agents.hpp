@@ -25,6 +25,8 @@
 
 namespace meseta {
 
+class ExecutorReceiver;
+
 class LocalAgents {
  public:
   // `services` and `options` must outlive it. `observe` is called with each step of a container.
@@ -53,6 +55,8 @@ class LocalAgents {
 
  private:
   [[nodiscard]] Result<Ref<AgentInfo>> agent_info(std::size_t index, const DaemonInfo& info) const;
+  // For the latest agent.
+  [[nodiscard]] Result<void> receive_v0(const std::string& pid, const std::string& folder);
   // Counts each step of a container, and passes it on to `next`.
   [[nodiscard]] ContainerObserver counting(ContainerObserver next);
   void count(const SandboxGc::Run& run);
@@ -70,6 +74,7 @@ class LocalAgents {
   ExecutorEndpoint executors_;
   std::vector<std::unique_ptr<Agent>> agents_;
   std::vector<NodeId> nodes_;
+  std::vector<std::unique_ptr<ExecutorReceiver>> v0_executors_;
   std::deque<Oversubscription> oversubscriptions_;
   std::shared_ptr<LocalVolumes> volumes_;
 };

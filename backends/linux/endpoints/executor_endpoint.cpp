@@ -8,8 +8,8 @@
 
 #include "api/codec/ids.hpp"
 #include "api/record_io.hpp"
+#include "backends/linux/endpoints/remote_executor.hpp"
 #include "backends/linux/net/media_types.hpp"
-#include "backends/linux/os/secret.hpp"
 
 namespace meseta {
 
@@ -17,44 +17,34 @@ namespace {
 
 // Some executors exit at an unknown event, so it should come after most have ended.
 constexpr Duration kHeartbeat = minutes(30);
-// Marks the uuid of an update that is sent in the name of an executor, which expects no answer.
-constexpr std::uint64_t kOwnUpdate = 0x9d1c'52e7'40b3'f6a8;
 
 }  // namespace
 
 // The stream of an executor, and its session.
-class ExecutorEndpoint::Subscription final : public RemoteSession {
+class ExecutorEndpoint::Subscription final : public RemoteExecutor {
  public:
   Subscription(ExecutorEndpoint& endpoint, std::shared_ptr<HttpStream> stream, Caller caller,
                api::Encoding encoding)
-      : endpoint_(endpoint),
+      : RemoteExecutor({endpoint.reactor_, endpoint.router_, endpoint.launcher_, caller.agent}),
         stream_(std::move(stream)),
         caller_(std::move(caller)),
         encoding_(encoding) {}
 
-  void send(const Body& message) override {
-    if (message.is<ExecutorAcknowledged>() &&
-        message.as<ExecutorAcknowledged>().said.high == kOwnUpdate)
-      return;
-    if (message.is<LaunchTasks>() && !endpoint_.admit(message.as<LaunchTasks>(), caller_, session))
-      return;
-    write(api::write_executor_event(message, encoding_, caller_.claims.container));
-  }
   void closed() override { stream_->close(); }
-  void send_heartbeat() { write(api::write_executor_heartbeat(encoding_)); }
+  void send_heartbeat() { write_record(api::write_executor_heartbeat(encoding_)); }
 
   [[nodiscard]] bool is(const Caller& caller) const {
     return caller_.agent == caller.agent && caller_.claims.container == caller.claims.container;
   }
 
-  SessionId session;
-
  private:
-  void write(const std::string& event) {
+  void write(const Body& message) override {
+    write_record(api::write_executor_event(message, encoding_, caller_.claims.container));
+  }
+  void write_record(const std::string& event) {
     if (!event.empty()) stream_->write(api::with_size_line(event));
   }
 
-  ExecutorEndpoint& endpoint_;
   std::shared_ptr<HttpStream> stream_;
   Caller caller_;
   api::Encoding encoding_;
@@ -67,26 +57,6 @@ ExecutorEndpoint::ExecutorEndpoint(Reactor& reactor, SessionRouter& router, Host
 }
 
 ExecutorEndpoint::~ExecutorEndpoint() = default;
-
-bool ExecutorEndpoint::admit(const LaunchTasks& launch, const Caller& caller, SessionId session) {
-  Result<void> added;
-  for (const Ref<TaskInfo>& task : launch.tasks) {
-    if (!added) break;
-    added = launcher_.admit(caller.agent, api::framework_id(caller.claims.framework), *task);
-  }
-  if (added) return true;
-  for (const Ref<TaskInfo>& task : launch.tasks) {
-    const Uuid said{.high = kOwnUpdate, .low = Text(new_secret()).hash()};
-    ExecutorUpdate failed{.task = task->name,
-                          .timestamp = reactor_.clock().now(),
-                          .state = TaskState::Failed,
-                          .reason = StatusReason::ContainerUpdateFailed,
-                          .message = Text(added.error().message),
-                          .details = make_ref(StatusDetails{.said = said})};
-    router_.deliver(session, reactor_.loop().dispatcher().bodies().make(std::move(failed)));
-  }
-  return false;
-}
 
 void ExecutorEndpoint::send_heartbeats() {
   for (const auto& [number, subscription] : subscriptions_) subscription->send_heartbeat();
@@ -172,14 +142,10 @@ void ExecutorEndpoint::subscribe(SubscribeExecutor call, const Caller& caller,
   const std::uint64_t number = ++subscribed_;
   Subscription& subscription =
       *(subscriptions_[number] = std::make_unique<Subscription>(*this, stream, caller, encoding));
-  const SessionId session = subscription.session = router_.accept(subscription, caller.agent);
-  stream->on_closed([this, number, session] {
-    router_.end_session(session);
-    subscriptions_.erase(number);
-    reactor_.turn();
+  subscription.subscribe(std::move(call));
+  stream->on_closed([this, number] {
+    if (const auto its = subscriptions_.extract(number)) its.mapped()->end_session();
   });
-  router_.deliver(session, reactor_.loop().dispatcher().bodies().make(std::move(call)));
-  reactor_.turn();
 }
 
 HttpResponse ExecutorEndpoint::handle_call(api::ExecutorCall call, const Caller& caller) {
@@ -187,17 +153,7 @@ HttpResponse ExecutorEndpoint::handle_call(api::ExecutorCall call, const Caller&
   const auto its = std::find_if(subscriptions_.rbegin(), subscriptions_.rend(),
                                 [&](const auto& one) { return one.second->is(caller); });
   if (its == subscriptions_.rend()) return refused(403, "The executor is not subscribed");
-  const SessionId session = its->second->session;
-  const auto deliver = [&](auto message) {
-    router_.deliver(session, reactor_.loop().dispatcher().bodies().make(std::move(message)));
-    reactor_.turn();
-  };
-  if (auto* const update = std::get_if<ExecutorUpdate>(&call.content)) {
-    if (update->timestamp == Time{}) update->timestamp = reactor_.clock().now();
-    deliver(std::move(*update));
-  } else if (auto* const message = std::get_if<MessageToFramework>(&call.content)) {
-    deliver(std::move(*message));
-  }
+  its->second->deliver(std::move(call));
   return {.status = 202};
 }
 

@@ -57,8 +57,6 @@ class ExecutorEndpoint {
                  const std::shared_ptr<HttpExchange>& exchange);
   [[nodiscard]] HttpResponse handle_call(api::ExecutorCall call, const Caller& caller);
   void send_heartbeats();
-  // False: the executor cannot have the volumes or the cards of these tasks, so they fail.
-  [[nodiscard]] bool admit(const LaunchTasks& launch, const Caller& caller, SessionId session);
 
   Reactor& reactor_;
   SessionRouter& router_;

@@ -15,6 +15,7 @@
 
 #include "backends/linux/container/kept_files.hpp"
 #include "backends/linux/containerizers/containerizers.hpp"
+#include "backends/linux/launcher/driver_variables.hpp"
 #include "backends/linux/launcher/host_launcher.hpp"
 #include "backends/linux/launcher/parent_sandboxes.hpp"
 #include "backends/linux/launcher/task_launch.hpp"
@@ -34,13 +35,14 @@ class ContainerLauncher final : public HostLauncher {
       Reactor& reactor, std::string init, Duration recovery_timeout = minutes(15),
       const Containerizers::Factory& containerizers = Containerizers::plain_processes(),
       SandboxOptions sandboxes = {}, ContainerObserver observer = {},
-      std::shared_ptr<Hook> hook = nullptr)
+      std::shared_ptr<Hook> hook = nullptr, DriverVariables drivers = {})
       : reactor_(reactor),
         recovery_timeout_(recovery_timeout),
         containerizers_(containerizers(reactor, init)),
         sandboxes_(std::move(sandboxes)),
         observer_(std::move(observer)),
-        hook_(std::move(hook)) {}
+        hook_(std::move(hook)),
+        drivers_(std::move(drivers)) {}
 
   // By default they are in the agent's folder `work`.
   [[nodiscard]] static KeptFiles kept_files(const SandboxOptions& options,
@@ -142,6 +144,7 @@ class ContainerLauncher final : public HostLauncher {
   SandboxOptions sandboxes_;
   ContainerObserver observer_;
   std::shared_ptr<Hook> hook_;
+  DriverVariables drivers_;
   Listener listener_;
   MakeRoom make_room_;
   std::map<NodeId, Agent> agents_;

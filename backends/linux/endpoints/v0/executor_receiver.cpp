@@ -1,0 +1,197 @@
+#include "backends/linux/endpoints/v0/executor_receiver.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "api/codec/ids.hpp"
+#include "backends/linux/endpoints/v0/executor_pid_file.hpp"
+
+namespace meseta {
+
+namespace {
+
+constexpr Duration kTendInterval = milliseconds(250);
+
+bool container_has(const api::ContainerFacts& container, std::uint32_t ip) {
+  const auto is_it = [&](const std::string& text) { return parse_ipv4(text) == ip; };
+  const auto has_it = [&](const api::NetworkStatus& network) {
+    return std::any_of(network.addresses.begin(), network.addresses.end(), is_it);
+  };
+  return is_it(container.ip) ||
+         std::any_of(container.networks.begin(), container.networks.end(), has_it);
+}
+
+TaskId executor_process(const api::v0::ExecutorIds& ids) {
+  return {api::framework_id(ids.framework), process_name(Text(ids.executor))};
+}
+
+}  // namespace
+
+ExecutorReceiver::ExecutorReceiver(const RemoteExecutor::Host& host, const Agent& agent,
+                                   Messenger& messenger, EventLog& log, Options options)
+    : host_(host), agent_(agent), messenger_(messenger), log_(log), options_(std::move(options)) {
+  messenger_.receive_at(options_.pid.id, [this](const auto& incoming) { receive(incoming); });
+  tend_later();
+}
+
+void ExecutorReceiver::receive(const Messenger::Incoming& incoming) {
+  recover();
+  const auto link = links_.find(incoming.from);
+  const api::v0::ExecutorIds sender = link == links_.end()
+                                          ? api::v0::ExecutorIds{.agent = to_string(agent_.id())}
+                                          : link->second->identity().ids;
+  auto message = api::v0::read_from_executor(incoming.name, incoming.body, sender);
+  if (!message) return messenger_.drop(incoming, message.error().message);
+  const api::v0::ExecutorIds& ids = message->ids;
+  if (options_.tokens_required) {
+    return turn_away(incoming, ids,
+                     "--authenticate-http-executors requires a token, and the v0 protocol has "
+                     "none; use the libmesos of Meseta, or the v1 API");
+  }
+  if (message->kind == api::v0::FromExecutor::Kind::Register)
+    return enroll(incoming, *std::move(message));
+  if (link == links_.end() || ids.framework != sender.framework || ids.executor != sender.executor)
+    return turn_away(incoming, ids, "this executor has not registered with this pid");
+  if (const auto near = check_origin(incoming, sender); !near)
+    return messenger_.drop(incoming, near.error().message);
+  link->second->receive(incoming, *std::move(message));
+}
+
+void ExecutorReceiver::enroll(const Messenger::Incoming& incoming, api::v0::FromExecutor message) {
+  const auto executor = awaited(message.ids);
+  if (!executor) return turn_away(incoming, message.ids, executor.error().message);
+  if (const auto near = check_origin(incoming, message.ids); !near) {
+    if (early_.size() >= kEarlyMax ||
+        host_.launcher.find_started(host_.agent, executor_process(message.ids)))
+      return turn_away(incoming, message.ids, near.error().message);
+    Early early{incoming, std::move(message)};
+    early.incoming.name = "mesos.internal.RegisterExecutorMessage";
+    early.incoming.body = {};
+    early_.insert_or_assign(incoming.from, std::move(early));
+    return tend_later();
+  }
+  ExecutorLink& link = add(**executor, incoming.from, incoming.to);
+  if ((*executor)->checkpoint) {
+    if (const auto stored = store_executor_pid(folder_of(**executor), incoming.from); !stored)
+      link.warn("v0_executor_not_stored", stored.error().message);
+  }
+  link.receive(incoming, std::move(message));
+}
+
+void ExecutorReceiver::turn_away(const Messenger::Incoming& incoming,
+                                 const api::v0::ExecutorIds& ids, const std::string& why) {
+  messenger_.drop(incoming, why);
+  // With --v0-networks another machine can claim the pid of an executor, which must not end for it.
+  const bool claimed = !incoming.local && incoming.peer_ip != incoming.from.ip;
+  if (!claimed) messenger_.send(incoming.to, incoming.from, api::v0::shutdown_executor(ids));
+}
+
+Result<const CustomExecutor*> ExecutorReceiver::awaited(const api::v0::ExecutorIds& ids) const {
+  const FrameworkId framework = api::framework_id(ids.framework);
+  const Text name(ids.executor);
+  const std::string container = host_.launcher.container_of(host_.agent, framework, name);
+  const auto& all = agent_.custom_executors().all();
+  const auto executor = std::find_if(all.begin(), all.end(), [&](const CustomExecutor& one) {
+    return one.framework == framework && one.info->name == name;
+  });
+  if (container.empty() || executor == all.end())
+    return refuse("this agent runs no executor with these ids");
+  if (executor->phase == CustomExecutor::Phase::Ending) return refuse("the executor has to end");
+  // The agent may not have handled the first registration yet.
+  const bool linked = std::any_of(links_.begin(), links_.end(), [&](const auto& one) {
+    return one.second->identity().container == container;
+  });
+  if (linked || executor->phase != CustomExecutor::Phase::Starting)
+    return refuse("the executor has registered already");
+  return &*executor;
+}
+
+Result<void> ExecutorReceiver::check_origin(const Messenger::Incoming& incoming,
+                                            const api::v0::ExecutorIds& ids) const {
+  if (incoming.local) return {};
+  const auto container = host_.launcher.find_container(host_.agent, executor_process(ids), "");
+  if (container && container_has(*container, incoming.peer_ip)) return {};
+  return refuse("it comes neither from the agent's machine nor from the executor's container");
+}
+
+// An executor that had this pid before has ended, or at least left its port.
+ExecutorLink& ExecutorReceiver::add(const CustomExecutor& executor, const Pid& pid,
+                                    const Pid& own) {
+  std::unique_ptr<ExecutorLink>& link = links_[pid];
+  if (link) give_up(*link, "another executor has its pid now");
+  const Text& name = executor.info->name;
+  link = std::make_unique<ExecutorLink>(
+      host_, messenger_, log_,
+      ExecutorLink::Identity{
+          .ids = {to_string(agent_.id()), known_as(executor.framework, executor.owner), name.str()},
+          .framework = executor.framework,
+          .container = host_.launcher.container_of(host_.agent, executor.framework, name),
+          .pid = pid,
+          .agent = own});
+  tend_later();
+  return *link;
+}
+
+TaskFolder ExecutorReceiver::folder_of(const CustomExecutor& executor) const {
+  return {options_.work, executor.framework, process_name(executor.info->name)};
+}
+
+// The agent has an id when it has read its records.
+void ExecutorReceiver::recover() {
+  if (recovered_ || !agent_.id().valid()) return;
+  recovered_ = true;
+  for (const CustomExecutor& executor : agent_.custom_executors().all()) {
+    const auto pid = executor.recovered ? stored_executor_pid(folder_of(executor)) : std::nullopt;
+    if (!pid) continue;
+    if (*pid) {
+      add(executor, **pid, options_.pid);
+      continue;
+    }
+    log_.write(LogLevel::Warning, "v0_executor_lost",
+               {{"framework", known_as(executor.framework, executor.owner)},
+                {"executor", executor.info->name.str()},
+                {"why", pid->error().message}});
+  }
+}
+
+void ExecutorReceiver::tend_later() {
+  if (!std::exchange(tending_, true)) host_.reactor.after(kTendInterval, [this] { tend(); });
+}
+
+// The end of a container need not break its link: its network can go first.
+void ExecutorReceiver::tend() {
+  tending_ = false;
+  recover();
+  for (auto& [pid, early] : std::exchange(early_, {}))
+    enroll(early.incoming, std::move(early.message));
+  const Time now = host_.reactor.clock().now();
+  for (auto next = links_.begin(); next != links_.end();) {
+    ExecutorLink& link = *next->second;
+    if (is_needed(link) && now - link.broken_at().value_or(now) <= options_.reconnect_timeout) {
+      link.remind();
+      ++next;
+    } else {
+      give_up(link, "it has not reregistered within --executor-reregistration-timeout");
+      next = links_.erase(next);
+    }
+  }
+  if (!recovered_ || !links_.empty()) tend_later();
+}
+
+bool ExecutorReceiver::is_needed(const ExecutorLink& link) const {
+  const ExecutorLink::Identity& its = link.identity();
+  return !link.replaced() && !its.container.empty() &&
+         host_.launcher.container_of(host_.agent, its.framework, Text(its.ids.executor)) ==
+             its.container;
+}
+
+// The tasks of an executor that cannot be reached could never be killed.
+void ExecutorReceiver::give_up(ExecutorLink& link, const std::string& why) {
+  link.end_session();
+  if (!is_needed(link)) return;
+  link.warn("v0_executor_lost", why);
+  const TaskId process = executor_process(link.identity().ids);
+  host_.launcher.kill(host_.agent, process.framework, process.name, {});
+}
+
+}  // namespace meseta
