@@ -2,6 +2,10 @@
 //
 // It gives each task a sandbox, lets the first containerizer that can run the task do so, remembers
 // which one that was, and reports to the engine. All else is up to the containerizers.
+//
+//     task_start.cpp           from launch() to a container    task_resources.cpp  of executors
+//     container_launcher.cpp   from there to its end           task_queries.cpp    for observers
+//     agent_restarts.cpp       join, leave, recover
 #pragma once
 
 #include <cstdint>
@@ -79,6 +83,8 @@ class ContainerLauncher final : public HostLauncher {
   void on_full_disk(const MakeRoom& make_room) override { make_room_ = make_room; }
 
  private:
+  [[nodiscard]] static std::string lock_of(const std::string& work) { return work + "/lock"; }
+  [[nodiscard]] static ContainerEnd killed_early();
   void sweep(NodeId agent);
 
   struct Key {
