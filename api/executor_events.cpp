@@ -1,3 +1,4 @@
+#include "api/codec/descriptions.hpp"
 #include "api/codec/ids.hpp"
 #include "api/codec/message.hpp"
 #include "api/codec/resources.hpp"
@@ -31,10 +32,8 @@ void write_event(const ExecutorSubscribed& from, const std::string& container,
   if (!framework.has_user()) framework.set_user("");
   framework.mutable_id()->set_value(known_as(from.framework, from.owner));
   auto& agent = *to.mutable_agent_info();
-  agent.set_hostname(from.host->hostname.str());
-  agent.mutable_id()->set_value(to_string(from.agent));
+  describe(from.agent, *from.host, {}, agent);
   api::write(from.host->resources, {.refined = true}, *agent.mutable_resources());
-  api::write(from.host->attributes, *agent.mutable_attributes());
   to.mutable_container_id()->set_value(container);
 }
 
