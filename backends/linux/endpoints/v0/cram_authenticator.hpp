@@ -52,7 +52,7 @@ class CramAuthenticator {
   // Calls `proceed` now, or with a copy when the attempt for the sender has ended. Drivers repeat a
   // registration, so only the latest one waits.
   void after_attempt(const Messenger::Incoming& registration, const Messenger::Receiver& proceed);
-  // Of the sender. None: it has not authenticated, or the principal has left the credentials.
+  // Of the sender. None: it has not authenticated, or its secret was changed or removed since.
   [[nodiscard]] std::optional<std::string> principal(const Messenger::Incoming& message) const;
 
   void forget(const Pid& scheduler);
@@ -62,6 +62,7 @@ class CramAuthenticator {
   struct Attempt;
   struct Proof {
     std::string principal;
+    std::string secret;
     std::uint32_t peer_ip = 0;
     Time at;
   };
