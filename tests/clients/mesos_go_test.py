@@ -5,36 +5,20 @@ It uses protobuf, its default. In JSON this version refuses names that later rel
 """
 
 import os
-import shutil
 import subprocess
 import sys
-import tempfile
 import unittest
 
 sys.path.insert(0, os.path.dirname(__file__))
 
-from cluster import MESETA, Cluster, started
+from cluster import Cluster, started
 from master_client import with_task
-
-GOPATH = "/usr/share/gocode"
-
-
-def go_program(test: unittest.TestCase, source: str) -> str:
-    if not shutil.which("go") or not os.path.isdir(GOPATH + "/src/github.com/mesos/mesos-go"):
-        raise (RuntimeError if "REQUIRE_LINUX" in os.environ else unittest.SkipTest)(
-            "needs golang-go and golang-github-mesos-mesos-go-dev")
-    client = test.enterContext(tempfile.TemporaryDirectory()) + "/client"
-    build = os.path.dirname(os.path.abspath(MESETA))
-    cache = build + "/go-cache" if os.access(build, os.W_OK) else client + "-cache"
-    # Without optimisation and debug information its generated code compiles in a fraction of the time.
-    subprocess.run(["go", "build", "-gcflags=github.com/...=-N -l -dwarf=false", "-ldflags=-s -w", "-o", client, source],
-                   check=True, env={"GOCACHE": cache, "GOGC": "400", **os.environ, "GOPATH": GOPATH, "GO111MODULE": "off"})
-    return client
+from mesos_go import go_program
 
 
 class MesosGo(unittest.TestCase):
     def test_all_its_calls(self) -> None:
-        client = go_program(self, "tests/clients/mesos_go_operator.go")
+        client = go_program("tests/clients/mesos_go_operator.go")
         cluster = started(self, Cluster("--hostname", "localhost"))
         with_task(self, cluster, id={"value": "f"})
         cluster.first_line("web")

@@ -1,4 +1,4 @@
-"""The detector of mesos-go, as Debian packages it, follows the leader in ZooKeeper."""
+"""The detector and the v0 driver of mesos-go, as Debian packages it, follow the leader in ZooKeeper."""
 
 import pathlib
 import signal
@@ -6,10 +6,11 @@ import subprocess
 import tempfile
 import unittest
 
-from cluster import Daemon, leads
-from mesos_go_test import go_program
+from cluster import RESOURCES, Daemon, leads, started
+from mesos_go import GoScheduler, finish, go_program
 from store_case import StoreCase, leader_of
 from store_servers import ZooKeeper
+from v0_cram_test import credentials
 from waiting import wait_until
 
 
@@ -17,7 +18,7 @@ class Detector(StoreCase):
     kind = ZooKeeper
 
     def test_it_finds_the_leader_after_each_failover_without_the_login(self) -> None:
-        program = go_program(self, "tests/clients/mesos_go_detector.go")
+        program = go_program("tests/clients/mesos_go_detector.go")
         self.url = self.server.new_url("ops:sesame")
         masters = [self.master(timeout="4s") for _ in range(3)]
         leader_of(*masters)
@@ -46,6 +47,50 @@ class Detector(StoreCase):
         wait_until(lambda: has_found(""))
         masters[0].start()
         self.assertIs(found_leader(), masters[0])
+
+
+class Driver(StoreCase):
+    kind = ZooKeeper
+
+    def begin(self, masters: int, folder: str = "") -> GoScheduler:
+        go_program("tests/clients/mesos_go_v0.go")  # Before sessions can time out.
+        self.url = self.server.new_url("ops:sesame")
+        public = self.url.replace("ops:sesame@", "")
+        self.masters = [self.master("--v0-api", "--authenticate-frameworks", "--credentials", credentials(alice="wonderland"), timeout="4s")
+                        for _ in range(masters)]
+        leader_of(*self.masters)
+        self.agent = started(self, Daemon("agent", "--v0-api", "--master", public, *RESOURCES))
+        scheduler = GoScheduler(self, public + folder, "-login", "alice:wonderland")
+        scheduler.launch("one")
+        return scheduler
+
+    def test_it_goes_on_after_a_killed_leader_and_a_killed_agent(self) -> None:
+        scheduler = self.begin(masters=2)
+        scheduler.launch("two")
+        first = leader_of(*self.masters)
+        self.masters.remove(first)
+        framework = scheduler.registered(first)
+        first.stop(signal.SIGKILL)
+        finish(self.agent, "one")
+        self.assertEqual(scheduler.registered(self.masters[0]), framework)
+        scheduler.expect("update one TASK_FINISHED")
+        scheduler.echo("without a launch on the new leader")
+        self.agent.stop(signal.SIGKILL)
+        self.agent.start()
+        scheduler.echo("again")
+        scheduler.launch("three")
+        scheduler.expect("update two TASK_KILLED SOURCE_EXECUTOR", repeating="kill two")
+
+    def test_protobuf_nodes_bring_it_back_to_a_master_that_has_given_up_its_frameworks(self) -> None:
+        scheduler = self.begin(masters=1, folder="/v0")
+        self.masters[0].process.send_signal(signal.SIGSTOP)
+        try:
+            scheduler.expect("disconnected")
+        finally:
+            self.masters[0].process.send_signal(signal.SIGCONT)
+        finish(self.agent, "one")
+        scheduler.expect("update one TASK_FINISHED")
+        scheduler.launch("two")
 
 
 if __name__ == "__main__":

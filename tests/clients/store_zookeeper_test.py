@@ -8,6 +8,7 @@ import sys
 import tempfile
 import unittest
 
+import v0_wire
 from cluster import Daemon, closed_port, leads
 from master_client import MasterClient
 from store_case import StoreCase, leader_of
@@ -58,6 +59,21 @@ class Nodes(StoreCase):
         info = json.loads(self.zk.get(self.nodes()[0])[0])
         self.assertEqual(info, MasterClient(leader).get("GET_MASTER")["master_info"])
         self.assertEqual((info["pid"], info["ip"]), (f"master@127.0.0.9:{port}", 0x0900007f))
+
+    def test_old_drivers_have_a_folder_with_protobuf_nodes_in_the_same_order(self) -> None:
+        self.url = self.url.replace("//", "//ops:sesame@")
+        masters = [leader_of(self.master("--v0-api")), self.master("--v0-api")]
+        wait_until(lambda: len(self.nodes()) == 4)
+        self.assertRegex(" ".join(self.nodes()), r"^(\S+/json\.info_\d{10} ){2}\S+/meseta \S+/v0$")
+        names = sorted(self.zk.get_children(self.path + "/v0"))
+        for name, master in zip(names, masters, strict=True):
+            self.assertRegex(name, r"^info_\d{10}$")
+            info = v0_wire.decode("MasterInfo", self.zk.get(f"{self.path}/v0/{name}")[0], "0.20")
+            self.assertEqual((info["pid"], info["ip"], info["port"]), (master.page("/state")["leader"], 0x0100007f, master.port))
+            self.zk.add_auth("digest", "ops:sesame")
+            self.zk.delete(self.nodes()[0])
+            wait_until(lambda: not self.zk.exists(f"{self.path}/v0/{name}"))
+            leader_of(*(other for other in masters if other is not master))
 
     def test_a_leader_whose_node_is_deleted_stands_by(self) -> None:
         first, second = leader_of(self.master()), self.master()
