@@ -5,6 +5,8 @@
 """
 
 import os
+import re
+import shlex
 import sys
 import tempfile
 import unittest
@@ -17,6 +19,8 @@ import jvm
 from cluster import free_port
 from commands import make_packages, run
 from docs_test import NOBODY, check_page
+from mesos_go import QUICKLY, go_cache, go_program
+from store_servers import ZooKeeper
 
 BUILD = Path(sys.argv[1]).resolve()
 
@@ -42,7 +46,7 @@ class Guides(unittest.TestCase):
             prefix = ["setpriv", f"--reuid={NOBODY}", f"--regid={NOBODY}", "--clear-groups", *prefix]
 
         def moved(text: str) -> str:
-            text = adapted(text).replace("5050", str(free_port()))
+            text = re.sub(r"\b5050\b", str(free_port()), adapted(text))
             for folder in ("/usr/lib/meseta", "/usr/share/meseta", "/usr/share/doc/meseta"):
                 text = text.replace(folder, f"{root}{folder}")
             return text
@@ -53,6 +57,18 @@ class Guides(unittest.TestCase):
     def test_spark(self) -> None:
         self.follow("docs/mesos/spark.md", ["meseta", "meseta-libmesos"], 7, SPARK_HOME=str(jvm.SPARK_HOME),
                     JAVA_HOME=str(Path(jvm.JAVA).resolve().parents[1]), JAVA_TOOL_OPTIONS=" ".join(jvm.QUICK))
+
+    def test_v0(self) -> None:
+        go_program("docs/examples/v0/job.go")  # The user gets a copy of the cache, which other tests share.
+        cache = self.enterContext(tempfile.TemporaryDirectory(prefix="meseta-"))
+        run("cp", "-rT", go_cache(), cache)
+        if os.geteuid() == 0:
+            run("chown", "-R", str(NOBODY), cache)
+        zookeeper = ZooKeeper()
+        self.addCleanup(zookeeper.close)
+        own = {"2181": zookeeper.port, "5051": free_port(), "5060": free_port(), "go build": f"go build {shlex.join(QUICKLY)}"}
+        self.follow("docs/mesos/v0.md", ["meseta"], 24, lambda text: re.sub("|".join(own), lambda old: str(own[old[0]]), text),
+                    GOCACHE=cache)
 
 
 if __name__ == "__main__":
