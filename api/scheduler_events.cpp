@@ -3,6 +3,7 @@
 #include "api/codec/descriptions.hpp"
 #include "api/codec/ids.hpp"
 #include "api/codec/message.hpp"
+#include "api/codec/scheduler_event.hpp"
 #include "api/codec/tasks.hpp"
 #include "api/scheduler.hpp"
 #include "mesos/v1/scheduler/scheduler.pb.h"
@@ -26,14 +27,13 @@ void write_url(const AgentInfo& agent, std::uint32_t number, wire::URL& to) {
 
 class EventWriter {
  public:
-  explicit EventWriter(const Subscriber& subscriber) : subscriber_(subscriber) {}
+  EventWriter(const Subscriber& subscriber, const TakeSchedulerEvent& take)
+      : subscriber_(subscriber), take_(take) {}
 
   template <class Message>
   void write(const Body& body) {
     if (body.is<Message>()) add_events(body.as<Message>());
   }
-
-  [[nodiscard]] std::vector<std::string> take() { return std::move(events_); }
 
  private:
   template <class Fill>
@@ -41,7 +41,7 @@ class EventWriter {
     ArenaMessage<Event> event;
     event->set_type(type);
     fill(*event);
-    events_.push_back(serialize(*event, subscriber_.format.encoding));
+    take_(*event);
   }
 
   [[nodiscard]] ResourceForm form(const Text& role) const {
@@ -159,22 +159,29 @@ class EventWriter {
   }
 
   const Subscriber& subscriber_;
-  std::vector<std::string> events_;
+  const TakeSchedulerEvent& take_;
 };
 
 template <class... Messages>
-std::vector<std::string> events_of(const Body& body, const Subscriber& subscriber) {
-  EventWriter writer(subscriber);
+void events_of(const Body& body, EventWriter writer) {
   (writer.write<Messages>(body), ...);
-  return writer.take();
 }
 
 }  // namespace
 
+void make_scheduler_events(const Body& message, const Subscriber& subscriber,
+                           const TakeSchedulerEvent& take) {
+  events_of<Subscribed, Offers, Rescind, InverseOffers, RescindInverse, UpdateForward,
+            OperationUpdateForward, AgentFailure, ExecutorFailure, MessageToFramework,
+            FrameworkError>(message, EventWriter(subscriber, take));
+}
+
 std::vector<std::string> write_scheduler_events(const Body& message, const Subscriber& subscriber) {
-  return events_of<Subscribed, Offers, Rescind, InverseOffers, RescindInverse, UpdateForward,
-                   OperationUpdateForward, AgentFailure, ExecutorFailure, MessageToFramework,
-                   FrameworkError>(message, subscriber);
+  std::vector<std::string> events;
+  make_scheduler_events(message, subscriber, [&](const Event& event) {
+    events.push_back(serialize(event, subscriber.format.encoding));
+  });
+  return events;
 }
 
 std::string write_heartbeat(Encoding encoding) {

@@ -58,6 +58,29 @@ Result<Text> description_of(const google::protobuf::MessageLite& message) {
                 ", and larger data in `uris`");
 }
 
+// For the fields that only old releases of Mesos have.
+bool has_retired(const google::protobuf::UnknownFieldSet& fields, int number) {
+  for (int i = 0; i < fields.field_count(); ++i) {
+    if (fields.field(i).number() == number) return true;
+  }
+  return false;
+}
+
+template <class Info>
+Result<void> check_retired(const Info& info) {
+  if (has_retired(info.command().unknown_fields(), 4)) {
+    return refuse("command.container: not supported; name the image in `container`");
+  }
+  for (const wire::NetworkInfo& network : info.container().network_infos()) {
+    if (has_retired(network.unknown_fields(), 1) || has_retired(network.unknown_fields(), 2)) {
+      return refuse(
+          "container.network_infos: `protocol` and `ip_address` are not supported; set them in "
+          "`ip_addresses`");
+    }
+  }
+  return {};
+}
+
 // Without a line the shell ends at once, as if the task had done its work. Without the shell the
 // image can know what to run.
 Result<void> check_command(const wire::CommandInfo& command) {
@@ -73,6 +96,9 @@ Result<Ref<ExecutorInfo>> executor_info(const wire::ExecutorInfo& executor) {
   auto taken = requested(executor.resources());
   if (!taken) return refuse_part("executor", taken.error());
   if (executor.container().has_tty_info()) return refuse_part("executor", no_terminal());
+  if (auto valid = check_retired(executor); !valid) {
+    return refuse("executor." + valid.error().message);
+  }
   const bool custom = executor.type() != wire::ExecutorInfo::DEFAULT;
   if (custom && executor.has_command()) {
     if (auto valid = check_command(executor.command()); !valid) {
@@ -201,6 +227,7 @@ Text user_of(const wire::TaskInfo& task, const Text& user) {
 Result<Ref<TaskInfo>> task_info(const wire::TaskInfo& task, const TaskDefaults& defaults) {
   auto taken = requested(task.resources());
   TRY(taken);
+  TRY(check_retired(task));
   if (!task.limits().empty()) TRY(check_limits(task, *taken));
   if (const wire::ContainerInfo& container = task.container(); container.has_tty_info()) {
     if (container.type() != wire::ContainerInfo::MESOS || !task.has_command())

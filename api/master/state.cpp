@@ -51,7 +51,7 @@ void write_entry(const FrameworkDescription& framework, Response::GetFrameworks:
   const RegistrationTimes& times = framework.times;
   describe(framework.id, *framework.info, *to.mutable_framework_info());
   write(framework.info->constraints, *to.mutable_offer_constraints());
-  to.set_active(framework.connected);
+  to.set_active(framework.connected && !framework.deactivated);
   to.set_connected(framework.connected);
   to.set_recovered(!framework.connected && times.first == Time{});
   write_times(times, to);

@@ -42,6 +42,7 @@ struct FrameworkDescription {
   Ref<FrameworkInfo> info;
   bool connected = false;
   bool served = false;
+  bool deactivated = false;
   bool recovered = false;  // It has not subscribed to this master.
   RegistrationTimes times;
   std::vector<std::pair<Text, Quantities>> allocated;  // By role.

@@ -7,6 +7,7 @@
 
 #include "api/payload_priorities.hpp"
 #include "backends/linux/election/master_candidate.hpp"
+#include "backends/linux/endpoints/v0/v0_schedulers.hpp"
 #include "backends/linux/namespaces/master_namespaces.hpp"
 #include "backends/linux/namespaces/service_source.hpp"
 #include "backends/linux/namespaces/services_endpoint.hpp"
@@ -73,10 +74,11 @@ LocalMaster::LocalMaster(const DaemonServices& services, const DaemonOptions& op
           services.reactor, services.log, master, election_, candidate_options(options, address_))),
       readers_(daemon_calls.logins().readers),
       node_(services.reactor.loop().add(master)),
-      schedulers_(services.reactor, services.router, services.log, agents_, master, node_,
-                  api_address(pages.info()),
-                  {.realm = "mesos-master-scheduler", .required = options.security.frameworks},
-                  options.heartbeat_interval, pages.info().agent_number, options.hook.get()),
+      gate_({services.reactor, services.router, services.log, agents_, master, node_,
+             api_address(pages.info()), options.heartbeat_interval, pages.info().agent_number,
+             options.hook.get()}),
+      schedulers_(gate_,
+                  {.realm = "mesos-master-scheduler", .required = options.security.frameworks}),
       changes_(services.reactor, services.router, services.log, master, node_),
       settings_(services.reactor, master, node_, changes_,
                 {.folder = options.store.url.servers.empty() ? options.work : "",
@@ -102,6 +104,7 @@ LocalMaster::LocalMaster(const DaemonServices& services, const DaemonOptions& op
     pages.chronicle().share_news(std::bind_front(&UsageRecorder::handled, usage_.get()));
   }
   add_namespaces();
+  if (services.messenger != nullptr) add_v0_schedulers();
   pages.follow_services(service_source_of(*namespaces_, master));
   services_.store.on_step_down([this](NodeId) { election_.resign(); });
   services_.reactor.before_turns([this] {
@@ -137,6 +140,17 @@ void LocalMaster::add_namespaces() {
                                 .goes_on = goes_on});
   services_api_ = std::make_unique<ServicesEndpoint>(services_.reactor, *namespaces_, master_,
                                                      options_.security);
+}
+
+void LocalMaster::add_v0_schedulers() {
+  v0_ = std::make_unique<V0Schedulers>(V0Schedulers::Options{
+      .gate = gate_,
+      .messenger = *services_.messenger,
+      .security = options_.security,
+      .v0 = options_.v0,
+      .leads = [this] { return !deposed_ && master_.leading() && election_.holds(); },
+      .leader_moves = options_.standby || !options_.store.url.servers.empty(),
+      .detection_time = candidate_options(options_, address_).timeout * 3});
 }
 
 MasterStatus LocalMaster::status() const {
@@ -204,6 +218,7 @@ Result<Election::Tenure> LocalMaster::lead() {
   services_.reactor.loop().post(
       node_, Elected{epoch, std::move(content->records), cluster, plain_ids}, now);
   deposed_ = false;
+  if (v0_) v0_->begin();
   settings_.send_whitelist();
   elected_(epoch);
   // A master of an earlier release knows only the first registry and no leases.
@@ -217,6 +232,7 @@ void LocalMaster::step_down() {
                                 master_.leading() ? Time{} : services_.reactor.clock().now());
   services_.reactor.turn();
   namespaces_->end();
+  if (v0_) v0_->end();
   services_.store.leave(node_);
   claim_.reset();
   deposed_ = true;

@@ -29,6 +29,7 @@ class MasterCandidate;
 class MasterNamespaces;
 class ServicesEndpoint;
 class UsageRecorder;
+class V0Schedulers;
 
 class LocalMaster {
  public:
@@ -65,6 +66,7 @@ class LocalMaster {
   [[nodiscard]] std::function<void()> prepare(const Election::Mandate& mandate);
   [[nodiscard]] Result<Election::Tenure> lead();
   void add_namespaces();
+  void add_v0_schedulers();
   void step_down();
 
   DaemonServices services_;
@@ -77,6 +79,7 @@ class LocalMaster {
   std::unique_ptr<MasterCandidate> candidate_;
   Login readers_;
   NodeId node_;
+  SchedulerGate gate_;
   SchedulerEndpoint schedulers_;
   OperatorSession changes_;
   MasterSettings settings_;
@@ -85,6 +88,7 @@ class LocalMaster {
   WebEndpoint web_;
   std::unique_ptr<MasterNamespaces> namespaces_;
   std::unique_ptr<ServicesEndpoint> services_api_;
+  std::unique_ptr<V0Schedulers> v0_;           // Null if that protocol is off.
   std::unique_ptr<WhitelistWatch> whitelist_;  // Null if the whitelist never changes.
   std::shared_ptr<UsageRecorder> usage_;       // Null without a folder for it.
   std::function<void(Epoch)> elected_;

@@ -10,6 +10,7 @@ namespace {
 constexpr std::pair<Kind, const char*> kCountedMessages[] = {
     {kind_of<Subscribe>, "register_framework"},
     {kind_of<Teardown>, "unregister_framework"},
+    {kind_of<DeactivateFramework>, "deactivate_framework"},
     {kind_of<Accept>, "launch_tasks"},
     {kind_of<Decline>, "decline_offers"},
     {kind_of<Revive>, "revive_offers"},

@@ -8,17 +8,12 @@ namespace meseta {
 namespace {
 
 // Tools fail without these keys, but Meseta does not have what they count.
-constexpr std::array kAlwaysZero{"master/event_queue_messages",
-                                 "master/event_queue_dispatches",
-                                 "master/event_queue_http_requests",
-                                 "allocator/mesos/event_queue_dispatches",
-                                 "allocator/event_queue_dispatches",
-                                 "master/messages_authenticate",
-                                 "master/messages_deactivate_framework",
-                                 "master/slave_shutdowns_scheduled",
-                                 "master/slave_shutdowns_completed",
-                                 "master/slave_shutdowns_canceled",
-                                 "master/slave_removals/reason_registered"};
+constexpr std::array kAlwaysZero{
+    "master/event_queue_messages",      "master/event_queue_dispatches",
+    "master/event_queue_http_requests", "allocator/mesos/event_queue_dispatches",
+    "allocator/event_queue_dispatches", "master/messages_authenticate",
+    "master/slave_shutdowns_scheduled", "master/slave_shutdowns_completed",
+    "master/slave_shutdowns_canceled",  "master/slave_removals/reason_registered"};
 
 PeerCounts count_frameworks(const Master& master) {
   PeerCounts frameworks;
@@ -26,7 +21,7 @@ PeerCounts count_frameworks(const Master& master) {
     const FrameworkRecord& framework = master.frameworks()[slot];
     if (!framework.info) continue;
     ++(framework.session.valid() ? frameworks.connected : frameworks.disconnected);
-    if (framework.served()) ++frameworks.active;
+    if (framework.served() && !framework.deactivated) ++frameworks.active;
   }
   return frameworks;
 }

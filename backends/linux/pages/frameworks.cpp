@@ -100,7 +100,7 @@ void write_framework_summary(const api::FrameworkDescription& framework, JsonWri
   json.key("id").text(framework.id);
   json.key("name").text(framework.info->name.view());
   write_fields(api::framework_fields(*framework.info), json);
-  json.key("active").boolean(framework.served);
+  json.key("active").boolean(framework.served && !framework.deactivated);
   json.key("connected").boolean(framework.connected);
   json.key("recovered").boolean(framework.recovered);
   write_resources(used + framework.offered, json.key("resources"));

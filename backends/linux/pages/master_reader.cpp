@@ -67,6 +67,7 @@ api::FrameworkDescription MasterReader::framework(const FrameworkRecord& known,
       known.state == FrameworkState::Disconnected && chronicle_.framework(known.id) == nullptr;
   const Slot slot = master_.frameworks().find(known.id);
   if (slot == kNoSlot || !master_.frameworks()[slot].info) return to;
+  to.deactivated = master_.frameworks()[slot].deactivated;
   for (const Text& role : master_.frameworks()[slot].roles) {
     to.allocated.emplace_back(role, master_.allocator()->used(known.id, role));
   }

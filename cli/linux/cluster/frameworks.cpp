@@ -2,6 +2,7 @@
 
 #include "cli/flags/exit_status.hpp"
 #include "cli/linux/cluster/cluster.hpp"
+#include "cli/linux/cluster/framework_state.hpp"
 #include "cli/linux/cluster/master_query.hpp"
 #include "text/readable.hpp"
 
@@ -26,8 +27,7 @@ int frameworks(const Flags& flags) {
   return print_page(flags, "/frameworks", "", 5, [&](Json page) {
     Rows rows;
     for (const Json framework : list_in(page, "frameworks")) {
-      rows.push_back(
-          row_of_framework(framework, is_set(framework, "active") ? "active" : "disconnected"));
+      rows.push_back(row_of_framework(framework, state_of_framework(framework)));
     }
     if (flags.has("all")) {
       for (const Json framework : list_in(page, "completed_frameworks")) {

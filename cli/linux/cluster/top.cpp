@@ -6,6 +6,7 @@
 
 #include "cli/flags/exit_status.hpp"
 #include "cli/linux/cluster/cluster.hpp"
+#include "cli/linux/cluster/framework_state.hpp"
 #include "cli/linux/cluster/known_agent.hpp"
 #include "cli/linux/cluster/refresh.hpp"
 #include "engine/base/try.hpp"
@@ -61,8 +62,7 @@ std::string top_text(Json page, std::size_t frameworks_max) {
   }
   RankedRows of_frameworks;
   for (const Json entry : list_in(page, "frameworks")) {
-    add_ranked({text_in(entry, "name"), is_set(entry, "active") ? "active" : "disconnected"}, entry,
-               all, of_frameworks);
+    add_ranked({text_in(entry, "name"), state_of_framework(entry)}, entry, all, of_frameworks);
   }
   RankedRows of_agents;
   for (const Json entry : entries) {

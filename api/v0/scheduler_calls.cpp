@@ -1,0 +1,258 @@
+#include <initializer_list>
+#include <utility>
+#include <variant>
+
+#include "api/codec/ids.hpp"
+#include "api/v0/raw_fields.hpp"
+#include "api/v0/scheduler.hpp"
+#include "engine/base/try.hpp"
+#include "mesos/v1/scheduler/scheduler.pb.h"
+
+namespace meseta::api::v0 {
+
+namespace {
+
+using V1Call = mesos::v1::scheduler::Call;
+using V1Operation = mesos::v1::Offer::Operation;
+
+constexpr std::size_t kUnreadTasksMax = 100'000;  // Of one call. Further ones get no update.
+
+// The texts and messages with the first number of a pair, under the second.
+std::string renumbered(std::string_view message,
+                       std::initializer_list<std::pair<int, int>> numbers) {
+  std::string result;
+  result.reserve(message.size());
+  for_each_raw(message, [&](const RawField& field) {
+    for (const auto& [from, to] : numbers) {
+      if (field.number == from && field.bytes) append_bytes(result, to, *field.bytes);
+    }
+  });
+  return result;
+}
+
+std::string_view id_in(std::string_view message, int number) {
+  return bytes_in(bytes_in(message, number), 1);
+}
+
+// `framework`: a FrameworkID. `field`: where `content` belongs, if the call has any.
+DriverCall v1_call(std::string_view framework, V1Call::Type type, int field = 0,
+                   std::string_view content = {}) {
+  DriverCall call;
+  call.framework = framework_id(bytes_in(framework, 1));
+  if (call.framework.valid()) append_bytes(call.bytes, V1Call::kFrameworkIdFieldNumber, framework);
+  append_integer(call.bytes, V1Call::kTypeFieldNumber, type);
+  if (field != 0) append_bytes(call.bytes, field, content);
+  return call;
+}
+
+DriverCall of_kind(DriverCall::Kind kind, DriverCall call) {
+  call.kind = kind;
+  return call;
+}
+
+Result<DriverCall> v1_subscription(std::string_view content, std::optional<std::uint64_t> force) {
+  const auto info = raw_field(content, V1Call::Subscribe::kFrameworkInfoFieldNumber).bytes;
+  if (!info) return refuse("framework_info: missing");
+  DriverCall call = v1_call(bytes_in(*info, mesos::v1::FrameworkInfo::kIdFieldNumber),
+                            V1Call::SUBSCRIBE, V1Call::kSubscribeFieldNumber, content);
+  call.kind = DriverCall::Kind::Subscribe;
+  call.force = force.value_or(0) != 0;
+  return call;
+}
+
+// 1 framework
+Result<DriverCall> from_register(std::string_view body) {
+  auto call = v1_subscription(renumbered(body, {{1, 1}}), std::nullopt);
+  if (call && call->framework.valid()) call->fault = "Registering with 'id' already set";
+  return call;
+}
+
+// 2 framework, 3 failover
+Result<DriverCall> from_reregister(std::string_view body) {
+  const auto failover = raw_field(body, 3).integer;
+  if (!failover) return refuse("failover: missing");
+  auto call = v1_subscription(renumbered(body, {{2, 1}}), failover);
+  if (call && !call->framework.valid()) call->fault = "Re-registering without an 'id'";
+  return call;
+}
+
+// 1 framework_id, 3 tasks, 5 filters, 6 offer_ids
+DriverCall from_launch(std::string_view body) {
+  const std::string_view framework = bytes_in(body, 1);
+  const std::string tasks = renumbered(body, {{3, 1}});
+  if (tasks.empty()) {
+    return v1_call(framework, V1Call::DECLINE, V1Call::kDeclineFieldNumber,
+                   renumbered(body, {{5, 2}, {6, 1}}));
+  }
+  std::string operation;
+  append_integer(operation, V1Operation::kTypeFieldNumber, V1Operation::LAUNCH);
+  append_bytes(operation, V1Operation::kLaunchFieldNumber, tasks);
+  std::string accept = renumbered(body, {{5, 3}, {6, 1}});
+  append_bytes(accept, V1Call::Accept::kOperationsFieldNumber, operation);
+  return v1_call(framework, V1Call::ACCEPT, V1Call::kAcceptFieldNumber, accept);
+}
+
+// 1 framework_id, 2 statuses (1 task_id, 5 slave_id)
+DriverCall from_reconcile(std::string_view body) {
+  std::string tasks;
+  for_each_bytes(body, 2, [&](std::string_view status) {
+    append_bytes(tasks, 1, renumbered(status, {{1, 1}, {5, 2}}));
+  });
+  return v1_call(bytes_in(body, 1), V1Call::RECONCILE, V1Call::kReconcileFieldNumber, tasks);
+}
+
+// 1 slave_id, 2 framework_id, 3 task_id or executor_id, 4 uuid or data
+DriverCall from_addressed(std::string_view body, V1Call::Type type, int field) {
+  return v1_call(bytes_in(body, 2), type, field, renumbered(body, {{1, 1}, {3, 2}, {4, 3}}));
+}
+
+Result<DriverCall> from_classic(std::string_view name, std::string_view body) {
+  if (name == "StatusUpdateAcknowledgementMessage") {
+    return of_kind(bytes_in(body, 4).empty() ? DriverCall::Kind::Nothing : DriverCall::Kind::Other,
+                   from_addressed(body, V1Call::ACKNOWLEDGE, V1Call::kAcknowledgeFieldNumber));
+  }
+  if (name == "LaunchTasksMessage") return from_launch(body);
+  if (name == "RegisterFrameworkMessage") return from_register(body);
+  if (name == "ReregisterFrameworkMessage") return from_reregister(body);
+  if (name == "ReconcileTasksMessage") return from_reconcile(body);
+  if (name == "FrameworkToExecutorMessage") {
+    return from_addressed(body, V1Call::MESSAGE, V1Call::kMessageFieldNumber);
+  }
+  const std::string_view framework = bytes_in(body, 1);
+  if (name == "KillTaskMessage") {  // 2 task_id, 3 kill_policy
+    return v1_call(framework, V1Call::KILL, V1Call::kKillFieldNumber,
+                   renumbered(body, {{2, 1}, {3, 3}}));
+  }
+  if (name == "ReviveOffersMessage") {  // 2 roles
+    return v1_call(framework, V1Call::REVIVE, V1Call::kReviveFieldNumber,
+                   renumbered(body, {{2, 1}}));
+  }
+  if (name == "ResourceRequestMessage") {  // 2 requests
+    return v1_call(framework, V1Call::REQUEST, V1Call::kRequestFieldNumber,
+                   renumbered(body, {{2, 1}}));
+  }
+  if (name == "UnregisterFrameworkMessage") {
+    return of_kind(DriverCall::Kind::Teardown, v1_call(framework, V1Call::TEARDOWN));
+  }
+  if (name == "DeactivateFrameworkMessage") {
+    return of_kind(DriverCall::Kind::Deactivate, v1_call(framework, V1Call::UNKNOWN));
+  }
+  return refuse("unknown message; expected one that a scheduler sends to a master");
+}
+
+Result<DriverCall> from_call(std::string_view body) {
+  DriverCall call;
+  switch (raw_field(body, V1Call::kTypeFieldNumber).integer.value_or(V1Call::UNKNOWN)) {
+    case V1Call::SUBSCRIBE: {  // 1 framework_info, 2 force, 3 suppressed_roles, 4 offer_constraints
+      const std::string_view from = bytes_in(body, V1Call::kSubscribeFieldNumber);
+      return v1_subscription(renumbered(from, {{1, 1}, {3, 2}, {4, 3}}),
+                             raw_field(from, 2).integer);
+    }
+    case V1Call::SUPPRESS:
+      // In 0.22 this is ACCEPT, the only call of that driver: 1 framework_info, 10 accept.
+      if (const auto accept = raw_field(body, 10).bytes) {
+        return v1_call(bytes_in(bytes_in(body, 1), mesos::v1::FrameworkInfo::kIdFieldNumber),
+                       V1Call::ACCEPT, V1Call::kAcceptFieldNumber, *accept);
+      }
+      break;
+    case V1Call::ACKNOWLEDGE:
+      if (const auto uuid = raw_field(bytes_in(body, V1Call::kAcknowledgeFieldNumber),
+                                      V1Call::Acknowledge::kUuidFieldNumber)
+                                .bytes;
+          uuid && uuid->empty()) {
+        call.kind = DriverCall::Kind::Nothing;
+      }
+      break;
+    case V1Call::UPDATE_FRAMEWORK:
+      call.kind = DriverCall::Kind::Update;
+      break;
+    case V1Call::TEARDOWN:
+      call.kind = DriverCall::Kind::Teardown;
+      break;
+    case V1Call::RECONCILE_OPERATIONS:
+    case V1Call::ACKNOWLEDGE_OPERATION_STATUS:
+      return refuse("type: calls about the status of operations need the v1 API");
+    default:
+      break;
+  }
+  call.framework = framework_id(id_in(body, V1Call::kFrameworkIdFieldNumber));
+  call.bytes = body;
+  return call;
+}
+
+Operation::Launch unread_tasks(std::string_view accept, const Text& why) {
+  Operation::Launch launch;
+  const auto add = [&](std::string_view task) {
+    const std::string_view name = id_in(task, mesos::v1::TaskInfo::kTaskIdFieldNumber);
+    if (name.empty() || launch.tasks.size() == kUnreadTasksMax) return;
+    const AgentId agent = agent_id(id_in(task, mesos::v1::TaskInfo::kAgentIdFieldNumber));
+    launch.tasks.push_back(make_ref(TaskInfo{.name = Text(name), .agent = agent, .payload = why}));
+  };
+  for_each_bytes(accept, V1Call::Accept::kOperationsFieldNumber, [&](std::string_view operation) {
+    for_each_bytes(bytes_in(operation, V1Operation::kLaunchFieldNumber), 1, add);
+    const std::string_view group = bytes_in(operation, V1Operation::kLaunchGroupFieldNumber);
+    for_each_bytes(bytes_in(group, V1Operation::LaunchGroup::kTaskGroupFieldNumber), 1, add);
+  });
+  return launch;
+}
+
+// The same call without its operations is read for the offers and the filters.
+Result<SchedulerCall> unread_accept(std::string_view bytes, const Text& why,
+                                    const DefaultsOf& defaults_of) {
+  const std::string_view accept = bytes_in(bytes, V1Call::kAcceptFieldNumber);
+  std::string terms = renumbered(accept, {{3, 3}});
+  for_each_bytes(accept, V1Call::Accept::kOfferIdsFieldNumber, [&](std::string_view id) {
+    if (!bytes_in(id, 1).empty()) append_bytes(terms, V1Call::Accept::kOfferIdsFieldNumber, id);
+  });
+  const DriverCall bare = v1_call(bytes_in(bytes, V1Call::kFrameworkIdFieldNumber), V1Call::ACCEPT,
+                                  V1Call::kAcceptFieldNumber, terms);
+  auto call = read_scheduler_call(bare.bytes, Encoding::Protobuf, defaults_of);
+  TRY(call);
+  std::get<Accept>(call->content).operations.push_back({.content = unread_tasks(accept, why)});
+  call->refused.push_back({.state = OperationState::Error, .message = why});
+  return call;
+}
+
+// Without an id a refusal is logged. The master itself refuses launches with an id.
+void refuse_feedback(Accept& accept, std::vector<OperationStatus>& refused) {
+  for (OperationStatus& status : refused) status.operation = {};
+  const std::size_t removed = std::erase_if(accept.operations, [](const Operation& one) {
+    return !one.id.empty() && !std::holds_alternative<Operation::Launch>(one.content) &&
+           !std::holds_alternative<Operation::LaunchGroup>(one.content);
+  });
+  if (removed == 0) return;
+  refused.push_back({.state = OperationState::Error,
+                     .message = Text("id: an operation with an id needs the v1 API")});
+}
+
+}  // namespace
+
+Result<DriverCall> translate_call(std::string_view name, std::string_view body) {
+  constexpr std::string_view kClassic = "mesos.internal.";
+  if (!for_each_raw(body, [](const RawField&) {})) return refuse("invalid protobuf");
+  if (name == "mesos.scheduler.Call") return from_call(body);
+  return from_classic(name.starts_with(kClassic) ? name.substr(kClassic.size()) : "", body);
+}
+
+Result<SchedulerCall> read_call(const DriverCall& call, const TaskDefaults& defaults) {
+  if (!call.fault.empty()) return refuse(std::string(call.fault));
+  const DefaultsOf defaults_of = [&](FrameworkId) { return defaults; };
+  auto read = read_scheduler_call(call.bytes, Encoding::Protobuf, defaults_of);
+  if (!read &&
+      raw_field(call.bytes, V1Call::kTypeFieldNumber).integer == std::uint64_t{V1Call::ACCEPT}) {
+    read = unread_accept(call.bytes, Text(read.error().message), defaults_of);
+  }
+  TRY(read);
+  // The two steps can differ about a field that occurs twice, and a Subscribe has its own checks.
+  const bool updates = call.kind == DriverCall::Kind::Update;
+  const bool subscribes = updates || call.kind == DriverCall::Kind::Subscribe;
+  if (read->framework != call.framework || read->is_update != updates ||
+      std::holds_alternative<Subscribe>(read->content) != subscribes) {
+    return refuse("type, framework_id: expected one valid value of each");
+  }
+  if (auto* const accept = std::get_if<Accept>(&read->content))
+    refuse_feedback(*accept, read->refused);
+  return read;
+}
+
+}  // namespace meseta::api::v0
