@@ -1,0 +1,53 @@
+// An ExecutorBacklog is what an executor still has to tell its agent, perhaps once more.
+//
+// An update stays until it is acknowledged, a message until it is sent, and a task until one of
+// its updates is acknowledged. It is not thread-safe.
+#pragma once
+
+#include <cstddef>
+#include <deque>
+#include <map>
+#include <string>
+#include <vector>
+
+#include "libmesos/drivers/executor_environment.hpp"
+#include "mesos/v1/executor/executor.pb.h"
+
+namespace meseta::libmesos {
+
+class ExecutorBacklog {
+ public:
+  static constexpr std::size_t kCallBytesMax = 60U << 20U;  // An agent takes 64 MiB.
+  static constexpr std::size_t kBytesMax = 256U << 20U;
+
+  explicit ExecutorBacklog(const ExecutorEnvironment& environment);
+
+  void add_task(const mesos::v1::TaskInfo& task);
+  // Completes the status, and returns its uuid.
+  [[nodiscard]] Result<std::string> add_update(mesos::v1::TaskStatus status);
+  [[nodiscard]] Result<void> add_message(const std::string& data);
+  void acknowledge(const std::string& uuid);
+
+  // The call that begins a subscription. Updates that do not fit into it are unsent again.
+  [[nodiscard]] std::string subscribe();
+  [[nodiscard]] std::vector<std::string> take_unsent();
+
+  [[nodiscard]] bool has(const std::string& uuid) const;
+  [[nodiscard]] bool empty() const { return sent_.empty() && unsent_.empty(); }
+
+ private:
+  using Call = mesos::v1::executor::Call;
+
+  [[nodiscard]] Result<void> add(Call call);
+
+  Call blank_;  // With the ids.
+  std::string agent_;
+  std::map<std::string, mesos::v1::TaskInfo> tasks_;
+  std::deque<Call> sent_;
+  std::deque<Call> unsent_;
+  std::size_t bytes_ = 0;
+};
+
+[[nodiscard]] bool ends_task(const mesos::v1::TaskStatus& status);
+
+}  // namespace meseta::libmesos

@@ -1,0 +1,245 @@
+#include "libmesos/drivers/executor_session.hpp"
+
+#include <chrono>
+#include <csignal>
+#include <cstdlib>
+#include <thread>
+#include <utility>
+
+#include "engine/base/try.hpp"
+
+namespace meseta::libmesos {
+
+namespace {
+
+constexpr Duration kAgentPatience = seconds(5);
+constexpr Duration kAgentRetry = milliseconds(250);
+constexpr Duration kAgentSilenceMax = hours(2);  // It sends a heartbeat every 30 minutes.
+
+std::chrono::nanoseconds wait_of(Duration span) { return std::chrono::nanoseconds(span.ns); }
+
+void kill_group_after(Duration grace) {
+  std::thread([grace] {
+    std::this_thread::sleep_for(wait_of(grace));
+    kill(0, SIGKILL);
+    std::_Exit(EXIT_FAILURE);  // The first process of a container does not get its own signal.
+  }).detach();
+}
+
+}  // namespace
+
+ExecutorSession::ExecutorSession(std::shared_ptr<ExecutorListener> listener)
+    : listener_(std::move(listener)),
+      life_(std::make_shared<DriverLife>(listener_)),
+      environment_(ExecutorEnvironment::read()),
+      backlog_(environment_.value_or(ExecutorEnvironment())) {}
+
+void ExecutorSession::run() {
+  if (!environment_) {
+    fail(environment_.error().message);
+  } else if (const auto agent = HttpClient::of(environment_->endpoint, environment_->caller,
+                                               {.record = kAgentSilenceMax})) {
+    keep_subscribed(*agent);
+  } else {
+    fail("MESOS_AGENT_ENDPOINT: " + agent.error().message);
+  }
+  const std::lock_guard lock(mutex_);
+  over_ = true;
+  changed_.notify_all();
+}
+
+void ExecutorSession::keep_subscribed(const HttpClient& agent) {
+  using std::chrono::steady_clock;
+  auto lost_at = steady_clock::now();
+  std::string logged;
+  while (true) {
+    const Attempt attempt = subscribe(agent);
+    std::unique_lock lock(mutex_);
+    if (over_ || shutting_down_) return;
+    std::string why =
+        "No subscription to the agent at " + environment_->endpoint + ": " + attempt.why;
+    if (!registered_ && !attempt.refused && !environment_->caller.tls)
+      why += "; if it uses TLS, set LIBPROCESS_SSL_ENABLED for the executor";
+    const bool late = steady_clock::now() - lost_at >= wait_of(environment_->recovery_timeout);
+    if (attempt.subscribed) {
+      lost_at = steady_clock::now();
+      if (environment_->recovery_timeout > Duration{})
+        life_->post([listener = listener_] { listener->disconnected(); });
+    } else if (attempt.refused || late) {
+      if (!registered_) return fail(why);
+      log_line(why + "; shutting down");
+      return shut_down();
+    }
+    if (std::exchange(logged, why) != why) log_line(why);
+    changed_.wait_for(lock, wait_of(kAgentRetry), [&] { return over_; });
+  }
+}
+
+ExecutorSession::Attempt ExecutorSession::subscribe(const HttpClient& agent) {
+  Attempt attempt;
+  const auto open = [&](const HttpRequest& request) -> Result<ApiStream::Opened> {
+    auto events = agent.open(request);
+    TRY(events);
+    const HttpResponse& head = (*events)->head();
+    if (head.status == 200) return ApiStream::Opened{*std::move(events), agent};
+    attempt.refused = head.status < 500;
+    return refuse("status " + std::to_string(head.status) + ": " + head.body);
+  };
+  const auto received = [this](const std::string& record) {
+    mesos::v1::executor::Event event;
+    if (!event.ParsePartialFromString(record)) return fail("The agent has sent an invalid event");
+    const std::lock_guard lock(mutex_);
+    handle(event);
+  };
+  // The next subscription would repeat an invalid call.
+  const auto refused = [this](const std::string&, const HttpResponse& answer) {
+    if (answer.status == 400) fail("The agent has refused a call: " + answer.body);
+    return answer.status == 400;
+  };
+  const auto stream = std::make_shared<ApiStream>(ApiStream::Options{.path = "/api/v1/executor"});
+  std::unique_lock lock(mutex_);
+  if (over_) return attempt;
+  stream_ = stream;
+  std::string call = backlog_.subscribe();
+  lock.unlock();
+  attempt.why = stream->run(std::move(call), {open, received, refused}).why;
+  lock.lock();
+  stream_.reset();
+  attempt.subscribed = std::exchange(connected_, false);
+  changed_.notify_all();
+  return attempt;
+}
+
+void ExecutorSession::handle(const mesos::v1::executor::Event& event) {
+  using Event = mesos::v1::executor::Event;
+  switch (event.type()) {
+    case Event::SUBSCRIBED:
+      return subscribed(event.subscribed());
+    case Event::LAUNCH:
+      backlog_.add_task(event.launch().task());
+      return call_back(&ExecutorListener::launch_task,
+                       event.launch().task().SerializePartialAsString());
+    case Event::LAUNCH_GROUP:
+      return refuse_group(event.launch_group().task_group());
+    case Event::KILL:
+      return call_back(&ExecutorListener::kill_task,
+                       event.kill().task_id().SerializePartialAsString());
+    case Event::ACKNOWLEDGED:
+      backlog_.acknowledge(event.acknowledged().uuid());
+      return changed_.notify_all();
+    case Event::MESSAGE:
+      return call_back(&ExecutorListener::framework_message, event.message().data());
+    case Event::SHUTDOWN:
+      return shut_down();
+    case Event::ERROR:
+      return fail(event.error().message());
+    case Event::HEARTBEAT:
+    case Event::UNKNOWN:
+      return;
+  }
+}
+
+void ExecutorSession::subscribed(const mesos::v1::executor::Event::Subscribed& event) {
+  connected_ = true;
+  flush();
+  changed_.notify_all();
+  const std::string agent = event.agent_info().SerializePartialAsString();
+  if (std::exchange(registered_, true)) return call_back(&ExecutorListener::reregistered, agent);
+  life_->post([listener = listener_, event, agent] {
+    listener->registered(event.executor_info().SerializePartialAsString(),
+                         event.framework_info().SerializePartialAsString(), agent);
+  });
+}
+
+void ExecutorSession::refuse_group(const mesos::v1::TaskGroupInfo& group) {
+  for (const mesos::v1::TaskInfo& task : group.tasks()) {
+    mesos::v1::TaskStatus status;
+    *status.mutable_task_id() = task.task_id();
+    status.set_state(mesos::v1::TASK_FAILED);
+    status.set_reason(mesos::v1::TaskStatus::REASON_TASK_GROUP_INVALID);
+    status.set_message("The executor uses the v0 driver, which has no task groups");
+    if (const auto added = backlog_.add_update(std::move(status)); !added)
+      return fail(added.error().message);
+  }
+  flush();
+}
+
+void ExecutorSession::shut_down() {
+  if (std::exchange(shutting_down_, true)) return;
+  changed_.notify_all();
+  if (life_->status() != DriverStatus::Running) return;
+  if (!environment_->local) kill_group_after(environment_->shutdown_grace);
+  life_->post([listener = listener_] { listener->shutdown(); });
+}
+
+void ExecutorSession::call_back(void (ExecutorListener::*callback)(const std::string&),
+                                std::string bytes) {
+  if (shutting_down_) return;
+  const std::size_t size = bytes.size();
+  life_->post(
+      [listener = listener_, callback, bytes = std::move(bytes)] { (*listener.*callback)(bytes); },
+      size);
+}
+
+void ExecutorSession::flush() {
+  if (!connected_) return;
+  for (std::string& call : backlog_.take_unsent()) stream_->send(std::move(call));
+}
+
+void ExecutorSession::wait_for_room() {
+  std::unique_lock lock(mutex_);
+  const auto stream = stream_;
+  lock.unlock();
+  if (stream) stream->wait_for_room();
+}
+
+void ExecutorSession::update(const std::string& task_status) {
+  mesos::v1::TaskStatus status;
+  if (!status.ParsePartialFromString(task_status) || !status.IsInitialized())
+    return fail("A status update is no valid TaskStatus");
+  const bool last = ends_task(status);
+  wait_for_room();
+  std::unique_lock lock(mutex_);
+  const auto uuid = backlog_.add_update(std::move(status));
+  if (!uuid) return fail(uuid.error().message);
+  flush();
+  if (!last) return;
+  changed_.wait_for(lock, wait_of(kAgentPatience),
+                    [&] { return !connected_ || !backlog_.has(*uuid); });
+}
+
+void ExecutorSession::message(const std::string& data) {
+  wait_for_room();
+  const std::lock_guard lock(mutex_);
+  if (const auto added = backlog_.add_message(data); !added) return fail(added.error().message);
+  flush();
+}
+
+void ExecutorSession::await_agent() {
+  std::unique_lock lock(mutex_);
+  changed_.wait(lock, [&] {
+    return connected_ || !registered_ || shutting_down_ || over_ || backlog_.empty();
+  });
+}
+
+void ExecutorSession::finish() {
+  std::unique_lock lock(mutex_);
+  const bool in_time =
+      changed_.wait_for(lock, wait_of(kAgentPatience), [&] { return over_ || backlog_.empty(); });
+  if (!backlog_.empty()) log_line("The driver ends before the agent has taken all that was sent");
+  over_ = true;
+  changed_.notify_all();
+  const auto stream = stream_;
+  const bool drains = in_time && connected_;
+  lock.unlock();
+  if (drains) static_cast<void>(stream->drained(kAgentPatience));  // For messages.
+  if (stream) stream->close();
+}
+
+void ExecutorSession::fail(const std::string& why) {
+  life_->fail(why, [weak = weak_from_this()] {
+    if (const auto self = weak.lock()) self->finish();
+  });
+}
+
+}  // namespace meseta::libmesos
