@@ -93,7 +93,7 @@ class Spark(unittest.TestCase):
     def test_a_job_with_credentials_runs_on_both_agents(self) -> None:
         credentials = self.folder / "credentials"
         credentials.touch(0o600)
-        credentials.write_text("analyst sesame\n")
+        credentials.write_text(json.dumps({"credentials": [{"principal": "analyst", "secret": "sesame"}]}))
         master = started(self, Daemon("master", "--credentials", str(credentials), "--authenticate-frameworks"))
         self.add_agents(f"127.0.0.1:{master.port}")
         self.process = self.submit(f"127.0.0.1:{master.port}", "mesos.principal=analyst", "mesos.secret=sesame", "mesos.role=reports")
