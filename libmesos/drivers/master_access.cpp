@@ -65,7 +65,7 @@ Result<MasterFinder::Options> master_access(const std::string& master,
   const auto tls = tls_of_environment();
   TRY(tls);
   access->caller = {.authorization = *authorization, .tls = *tls};
-  access->timeout = HttpClient::Timeouts().answer;
+  access->timeout = seconds(75);  // As for five heartbeats: to give up can end the framework.
   return access;
 }
 

@@ -127,7 +127,7 @@ bool SchedulerSession::hear_refusal(const std::string& bytes, const HttpResponse
   Call decline;
   decline.set_type(Call::DECLINE);
   *decline.mutable_decline()->mutable_offer_ids() = call.accept().offer_ids();
-  send(decline);
+  if (!call.accept().offer_ids().empty()) send(decline);
   TaskStatus status;
   status.set_state(mesos::v1::TASK_ERROR);
   status.set_reason(TaskStatus::REASON_TASK_INVALID);
