@@ -56,10 +56,8 @@ void ExecutorSession::keep_subscribed(const HttpClient& agent) {
     const Attempt attempt = subscribe(agent);
     std::unique_lock lock(mutex_);
     if (over_ || shutting_down_) return;
-    std::string why =
+    const std::string why =
         "No subscription to the agent at " + environment_->endpoint + ": " + attempt.why;
-    if (!registered_ && !attempt.refused && !environment_->caller.tls)
-      why += "; if it uses TLS, set LIBPROCESS_SSL_ENABLED for the executor";
     const bool late = steady_clock::now() - lost_at >= wait_of(environment_->recovery_timeout);
     if (attempt.subscribed) {
       lost_at = steady_clock::now();
@@ -83,7 +81,10 @@ ExecutorSession::Attempt ExecutorSession::subscribe(const HttpClient& agent) {
     const HttpResponse& head = (*events)->head();
     if (head.status == 200) return ApiStream::Opened{*std::move(events), agent};
     attempt.refused = head.status < 500;
-    return refuse("status " + std::to_string(head.status) + ": " + head.body);
+    if (head.body.starts_with("This port uses TLS"))
+      return refuse("it uses TLS; set LIBPROCESS_SSL_ENABLED in the executor's environment");
+    return refuse("status " + std::to_string(head.status) + ": " +
+                  head.body.substr(0, head.body.find('\n')));
   };
   const auto received = [this](const std::string& record) {
     mesos::v1::executor::Event event;
