@@ -26,7 +26,7 @@ constexpr std::size_t kBodyMax = 256;
 void admit(HttpRequest& head, const std::function<void(HttpServer::Admission)>& decided) {
   const std::string_view login = head.credentials("Basic");
   if (!login.empty() && !basic_credential(login)) return decided({.refusal = refused(401, "No")});
-  decided({.body = kBodyMax, .streamed = head.method == "PUT"});
+  decided({.body = kBodyMax, .streamed = head.method == "PUT", .one_way = head.http_1_0});
 }
 
 void receive_parts(const std::shared_ptr<HttpExchange>& exchange) {
@@ -43,7 +43,8 @@ void answer(const HttpRequest& request, const std::shared_ptr<HttpExchange>& exc
   std::ignore = accepted(request.header("Accept"));
   std::ignore = accepts_gzip(request.header("Accept-Encoding"));
   if (request.method == "PUT") return receive_parts(exchange);
-  exchange->answer({.status = request.method == "POST" ? 202U : 200U});
+  exchange->answer(
+      {.status = request.method == "POST" ? 202U : 200U, .silent = request.path.ends_with("Call")});
 }
 
 }  // namespace
