@@ -43,10 +43,4 @@ Message authentication(Authentication kind, const std::string& value) {
           .body = body.SerializePartialAsString()};
 }
 
-Message authentication_refusal(const std::string& why) {
-  mesos::internal::FrameworkError body;
-  body.set_message("Master refused authentication: " + why);
-  return {.name = "mesos.internal.FrameworkErrorMessage", .body = body.SerializeAsString()};
-}
-
 }  // namespace meseta::api::v0

@@ -25,7 +25,5 @@ enum class Authentication : std::uint8_t {
 // None: the body has none, or does not parse.
 [[nodiscard]] std::optional<std::string> authentication_value(std::string_view body);
 [[nodiscard]] Message authentication(Authentication kind, const std::string& value = "");
-// For the scheduler itself, as Failed has no text. It ends the driver.
-[[nodiscard]] Message authentication_refusal(const std::string& why);
 
 }  // namespace meseta::api::v0

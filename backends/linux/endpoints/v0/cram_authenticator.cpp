@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "api/v0/authentication.hpp"
+#include "api/v0/scheduler.hpp"
 #include "backends/linux/net/secret_hash.hpp"
 #include "backends/linux/os/secret.hpp"
 
@@ -181,12 +182,13 @@ void CramAuthenticator::verify(Attempt& attempt, const std::string& response) {
   end(attempt);
 }
 
-// A driver shows only its first error, so the one with the reason gets a head start.
+// Failed has no text. A driver shows only its first error, so one with a text gets a head start.
 void CramAuthenticator::fail(Attempt& attempt, const std::string& why) {
   log_failure(attempt, why);
   const std::string hint = cram_hint(*credentials(), security_);
   if (!hint.empty() && !connected_(attempt.scheduler) && !proofs_.contains(attempt.scheduler)) {
-    messenger_.send(attempt.master, attempt.scheduler, api::v0::authentication_refusal(hint));
+    messenger_.send(attempt.master, attempt.scheduler,
+                    api::v0::framework_error("Master refused authentication: " + hint));
   }
   end_soon(attempt, api::v0::authentication(CramStep::Failed));
 }
