@@ -1,12 +1,13 @@
 """The v0 scheduler and executor of mesos-go with a single master. store_mesos_go_test.py has them with ZooKeeper."""
 
 import signal
+import subprocess
 import unittest
 
 from cluster import RESOURCES, Cluster, Daemon, started
-from mesos_go import GoScheduler, finish
+from mesos_go import GoScheduler, finish, go_program
 from v0_cram_test import HASH, credentials
-from waiting import wait_until
+from waiting import PATIENCE, wait_until
 
 
 class Credentials(unittest.TestCase):
@@ -54,7 +55,7 @@ class Executors(unittest.TestCase):
         finish(self.agent, "two")
         scheduler.expect("update two TASK_FINISHED")
         scheduler.tell("stop")
-        wait_until(lambda: not self.master.page("/state")["frameworks"] and not self.agent.page("/state")["frameworks"])
+        wait_until(lambda: not self.master.page("/state")["frameworks"] and self.agent.page("/state")["completed_frameworks"])
 
     def test_an_executor_that_exits_fails_its_task(self) -> None:
         scheduler = self.begin()
@@ -95,6 +96,15 @@ class Executors(unittest.TestCase):
         second.echo("hello")
         finish(self.agent, "one")
         second.expect("update one TASK_FINISHED")
+
+
+class Example(unittest.TestCase):
+    def test_it_fails_with_its_task(self) -> None:
+        job, cluster = go_program("docs/examples/v0/job.go"), started(self, Cluster("--v0-api"))
+        ran = subprocess.run([job, "-logtostderr", "-master", f"127.0.0.1:{cluster.port}", "-command", "false"],
+                             capture_output=True, text=True, timeout=PATIENCE, check=False)
+        self.assertRegex(ran.stdout, "TASK_FAILED .*\n0 of 3 tasks finished")
+        self.assertEqual(ran.returncode, 1)
 
 
 if __name__ == "__main__":
