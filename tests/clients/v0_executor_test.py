@@ -164,7 +164,7 @@ class Messages(ExecutorCase):
             connection.request("GET", "/health")
             connection.getresponse().read()
         executor.report("t", "TASK_FINISHED")
-        self.assertEqual(executor.receive().name, "StatusUpdateAcknowledgement")
+        self.assertEqual(executor.receive("StatusUpdateAcknowledgement", EXITED).name, "StatusUpdateAcknowledgement")
 
     def test_the_last_update_counts_if_the_executor_exits_at_once(self) -> None:
         driver = self.registered()

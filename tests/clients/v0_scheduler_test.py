@@ -147,7 +147,7 @@ class Registration(SchedulerCase):
     def test_a_teardown_ends_the_tasks_and_the_id(self) -> None:
         driver = self.running(failover_timeout=LONG)
         driver.teardown()
-        wait_until(lambda: not self.shown(driver) and not self.agent.page("/state")["frameworks"])
+        wait_until(lambda: not self.shown(driver) and not self.agent.page("/containers"))
         self.assertFalse(driver.has("FrameworkError"))
         self.assertEqual(self.refusal(self.driver(**driver.info)), "Framework has been removed")
 
@@ -535,14 +535,13 @@ class Authentication(SchedulerCase):
         driver.respond(challenge, "alice", "wonderland")
         self.assertEqual(driver.receive().name, "FrameworkRegistered")
 
-    @only("0.20", "0.28")
-    def test_a_new_attempt_replaces_the_last_and_has_a_new_challenge(self) -> None:
-        driver = self.authenticated(self.driver())
+    def test_an_attempt_after_an_abandoned_one_has_a_new_challenge(self) -> None:
+        driver = self.driver()
         first, second = driver.challenge(), driver.challenge()
         self.assertNotEqual(first.body, second.body)
         self.assertRegex(second.content["data"], rb"^<.+@.+>$")
-        driver.respond(second, "alice", "wrong")
-        self.assert_not_authenticated(driver)
+        self.assertEqual(driver.respond(second, "alice", "wonderland"), "AuthenticationCompleted")
+        self.register(driver)
 
     def test_a_registered_driver_authenticates_again(self) -> None:
         driver = self.register(self.authenticated(self.driver()))

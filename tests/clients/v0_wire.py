@@ -60,7 +60,7 @@ SHARED = {
     "Volume": "container_path 1 string!, host_path 2 string, mode 3 Mode!",
     "Offer": """id 1 ID!, framework_id 2 ID!, slave_id 3 ID!, hostname 4 string!, resources 5 Resource*, executor_ids 6 ID*,
                 attributes 7 Attribute*, url 8 URL@0.24, allocation_info 10 Allocation@1.2""",
-    "Operation": """type 1 OperationType, launch 2 Launch, reserve 3 Resources, unreserve 4 Resources, create 5 Resources,
+    "Operation": """type 1 OperationType!0.28, launch 2 Launch, reserve 3 Resources, unreserve 4 Resources, create 5 Resources,
                     destroy 6 Resources, launch_group 7 LaunchGroup@1.1""",
     "Launch": "task_infos 1 TaskInfo*",
     "LaunchGroup": "executor 1 ExecutorInfo!, task_group 2 Launch!",
@@ -85,7 +85,7 @@ SHARED = {
 }
 
 CALLS = {
-    "Call": """framework_id 1 ID, type 2 CallType, subscribe 3 Subscribe, accept 4 Accept, decline 5 Decline, kill 6 Task,
+    "Call": """framework_id 1 ID, type 2 CallType!0.28, subscribe 3 Subscribe, accept 4 Accept, decline 5 Decline, kill 6 Task,
                acknowledge 8 Acknowledge, reconcile 9 Reconcile, message 10 Message, request 11 Requests, revive 15 Roles@1.2,
                suppress 16 Roles@1.2, update_framework 19 UpdateFramework@1.9""",
     "Subscribe": "framework_info 1 FrameworkInfo!, force 2 bool, suppressed_roles 3 string*@1.4, offer_constraints 4 Constraints@1.11",
