@@ -142,6 +142,18 @@ TEST_F(PreemptionRounds, RoomIsCollectedForTheDemandAlone) {
   EXPECT_EQ(m->stats().tasks_preempted, 2);
 }
 
+TEST_F(PreemptionRounds, ADeactivatedFrameworkLosesItsRoomAndPreemptsNoMore) {
+  begin();
+  run(kBatch, "abcd", "cpus:1");
+  ask(kBatch, {copies(5, "cpus:1")});
+  urge(1, "cpus:2");
+  EXPECT_EQ(after(), "kill c; kill d; ");
+  end("c");
+  m->say(kUrgent, DeactivateFramework{});
+  urge(1, "cpus:4");
+  EXPECT_EQ(after(seconds(3)), "batch gets cpus:1; ");
+}
+
 TEST_F(PreemptionRounds, NothingEndsAndNothingIsLentUnlessItIsOn) {
   options.preemption.enabled = false;
   begin();
