@@ -17,6 +17,8 @@
 
 namespace meseta::api::v0 {
 
+inline constexpr std::string_view kCallName = "mesos.scheduler.Call";
+
 struct DriverCall {
   enum class Kind : std::uint8_t {
     Subscribe,
@@ -44,7 +46,8 @@ struct DriverForm {
   // In offers. A driver sends the messages for executors there, or to its leader if this is empty.
   std::string agent;
   Release release = Release::From022;
-  bool again = false;  // Subscribed is written as FrameworkReregistered.
+  bool classic = true;  // It has not registered with a Call.
+  bool again = false;   // Subscribed is written as FrameworkReregistered.
 };
 
 // Empty if drivers have no message for it.

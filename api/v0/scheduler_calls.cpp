@@ -3,6 +3,7 @@
 #include <variant>
 
 #include "api/codec/ids.hpp"
+#include "api/v0/driver_uuid.hpp"
 #include "api/v0/raw_fields.hpp"
 #include "api/v0/scheduler.hpp"
 #include "engine/base/try.hpp"
@@ -230,7 +231,7 @@ void refuse_feedback(Accept& accept, std::vector<OperationStatus>& refused) {
 Result<DriverCall> translate_call(std::string_view name, std::string_view body) {
   constexpr std::string_view kClassic = "mesos.internal.";
   if (!for_each_raw(body, [](const RawField&) {})) return refuse("invalid protobuf");
-  if (name == "mesos.scheduler.Call") return from_call(body);
+  if (name == kCallName) return from_call(body);
   return from_classic(name.starts_with(kClassic) ? name.substr(kClassic.size()) : "", body);
 }
 
@@ -252,6 +253,7 @@ Result<SchedulerCall> read_call(const DriverCall& call, const TaskDefaults& defa
   }
   if (auto* const accept = std::get_if<Accept>(&read->content))
     refuse_feedback(*accept, read->refused);
+  if (auto* const ack = std::get_if<Ack>(&read->content)) ack->uuid = driver_uuid(ack->uuid);
   return read;
 }
 

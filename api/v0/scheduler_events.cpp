@@ -1,7 +1,9 @@
 #include <optional>
 #include <utility>
 
+#include "api/codec/ids.hpp"
 #include "api/codec/scheduler_event.hpp"
+#include "api/v0/driver_uuid.hpp"
 #include "api/v0/old_parsers.hpp"
 #include "api/v0/raw_fields.hpp"
 #include "api/v0/scheduler.hpp"
@@ -63,10 +65,14 @@ class DriverWriter {
   }
 
   // Drivers acknowledge if there is a pid or a uuid. Up to 0.22 they need the field `uuid` anyway.
+  // From 1.0 on they abort if they log an empty one.
   [[nodiscard]] Message update(mesos::v1::TaskStatus& status) const {
     fit(status, form_.release);
     mesos::internal::StatusUpdateMessage message;
-    if (!status.uuid().empty()) message.set_pid(form_.master);
+    if (status.has_uuid()) {
+      status.set_uuid(bytes_of(driver_uuid(uuid(status.uuid()).value_or(Uuid()))));
+      message.set_pid(form_.master);
+    }
     auto& to = *message.mutable_update();
     to.set_framework_id(framework_);
     if (status.has_executor_id())
@@ -74,7 +80,7 @@ class DriverWriter {
     if (status.has_agent_id()) to.set_slave_id(status.agent_id().SerializePartialAsString());
     to.set_status(status.SerializePartialAsString());
     to.set_timestamp(status.timestamp());
-    to.set_uuid(status.uuid());
+    if (status.has_uuid() || form_.classic) to.set_uuid(status.uuid());
     return named("mesos.internal.StatusUpdateMessage", message);
   }
 

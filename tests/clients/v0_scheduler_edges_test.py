@@ -74,6 +74,14 @@ class Launches(V0Case):
         driver.status("t", "TASK_FINISHED")
         self.assertEqual(self.master.page("/slaves")["slaves"][0]["reserved_resources"], {})
 
+    @only("1.11")
+    def test_a_uuid_has_a_version_or_is_absent(self) -> None:
+        driver, names = self.registered(), "abcdef"
+        driver.launch(driver.offer(), *(task(name, "true") for name in names))
+        self.assertEqual({driver.update(name)["update"]["uuid"][6] >> 4 for name in names}, {4})
+        driver.kill("unknown")
+        self.assertNotIn("uuid", driver.update("unknown")["update"])
+
     @only("0.22")
     def test_the_first_call_has_other_numbers(self) -> None:
         driver = self.registered()

@@ -22,7 +22,10 @@ DriverSession::DriverSession(Options options, const Messenger::Incoming& message
               .oldest = message.oldest},
       link_(options_.messenger.link(message.to, message.from,
                                     [this](const std::string& /*why*/) { broken(); })),
-      form_{.master = message.to.str(), .agent = options_.agent_pid, .again = options_.again},
+      form_{.master = message.to.str(),
+            .agent = options_.agent_pid,
+            .classic = message.name != api::v0::kCallName,
+            .again = options_.again},
       asked_(std::get<Subscribe>(call.content).framework),
       heard_(call.framework.valid()) {
   subscribe(std::move(call));
