@@ -57,14 +57,6 @@ void ExecutorLink::remind() {
   transmit(api::v0::reconnect_executor(identity_.ids));
 }
 
-void ExecutorLink::warn(std::string_view event, const std::string& why) const {
-  log_.write(LogLevel::Warning, event,
-             {{"framework", identity_.ids.framework},
-              {"executor", identity_.ids.executor},
-              {"pid", identity_.pid.str()},
-              {"why", why}});
-}
-
 Result<void> ExecutorLink::can_carry(const LaunchTasks& launch) const {
   if (!launch.tasks.front()->group) return {};
   return refuse("The executor speaks the v0 protocol, which has no task groups");
@@ -89,7 +81,8 @@ void ExecutorLink::hold(Held held) {
   if (held_bytes_ > kHeldBytesMax) return;
   held_bytes_ += sizeof(Held) + held.message.name.size() + held.message.body.size();
   if (held_bytes_ <= kHeldBytesMax) return held_.push_back(std::move(held));
-  warn("v0_executor_messages_lost", "too much waits for it while it is not reachable");
+  log_.write(LogLevel::Warning, "v0_executor_messages_lost",
+             {{"framework", identity_.ids.framework}, {"executor", identity_.ids.executor}});
 }
 
 void ExecutorLink::transmit(const api::v0::Message& message) {

@@ -40,7 +40,6 @@ class ExecutorLink final : public RemoteExecutor {
   void receive(const Messenger::Incoming& incoming, api::v0::FromExecutor message);
   // Sends ReconnectExecutor if that is due.
   void remind();
-  void warn(std::string_view event, const std::string& why) const;
 
   [[nodiscard]] const Identity& identity() const { return identity_; }
   // Since when it has been reconnecting because of a broken link.

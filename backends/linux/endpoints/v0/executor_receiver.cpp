@@ -72,8 +72,12 @@ void ExecutorReceiver::enroll(const Messenger::Incoming& incoming, api::v0::From
   }
   ExecutorLink& link = add(**executor, incoming.from, incoming.to);
   if ((*executor)->checkpoint) {
-    if (const auto stored = store_executor_pid(folder_of(**executor), incoming.from); !stored)
-      link.warn("v0_executor_not_stored", stored.error().message);
+    if (const auto stored = store_executor_pid(folder_of(**executor), incoming.from); !stored) {
+      log_.write(LogLevel::Warning, "v0_executor_not_stored",
+                 {{"framework", message.ids.framework},
+                  {"executor", message.ids.executor},
+                  {"why", stored.error().message}});
+    }
   }
   link.receive(incoming, std::move(message));
 }
@@ -189,8 +193,12 @@ bool ExecutorReceiver::is_needed(const ExecutorLink& link) const {
 void ExecutorReceiver::give_up(ExecutorLink& link, const std::string& why) {
   link.end_session();
   if (!is_needed(link)) return;
-  link.warn("v0_executor_lost", why);
-  const TaskId process = executor_process(link.identity().ids);
+  const api::v0::ExecutorIds& ids = link.identity().ids;
+  log_.write(LogLevel::Warning, "v0_executor_lost",
+             {{"framework", ids.framework},
+              {"executor", ids.executor},
+              {"why", link.identity().pid.str() + ": " + why}});
+  const TaskId process = executor_process(ids);
   host_.launcher.kill(host_.agent, process.framework, process.name, {});
 }
 
