@@ -28,15 +28,10 @@ SETTINGS = ("ui.enabled=false", "executor.memory=512m", "mesos.coarse.shutdownTi
 full_size = unittest.skipUnless(os.environ.get("FULL_SIZE"), "needs FULL_SIZE=1 (optional)")
 
 
-def kill_group(process: "subprocess.Popen[bytes]") -> None:
-    with contextlib.suppress(ProcessLookupError):
-        os.killpg(process.pid, signal.SIGKILL)
-    process.wait()
-
-
 @jvm.needs_jvm
 class Spark(unittest.TestCase):
     process: "subprocess.Popen[bytes]"  # The driver or the dispatcher.
+    killed = 0  # Executors.
 
     def setUp(self) -> None:
         self.folder = Path(self.enterContext(tempfile.TemporaryDirectory(prefix="meseta-")))
@@ -52,8 +47,9 @@ class Spark(unittest.TestCase):
         with (self.folder / "log").open("a") as log:
             process = subprocess.Popen([jvm.SPARK_HOME / "bin" / program, *arguments], cwd=self.folder,
                                        env=jvm.environment(SPARK_HOME=str(jvm.SPARK_HOME), **VARIABLES),
-                                       stdin=subprocess.DEVNULL, stdout=log, stderr=log, start_new_session=True)
-        self.addCleanup(kill_group, process)
+                                       stdin=subprocess.DEVNULL, stdout=log, stderr=log)
+        self.addCleanup(process.wait)
+        self.addCleanup(process.kill)
         return process
 
     def submit(self, master: str, *settings: str) -> "subprocess.Popen[bytes]":
@@ -65,8 +61,12 @@ class Spark(unittest.TestCase):
         return "".join(f"\n== {file}\n{file.read_text(errors='replace')[-5000:]}" for file in files)
 
     def expect(self, condition: Callable[[], object]) -> None:
+        """Spark waits for ever if its tasks fail."""
+        def failures() -> int:
+            return sum(agent.page("/metrics/snapshot")["slave/tasks_failed"] for agent in self.agents)
+
         with contextlib.suppress(AssertionError):
-            wait_until(lambda: condition() or self.process.poll() is not None, PATIENCE)
+            wait_until(lambda: condition() or self.process.poll() is not None or failures() > self.killed, PATIENCE)
         self.assertTrue(condition(), self.logs())
 
     def await_executors(self, count: int) -> dict[int, Daemon]:
@@ -121,6 +121,7 @@ class Spark(unittest.TestCase):
         self.expect(lambda: [(one["id"], one["active"], len(one["tasks"])) for one in standby.page("/frameworks")["frameworks"]]
                     == [(before["id"], True, 2)])
         os.kill(victim, signal.SIGKILL)
+        self.killed += 1
         self.await_executors(3)
         self.expect_end(self.finish(standby), "TASK_FAILED", "TASK_FINISHED", "TASK_FINISHED")
 
@@ -139,8 +140,10 @@ class Spark(unittest.TestCase):
         self.process = self.start("spark-class", "org.apache.spark.deploy.mesos.MesosClusterDispatcher", "--host", "127.0.0.1",
                                   "--port", str(port), "--webui-port", str(free_port()), "--master", f"mesos://127.0.0.1:{master.port}")
         self.expect(lambda: "Started REST server" in (self.folder / "log").read_text())
+        mend = Path("docs/mesos/spark.md").read_text().partition("```bash")[2].partition("```")[0]
+        (self.folder / "spark-env.sh").write_text(mend)
         client = self.submit(f"127.0.0.1:{port}", "submit.deployMode=cluster", "master.rest.enabled=true",
-                             f"mesos.executor.home={jvm.SPARK_HOME}")
+                             f"mesos.executor.home={jvm.SPARK_HOME}", f"mesos.driverEnv.SPARK_CONF_DIR={self.folder}")
         self.assertEqual(client.wait(PATIENCE), 0, self.logs())
         self.await_executors(2)
         self.finish(master)
