@@ -27,6 +27,11 @@ def is_pid(text: str) -> bool:
     return bool(re.fullmatch(r"[^@]+@(?!0\.0\.0\.0)\d+(\.\d+){3}:[1-9]\d*", text))
 
 
+def is_uuid(data: bytes) -> bool:
+    """Newer drivers insist on a known version."""
+    return len(data) == 16 and 1 <= data[6] >> 4 <= 5
+
+
 class Driver(Peer):
     def __init__(self, version: str, name: str = "", ip: str = "127.0.0.1") -> None:
         self.faults: list[str] = []
@@ -84,6 +89,8 @@ class Scheduler(Driver):
             self.agent_pids.update(zip((offer["slave_id"] for offer in content["offers"]), content["pids"], strict=True))
         elif message.name == "StatusUpdate":
             assert content["update"]["framework_id"] == self.id, "it is for another framework"
+            if at_least(self.version, "1.0") and "uuid" in content["update"]:
+                assert is_uuid(content["update"]["uuid"]), "with GLOG_v=2 the driver aborts when it logs this uuid"
             if self.acknowledges and (is_pid(content.get("pid", "")) or self.sends_calls and content["update"].get("uuid")):
                 assert len(content["update"]["uuid"]) == 16, "its acknowledgement would be invalid"
                 self.acknowledge(content["update"])
@@ -250,7 +257,7 @@ class Executor(Driver):
             assert content["task"]["task_id"] not in self.tasks, "the driver has this task"
             self.tasks[content["task"]["task_id"]] = content["task"]
         elif message.name == "StatusUpdateAcknowledgement":
-            assert len(content["uuid"]) == 16, "its uuid is invalid"
+            assert is_uuid(content["uuid"]), "its uuid is invalid"
             self.updates.pop(content["uuid"], None)
             self.tasks.pop(content["task_id"], None)
 

@@ -373,14 +373,14 @@ class Tasks(SchedulerCase):
         driver.acknowledge(first)
         driver.status("t", "TASK_FINISHED")
 
-    def test_the_masters_update_has_an_empty_uuid_no_pid_and_a_known_state(self) -> None:
+    def test_the_masters_update_needs_no_acknowledgement_and_has_a_known_state(self) -> None:
         driver = self.registered()
         offer = driver.offer()
         driver.launch(offer, task("t", resources=[scalar("cpus", 1000)]))
         message = driver.update("t")
-        self.assertEqual((message["update"]["uuid"], message.get("pid")), (b"", None))
+        self.assertFalse(message["update"].get("uuid") or "pid" in message)
         self.assert_has(message["update"]["status"], state=self.invalid, source="SOURCE_MASTER", reason="REASON_TASK_INVALID")
-        driver.acknowledge({**message["update"], "slave_id": offer["slave_id"]})  # As pesos does.
+        driver.acknowledge({**message["update"], "uuid": b"", "slave_id": offer["slave_id"]})  # As pesos does.
         driver.settle()
         self.assertFalse(driver.has("FrameworkError"))
 
@@ -427,7 +427,7 @@ class Tasks(SchedulerCase):
         for tasks in ([{"task_id": "t"}], []):
             driver.reconcile(*tasks)
             message = driver.update("t", *ALIVE)
-            self.assertEqual((message["update"]["uuid"], message.get("pid")), (b"", None))
+            self.assertFalse(message["update"].get("uuid") or "pid" in message)
             self.assert_has(message["update"]["status"], state="TASK_RUNNING", reason="REASON_RECONCILIATION")
 
     def test_marathons_heartbeat_is_answered_with_its_agent_id(self) -> None:
