@@ -198,6 +198,10 @@ class Cram(unittest.TestCase):
         peers[0].break_incoming()
         self.logged("v0_authentication_failed")
         self.registered(peers[-1])
+        for peer in peers:
+            peer.break_incoming()
+        self.registered(self.peer())
+        self.assertLess(self.log.read_text().count("v0_authentication_failed"), 400)
 
     def test_the_oldest_scheduler_that_has_not_registered_is_forgotten(self) -> None:
         connected, oldest, second, many = self.begin(), self.peer(), self.peer(), self.peer()

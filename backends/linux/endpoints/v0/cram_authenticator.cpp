@@ -239,8 +239,12 @@ void CramAuthenticator::make_room() {
 }
 
 void CramAuthenticator::log_failure(const Attempt& attempt, const std::string& why) {
+  if (!failure_lines_.allows(reactor_.clock().now())) return;
   log_.write(LogLevel::Warning, "v0_authentication_failed",
-             {{"pid", attempt.scheduler.str()}, {"principal", attempt.principal}, {"why", why}});
+             {{"pid", attempt.scheduler.str()},
+              {"principal", attempt.principal},
+              {"why", why},
+              {"skipped", failure_lines_.take_skipped()}});
 }
 
 // A scheduler with a principal does not wait, or any sender could hold it up.

@@ -22,6 +22,7 @@
 
 #include "backends/linux/libprocess/messenger.hpp"
 #include "backends/linux/log/event_log.hpp"
+#include "backends/linux/log/line_limit.hpp"
 #include "backends/linux/net/security.hpp"
 #include "backends/linux/reactor/reactor.hpp"
 
@@ -88,6 +89,7 @@ class CramAuthenticator {
   const Connected connected_;
   std::map<Pid, std::unique_ptr<Attempt>> attempts_;  // By client.
   std::map<Pid, Proof> proofs_;                       // By scheduler.
+  LineLimit failure_lines_{100, seconds(1)};
   bool sweeping_ = false;
 };
 
