@@ -95,13 +95,17 @@ class Records final : public RecordStream {
     return wait_for([&](const Done& done) { connection_->read_body(more, done); });
   }
 
-  // The timer of the deadline may still be pending afterwards.
+  // Not by the deadline of the socket: if this process was paused, that can beat data that waits.
   Result<void> wait_for(const std::function<void(const Done&)>& step) {
-    connection_->socket()->expires_after(timeout_);
+    connection_->socket()->expires_never();
+    const auto deadline = Socket::Clock::now() + std::chrono::nanoseconds(timeout_.ns);
     std::optional<Result<void>> result;
     step([&result](const Result<void>& outcome) { result = outcome; });
     io_.restart();
-    const Result<void> watched = watch(result, Socket::Clock::time_point::max());
+    Result<void> watched = watch(result, deadline);
+    while (watched && !result && io_.run_one_until(deadline) > 0) continue;
+    if (watched && !result) io_.poll();
+    if (watched && !result) watched = refuse("timed out");
     if (!watched) connection_->socket()->cut();
     while (!result) io_.run_one();
     return watched ? *result : watched;
