@@ -1,4 +1,4 @@
-// What becomes of a call: it is sent, lost for want of a master, or refused.
+// What becomes of a call: it is sent, repeated, lost for want of a master, or refused.
 #include <utility>
 
 #include "libmesos/drivers/scheduler_session.hpp"
@@ -32,6 +32,15 @@ void give_executors_to(const mesos::v1::FrameworkID& id,
   for (auto& operation : *accept.mutable_operations()) {
     if (operation.has_launch_group()) fill(*operation.mutable_launch_group());
   }
+}
+
+// With the default filter, or a framework would repeat a mistake at once.
+SchedulerSession::Call decline_instead_of(const SchedulerSession::Call& accept) {
+  SchedulerSession::Call decline;
+  decline.set_type(SchedulerSession::Call::DECLINE);
+  *decline.mutable_framework_id() = accept.framework_id();
+  *decline.mutable_decline()->mutable_offer_ids() = accept.accept().offer_ids();
+  return decline;
 }
 
 }  // namespace
@@ -114,6 +123,29 @@ void SchedulerSession::end_tasks(Call& call, TaskStatus status) {
   });
 }
 
+// A second ACCEPT would report tasks as lost that the first has launched. But once its offers are
+// declined, the first cannot launch any more, and the master can tell whether it has.
+std::vector<std::string> SchedulerSession::substitutes_for(const std::string& bytes) {
+  Call call;
+  if (!call.ParsePartialFromString(bytes)) return {};
+  if (call.type() != Call::ACCEPT && call.type() != Call::MESSAGE) return {bytes};
+  const std::lock_guard lock(mutex_);
+  warn(Call::Type_Name(call.type()) + " may not have reached the master");
+  std::vector<std::string> substitutes;
+  if (call.accept().offer_ids().empty()) return substitutes;
+  substitutes.push_back(decline_instead_of(call).SerializePartialAsString());
+  Call reconcile;
+  reconcile.set_type(Call::RECONCILE);
+  *reconcile.mutable_framework_id() = call.framework_id();
+  for_each_launched(*call.mutable_accept(), [&](const mesos::v1::TaskInfo& task) {
+    auto& asked = *reconcile.mutable_reconcile()->add_tasks();
+    *asked.mutable_task_id() = task.task_id();
+    *asked.mutable_agent_id() = task.agent_id();
+  });
+  if (reconcile.has_reconcile()) substitutes.push_back(reconcile.SerializePartialAsString());
+  return substitutes;
+}
+
 // A v0 framework sees no answers, so it would wait for its tasks and keep the offers for ever.
 bool SchedulerSession::hear_refusal(const std::string& bytes, const HttpResponse& answer) {
   Call call;
@@ -123,10 +155,7 @@ bool SchedulerSession::hear_refusal(const std::string& bytes, const HttpResponse
   warn(Call::Type_Name(call.type()) + " is refused: " + why);
   if (call.type() == Call::UPDATE_FRAMEWORK) fail(why);
   if (call.type() != Call::ACCEPT) return true;
-  // With the default filter, or the framework would repeat its mistake at once.
-  Call decline;
-  decline.set_type(Call::DECLINE);
-  *decline.mutable_decline()->mutable_offer_ids() = call.accept().offer_ids();
+  Call decline = decline_instead_of(call);
   if (!call.accept().offer_ids().empty()) send(decline);
   TaskStatus status;
   status.set_state(mesos::v1::TASK_ERROR);

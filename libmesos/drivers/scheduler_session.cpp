@@ -86,9 +86,11 @@ bool SchedulerSession::subscribe_once(Subscriber& subscriber) {
       stream->run(std::move(subscribe),
                   {.open = [&](const HttpRequest& request) { return subscriber.open(request); },
                    .received = [&](const std::string& record) { receive(record, subscriber); },
-                   .refused = std::bind_front(&SchedulerSession::hear_refusal, this)});
+                   .refused = std::bind_front(&SchedulerSession::hear_refusal, this),
+                   .substitutes = std::bind_front(&SchedulerSession::substitutes_for, this)});
   lock.lock();
   stream_ = nullptr;
+  calls_left_ = !end.undelivered.empty();
   stream_ended_.notify_all();
   const bool was_connected = std::exchange(connected_, false);
   if (subscriber.refusal()) fail(*subscriber.refusal());
@@ -114,11 +116,11 @@ void SchedulerSession::finish(bool failover) {
     if (!stream->drained(kLastSchedulerCallsWait)) log_line("the last calls may have been lost");
     lock.lock();
   }
-  if (!failover && registered_ && !dismissed_) {
+  if (!failover && terms_.info().has_id() && !dismissed_) {
     Call teardown;
     teardown.set_type(Call::TEARDOWN);
     // The master ends the stream when it has served the call, which a rate limit can delay.
-    if (!send(teardown) || !stream_ended_.wait_for(lock, kTeardownWait, has_ended)) {
+    if (!send(teardown) || !stream_ended_.wait_for(lock, kTeardownWait, has_ended) || calls_left_) {
       log_line("no master has confirmed the teardown; tasks can stay for the failover timeout");
     }
   }

@@ -13,6 +13,7 @@
 #include <mutex>
 #include <set>
 #include <string>
+#include <vector>
 
 #include "backends/linux/client/api_stream.hpp"
 #include "libmesos/drivers/framework_terms.hpp"
@@ -55,6 +56,7 @@ class SchedulerSession : public std::enable_shared_from_this<SchedulerSession> {
   void deactivate();
   void receive(const std::string& record, Subscriber& subscriber);
   bool hear_refusal(const std::string& bytes, const HttpResponse& answer);
+  [[nodiscard]] std::vector<std::string> substitutes_for(const std::string& bytes);
 
   // These need the mutex.
   void hear_subscribed(const Event::Subscribed& event, Subscriber& subscriber);
@@ -80,6 +82,7 @@ class SchedulerSession : public std::enable_shared_from_this<SchedulerSession> {
   bool connected_ = false;             // stream_ has brought SUBSCRIBED.
   bool registered_ = false;            // Any stream has.
   bool dismissed_ = false;             // The master has sent an error.
+  bool calls_left_ = false;  // The latest stream has ended before all its calls were delivered.
   bool deactivated_ = false;
   std::set<std::string> warnings_;  // Those written since warnings_begin_.
   Clock::time_point warnings_begin_;

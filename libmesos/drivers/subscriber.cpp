@@ -1,6 +1,7 @@
 #include "libmesos/drivers/subscriber.hpp"
 
 #include <boost/algorithm/string/replace.hpp>
+#include <exception>
 #include <utility>
 
 #include "engine/base/try.hpp"
@@ -40,19 +41,24 @@ void Subscriber::confirm(const std::string& framework_id) {
   confirmed_ = true;
 }
 
-Result<ApiStream::Opened> Subscriber::open(const HttpRequest& subscribe) {
+// Asio throws if the process has no descriptor or thread left, which must not end the JVM.
+Result<ApiStream::Opened> Subscriber::open(const HttpRequest& subscribe) try {
   const auto leader = finder_->leader(finder_->options().timeout);
   if (!leader) return refuse(for_drivers(leader.error().message));
   auto opened = open_at(*leader, subscribe);
   if (opened) return opened;
   finder_->put_last(*leader);
   return refuse(for_drivers(opened.error().message));
+} catch (const std::exception& exception) {
+  return refuse(exception.what());
 }
 
 Result<ApiStream::Opened> Subscriber::open_at(const std::string& leader,
                                               const HttpRequest& subscribe) {
-  const HttpClient master = finder_->leader_client(leader);
+  HttpClient master = finder_->leader_client(leader);
   if (confirmed_) TRY(check_succession(master, subscribe));
+  if (finder_->has_choice())
+    master.give_up_if(std::bind_front(&Subscriber::is_replaced, this, subscribe));
   // The search can take long, and another driver may have followed this one.
   if (life_.status() != DriverStatus::Running) return refuse("the driver has ended");
   auto events = master.open(subscribe);
@@ -74,17 +80,32 @@ Result<ApiStream::Opened> Subscriber::open_at(const std::string& leader,
   return refuse(address_ + ": " + reason_in(answer));
 }
 
-Result<void> Subscriber::check_succession(const HttpClient& master, HttpRequest request) {
+// After one lost probe, the same master can win under another address. Then it knows the stream.
+bool Subscriber::is_replaced(const HttpRequest& subscribe, const std::string& address) try {
+  const std::string rival = finder_->rival_of(address);
+  if (rival.empty()) return false;
+  if (!confirmed_) return true;
+  const auto answer = finder_->leader_client(rival).ask(call_without_effect(subscribe));
+  return answer && (answer->status == 400 || answer->status == 403);
+} catch (const std::exception&) {
+  return false;
+}
+
+HttpRequest Subscriber::call_without_effect(HttpRequest request) const {
   mesos::v1::scheduler::Call call;
   call.set_type(mesos::v1::scheduler::Call::REQUEST);
   call.mutable_framework_id()->set_value(framework_id_);
   call.mutable_request();
   request.body = call.SerializeAsString();
   request.headers.emplace_back(ApiStream::kStreamIdHeader, stream_id_);
-  const auto answer = master.ask(request);
+  return request;
+}
+
+Result<void> Subscriber::check_succession(const HttpClient& master, const HttpRequest& subscribe) {
+  const auto answer = master.ask(call_without_effect(subscribe));
   TRY(answer);
   if (names_another_stream(*answer)) refusal_ = "Framework failed over";
-  if (refusal_ || answer->status >= 500) return refuse(reason_in(*answer));
+  if (refusal_ || answer->status == 429 || answer->status >= 500) return refuse(reason_in(*answer));
   return {};
 }
 

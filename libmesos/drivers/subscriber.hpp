@@ -31,7 +31,10 @@ class Subscriber {
  private:
   [[nodiscard]] Result<ApiStream::Opened> open_at(const std::string& leader,
                                                   const HttpRequest& subscribe);
-  [[nodiscard]] Result<void> check_succession(const HttpClient& master, HttpRequest request);
+  [[nodiscard]] Result<void> check_succession(const HttpClient& master,
+                                              const HttpRequest& subscribe);
+  [[nodiscard]] bool is_replaced(const HttpRequest& subscribe, const std::string& address);
+  [[nodiscard]] HttpRequest call_without_effect(HttpRequest request) const;
 
   std::shared_ptr<MasterFinder> finder_;
   const DriverLife& life_;

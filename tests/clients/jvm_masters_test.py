@@ -3,7 +3,10 @@
 import contextlib
 import json
 import os
+import resource
 import signal
+import socket
+import time
 import unittest
 from pathlib import Path
 from typing import Any
@@ -160,6 +163,16 @@ class Faults(DriverCase):
         round_trip(slow)
         self.assertNotIn("disconnected", slow.heard)
 
+    def test_a_pause_of_its_own_process_is_no_silence_of_the_master(self) -> None:
+        master, jvm = started(self, Daemon("master", "--heartbeat-interval", "1s")), started(self, Jvm())
+        driver = self.registered(at(master), jvm, failover_timeout=0)
+        round_trip(driver)
+        jvm.process.send_signal(signal.SIGSTOP)
+        time.sleep(5.5)  # More than five heartbeats.
+        jvm.process.send_signal(signal.SIGCONT)
+        round_trip(driver)
+        self.assertNotIn("disconnected", driver.heard)
+
 
 class Connections(DriverCase):
     def setUp(self) -> None:
@@ -186,7 +199,9 @@ class Connections(DriverCase):
         held = driver.offer()
         self.relay.cut()
         driver.next("disconnected")
-        driver.updateFramework({**info, "id": held["framework_id"], "roles": ["a", "b", "c"]}, ["a", "c"])
+        d_needs_a_rack = bytes.fromhex("0a15 0a0164 1210 0a0e 0a0c 0a06 1204 7261636b 1202 0a00").decode()
+        constraints = driver.home["org.apache.mesos.scheduler.Protos$OfferConstraints"].parseFrom(d_needs_a_rack)
+        driver.updateFrameworkWithConstraints({**info, "id": held["framework_id"], "roles": ["a", "b", "c", "d"]}, ["a", "c"], constraints)
         driver.suppressOffers(["b"])
         driver.suppressOffers(["foreign"])
         driver.reviveOffers(["c"])
@@ -225,7 +240,70 @@ class Connections(DriverCase):
         self.assertNotIn("disconnected", driver.heard)
         self.relay.refuse()
         driver.launch(offer, "unsent", "true")
+        self.relay.cut()
         self.assertEqual(driver.state_of("unsent", "TASK_LOST")["reason"], "REASON_MASTER_DISCONNECTED")
+
+    def test_calls_that_find_the_master_busy_are_repeated_in_order(self) -> None:
+        driver = self.registered(self.relay.address, failover_timeout=0)
+        offer = driver.offer()
+        busy = b"HTTP/1.1 %d Busy\r\nConnection: close\r\nContent-Length: 17\r\n\r\nToo many requests"
+        self.relay.faults += [lambda _, client, __: client.sendall(busy % 503), lambda _, client, __: client.sendall(busy % 429)] * 2
+        driver.launch(offer, "t", "exec sleep 1000")
+        driver.killTask({"value": "t"})
+        driver.state_of("t", "TASK_KILLED")
+        self.assertNotIn("disconnected", driver.heard)
+
+    def test_it_finds_out_whether_a_launch_without_an_answer_has_arrived(self) -> None:
+        def lose_answer(call: bytes, client: socket.socket, server: socket.socket) -> None:
+            with socket.create_connection(server.getpeername()) as other:
+                other.sendall(call)
+                other.recv(1)
+            end(client)
+
+        driver = self.registered(self.relay.address, failover_timeout=0)
+        self.relay.faults += [lambda _, client, __: end(client)] * 2
+        offer = driver.offer()
+        driver.launch(offer, "lost", "true")
+        self.assertEqual(driver.state_of("lost", "TASK_LOST")["slave_id"], offer["slave_id"])
+        driver.reviveOffers()
+        offer = driver.offer()
+        round_trip(driver)
+        self.relay.faults.append(lose_answer)
+        driver.launch(offer, "arrived", "exec sleep 1000")
+        answer = driver.next("statusUpdate", lambda status: "uuid" not in status)[0]
+        self.assertIn(answer["state"], ("TASK_STAGING", "TASK_STARTING", "TASK_RUNNING"))
+        self.assertNotIn("disconnected", driver.heard)
+
+    def test_a_second_address_of_its_master_is_no_new_leader(self) -> None:
+        second = started(self, TcpRelay(self.cluster.port))
+        second.passes = False
+        driver = self.registered(f"{self.relay.address},{second.address}", failover_timeout=0)
+        self.relay.passes, second.passes = False, True
+        wait_until(lambda: len(second.clients) >= 2)
+        self.relay.passes = True
+        round_trip(driver)
+        self.assertNotIn("disconnected", driver.heard)
+
+    def test_it_outlasts_a_lack_of_descriptors(self) -> None:
+        jvm = started(self, Jvm())
+        driver = self.registered(f"{self.relay.address},127.0.0.1:{closed_port(self)}", jvm)
+        driver.offer()
+        limits = resource.prlimit(jvm.process.pid, resource.RLIMIT_NOFILE)
+        resource.prlimit(jvm.process.pid, resource.RLIMIT_NOFILE, (3, limits[1]))
+        time.sleep(2.5)  # It looks for another leader, which nothing shows.
+        end(*self.relay.clients)
+        wait_until(lambda: "Too many open files" in jvm.output())
+        resource.prlimit(jvm.process.pid, resource.RLIMIT_NOFILE, limits)
+        driver.next("reregistered")
+
+    def test_stop_says_so_if_it_cannot_remove_the_framework(self) -> None:
+        jvm = started(self, Jvm())
+        driver = self.registered(self.relay.address, jvm)
+        self.relay.faults.append(lambda _, client, __: client.sendall(b"HTTP/1.1 307 Deposed\r\nContent-Length: 0\r\n\r\n"))
+        driver.stop(False)
+        self.relay.refuse()
+        self.driver(self.relay.address, jvm, id=self.framework_id).stop(False)
+        self.assertEqual(jvm.output().count("no master has confirmed the teardown"), 2)
 
     def test_a_refused_launch_ends_its_tasks_and_returns_its_offer(self) -> None:
         driver = self.registered(at(self.cluster))

@@ -3,6 +3,7 @@
 import contextlib
 import socket
 import threading
+from collections.abc import Callable
 
 
 class TcpRelay:
@@ -11,6 +12,8 @@ class TcpRelay:
         self.address = f"127.0.0.1:{self.listener.getsockname()[1]}"
         self.clients: list[socket.socket] = []  # All that it has passed on, in order.
         self.passes = True  # Else it closes new connections.
+        # The first one gets the next bytes of a client instead of the server, with the sockets of both.
+        self.faults: list[Callable[[bytes, socket.socket, socket.socket], object]] = []
         threading.Thread(target=self.accept, args=(port,), daemon=True).start()
 
     def accept(self, port: int) -> None:
@@ -22,9 +25,9 @@ class TcpRelay:
         with contextlib.suppress(OSError), client, socket.create_connection(("127.0.0.1", port)) as server:
             if self.passes:
                 self.clients.append(client)
-                back = threading.Thread(target=pump, args=(server, client), daemon=True)
+                back = threading.Thread(target=pump, args=(server, client, []), daemon=True)
                 back.start()
-                pump(client, server)
+                pump(client, server, self.faults)
                 back.join()
 
     def cut(self) -> None:
@@ -47,8 +50,11 @@ def end(*connections: socket.socket) -> None:
             connection.shutdown(socket.SHUT_RDWR)
 
 
-def pump(source: socket.socket, target: socket.socket) -> None:
+def pump(source: socket.socket, target: socket.socket, faults: list) -> None:
     with contextlib.suppress(OSError):
         while part := source.recv(1 << 16):
-            target.sendall(part)
+            if faults:
+                faults.pop(0)(part, source, target)
+            else:
+                target.sendall(part)
     end(source, target)

@@ -13,11 +13,31 @@
 
 namespace meseta {
 
+namespace {
+
+bool is_transient(const HttpResponse& answer) {
+  return answer.status == 429 || answer.status >= 500;
+}
+
+bool may_have_arrived(const RequestPipeline::Outcome& outcome, std::size_t call) {
+  if (call >= outcome.answers.size()) return outcome.others_sent;
+  const HttpResponse& answer = outcome.answers[call];
+  if (answer.status == 503 && answer.body.starts_with("Too many ")) return false;  // A busy daemon.
+  // A proxy can fail after it has passed the call on.
+  return answer.status / 100 == 2 || answer.status >= 500;
+}
+
+}  // namespace
+
 struct ApiStream::State {
+  using Clock = std::chrono::steady_clock;
+
   static constexpr std::size_t kUnansweredBytesMax = 64U << 20U;
   static constexpr std::size_t kBatchMax = 4'096;  // Calls.
   static constexpr std::size_t kBatchBytesMax = 1U << 20U;
   static constexpr std::chrono::seconds kLastEventWait{2};
+  static constexpr Clock::duration kRepeatPauseMin = std::chrono::milliseconds(20);
+  static constexpr Clock::duration kRepeatPauseMax = std::chrono::seconds(1);
 
   explicit State(Options given) : options(std::move(given)) {}
 
@@ -64,7 +84,7 @@ struct ApiStream::State {
       events = opened.events.get();
       pipeline = &calls;
     }
-    std::thread sender([&] { send_calls(callbacks); });
+    std::thread sender([&] { send_calls(callbacks, opened.server.timeouts().answer); });
     while (!is_closed()) {
       auto record = events->next();
       record ? callbacks.received(*std::move(record)) : close(record.error().message);
@@ -88,45 +108,66 @@ struct ApiStream::State {
     return batch;
   }
 
-  void send_calls(const Callbacks& callbacks) {
+  void send_calls(const Callbacks& callbacks, Duration patience) {
+    Clock::time_point since;  // Of the attempts to send the first call.
+    bool repeats = false;
     for (auto batch = next_batch(); !batch.empty(); batch = next_batch()) {
+      if (!repeats) since = Clock::now();
       const RequestPipeline::Outcome outcome = pipeline->ask(batch);
-      const HttpResponse* const fatal = settle(batch, outcome, callbacks);
-      if (fatal != nullptr) {
-        // The stream is ending, and its last event says why.
-        if (fatal->status == 403) rest(kLastEventWait);
-        close("a call is answered with status " + std::to_string(fatal->status) + ": " +
-              fatal->body);
+      const std::size_t taken = settle(batch, outcome, callbacks);
+      const HttpResponse* const refusal =
+          taken < outcome.answers.size() ? &outcome.answers[taken] : nullptr;
+      if (refusal == nullptr && outcome.error.empty()) {
+        repeats = false;
+        if (options.pause > Duration()) rest(std::chrono::nanoseconds(options.pause.ns));
+        continue;
       }
-      if (!outcome.error.empty()) close(outcome.error);
-      if (options.pause > Duration()) rest(std::chrono::nanoseconds(options.pause.ns));
+      if (taken > 0) since = Clock::now();
+      const Clock::duration spent = Clock::now() - since;
+      if (!callbacks.substitutes || (refusal != nullptr && !is_transient(*refusal)) ||
+          spent >= std::chrono::nanoseconds(patience.ns)) {
+        return refusal != nullptr ? close_for(*refusal) : close(outcome.error);
+      }
+      rest(std::clamp(spent, kRepeatPauseMin, kRepeatPauseMax));
+      const std::lock_guard lock(mutex);
+      repeats = !waiting.empty();
     }
   }
 
-  // Returns the first answer that ends the subscription, or null.
-  const HttpResponse* settle(std::vector<std::string>& batch,
-                             const RequestPipeline::Outcome& outcome, const Callbacks& callbacks) {
-    const HttpResponse* fatal = nullptr;
+  void close_for(const HttpResponse& refusal) {
+    // The stream is ending, and its last event says why.
+    if (refusal.status == 403) rest(kLastEventWait);
+    close("a call is answered with status " + std::to_string(refusal.status) + ": " + refusal.body);
+  }
+
+  // Returns how many calls are done before the first that is not. The others wait again.
+  std::size_t settle(std::vector<std::string>& batch, const RequestPipeline::Outcome& outcome,
+                     const Callbacks& callbacks) {
+    std::size_t taken = 0;
     std::size_t settled = 0;
-    for (std::size_t i = 0; i < batch.size(); ++i) {
-      std::string& call = batch[i];
-      if (i >= outcome.answers.size()) {
-        (outcome.others_sent ? end.unanswered : end.undelivered).push_back(std::move(call));
-        continue;
+    for (const HttpResponse& answer : outcome.answers) {
+      if (answer.status / 100 != 2 &&
+          !(callbacks.refused && callbacks.refused(batch[taken], answer)))
+        break;
+      settled += weight(batch[taken++]);
+    }
+    std::vector<std::string> again;
+    std::size_t more = 0;
+    for (std::size_t i = taken; i < batch.size(); ++i) {
+      if (!may_have_arrived(outcome, i)) {
+        again.push_back(std::move(batch[i]));
+      } else if (callbacks.substitutes && !is_closed()) {
+        settled += weight(batch[i]);
+        for (std::string& call : callbacks.substitutes(batch[i])) {
+          more += weight(again.emplace_back(std::move(call)));
+        }
       }
-      const HttpResponse& answer = outcome.answers[i];
-      if (answer.status / 100 == 2 || (callbacks.refused && callbacks.refused(call, answer))) {
-        settled += weight(call);
-        continue;
-      }
-      if (fatal == nullptr) fatal = &answer;
-      // A proxy can fail after it has passed the call on.
-      (answer.status >= 500 ? end.unanswered : end.undelivered).push_back(std::move(call));
     }
     const std::lock_guard lock(mutex);
-    unanswered_bytes -= settled;
+    std::move(again.rbegin(), again.rend(), std::front_inserter(waiting));
+    unanswered_bytes = unanswered_bytes + more - settled;
     changed.notify_all();
-    return fatal;
+    return taken;
   }
 
   const Options options;
@@ -138,7 +179,7 @@ struct ApiStream::State {
   std::deque<std::string> waiting;
   std::size_t unanswered_bytes = 0;  // Also of calls that are lost.
   bool closed = false;
-  End end;  // Its lists belong to the thread of the calls.
+  End end;
 };
 
 std::string ApiStream::stream_id(const RecordStream& events) {

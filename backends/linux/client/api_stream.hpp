@@ -5,7 +5,7 @@
 //     a thread of its own             calls, on a second connection --> answered, answered, ...
 //
 //   1. Calls arrive in order. All that wait leave together, when the earlier ones are answered.
-//   2. No call arrives twice. One that gets no answer ends the subscription.
+//   2. No call arrives twice. One that fails ends the subscription. But see `substitutes`.
 //   3. When run() returns, both connections are closed, and no callback runs or follows.
 //
 // All functions are thread-safe, and no lock is held during a callback.
@@ -37,11 +37,14 @@ class ApiStream {
     std::function<void(std::string record)> received;
     // For a status other than 2xx. It must not block. Unset or false: the subscription ends.
     std::function<bool(const std::string& call, const HttpResponse& answer)> refused;
+    // If set, the subscription outlasts a failed connection for calls and the statuses 429 and 5xx,
+    // for the timeout of an answer. The calls are repeated from the first that has failed. This
+    // returns what is sent instead of one that may have had its effect. It must not block.
+    std::function<std::vector<std::string>(const std::string& call)> substitutes;
   };
   struct End {
     std::string why;
     std::vector<std::string> undelivered;  // Calls that have certainly had no effect.
-    std::vector<std::string> unanswered;   // Calls that may have had one.
   };
 
   static constexpr const char* kStreamIdHeader = "Mesos-Stream-Id";

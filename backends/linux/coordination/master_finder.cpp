@@ -99,10 +99,11 @@ void MasterFinder::put_last(const std::string& address) {
 }
 
 // The same master can have another address, too. By its head start this one answers first.
-bool MasterFinder::is_replaced(const std::string& address) {
+std::string MasterFinder::rival_of(const std::string& address) {
   std::vector<ProbedMaster> masters = race(address, kFirstRace);
   if (!has_winner(masters) && refresh()) masters = race(address, kFirstRace);
-  return masters.front().answer.leads() && masters.front().address != address;
+  const ProbedMaster& first = masters.front();
+  return first.answer.leads() && first.address != address ? first.address : "";
 }
 
 HttpClient MasterFinder::client(const std::string& address) const {
@@ -113,8 +114,10 @@ HttpClient MasterFinder::client(const std::string& address) const {
 
 HttpClient MasterFinder::leader_client(const std::string& address) {
   HttpClient watchful = client(address);
-  if (has_choice())
-    watchful.give_up_if(std::bind_front(&MasterFinder::is_replaced, shared_from_this()));
+  if (!has_choice()) return watchful;
+  watchful.give_up_if([self = shared_from_this()](const std::string& silent) {
+    return !self->rival_of(silent).empty();
+  });
   return watchful;
 }
 

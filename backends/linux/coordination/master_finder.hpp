@@ -51,10 +51,11 @@ class MasterFinder : public std::enable_shared_from_this<MasterFinder> {
   [[nodiscard]] HttpClient client(const std::string& address) const;
   // Its requests and streams fail soon if that master is silent and another one leads.
   [[nodiscard]] HttpClient leader_client(const std::string& address);
+  // Where a leader answers sooner than at `address`. Empty: nowhere.
+  [[nodiscard]] std::string rival_of(const std::string& address);
 
  private:
   [[nodiscard]] std::vector<ProbedMaster> race(const std::string& first, Duration limit);
-  [[nodiscard]] bool is_replaced(const std::string& address);
   bool refresh();  // Whether the store has named a master that was unknown.
   [[nodiscard]] Miss miss_of(const std::vector<ProbedMaster>& masters);
 

@@ -19,12 +19,12 @@ class RequestPipeline::Line {
   Outcome ask(std::span<const std::string> bodies) {
     Outcome outcome;
     outcome.answers.reserve(bodies.size());
-    while (outcome.answers.size() < bodies.size() && outcome.error.empty()) {
-      Result<void> done = connect();
-      outcome.others_sent = done.has_value();
-      if (done) done = exchange(bodies.subspan(outcome.answers.size()), outcome.answers);
-      if (!done) outcome.error = options_.address + ": " + done.error().message;
+    Result<void> done = connect();
+    if (done) {
+      done = exchange(bodies, outcome.answers);
+      outcome.others_sent = !done;
     }
+    if (!done) outcome.error = options_.address + ": " + done.error().message;
     return outcome;
   }
 

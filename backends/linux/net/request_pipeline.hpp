@@ -1,7 +1,7 @@
 // A RequestPipeline is a lasting connection for requests that differ only in their bodies.
 //
 // It writes many at once, and reads their answers meanwhile. If the server has closed the
-// connection between two requests, it opens another. It follows no redirects.
+// connection since the last time, it opens another. It follows no redirects.
 #pragma once
 
 #include <memory>
@@ -25,8 +25,8 @@ class RequestPipeline {
   };
   struct Outcome {
     std::vector<HttpResponse> answers;  // To the first requests, without headers.
-    std::string error;                  // Why the others have none.
-    bool others_sent = false;           // The server may have handled them.
+    std::string error;                  // Empty also if the last answer has closed the connection.
+    bool others_sent = false;           // The server may have handled those without an answer.
   };
 
   explicit RequestPipeline(Options options);
