@@ -186,6 +186,7 @@ class Registration(SchedulerCase):
         new = self.master.framework(id={"value": old.id}, user=old.info["user"])
         new.subscribe()
         self.addCleanup(new.disconnect)
+        new.next("SUBSCRIBED")
         self.assertEqual(old.next("FrameworkError"), {"message": "Framework failed over"})
         late = self.driver(**old.info)
         late.force = False
