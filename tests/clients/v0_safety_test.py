@@ -159,6 +159,19 @@ class Forms(SafetyCase):
             connection.connect(f"{self.folder}/socket")
             self.assert_refused(answer_to(connection, posted()), 400, "over IPv4")
 
+    def test_a_message_must_not_have_passed_a_proxy(self) -> None:
+        self.start()
+        for header in ("Forwarded: for=192.0.2.7", "Via: 1.1 proxy", "x-real-ip: 192.0.2.7",
+                       "X-Forwarded-For:\r\nX-Forwarded-For: 192.0.2.7"):
+            self.assert_refused(self.ask(posted(more=f"{header}\r\n")), 403, "a proxy")
+
+    def test_a_call_of_v1_can_have_the_headers_of_libprocess(self) -> None:
+        more = f"User-Agent: libprocess/{SENDER}\r\nVia: 1.1 proxy\r\nContent-Type: application/json\r\n"
+        for switch in ("", "--v0-api"):
+            self.start(switch=switch)
+            for path in ("/api/v1", "/master/api/v1"):
+                self.assertEqual(self.ask(posted(path=path, body=b'{"type":"GET_HEALTH"}', more=more))[0], 200)
+
     def test_a_pid_must_be_well_formed(self) -> None:
         self.start()
         for words, pids in {"ID@IP:PORT": ["a", "a@127.0.0.1"],
@@ -239,6 +252,13 @@ class Limits(SafetyCase):
             second.teardown()
             self.await_metric("v0/connections", 1)
             self.registered()
+
+    def test_a_sender_that_is_authenticating_cannot_send_a_long_message(self) -> None:
+        self.start("--authentication-v0-timeout=10mins")
+        pid = pid_at(listener := self.listener())
+        self.ask(message(pid, "Authenticate", pid=pid))
+        self.assertEqual(first_message(self.enterContext(listener.accept()[0])).name, "AuthenticationMechanisms")
+        self.assert_refused(self.ask(posted(pid, body=bytes((1 << 20) + 1))), 413, "at most 1048576 bytes")
 
     def test_a_driver_that_does_not_read_is_disconnected(self) -> None:
         self.start("--v0-queue-size-max=1MB")
@@ -399,7 +419,7 @@ class Networks(SafetyCase):
         for ip in (self.FAR, self.OTHER):
             self.sender_of_reply(ip, ip, self.OWN)
 
-    def test_only_a_linked_sender_can_send_a_long_message(self) -> None:
+    def test_only_a_registered_sender_can_send_a_long_message(self) -> None:
         self.open()
         peer = started(self, Peer(ip=self.FAR))
         longest, longer = (posted(peer.pid, body=bytes((1 << 20) + more)) for more in (0, 1))

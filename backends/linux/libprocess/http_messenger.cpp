@@ -1,11 +1,32 @@
 #include "backends/linux/libprocess/http_messenger.hpp"
 
+#include <algorithm>
+#include <array>
+#include <string_view>
 #include <utility>
 
 #include "backends/linux/metrics/metric_writer.hpp"
 #include "engine/base/check.hpp"
 
 namespace meseta {
+
+namespace {
+
+bool is_for_agent(const MessageHead& head) { return head.receiver.starts_with("slave("); }
+
+// All clients of a proxy have its address. They could act for each other, and reach the ports of
+// its computer.
+bool has_passed_proxy(const HttpRequest& request) {
+  constexpr std::array<std::string_view, 4> kMarks{"Forwarded", "Via", "X-Forwarded-For",
+                                                   "X-Real-IP"};
+  // Also an empty one: a proxy can add its own after that of its client.
+  return std::any_of(request.headers.begin(), request.headers.end(), [&](const auto& header) {
+    return std::any_of(kMarks.begin(), kMarks.end(),
+                       [&](std::string_view mark) { return same_name(header.first, mark); });
+  });
+}
+
+}  // namespace
 
 HttpMessenger::HttpMessenger(Reactor& reactor, EventLog& log, const V0Options& options,
                              std::shared_ptr<const Tls> tls)
@@ -24,6 +45,7 @@ HttpServer::Admission HttpMessenger::admit(const MessageHead& head, const HttpRe
   };
   // A browser names an origin in each POST.
   if (!request.header("Origin").empty()) return refusal(403, "web pages may not send one");
+  if (has_passed_proxy(request)) return refusal(403, "it has passed a proxy; connect directly");
   if (request.peer_ip == 0) return refusal(400, "expected a connection over IPv4, to the port");
   const auto from = Pid::parse(head.sender, request.peer_ip);
   if (!from) return refusal(400, from.error().message);
@@ -31,7 +53,9 @@ HttpServer::Admission HttpMessenger::admit(const MessageHead& head, const HttpRe
   if (!allowed) return refusal(400, allowed.error().message);
 
   HttpServer::Admission admission{.refusal = {}, .one_way = true};
-  if (!request.local && !links_.has_link_to(*from)) admission.body = kStrangerBodyMax;
+  // An executor lives on while its link is broken, but not if its own connection is closed.
+  const bool may_be_executor = request.local && is_for_agent(head);
+  if (!may_be_executor && !links_.knows(*from)) admission.body = kStrangerBodyMax;
   admission.unread = [this](const HttpRequest& part, const HttpResponse& failure) {
     note_drop(MessageHead::of(part).value_or(MessageHead()), part.peer_ip,
               failure.status == 0 ? "its connection has ended within it"
@@ -80,7 +104,7 @@ void HttpMessenger::handle(const MessageHead& head, const HttpRequest& request,
 // address, while executors are told the one on which their agent listens.
 Pid HttpMessenger::receiver_of(const MessageHead& head, const HttpRequest& request) const {
   Pid pid{.id = std::string(head.receiver), .ip = request.own_ip, .port = own_.port};
-  if (head.receiver.starts_with("slave(")) return pid;
+  if (is_for_agent(head)) return pid;
   if (own_.advertised_ip != 0) pid.ip = own_.advertised_ip;
   if (own_.advertised_port != 0) pid.port = own_.advertised_port;
   const std::string_view host = request.header("Host");
@@ -98,7 +122,12 @@ Result<void> HttpMessenger::may_claim(const Incoming& message, const Pid& pid) c
 
 std::unique_ptr<Messenger::Link> HttpMessenger::link(const Pid& from, const Pid& to,
                                                      Broken broken) {
-  return links_.link(from, to, std::move(broken));
+  return links_.link(from, to, LinkPool::Peer::Known, std::move(broken));
+}
+
+std::unique_ptr<Messenger::Link> HttpMessenger::link_to_stranger(const Pid& from, const Pid& to,
+                                                                 Broken broken) {
+  return links_.link(from, to, LinkPool::Peer::Stranger, std::move(broken));
 }
 
 void HttpMessenger::send(const Pid& from, const Pid& to, const api::v0::Message& message) {

@@ -20,7 +20,7 @@ namespace meseta {
 
 class HttpMessenger final : public Messenger {
  public:
-  // Bytes of a message from another computer, unless the daemon has a link to its sender.
+  // Bytes of a message whose sender has not registered.
   static constexpr std::size_t kStrangerBodyMax = 1U << 20U;
 
   // With `tls` outgoing connections use it.
@@ -38,6 +38,8 @@ class HttpMessenger final : public Messenger {
   void receive_at(std::string id, Receiver receiver) override;
   [[nodiscard]] Result<void> may_claim(const Incoming& message, const Pid& pid) const override;
   [[nodiscard]] std::unique_ptr<Link> link(const Pid& from, const Pid& to, Broken broken) override;
+  [[nodiscard]] std::unique_ptr<Link> link_to_stranger(const Pid& from, const Pid& to,
+                                                       Broken broken) override;
   void send(const Pid& from, const Pid& to, const api::v0::Message& message) override;
   void trust(const Incoming& message) override;
   [[nodiscard]] std::shared_ptr<void> keep(const Incoming& message) override;

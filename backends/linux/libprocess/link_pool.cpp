@@ -21,6 +21,7 @@ struct LinkPool::Channel {
   LinkPool* pool = nullptr;  // Null: it has ended.
   Channels::iterator place;
   bool linked = false;
+  bool known = false;  // It counts in `links_to_`.
   Messenger::Broken broken;
   std::shared_ptr<OneWayStream> stream;  // From the first message on.
   std::size_t unsent_bytes = 0;
@@ -57,12 +58,13 @@ LinkPool::~LinkPool() {
   }
 }
 
-std::unique_ptr<Messenger::Link> LinkPool::link(const Pid& from, const Pid& to,
+std::unique_ptr<Messenger::Link> LinkPool::link(const Pid& from, const Pid& to, Peer peer,
                                                 Messenger::Broken broken) {
   auto channel = add(from, to);
   channel->linked = true;
   channel->broken = std::move(broken);
-  ++links_to_[to];
+  channel->known = peer == Peer::Known;
+  if (channel->known) ++links_to_[to];
   return std::make_unique<Handle>(std::move(channel));
 }
 
@@ -147,7 +149,8 @@ bool LinkPool::make_room(const Channel& channel, bool at_its_address) {
 }
 
 void LinkPool::unlink(Channel& channel) {
-  if (std::exchange(channel.linked, false) && --links_to_[channel.to] == 0)
+  channel.linked = false;
+  if (std::exchange(channel.known, false) && --links_to_[channel.to] == 0)
     links_to_.erase(channel.to);
 }
 

@@ -27,16 +27,18 @@ class MetricWriter;
 
 class LinkPool {
  public:
+  enum class Peer : std::uint8_t { Known, Stranger };
+
   // Without `tls` connections are plain. Links may outlive the pool, and then do nothing.
   LinkPool(Reactor& reactor, EventLog& log, V0Options options, std::shared_ptr<const Tls> tls);
   ~LinkPool();
   LinkPool(const LinkPool&) = delete;
   LinkPool& operator=(const LinkPool&) = delete;
 
-  [[nodiscard]] std::unique_ptr<Messenger::Link> link(const Pid& from, const Pid& to,
+  [[nodiscard]] std::unique_ptr<Messenger::Link> link(const Pid& from, const Pid& to, Peer peer,
                                                       Messenger::Broken broken);
   void send(const Pid& from, const Pid& to, const api::v0::Message& message);
-  [[nodiscard]] bool has_link_to(const Pid& pid) const { return links_to_.contains(pid); }
+  [[nodiscard]] bool knows(const Pid& pid) const { return links_to_.contains(pid); }
   void write_metrics(MetricWriter& out) const;
 
  private:
@@ -58,8 +60,8 @@ class LinkPool {
   EventLog& log_;
   V0Options options_;
   std::shared_ptr<const Tls> tls_;
-  Channels channels_;  // Those that have not ended, the oldest first.
-  std::map<Pid, std::size_t> links_to_;
+  Channels channels_;                    // Those that have not ended, the oldest first.
+  std::map<Pid, std::size_t> links_to_;  // Known peers only.
   std::map<std::uint32_t, std::size_t> connections_to_;  // By Channel::host().
   std::size_t connections_ = 0;
   std::size_t unsent_bytes_ = 0;

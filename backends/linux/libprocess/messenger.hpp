@@ -62,6 +62,9 @@ class Messenger {
   // It connects with its first message. A limit that is reached breaks it.
   [[nodiscard]] virtual std::unique_ptr<Link> link(const Pid& from, const Pid& to,
                                                    Broken broken) = 0;
+  // The same for a process that has proved nothing yet, so it cannot send long messages.
+  [[nodiscard]] virtual std::unique_ptr<Link> link_to_stranger(const Pid& from, const Pid& to,
+                                                               Broken broken) = 0;
   // On a connection of its own.
   virtual void send(const Pid& from, const Pid& to, const api::v0::Message& message) = 0;
   // The sender is no stranger. If there are too many connections, its own is among the last to go.

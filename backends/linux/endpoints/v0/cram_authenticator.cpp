@@ -135,8 +135,8 @@ void CramAuthenticator::begin(const Messenger::Incoming& message) {
                                    .master = message.to,
                                    .peer_ip = message.peer_ip,
                                    .ends_at = reactor_.clock().now() + timeout_}));
-  attempt.link =
-      messenger_.link(message.to, message.from, [this, &attempt](const std::string& why) {
+  attempt.link = messenger_.link_to_stranger(
+      message.to, message.from, [this, &attempt](const std::string& why) {
         if (!attempt.last)
           log_failure(attempt, "no connection to " + attempt.client.str() + ": " + why);
         end(attempt);
