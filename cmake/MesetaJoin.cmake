@@ -5,7 +5,7 @@
 #   meseta_join(cli PRECOMPILED other COLD flags/* !flags/flag_text help)
 #
 # PRECOMPILED: the kind of precompiled header (MesetaPrecompile.cmake).
-# COLD: ALL, or patterns for sources in or below the current folder, without `.cpp`. One with `!` takes sources out again.
+# COLD: ALL, or patterns for sources, relative to the current folder and without `.cpp`. One with `!` takes sources out again.
 # Cold sources run seldom, or beside much slower calls of the kernel. They are not optimised, which saves three quarters of their
 # time. cold_unit.sh keeps their code out of the hot units.
 
@@ -77,7 +77,8 @@ function(meseta_cold_sources out patterns sources)
   set(cold)
   foreach(pattern IN LISTS patterns)
     string(REGEX REPLACE "^!" "" path "${pattern}")
-    file(GLOB_RECURSE named "${CMAKE_CURRENT_SOURCE_DIR}/${path}.cpp")
+    cmake_path(ABSOLUTE_PATH path NORMALIZE OUTPUT_VARIABLE absolute)
+    file(GLOB_RECURSE named "${absolute}.cpp")
     if(NOT named)
       message(FATAL_ERROR "meseta_join: COLD ${pattern}: there is no such source")
     elseif(path STREQUAL pattern)

@@ -21,7 +21,10 @@ file(GLOB_RECURSE headers CONFIGURE_DEPENDS *.hpp)
 add_library(mesos_jni SHARED ${borrowed} ${sources})
 target_sources(mesos_jni PUBLIC FILE_SET HEADERS BASE_DIRS "${PROJECT_SOURCE_DIR}" FILES ${headers})
 meseta_compile_options(mesos_jni UNSANITIZED)
-meseta_join(mesos_jni)
+meseta_join(mesos_jni COLD state/* jni/future_natives jni/java_variable jni/library_natives jni/refused_natives jni/state_natives
+  drivers/executor_environment drivers/framework_terms drivers/master_access drivers/subscriber drivers/tls_variables
+  ../api/json/* ../api/master_info ../api/v0/* ../backends/linux/coordination/* ../backends/linux/net/address
+  ../backends/linux/net/*probe* ../backends/linux/net/socket_file ../backends/linux/net/tls ../backends/linux/os/* ../engine/* ../text/*)
 target_compile_options(mesos_jni PRIVATE -fno-semantic-interposition -ffunction-sections -fdata-sections)
 target_compile_definitions(mesos_jni PRIVATE "MESETA_VERSION=\"${PROJECT_VERSION}\"" MESETA_WITH_ZOOKEEPER
                                              $<$<BOOL:${MESETA_WITH_ETCD}>:MESETA_WITH_ETCD>)
