@@ -28,6 +28,17 @@ void raise_if_interrupted(Java java) {
   }
 }
 
+// With a cause, since that is what callers of a Future rethrow, as Marathon does.
+[[noreturn]] void raise_failure(Java java, const std::string& message) {
+  const LocalRef text = java.string(message);
+  const LocalRef cause = java.construct("java/io/IOException", "(Ljava/lang/String;)V", text.get());
+  const LocalRef failure =
+      java.construct("java/util/concurrent/ExecutionException",
+                     "(Ljava/lang/String;Ljava/lang/Throwable;)V", text.get(), cause.get());
+  java->Throw(static_cast<jthrowable>(failure.get()));
+  throw JavaThrew();
+}
+
 LocalRef java_answer(Java java, const StateAnswer& answer) {
   if (const auto* const variable = std::get_if<SharedVariable>(&answer)) {
     return *variable ? java_variable(java, *variable) : java.own(nullptr);
@@ -56,7 +67,7 @@ jobject await_answer(Java java, jlong handle, std::chrono::nanoseconds patience)
     java.raise("java/util/concurrent/CancellationException", "the operation is cancelled");
   }
   const Result<StateAnswer> answer = future->answer();
-  if (!answer) java.raise("java/util/concurrent/ExecutionException", answer.error().message);
+  if (!answer) raise_failure(java, answer.error().message);
   return java_answer(java, *answer).release();
 }
 

@@ -89,6 +89,13 @@ Result<void> StateNodes::make_folders() {
   return {};
 }
 
+// It is not created, as names() would then list a node that is no variable.
+Result<void> StateNodes::check_parent(const std::string& parent) {
+  const auto found = session_->nodes(access_.url.path, {&parent, 1});
+  if (!found || found->front().exists) return {};
+  return refuse("'" + parent + "' does not exist; store it first");
+}
+
 Result<StateAnswer> StateNodes::fetch(const std::string& name, const StateFuture& future) {
   const auto found = read(name, future);
   TRY(found);
@@ -125,7 +132,11 @@ Result<StateAnswer> StateNodes::store(const StateVariable& variable, StateFuture
     TRY(outcome);
     if (*outcome == Outcome::Kind::Done) return next;
     if (*outcome == Outcome::Kind::Unknown) doubted = *found;
-    if (*outcome == Outcome::Kind::Conflict && !found->variable) TRY(make_folders());
+    if (*outcome == Outcome::Kind::Conflict && !found->variable) {
+      const std::size_t slash = variable.name.rfind('/');
+      TRY(slash == std::string::npos ? make_folders()
+                                     : check_parent(variable.name.substr(0, slash)));
+    }
   }
 }
 

@@ -43,6 +43,7 @@ class StateNodes {
   [[nodiscard]] Result<Found> read(const std::string& name, const StateFuture& future);
   [[nodiscard]] Result<Outcome::Kind> write(const Step& step, StateFuture& future);
   [[nodiscard]] Result<void> make_folders();
+  [[nodiscard]] Result<void> check_parent(const std::string& parent);
 
   const StoreAccess access_;
   std::shared_ptr<ZooKeeperSession> session_;

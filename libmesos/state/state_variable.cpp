@@ -17,8 +17,7 @@ constexpr int kNodeValueField = 3;
 constexpr std::size_t kNodeNameBytesMax = 4096;
 
 bool zookeeper_allows(char32_t c) {
-  return (0x20 <= c && c < 0x7f && c != '/') || (0xa0 <= c && c < 0xd800) ||
-         (0xf900 <= c && c < 0xfff0);
+  return (0x20 <= c && c < 0x7f) || (0xa0 <= c && c < 0xd800) || (0xf900 <= c && c < 0xfff0);
 }
 
 }  // namespace
@@ -57,13 +56,17 @@ Result<SharedVariable> variable_of_node(const std::string& name, const std::stri
 }
 
 Result<void> check_node_name(std::string_view name) {
-  bool valid = !name.empty() && name.size() <= kNodeNameBytesMax && name != "." && name != "..";
+  bool valid = name.size() <= kNodeNameBytesMax;
+  for (const char* const part : {"//", "/./", "/../"}) {
+    valid = valid && ("/" + std::string(name) + "/").find(part) == std::string::npos;
+  }
   for (auto next = name.begin(); valid && next != name.end();) {
     valid = zookeeper_allows(Utf8::decode(next, name.end()));
   }
   if (valid) return {};
-  return refuse("expected a name of 1 to " + std::to_string(kNodeNameBytesMax) +
-                " bytes other than . and .., without / and characters that ZooKeeper forbids");
+  return refuse(
+      "expected a name of 1 to " + std::to_string(kNodeNameBytesMax) +
+      " bytes, without characters that ZooKeeper forbids or a part that is empty, . or ..");
 }
 
 }  // namespace meseta::libmesos

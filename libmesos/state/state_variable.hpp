@@ -24,7 +24,7 @@ using SharedVariable = std::shared_ptr<const StateVariable>;
 // The name in the node is ignored, so a copy of a node is not stored over its original.
 [[nodiscard]] Result<SharedVariable> variable_of_node(const std::string& name,
                                                       const std::string& node);
-// For a variable, and for each part of a path.
+// A name is a relative path.
 [[nodiscard]] Result<void> check_node_name(std::string_view name);
 
 }  // namespace meseta::libmesos

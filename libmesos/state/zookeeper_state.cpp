@@ -23,13 +23,11 @@ constexpr std::chrono::nanoseconds kStateTimeoutMax = std::chrono::minutes(10);
 // Without a slash at its end, so the root is empty.
 Result<std::string> state_path(const std::string& option, std::string path) {
   if (path.ends_with('/')) path.pop_back();
-  bool valid = path.empty() || (path.starts_with('/') && path.size() <= kStatePathBytesMax);
-  for (std::size_t end = 0; valid && end < path.size();) {
-    const std::size_t begin = end + 1;
-    end = path.find('/', begin);
-    valid = check_node_name(path.substr(begin, end - begin)).has_value();
+  if (path.empty()) return path;
+  if (path.starts_with('/') && path.size() <= kStatePathBytesMax &&
+      check_node_name(path.substr(1))) {
+    return path;
   }
-  if (valid) return path;
   return refuse(option + ": expected a path such as /chronos/state, of at most " +
                 std::to_string(kStatePathBytesMax) + " bytes");
 }

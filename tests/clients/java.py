@@ -152,14 +152,18 @@ class Puppet:
     def output(self) -> str:
         return Path(self.log.name).read_text(errors="replace")
 
+    def hang_up(self) -> None:
+        """Lets main() return."""
+        if self.connection:
+            with contextlib.suppress(OSError):
+                self.connection.shutdown(socket.SHUT_WR)
+
     def await_exit(self) -> None:
         pass
 
     def close(self) -> None:
         with self.log, self.server, self.connection or contextlib.nullcontext():
-            if self.connection:
-                with contextlib.suppress(OSError):
-                    self.connection.shutdown(socket.SHUT_WR)
+            self.hang_up()
             self.await_exit()
             assert not JNI_COMPLAINT.search(self.output()), self.output()
 

@@ -44,6 +44,8 @@ class Library(JavaCase):
         place = ("127.0.0.1:1", 1, "SECONDS", "/log")
         listener = self.jvm["Listener"].new().implement(MESOS + "v1.scheduler.Scheduler")
         for name, arguments, text in (("Log", (1, "log", *place), "the replicated log"),
+                                      ("Log$Reader", (None,), "the replicated log"),
+                                      ("Log$Writer", (None, 1, "SECONDS", 1), "the replicated log"),
                                       ("state.LogState", (*place, 1, "log"), "the replicated log"),
                                       ("state.LevelDBState", ("db",), "LevelDBState"),
                                       ("v1.scheduler.V0Mesos", (listener, {"user": "", "name": "n"}, place[0]), "V0Mesos"),
@@ -166,6 +168,23 @@ class Schedulers(JavaClusterCase):
             self.jvm["java.lang.System"].gc()
             if not self.frameworks():
                 break
+
+    def test_a_shutdown_hook_removes_the_framework_after_main_and_after_an_exit_in_a_callback(self) -> None:
+        for exits in (False, True):
+            with self.subTest(exits=exits):
+                own = started(self, Jvm())
+                driver = own.scheduler(self.address, failover_timeout=3600)
+                own["Puppet"].atExit([driver.request("stop"), driver.request("join")])
+                driver.start()
+                offer = driver.offer()
+                if exits:
+                    driver.listener.within("offerRescinded", own["java.lang.System"].request("exit", 0))
+                    MasterClient(self.master).change("MARK_AGENT_GONE", agent_id=offer["slave_id"])
+                else:
+                    own.hang_up()
+                own.await_exit()
+                self.assertEqual(own.output().count(f"at exit: {STOPPED}"), 2, own.output())
+                wait_until(lambda: not self.frameworks())
 
     def test_the_methods_of_newer_jars_choose_roles_and_agents(self) -> None:
         def next_role() -> str:

@@ -65,6 +65,24 @@ class State(JavaCase):
         self.assertEqual(self.state.names().get(), ["J_é 日", "b"])
         self.assertEqual([self.state.expunge(first).get() for _ in range(2)], [True, False])
         self.assertEqual(self.zk.get_children(self.path), ["J_é 日"])
+        first.finalize()
+        self.assertRaisesRegex(Thrown, "IllegalStateException", first.value)
+
+    def test_a_variable_can_be_below_another(self) -> None:
+        self.assertRaisesRegex(Thrown, "cannot store 'a/b/c': 'a/b' does not exist", put, self.state, "a/b/c", "")
+        variables = [put(self.state, name, name) for name in ("a", "a/b", "a/b/c")]
+        self.assertEqual((self.state.fetch("a/b/c").get().value(), self.state.names().get()), ("a/b/c", ["a"]))
+        self.assertEqual([self.state.expunge(variable).get() for variable in reversed(variables)], [True] * 3)
+
+    def test_the_cause_of_a_failure_has_its_text(self) -> None:
+        self.assertRaisesRegex(Thrown, "^java.io.IOException: .*expected a name", self.jvm["Puppet"].getUnwrapped, self.state.fetch(""))
+
+    def test_a_node_that_is_deleted_as_chronos_does_is_stored_again(self) -> None:
+        put(self.state, "J_job", "1")
+        self.zk.delete(f"{self.path}/J_job")
+        missing = self.state.fetch("J_job").get()
+        future = self.state.store(missing.mutate("2"))
+        self.assertEqual([missing.value(), future.get().value(), future.get().value()], ["", "2", "2"])
 
     def test_nodes_are_those_of_mesos(self) -> None:
         self.zk.create(f"{self.path}/job", node("job", uuid.uuid4().bytes, b"old"), makepath=True)
@@ -111,7 +129,7 @@ class State(JavaCase):
         self.assertIn("zookeeper", self.opened(path="/").names().get())
 
     def test_invalid_arguments_are_named(self) -> None:
-        for name in ("", ".", "..", "../v", "a\0b", "😀", "n" * 4097):
+        for name in ("", ".", "..", "../v", "/v", "v/", "a//v", "a/./v", "a\0b", "😀", "n" * 4097):
             self.assertRaisesRegex(Thrown, "ExecutionException: .*expected a name", self.state.fetch(name).get)
         for path in ("state", "/a//b", "/a/.."):
             self.assertRaisesRegex(Thrown, "IllegalArgumentException: .*znode", self.opened, path=path)

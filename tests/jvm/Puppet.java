@@ -15,6 +15,7 @@ import java.lang.reflect.Type;
 import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 
 /**
@@ -96,6 +97,25 @@ public final class Puppet {
   static Object getInterrupted(Future<?> future) throws Exception {
     Thread.currentThread().interrupt();
     return future.get();
+  }
+
+  static Object getUnwrapped(Future<?> future) throws Throwable {
+    try {
+      return future.get();
+    } catch (ExecutionException failure) {
+      throw failure.getCause();
+    }
+  }
+
+  /** A shutdown hook performs the requests, and prints their results. */
+  static void atExit(List<JsonObject> requests) {
+    Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+      try {
+        for (JsonObject request : requests) System.out.println("at exit: " + perform(request));
+      } catch (Throwable thrown) {
+        thrown.printStackTrace();
+      }
+    }));
   }
 
   /** What a thread inherits that is started here: whether it is a daemon, and whether it sees the framework's classes. */
