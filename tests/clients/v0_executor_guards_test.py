@@ -10,12 +10,12 @@ from pathlib import Path
 
 sys.path.insert(0, os.path.dirname(__file__))
 
-from cluster import started
+from cluster import free_port, started
 from own_network import AgentTest
 from v0_drivers import Executor
 from waiting import wait_until
 
-INFO = {"executor_id": {"value": "e"}, "command": {"value": "env; echo PID=$$; exec sleep 600"}}
+INFO = {"executor_id": {"value": "e"}, "command": {"value": "env; echo INIT=$PPID; echo PID=$$; exec sleep 600"}}
 
 
 class Guards(AgentTest):
@@ -48,6 +48,15 @@ class Guards(AgentTest):
         """Afterwards the agent has handled all earlier calls."""
         self.launch("last", "true")
         self.update("last", "TASK_FINISHED")
+
+    def pid_file(self) -> Path:
+        [file] = Path(self.agent.folder.name).glob("agents/0/meta/*/*/v0_pid")
+        return file
+
+    def assert_outlives_its_link(self, executor: Executor) -> None:
+        executor.break_incoming()
+        for _ in range(2):  # They are further apart than the timeout.
+            executor.receive("ReconnectExecutor")
 
     def assert_logged(self, text: str) -> None:
         wait_until(lambda: text in self.log.read_text())
@@ -96,6 +105,62 @@ class Guards(AgentTest):
         self.update("t", "TASK_FAILED")
         self.assert_logged("v0_executor_lost")
 
+    def test_an_executor_without_tasks_can_outlive_its_driver_until_it_gets_one(self) -> None:
+        executor = self.working("--executor-reregistration-timeout=100ms")
+        executor.report("t", "TASK_FINISHED")
+        self.update("t", "TASK_FINISHED")
+        self.assert_outlives_its_link(executor)
+        self.launch("second", executor=INFO)
+        self.update("second", "TASK_FAILED")
+
+    def test_a_broken_link_does_not_shorten_the_grace_period(self) -> None:
+        executor = self.working("--executor-reregistration-timeout=100ms", "--executor-shutdown-grace-period=5m")
+        self.framework.call("SHUTDOWN", shutdown={"agent_id": {"value": executor.agent_id}, "executor_id": INFO["executor_id"]})
+        executor.next("ShutdownExecutor")
+        self.assert_outlives_its_link(executor)
+
+    def test_the_last_updates_count_if_a_busy_agent_learns_of_the_exit_with_them(self) -> None:
+        executor = self.working(checkpoint=True)
+        init = Path(f"/proc/{executor.variables['INIT']}/status")
+        self.agent.process.send_signal(signal.SIGSTOP)
+        self.addCleanup(self.agent.process.send_signal, signal.SIGCONT)
+        for _ in range(3):
+            executor.tell(bytes(10_000))
+        executor.report("t", "TASK_FINISHED")
+        executor.break_incoming()
+        executor.unlink(executor.agent)
+        executor.exit()
+        wait_until(lambda: not init.exists() or "zombie" in init.read_text())
+        self.agent.process.send_signal(signal.SIGCONT)
+        self.update("t", "TASK_FINISHED")
+
+    def test_it_follows_its_agent_to_another_port(self) -> None:
+        executor = self.working("--executor-reregistration-timeout=5m", checkpoint=True)
+        self.agent.stop(signal.SIGKILL)
+        self.agent.port = free_port()
+        self.agent.start()
+        executor.reconnect()
+        executor.next("ExecutorReregistered")
+        executor.report("t", "TASK_FINISHED")
+        self.update("t", "TASK_FINISHED")
+
+    def test_after_a_restart_without_the_protocol_the_task_names_the_flag(self) -> None:
+        self.working("--executor-reregistration-timeout=100ms", checkpoint=True)
+        self.agent.stop(signal.SIGKILL)
+        self.agent.command.remove("--v0-api")
+        self.agent.start()
+        self.assertIn("--v0-api", self.update("t", "TASK_LOST")["message"])
+
+    def test_a_restart_allows_no_second_registration(self) -> None:
+        executor = self.working("--executor-reregistration-timeout=5m", checkpoint=True)
+        self.agent.stop(signal.SIGKILL)
+        self.pid_file().unlink()  # An executor of the v1 API has none.
+        self.agent.start()
+        other = started(self, Executor("1.11", executor.variables))
+        other.register()
+        self.assertEqual(other.receive().name, "ShutdownExecutor")
+        self.assert_logged("has registered already")
+
     def test_another_pid_cannot_speak_for_it(self) -> None:
         executor = self.working()
         other = started(self, Executor("1.11", executor.variables))
@@ -115,7 +180,7 @@ class Guards(AgentTest):
     def test_the_stored_pid_goes_with_the_container_and_an_unknown_format_is_named(self) -> None:
         self.working("--executor-reregistration-timeout=2s", checkpoint=True)
         self.agent.stop(signal.SIGKILL)
-        [file] = Path(self.agent.folder.name).glob("agents/0/meta/*/*/v0_pid")
+        file = self.pid_file()
         file.write_text("2" + file.read_text()[1:])
         self.agent.start()
         self.assert_logged("unknown format")

@@ -18,7 +18,8 @@ void AgentTransport::send(NodeId from, SessionId session, Body message) {
         completed({from, {status.framework, status.task}}, status.state, status.details, executor);
     add_warning(from, status);
     add_health_failure(from, status);
-    if (status.reason == StatusReason::ExecutorRegistrationTimeout)
+    if (status.reason == StatusReason::ExecutorRegistrationTimeout ||
+        status.reason == StatusReason::ExecutorReregistrationTimeout)
       status.message = Text(status.message.str() + registration_hint_);
     changes_.note(from, status);
     message = bodies_.make(Update{std::move(status)});

@@ -41,7 +41,9 @@ void ContainerLauncher::started(const Key& key, const std::string& container) {
   task->started = true;
   agents_.at(key.agent).order.reach({key.framework, key.task}, TaskOrder::Stage::Started);
   task->since = reactor_.clock().now();
-  if (listener_.started && listener_.started(key.agent, {key.framework, key.task})) return;
+  for (const Listener& listener : listeners_) {
+    if (listener.started && listener.started(key.agent, {key.framework, key.task})) return;
+  }
   reactor_.loop().post(key.agent, TaskStarted{key.framework, key.task}, task->since);
   reactor_.turn();
   fault_point("start: told");
@@ -95,7 +97,9 @@ void ContainerLauncher::report(const Key& key, const ContainerEnd& end) {
   order.forget({key.framework, key.task});
   if (told.state == TaskState::Finished)
     order.reach({key.framework, key.task}, TaskOrder::Stage::Finished);
-  if (listener_.ended && listener_.ended(key.agent, told)) return;
+  for (const Listener& listener : listeners_) {
+    if (listener.ended && listener.ended(key.agent, told)) return;
+  }
   reactor_.loop().post(key.agent, std::move(told), reactor_.clock().now());
   reactor_.turn();
 }

@@ -79,7 +79,7 @@ class ContainerLauncher final : public HostLauncher {
                                                              const TaskId& task) const override;
   bool evict(NodeId agent, const TaskId& task, const std::string& container,
              const std::string& why) override;
-  void listen(const Listener& listener) override { listener_ = listener; }
+  void listen(const Listener& listener) override { listeners_.push_back(listener); }
   void on_full_disk(const MakeRoom& make_room) override { make_room_ = make_room; }
 
  private:
@@ -151,7 +151,7 @@ class ContainerLauncher final : public HostLauncher {
   ContainerObserver observer_;
   std::shared_ptr<Hook> hook_;
   DriverVariables drivers_;
-  Listener listener_;
+  std::vector<Listener> listeners_;
   MakeRoom make_room_;
   std::map<NodeId, Agent> agents_;
   std::map<Key, Task> tasks_;

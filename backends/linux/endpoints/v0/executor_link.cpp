@@ -9,6 +9,7 @@ namespace meseta {
 namespace {
 
 constexpr Duration kReconnectInterval = seconds(2);
+constexpr Duration kExecutorDrainMax = seconds(1);
 
 }  // namespace
 
@@ -21,6 +22,7 @@ ExecutorLink::ExecutorLink(const Host& host, Messenger& messenger, EventLog& log
 
 void ExecutorLink::receive(const Messenger::Incoming& incoming, api::v0::FromExecutor message) {
   incoming_ = messenger_.keep(incoming);
+  connection_ = incoming.connection;
   if (!message.refused.empty()) messenger_.drop(incoming, message.refused);
   auto* const call = std::get_if<SubscribeExecutor>(&message.call.content);
   if (call == nullptr) {
@@ -55,6 +57,15 @@ void ExecutorLink::remind() {
   if (!reconnecting_ || clock_.now() < remind_at_) return;
   remind_at_ = clock_.now() + kReconnectInterval;
   transmit(api::v0::reconnect_executor(identity_.ids));
+}
+
+bool ExecutorLink::drain() {
+  if (!drained_at_) drained_at_ = clock_.now() + kExecutorDrainMax;
+  return !replaced_ && !connection_.expired() && clock_.now() < *drained_at_;
+}
+
+bool ExecutorLink::has_connection_of(const Messenger::Incoming& incoming) const {
+  return !connection_.expired() && connection_.lock() == incoming.connection.lock();
 }
 
 Result<void> ExecutorLink::can_carry(const LaunchTasks& launch) const {

@@ -40,6 +40,11 @@ class ExecutorLink final : public RemoteExecutor {
   void receive(const Messenger::Incoming& incoming, api::v0::FromExecutor message);
   // Sends ReconnectExecutor if that is due.
   void remind();
+  // For when its container has ended: whether messages can still be unread. That ends with its
+  // connection, or a while after the first call.
+  [[nodiscard]] bool drain();
+  // Whether its latest message came on the same connection.
+  [[nodiscard]] bool has_connection_of(const Messenger::Incoming& incoming) const;
 
   [[nodiscard]] const Identity& identity() const { return identity_; }
   // Since when it has been reconnecting because of a broken link.
@@ -66,6 +71,8 @@ class ExecutorLink final : public RemoteExecutor {
   Identity identity_;
   std::optional<api::v0::ToExecutor> writer_;  // None: it has had no session in this process.
   std::shared_ptr<void> incoming_;             // A driver ends if its connection is closed.
+  std::weak_ptr<HttpExchange> connection_;
+  std::optional<Time> drained_at_;
   std::unique_ptr<Messenger::Link> link_;
   bool reconnecting_ = true;
   bool replaced_ = false;

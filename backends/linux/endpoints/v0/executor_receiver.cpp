@@ -11,6 +11,7 @@ namespace meseta {
 namespace {
 
 constexpr Duration kTendInterval = milliseconds(250);
+constexpr Duration kDeferredEndInterval = milliseconds(10);
 
 bool container_has(const api::ContainerFacts& container, std::uint32_t ip) {
   const auto is_it = [&](const std::string& text) { return parse_ipv4(text) == ip; };
@@ -25,12 +26,23 @@ TaskId executor_process(const api::v0::ExecutorIds& ids) {
   return {api::framework_id(ids.framework), process_name(Text(ids.executor))};
 }
 
+// After a restart of the agent, each executor is in the phase Starting again.
+bool has_registered(const CustomExecutor& executor) {
+  const auto reported = [](const CustomExecutor::Task& task) { return task.given && !task.silent; };
+  return executor.phase != CustomExecutor::Phase::Starting ||
+         std::any_of(executor.tasks.begin(), executor.tasks.end(), reported);
+}
+
 }  // namespace
 
 ExecutorReceiver::ExecutorReceiver(const RemoteExecutor::Host& host, const Agent& agent,
                                    Messenger& messenger, EventLog& log, Options options)
     : host_(host), agent_(agent), messenger_(messenger), log_(log), options_(std::move(options)) {
   messenger_.receive_at(options_.pid.id, [this](const auto& incoming) { receive(incoming); });
+  const auto ended = [this](NodeId node, const TaskEnded& end) {
+    return node == host_.agent && defer(end);
+  };
+  host_.launcher.listen({.started = nullptr, .ended = ended});
   tend_later();
 }
 
@@ -52,8 +64,11 @@ void ExecutorReceiver::receive(const Messenger::Incoming& incoming) {
     return enroll(incoming, *std::move(message));
   if (link == links_.end() || ids.framework != sender.framework || ids.executor != sender.executor)
     return turn_away(incoming, ids, "this executor has not registered with this pid");
-  if (const auto near = check_origin(incoming, sender); !near)
-    return messenger_.drop(incoming, near.error().message);
+  // A container that has ended has no address any more.
+  if (!link->second->has_connection_of(incoming)) {
+    if (const auto near = check_origin(incoming, sender); !near)
+      return messenger_.drop(incoming, near.error().message);
+  }
   link->second->receive(incoming, *std::move(message));
 }
 
@@ -90,24 +105,29 @@ void ExecutorReceiver::turn_away(const Messenger::Incoming& incoming,
   if (!claimed) messenger_.send(incoming.to, incoming.from, api::v0::shutdown_executor(ids));
 }
 
-Result<const CustomExecutor*> ExecutorReceiver::awaited(const api::v0::ExecutorIds& ids) const {
+const CustomExecutor* ExecutorReceiver::find(const api::v0::ExecutorIds& ids) const {
   const FrameworkId framework = api::framework_id(ids.framework);
   const Text name(ids.executor);
-  const std::string container = host_.launcher.container_of(host_.agent, framework, name);
   const auto& all = agent_.custom_executors().all();
   const auto executor = std::find_if(all.begin(), all.end(), [&](const CustomExecutor& one) {
     return one.framework == framework && one.info->name == name;
   });
-  if (container.empty() || executor == all.end())
+  return executor == all.end() ? nullptr : &*executor;
+}
+
+Result<const CustomExecutor*> ExecutorReceiver::awaited(const api::v0::ExecutorIds& ids) const {
+  const std::string container = host_.launcher.container_of(
+      host_.agent, api::framework_id(ids.framework), Text(ids.executor));
+  const CustomExecutor* const executor = find(ids);
+  if (container.empty() || executor == nullptr)
     return refuse("this agent runs no executor with these ids");
   if (executor->phase == CustomExecutor::Phase::Ending) return refuse("the executor has to end");
   // The agent may not have handled the first registration yet.
   const bool linked = std::any_of(links_.begin(), links_.end(), [&](const auto& one) {
     return one.second->identity().container == container;
   });
-  if (linked || executor->phase != CustomExecutor::Phase::Starting)
-    return refuse("the executor has registered already");
-  return &*executor;
+  if (linked || has_registered(*executor)) return refuse("the executor has registered already");
+  return executor;
 }
 
 Result<void> ExecutorReceiver::check_origin(const Messenger::Incoming& incoming,
@@ -158,6 +178,22 @@ void ExecutorReceiver::recover() {
   }
 }
 
+// A driver does not wait for acknowledgements, so its exit can overtake its last updates.
+bool ExecutorReceiver::defer(const TaskEnded& ended) {
+  const bool unread = std::any_of(links_.begin(), links_.end(), [&](const auto& one) {
+    const ExecutorLink::Identity& its = one.second->identity();
+    return its.framework == ended.framework && process_name(Text(its.ids.executor)) == ended.task &&
+           one.second->drain();
+  });
+  if (!unread) return false;
+  host_.reactor.after(kDeferredEndInterval, [this, ended] {
+    if (defer(ended)) return;
+    host_.reactor.loop().post(host_.agent, TaskEnded(ended), host_.reactor.clock().now());
+    host_.reactor.turn();
+  });
+  return true;
+}
+
 void ExecutorReceiver::tend_later() {
   if (!std::exchange(tending_, true)) host_.reactor.after(kTendInterval, [this] { tend(); });
 }
@@ -168,11 +204,11 @@ void ExecutorReceiver::tend() {
   recover();
   for (auto& [pid, early] : std::exchange(early_, {}))
     enroll(early.incoming, std::move(early.message));
-  const Time now = host_.reactor.clock().now();
   for (auto next = links_.begin(); next != links_.end();) {
     ExecutorLink& link = *next->second;
-    if (is_needed(link) && now - link.broken_at().value_or(now) <= options_.reconnect_timeout) {
-      link.remind();
+    const bool needed = is_needed(link);
+    if (needed ? !is_overdue(link) : link.drain()) {
+      if (needed) link.remind();
       ++next;
     } else {
       give_up(link, "it has not reregistered within --executor-reregistration-timeout");
@@ -187,6 +223,15 @@ bool ExecutorReceiver::is_needed(const ExecutorLink& link) const {
   return !link.replaced() && !its.container.empty() &&
          host_.launcher.container_of(host_.agent, its.framework, Text(its.ids.executor)) ==
              its.container;
+}
+
+// An executor that has no tasks, or is in its grace period, may stop its driver and clean up.
+bool ExecutorReceiver::is_overdue(const ExecutorLink& link) const {
+  const Time now = host_.reactor.clock().now();
+  if (now - link.broken_at().value_or(now) <= options_.reconnect_timeout) return false;
+  const CustomExecutor* const executor = find(link.identity().ids);
+  return executor != nullptr && !executor->tasks.empty() &&
+         executor->phase != CustomExecutor::Phase::Ending;
 }
 
 // The tasks of an executor that cannot be reached could never be killed.

@@ -46,16 +46,21 @@ class ExecutorReceiver {
   void enroll(const Messenger::Incoming& incoming, api::v0::FromExecutor message);
   void turn_away(const Messenger::Incoming& incoming, const api::v0::ExecutorIds& ids,
                  const std::string& why);
+  [[nodiscard]] const CustomExecutor* find(const api::v0::ExecutorIds& ids) const;
   [[nodiscard]] Result<const CustomExecutor*> awaited(const api::v0::ExecutorIds& ids) const;
   [[nodiscard]] Result<void> check_origin(const Messenger::Incoming& incoming,
                                           const api::v0::ExecutorIds& ids) const;
   ExecutorLink& add(const CustomExecutor& executor, const Pid& pid, const Pid& own);
   [[nodiscard]] TaskFolder folder_of(const CustomExecutor& executor) const;
 
+  // True: the agent is told later.
+  [[nodiscard]] bool defer(const TaskEnded& ended);
+
   void tend_later();
   void tend();
   void recover();
   [[nodiscard]] bool is_needed(const ExecutorLink& link) const;
+  [[nodiscard]] bool is_overdue(const ExecutorLink& link) const;
   void give_up(ExecutorLink& link, const std::string& why);
 
   RemoteExecutor::Host host_;
