@@ -51,6 +51,7 @@ class ToExecutor {
 };
 
 [[nodiscard]] Message reconnect_executor(const ExecutorIds& ids);
-[[nodiscard]] Message shutdown_executor(const ExecutorIds& ids);
+// It repeats no ids: else a sender could have bytes of its choice sent to the port that it claims.
+[[nodiscard]] Message shutdown_stranger();
 
 }  // namespace meseta::api::v0

@@ -3,6 +3,7 @@
 #include "api/codec/ids.hpp"
 #include "api/codec/message.hpp"
 #include "api/v0/executor.hpp"
+#include "api/v0/raw_fields.hpp"
 #include "engine/base/try.hpp"
 #include "mesos/internal/messages.pb.h"
 #include "mesos/v1/executor/executor.pb.h"
@@ -11,10 +12,16 @@ namespace meseta::api::v0 {
 
 namespace {
 
+// Two bytes on the wire can become an object in memory.
+constexpr std::size_t kEnvelopeFieldsMax = 100'000;
+
 template <class Envelope>
 Result<Envelope> executor_envelope(std::string_view body) {
+  std::size_t fields = 0;
+  const bool valid = for_each_raw(body, [&](const RawField&) { ++fields; });
+  if (fields > kEnvelopeFieldsMax) return refuse("it has more than 100,000 fields");
   Envelope envelope;
-  if (!envelope.ParsePartialFromArray(body.data(), static_cast<int>(body.size())))
+  if (!valid || !envelope.ParsePartialFromArray(body.data(), static_cast<int>(body.size())))
     return refuse("the body is no valid protobuf");
   if (!envelope.IsInitialized()) return refuse("a required field is missing");
   return envelope;
@@ -66,9 +73,10 @@ Result<FromExecutor> executor_registration(FromExecutor::Kind kind,
   FromExecutor read{.kind = kind, .ids = {agent, *framework, *executor}};
   SubscribeExecutor call{.framework = framework_id(*framework), .executor = Text(*executor)};
   for (const std::string& bytes : message.tasks()) {
-    mesos::v1::TaskInfo task;
-    if (!task.ParsePartialFromString(bytes)) return refuse("tasks: expected a TaskInfo");
-    call.tasks.emplace_back(task.task_id().value());
+    const std::string_view id =
+        bytes_in(bytes_in(bytes, mesos::v1::TaskInfo::kTaskIdFieldNumber), 1);
+    if (id.empty()) return refuse("tasks: expected a TaskInfo");
+    call.tasks.emplace_back(id);
   }
   for (const auto& update : message.updates()) {
     if (auto one = executor_update(update, read.ids)) {

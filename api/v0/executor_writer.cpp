@@ -71,6 +71,13 @@ Message data_for_executor(const std::string& data, const ExecutorIds& ids) {
   return for_executor("FrameworkToExecutor", message);
 }
 
+Message shutdown_executor(const ExecutorIds& ids) {
+  mesos::internal::TwoFields message;
+  message.set_first(encoded_id(ids.executor));
+  message.set_second(encoded_id(ids.framework));
+  return for_executor("ShutdownExecutor", message);
+}
+
 }  // namespace
 
 std::optional<Message> ToExecutor::write(const Body& event) {
@@ -108,11 +115,6 @@ Message reconnect_executor(const ExecutorIds& ids) {
   return for_executor("ReconnectExecutor", message);
 }
 
-Message shutdown_executor(const ExecutorIds& ids) {
-  mesos::internal::TwoFields message;
-  message.set_first(encoded_id(ids.executor));
-  message.set_second(encoded_id(ids.framework));
-  return for_executor("ShutdownExecutor", message);
-}
+Message shutdown_stranger() { return {"mesos.internal.ShutdownExecutorMessage", ""}; }
 
 }  // namespace meseta::api::v0

@@ -3,6 +3,7 @@
 #include <chrono>
 #include <csignal>
 #include <cstdlib>
+#include <exception>
 #include <thread>
 #include <utility>
 
@@ -24,6 +25,14 @@ void kill_group_after(Duration grace) {
     kill(0, SIGKILL);
     std::_Exit(EXIT_FAILURE);  // The first process of a container does not get its own signal.
   }).detach();
+}
+
+// Asio throws if the process has no descriptor left, which must not end the JVM.
+Result<std::unique_ptr<RecordStream>> open_events(const HttpClient& agent,
+                                                  const HttpRequest& request) try {
+  return agent.open(request);
+} catch (const std::exception& exception) {
+  return refuse(exception.what());
 }
 
 }  // namespace
@@ -76,7 +85,7 @@ void ExecutorSession::keep_subscribed(const HttpClient& agent) {
 ExecutorSession::Attempt ExecutorSession::subscribe(const HttpClient& agent) {
   Attempt attempt;
   const auto open = [&](const HttpRequest& request) -> Result<ApiStream::Opened> {
-    auto events = agent.open(request);
+    auto events = open_events(agent, request);
     TRY(events);
     const HttpResponse& head = (*events)->head();
     if (head.status == 200) return ApiStream::Opened{*std::move(events), agent};

@@ -11,6 +11,7 @@ from pathlib import Path
 sys.path.insert(0, os.path.dirname(__file__))
 
 from cluster import free_port, started
+from libprocess import request
 from own_network import AgentTest
 from v0_drivers import Executor
 from waiting import wait_until
@@ -166,7 +167,7 @@ class Guards(AgentTest):
         other = started(self, Executor("1.11", executor.variables))
         other.report("t", "TASK_FAILED")
         other.send(other.agent, "ReregisterExecutor", updates=list(other.updates.values()), **other.ids)
-        other.next("ShutdownExecutor")
+        self.assertEqual(other.next("ShutdownExecutor"), {})
         executor.report("t", "TASK_FINISHED")
         self.update("t", "TASK_FINISHED")
 
@@ -176,6 +177,11 @@ class Guards(AgentTest):
         executor.reconnect()
         executor.next("ExecutorReregistered")
         self.assert_logged("any state but TASK_STAGING")
+
+    def test_too_many_updates_are_refused_before_they_are_parsed(self) -> None:
+        executor = self.launched()
+        executor.write(executor.agent, request("1.11", executor.pid, executor.agent, "ReregisterExecutor", b"\x22\x00" * 100_001))
+        self.assert_logged("more than 100,000 fields")
 
     def test_the_stored_pid_goes_with_the_container_and_an_unknown_format_is_named(self) -> None:
         self.working("--executor-reregistration-timeout=2s", checkpoint=True)

@@ -41,9 +41,10 @@ void ContainerLauncher::started(const Key& key, const std::string& container) {
   task->started = true;
   agents_.at(key.agent).order.reach({key.framework, key.task}, TaskOrder::Stage::Started);
   task->since = reactor_.clock().now();
-  for (const Listener& listener : listeners_) {
-    if (listener.started && listener.started(key.agent, {key.framework, key.task})) return;
-  }
+  bool taken = false;
+  for (const Listener& listener : listeners_)
+    taken |= listener.started && listener.started(key.agent, {key.framework, key.task});
+  if (taken) return;
   reactor_.loop().post(key.agent, TaskStarted{key.framework, key.task}, task->since);
   reactor_.turn();
   fault_point("start: told");
@@ -97,9 +98,10 @@ void ContainerLauncher::report(const Key& key, const ContainerEnd& end) {
   order.forget({key.framework, key.task});
   if (told.state == TaskState::Finished)
     order.reach({key.framework, key.task}, TaskOrder::Stage::Finished);
-  for (const Listener& listener : listeners_) {
-    if (listener.ended && listener.ended(key.agent, told)) return;
-  }
+  bool taken = false;
+  for (const Listener& listener : listeners_)
+    taken |= listener.ended && listener.ended(key.agent, told);
+  if (taken) return;
   reactor_.loop().post(key.agent, std::move(told), reactor_.clock().now());
   reactor_.turn();
 }

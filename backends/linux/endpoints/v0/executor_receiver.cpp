@@ -56,14 +56,14 @@ void ExecutorReceiver::receive(const Messenger::Incoming& incoming) {
   if (!message) return messenger_.drop(incoming, message.error().message);
   const api::v0::ExecutorIds& ids = message->ids;
   if (options_.tokens_required) {
-    return turn_away(incoming, ids,
+    return turn_away(incoming,
                      "--authenticate-http-executors requires a token, and the v0 protocol has "
                      "none; use the libmesos of Meseta, or the v1 API");
   }
   if (message->kind == api::v0::FromExecutor::Kind::Register)
     return enroll(incoming, *std::move(message));
   if (link == links_.end() || ids.framework != sender.framework || ids.executor != sender.executor)
-    return turn_away(incoming, ids, "this executor has not registered with this pid");
+    return turn_away(incoming, "this executor has not registered with this pid");
   // A container that has ended has no address any more.
   if (!link->second->has_connection_of(incoming)) {
     if (const auto near = check_origin(incoming, sender); !near)
@@ -74,11 +74,11 @@ void ExecutorReceiver::receive(const Messenger::Incoming& incoming) {
 
 void ExecutorReceiver::enroll(const Messenger::Incoming& incoming, api::v0::FromExecutor message) {
   const auto executor = awaited(message.ids);
-  if (!executor) return turn_away(incoming, message.ids, executor.error().message);
+  if (!executor) return turn_away(incoming, executor.error().message);
   if (const auto near = check_origin(incoming, message.ids); !near) {
     if (early_.size() >= kEarlyMax ||
         host_.launcher.find_started(host_.agent, executor_process(message.ids)))
-      return turn_away(incoming, message.ids, near.error().message);
+      return turn_away(incoming, near.error().message);
     Early early{incoming, std::move(message)};
     early.incoming.name = "mesos.internal.RegisterExecutorMessage";
     early.incoming.body = {};
@@ -97,12 +97,11 @@ void ExecutorReceiver::enroll(const Messenger::Incoming& incoming, api::v0::From
   link.receive(incoming, std::move(message));
 }
 
-void ExecutorReceiver::turn_away(const Messenger::Incoming& incoming,
-                                 const api::v0::ExecutorIds& ids, const std::string& why) {
+void ExecutorReceiver::turn_away(const Messenger::Incoming& incoming, const std::string& why) {
   messenger_.drop(incoming, why);
   // With --v0-networks another machine can claim the pid of an executor, which must not end for it.
   const bool claimed = !incoming.local && incoming.peer_ip != incoming.from.ip;
-  if (!claimed) messenger_.send(incoming.to, incoming.from, api::v0::shutdown_executor(ids));
+  if (!claimed) messenger_.send(incoming.to, incoming.from, api::v0::shutdown_stranger());
 }
 
 const CustomExecutor* ExecutorReceiver::find(const api::v0::ExecutorIds& ids) const {

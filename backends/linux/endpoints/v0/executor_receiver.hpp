@@ -44,8 +44,7 @@ class ExecutorReceiver {
 
   void receive(const Messenger::Incoming& incoming);
   void enroll(const Messenger::Incoming& incoming, api::v0::FromExecutor message);
-  void turn_away(const Messenger::Incoming& incoming, const api::v0::ExecutorIds& ids,
-                 const std::string& why);
+  void turn_away(const Messenger::Incoming& incoming, const std::string& why);
   [[nodiscard]] const CustomExecutor* find(const api::v0::ExecutorIds& ids) const;
   [[nodiscard]] Result<const CustomExecutor*> awaited(const api::v0::ExecutorIds& ids) const;
   [[nodiscard]] Result<void> check_origin(const Messenger::Incoming& incoming,
