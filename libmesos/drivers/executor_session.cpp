@@ -6,6 +6,7 @@
 #include <exception>
 #include <thread>
 #include <utility>
+#include <vector>
 
 #include "engine/base/try.hpp"
 
@@ -33,6 +34,13 @@ Result<std::unique_ptr<RecordStream>> open_events(const HttpClient& agent,
   return agent.open(request);
 } catch (const std::exception& exception) {
   return refuse(exception.what());
+}
+
+// An agent knows a repeated update by its uuid, but would deliver a message twice.
+std::vector<std::string> repeated_if_update(const std::string& bytes) {
+  mesos::v1::executor::Call call;
+  if (call.ParsePartialFromString(bytes) && call.has_update()) return {bytes};
+  return {};
 }
 
 }  // namespace
@@ -112,7 +120,7 @@ ExecutorSession::Attempt ExecutorSession::subscribe(const HttpClient& agent) {
   stream_ = stream;
   std::string call = backlog_.subscribe();
   lock.unlock();
-  attempt.why = stream->run(std::move(call), {open, received, refused}).why;
+  attempt.why = stream->run(std::move(call), {open, received, refused, repeated_if_update}).why;
   lock.lock();
   stream_.reset();
   attempt.subscribed = std::exchange(connected_, false);

@@ -11,6 +11,7 @@ from framework import scalar
 from java import ABORTED, STOPPED, Driver, Puppet
 from own_network import AgentTest, Json
 from renewal_case import Authority, tls_flags
+from tcp_relay import TcpRelay, end
 from waiting import PATIENCE, wait_until
 
 
@@ -73,6 +74,17 @@ class Faults(AgentTest):
         self.assertRaises(AssertionError, driver.home["java.lang.System"].exit, 0)  # It gets no answer.
         self.agent.start()
         self.update("t", "TASK_KILLED")
+
+    def test_an_update_that_finds_the_agent_busy_or_gets_no_answer_is_repeated(self) -> None:
+        self.start()
+        relay = started(self, TcpRelay(self.agent.port))
+        driver = self.started_driver(MESOS_AGENT_ENDPOINT=relay.address)
+        driver.next("launchTask")
+        busy = b"HTTP/1.1 503 Busy\r\nConnection: close\r\nContent-Length: 0\r\n\r\n"
+        relay.faults += [lambda _, client, __: client.sendall(busy), lambda _, client, __: end(client)]
+        driver.sendStatusUpdate(status("TASK_FINISHED"))
+        self.update("t", "TASK_FINISHED")
+        self.assertNotIn("shutdown", driver.heard)
 
     def test_a_group_fails_and_staging_aborts(self) -> None:
         self.begin()
