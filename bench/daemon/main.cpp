@@ -32,6 +32,11 @@
 // The same agents, with further resources for the role `services`. For each number on its input it
 // launches for so many milliseconds, and prints a line of latencies. See bench/services.py.
 //
+//     daemon --protocols [--tasks N] [--agents N]
+//
+// Starts a daemon as for the first measurement, and prints its port. For `v1`, `classic` or `calls`
+// on its input it launches in that protocol, and prints the seconds. See bench/protocols.py.
+//
 //     daemon --fill PLACE [--agents N]
 //
 // Admits agents to the registry in a store or a work folder. See bench/stores.py.
@@ -62,6 +67,7 @@
 #include "bench/daemon/page_readers.hpp"
 #include "bench/daemon/slow_disk.hpp"
 #include "bench/daemon/task_load.hpp"
+#include "bench/daemon/v0_load.hpp"
 #include "engine/base/check.hpp"
 #include "engine/resources/text_form.hpp"
 
@@ -83,6 +89,7 @@ struct Options {
   std::uint32_t rounds = 3;
   std::uint16_t port = 0;
   bool probe = false;
+  bool protocols = false;
   std::string fill;
 };
 
@@ -116,19 +123,37 @@ void serve(Daemon::Options options, const Child::Ready& ready) {
   (*daemon)->run();
 }
 
+Child start_cluster(const Options& options, const WorkFolder& work) {
+  return Child([&](const Child::Ready& ready) {
+    if (options.sync > Duration{}) slow_down_syncs(options.sync);
+    serve(
+        {.work = work.path(),
+         .agents = options.agents.value_or(50),
+         .resources = *parse_resources("cpus:40;mem:1024"),
+         .launcher = options.processes
+                         ? MakeLauncher()
+                         : [](Reactor& reactor) { return std::make_unique<IdleLauncher>(reactor); },
+         .v0 = {.enabled = options.protocols}},
+        ready);
+  });
+}
+
+void measure_protocol(const Options& options) {
+  const WorkFolder work;
+  const Child server = start_cluster(options, work);
+  std::printf("%u\n", unsigned{server.port()});
+  std::fflush(stdout);
+  std::string protocol;
+  if (!(std::cin >> protocol)) return;
+  CHECK(protocol == "v1" || protocol == "classic" || protocol == "calls");
+  const V0Dialect dialect = protocol == "classic" ? V0Dialect::Classic : V0Dialect::Calls;
+  std::printf("%f\n", protocol == "v1" ? TaskLoad{.tasks = options.tasks}.run(server.port()).seconds
+                                       : run_v0_load(server.port(), options.tasks, dialect));
+}
+
 void measure_launches(const Options& options, api::Encoding encoding) {
   const WorkFolder work;
-  Child server([&](const Child::Ready& ready) {
-    if (options.sync > Duration{}) slow_down_syncs(options.sync);
-    serve({.work = work.path(),
-           .agents = options.agents.value_or(50),
-           .resources = *parse_resources("cpus:40;mem:1024"),
-           .launcher =
-               options.processes
-                   ? MakeLauncher()
-                   : [](Reactor& reactor) { return std::make_unique<IdleLauncher>(reactor); }},
-          ready);
-  });
+  Child server = start_cluster(options, work);
   const std::clock_t before = std::clock();
   const TaskLoad load{.encoding = encoding, .tasks = options.tasks, .rate = options.rate};
   const TaskLoad::Result result = load.run(server.port());
@@ -302,6 +327,8 @@ Options parse(int argc, char** argv) {
       options.processes = true;
     } else if (name == "--probe") {
       options.probe = true;
+    } else if (name == "--protocols") {
+      options.protocols = true;
     } else if (name == "--gzip") {
       options.gzip = true;
     } else if (name == "--idle") {
@@ -332,6 +359,10 @@ int main(int argc, char** argv) {
   auto options = meseta::bench::parse(argc, argv);
   if (!options.fill.empty()) {
     meseta::bench::fill_registry(options.fill, options.agents.value_or(50'000));
+    return 0;
+  }
+  if (options.protocols) {
+    meseta::bench::measure_protocol(options);
     return 0;
   }
   if (options.probe) {
