@@ -16,7 +16,7 @@ std::vector<Flag> flags_of_packed_buy() {
   flags.insert(flags.end(),
                {{.name = "growth",
                  .value = "PERCENT",
-                 .help = "Add so many more tasks like those that run.",
+                 .help = "Grow the running workload by this percentage.",
                  .range = "0% to 10000%",
                  .standard = "0%"},
                 {.name = "waiting", .help = "Add the tasks that wait in the recorded state."}});

@@ -150,7 +150,7 @@ std::vector<Command> scenario_commands() {
             .help = "Replace the names of agents, frameworks, roles, tasks and "
                     "domains, and all attributes, labels and taints, by numbers."},
            {.name = "all-agents",
-            .help = "Make ordinary agents of those that take no new tasks, such as drained ones."},
+            .help = "Let drained, cordoned and deactivated agents take new tasks."},
            {.name = "prices",
             .value = "FILE",
             .help = "CSV table with a column of instance types, classes or nodes, and one such as "
@@ -158,7 +158,7 @@ std::vector<Command> scenario_commands() {
            {.name = "currency",
             .value = "TEXT",
             .help = "Unit of the prices, such as EUR. At most 16 bytes.",
-            .standard = "the one that the table names"},
+            .standard = "the currency in the price table"},
            {.name = "domain-from",
             .value = "NAME,...",
             .help = "Attributes or labels whose values are the domain of an agent, the "
