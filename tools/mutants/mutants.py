@@ -45,6 +45,7 @@ PROGRAMS: dict[str, list[str]] = {
     "tests/properties_test": [],
     "tests/engine_allocator_test": [],
     "tests/backends_sim_test": [],
+    "tests/placement_test": [],
 }
 # What all test programs are made with, and this tool with its lists.
 SHARED = ("tests/builders/", "tests/fakes/", "tests/oracles/", "tools/mutants/")
