@@ -6,6 +6,7 @@ option(BUILD_BENCHMARKS "Build the benchmarks" ${PROJECT_IS_TOP_LEVEL})
 option(DEVELOPER "Headers are checked to compile alone, and a missing package fails a test" OFF)
 option(MESETA_WERROR "Warnings are errors" OFF)
 option(MESETA_ALL_COLD "Optimise nothing, for a program that is needed soon and runs once" OFF)
+option(MESETA_ONLY_RUN "The program has only the subcommand run; for the preset first" OFF)
 set(MESETA_SANITIZE "" CACHE STRING "Sanitizers for the libraries, such as address,undefined")
 set(MESETA_PARTS all CACHE STRING "What to build, a list of: engine sim linux all")
 

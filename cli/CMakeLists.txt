@@ -1,7 +1,10 @@
 find_package(Boost 1.81 CONFIG REQUIRED COMPONENTS program_options)
 
+if(MESETA_ONLY_RUN)
+  set(unused "(check|manual|module|plan|replay|sweep|trace|usage)/.*" commands completion help manual version)
+endif()
 # The commands that need only the simulator.
-meseta_library(cli EXCEPT memory INTERNAL buy_answer command_reference empty_variables fit_copies fit_file fit_sample move_list packed_plan
+meseta_library(cli EXCEPT memory ${unused} INTERNAL buy_answer command_reference empty_variables fit_copies fit_file fit_sample move_list packed_plan
   shipped_scenarios usage_command usage_output DEPS planning Boost::program_options
   COLD * !replay/* !plan/drain_question !plan/fit_copies !plan/fit_sample !plan/move_list)
 meseta_embed(cli module_templates "${PROJECT_SOURCE_DIR}/modules/templates")
@@ -18,7 +21,10 @@ add_custom_target(build_info BYPRODUCTS "${build_info}" COMMENT "Looking up the 
 target_sources(cli PRIVATE "${build_info}")
 add_dependencies(generated build_info)
 
-if(MESETA_WITH_LINUX)
+if(MESETA_ONLY_RUN)
+  add_executable(meseta run/main.cpp)
+  meseta_link(meseta PRIVATE cli)
+elseif(MESETA_WITH_LINUX)
   add_subdirectory(linux)
   add_executable(meseta main.cpp)
   meseta_link(meseta PRIVATE cli cli_linux)

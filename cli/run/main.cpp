@@ -1,0 +1,17 @@
+// `meseta run` as a program of its own, which a new clone can build much sooner than the whole.
+#include <string>
+#include <vector>
+
+#include "cli/flags/exit_status.hpp"
+#include "cli/run/run.hpp"
+
+int main(int argc, char** argv) {
+  namespace cli = meseta::cli;
+  const std::vector<std::string> arguments(argv, argv + argc);
+  if (arguments.size() != 3 || arguments[1] != "run" || arguments[2].starts_with('-')) {
+    return cli::bad_input("expected `run FILE`; build/meseta has the flags and other subcommands");
+  }
+  const cli::Command command = cli::run_command();
+  const auto flags = cli::parse_flags(*command.line, std::span(arguments).subspan(2));
+  return flags ? command.run(*flags) : cli::bad_input(flags.error().message);
+}
