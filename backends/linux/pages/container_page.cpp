@@ -36,7 +36,7 @@ ContainerUsage with_limits(ContainerUsage usage, const TaskInfo& task) {
 namespace {
 
 // Writes the fields that have a value.
-struct UsageWriter {
+struct StatisticsWriter {
   JsonWriter& json;
 
   void operator()(std::string_view name, const std::optional<double>& value) const {
@@ -52,7 +52,7 @@ void write_disk_statistics(const ContainerUsage& usage, JsonWriter& json) {
   json.key("disk_statistics").open_array();
   if (usage.disk_used_bytes) {
     json.open_object();
-    UsageWriter{json}("limit_bytes", usage.disk_limit_bytes);
+    StatisticsWriter{json}("limit_bytes", usage.disk_limit_bytes);
     json.key("used_bytes").number(*usage.disk_used_bytes);
     json.close();
   }
@@ -77,7 +77,7 @@ void write_disk_statistics(const ContainerUsage& usage, JsonWriter& json) {
 void write_usage(const ContainerUsage& usage, Time now, JsonWriter& json) {
   json.open_object();
   write_time("timestamp", now, json);
-  ContainerUsage::visit_fields(usage, UsageWriter{json});
+  ContainerUsage::visit_fields(usage, StatisticsWriter{json});
   if (!usage.volumes.empty()) write_disk_statistics(usage, json);
   if (usage.network) write_network_statistics(*usage.network, json);
   json.close();
