@@ -58,25 +58,16 @@ Result<Text> description_of(const google::protobuf::MessageLite& message) {
                 ", and larger data in `uris`");
 }
 
-// For the fields that only old releases of Mesos have.
-bool has_retired(const google::protobuf::UnknownFieldSet& fields, int number) {
-  for (int i = 0; i < fields.field_count(); ++i) {
-    if (fields.field(i).number() == number) return true;
-  }
-  return false;
-}
-
+// Old releases of Mesos name the image in a field that is unknown here. Were it skipped like other
+// such fields, the command would run on the host.
 template <class Info>
 Result<void> check_retired(const Info& info) {
-  if (has_retired(info.command().unknown_fields(), 4)) {
+  constexpr int kCommandContainer = 4;
+  if (info.container().has_docker() || info.container().mesos().has_image()) return {};
+  const google::protobuf::UnknownFieldSet& fields = info.command().unknown_fields();
+  for (int i = 0; i < fields.field_count(); ++i) {
+    if (fields.field(i).number() != kCommandContainer) continue;
     return refuse("command.container: not supported; name the image in `container`");
-  }
-  for (const wire::NetworkInfo& network : info.container().network_infos()) {
-    if (has_retired(network.unknown_fields(), 1) || has_retired(network.unknown_fields(), 2)) {
-      return refuse(
-          "container.network_infos: `protocol` and `ip_address` are not supported; set them in "
-          "`ip_addresses`");
-    }
   }
   return {};
 }

@@ -214,6 +214,40 @@ Result<SchedulerCall> unread_accept(std::string_view bytes, const Text& why,
   return call;
 }
 
+// NetworkInfo of 0.25: 1 protocol, 2 ip_address. Frameworks for several releases set both forms.
+bool has_only_retired_address(std::string_view container) {
+  bool found = false;
+  const auto check = [&](std::string_view network) {
+    if (raw_field(network, mesos::v1::NetworkInfo::kIpAddressesFieldNumber).bytes) return;
+    found = found || raw_field(network, 1).integer || raw_field(network, 2).bytes;
+  };
+  for_each_bytes(container, mesos::v1::ContainerInfo::kNetworkInfosFieldNumber, check);
+  return found;
+}
+
+// v1 skips these fields, as Mesos does since 1.0. Task groups are younger than that.
+void refuse_retired_addresses(Accept& accept) {
+  using V1Task = mesos::v1::TaskInfo;
+  for (Operation& operation : accept.operations) {
+    auto* const launch = std::get_if<Operation::Launch>(&operation.content);
+    if (launch == nullptr) continue;
+    for (Ref<TaskInfo>& task : launch->tasks) {
+      if (!task->resources) continue;  // It is refused already.
+      const bool own =
+          has_only_retired_address(bytes_in(task->payload.view(), V1Task::kContainerFieldNumber));
+      const bool of_executor =
+          task->executor &&
+          has_only_retired_address(bytes_in(task->executor->payload.view(),
+                                            mesos::v1::ExecutorInfo::kContainerFieldNumber));
+      if (!own && !of_executor) continue;
+      const Text why(std::string(own ? "" : "executor.") +
+                     "container.network_infos: `protocol` and `ip_address` are not supported; set "
+                     "them in `ip_addresses`");
+      task = make_ref(TaskInfo{.name = task->name, .agent = task->agent, .payload = why});
+    }
+  }
+}
+
 // Without an id a refusal is logged. The master itself refuses launches with an id.
 void refuse_feedback(Accept& accept, std::vector<OperationStatus>& refused) {
   for (OperationStatus& status : refused) status.operation = {};
@@ -251,8 +285,10 @@ Result<SchedulerCall> read_call(const DriverCall& call, const TaskDefaults& defa
       std::holds_alternative<Subscribe>(read->content) != subscribes) {
     return refuse("type, framework_id: expected one valid value of each");
   }
-  if (auto* const accept = std::get_if<Accept>(&read->content))
+  if (auto* const accept = std::get_if<Accept>(&read->content)) {
     refuse_feedback(*accept, read->refused);
+    refuse_retired_addresses(*accept);
+  }
   if (auto* const ack = std::get_if<Ack>(&read->content)) ack->uuid = driver_uuid(ack->uuid);
   return read;
 }
