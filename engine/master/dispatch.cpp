@@ -124,6 +124,17 @@ void on_subscribe(State& m, const Turn& turn) {
   on(m, turn.event.as<Subscribe>(), turn);
 }
 
+// A v0 driver's repeated registration begins with this call, and should cost one call, not two.
+// Only a limited call undoes it, so it is free unless it has to keep its place behind queued calls.
+void on_deactivate(State& m, const Turn& turn) {
+  const Peer* const peer = m.sessions.find(turn.event.session);
+  if (peer == nullptr || peer->side != Peer::Side::Framework ||
+      m.limiter->waiting(m.frameworks[peer->slot].caller) > 0) {
+    return on_call<DeactivateFramework>(m, turn);
+  }
+  on(m, turn.event.as<DeactivateFramework>(), peer->slot, turn);
+}
+
 // Handles a message if it comes from a registered agent's session.
 template <class Message>
 void on_agent_message(State& m, const Turn& turn) {
@@ -201,7 +212,7 @@ void dispatch_call(State& m, const Turn& turn) {
     case kind_of<Revive>:
       return on_call<Revive>(m, turn);
     case kind_of<DeactivateFramework>:
-      return on_call<DeactivateFramework>(m, turn);
+      return on_deactivate(m, turn);
     case kind_of<RequestOffers>:
       return on_call<RequestOffers>(m, turn);
     case kind_of<Reconcile>:
