@@ -4,7 +4,7 @@ import {hasEnded, hasFailed, sinceOf} from './records.js';
 
 const FAILURE_SHOWN_SECONDS = 180; // A crash loop has pauses without a task.
 const SCHEDULERS_ASKED_MAX = 10;
-const REASONS_AT_REST = ['suppressed', 'no_role', 'not_connected', 'not_subscribed', 'removed'];
+const REASONS_AT_REST = ['suppressed', 'no_role', 'not_connected', 'deactivated', 'not_subscribed', 'removed'];
 
 export const serviceName = task => task.discovery && task.discovery.name;
 

@@ -205,6 +205,11 @@ class WhyPage {
   [[nodiscard]] Explanation of_offers(ClientDiagnosis client, bool makes_room) const {
     const std::string name =
         "framework '" + owner_->info->name.str() + "' in role '" + client.role.str() + "' ";
+    if (owner_->deactivated && owner_->session.valid()) {
+      return {
+          "deactivated",
+          name + "receives no offers because its v0 driver has aborted, or is registering again"};
+    }
     if (offers_ > 0) {
       return {"offers_unanswered", name + "holds " + std::to_string(offers_) +
                                        (offers_ == 1 ? " offer" : " offers") +
