@@ -159,7 +159,8 @@ MasterStatus LocalMaster::status() const {
           .registry_read = registry_read_,
           .registry_bytes = settings_.registry_bytes(),
           .subscribers = operators_.subscribers(),
-          .reaches_store = election_.reaches_store()};
+          .reaches_store = election_.reaches_store(),
+          .v0_authentications = v0_ ? v0_->authentications() : 0};
 }
 
 Result<void> LocalMaster::run(std::function<void(Epoch)> elected) {

@@ -8,12 +8,15 @@ namespace meseta {
 namespace {
 
 // Tools fail without these keys, but Meseta does not have what they count.
-constexpr std::array kAlwaysZero{
-    "master/event_queue_messages",      "master/event_queue_dispatches",
-    "master/event_queue_http_requests", "allocator/mesos/event_queue_dispatches",
-    "allocator/event_queue_dispatches", "master/messages_authenticate",
-    "master/slave_shutdowns_scheduled", "master/slave_shutdowns_completed",
-    "master/slave_shutdowns_canceled",  "master/slave_removals/reason_registered"};
+constexpr std::array kAlwaysZero{"master/event_queue_messages",
+                                 "master/event_queue_dispatches",
+                                 "master/event_queue_http_requests",
+                                 "allocator/mesos/event_queue_dispatches",
+                                 "allocator/event_queue_dispatches",
+                                 "master/slave_shutdowns_scheduled",
+                                 "master/slave_shutdowns_completed",
+                                 "master/slave_shutdowns_canceled",
+                                 "master/slave_removals/reason_registered"};
 
 PeerCounts count_frameworks(const Master& master) {
   PeerCounts frameworks;
@@ -187,6 +190,9 @@ void MasterMetrics::write(MetricWriter& out) const {
           {}, pages_shared);
   write_allocator_metrics(master, common.lasting.total, out);
   counters.write(out);
+  out.add({"master/messages_authenticate", "master_v0_authentications_total",
+           "Attempts of v0 schedulers to authenticate."},
+          {}, v0_authentications);
   out.add({"registrar/registry_size_bytes", "registry_size_bytes",
            "Size of all records of the registry."},
           {}, registry_bytes);

@@ -22,6 +22,7 @@ struct MasterMetrics {
   std::uint64_t tasks_unreachable = 0;  // The master itself does not keep them.
   bool knows_leader = false;
   bool reaches_store = true;
+  std::uint64_t v0_authentications = 0;
   std::function<void(MetricWriter&)> security = [](MetricWriter&) {};
   ServiceSource::Statuses statuses{};  // That the reader may see. write() leaves them to the page.
 

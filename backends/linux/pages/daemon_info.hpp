@@ -20,6 +20,7 @@ struct MasterStatus {
   std::uint64_t registry_bytes = 0;
   std::uint64_t subscribers = 0;  // Of the operator API's events.
   bool reaches_store = true;      // ZooKeeper or etcd.
+  std::uint64_t v0_authentications = 0;
 };
 
 // What the engine does not know of the agents in a process.

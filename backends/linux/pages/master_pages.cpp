@@ -52,6 +52,7 @@ std::optional<HttpResponse> MasterPages::get(std::string_view path, const HttpRe
                          .tasks_unreachable = chronicle_.removed().in_state_unreachable(),
                          .knows_leader = status.knows_leader,
                          .reaches_store = status.reaches_store,
+                         .v0_authentications = status.v0_authentications,
                          .security = info_.security_metrics,
                          .statuses = std::move(statuses)},
                         chronicle_.removed(), *format, reader, clock_);

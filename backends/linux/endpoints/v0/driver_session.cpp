@@ -54,13 +54,14 @@ void DriverSession::handle(const Messenger::Incoming& message, DriverCall call) 
   }
   // Drivers repeat a registration until they have the answer, some without any pause.
   if (call.kind == DriverCall::Kind::Subscribe && awaited_ && !awaited_->is_update) return;
-  if (held_bytes_ < kHeldBytesMax) {
-    held_.push_back({std::string(message.name), std::move(call)});
-    held_bytes_ += held_.back().bytes();
-    return;
-  }
+  held_.push_back({std::string(message.name), std::move(call)});
+  held_bytes_ += held_.back().bytes();
+  options_.all_held_bytes += held_.back().bytes();
+  const bool crowded = options_.all_held_bytes > kAllHeldBytesMax;
+  if (held_bytes_ <= (crowded ? kHeldBytesFree : kHeldBytesMax)) return;
   const std::string why = "Too many calls wait for a change of the framework; expected at most " +
-                          std::to_string(kHeldBytesMax) + " bytes";
+                          std::to_string(crowded ? kAllHeldBytesMax : kHeldBytesMax) +
+                          (crowded ? " bytes of all frameworks" : " bytes");
   options_.messenger.drop(message, why);
   send_error(why);
   finish(End::Refused);
@@ -147,6 +148,7 @@ void DriverSession::serve_next_held() {
   const Held next = std::move(held_.front());
   held_.pop_front();
   held_bytes_ -= next.bytes();
+  options_.all_held_bytes -= next.bytes();
   const auto done = serve(next.call);
   if (done) return;
   Messenger::Incoming message = origin_;

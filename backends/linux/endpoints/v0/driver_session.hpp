@@ -22,6 +22,9 @@ class DriverSession final : public SchedulerGate::Session,
                             public std::enable_shared_from_this<DriverSession> {
  public:
   static constexpr std::size_t kHeldBytesMax = 64U << 20U;
+  // Of all sessions. Each may hold kHeldBytesFree anyway, so that others cannot end a modest one.
+  static constexpr std::size_t kAllHeldBytesMax = 256U << 20U;
+  static constexpr std::size_t kHeldBytesFree = 64U << 10U;
 
   enum class End : std::uint8_t {
     Broken,   // The link has broken.
@@ -31,6 +34,7 @@ class DriverSession final : public SchedulerGate::Session,
   struct Options {
     SchedulerGate& gate;
     Messenger& messenger;
+    std::size_t& all_held_bytes;
     std::optional<std::string> principal;  // If it has authenticated.
     bool again = false;                    // The answer is FrameworkReregistered.
     std::string agent_pid;                 // For all offers.
@@ -40,6 +44,9 @@ class DriverSession final : public SchedulerGate::Session,
 
   // `call` has a Subscribe that the gate has admitted.
   DriverSession(Options options, const Messenger::Incoming& message, api::SchedulerCall call);
+  ~DriverSession() override { options_.all_held_bytes -= held_bytes_; }
+  DriverSession(const DriverSession&) = delete;
+  DriverSession& operator=(const DriverSession&) = delete;
 
   // A call of its framework, or another registration.
   void handle(const Messenger::Incoming& message, api::v0::DriverCall call);

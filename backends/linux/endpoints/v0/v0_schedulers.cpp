@@ -4,6 +4,7 @@
 #include <utility>
 #include <variant>
 
+#include "api/v0/authentication.hpp"
 #include "engine/master/frameworks.hpp"
 
 namespace meseta {
@@ -41,7 +42,11 @@ void V0Schedulers::end() {
 void V0Schedulers::handle(const Incoming& message) {
   Messenger& messenger = options_.messenger;
   // A driver finds a new leader before that has read its registry, and is slow to try again.
-  if (authenticator_.handle(message)) return;
+  if (authenticator_.handle(message)) {
+    if (api::v0::authentication_named(message.name) == api::v0::Authentication::Request)
+      ++authentications_;
+    return;
+  }
   if (!options_.leads()) return messenger.drop(message, "this master does not lead");
   auto call = api::v0::translate_call(message.name, message.body);
   if (!call) return messenger.drop(message, call.error().message);
@@ -106,6 +111,7 @@ void V0Schedulers::open_session(const Incoming& message, const api::v0::DriverCa
   if (!call.framework.valid()) subscribe.framework = unanswered(message.from, *subscribe.info);
   DriverSession::Options options{.gate = options_.gate,
                                  .messenger = options_.messenger,
+                                 .all_held_bytes = held_bytes_,
                                  .principal = principal,
                                  .again = !call.force && owner_of(call.framework) != nullptr,
                                  .agent_pid = agent_pid(message),

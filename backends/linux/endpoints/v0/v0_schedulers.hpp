@@ -42,6 +42,9 @@ class V0Schedulers {
   void begin();
   void end();
 
+  // Attempts, whatever their outcome.
+  [[nodiscard]] std::uint64_t authentications() const { return authentications_; }
+
  private:
   using Incoming = Messenger::Incoming;
 
@@ -74,6 +77,8 @@ class V0Schedulers {
 
   Options options_;
   CramAuthenticator authenticator_;
+  std::uint64_t authentications_ = 0;
+  std::size_t held_bytes_ = 0;  // Of all sessions, which it must outlive.
   std::map<Pid, std::shared_ptr<DriverSession>> drivers_;
   std::map<FrameworkId, Owner> owners_;
   std::size_t owners_swept_ = 0;  // How many were left when those of removed frameworks went.
