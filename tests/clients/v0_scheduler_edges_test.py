@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """Tests what the master does for v0 schedulers where the protocol has no answer, and where it differs from Mesos."""
 
+import contextlib
 import json
 import os
 import signal
@@ -11,7 +12,7 @@ sys.path.insert(0, os.path.dirname(__file__))
 
 import wire
 from cluster import Cluster, Daemon, closed_port, leads, meseta, started
-from framework import scalar
+from framework import PROTOBUF, scalar
 from libprocess import EXITED, request
 from master_client import MasterClient, Subscription, credentials
 from v0_case import MASTER, SMALL, V0Case, capabilities, only, task
@@ -100,6 +101,32 @@ class Launches(V0Case):
             driver.launch(driver.offer(), {**task("t"), **fields})
             self.assertIn(name, driver.status("t", "TASK_LOST")["message"])
 
+    @only("0.26")
+    def test_a_retired_address_is_refused_only_without_its_successor(self) -> None:
+        driver, ipv4 = self.registered(), field(1, 1)
+        executor = {"executor_id": "e", "command": {"value": "true"}, "container": field(1, 2) + field(7, ipv4)}
+        driver.launch(driver.offer(), task("old", executor=executor),
+                      task("both", "true", container=field(1, 2) + field(7, ipv4 + field(5, ipv4))))
+        self.assertIn("executor.container.network_infos", driver.status("old", "TASK_ERROR")["message"])
+        driver.status("both", "TASK_FINISHED")
+
+    @only("1.11")
+    def test_v1_skips_retired_fields_unless_a_task_would_lack_its_image(self) -> None:
+        framework = self.master.framework()
+        framework.subscribe()
+        self.addCleanup(framework.disconnect)
+        offer = framework.next("OFFERS")["offers"]["offers"][0]
+        command = field(3, b"true") + field(4, field(1, b"docker:///debian"))
+        tasks = [{**task(name, "true", slave_id=offer["agent_id"]["value"]), **fields} for name, fields in (
+            ("image", {"command": command}), ("address", {"container": field(1, 2) + field(7, field(1, 1))}))]
+        accept = {"offer_ids": [offer["id"]["value"]], "operations": [{"type": "LAUNCH", "launch": {"task_infos": tasks}}]}
+        body = encode("Call", {"framework_id": framework.info["id"]["value"], "type": "ACCEPT", "accept": accept})
+        with contextlib.closing(framework.connect()) as connection:
+            connection.request("POST", "/api/v1/scheduler", body, {"Content-Type": PROTOBUF, "Mesos-Stream-Id": framework.stream_id})
+            self.assertEqual(connection.getresponse().status, 202)
+        for name, state in (("image", "TASK_ERROR"), ("address", "TASK_FINISHED")):
+            self.assertEqual(framework.state_of(name, "TASK_ERROR", "TASK_FAILED", "TASK_FINISHED")["state"], state)
+
     @only("0.21")
     def test_a_health_check_without_a_type_runs(self) -> None:
         driver = self.registered()
@@ -130,7 +157,7 @@ class Launches(V0Case):
 
 
 class Sessions(V0Case):
-    master_flags = ("--rate-limits", json.dumps({"limits": [{"principal": "slow", "qps": 0.001}]}))
+    master_flags = ("--rate-limits", json.dumps({"limits": [{"principal": name, "qps": 0.001} for name in ("slow", "once", "queued")]}))
 
     @only("0.21")
     def test_a_deactivated_framework_is_shown_as_connected_and_inactive(self) -> None:
@@ -143,6 +170,53 @@ class Sessions(V0Case):
         self.assertGreater(metric(self.master, "master/messages_deactivate_framework"), 0)
         self.assertIn(" inactive ", meseta("frameworks", "--master", f"127.0.0.1:{self.master.port}").stdout)
 
+    @only("0.21")
+    def test_why_tells_a_deactivated_framework_from_a_disconnected_one(self) -> None:
+        driver = self.registered(failover_timeout=LONG)
+        driver.classic("DeactivateFramework")
+        driver.settle()
+        self.assertEqual(self.master.page(f"/why?framework_id={driver.id}")["reason"], "deactivated")
+        driver.close()
+        wait_until(lambda: self.master.page(f"/why?framework_id={driver.id}")["reason"] == "not_connected")
+
+    @only("0.21")
+    def test_attempts_to_authenticate_are_counted(self) -> None:
+        self.driver().challenge()
+        self.assertEqual(metric(self.master, "master/messages_authenticate"), 1)
+
+    @only("0.21")
+    def test_a_repeated_registration_costs_one_call(self) -> None:
+        self.assertEqual(self.registered(principal="once").registration().name, "FrameworkReregistered")
+
+    @only("0.21")
+    def test_a_deactivation_does_not_overtake_queued_calls(self) -> None:
+        driver = self.registered(principal="queued")
+        driver.revive()
+        driver.revive()
+        driver.abort()
+        wait_until(lambda: metric(self.master, "frameworks/queued/messages_received") >= 3)
+        self.assert_has(self.shown(driver), active=True)
+
+    def holding(self, mebibytes: int) -> Scheduler:
+        """The master has read all calls of this driver, which wait behind an update."""
+        driver = self.registered(principal="slow")
+        driver.is_aborted = True  # So it does not answer an error.
+        driver.revive()
+        driver.call("UPDATE_FRAMEWORK", update_framework={"framework_info": driver.info})
+        driver.revive()
+        for _ in range(mebibytes):
+            driver.tell("agent", "executor", bytes(1 << 20))
+        driver.send(driver.master, "ReregisterFramework", sender=driver.pid_of("last"), framework={**driver.info, "id": ""}, failover=False)
+        driver.receive("FrameworkError", where=lambda message: message.receiver == "last")
+        return driver
+
+    @only("1.11")
+    def test_the_calls_that_wait_are_bounded_for_all_drivers_together(self) -> None:
+        first = [self.holding(60) for _ in range(4)]
+        self.assertIn("of all frameworks", self.holding(16).next("FrameworkError")["message"])
+        for driver in (*first, self.holding(15)):
+            self.assert_has(self.shown(driver), connected=True)
+
     @only("1.11")
     def test_calls_wait_for_the_updates_before_them(self) -> None:
         driver = self.register(self.driver(roles=["a"], capabilities=capabilities("MULTI_ROLE")), suppressed_roles=["a"])
@@ -154,12 +228,7 @@ class Sessions(V0Case):
 
     @only("1.11")
     def test_the_calls_that_wait_are_bounded(self) -> None:
-        driver = self.registered(principal="slow")
-        driver.revive()
-        driver.call("UPDATE_FRAMEWORK", update_framework={"framework_info": driver.info})
-        for _ in range(65):
-            driver.tell("agent", "executor", bytes(1 << 20))
-        self.assertIn("Too many calls wait", driver.next("FrameworkError")["message"])
+        self.assertIn("Too many calls wait", self.holding(64).next("FrameworkError")["message"])
 
     @only("1.11")
     def test_a_subscription_cannot_pass_as_another_call(self) -> None:

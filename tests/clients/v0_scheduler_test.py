@@ -344,12 +344,13 @@ class Offers(SchedulerCase):
 
 
 class Tasks(SchedulerCase):
+    @only(*CLASSIC, "0.23", *CALLS)
     def test_an_agents_update_has_all_that_an_acknowledgement_needs(self) -> None:
         driver = self.registered()
         offer = driver.offer()
         driver.launch(offer, task("good", "true"), task("bad", "false"))
         message = driver.update("good")
-        self.assertTrue(is_pid(message["pid"]))
+        self.assertEqual(message["pid"], driver.master)  # Up to 0.19.0 the acknowledgement goes there.
         self.assertEqual((len(message["update"]["uuid"]), message["update"]["slave_id"]), (16, offer["slave_id"]))
         self.assert_has(message["update"]["status"], state="TASK_FINISHED", slave_id=offer["slave_id"])
         driver.status("bad", "TASK_FAILED")
