@@ -193,6 +193,13 @@ class Packages(Case):
         self.assertEqual(configured.warnings, [])
         self.assertIn("install.packages", configured.tests())
 
+    def test_installing_libmesos_before_it_is_built_says_what_to_do(self) -> None:
+        self.configure()
+        done = subprocess.run(["cmake", "--install", self.build, "--component", "libmesos", "--prefix", self.build / "prefix"],
+                              check=False, text=True, capture_output=True)
+        self.assertNotEqual(done.returncode, 0)
+        self.assertIn("./dev libmesos", done.stderr)
+
     def test_a_library_with_another_api_is_named_with_its_version(self) -> None:
         own = next(file for file in files_of("libjwt-dev") if file.name == "libjwt.pc")
         self.mirror.hide_only([own])
