@@ -40,7 +40,7 @@ def compiled(folder: Path) -> str:
     classes = Path(tempfile.mkdtemp(prefix="meseta-classes-"))
     atexit.register(shutil.rmtree, classes)
     rest = f"{jvm.JAR}:{next(jvm.JAR.parent.glob('gson-*.jar'))}" if folder == SOURCES else compiled(SOURCES)
-    return jvm.compile_java(classes, "-Xlint:all", "-Werror", *folder.glob("*.java"), classpath=rest)
+    return jvm.compile_java(classes, *folder.glob("*.java"), classpath=rest)
 
 
 def task_info(offer: dict, name: str, **more: Any) -> dict:

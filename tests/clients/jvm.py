@@ -31,9 +31,10 @@ def missing() -> str:
 needs_jvm = unittest.skipIf(missing(), missing())
 
 
-def compile_java(classes: Path, *sources: Path | str, classpath: Path | str = JAR) -> str:
-    """Returns the class path with which they run."""
-    subprocess.run([JAVAC, *(f"-J{flag}" for flag in QUICK), "-proc:none", "-cp", classpath, "-d", classes, *sources], check=True)
+def compile_java(classes: Path, *sources: Path, classpath: Path | str = JAR) -> str:
+    """Returns the class path with which they run. This is also the linter of Java: a warning is an error."""
+    subprocess.run([JAVAC, *(f"-J{flag}" for flag in QUICK), "-proc:none", "-Xlint:all", "-Werror",
+                    "-cp", classpath, "-d", classes, *sources], check=True)
     return f"{classes}:{classpath}"
 
 
