@@ -56,7 +56,7 @@ constexpr MesosFlag kCommon[]{
     applied("hostname"),
     ignored("hostname_lookup", "names are not looked up; use --hostname"),
     applied("http_authenticators", "modules must be built for Meseta", "basic"),
-    ignored("initialize_driver_logging", "there are no drivers of libmesos; frameworks use the HTTP API"),
+    ignored("initialize_driver_logging", "it applies only to the drivers of Mesos"),
     applied("ip", "the default is 0.0.0.0, as in Mesos"),
     renamed("ip_discovery_command", "ip", "the shell runs the command at the start"),
     applied("log_dir"),

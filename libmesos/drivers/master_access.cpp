@@ -16,19 +16,6 @@ namespace meseta::libmesos {
 
 namespace {
 
-Result<std::string> master_text(const std::string& master) {
-  constexpr std::string_view kFile = "file://";
-  constexpr off_t kFileBytesMax = 64 << 10;
-  if (!master.starts_with(kFile)) return boost::trim_copy(master);
-  const std::string path = master.substr(kFile.size());
-  struct stat status {};
-  const bool fits = stat(path.c_str(), &status) == 0 && S_ISREG(status.st_mode) &&
-                    status.st_size <= kFileBytesMax;
-  const auto text = fits ? read_file(path) : std::nullopt;
-  if (!text) return refuse(path + ": expected a readable file of at most 64 KiB");
-  return boost::trim_copy(*text);
-}
-
 Result<MasterFinder::Options> masters_in(const std::string& text) {
   if (text == "local") {
     return refuse("the master 'local' is not offered; start `meseta local`, and use its HOST:PORT");
@@ -38,11 +25,27 @@ Result<MasterFinder::Options> masters_in(const std::string& text) {
     TRY(url);
     return MasterFinder::Options{.store = {.url = *url}};
   }
-  const auto addresses =
-      parse_addresses(boost::replace_all_copy("," + text, ",master@", ",").substr(1));
+  const std::string list = "," + boost::replace_all_copy(text, ", ", ",");
+  const auto addresses = parse_addresses(boost::replace_all_copy(list, ",master@", ",").substr(1));
   if (addresses) return MasterFinder::Options{.addresses = *addresses};
   return refuse("expected up to " + std::to_string(kAddressesMax) +
                 " of HOST:PORT or master@HOST:PORT, or a URL with zk://, etcd:// or file://");
+}
+
+Result<MasterFinder::Options> masters_of(const std::string& master) {
+  constexpr std::string_view kFile = "file://";
+  constexpr off_t kFileBytesMax = 64 << 10;
+  if (!master.starts_with(kFile)) return masters_in(boost::trim_copy(master));
+  const std::string path = master.substr(kFile.size());
+  struct stat status {};
+  const bool fits = stat(path.c_str(), &status) == 0 && S_ISREG(status.st_mode) &&
+                    status.st_size <= kFileBytesMax;
+  const auto text = fits ? read_file(path) : std::nullopt;
+  if (!text) return refuse(path + ": expected a readable file of at most 64 KiB");
+  auto masters =
+      masters_in(boost::trim_copy(text->substr(text->starts_with("\xEF\xBB\xBF") ? 3 : 0)));
+  if (!masters) return refuse(path + ": " + masters.error().message);
+  return masters;
 }
 
 Result<std::string> basic_authorization(const std::string& bytes) {
@@ -58,7 +61,7 @@ Result<std::string> basic_authorization(const std::string& bytes) {
 
 Result<MasterFinder::Options> master_access(const std::string& master,
                                             const std::optional<std::string>& credential) {
-  auto access = master_text(master).and_then(masters_in);
+  auto access = masters_of(master);
   if (!access) return refuse("Failed to create a master detector: " + access.error().message);
   const auto authorization = credential ? basic_authorization(*credential) : std::string();
   TRY(authorization);

@@ -61,7 +61,7 @@ class DriverCase(JavaCase, MastersCase):
 class Access(DriverCase):
     def test_each_form_of_master_leads_to_the_leader(self) -> None:
         leader, standby = self.master(), self.master()
-        (self.folder / "master").write_text(f" {at(leader)}\n")
+        (self.folder / "master").write_text(f" {at(leader)}, {at(standby)}\r\n", encoding="utf-8-sig")
         for form in (f"master@{at(leader)}", f"localhost:{leader.port}", at(standby), f"file://{self.folder}/master",
                      f"master@127.0.0.1:{closed_port(self)},master@{at(standby)}"):
             with self.subTest(form):

@@ -391,7 +391,7 @@ class Networks(SafetyCase):
         peer.receive("FrameworkRegistered")
 
     def test_the_operator_can_allow_networks(self) -> None:
-        self.open(f"--v0-networks=192.0.2.8/30,{self.LINK_LOCAL}")
+        self.open(f"--v0-networks=192.0.2.8/30, {self.LINK_LOCAL}")
         self.assertEqual([self.claim(f"{ip}:9")[0] for ip in ("192.0.2.6", "192.0.2.11", "192.0.2.12", self.LINK_LOCAL)],
                          [400, 202, 400, 202])
         self.sender_of_reply(self.OTHER, self.FAR, self.OWN)

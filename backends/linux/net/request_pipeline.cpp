@@ -88,7 +88,8 @@ class RequestPipeline::Line {
       cut(body ? refuse("an answer is too long") : body);
       return false;
     }
-    answers_->push_back({.status = connection_->status(), .body = std::move(connection_->body())});
+    answers_->push_back(
+        {.status = connection_->status(), .body = std::exchange(connection_->body(), {})});
     if (--missing_ == 0) read_.emplace();
     if (!connection_->next_answer()) cut({});
     return !read_;

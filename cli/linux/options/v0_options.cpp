@@ -2,6 +2,7 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <boost/algorithm/string/trim.hpp>
 #include <filesystem>
 #include <system_error>
 
@@ -27,9 +28,10 @@ std::optional<V0Options::Network> parse_v0_network(const std::string& text) {
 }
 
 Result<void> read_v0_networks(const std::string& text, Daemon::Options& to) {
+  if (text == "none") return {};
   for (std::size_t begin = 0; begin <= text.size();) {
     const std::string one = text.substr(begin, text.find(',', begin) - begin);
-    const auto network = parse_v0_network(one);
+    const auto network = parse_v0_network(boost::trim_copy(one));
     if (!network) {
       return invalid_value("--v0-networks", one,
                            "an IPv4 address, or a network such as 10.1.0.0/16");
