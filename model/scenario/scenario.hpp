@@ -13,6 +13,7 @@
 
 #include "engine/base/time.hpp"
 #include "model/scenario/cluster.hpp"
+#include "model/scenario/external.hpp"
 #include "model/scenario/fault.hpp"
 #include "model/scenario/framework.hpp"
 #include "model/scenario/network.hpp"
@@ -101,6 +102,7 @@ struct Scenario {
   std::string imported_from = {};  // `kubernetes`, `slurm`, `mesos`, or empty.
   std::vector<ImportLoss> losses = {};
   std::string currency = {};
+  ExternalSpec external = {};  // Not encoded.
 
   friend bool operator==(const Scenario&, const Scenario&) = default;
   template <class Self, class V>

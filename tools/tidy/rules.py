@@ -27,10 +27,11 @@ _LINUX = [
 ]
 _LIBMESOS = ["drivers", "state", "jni"]
 _PLANNING = ["money", "report", "run", "trials", "sweep", "import", "manifests", "questions", "moves", "search", "rehearsal", "calibrate"]
+_SERVING = ["witness", "tasks", "world", "faults", "front", "judge", "trials"]
 _CLI = [
     "flags", "manual", "run", "replay", "trace", "check", "sweep", "plan", "module", "usage",
     "linux/options", "linux/cluster", "linux/registry", "linux/services", "linux/daemons", "linux/scenarios", "linux/mesos",
-    "linux/convert",
+    "linux/convert", "linux/external",
 ]
 
 
@@ -68,10 +69,11 @@ LAYERS: dict[str, list[str]] = {
     **_floors("backends/linux", _LINUX, _SIM + ["api"]),
     **_floors("libmesos", _LIBMESOS, _ENGINE + ["text", "api"] + [f"backends/linux/{room}" for room in _LINUX[:_LINUX.index("store")]]),
     **_floors("planning", _PLANNING, _BELOW_PLANNING),
-    "cli": _BELOW_PLANNING + ["planning", "cli"],  # main() and the list of subcommands.
-    **_floors("cli", _CLI, _BELOW_PLANNING + ["planning"]),
+    **_floors("serving", _SERVING, _BELOW_PLANNING + ["planning"]),
+    "cli": _BELOW_PLANNING + ["planning", "serving", "cli"],  # main() and the list of subcommands.
+    **_floors("cli", _CLI, _BELOW_PLANNING + ["planning", "serving"]),
     "bench": _BELOW_PLANNING + ["planning"],
-    "tests": _BELOW_PLANNING + ["planning", "cli", "bench"],
+    "tests": _BELOW_PLANNING + ["planning", "serving", "cli", "bench"],
 }
 
 # These include the paths that an installation has for released programs.

@@ -1,0 +1,83 @@
+// ExternalSpec is what a scenario says about external frameworks: programs that reach the simulated
+// cluster through the real APIs. They are not deterministic, so no history has it.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "model/scenario/fault.hpp"
+#include "model/workload/distribution.hpp"
+
+namespace meseta {
+
+// How the tasks behave that match all of its patterns. The first such rule decides.
+struct TaskRule {
+  // Regular expressions, each for the whole text. Empty: any.
+  std::string name;
+  std::string label;  // One of the labels, as KEY=VALUE.
+  std::string command;
+
+  std::optional<Distribution> start;     // From the launch until it runs.
+  std::optional<Distribution> duration;  // Without: until it is killed.
+  std::uint32_t failures_per_million = 0;
+  std::uint32_t unhealthy_per_million = 0;
+  Distribution unhealthy_after;
+
+  friend bool operator==(const TaskRule&, const TaskRule&) = default;
+};
+
+// The moment at which a fault begins, by what the framework does or is told.
+struct FaultTrigger {
+  enum class On : std::uint8_t {
+    Time,  // `delay` after the start.
+    Subscribe,
+    Accept,
+    Decline,
+    Acknowledge,
+    Kill,
+    Reconcile,
+    Revive,
+    Suppress,
+    Offers,
+    Update,
+  };
+
+  On on = On::Time;
+  std::uint32_t number = 1;  // 1: the first of its kind.
+  Duration delay;            // In simulated time.
+
+  friend bool operator==(const FaultTrigger&, const FaultTrigger&) = default;
+};
+
+struct ExternalFault {
+  enum class Kind : std::uint8_t {
+    OfCluster,  // See `cluster`.
+    LoseCall,
+    LoseAnswer,
+    BreakStream,
+    SilenceStream,
+    RepeatUpdate,
+    RescindOffer,
+    NewLeader,
+    KillFramework,
+  };
+
+  Kind kind = Kind::OfCluster;
+  FaultTrigger trigger;
+  std::optional<Duration> heal;  // In simulated time.
+  FaultSpec cluster;             // Its `at` and `heal` are not used.
+  bool of_its_agent = false;     // `cluster` hits the agent of the framework's latest task.
+
+  friend bool operator==(const ExternalFault&, const ExternalFault&) = default;
+};
+
+struct ExternalSpec {
+  std::vector<TaskRule> tasks;
+  std::vector<ExternalFault> faults;
+
+  friend bool operator==(const ExternalSpec&, const ExternalSpec&) = default;
+};
+
+}  // namespace meseta

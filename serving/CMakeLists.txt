@@ -1,0 +1,1 @@
+meseta_library(serving DEPS planning backends_linux INTERNAL ".*")
