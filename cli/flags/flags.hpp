@@ -47,8 +47,9 @@ struct CommandLine {
   std::string summary;  // One sentence, also shown in `meseta help`.
   std::string about;    // What else a user has to know. May be empty.
   std::vector<Flag> flags;
-  bool configurable = false;   // The environment and a file can set flags; see flag_sources.hpp.
-  bool takes_command = false;  // A program and its arguments follow the positional argument.
+  bool configurable = false;      // The environment and a file can set flags; see flag_sources.hpp.
+  bool takes_command = false;     // A program and its arguments follow the positional argument.
+  bool may_take_command = false;  // They can follow, and then only after `--`.
 
   // The known name that is most like this one. Empty: none is similar.
   [[nodiscard]] std::string nearest(std::string name) const;
