@@ -125,6 +125,16 @@ TEST(Board, APortWithoutAnAddressCollidesWithEachAddress) {
   EXPECT_EQ(board.explain(board.veto(3, 0).value(), 3, 0), "host port 80");
 }
 
+TEST(Board, ACordonedAgentIsStillAPlaceOfASpread) {
+  const Rules spread{.spread = {{.per = "hostname"}}};
+  Board board({.classes = {{}}, .agents = {{"a", 0}, {"b", 0}}, .kinds = {spread}}, nullptr);
+  board.add(0, 0);
+  board.set_standing(1, Standing::Cordoned);
+  EXPECT_TRUE(board.veto(0, 0));
+  board.set_standing(1, Standing::Gone);
+  EXPECT_FALSE(board.veto(0, 0));
+}
+
 TEST(Board, ALabelCanStandForTheNameAndHidesOtherProperties) {
   const Layout::Class agents{{.domain = Text("eu/west")},
                              {.labels = {{"host", "$name"}, {"zone", "x"}}}};
