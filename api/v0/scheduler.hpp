@@ -3,7 +3,7 @@
 //     classic message, or mesos.scheduler.Call --translate_call()--> DriverCall --read_call()-->
 //     classic messages <--write_driver_messages()-- the master
 //
-// The first step only gives fields other numbers. So it costs little to learn who is calling.
+// The first step only renumbers fields, so it is cheap to learn who is calling.
 #pragma once
 
 #include <cstdint>

@@ -138,7 +138,7 @@ Result<DriverCall> from_classic(std::string_view name, std::string_view body) {
   if (name == "DeactivateFrameworkMessage") {
     return of_kind(DriverCall::Kind::Deactivate, v1_call(framework, V1Call::UNKNOWN));
   }
-  return refuse("unknown message; expected one that a scheduler sends to a master");
+  return refuse("unknown message; a master accepts only the messages of schedulers");
 }
 
 Result<DriverCall> from_call(std::string_view body) {

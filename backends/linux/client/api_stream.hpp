@@ -24,7 +24,7 @@ class ApiStream {
  public:
   struct Options {
     std::string path = "/api/v1/scheduler";
-    bool pipelined = true;  // Else no call can overtake one that is refused.
+    bool pipelined = true;  // If false, each call waits for the answer to the call before.
     Duration pause;         // After the answers to the calls that have left together.
   };
   struct Opened {
@@ -38,8 +38,8 @@ class ApiStream {
     // For a status other than 2xx. It must not block. Unset or false: the subscription ends.
     std::function<bool(const std::string& call, const HttpResponse& answer)> refused;
     // If set, the subscription outlasts a failed connection for calls and the statuses 429 and 5xx,
-    // for the timeout of an answer. The calls are repeated from the first that has failed. This
-    // returns what is sent instead of one that may have had its effect. It must not block.
+    // for the timeout of an answer. The calls are repeated from the first that has failed. A call
+    // that may have arrived is replaced by the calls that this function returns. It must not block.
     std::function<std::vector<std::string>(const std::string& call)> substitutes;
   };
   struct End {

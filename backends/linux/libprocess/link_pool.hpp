@@ -2,9 +2,9 @@
 //
 //   1. Each link has a connection of its own: mesos-go takes the sender of a connection's first
 //      message for that of all.
-//   2. If there are too many connections, a link takes the place of the oldest one that only sends
-//      its last messages. Any stranger can cause those.
-//   3. If all queues together are too long, the longest one breaks, not the one that is written.
+//   2. If there are too many connections, a new link replaces the oldest link that is closing. Any
+//      stranger can cause closing links.
+//   3. If all queues together are too long, the link with the longest queue breaks.
 #pragma once
 
 #include <cstddef>

@@ -79,7 +79,7 @@ class ExecutorLink final : public RemoteExecutor {
   std::optional<Time> broken_at_;
   Time remind_at_;
   std::vector<Held> held_;
-  std::size_t held_bytes_ = 0;  // Also of those that did not fit.
+  std::size_t held_bytes_ = 0;  // Above the limit after a message was dropped.
 };
 
 }  // namespace meseta

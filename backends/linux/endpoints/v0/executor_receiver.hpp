@@ -3,7 +3,7 @@
 // Their messages carry no secret. So
 //
 //   1. an executor must write from this computer, or from an address of its own container;
-//   2. the first pid that registers for a container is the only one that speaks for it;
+//   2. after a pid has registered for a container, other pids are refused;
 //   3. an agent that requires the tokens of executors takes none.
 //
 // A registration that is refused gets ShutdownExecutor.
