@@ -25,6 +25,9 @@ class Batch:
         self.reconciled_at = 0.0
         self.failures = 0
 
+    def done(self) -> bool:
+        return not self.waiting and not self.launched
+
     def run(self, master: Connection) -> None:
         """Returns when all items are done."""
         for event in master.events():
@@ -44,7 +47,7 @@ class Batch:
                     self.note_status(master, event["update"]["status"])
                 case "ERROR":
                     raise Refused(event["error"]["message"])
-            if not self.waiting and not self.launched:
+            if self.done():
                 master.call("TEARDOWN")
                 return
 
@@ -110,13 +113,16 @@ def main() -> int:
     while True:
         try:
             batch.run(Connection(flags.master, batch.info))
-            return 1 if batch.failures else 0
+            break
         except Refused as refusal:
+            if batch.done():  # Its TEARDOWN has arrived, and only the answer was lost.
+                break
             print(f"refused: {refusal}", file=sys.stderr)
             return 2
         except (OSError, http.client.HTTPException) as error:
             print(f"no connection to {flags.master}: {error}; trying again", file=sys.stderr)
             time.sleep(1)
+    return 1 if batch.failures else 0
 
 
 if __name__ == "__main__":

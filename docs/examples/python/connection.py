@@ -7,7 +7,8 @@ from typing import Any
 
 Json = dict[str, Any]
 
-TIMEOUT = 75  # Seconds: five heartbeats. A master that is silent for so long counts as lost.
+ANSWER_TIMEOUT = 10  # Seconds.
+HEARTBEATS_MISSED_MAX = 5  # A master that is silent for so long counts as lost.
 EVENT_BYTES_MAX = 64 * 1024 * 1024
 
 
@@ -27,7 +28,7 @@ class Connection:
 
     def events(self) -> Iterator[Json]:
         """The stream is in RecordIO format: the size of an event in bytes, a newline, then the event."""
-        with self.stream:
+        with self.socket, self.stream:
             while line := self.stream.readline(32).strip():
                 if not line.isdigit() or int(line) > EVENT_BYTES_MAX:
                     raise ConnectionError(f"invalid size of an event: {line!r}")
@@ -37,6 +38,7 @@ class Connection:
                 event = json.loads(record)
                 if event["type"] == "SUBSCRIBED":
                     self.framework_id = event["subscribed"]["framework_id"]
+                    self.socket.settimeout(HEARTBEATS_MISSED_MAX * max(1, event["subscribed"].get("heartbeat_interval_seconds", 15)))
                 yield event
         raise ConnectionError("the stream of events has ended")
 
@@ -50,14 +52,17 @@ class Connection:
             body["framework_id"] = self.framework_id
         if fields:
             body[kind.lower()] = fields
-        client = http.client.HTTPConnection(self.master, timeout=TIMEOUT)
+        client = http.client.HTTPConnection(self.master, timeout=ANSWER_TIMEOUT)
         client.request("POST", "/api/v1/scheduler", json.dumps(body), self.headers)
+        if kind == "SUBSCRIBE":
+            self.socket = client.sock
         response = client.getresponse()
         if response.status in (200, 202):
             return response
         with response:
             problem = f"{kind}: {response.status} {response.read(1000).decode(errors='replace').strip()}"
-        # 403 to another call than SUBSCRIBE: the subscription has ended. 307 and 503: the master does not lead.
-        if response.status in (307, 503) or (response.status == 403 and kind != "SUBSCRIBE"):
+        # A call can reach a master that has ended the subscription, or a new one that has never seen it.
+        unsubscribed = response.status == 403 or "Unknown framework" in problem or "Mesos-Stream-Id" in problem
+        if response.status in (307, 503) or (unsubscribed and kind != "SUBSCRIBE"):  # 307 and 503: the master does not lead.
             raise ConnectionError(problem)
         raise Refused(problem)
