@@ -11,6 +11,7 @@
 #include "engine/base/number_text.hpp"
 #include "engine/event/kind.hpp"
 #include "engine/resources/text_cursor.hpp"
+#include "model/results/external_figures.hpp"
 #include "model/results/goal_value.hpp"
 #include "model/results/measures.hpp"
 #include "model/results/money_figures.hpp"
@@ -192,15 +193,21 @@ tl::expected<Goal, GoalProblem> parse_goal(std::string_view expr,
   if (!goal) return goal;
 
   const bool of_framework = !goal->framework.empty();
-  const auto known = of_framework ? measures(FrameworkSummary{}) : all_measures();
+  auto known = of_framework ? measures(FrameworkSummary{}) : all_measures();
+  if (!of_framework) {
+    for (NamedMeasure& named : measures(ExternalFigures{})) known.push_back(std::move(named));
+  }
   if (of_framework && path.text.starts_with("money.")) {
     return problem(path, "money is counted by role; expected money.roles.ROLE, without 'for'");
   }
   const auto measure = find(known, path.text.starts_with(kRoleMoney) ? "money.total" : path.text);
   if (!measure) {
     const std::string what = of_framework ? "a framework has no path " : "there is no path ";
+    const std::string example = !of_framework && path.text.starts_with(kExternalGroup)
+                                    ? "external.tasks.running"
+                                    : "tasks.lost";
     return problem(path, what + quoted(path.text) + "; " +
-                             meant(path.text, paths_of(known), "expected one such as tasks.lost"));
+                             meant(path.text, paths_of(known), "expected one such as " + example));
   }
   if (goal->partial() && !known_of_parts(path.text)) {
     return problem(path, quoted(path.text) +
@@ -226,6 +233,12 @@ tl::expected<Goal, GoalProblem> parse_goal(std::string_view expr,
   return goal;
 }
 
+GoalResult evaluate(const Goal& goal, const ExternalFigures& figures) {
+  const std::optional<Measure> measure = find(measures(figures), goal.path);
+  CHECK(measure.has_value());
+  return {goal.expr, *measure, holds(goal.op, measure->value, goal.bound)};
+}
+
 GoalResult evaluate(const Goal& goal, const Summary& summary) {
   std::optional<Measure> measure;
   std::uint64_t too_large = summary.jobs.too_large;
@@ -241,6 +254,7 @@ GoalResult evaluate(const Goal& goal, const Summary& summary) {
   if (!measure && goal.path.starts_with("money.")) measure = Measure::absent(Measure::Unit::Money);
   if (!measure && goal.path.starts_with("critical_path."))
     measure = Measure::absent(Measure::Unit::Seconds);
+  if (is_external(goal)) measure = Measure::absent(Measure::Unit::Count);
   CHECK(measure.has_value());
   // Otherwise a cluster could meet the goal by being too small for most jobs.
   if (too_large > 0 && goal.path.starts_with("job_")) return {goal.expr, *measure, false};

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "model/reader/reader.hpp"
+#include "model/results/external_figures.hpp"
 #include "model/results/money_figures.hpp"
 #include "planning/money/money_book.hpp"
 #include "planning/run/backend.hpp"
@@ -60,6 +61,11 @@ std::vector<std::string> framework_names(const Scenario& scenario) {
 }
 
 std::string why_unmeasured(const Goal& goal, const Scenario& scenario) {
+  if (is_external(goal)) {
+    return "'" + goal.path +
+           "' is a figure of an external framework, and none runs here; use `meseta check SCENARIO "
+           "-- COMMAND`";
+  }
   if (scenario.duration && goal.from >= *scenario.duration) {
     return "the run ends before the time after 'from'; expected an earlier one";
   }
@@ -84,7 +90,10 @@ std::vector<LossSummary> loss_summaries(const std::vector<ImportLoss>& losses) {
   return made;
 }
 
-Result<std::vector<Goal>> goals_of(const std::string& path, const Scenario& scenario) {
+namespace {
+
+Result<std::vector<Goal>> checked_goals(const std::string& path, const Scenario& scenario,
+                                        bool served) {
   const std::vector<std::string> frameworks = framework_names(scenario);
   std::vector<Goal> goals;
   for (const GoalSpec& spec : scenario.goals) {
@@ -92,11 +101,21 @@ Result<std::vector<Goal>> goals_of(const std::string& path, const Scenario& scen
     if (!goal) {
       return refuse(place_of(path, spec, goal.error().offset) + ": " + goal.error().message);
     }
-    const std::string why = why_unmeasured(*goal, scenario);
+    const std::string why = served && is_external(*goal) ? "" : why_unmeasured(*goal, scenario);
     if (!why.empty()) return refuse(place_of(path, spec, 0) + ": " + why);
     goals.push_back(std::move(*goal));
   }
   return goals;
+}
+
+}  // namespace
+
+Result<std::vector<Goal>> goals_of(const std::string& path, const Scenario& scenario) {
+  return checked_goals(path, scenario, /*served=*/false);
+}
+
+Result<std::vector<Goal>> served_goals_of(const std::string& path, const Scenario& scenario) {
+  return checked_goals(path, scenario, /*served=*/true);
 }
 
 std::string command_without_seed(const RunPlan& plan, const std::vector<std::string>& overrides) {

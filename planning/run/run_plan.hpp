@@ -40,6 +40,9 @@ RunPlan with_policy(RunPlan plan, const std::string& allocator);
 
 // The goals of the scenario that was read from `path`.
 [[nodiscard]] Result<std::vector<Goal>> goals_of(const std::string& path, const Scenario& scenario);
+// The same for a cluster that is served. It may have goals about external frameworks.
+[[nodiscard]] Result<std::vector<Goal>> served_goals_of(const std::string& path,
+                                                        const Scenario& scenario);
 
 // Why no run of the scenario has the figure of the goal. Empty: it has.
 std::string why_unmeasured(const Goal& goal, const Scenario& scenario);

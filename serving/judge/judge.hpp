@@ -15,7 +15,7 @@
 #include <vector>
 
 #include "engine/base/result.hpp"
-#include "model/results/goals.hpp"
+#include "model/results/external_figures.hpp"
 #include "model/scenario/scenario.hpp"
 #include "serving/judge/finding.hpp"
 #include "serving/witness/witness.hpp"
@@ -38,9 +38,10 @@ class Judge final : public Witness {
   struct Options {
     std::function<Time()> clock;  // Real time.
     Duration settle = seconds(20);
-    std::vector<Goal> goals = {};           // From judged_goals().
-    std::function<Summary()> figures = {};  // Of the cluster, for goals that are not `external.`
-    std::size_t tasks_max = 1'000'000;      // That it follows at one time.
+    std::vector<Goal> goals = {};  // From judged_goals().
+    // The results of the goals that are not is_external(). Called once, if there are any.
+    std::function<std::vector<GoalResult>()> cluster_goals = {};
+    std::size_t tasks_max = 1'000'000;  // That it follows at one time.
   };
   struct Exit {
     int status = 0;
