@@ -1,6 +1,7 @@
 // What troubles do to launches, kills and reports, and tasks that die of them.
 #include <algorithm>
 
+#include "backends/sim/guest_launcher.hpp"
 #include "backends/sim/sim_launcher.hpp"
 #include "engine/base/probe.hpp"
 
@@ -55,6 +56,7 @@ void SimLauncher::fail(Slot slot, Time now) {
 
 void SimLauncher::strike(NodeId agent, std::uint32_t per_million, std::uint64_t strike) {
   if (agent.value >= agents_.size()) return;
+  if (guest_ != nullptr) guest_->strike(place_of(agent), per_million, strike);
   const Time now = clock_.now();
   std::vector<Slot> struck;
   std::uint64_t ordinal = 0;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "backends/sim/guest_launcher.hpp"
 #include "engine/base/check.hpp"
 #include "engine/base/lookup.hpp"
 #include "model/workload/task_script.hpp"
@@ -63,6 +64,7 @@ SimLauncher::SimLauncher(Loop& loop, const SimClock& clock, Agenda& agenda, cons
 void SimLauncher::join(NodeId agent, Place place) {
   if (agent.value >= agents_.size()) agents_.resize(agent.value + 1);
   agents_[agent.value] = {.place = place};
+  if (guest_ != nullptr) guest_->join(place);
   if (place.value >= newest_.size()) newest_.resize(place.value + 1);
   const NodeId former = std::exchange(newest_[place.value], agent);
   if (!former.valid()) return;
@@ -76,6 +78,7 @@ void SimLauncher::join(NodeId agent, Place place) {
 
 void SimLauncher::leave(NodeId agent) {
   if (agent.value >= agents_.size()) return;
+  if (guest_ != nullptr) guest_->leave(place_of(agent));
   bool left_some = false;
   agents_[agent.value].tasks.for_each(lives(), [&](Slot slot) {
     Task& task = tasks_[slot];
@@ -113,6 +116,7 @@ Slot SimLauncher::make_slot() {
 }
 
 void SimLauncher::launch(NodeId node, const RunTask& run) {
+  if (guest_ != nullptr && guest_->launch(node, run)) return;
   CHECK(node.value < agents_.size());
   const FrameworkId framework = run.framework;
   const Ref<TaskInfo>& info = run.task;
@@ -166,6 +170,7 @@ Slot SimLauncher::find_outliving(Place place, FrameworkId framework, const Text&
 }
 
 void SimLauncher::check(NodeId node, const RunTask& run, CheckPurpose purpose) {
+  if (guest_ != nullptr && guest_->check(node, run, purpose)) return;
   const Slot found = find(agents_[node.value], run.framework, run.task->name);
   if (found == kNoSlot || tasks_[found].over) return;
   loop_.post(node, TaskChecked{run.framework, run.task->name, purpose, check_value(run, purpose)},
@@ -173,6 +178,7 @@ void SimLauncher::check(NodeId node, const RunTask& run, CheckPurpose purpose) {
 }
 
 void SimLauncher::recover(NodeId node, FrameworkId framework, const Text& name) {
+  if (guest_ != nullptr && guest_->recover(node, framework, name)) return;
   const Time now = clock_.now();
   const Slot slot = find_outliving(agents_[node.value].place, framework, name);
   if (slot == kNoSlot) {
@@ -185,11 +191,13 @@ void SimLauncher::recover(NodeId node, FrameworkId framework, const Text& name) 
 }
 
 void SimLauncher::reap(NodeId node, FrameworkId framework, const Text& name) {
+  if (guest_ != nullptr && guest_->reap(node, framework, name)) return;
   const Slot slot = find_outliving(agents_[node.value].place, framework, name);
   if (slot != kNoSlot && tasks_[slot].over) release(slot);
 }
 
 void SimLauncher::kill(NodeId node, FrameworkId framework, const Text& name, Duration grace) {
+  if (guest_ != nullptr && guest_->kill(node, framework, name)) return;
   CHECK(node.value < agents_.size());
   Agent& agent = agents_[node.value];
   const Slot found = find(agent, framework, name);
@@ -287,6 +295,7 @@ void SimLauncher::release(Slot slot) {
 
 void SimLauncher::vanish(NodeId agent) {
   if (agent.value >= agents_.size()) return;
+  if (guest_ != nullptr) guest_->vanish(place_of(agent));
   agents_[agent.value].tasks.for_each(lives(), [&](Slot slot) {
     if (!tasks_[slot].over) stop(tasks_[slot], clock_.now());
     release(slot);

@@ -33,6 +33,8 @@
 
 namespace meseta {
 
+class GuestLauncher;
+
 class SimLauncher final : public Launcher, private Agenda::Doer {
  public:
   struct Options {
@@ -51,7 +53,7 @@ class SimLauncher final : public Launcher, private Agenda::Doer {
   void kill(NodeId agent, FrameworkId framework, const Text& task, Duration grace) override;
   void recover(NodeId agent, FrameworkId framework, const Text& task) override;
   void reap(NodeId agent, FrameworkId framework, const Text& task) override;
-  // Only custom executors are resized, and the simulator has none.
+  // Only custom executors are resized, and simulated ones have no limits.
   void resize(NodeId, FrameworkId, const Text&, const Resources&) override {}
 
   // An agent's process starts at a place, after the one before has left; its process ends; or its
@@ -67,6 +69,14 @@ class SimLauncher final : public Launcher, private Agenda::Doer {
 
   [[nodiscard]] const Usage& usage() const { return usage_; }
   [[nodiscard]] std::size_t tasks(NodeId agent) const;
+
+  // Null: there is no guest any more. The functions below are what a guest shares with this.
+  void host(GuestLauncher* guest) { guest_ = guest; }
+  [[nodiscard]] Place place_of(NodeId agent) const { return agents_[agent.value].place; }
+  [[nodiscard]] const Troubles& troubles() const { return *troubles_; }
+  [[nodiscard]] Usage& usage() { return usage_; }
+  [[nodiscard]] Agenda& agenda() { return agenda_; }
+  [[nodiscard]] Duration recovery_timeout() const { return recovery_timeout_; }
 
  private:
   struct Task {
@@ -142,6 +152,7 @@ class SimLauncher final : public Launcher, private Agenda::Doer {
   SlotIndex outliving_;         // By place, framework and name.
   mutable BodyNode<TaskEnded> scout_{
       TaskEnded{}};  // For prefetches, in place of the event to come.
+  GuestLauncher* guest_ = nullptr;
 };
 
 }  // namespace meseta
