@@ -3,7 +3,8 @@ meseta_library(model_traces FOLDER traces DEPS text engine_event COLD traces/eve
   INTERNAL drawn_days job_links odd_rows sacct sacct_row slurm_words usage_record usage_sums)
 meseta_library(model_workload FOLDER workload DEPS model_traces engine_allocator engine_scheduler placement COLD workload/job_runner_demand workload/volume_churn
   INTERNAL job_chains job_graph rule_book)
-meseta_library(model_scenario FOLDER scenario DEPS model_workload services INTERNAL longest_chain price priorities)
+meseta_library(model_scenario FOLDER scenario DEPS model_workload services COLD scenario/external_kinds
+  INTERNAL external_kinds longest_chain price priorities)
 meseta_library(model_results FOLDER results DEPS text engine_event INTERNAL loss_text money_figures)
 meseta_library(model_components FOLDER components INTERNAL booked_services scenario_board simulated_team COLD *simulated_team
   DEPS model_scenario modules_loader engine_loop engine_master engine_agent)

@@ -6,6 +6,7 @@
 
 #include "api/preemption_notice.hpp"
 #include "api/record_io.hpp"
+#include "backends/linux/endpoints/scheduler_tap.hpp"
 #include "backends/linux/net/media_types.hpp"
 #include "backends/linux/os/secret.hpp"
 #include "engine/resources/role.hpp"
@@ -45,7 +46,9 @@ class SchedulerEndpoint::Subscription final : public SchedulerGate::Session {
       : Session(endpoint.gate_, std::move(info), format),
         endpoint_(endpoint),
         id_(std::move(id)),
-        stream_(std::move(stream)) {}
+        stream_(std::move(stream)) {
+    if (tap() != nullptr) tap()->opened(*this, false);
+  }
   ~Subscription() override {
     const auto latest = endpoint_.latest_.find(framework());
     if (latest != endpoint_.latest_.end() && latest->second == this) {
@@ -63,8 +66,14 @@ class SchedulerEndpoint::Subscription final : public SchedulerGate::Session {
   [[nodiscard]] bool updating() const { return update_.has_value(); }
 
   void closed() override { stream_->close(); }
+  void cut() override {
+    stream_->when_sent([weak = std::weak_ptr(stream_)] {
+      if (const auto stream = weak.lock()) stream->cut();
+    });
+  }
 
   void send_heartbeat() {
+    if (tap() != nullptr && !tap()->sends_heartbeats(session())) return;
     if (framework().valid()) write_record(api::write_heartbeat(subscriber().format.encoding));
   }
 
@@ -81,8 +90,9 @@ class SchedulerEndpoint::Subscription final : public SchedulerGate::Session {
     const bool subscribed = message.is<Subscribed>();
     if (subscribed && update_) return updated();
     if (subscribed) endpoint_.latest_[framework()] = this;
-    for (const std::string& event : api::write_scheduler_events(message, subscriber())) {
-      write_record(event);
+    const std::vector<std::string> events = api::write_scheduler_events(message, subscriber());
+    for (std::uint32_t left = events.empty() ? 0 : copies(message); left > 0; --left) {
+      for (const std::string& event : events) write_record(event);
     }
     // Some clients process a record only when the next one arrives.
     if (subscribed) send_heartbeat();
@@ -134,6 +144,9 @@ std::optional<HttpResponse> SchedulerEndpoint::refusal(const HttpRequest& head) 
 void SchedulerEndpoint::handle(const HttpRequest& request,
                                const std::shared_ptr<HttpExchange>& exchange) {
   HttpResponse response = respond(request, exchange, std::nullopt);
+  if (SchedulerTap* const tap = gate_.options().tap; tap != nullptr && response.status > 202) {
+    tap->refused(response.status, response.body);
+  }
   if (response.status != 200) exchange->answer(std::move(response));
 }
 
@@ -194,7 +207,9 @@ HttpResponse SchedulerEndpoint::respond(const HttpRequest& request,
     if (!caller) return caller.error();
     if (call->is_update) return update(*std::move(call), **caller, exchange);
     const auto sent = (*caller)->forward(*std::move(call));
-    return sent ? HttpResponse{.status = 202} : refused(400, sent.error().message);
+    if (!sent) return refused(400, sent.error().message);
+    // An exchange that nobody keeps closes its connection.
+    return *sent == CallFate::Unanswered ? HttpResponse() : HttpResponse{.status = 202};
   }
   const auto answer = accepted(request.header_list("Accept"));
   if (!answer)
@@ -203,6 +218,9 @@ HttpResponse SchedulerEndpoint::respond(const HttpRequest& request,
   if (!stream_id.empty()) return refused(400, "SUBSCRIBE must not have the header Mesos-Stream-Id");
   // The request can be old, and another process of the framework may have subscribed since then.
   if (exchange->disconnected()) return refused(400, "The client has disconnected");
+  if (const SchedulerTap* const tap = gate_.options().tap; tap != nullptr && !tap->reachable()) {
+    return refused(503, "A simulated fault keeps frameworks from the master; try again");
+  }
   call->format.encoding = *answer;
   subscribe(*std::move(call), exchange);
   return {};
@@ -221,7 +239,7 @@ void SchedulerEndpoint::subscribe(api::SchedulerCall call,
   stream->on_closed([this, id] {
     if (const auto ended = subscriptions_.extract(id)) ended.mapped()->end();
   });
-  subscription.deliver(std::move(subscribe));
+  subscription.submit(std::move(subscribe));
 }
 
 tl::expected<SchedulerEndpoint::Subscription*, HttpResponse> SchedulerEndpoint::caller_of(

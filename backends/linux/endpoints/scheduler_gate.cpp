@@ -5,6 +5,7 @@
 #include "api/fields/older_agents.hpp"
 #include "api/status_executor.hpp"
 #include "backends/linux/endpoints/namespace_mark.hpp"
+#include "backends/linux/endpoints/scheduler_tap.hpp"
 #include "backends/linux/hooks/task_hooks.hpp"
 #include "backends/linux/log/refused_operations.hpp"
 #include "backends/linux/os/owner.hpp"
@@ -124,6 +125,22 @@ SchedulerGate::Session::Session(SchedulerGate& gate, Ref<FrameworkInfo> info,
   gate.sessions_.insert(session_);
 }
 
+SchedulerGate::Session::~Session() {
+  gate_.sessions_.erase(session_);
+  if (tap() != nullptr) tap()->ended(session_);
+}
+
+CallFate SchedulerGate::Session::submit_body(Body call) {
+  const CallFate fate = tap() == nullptr ? CallFate::Arrives : tap()->called(*this, call);
+  if (fate != CallFate::Lost) gate_.options_.router.deliver(session_, std::move(call));
+  gate_.options_.reactor.turn();
+  return fate;
+}
+
+std::uint32_t SchedulerGate::Session::copies(const Body& event) {
+  return tap() == nullptr ? 1 : tap()->tells(*this, event);
+}
+
 void SchedulerGate::Session::end() {
   gate_.options_.router.end_session(session_);
   gate_.options_.reactor.turn();
@@ -139,7 +156,7 @@ void SchedulerGate::Session::set_info(Ref<FrameworkInfo> info, api::EventFormat 
   subscriber_.format = format;
 }
 
-Result<void> SchedulerGate::Session::forward(api::SchedulerCall call) {
+Result<CallFate> SchedulerGate::Session::forward(api::SchedulerCall call) {
   const Options& with = gate_.options_;
   if (auto* const request = std::get_if<RequestOffers>(&call.content)) {
     if (request->demand.role.empty() && info_->roles.size() == 1)
@@ -170,14 +187,15 @@ Result<void> SchedulerGate::Session::forward(api::SchedulerCall call) {
       send(gate_.body(OperationUpdateForward{std::move(status)}));
     }
   }
-  std::visit(
+  return std::visit(
       [&]<class Content>(Content& content) {
-        if constexpr (!std::is_same_v<Content, api::NoEffect>) {
-          deliver(std::move(content));
+        if constexpr (std::is_same_v<Content, api::NoEffect>) {
+          return CallFate::Arrives;
+        } else {
+          return submit(std::move(content));
         }
       },
       call.content);
-  return {};
 }
 
 void SchedulerGate::Session::send(const Body& message) {

@@ -23,6 +23,11 @@
 
 namespace meseta {
 
+class SchedulerTap;
+
+// Without a tap each call arrives. Unanswered: it arrives, but its HTTP answer is lost.
+enum class CallFate : std::uint8_t { Arrives, Lost, Unanswered };
+
 class SchedulerGate {
  public:
   // What it refers to must outlive the gate.
@@ -37,6 +42,7 @@ class SchedulerGate {
     Duration heartbeat_interval;
     std::function<std::uint32_t(AgentId)> agent_number;  // See DaemonInfo.
     Hook* hook = nullptr;
+    SchedulerTap* tap = nullptr;
   };
   struct Objection {
     std::string message;
@@ -86,20 +92,29 @@ class SchedulerGate {
 class SchedulerGate::Session : public RemoteSession {
  public:
   Session(SchedulerGate& gate, Ref<FrameworkInfo> info, api::EventFormat format);
-  ~Session() override { gate_.sessions_.erase(session_); }
+  ~Session() override;
   Session(const Session&) = delete;
   Session& operator=(const Session&) = delete;
 
   // Any call but a Subscribe.
-  [[nodiscard]] Result<void> forward(api::SchedulerCall call);
+  [[nodiscard]] Result<CallFate> forward(api::SchedulerCall call);
+  // A call that the scheduler itself has made.
+  template <class Message>
+  CallFate submit(Message message) {
+    return submit_body(gate_.body(std::move(message)));
+  }
+  // A call in its name.
   template <class Message>
   void deliver(Message message) {
     gate_.deliver(session_, std::move(message));
   }
   void end();
+  // Breaks its stream, if it has one, when all that was written is sent.
+  virtual void cut() {}
 
   void send(const Body& message) final;
 
+  [[nodiscard]] const Master& master() const { return gate_.options_.master; }
   [[nodiscard]] SessionId session() const { return session_; }
   // Invalid until the master has answered.
   [[nodiscard]] FrameworkId framework() const { return subscriber_.framework; }
@@ -114,7 +129,16 @@ class SchedulerGate::Session : public RemoteSession {
   [[nodiscard]] const api::Subscriber& subscriber() const { return subscriber_; }
   void set_info(Ref<FrameworkInfo> info, api::EventFormat format);
 
+  [[nodiscard]] SchedulerTap* tap() const { return gate_.options_.tap; }
+  // How often to write an event: once, unless there is a tap.
+  [[nodiscard]] std::uint32_t copies(const Body& event);
+  template <class Message>
+  [[nodiscard]] Body body(Message message) const {
+    return gate_.body(std::move(message));
+  }
+
  private:
+  CallFate submit_body(Body call);
   void send_update(StatusUpdate status);
 
   SchedulerGate& gate_;

@@ -3,6 +3,7 @@
 #include <utility>
 #include <variant>
 
+#include "backends/linux/endpoints/scheduler_tap.hpp"
 #include "engine/base/try.hpp"
 
 namespace meseta {
@@ -28,7 +29,12 @@ DriverSession::DriverSession(Options options, const Messenger::Incoming& message
             .again = options_.again},
       asked_(std::get<Subscribe>(call.content).framework),
       heard_(call.framework.valid()) {
+  if (tap() != nullptr) tap()->opened(*this, true);
   subscribe(std::move(call));
+}
+
+void DriverSession::send_error(const std::string& text) {
+  if (copies(body(FrameworkError{Text(text)})) > 0) link_->send(api::v0::framework_error(text));
 }
 
 Result<api::SchedulerCall> DriverSession::admit(const SchedulerGate& gate, const DriverCall& call,
@@ -73,7 +79,7 @@ Result<void> DriverSession::serve(const DriverCall& call) {
       return {};
     case DriverCall::Kind::Deactivate:
       deactivated_ = true;
-      deliver(DeactivateFramework{});
+      submit(DeactivateFramework{});
       return {};
     case DriverCall::Kind::Update:
       if (deactivated_) return refuse("the framework is deactivated; expected a registration");
@@ -88,20 +94,22 @@ Result<void> DriverSession::serve(const DriverCall& call) {
   auto read = api::v0::read_call(call, task_defaults());
   TRY(read);
   leaving_ = leaving_ || std::holds_alternative<Teardown>(read->content);
-  return forward(*std::move(read));
+  TRY(forward(*std::move(read)));
+  return {};
 }
 
 void DriverSession::subscribe(api::SchedulerCall call) {
   auto& subscribe = std::get<Subscribe>(call.content);
   awaited_ = {subscribe.info, call.format, call.is_update};
-  deliver(std::move(subscribe));
+  if (call.is_update) return deliver(std::move(subscribe));
+  submit(std::move(subscribe));
 }
 
 void DriverSession::subscribe_again(const DriverCall& call) {
   auto read = admit(options_.gate, call, options_.principal);
   if (!read) return send_error(read.error().message);
   if (!call.framework.valid()) {
-    if (registered_) link_->send(*registered_);
+    if (registered_ && copies(body(Subscribed{framework()})) > 0) link_->send(*registered_);
     return;
   }
   if (!read->is_update) {
@@ -121,8 +129,9 @@ void DriverSession::write(const Body& message) {
     if (status.uuid.valid()) deliver(OperationAck{status.agent, status.operation, status.uuid});
     return;
   }
-  for (const auto& one : api::v0::write_driver_messages(message, subscriber(), form_)) {
-    link_->send(one);
+  const auto messages = api::v0::write_driver_messages(message, subscriber(), form_);
+  for (std::uint32_t left = messages.empty() ? 0 : copies(message); left > 0; --left) {
+    for (const auto& one : messages) link_->send(one);
   }
 }
 
@@ -133,7 +142,9 @@ void DriverSession::answered(const Body& message) {
   const bool capable = call->format.killing || call->format.multi_role || info().partition_aware;
   form_.release = capable ? api::v0::Release::From028 : api::v0::release_of(origin_.oldest);
   if (!call->is_update) {
-    link_->send(api::v0::write_driver_messages(message, subscriber(), form_).front());
+    if (copies(message) > 0) {
+      link_->send(api::v0::write_driver_messages(message, subscriber(), form_).front());
+    }
     registered_ = api::v0::write_driver_messages(message, subscriber(), {}).front();
     options_.registered(*this);
   }

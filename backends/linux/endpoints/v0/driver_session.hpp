@@ -50,7 +50,7 @@ class DriverSession final : public SchedulerGate::Session,
 
   // A call of its framework, or another registration.
   void handle(const Messenger::Incoming& message, api::v0::DriverCall call);
-  void send_error(const std::string& text) { link_->send(api::v0::framework_error(text)); }
+  void send_error(const std::string& text);
   void closed() override { finish(refused_ ? End::Refused : End::Closed); }
 
   // Reads a registration or an update, and lets the gate check it. A refusal is for the driver.

@@ -5,6 +5,7 @@
 #include <variant>
 
 #include "api/v0/authentication.hpp"
+#include "backends/linux/endpoints/scheduler_tap.hpp"
 #include "engine/master/frameworks.hpp"
 
 namespace meseta {
@@ -91,6 +92,10 @@ void V0Schedulers::handle_registration(const Incoming& message) {
 }
 
 void V0Schedulers::open_session(const Incoming& message, const api::v0::DriverCall& call) {
+  if (const SchedulerTap* const tap = options_.gate.options().tap;
+      tap != nullptr && !tap->reachable()) {
+    return options_.messenger.drop(message, "a simulated fault keeps frameworks from the master");
+  }
   const auto principal = authenticator_.principal(message);
   auto read = DriverSession::admit(options_.gate, call, principal);
   if (!read) return send_error(message, read.error().message);
