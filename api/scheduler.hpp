@@ -60,7 +60,8 @@ struct MasterAddress {
   std::string hostname;
   std::uint32_t ip = 0;  // IPv4, in network byte order.
   std::uint16_t port = 0;
-  std::string domain;  // `region/zone`. Empty if unknown.
+  std::string domain;              // `region/zone`. Empty if unknown.
+  std::string process = "master";  // The name in its pid.
 };
 
 // What an offer says of its agent besides the agent's description.

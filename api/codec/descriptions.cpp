@@ -159,7 +159,7 @@ void write_master(const MasterAddress& master, wire::MasterInfo& to) {
   to.set_id(master.id);
   to.set_ip(master.ip);
   to.set_port(master.port);
-  to.set_pid("master@" + ip + ":" + std::to_string(master.port));
+  to.set_pid(master.process + "@" + ip + ":" + std::to_string(master.port));
   to.set_hostname(master.hostname);
   to.set_version(kMesosVersion);
   to.mutable_address()->set_hostname(master.hostname);

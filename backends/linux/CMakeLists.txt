@@ -16,7 +16,7 @@ meseta_library(backends_linux DEPS netlink api model_components model_reader mod
                                    PkgConfig::libacl PkgConfig::libcap PkgConfig::libcrypt PkgConfig::libjwt PkgConfig::libseccomp OpenSSL::SSL ZLIB::ZLIB spdlog::spdlog
                EXCEPT ${not_built}
                COLD client/* coordination/* election/* namespaces/* scenario/* secrets/* usage/usage_folder usage/usage_writer volumes/* web/* log/log_toggle container/persistent_volume
-                    daemon/* !daemon/daemon !daemon/local_master !daemon/agent_transport !daemon/task_changes
+                    daemon/* !daemon/daemon !daemon/local_master !daemon/agent_transport !daemon/task_changes !daemon/master_endpoints !daemon/request_path
                     endpoints/agent/* !endpoints/agent/*_feed endpoints/operators/*setting* endpoints/operators/obstacle_words
                     endpoints/operators/preemption_* metrics/preemption_metrics metrics/service_metrics pages/cluster_timeline
                     endpoints/operators/why_page endpoints/v0/cram_* endpoints/v0/executor_pid_file pages/group_usage pages/network_statistics pages/volumes_page

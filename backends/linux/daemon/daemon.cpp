@@ -2,20 +2,19 @@
 
 #include <unistd.h>
 
-#include <algorithm>
 #include <boost/algorithm/string/join.hpp>
-#include <cctype>
 #include <filesystem>
 #include <system_error>
 #include <utility>
 
+#include "backends/linux/daemon/daemon_address.hpp"
+#include "backends/linux/daemon/request_path.hpp"
 #include "backends/linux/launcher/cgroup_delegation.hpp"
 #include "backends/linux/libprocess/http_messenger.hpp"
 #include "backends/linux/log/request_log.hpp"
 #include "backends/linux/namespaces/services_endpoint.hpp"
 #include "backends/linux/net/address.hpp"
 #include "backends/linux/os/machine.hpp"
-#include "backends/linux/os/percent.hpp"
 #include "backends/linux/os/secret.hpp"
 #include "engine/base/try.hpp"
 
@@ -23,59 +22,12 @@ namespace meseta {
 
 namespace {
 
-constexpr std::size_t kOtherBodyMax = 64U << 10U;  // Bytes. Only calls of the v1 APIs are longer.
-
 MasterOptions policy_of(const DaemonOptions& options) {
   MasterOptions policy = options.policy;
   policy.text_matchers = std::make_shared<Re2Matchers>(options.regexes);
   if (options.standby) policy.handover_grace = options.leader_timeout;
   if (!options.store.url.servers.empty()) policy.handover_grace = options.store.session_timeout;
   return policy;
-}
-
-std::string advertised_ip(const DaemonOptions& options) {
-  return options.advertise_ip.empty() ? reachable_ip(options.ip) : options.advertise_ip;
-}
-
-std::uint16_t advertised_port(const DaemonOptions& options) {
-  return options.advertise_port == 0 ? options.port : options.advertise_port;
-}
-
-std::string agent_name(const DaemonOptions& options) {
-  if (!options.hostname.empty()) return options.hostname;
-  return options.advertise_ip.empty() ? machine_hostname() : options.advertise_ip;
-}
-
-// Frameworks connect to this name, so it must resolve.
-std::string master_name(const DaemonOptions& options) {
-  if (!options.hostname.empty()) return options.hostname;
-  if (!options.advertise_ip.empty()) return options.advertise_ip;
-  return options.ip == "0.0.0.0" ? machine_hostname() : options.ip;
-}
-
-// `/master/X` and `/slave(N)/X` mean `/X`. Slashes at the end are ignored.
-std::string_view route(std::string_view path) {
-  if (path.starts_with("/master/") || path.starts_with("/slave(")) {
-    path.remove_prefix(std::min(path.find('/', 1), path.size()));
-  }
-  while (path.size() > 1 && path.ends_with('/')) path.remove_suffix(1);
-  return path;
-}
-
-// Clients may encode any character, as in `/slave%281%29`. Those that no route has stay encoded, so
-// the path keeps its segments and is safe in a header.
-std::string plain_path(std::string_view path) {
-  constexpr std::size_t kEscapeBytes = 3;
-  std::string plain;
-  while (!path.empty()) {
-    const std::string meant = path[0] == '%' ? percent_decoded(path.substr(0, kEscapeBytes)) : "";
-    const bool decoded =
-        meant.size() == 1 && (std::isalnum(static_cast<unsigned char>(meant[0])) != 0 ||
-                              meant.find_first_of("()-_.~") == 0);
-    plain += decoded ? meant[0] : path[0];
-    path.remove_prefix(decoded ? kEscapeBytes : 1);
-  }
-  return plain;
 }
 
 // Pages that need no authentication.
@@ -93,33 +45,6 @@ Login operator_login(const DaemonOptions& options) {
 // Whether the ACLs of this process alone say which clients can launch tasks.
 bool decided_by_acls(const DaemonOptions& options) {
   return options.master.empty() && !options.policy.authorization_policy;
-}
-
-KnownSites sites_of(const DaemonOptions& options, std::uint16_t port, const std::string& masters) {
-  KnownSites sites = options.security.sites;
-  // Other machines use names that are unknown here. With TLS a browser checks the name itself.
-  const bool tls = options.security.caller.tls != nullptr;
-  if (sites.hosts.empty() && (tls || !options.ip.starts_with("127."))) sites.hosts = {"*"};
-  sites.hosts.insert(sites.hosts.end(),
-                     {master_name(options), machine_hostname(), reachable_ip(options.ip)});
-  if (options.ip == "0.0.0.0") sites.hosts.emplace_back("localhost");
-  // The web interface of Mesos asks the agents, and its master by that master's own name.
-  const std::string scheme = tls ? "https" : "http";
-  for (const std::string& name : {master_name(options), advertised_ip(options)}) {
-    sites.add_daemon(scheme, name, std::to_string(advertised_port(options)));
-  }
-  for (const std::string& name : sites.hosts) sites.add_daemon(scheme, name, std::to_string(port));
-  for (const auto& master : parse_addresses(masters).value_or(std::vector<std::string>())) {
-    const std::size_t colon = master.rfind(':');
-    if (is_address(master))
-      sites.add_daemon(scheme, master.substr(0, colon), master.substr(colon + 1));
-  }
-  return sites;
-}
-
-// Tasks need the other half of the files.
-std::size_t connections_max(const DaemonOptions& options) {
-  return std::clamp<std::size_t>(file_limit() / 2, 1, options.connections_max);
 }
 
 // With port mapping the agent hands out its ephemeral ports itself, so they are not offered.
@@ -370,7 +295,7 @@ void Daemon::authenticate(HttpRequest& head,
   authenticator_.identify(head, [=, this, &head](const Authenticator::Identity& identity) {
     const bool unknown = identity && !identity->has_value() && options_.security.authenticator;
     // A probe of the daemon's health must not depend on the server that a module asks.
-    if (!unknown || is_open_page(route(head.path)) || agents_.executors().knows(head)) {
+    if (!unknown || is_open_page(route_of(head.path)) || agents_.executors().knows(head)) {
       return admit(head, identity, decided);
     }
     module_authenticator_.identify(head, [=, this, &head](const Authenticator::Identity& found) {
@@ -393,26 +318,22 @@ void Daemon::admit(HttpRequest& head, const Authenticator::Identity& identity,
 }
 
 HttpServer::Admission Daemon::admission(const HttpRequest& head) {
-  const std::string_view path = route(head.path);
+  const std::string_view path = route_of(head.path);
   const bool is_executor =
       path == "/api/v1/executor" && (head.local || agents_.executors().knows(head));
   if (is_executor) return {};
   if (path == "/api/v1") {
     if (auto of_agent = agent_api_.admission(head)) return *std::move(of_agent);
   }
-  if (local_master_ && path == "/api/v1/scheduler")
-    return {.refusal = local_master_->refusal(head)};
   if (local_master_ && ServicesEndpoint::serves(path))
     return local_master_->services_api().admission(path, head);
-  if (local_master_ && local_master_->operators().takes_long_body(path, head)) {
-    return {.refusal = {}, .body = OperatorEndpoint::kBodyMax};
-  }
+  if (local_master_) return local_master_->endpoints().admission(path, head);
   return {.refusal = {}, .body = kOtherBodyMax};
 }
 
 void Daemon::serve(const HttpRequest& request, const std::shared_ptr<HttpExchange>& exchange) {
   if (local_master_ && local_master_->redirect(request, exchange)) return;
-  const std::string_view path = route(request.path);
+  const std::string_view path = route_of(request.path);
   if (path == "/api/v1/executor") return agents_.executors().handle(request, exchange);
   if (path == "/api/v1" && agent_api_.handle(request, exchange)) return;
   if (local_master_ && local_master_->handle(path, request, exchange)) return;

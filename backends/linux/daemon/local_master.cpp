@@ -1,7 +1,5 @@
 #include "backends/linux/daemon/local_master.hpp"
 
-#include <arpa/inet.h>
-
 #include <memory>
 #include <utility>
 
@@ -19,16 +17,6 @@
 namespace meseta {
 
 namespace {
-
-api::MasterAddress api_address(const DaemonInfo& info) {
-  in_addr address{};
-  inet_pton(AF_INET, info.ip.c_str(), &address);
-  return {.id = info.id,
-          .hostname = info.hostname,
-          .ip = address.s_addr,
-          .port = info.port,
-          .domain = info.domain};
-}
 
 MasterCandidate::Options candidate_options(const DaemonOptions& options,
                                            const std::string& address) {
@@ -74,28 +62,19 @@ LocalMaster::LocalMaster(const DaemonServices& services, const DaemonOptions& op
           services.reactor, services.log, master, election_, candidate_options(options, address_))),
       readers_(daemon_calls.logins().readers),
       node_(services.reactor.loop().add(master)),
-      gate_({services.reactor, services.router, services.log, agents_, master, node_,
-             api_address(pages.info()), options.heartbeat_interval, pages.info().agent_number,
-             options.hook.get()}),
-      schedulers_(gate_,
-                  {.realm = "mesos-master-scheduler", .required = options.security.frameworks}),
-      changes_(services.reactor, services.router, services.log, master, node_),
-      settings_(services.reactor, master, node_, changes_,
-                {.folder = options.store.url.servers.empty() ? options.work : "",
-                 .acl_admins = options.security.acl_admins,
-                 .run_write = [writes = candidate_->writes()](
-                                  const auto& write) { return writes->watch(write); }}),
-      operators_({services.reactor, master, changes_, settings_, daemon_calls,
-                  Login{"mesos-master-readwrite", options.security.writers},
-                  options.security.can_authenticate()},
-                 {master, pages.chronicle(), pages.info(), api_address(pages.info()),
-                  services.reactor.clock().now(), options.heartbeat_interval,
-                  options.event_stream_timeout}),
-      agents_(services.reactor, services.router, services.log, master, node_,
-              {.realm = "mesos-master-agent", .required = options.security.agents}),
-      web_(daemon_calls.logins().readers, WebFiles(services.reactor, options.webui_dir),
-           AgentFiles(services.reactor, master, pages, options.security.caller.tls)) {
-  pages.chronicle().follow_news(master);
+      endpoints_({.reactor = services.reactor,
+                  .router = services.router,
+                  .log = services.log,
+                  .options = options,
+                  .master = master,
+                  .node = node_,
+                  .pages = pages,
+                  .daemon_calls = daemon_calls},
+                 {.folder = options.store.url.servers.empty() ? options.work : "",
+                  .acl_admins = options.security.acl_admins,
+                  .run_write = [writes = candidate_->writes()](const auto& write) {
+                    return writes->watch(write);
+                  }}) {
   if (!options.usage_dir.empty()) {
     usage_ = std::make_shared<UsageRecorder>(
         services.reactor, services.log, master,
@@ -115,7 +94,9 @@ LocalMaster::LocalMaster(const DaemonServices& services, const DaemonOptions& op
   if (!options.whitelist) return;
   whitelist_ = std::make_unique<WhitelistWatch>(
       services_.reactor, services_.log,
-      [this](const std::vector<Text>& hostnames) { settings_.configure_whitelist(hostnames); },
+      [this](const std::vector<Text>& hostnames) {
+        endpoints_.settings().configure_whitelist(hostnames);
+      },
       WhitelistWatch::Options{
           .read = options.whitelist,
           .known = options.policy.allocator.whitelist.value_or(std::vector<Text>())});
@@ -134,7 +115,7 @@ void LocalMaster::add_namespaces() {
       MasterNamespaces::Options{.reactor = services_.reactor,
                                 .log = services_.log,
                                 .master = master_,
-                                .endpoint = schedulers_,
+                                .endpoint = endpoints_.schedulers(),
                                 .drain_timeout = options_.services_drain_timeout,
                                 .record_writes = [this] { return services_.store.writes(node_); },
                                 .goes_on = goes_on});
@@ -144,7 +125,7 @@ void LocalMaster::add_namespaces() {
 
 void LocalMaster::add_v0_schedulers() {
   v0_ = std::make_unique<V0Schedulers>(V0Schedulers::Options{
-      .gate = gate_,
+      .gate = endpoints_.gate(),
       .messenger = *services_.messenger,
       .security = options_.security,
       .v0 = options_.v0,
@@ -157,8 +138,8 @@ MasterStatus LocalMaster::status() const {
   return {.why_no_leader = candidate_->why_no_leader(),
           .knows_leader = !candidate_->leader().empty(),
           .registry_read = registry_read_,
-          .registry_bytes = settings_.registry_bytes(),
-          .subscribers = operators_.subscribers(),
+          .registry_bytes = endpoints_.settings().registry_bytes(),
+          .subscribers = endpoints_.operators().subscribers(),
           .reaches_store = election_.reaches_store(),
           .v0_authentications = v0_ ? v0_->authentications() : 0};
 }
@@ -199,7 +180,7 @@ Result<Election::Tenure> LocalMaster::lead() {
   auto [registry, lock, begun, content] = std::move(*std::exchange(claim_, nullptr));
   TRY(content);
   const auto watched = candidate_->writes()->claimed(registry, lock);
-  TRY(settings_.recover(registry, content->entries));
+  TRY(endpoints_.settings().recover(registry, content->entries));
   const Time now = services_.reactor.clock().now();
   registry_read_ = now - begun;
   // A master of an earlier release can still take over, and would not know ids with a cluster.
@@ -208,7 +189,7 @@ Result<Election::Tenure> LocalMaster::lead() {
     services_.log.write(LogLevel::Warning, "registry_of_earlier_release",
                         {{"file", registry->path()}, {"upgrade_with", "--upgrade-registry"}});
   }
-  changes_.set_registry_encoding(content->encoding);
+  endpoints_.changes().set_registry_encoding(content->encoding);
   api::restore_priorities(content->records);
   store_.claimed(*content);
   const auto [cluster, epoch] = content->identity;
@@ -220,7 +201,7 @@ Result<Election::Tenure> LocalMaster::lead() {
       node_, Elected{epoch, std::move(content->records), cluster, plain_ids}, now);
   deposed_ = false;
   if (v0_) v0_->begin();
-  settings_.send_whitelist();
+  endpoints_.settings().send_whitelist();
   elected_(epoch);
   // A master of an earlier release knows only the first registry and no leases.
   return plain_ids ? Election::Tenure::UntilItEnds : Election::Tenure::Lease;
@@ -246,19 +227,14 @@ bool LocalMaster::redirect(const HttpRequest& request,
   for (bool due = true; due && deposed_ && master_.leading();)
     due = services_.reactor.loop().step();
   if (master_.leading() || is_own_page(request.path)) return false;
-  if (agents_.is_from_agent(request)) candidate_->knock(request.parameter("process"));
+  if (endpoints_.agents().is_from_agent(request)) candidate_->knock(request.parameter("process"));
   exchange->answer(redirect_to_leader(request, candidate_->other(), candidate_->why_no_leader()));
   return true;
 }
 
-std::optional<HttpResponse> LocalMaster::refusal(const HttpRequest& head) const {
-  return schedulers_.refusal(head);
-}
-
 bool LocalMaster::handle(std::string_view path, const HttpRequest& request,
                          const std::shared_ptr<HttpExchange>& exchange) {
-  if (path == "/api/v1/scheduler") return schedulers_.handle(request, exchange), true;
-  if (path == "/peer") return agents_.handle(request, exchange), true;
+  if (path == "/peer") return endpoints_.agents().handle(request, exchange), true;
   if (ServicesEndpoint::serves(path)) return services_api_->handle(path, request, exchange), true;
   if (path == "/masters") {
     const Login::Identity reader = readers_.authenticate(request);
@@ -266,7 +242,7 @@ bool LocalMaster::handle(std::string_view path, const HttpRequest& request,
                                    : reader.error()),
            true;
   }
-  return web_.handle(request, exchange) || operators_.handle(path, request, exchange);
+  return endpoints_.handle(path, request, exchange);
 }
 
 }  // namespace meseta

@@ -7,21 +7,17 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
-#include <optional>
 #include <string>
 #include <string_view>
 
 #include "backends/linux/daemon/daemon_options.hpp"
 #include "backends/linux/daemon/daemon_services.hpp"
+#include "backends/linux/daemon/master_endpoints.hpp"
 #include "backends/linux/daemon/master_store.hpp"
 #include "backends/linux/daemon/whitelist_watch.hpp"
 #include "backends/linux/election/election.hpp"
-#include "backends/linux/endpoints/operators/operator_endpoint.hpp"
-#include "backends/linux/endpoints/scheduler_endpoint.hpp"
 #include "backends/linux/net/http_exchange.hpp"
 #include "backends/linux/pages/daemon_info.hpp"
-#include "backends/linux/transport/agent_endpoint.hpp"
-#include "backends/linux/web/web_endpoint.hpp"
 
 namespace meseta {
 
@@ -44,9 +40,7 @@ class LocalMaster {
   // Takes part in the election. `elected` is called with each epoch in which this master leads.
   [[nodiscard]] Result<void> run(std::function<void(Epoch)> elected);
 
-  // The answer to a framework that must authenticate and has not, before its call is read.
-  [[nodiscard]] std::optional<HttpResponse> refusal(const HttpRequest& head) const;
-  [[nodiscard]] const OperatorEndpoint& operators() const { return operators_; }
+  [[nodiscard]] const MasterEndpoints& endpoints() const { return endpoints_; }
   [[nodiscard]] ServicesEndpoint& services_api() const { return *services_api_; }
   // False if the path is not one of the master's endpoints.
   [[nodiscard]] bool handle(std::string_view path, const HttpRequest& request,
@@ -79,13 +73,7 @@ class LocalMaster {
   std::unique_ptr<MasterCandidate> candidate_;
   Login readers_;
   NodeId node_;
-  SchedulerGate gate_;
-  SchedulerEndpoint schedulers_;
-  OperatorSession changes_;
-  MasterSettings settings_;
-  OperatorEndpoint operators_;
-  AgentEndpoint agents_;
-  WebEndpoint web_;
+  MasterEndpoints endpoints_;
   std::unique_ptr<MasterNamespaces> namespaces_;
   std::unique_ptr<ServicesEndpoint> services_api_;
   std::unique_ptr<V0Schedulers> v0_;           // Null if that protocol is off.

@@ -1,5 +1,6 @@
 #include "backends/linux/net/http_server.hpp"
 
+#include <fcntl.h>
 #include <netinet/tcp.h>
 
 #include <boost/asio/ip/tcp.hpp>
@@ -110,8 +111,16 @@ Result<std::uint16_t> HttpServer::listen(const std::string& ip, std::uint16_t po
   }
   if (!error) acceptor.listen(asio::socket_base::max_listen_connections, error);
   if (error) return refuse(ip + ":" + std::to_string(port) + ": " + error.message());
+  fcntl(acceptor.native_handle(), F_SETFD, FD_CLOEXEC);
   listener_->accept(acceptor, tls);
   return acceptor.local_endpoint().port();
+}
+
+void HttpServer::take_port(HttpServer& other) {
+  auto& from = other.listener_->at_port;
+  const auto protocol = from.local_endpoint().protocol();
+  listener_->at_port.assign(protocol, from.release());
+  listener_->accept(listener_->at_port, nullptr);
 }
 
 Result<void> HttpServer::listen_at(const std::string& path) {

@@ -69,6 +69,9 @@ class HttpServer {
                                              const std::shared_ptr<const Tls>& tls = nullptr);
   // Also listens at a Unix domain socket, without TLS. The server removes its file at the end.
   [[nodiscard]] Result<void> listen_at(const std::string& path);
+  // Takes over a port without TLS, and the clients that wait there. `other` can have another
+  // reactor.
+  void take_port(HttpServer& other);
 
  private:
   struct Listener;

@@ -35,6 +35,8 @@ struct Security {
   KnownSites sites;  // Those of the flags. A daemon adds its own.
   // Takes the place of `credentials` if they are in a file.
   std::shared_ptr<Reloadable<Credentials>> credentials_file;
+  // A client is the principal that it names. For simulated clusters alone: no flag sets it.
+  bool any_secret = false;
 
   [[nodiscard]] bool can_authenticate() const { return !credentials.empty() || authenticator; }
 };

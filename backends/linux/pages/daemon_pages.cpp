@@ -99,7 +99,8 @@ HttpResponse with_callback(HttpResponse response, const ScriptCallback& callback
 
 Observer& DaemonPages::add_master(Observer& next) {
   files_.add_master();
-  return master_.emplace(observed_, reactor_.clock(), info_, next).chronicle();
+  return master_.emplace(observed_, reactor_.clock(), info_, next, reactor_.loop_clock())
+      .chronicle();
 }
 
 void DaemonPages::show(const HttpRequest& request, const Subject& reader,
@@ -161,9 +162,11 @@ std::optional<AnyPage> DaemonPages::find(std::string_view path, std::optional<st
                : refused(403, "Not authorized to view the flags");
   }
   if (master_ && !agent) return master_->get(path, request, reader);
+  if (!agents_) return std::nullopt;
   DaemonInfo info = info_;
   if (!authorizer.permits(reader, Action::ViewFlags, {})) info.flags.clear();
-  return agents_.get(path, agent.value_or(0), info, reader, request.parameter("by_task") == "true");
+  return agents_->get(path, agent.value_or(0), info, reader,
+                      request.parameter("by_task") == "true");
 }
 
 std::optional<AnyPage> DaemonPages::files(std::string_view path, const HttpRequest& request,

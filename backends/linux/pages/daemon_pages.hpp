@@ -47,10 +47,12 @@ class DaemonPages {
   // All references must outlive it.
   DaemonPages(Reactor& reactor, EventLog& log, Login writers, const Master& master,
               const std::vector<std::unique_ptr<Agent>>& agents, HostLauncher& launcher)
-      : reactor_(reactor),
-        log_toggle_(reactor, log, std::move(writers)),
-        observed_(master),
-        agents_(agents, files_, launcher, master.authorizer(), reactor.clock()) {}
+      : DaemonPages(reactor, log, std::move(writers), master) {
+    agents_.emplace(agents, files_, launcher, master.authorizer(), reactor.clock());
+  }
+  // For a process that cannot have agents.
+  DaemonPages(Reactor& reactor, EventLog& log, Login writers, const Master& master)
+      : reactor_(reactor), log_toggle_(reactor, log, std::move(writers)), observed_(master) {}
 
   void set_info(DaemonInfo info) { info_ = std::move(info); }
   [[nodiscard]] const DaemonInfo& info() const { return info_; }
@@ -60,10 +62,10 @@ class DaemonPages {
   // It passes all that it observes on to `next`.
   [[nodiscard]] Observer& add_master(Observer& next);
   // The same for the agents of this process.
-  [[nodiscard]] Observer& agent_observer(Observer& next) { return agents_.observer(next); }
+  [[nodiscard]] Observer& agent_observer(Observer& next) { return agents_->observer(next); }
   void add_agent(std::string folder, NodeId node) {
     files_.add(std::move(folder));
-    agents_.add_agent(node);
+    agents_->add_agent(node);
   }
 
   [[nodiscard]] Chronicle& chronicle() { return master_->chronicle(); }  // After add_master().
@@ -87,7 +89,7 @@ class DaemonPages {
   const Master& observed_;
   DaemonInfo info_;
   SandboxFiles files_;
-  AgentPages agents_;
+  std::optional<AgentPages> agents_;
   std::optional<MasterPages> master_;
 };
 

@@ -44,7 +44,7 @@ std::optional<HttpResponse> MasterPages::get(std::string_view path, const HttpRe
     std::erase_if(statuses, [&](const auto& one) { return !source_.shows(one.first, reader); });
     return metrics_page({.master = master_,
                          .counters = counters_,
-                         .uptime = clock_.now() - since_,
+                         .uptime = loop_clock_.now() - since_,
                          .registry_read = status.registry_read,
                          .registry_bytes = status.registry_bytes,
                          .subscribers = status.subscribers,
@@ -184,7 +184,7 @@ void MasterPages::write_master(const Page& page) const {
 }
 
 void MasterPages::write_leader(JsonWriter& json) const {
-  const std::string pid = "master@" + info_.ip + ":" + std::to_string(info_.port);
+  const std::string pid = info_.process + "@" + info_.ip + ":" + std::to_string(info_.port);
   json.key("pid").text(pid);
   json.key("leader").text(pid);
   json.key("leader_info").open_object(JsonWriter::Shape::Flat);

@@ -50,11 +50,16 @@ class MasterPages {
 
   // chronicle() must observe the master. It passes all that it observes on to `next`.
   MasterPages(const Master& master, const Clock& clock, DaemonInfo info, Observer& next)
+      : MasterPages(master, clock, std::move(info), next, clock) {}
+  // Pages are written by `clock`, and show the time of `loop_clock`.
+  MasterPages(const Master& master, const Clock& clock, DaemonInfo info, Observer& next,
+              const Clock& loop_clock)
       : master_(master),
         clock_(clock),
-        since_(clock.now()),
+        loop_clock_(loop_clock),
+        since_(loop_clock.now()),
         info_(std::move(info)),
-        counters_(master, clock, next),
+        counters_(master, loop_clock, next),
         chronicle_(master, counters_,
                    [this](const StatusUpdate& end) { counters_.task_ended(end); }) {}
 
@@ -84,6 +89,7 @@ class MasterPages {
 
   const Master& master_;
   const Clock& clock_;
+  const Clock& loop_clock_;
   Time since_;
   DaemonInfo info_;
   MasterCounters counters_;

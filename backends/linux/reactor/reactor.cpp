@@ -52,44 +52,60 @@ std::chrono::nanoseconds chrono(Duration span) { return std::chrono::nanoseconds
 }  // namespace
 
 struct Reactor::Asio {
+  using Threads = std::optional<asio::thread_pool>;
+
   ~Asio() {
-    disk_usage.stop();  // Their results are not needed.
-    for (asio::thread_pool* const threads : {&store, &disk_usage, &ordered, &general}) {
-      threads->join();
+    if (disk_usage) disk_usage->stop();  // Their results are not needed.
+    for (Threads* const threads : {&store, &disk_usage, &ordered, &general}) {
+      if (*threads) (*threads)->join();
     }
     logins.reset();  // Stops and joins its threads.
     removals.reset();
   }
+  static asio::thread_pool& started(Threads& threads, std::size_t count) {
+    return threads ? *threads : threads.emplace(count);
+  }
   asio::thread_pool& threads_of(BackgroundQueue queue) {
     switch (queue) {
       case BackgroundQueue::Store:
-        return store;
+        return started(store, kThreads);
       case BackgroundQueue::DiskUsage:
-        return disk_usage;
+        return started(disk_usage, 1);
       case BackgroundQueue::Ordered:
-        return ordered;
+        return started(ordered, 1);
       case BackgroundQueue::Logins:
-        return logins ? *logins : logins.emplace(kThreads);
+        return started(logins, kThreads);
       case BackgroundQueue::Removals:
-        return removals ? *removals : removals.emplace(kThreads);
+        return started(removals, kThreads);
       case BackgroundQueue::General:
         break;
     }
-    return general;
+    return started(general, kThreads);
   }
 
   asio::io_context io{1};
-  asio::thread_pool store{kThreads};
-  asio::thread_pool disk_usage{1};
-  asio::thread_pool general{kThreads};
-  asio::thread_pool ordered{1};
-  std::optional<asio::thread_pool> logins;  // Few daemons need them.
-  std::optional<asio::thread_pool> removals;
+  Threads store;
+  Threads disk_usage;
+  Threads general;
+  Threads ordered;
+  Threads logins;  // Few daemons need them.
+  Threads removals;
   asio::steady_timer alarm{io};
   std::int64_t turns_asked = 0;  // Since the last spin.
 };
 
-Reactor::Reactor() : asio_(std::make_unique<Asio>()), clock_([this](Time at) { wake(at); }) {}
+Reactor::Reactor() : asio_(std::make_unique<Asio>()), clock_([this](Time at) { wake(at); }) {
+  // Later the tasks may have taken all processes that the machine allows.
+  for (const BackgroundQueue queue : {BackgroundQueue::Store, BackgroundQueue::DiskUsage,
+                                      BackgroundQueue::General, BackgroundQueue::Ordered}) {
+    asio_->threads_of(queue);
+  }
+}
+
+Reactor::Reactor(Guest guest)
+    : asio_(std::make_unique<Asio>()),
+      clock_([this](Time at) { wake(at); }),
+      guest_(std::move(guest)) {}
 
 Reactor::~Reactor() = default;
 
@@ -105,6 +121,17 @@ void Reactor::turn() {
 void Reactor::spin() {
   turning_ = false;
   for (const auto& work : before_turns_) work();
+  if (!guest_) {
+    handle_events();
+  } else if (const Duration pause = guest_->turn(); pause > Duration{}) {
+    wake(clock_.now() + pause);
+  } else {
+    turn();
+  }
+  for (const auto& work : after_turns_) work();
+}
+
+void Reactor::handle_events() {
   // Each call that has arrived makes the turn longer. Else many clients could fill the queue.
   constexpr std::int64_t kEventsPerCall = 8;
   const std::int64_t most = kEventsMax + kEventsPerCall * std::exchange(asio_->turns_asked, 0);
@@ -114,7 +141,6 @@ void Reactor::spin() {
       break;
     }
   }
-  for (const auto& work : after_turns_) work();
 }
 
 // Each turn asks for another instant, mostly a later one. An earlier alarm stays, and is set again

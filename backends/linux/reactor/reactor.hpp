@@ -25,13 +25,24 @@ namespace meseta {
 
 class Reactor {
  public:
+  // A loop that its owner runs by another clock, such as that of a simulation.
+  struct Guest {
+    Loop& loop;
+    const Clock& clock;
+    std::function<Duration()> turn;  // Returns the real time until the next one is due.
+  };
+
   Reactor();
+  // It starts threads only when they are needed.
+  explicit Reactor(Guest guest);
   ~Reactor();
   Reactor(const Reactor&) = delete;
   Reactor& operator=(const Reactor&) = delete;
 
-  [[nodiscard]] Loop& loop() { return loop_; }
+  [[nodiscard]] Loop& loop() { return guest_ ? guest_->loop : loop_; }
   [[nodiscard]] const Clock& clock() const { return clock_; }
+  // The clock of the engine's events. In a daemon it is the real one, as is clock().
+  [[nodiscard]] const Clock& loop_clock() const { return guest_ ? guest_->clock : clock(); }
   // For `net` alone.
   [[nodiscard]] boost::asio::io_context& io();
 
@@ -80,6 +91,7 @@ class Reactor {
   struct Asio;
 
   void spin();
+  void handle_events();
   void run_until(Time end);
   void run_steps();
   void wake(Time at);
@@ -87,6 +99,7 @@ class Reactor {
   std::unique_ptr<Asio> asio_;
   RealClock clock_;
   Loop loop_{clock_};
+  std::optional<Guest> guest_;
   std::vector<std::function<void()>> before_turns_;
   std::vector<std::function<void()>> after_turns_;
   std::deque<std::function<void()>> steps_;  // Of between_turns().

@@ -53,7 +53,8 @@ void SessionRouter::remove_peer(NodeId node) {
 }
 
 SessionId SessionRouter::accept(RemoteSession& remote, NodeId host) {
-  return accept(remote, loop_.add(no_component_), host);
+  const NodeId node = loop_.add(no_component_);
+  return own_nodes_[node] = accept(remote, node, host);
 }
 
 SessionId SessionRouter::accept(RemoteSession& remote, NodeId node, NodeId host) {
@@ -76,6 +77,7 @@ void SessionRouter::unreachable(NodeId from, NodeId node) {
 }
 
 void SessionRouter::remove_own_node(const RemoteEnd& end) {
+  own_nodes_.erase(end.node);
   if (!peers_.contains(end.node)) loop_.remove(end.node);
 }
 
@@ -92,6 +94,13 @@ void SessionRouter::end_session(SessionId session) {
   remote_.erase(session);
   loop_.post(end.host, SessionClosed{end.node, session}, clock_.now());
   remove_own_node(end);
+}
+
+void SessionRouter::end_sessions_with(NodeId host) {
+  for (auto next = own_nodes_.begin(); next != own_nodes_.end();) {
+    const SessionId session = (next++)->second;
+    if (remote_.find(session)->host == host) end_session(session);
+  }
 }
 
 void SessionRouter::set_trouble(NodeId agent, const std::string& trouble) {

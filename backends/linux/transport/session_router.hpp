@@ -73,6 +73,8 @@ class SessionRouter final : public Transport {
   void deliver(SessionId session, Body message);
   // Tells the component that the remote process has closed the session, or that it was lost.
   void end_session(SessionId session);
+  // The same for all sessions with `host` that have a node of their own.
+  void end_sessions_with(NodeId host);
 
   // Why an agent is degraded; empty if it is not. The master of an agent here is told, also in
   // later sessions. The engine decides nothing by it, so it is no message.
@@ -98,7 +100,8 @@ class SessionRouter final : public Transport {
   Lookup<SessionId, RemoteEnd> remote_;
   std::map<NodeId, std::string> troubles_;
   std::map<NodeId, SessionId> dialed_;  // The latest session that each component has opened.
-  std::set<SessionId> local_;           // Sessions between components of this process.
+  std::map<NodeId, SessionId> own_nodes_;
+  std::set<SessionId> local_;  // Sessions between components of this process.
 };
 
 }  // namespace meseta

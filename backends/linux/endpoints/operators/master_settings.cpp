@@ -51,6 +51,12 @@ Result<std::optional<std::string>> MasterSettings::load(const SavedSetting& sett
 }
 
 void MasterSettings::store(EntryChange change, std::function<void(const Result<void>&)> done) {
+  if (options_.memory != nullptr) {
+    options_.memory->erase(change.name);
+    if (change.value) options_.memory->emplace(change.name, *change.value);
+    if (done) done({});
+    return;
+  }
   const auto stored = std::make_shared<Result<void>>(refuse("this master no longer leads"));
   reactor_.run_in_background(
       Reactor::BackgroundQueue::Ordered,
@@ -94,7 +100,8 @@ std::uint64_t MasterSettings::registry_bytes() const {
 
 void MasterSettings::send_whitelist() {
   if (!whitelist_ && !configured_whitelist_) return;
-  reactor_.loop().post(node_, UpdateWhitelist{.hostnames = whitelist_}, reactor_.clock().now());
+  reactor_.loop().post(node_, UpdateWhitelist{.hostnames = whitelist_},
+                       reactor_.loop_clock().now());
   reactor_.turn();
 }
 

@@ -28,6 +28,7 @@ class MasterSettings {
     // Runs a write to the registry, in any thread.
     std::function<Result<void>(const std::function<Result<void>()>&)> run_write =
         [](const auto& write) { return write(); };
+    RegistryEntries* memory = nullptr;  // Takes the place of the registry, if that is simulated.
   };
 
   // All references must outlive it. It must outlive the run of the reactor.

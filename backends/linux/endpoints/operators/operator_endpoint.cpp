@@ -233,7 +233,7 @@ HttpResponse OperatorEndpoint::get(const OperatorRoute& route, const HttpRequest
                          ScriptCallback(request));
   }
   if (route.path == "/why")
-    return why_page(sources_, request, client, parts_.reactor.clock().now());
+    return why_page(sources_, request, client, parts_.reactor.loop_clock().now());
   return parts_.settings.get(route.path, client);
 }
 
