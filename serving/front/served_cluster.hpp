@@ -11,9 +11,16 @@
 #include <map>
 #include <memory>
 #include <string>
+#include <vector>
 
+#include "backends/linux/log/event_log.hpp"
+#include "backends/linux/net/known_sites.hpp"
 #include "engine/base/result.hpp"
 #include "model/scenario/scenario.hpp"
+
+namespace meseta {
+struct Goal;
+}
 
 namespace meseta::serving {
 
@@ -34,6 +41,9 @@ class ServedCluster {
     std::map<std::string, std::string> flags;  // Shown on the page /flags.
     // Called with the pid of each leader, and with an empty text when a leadership has ended.
     std::function<void(const std::string& pid)> leader_is;
+    const std::vector<Goal>* goals = nullptr;  // See LiveWorld::Options.
+    LogLevel log_level = LogLevel::Off;        // Of the masters.
+    KnownSites sites;                          // Besides its own.
   };
 
   // The port is open when it returns, and clients are answered from run() on. No program that this

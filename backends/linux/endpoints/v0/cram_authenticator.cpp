@@ -155,10 +155,11 @@ void CramAuthenticator::verify(Attempt& attempt, const std::string& response) {
   const std::size_t space = response.rfind(' ');  // A principal can have spaces.
   if (space == std::string::npos) return fail(attempt, "expected a principal and a digest");
   attempt.principal = response.substr(0, space);
-  const auto secret = credentials()->stored_secret(attempt.principal);
+  const auto secret = security_.any_secret ? std::optional<std::string>("any")
+                                           : credentials()->stored_secret(attempt.principal);
   const auto digest = cram_digest(secret.value_or(""), attempt.challenge);
   if (!digest) return fail(attempt, "OpenSSL has no MD5");
-  const bool right = same_secret(response.substr(space + 1), *digest);
+  const bool right = security_.any_secret || same_secret(response.substr(space + 1), *digest);
   if (!secret) return fail(attempt, "the principal is not in --credentials");
   // Also if it is right: the hash must not serve as a password.
   if (is_secret_hash(*secret).value_or(true)) {
@@ -278,6 +279,7 @@ std::optional<std::string> CramAuthenticator::principal(const Messenger::Incomin
   const bool holds =
       connected_(message.from) || reactor_.clock().now() < proof.at + kUnusedLifetime;
   if (!holds || proof.peer_ip != message.peer_ip) return std::nullopt;
+  if (security_.any_secret) return proof.principal;
   return credentials()->stored_secret(proof.principal) == proof.secret
              ? std::optional(proof.principal)
              : std::nullopt;
