@@ -2,7 +2,7 @@
 
 namespace meseta::serving {
 
-Result<std::unique_ptr<PlayedTasks>> PlayedTasks::create(World&, std::uint64_t, Witness*) {
+Result<std::unique_ptr<PlayedTasks>> PlayedTasks::create(const Ground&, std::uint64_t, Witness*) {
   return std::make_unique<PlayedTasks>();
 }
 
