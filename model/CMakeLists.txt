@@ -16,7 +16,8 @@ if(reader)
                  COLD reader/build_allocators reader/build_costs reader/build_custom_policy reader/build_faults reader/build_policy
                       reader/build_service* reader/build_stages reader/cost_profile reader/overrides reader/priority_warnings
                       reader/foreign_format reader/older_import reader/services_file reader/short_forms reader/zone_rule
+                      reader/build_external reader/external_section
                  INTERNAL build_rules build_service_parts every_agent foreign_format older_import priority_warnings rule_warnings
-                          services_file short_forms zone_rule)
+                          external_section services_file short_forms zone_rule)
   meseta_embed(model_reader embedded_cost_profiles "${PROJECT_SOURCE_DIR}/scenarios/profiles")
 endif()

@@ -8,6 +8,7 @@
 #include "cli/run/known_backends.hpp"
 #include "engine/base/try.hpp"
 #include "engine/event/history.hpp"
+#include "model/reader/external_section.hpp"
 #include "model/reader/part_place.hpp"
 #include "model/reader/reader.hpp"
 #include "modules/loader/modules.hpp"
@@ -148,6 +149,7 @@ Result<RunPlan> plan_run(const Flags& flags) {
   const std::vector<std::string> overrides = flags.all("set");
   auto file = read_scenario_file(plan.scenario_path, overrides);
   TRY(file);
+  if (const auto unused = unused_external(file->scenario)) file->warnings.push_back(*unused);
   for (const std::string& warning : file->warnings) complain("warning: " + warning);
   plan.scenario = std::move(file->scenario);
   plan.compare_with = std::move(file->compare_with);

@@ -6,6 +6,7 @@
 
 #include "engine/resources/text_cursor.hpp"
 #include "model/reader/builders.hpp"
+#include "model/scenario/external_kinds.hpp"
 #include "model/scenario/fault_size.hpp"
 #include "text/known_names.hpp"
 
@@ -171,6 +172,8 @@ void read_end(const scenario::Fault& from, const FaultKind& kind, const Building
   }
 }
 
+}  // namespace
+
 FaultSpec build_fault(const scenario::Fault& from, const Scenario& within,
                       const Building& building) {
   FaultSpec made{.at = nanoseconds(from.at()),
@@ -179,6 +182,12 @@ FaultSpec build_fault(const scenario::Fault& from, const Scenario& within,
                  .framework = from.framework(),
                  .master = from.master()};
   const FaultKind* const kind = find_fault_kind(from.kind());
+  if (find_external_kind(from.kind()) != nullptr) {
+    building.refuse(from, "kind",
+                    "a fault of kind '" + from.kind() +
+                        "' is for external frameworks; expected it in external.faults");
+    return made;
+  }
   if (kind == nullptr) {
     building.refuse(from, "kind",
                     "there is no fault of kind " + meseta::quoted(from.kind()) +
@@ -192,8 +201,6 @@ FaultSpec build_fault(const scenario::Fault& from, const Scenario& within,
   read_size(from, *kind, building, made);
   return made;
 }
-
-}  // namespace
 
 std::vector<FaultSpec> build_faults(const scenario::Scenario& from, const Scenario& within,
                                     const Building& building) {

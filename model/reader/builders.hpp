@@ -64,6 +64,12 @@ struct LoadedTrace {
 // `within` must have its cluster, frameworks and policy.
 [[nodiscard]] std::vector<FaultSpec> build_faults(const scenario::Scenario& from,
                                                   const Scenario& within, const Building& building);
+[[nodiscard]] FaultSpec build_fault(const scenario::Fault& from, const Scenario& within,
+                                    const Building& building);
+[[nodiscard]] ExternalSpec build_external(const scenario::External& from, const Scenario& within,
+                                          const Building& building);
+[[nodiscard]] ExternalFault build_external_fault(const scenario::ExternalFault& from,
+                                                 const Scenario& within, const Building& building);
 
 [[nodiscard]] std::vector<FrameworkSpec> build_frameworks(const scenario::Scenario& from,
                                                           const std::vector<LoadedTrace>& traces,

@@ -226,7 +226,12 @@ void Places::set_item(const Message& message, std::string_view field, int index,
 }
 
 void read_message(const YamlNode& root, Message& message, Places& places, Findings& findings) {
-  MessageReader(places, findings).read(root, message, "the scenario");
+  read_part(root, "the scenario", message, places, findings);
+}
+
+void read_part(const YamlNode& node, const std::string& name, Message& message, Places& places,
+               Findings& findings) {
+  MessageReader(places, findings).read(node, message, name);
 }
 
 }  // namespace meseta

@@ -50,5 +50,8 @@ class Places {
 // Fills `message` from `root`. Errors go to `findings`.
 void read_message(const YamlNode& root, google::protobuf::Message& message, Places& places,
                   Findings& findings);
+// The same for a part of a scenario. `name` is its name in errors.
+void read_part(const YamlNode& node, const std::string& name, google::protobuf::Message& message,
+               Places& places, Findings& findings);
 
 }  // namespace meseta

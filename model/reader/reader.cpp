@@ -61,6 +61,7 @@ Scenario build(const scenario::Scenario& from, FileReader& files, const Building
   warn_of_resources(from, made, building);
   warn_of_traces(traces, made, building);
   made.faults = build_faults(from, made, building);
+  made.external = build_external(from.external(), made, building);
   made.goals = build_goals(from, building);
   for (LoadedTrace& trace : traces) made.traces.push_back(std::move(trace.spec));
   build_rules(from, building, made);

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "engine/base/try.hpp"
+#include "model/reader/external_section.hpp"
 #include "model/reader/reader.hpp"
 #include "modules/loader/modules.hpp"
 #include "planning/run/crash_report.hpp"
@@ -18,6 +19,7 @@ Result<RunPlan> plan_trial(const std::string& path, const std::vector<std::strin
                            std::vector<std::string>* warnings) {
   auto file = read_scenario_file(path, overrides);
   TRY(file);
+  if (const auto unused = unused_external(file->scenario)) file->warnings.push_back(*unused);
   if (warnings != nullptr) *warnings = std::move(file->warnings);
   RunPlan plan{.scenario_path = path,
                .scenario = std::move(file->scenario),

@@ -25,6 +25,7 @@ struct TrialTerms {
   Duration start_timeout = seconds(60);  // From a start of the command until it subscribes.
   Duration settle = seconds(20);
   std::uint32_t jobs = 64;  // At most. Fewer run while the machine is short of time or memory.
+  bool restart = false;     // Start the command again when it fails, as a supervisor does.
 };
 
 struct FrameworkTrial {
@@ -49,9 +50,13 @@ struct TrialQueue {
   std::function<std::optional<FrameworkTrial>()> next;
   // `number` counts the trials of `next`, from 0. False: end all others.
   std::function<bool(std::uint64_t number, TrialOutcome outcome)> done;
+  // Optional. Called several times a second.
+  std::function<void()> tick;
 };
 
 // Runs trials side by side, until none runs and there is no next one. Nothing is left of them.
+// SIGINT, SIGTERM and SIGHUP end all trials, and the result is an error. The process must have no
+// other threads, as it forks.
 [[nodiscard]] Result<void> run_trials(const TrialTerms& terms, const TrialQueue& queue);
 
 }  // namespace meseta::serving

@@ -1,0 +1,185 @@
+// The section `external` of a scenario.
+#include <algorithm>
+#include <string>
+#include <vector>
+
+#include "engine/base/number_text.hpp"
+#include "engine/resources/text_cursor.hpp"
+#include "model/reader/builders.hpp"
+#include "model/reader/external_section.hpp"
+#include "model/scenario/external_kinds.hpp"
+#include "model/scenario/fault_kinds.hpp"
+#include "text/known_names.hpp"
+
+namespace meseta {
+
+namespace {
+
+constexpr const char* kKeysOfClusterFaults[] = {"domain", "agents", "framework", "master", "size"};
+
+std::string checked_pattern(const scenario::TaskRule& from, const std::string& key,
+                            const std::string& pattern, const Building& building) {
+  if (!building.places.given(from, key)) return {};
+  const auto compiled = Re2Matchers(kTaskPatternLimits).compile(pattern);
+  if (pattern.empty() || !compiled) {
+    building.refuse(from, key,
+                    key + " is " + meseta::quoted(pattern) +
+                        (compiled ? "" : " (" + compiled.error().message + ")") +
+                        "; expected a regular expression, such as 'web-.*'");
+  } else if (pattern.ends_with("-*") || pattern.ends_with("_*") || pattern.ends_with("=*") ||
+             pattern.ends_with(" *")) {
+    building.findings.warn(building.places.of(from, key),
+                           key + " is the regular expression " + meseta::quoted(pattern) +
+                               ", in which * repeats one character; expected .* for any text");
+  }
+  return pattern;
+}
+
+TaskRule build_task_rule(const scenario::TaskRule& from, const Building& building) {
+  TaskRule made{.name = checked_pattern(from, "name", from.name(), building),
+                .label = checked_pattern(from, "label", from.label(), building),
+                .command = checked_pattern(from, "command", from.command(), building),
+                .failures_per_million = from.fail(),
+                .unhealthy_per_million = from.unhealthy()};
+  if (from.has_start()) made.start = build_distribution(from.start(), building);
+  if (from.has_duration()) made.duration = build_distribution(from.duration(), building);
+  if (!from.has_unhealthy_after()) return made;
+  made.unhealthy_after = build_distribution(from.unhealthy_after(), building);
+  if (!building.places.given(from, "unhealthy")) {
+    building.refuse(from, "unhealthy_after",
+                    "no task turns unhealthy; expected unhealthy: a probability such as 100%");
+  }
+  return made;
+}
+
+// Whether `earlier` certainly matches all tasks that `later` does.
+bool hides_rule(const TaskRule& earlier, const TaskRule& later) {
+  const auto covers = [&](std::string TaskRule::*pattern) {
+    return (earlier.*pattern).empty() || earlier.*pattern == later.*pattern;
+  };
+  return covers(&TaskRule::name) && covers(&TaskRule::label) && covers(&TaskRule::command);
+}
+
+// `kind` is null for a fault of the cluster.
+std::string triggers_in_words(const ExternalKind* kind) {
+  std::string words;
+  for (const std::string_view name : trigger_names()) {
+    if (kind != nullptr && !kind->follows(*find_trigger(name))) continue;
+    words.append(words.empty() ? "" : ", ").append(name);
+  }
+  return words.find(',') == std::string::npos ? words : "one of " + words;
+}
+
+FaultTrigger build_trigger(const scenario::ExternalFault& from, const ExternalKind* kind,
+                           const Building& building) {
+  if (from.after().empty()) {
+    for (const std::string key : {"number", "delay"}) {
+      if (!building.places.given(from, key)) continue;
+      building.refuse(from, key,
+                      "'" + key + "' needs 'after'; expected after: " + triggers_in_words(kind));
+    }
+    return {.delay = nanoseconds(from.at())};
+  }
+  if (from.has_at()) {
+    building.refuse(from, "at", "the fault has 'at' and 'after'; expected only one of them");
+  }
+  std::string name = from.after();
+  for (char& c : name) c = static_cast<char>(c >= 'a' && c <= 'z' ? c - 'a' + 'A' : c);
+  const auto on = find_trigger(name);
+  if (!on || (kind != nullptr && !kind->follows(*on))) {
+    building.refuse(from, "after",
+                    "after is " + meseta::quoted(from.after()) + "; expected " +
+                        triggers_in_words(kind) + " for a fault of kind '" + from.kind() + "'" +
+                        (parse_duration(from.after()) ? ", or at: " + from.after() : ""));
+    return {};
+  }
+  return {.on = *on, .number = from.number(), .delay = nanoseconds(from.delay())};
+}
+
+// It has the rules of an item of `faults`, so it is checked as one.
+void build_cluster_part(const scenario::ExternalFault& from, const Scenario& within,
+                        const Building& building, ExternalFault& made) {
+  made.of_its_agent = from.agents() == kItsAgent && !within.cluster.empty();
+  const auto is_its = [](const AgentClass& agents) {
+    return agents.name == kItsAgent || find_agent(agents, std::string(kItsAgent));
+  };
+  if (made.of_its_agent && std::any_of(within.cluster.begin(), within.cluster.end(), is_its)) {
+    building.refuse(from, "agents",
+                    "'its' is the agent of the framework's latest task, but also a name in "
+                    "cluster; expected another name there");
+  }
+  scenario::Fault plain;
+  plain.set_kind(from.kind());
+  plain.set_domain(from.domain());
+  plain.set_agents(made.of_its_agent ? within.cluster.front().name : from.agents());
+  plain.set_framework(from.framework());
+  plain.set_master(from.master());
+  plain.set_size(from.size());
+  if (from.has_for_()) plain.set_for_(from.for_());
+  Places places;
+  places.set(plain, building.places.of(from));
+  places.set(plain, "for", building.places.of(from, "for"));
+  for (const char* key : kKeysOfClusterFaults)
+    places.set(plain, key, building.places.of(from, key));
+  made.cluster = build_fault(plain, within, {places, building.findings});
+  made.cluster.heal.reset();
+  if (made.of_its_agent) made.cluster.agents.clear();
+}
+
+std::vector<std::string> names_of_all_kinds() {
+  std::vector<std::string> names;
+  for (const ExternalKind& kind : external_kinds()) names.emplace_back(kind.name);
+  for (const FaultKind& kind : fault_kinds()) names.emplace_back(kind.name);
+  return names;
+}
+
+}  // namespace
+
+ExternalFault build_external_fault(const scenario::ExternalFault& from, const Scenario& within,
+                                   const Building& building) {
+  ExternalFault made;
+  const ExternalKind* const kind = find_external_kind(from.kind());
+  if (kind != nullptr) {
+    made.kind = kind->kind;
+    for (const char* key : kKeysOfClusterFaults) {
+      if (!building.places.given(from, key)) continue;
+      building.refuse(from, key,
+                      "a fault of kind '" + from.kind() +
+                          "' has no target and no size; expected no '" + key + "'");
+    }
+  } else if (find_fault_kind(from.kind()) != nullptr) {
+    build_cluster_part(from, within, building, made);
+  } else {
+    building.refuse(from, "kind",
+                    "there is no fault of kind " + meseta::quoted(from.kind()) +
+                        known_names(from.kind(), names_of_all_kinds(), "a kind"));
+  }
+  made.trigger = build_trigger(from, kind, building);
+  if (from.has_for_()) made.heal = nanoseconds(from.for_());
+  return made;
+}
+
+ExternalSpec build_external(const scenario::External& from, const Scenario& within,
+                            const Building& building) {
+  ExternalSpec made;
+  for (const scenario::TaskRule& one : from.tasks()) {
+    const TaskRule rule = build_task_rule(one, building);
+    if (std::any_of(made.tasks.begin(), made.tasks.end(),
+                    [&](const TaskRule& earlier) { return hides_rule(earlier, rule); })) {
+      building.findings.warn(building.places.of(one),
+                             "an earlier rule matches all tasks of this one; expected the more "
+                             "specific rule first");
+    }
+    made.tasks.push_back(rule);
+  }
+  for (const scenario::ExternalFault& one : from.faults()) {
+    made.faults.push_back(build_external_fault(one, within, building));
+    if (one.has_at() || !one.after().empty()) continue;
+    building.refuse(one, {},
+                    "the fault has no time; expected at: a duration such as 1m, or after: " +
+                        triggers_in_words(find_external_kind(one.kind())));
+  }
+  return made;
+}
+
+}  // namespace meseta
