@@ -56,9 +56,7 @@ std::vector<std::string> in_order_of_time(const Evidence& evidence, std::vector<
 }  // namespace
 
 std::string story_word(std::string_view text) {
-  std::string word(text.substr(0, kStoryWordBytesMax));
-  std::ranges::replace(word, '\n', ' ');
-  return cli::without_controls(word);
+  return cli::without_controls(text.substr(0, kStoryWordBytesMax));
 }
 
 std::string story_line(const Evidence& evidence, const StoryLine& line) {
