@@ -27,6 +27,11 @@ SimHandover::SimHandover(const World& world, Agenda& agenda, SimElection& electi
   agenda_.add(doer_, world.now(), 0);
 }
 
+void SimHandover::resume() {
+  changed_ = world_.now();
+  if (std::exchange(rests_, false)) agenda_.add(doer_, changed_, 0);
+}
+
 MasterFitness SimHandover::report_of(Place master) const {
   MasterFitness report{.can_write = !troubles_.at(master, Trouble::RefuseWrites) &&
                                     !troubles_.at(master, Trouble::FullDisk),
@@ -85,7 +90,8 @@ void SimHandover::due(std::uint64_t, std::uint32_t, Time now) {
   if (after_round_) after_round_();
   // A run without a duration ends when nothing is left to wait for.
   if (world_.faults().pending() > 0) changed_ = now;
-  if (now < changed_ + settles_within_) agenda_.add(doer_, now + kSimulatedSessionTimeout / 5, 0);
+  rests_ = now >= changed_ + settles_within_;
+  if (!rests_) agenda_.add(doer_, now + kSimulatedSessionTimeout / 5, 0);
 }
 
 }  // namespace meseta

@@ -21,6 +21,9 @@ class SimHandover final : private Agenda::Doer {
   SimHandover(const World& world, Agenda& agenda, SimElection& election, const Links& links,
               const Troubles& troubles, std::function<void()> after_round);
 
+  // Goes on with the rounds after a fault was added.
+  void resume();
+
  private:
   struct Term {
     Handover handover;
@@ -45,6 +48,7 @@ class SimHandover final : private Agenda::Doer {
   std::map<NodeId, Term> terms_;  // The latest of each process.
   Duration settles_within_;
   Time changed_;  // The latest round after which a fault began or ended.
+  bool rests_ = false;
 };
 
 }  // namespace meseta

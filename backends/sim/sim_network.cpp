@@ -77,7 +77,8 @@ void SimNetwork::open(NodeId from, NodeId peer) {
     return loop_.post(from, SessionClosed{peer, {}}, answered);
   }
   const SessionId id = loop_.new_session(from, peer);
-  CHECK(id.value == sessions_.size());
+  CHECK(id.value >= sessions_.size());
+  sessions_.resize(id.value);
   sessions_.push_back({{from, peer}, {answered, now}, {}, entity, true});
   enlist(from, id);
   enlist(peer, id);

@@ -63,6 +63,10 @@ class SimNetwork final : public Transport, private Agenda::Doer {
   [[nodiscard]] const MasterCosts& master_costs() const { return master_costs_; }
 
   [[nodiscard]] bool is_open(SessionId session) const { return sessions_[session.value].open; }
+  // False for the sessions of another transport on the same loop.
+  [[nodiscard]] bool carries(SessionId session) const {
+    return session.value < sessions_.size() && sessions_[session.value].entity != 0;
+  }
 
  private:
   enum Side : std::uint32_t { Opener, Acceptor };

@@ -5,6 +5,7 @@
 
 #include "engine/base/check.hpp"
 #include "engine/base/probe.hpp"
+#include "engine/registry/registry.hpp"
 
 namespace meseta {
 
@@ -147,6 +148,22 @@ std::size_t SimStore::restore_registry(Time backup) {
   registered_.erase(later, registered_.end());
   disk.records.resize(registered_.size());
   return disk.records.size();
+}
+
+void SimStore::compact_registry(Time until) {
+  Disk& disk = disks_[kRegistry];
+  const auto old = std::ranges::upper_bound(registered_, until) - registered_.begin();
+  if (static_cast<std::size_t>(old) <= 2 * disk.compacted) return;
+  std::vector<Record> written = registry();
+  written.erase(written.begin() + old, written.end());
+  std::vector<Ref<Record>> kept;
+  for (Record& record : compacted_registry(written, {}))
+    kept.push_back(make_ref(std::move(record)));
+  disk.compacted = std::max(kept.size(), std::size_t{64});
+  registered_.erase(registered_.begin(), registered_.begin() + old);
+  registered_.insert(registered_.begin(), kept.size(), until);
+  kept.insert(kept.end(), disk.records.begin() + old, disk.records.end());
+  disk.records = std::move(kept);
 }
 
 void SimStore::reformat(Place place) {

@@ -65,6 +65,9 @@ class SimStore final : public Store, private Agenda::Doer {
   // The registry loses all records that were written after `backup`. All masters must have ended.
   // Returns how many are left.
   std::size_t restore_registry(Time backup);
+  // Compacts the records that were written until then, if they have doubled. No earlier backup can
+  // be restored afterwards.
+  void compact_registry(Time until);
 
   // The records that are durable now, in the order in which they were written.
   [[nodiscard]] std::vector<Record> records(Place place) const;

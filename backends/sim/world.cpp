@@ -8,6 +8,7 @@
 #include "backends/sim/checkers/volume_checker.hpp"
 #include "backends/sim/master_totals.hpp"
 #include "backends/sim/sim_handover.hpp"
+#include "backends/sim/world_host.hpp"
 #include "engine/base/check.hpp"
 #include "model/components/simulated_team.hpp"
 #include "model/components/volume_use.hpp"
@@ -55,7 +56,7 @@ World::World(const Scenario& scenario, Census& census, Options options)
                 {.masters = scenario.policy.masters,
                  .lease = kSimulatedSessionTimeout,
                  .news = scenario.network.latency,
-                 .cluster = cluster_of(scenario)}),
+                 .cluster = options_.host != nullptr ? kSimulatedCluster : cluster_of(scenario)}),
       failover_(options_.failover),
       stuck_(scenario),
       series_(options_.start, options_.look_interval) {
@@ -65,10 +66,11 @@ World::World(const Scenario& scenario, Census& census, Options options)
   } else {
     loop_.dispatcher().observe(options_.observer);
   }
-  if (keeps_volumes(scenario)) {
+  if (keeps_volumes(scenario) || options_.host != nullptr) {
     volumes_ = std::make_shared<SimVolumes>(loop_, clock_, agenda_, choices_);
     loop_.attach_volumes(*volumes_);
-    checkers_.own(std::make_unique<VolumeChecker>(*volumes_));
+    // It tells volumes apart by their paths, which an external framework may choose for each task.
+    if (options_.host == nullptr) checkers_.own(std::make_unique<VolumeChecker>(*volumes_));
   }
   launcher_.watch(&checkers_);
   cast_.on_violation([this](std::uint32_t framework, const std::string& what) {
@@ -86,10 +88,18 @@ World::World(const Scenario& scenario, Census& census, Options options)
     count += cast_.count(role);
   }
   processes_.resize(count);
+  if (options_.host != nullptr) {
+    options_.host->adopt(*this);
+    return;
+  }
+  boot_cluster();
+  if (!options_.assembled) begin();
+}
+
+void World::boot_cluster() {
   for (const Boot::Role role : {Boot::Role::Master, Boot::Role::Agent}) {
     for (std::uint32_t index = 0; index < cast_.count(role); ++index) boot(role, index);
   }
-  if (!options_.assembled) begin();
 }
 
 World::~World() = default;
@@ -103,6 +113,10 @@ void World::assemble() {
   };
   while (!complete() && drive(clock_, agenda_, loop_, latest)) {
   }
+  begin_now();
+}
+
+void World::begin_now() {
   options_.start = clock_.now();
   series_ = Series(options_.start, options_.look_interval);
   begin();
@@ -167,7 +181,8 @@ void World::boot(Boot::Role role, std::uint32_t index) {
   if (booted.node.valid()) return;
   const Place where = place(role, index);
   const Time now = clock_.now();
-  booted.actor = cast_.create(role, index);
+  WorldHost* const host = options_.host;
+  booted.actor = host != nullptr ? host->create(role, index) : cast_.create(role, index);
   booted.node = loop_.add(*booted.actor.component);
   booted.last = booted.node;
   clock_.set_skew(booted.node, skew(role, index));
@@ -188,6 +203,7 @@ void World::boot(Boot::Role role, std::uint32_t index) {
     launcher_.join(booted.node, where);
     if (volumes_) volumes_->join(booted.node, where);
     ++agents_up_;
+    if (host != nullptr) host->agent_booted(index, booted.node);
   }
 }
 
@@ -196,6 +212,8 @@ void World::vanish(Boot::Role role, std::uint32_t index) {
   if (!gone.last.valid()) return;
   network_.vanish(gone.last);
   if (role == Boot::Role::Agent) launcher_.vanish(gone.last);
+  if (role == Boot::Role::Agent && options_.host != nullptr)
+    options_.host->agent_ended(index, gone.last, true);
   bury(role, gone);
 }
 
@@ -204,6 +222,8 @@ void World::end(Boot::Role role, std::uint32_t index) {
   if (!gone.node.valid()) return;
   network_.leave(gone.node);
   if (role == Boot::Role::Agent) launcher_.leave(gone.node);
+  if (role == Boot::Role::Agent && options_.host != nullptr)
+    options_.host->agent_ended(index, gone.last, false);
   bury(role, gone);
 }
 

@@ -93,6 +93,7 @@ class World final : private ProcessControl, private Inboxes::Gate {
   }
 
  private:
+  friend class WorldHost;
   using Process = SimProcess;
 
   void vanish(Boot::Role role, std::uint32_t index) override;
@@ -110,6 +111,8 @@ class World final : private ProcessControl, private Inboxes::Gate {
   Process& process(Boot::Role role, std::uint32_t index);
   [[nodiscard]] const Process& process(Boot::Role role, std::uint32_t index) const;
   [[nodiscard]] Place place(Boot::Role role, std::uint32_t index) const;
+  void boot_cluster();
+  void begin_now();
   void begin();
   void after_turn();
   void finish();

@@ -11,6 +11,7 @@ namespace meseta {
 class Checker;
 class Observer;
 class QueueWatch;
+class WorldHost;
 
 // The feature in the head of a history whose run had WorldOptions::assembled.
 inline constexpr std::uint64_t kAssembledFeature = 1;
@@ -33,6 +34,7 @@ struct WorldOptions {
   std::function<void(Time now, std::uint64_t events)> progress;
   // Called when a failover begins and when it ends.
   std::function<void(bool begins)> failover;
+  WorldHost* host = nullptr;  // Internal: it drives the world instead of run().
 };
 
 }  // namespace meseta

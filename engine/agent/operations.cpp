@@ -119,6 +119,9 @@ void send_new_outcomes(State& a, const Turn& turn) {
   for (const Outcomes::Number number : a.outcomes.unsent()) {
     const auto pushed = a.updates.push(StatusUpdates::kNone, number, {}, turn.now);
     a.outcomes[number].stream = pushed.stream;
+    if (is_among(a.options.externals, a.outcomes[number].status.framework)) {
+      a.updates.stretch(pushed.stream, turn.now);
+    }
     if (pushed.send) send_head(a, pushed.stream, turn);
   }
   arm_retry(a, turn);

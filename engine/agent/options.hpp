@@ -4,6 +4,7 @@
 #include <cstdint>
 
 #include "engine/agent/custom_executor.hpp"
+#include "engine/base/external_frameworks.hpp"
 #include "engine/base/time.hpp"
 #include "engine/event/info.hpp"
 
@@ -28,6 +29,8 @@ struct AgentOptions {
   bool keeps_volumes = false;
   // Tell a new master since when tasks run, also in a cluster without an id.
   bool reports_times = false;
+  // As in MasterOptions. They are told of transitions, as by a real agent.
+  const ExternalFrameworks* externals = nullptr;
 };
 
 }  // namespace meseta

@@ -65,6 +65,7 @@ void recover_task(State& a, const TaskId& id, const Checkpoint::Task& known, con
   for (const StatusUpdate& status : known.updates) {
     task.stream =
         a.updates.push(task.stream, slot, status_of(status), status.uuid.low, turn.now).stream;
+    if (is_among(a.options.externals, id.framework)) a.updates.stretch(task.stream, turn.now);
   }
   if (known.preemption) recover_victim(a, slot, known.preemption, turn);
   const bool custom = has_custom_executor(task);
@@ -94,7 +95,8 @@ void on_boot(State& a, const Boot& boot, const Turn& turn) {
   a.updates =
       StatusUpdates({.retry = a.options.update_retry,
                      .retry_max = a.options.update_retry_max,
-                     .first_ordinal = (std::uint64_t{boot.incarnation} << kIncarnationShift) + 1});
+                     .first_ordinal = (std::uint64_t{boot.incarnation} << kIncarnationShift) + 1,
+                     .externals = a.options.externals});
   if (checkpoint.resources()) recover_resources(a, *checkpoint.resources());
   for (const ExecutorAccepted& known : checkpoint.executors()) recover_executor(a, known, turn);
   for (const auto& [id, known] : checkpoint.tasks()) recover_task(a, id, known, turn);

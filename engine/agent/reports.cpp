@@ -30,7 +30,8 @@ void on_task_started(State& a, const TaskStarted& report, const Turn& turn) {
   if (slot == kNoSlot || a.tasks[slot].muted) return;
   const HostedTask& task = a.tasks[slot];
   const Ref<Supervision> terms = task.info->supervision;
-  const bool late = task.killed && a.options.reports_transitions;  // TASK_KILLING was first.
+  const bool late =
+      task.killed && reports_transitions(a, task.framework);  // TASK_KILLING was first.
   // A recovered task was reported as running before.
   if (!late && (task.state == TaskState::Staging || task.state == TaskState::Starting)) {
     report_status(a, slot,

@@ -20,7 +20,9 @@ State::State(AgentOptions chosen)
       supervisor({.deadline = static_cast<std::uint32_t>(AlarmKind::Deadline),
                   .status = static_cast<std::uint32_t>(AlarmKind::Status),
                   .health = static_cast<std::uint32_t>(AlarmKind::Health)}),
-      updates({.retry = options.update_retry, .retry_max = options.update_retry_max}) {
+      updates({.retry = options.update_retry,
+               .retry_max = options.update_retry_max,
+               .externals = options.externals}) {
   CHECK(options.info);
   inventory.set_total(options.info->resources);
   if (options.keeps_volumes) volumes = std::make_shared<VolumeWork>();

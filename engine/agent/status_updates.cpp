@@ -23,6 +23,17 @@ StatusUpdates::StatusUpdates(Options options) : next_ordinal_(options.first_ordi
     interval = interval * 2;
   }
   lists_.push_back({.interval = options.retry_max});
+  intervals_ = static_cast<std::uint8_t>(lists_.size());
+  for (std::size_t i = 0; options.externals != nullptr && i < intervals_; ++i) {
+    lists_.push_back({.interval = options.externals->stretch(lists_[i].interval)});
+  }
+}
+
+void StatusUpdates::stretch(Stream stream, Time now) {
+  Entry& entry = streams_[stream];
+  if (std::exchange(entry.first_list, intervals_) != 0 || entry.list == kUnsent) return;
+  unlink(stream);
+  send(stream, intervals_, now);
 }
 
 StatusUpdates::Pushed StatusUpdates::push(Stream stream, std::uint32_t task, TaskStatus status,
@@ -36,6 +47,7 @@ StatusUpdates::Pushed StatusUpdates::push(Stream stream, std::uint32_t task, Tas
   entry.head = std::move(status);
   entry.ordinal = ordinal;
   entry.task = task;
+  entry.first_list = 0;
   if (paused_) {
     link(stream, kUnsent);
     return {stream, false};
@@ -60,7 +72,7 @@ StatusUpdates::Acknowledged StatusUpdates::acknowledge(Stream stream, std::uint6
     link(stream, kUnsent);
     return Acknowledged::Queued;
   }
-  send(stream, 0, now);
+  send(stream, entry.first_list, now);
   return Acknowledged::Send;
 }
 
@@ -94,7 +106,7 @@ StatusUpdates::Stream StatusUpdates::take_due(Time now) {
   if (unsent_.first != kNone) {
     const Stream stream = unsent_.first;
     unlink(stream);
-    send(stream, 0, now);
+    send(stream, streams_[stream].first_list, now);
     return stream;
   }
   std::size_t best = lists_.size();
@@ -106,7 +118,7 @@ StatusUpdates::Stream StatusUpdates::take_due(Time now) {
   if (best == lists_.size()) return kNone;
   const Stream stream = lists_[best].first;
   unlink(stream);
-  send(stream, std::min(best + 1, lists_.size() - 1), now);
+  send(stream, (best + 1) % intervals_ == 0 ? best : best + 1, now);
   return stream;
 }
 

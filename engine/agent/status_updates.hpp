@@ -24,6 +24,7 @@
 #include <utility>
 #include <vector>
 
+#include "engine/base/external_frameworks.hpp"
 #include "engine/base/text.hpp"
 #include "engine/base/time.hpp"
 #include "engine/event/info.hpp"
@@ -60,6 +61,7 @@ class StatusUpdates {
     Duration retry = seconds(10);  // Above 0.
     Duration retry_max = minutes(10);
     std::uint64_t first_ordinal = 1;  // Ordinals count up from here over all streams.
+    const ExternalFrameworks* externals = nullptr;
   };
 
   explicit StatusUpdates(Options options);
@@ -76,6 +78,9 @@ class StatusUpdates {
   Pushed push(Stream stream, std::uint32_t task, TaskStatus status, std::uint64_t ordinal,
               Time now);
   [[nodiscard]] std::uint64_t draw() { return next_ordinal_++; }
+
+  // The stream is of an external framework, and gets stretched intervals. Needs Options::externals.
+  void stretch(Stream stream, Time now);
 
   enum class Acknowledged : std::uint8_t {
     Stale,   // The ordinal is not the head's. Nothing changes.
@@ -120,6 +125,7 @@ class StatusUpdates {
     Stream previous = kNone;
     Stream next = kNone;  // In its list, or in the list of free entries.
     std::uint8_t list = 0;
+    std::uint8_t first_list = 0;
   };
   struct List {
     Duration interval;
@@ -135,10 +141,11 @@ class StatusUpdates {
 
   std::vector<Entry> streams_;
   Stream free_ = kNone;
-  std::vector<List> lists_;  // By growing interval.
+  std::vector<List> lists_;  // By growing interval. Then the same again, stretched.
   List unsent_;              // Heads that wait for resume() and then for take_due().
   std::uint64_t next_ordinal_;
   bool paused_ = true;
+  std::uint8_t intervals_ = 0;  // So many lists are not stretched.
 };
 
 }  // namespace meseta

@@ -49,6 +49,12 @@ void on_ack(State& a, const AckForward& message, const Turn& turn) {
 }
 
 void on_retry_alarm(State& a, const Turn& turn) {
+  if (turn.event.as<Alarm>().owner == kRepeatAll) {
+    if (a.updates.due() == kTimeMax) return;
+    a.updates.pause();
+    a.updates.resume();
+    return send_due_updates(a, turn);
+  }
   a.retry_armed = kTimeMax;
   send_due_updates(a, turn);
 }
@@ -62,8 +68,12 @@ void report_status(State& a, Slot slot, TaskStatus status, const Turn& turn) {
   a.journal.save(slot, TaskUpdated{std::move(update)}, turn.out);
 }
 
+bool reports_transitions(const State& a, FrameworkId framework) {
+  return a.options.reports_transitions || is_among(a.options.externals, framework);
+}
+
 void report_transition(State& a, Slot slot, TaskState state, const Turn& turn) {
-  if (!a.options.reports_transitions) return;
+  if (!reports_transitions(a, a.tasks[slot].framework)) return;
   report_status(a, slot,
                 {.timestamp = turn.now,
                  .state = state,
@@ -81,6 +91,7 @@ void queue_status(State& a, Slot slot, TaskStatus status, std::uint64_t ordinal,
   a.custom_executors.acknowledge(task.framework, *task.info, status.details, turn.out);
   const auto pushed = a.updates.push(task.stream, slot, std::move(status), ordinal, turn.now);
   task.stream = pushed.stream;
+  if (is_among(a.options.externals, task.framework)) a.updates.stretch(task.stream, turn.now);
   if (!pushed.send) return;
   send_head(a, pushed.stream, turn);
   arm_retry(a, turn);

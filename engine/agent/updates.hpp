@@ -17,7 +17,8 @@ void on_retry_alarm(State& a, const Turn& turn);
 // The task has a new status. It is sent when it is durable, if it must be, and the ones before it
 // are acknowledged.
 void report_status(State& a, Slot slot, TaskStatus status, const Turn& turn);
-// Reports a state that does not last, if AgentOptions::reports_transitions.
+[[nodiscard]] bool reports_transitions(const State& a, FrameworkId framework);
+// Reports a state that does not last, if reports_transitions().
 void report_transition(State& a, Slot slot, TaskState state, const Turn& turn);
 // Queues a status that is durable, as far as it will be.
 void queue_status(State& a, Slot slot, TaskStatus status, std::uint64_t ordinal, const Turn& turn);

@@ -95,7 +95,8 @@ void settle(State& m, Bundle& bundle, std::optional<Duration> refuse, const Turn
   }
   if (!bundle.converted.empty()) give_back_converted(m, bundle, turn);
   if (!bundle.remainder.empty()) {
-    m.allocator->decline(framework.id, role, agent, bundle.remainder, turn.now, refuse);
+    m.allocator->decline(framework.id, role, agent, bundle.remainder, turn.now,
+                         filter_span(m, framework.id, refuse));
   }
 }
 

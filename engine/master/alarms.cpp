@@ -19,8 +19,7 @@ void arm_run(State& m, const Turn& turn) {
 
 void arm_offers(State& m, const Turn& turn) {
   const std::optional<Duration> timeout = offer_timeout(m);
-  const OfferTable::Number oldest = timeout ? m.offers.oldest() : kNoSlot;
-  const Time due = oldest == kNoSlot ? kTimeMax : m.offers[oldest].made + *timeout;
+  const Time due = timeout ? first_deadline(m, *timeout).at : kTimeMax;
   if (due == m.offers_armed) return;
   m.offers_armed = due;
   if (due == kTimeMax) return turn.disarm(AlarmKind::Offers, 0);

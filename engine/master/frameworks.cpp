@@ -39,7 +39,8 @@ void arm(State& m, Slot slot, Duration timeout, const Turn& turn) {
   if (timeout > m.options.failover_timeout_max && framework.next->drain_delay > Duration{}) return;
   framework.armed = true;
   turn.arm(AlarmKind::Framework, framework.id.word(),
-           turn.now + std::min(timeout, m.options.failover_timeout_max));
+           turn.now + wait_for(m.options.externals, framework.id,
+                               std::min(timeout, m.options.failover_timeout_max)));
 }
 
 void attach_framework(State& m, Slot slot, const Turn& turn) {

@@ -3,6 +3,7 @@
 #include <vector>
 
 #include "engine/master/batches.hpp"
+#include "engine/master/offers.hpp"
 
 namespace meseta::master {
 
@@ -46,7 +47,8 @@ void answer(State& m, const Call& call, Slot framework, std::uint64_t& counter, 
       continue;
     }
     const AgentId agent = m.agents[m.inverse_offers[offer].agent].id;
-    m.allocator->answer_inverse(m.frameworks[framework].id, agent, turn.now, call.refuse);
+    const FrameworkId caller = m.frameworks[framework].id;
+    m.allocator->answer_inverse(caller, agent, turn.now, filter_span(m, caller, call.refuse));
     m.maintenance.answers[agent][m.frameworks[framework].id] = {std::is_same_v<Call, AcceptInverse>,
                                                                 turn.now};
     release_inverse_offer(m, offer);

@@ -118,7 +118,8 @@ void on(State& m, const Decline& call, Slot framework, const Turn& turn) {
   std::uint16_t role = 0;
   const auto give_back = [&] {
     if (m.declined.empty()) return;
-    m.allocator->decline(owner.id, owner.roles[role], m.declined, turn.now, refuse);
+    m.allocator->decline(owner.id, owner.roles[role], m.declined, turn.now,
+                         filter_span(m, owner.id, refuse));
     m.stats.offers_declined += m.declined.size();
     m.declined.clear();
   };
@@ -198,13 +199,36 @@ std::optional<Duration> offer_timeout(const State& m) {
   return kLimitedOfferTimeout;
 }
 
+OfferDeadline first_deadline(const State& m, Duration timeout) {
+  OfferDeadline first;
+  if (m.options.externals == nullptr) {
+    first.offer = m.offers.oldest();
+    if (first.offer != kNoSlot) first.at = m.offers[first.offer].made + timeout;
+    return first;
+  }
+  for (const Slot slot : m.frameworks.ordered()) {
+    const FrameworkRecord& framework = m.frameworks[slot];
+    if (framework.offers.empty()) continue;
+    const Time at = m.offers[framework.offers.first].made +
+                    wait_for(m.options.externals, framework.id, timeout);
+    if (at < first.at) first = {framework.offers.first, at};
+  }
+  return first;
+}
+
+std::optional<Duration> filter_span(const State& m, FrameworkId framework,
+                                    std::optional<Duration> refuse) {
+  if (!is_among(m.options.externals, framework)) return refuse;
+  return m.options.externals->stretch(refuse && *refuse >= Duration{} ? *refuse : kRefuseDefault);
+}
+
 void rescind_old_offers(State& m, const Turn& turn) {
   const std::optional<Duration> timeout = offer_timeout(m);
   if (!timeout) return;
   Batches<Rescind> batches(m);
-  for (auto offer = m.offers.oldest();
-       offer != kNoSlot && m.offers[offer].made + *timeout <= turn.now; offer = m.offers.oldest()) {
-    rescind(m, offer, batches, turn);
+  for (auto first = first_deadline(m, *timeout); first.at <= turn.now;
+       first = first_deadline(m, *timeout)) {
+    rescind(m, first.offer, batches, turn);
   }
   batches.send(turn.out);
 }

@@ -38,6 +38,17 @@ void recall_offers(State& m, const Turn& turn);
 // The time after which an unanswered offer is rescinded. Absent if there is no limit.
 [[nodiscard]] std::optional<Duration> offer_timeout(const State& m);
 
+struct OfferDeadline {
+  OfferTable::Number offer = kNoSlot;
+  Time at = kTimeMax;
+};
+// The offer that times out first, if there is any.
+[[nodiscard]] OfferDeadline first_deadline(const State& m, Duration timeout);
+
+// The duration of a filter that the framework has asked for, on the master's clock.
+[[nodiscard]] std::optional<Duration> filter_span(const State& m, FrameworkId framework,
+                                                  std::optional<Duration> refuse);
+
 // Called when the framework's session has ended. Removes all its offers.
 void withdraw_offers(State& m, Slot framework, const Turn& turn);
 

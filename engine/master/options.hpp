@@ -9,6 +9,7 @@
 #include "engine/authorizer/acls.hpp"
 #include "engine/authorizer/authorization_policy.hpp"
 #include "engine/authorizer/limits.hpp"
+#include "engine/base/external_frameworks.hpp"
 #include "engine/base/time.hpp"
 #include "engine/constraints/text_matchers.hpp"
 #include "engine/master/preemption_options.hpp"
@@ -92,6 +93,9 @@ struct MasterOptions {
   Duration handover_grace = {};
 
   PreemptionOptions preemption = {};
+
+  // Null unless the cluster is simulated and served. It must outlive the master.
+  const ExternalFrameworks* externals = nullptr;
 };
 
 }  // namespace meseta

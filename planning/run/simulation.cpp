@@ -45,7 +45,7 @@ Simulation::Simulation(const Scenario& scenario, const Options& options, Progres
       cards_(card_watch(scenario)),
       victims_(scenario.policy.preemption.enabled ? std::make_unique<VictimWatch>(tally_)
                                                   : nullptr),
-      world_(scenario, tally_, this->options(progress, options.checker)),
+      world_(scenario, tally_, this->options(progress, options)),
       withheld_(world_, tally_) {
   if (cards_) cards_->use_clock_of(world_);
   const bool withholds = !scenario.policy.quotas.empty() || !scenario.policy.max_offer.empty();
@@ -57,8 +57,7 @@ Simulation::Simulation(const Scenario& scenario, const Options& options, Progres
 
 Simulation::~Simulation() = default;
 
-void Simulation::run() {
-  world_.assemble();
+std::vector<Duration> Simulation::begin() {
   if (cards_) cards_->start_at(world_.start());
   if (recorder_ != nullptr) {
     tally_.tell(*recorder_);
@@ -75,15 +74,24 @@ void Simulation::run() {
   if (world_.cast().services_index()) {
     world_.add_checker(services_.emplace(scenario_, tally_, world_.start()));
   }
-  const std::vector<Duration> times = parts_.times();
+  std::vector<Duration> times = parts_.times();
   if (!times.empty()) {
     tally_.record(parts_, [this] { return world_.end() - world_.start(); });
   }
-  for (const Duration time : times) {
+  return times;
+}
+
+void Simulation::note(Duration time) {
+  parts_.note(time, [this](auto framework) { return totals(framework); });
+}
+
+void Simulation::run() {
+  world_.assemble();
+  for (const Duration time : begin()) {
     // What happens at this time belongs to the part that begins.
     world_.run_until(world_.start() + time - Duration{1});
     if (world_.over()) break;
-    parts_.note(time, [this](auto framework) { return totals(framework); });
+    note(time);
   }
   world_.run();
 }
@@ -119,9 +127,12 @@ GoalParts::Totals Simulation::totals(std::optional<std::uint32_t> framework) con
   return totals;
 }
 
-World::Options Simulation::options(Progress& progress, Checker* checker) {
-  World::Options options{
-      .seed = scenario_.seed, .start = kSimulationStart, .assembled = true, .checker = checker};
+World::Options Simulation::options(Progress& progress, const Options& given) {
+  World::Options options{.seed = scenario_.seed,
+                         .start = given.start,
+                         .assembled = true,
+                         .checker = given.checker,
+                         .host = given.host};
   // An observer costs a call for each event, so there is one only if necessary.
   options.observer = observer_;
   if (cards_) options.observer = observer_ == nullptr ? cards_.get() : static_cast<Observer*>(this);

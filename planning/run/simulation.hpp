@@ -34,6 +34,8 @@ class Simulation final : private Observer {
     Checker* checker = nullptr;  // In addition to the checkers of every run.
     std::span<const Goal> goals = {};
     RunRecorder* recorder = nullptr;  // It is finished by outcome().
+    WorldHost* host = nullptr;        // See WorldOptions.
+    Time start = kSimulationStart;
   };
 
   // All arguments must outlive the simulation.
@@ -41,6 +43,10 @@ class Simulation final : private Observer {
   ~Simulation() override;
 
   void run();
+  // Instead of run(), for a host: the run has begun. Returns the times of it at which a part of a
+  // goal begins or ends. Call note() just before each.
+  [[nodiscard]] std::vector<Duration> begin();
+  void note(Duration time);
   // Stops the run at once. There are no valid results then.
   void stop() { world_.stop(); }
 
@@ -51,7 +57,7 @@ class Simulation final : private Observer {
 
  private:
   void handled(const Handled& what, std::span<const Want> wants) override;
-  [[nodiscard]] World::Options options(Progress& progress, Checker* checker);
+  [[nodiscard]] World::Options options(Progress& progress, const Options& given);
   void show(Progress& progress, Time now, std::uint64_t events) const;
   void fill_more(Summary& summary) const;
   void add_removals(Summary& summary) const;

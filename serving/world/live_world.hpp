@@ -97,7 +97,10 @@ class LiveWorld {
   [[nodiscard]] Hooks& hooks();
   // Agents call this one instead of launcher(). Before assemble().
   void use_launcher(Launcher& launcher);
-  // The observer sees each event of all nodes, before its wants are carried out.
+  // All nodes call `outer` from now on. Returns the transport that they have called so far.
+  [[nodiscard]] Transport& interpose(Transport& outer);
+  // The observer sees each event of all nodes, before its wants are carried out. But it sees
+  // Elected after Hooks::leader.
   void observe(Observer& observer);
   void forget(Observer& observer);
   // A Checker is also a LaunchWatch. It must outlive the last turn.
@@ -132,11 +135,15 @@ class LiveWorld {
   // Whether the framework is none of the scenario's.
   [[nodiscard]] bool is_external(FrameworkId framework) const;
 
-  // The fault begins `at` from now. It may be called during an event.
+  // The fault begins `at` from now, or from begin() if that is later. It may be called during an
+  // event.
   [[nodiscard]] Result<void> inject(const FaultSpec& fault);
   // Ends the leadership. The same master or another one is elected.
   void replace_leader();
-  // Heals all faults, also those without an end, and drops those that have not begun.
+  // All agents send their unacknowledged updates again, and the intervals for that start over.
+  void repeat_updates();
+  // Heals all faults, also those without an end, and drops those that have not begun. Those that
+  // hold work back until their end, such as hung_disk, run out.
   void heal_all();
   // The faults that have not begun, and those that will heal by themselves.
   [[nodiscard]] std::uint32_t faults_pending() const;

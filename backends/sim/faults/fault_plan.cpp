@@ -7,6 +7,15 @@
 
 namespace meseta {
 
+namespace {
+
+bool holds_work_back(Trouble kind) {
+  return kind == Trouble::Clog || kind == Trouble::HungDisk || kind == Trouble::HungLaunches ||
+         kind == Trouble::HungKills || kind == Trouble::UnseenTasks;
+}
+
+}  // namespace
+
 FaultPlan::FaultPlan(Agenda& agenda, ProcessControl& control, Troubles& troubles,
                      const Groups& groups, const Topology& topology, const Scenario& scenario,
                      Time start)
@@ -15,21 +24,37 @@ FaultPlan::FaultPlan(Agenda& agenda, ProcessControl& control, Troubles& troubles
       control_(control),
       troubles_(troubles),
       groups_(groups) {
-  for (const FaultSpec& spec : scenario.faults) {
-    CHECK(!spec.heal || fault_kind(spec.kind).heals != FaultKind::Heals::AtOnce);
-    const auto number = static_cast<std::uint32_t>(faults_.size());
-    const Time at = start + spec.at;
-    Victims victims = victims_of(spec, scenario, topology);
-    faults_.push_back({.fault = {.kind = spec.kind,
-                                 .number = number,
-                                 .size = spec.size,
-                                 .role = victims.role,
-                                 .victims = std::move(victims.indices)},
-                       .of_leader = spec.master == FaultSpec::kLeader,
-                       .until = spec.heal ? at + *spec.heal : kTimeMax});
-    agenda_.add(doer_, at, number, Begin);
-    if (spec.heal) agenda_.add(doer_, at + *spec.heal, number, Heal);
-    pending_ += spec.heal ? 2 : 1;
+  for (const FaultSpec& spec : scenario.faults) add(spec, topology, scenario, start);
+}
+
+void FaultPlan::add(const FaultSpec& spec, const Topology& topology, const Scenario& scenario,
+                    Time start) {
+  CHECK(!spec.heal || fault_kind(spec.kind).heals != FaultKind::Heals::AtOnce);
+  const std::uint32_t number = added_++;
+  const Time at = start + spec.at;
+  Victims victims = victims_of(spec, scenario, topology);
+  faults_.emplace(number, Planned{.fault = {.kind = spec.kind,
+                                            .number = number,
+                                            .size = spec.size,
+                                            .role = victims.role,
+                                            .victims = std::move(victims.indices)},
+                                  .of_leader = spec.master == FaultSpec::kLeader,
+                                  .until = spec.heal ? at + *spec.heal : kTimeMax});
+  agenda_.add(doer_, at, number, Begin);
+  if (spec.heal) agenda_.add(doer_, at + *spec.heal, number, Heal);
+  pending_ += spec.heal ? 2 : 1;
+}
+
+void FaultPlan::heal_all(Time now) {
+  for (auto at = faults_.begin(); at != faults_.end();) {
+    const Planned& planned = at->second;
+    if (planned.active && holds_work_back(planned.fault.kind)) {
+      ++at;
+      continue;
+    }
+    pending_ -= (planned.active ? 0U : 1U) + (planned.until == kTimeMax ? 0U : 1U);
+    if (planned.active) heal(planned.fault, now);
+    at = faults_.erase(at);
   }
 }
 
@@ -44,8 +69,10 @@ void FaultPlan::begin(Planned& planned, Time now) {
     if (leader) fault.victims = {*leader};
   }
   ++begun_;
+  if (listener_) listener_(fault, true);
   if (fault_kind(fault.kind).heals != FaultKind::Heals::AtOnce) {
     ++active_;
+    planned.active = true;
     std::vector<Place> places;
     for (const std::uint32_t victim : fault.victims) {
       places.push_back(control_.seat(fault.role, victim).place);
@@ -56,12 +83,20 @@ void FaultPlan::begin(Planned& planned, Time now) {
 }
 
 void FaultPlan::due(std::uint64_t what, std::uint32_t mark, Time now) {
+  const auto found = faults_.find(static_cast<std::uint32_t>(what));
+  if (found == faults_.end()) return;  // See heal_all().
   --pending_;
-  Planned& planned = faults_[what];
-  if (mark == Begin) return begin(planned, now);
+  Planned& planned = found->second;
+  if (mark == Begin) begin(planned, now);
+  if (mark == Heal) heal(planned.fault, now);
+  if (mark == Heal || !planned.active) faults_.erase(found);
+}
+
+void FaultPlan::heal(const Fault& fault, Time now) {
+  if (listener_) listener_(fault, false);
   --active_;
-  troubles_.end(planned.fault.number);
-  if (FaultGroup* const does = group(planned.fault)) does->heal(planned.fault, now);
+  troubles_.end(fault.number);
+  if (FaultGroup* const does = group(fault)) does->heal(fault, now);
 }
 
 }  // namespace meseta

@@ -2,7 +2,9 @@
 #pragma once
 
 #include <array>
-#include <vector>
+#include <functional>
+#include <map>
+#include <utility>
 
 #include "backends/sim/agenda.hpp"
 #include "backends/sim/faults/group.hpp"
@@ -22,6 +24,15 @@ class FaultPlan final : private Agenda::Doer {
   FaultPlan(Agenda& agenda, ProcessControl& control, Troubles& troubles, const Groups& groups,
             const Topology& topology, const Scenario& scenario, Time start);
 
+  // Adds a valid fault, whose `at` counts from `start`.
+  void add(const FaultSpec& spec, const Topology& topology, const Scenario& scenario, Time start);
+  // Drops the faults that have not begun, and heals the others. Those that hold work back run out,
+  // as that work has its time already.
+  void heal_all(Time now);
+  // The listener is called before a fault begins or heals.
+  using Listener = std::function<void(const Fault& fault, bool begins)>;
+  void tell(Listener listener) { listener_ = std::move(listener); }
+
   // Faults that have begun and not healed.
   [[nodiscard]] std::uint32_t active() const { return active_; }
   [[nodiscard]] std::uint32_t begun() const { return begun_; }
@@ -35,10 +46,12 @@ class FaultPlan final : private Agenda::Doer {
     Fault fault;
     bool of_leader;  // It hits the master that leads when it begins.
     Time until;      // kTimeMax if it does not heal.
+    bool active = false;
   };
 
   void due(std::uint64_t what, std::uint32_t mark, Time now) override;
   void begin(Planned& planned, Time now);
+  void heal(const Fault& fault, Time now);
   [[nodiscard]] FaultGroup* group(const Fault& fault) const;
 
   Agenda& agenda_;
@@ -46,7 +59,9 @@ class FaultPlan final : private Agenda::Doer {
   ProcessControl& control_;
   Troubles& troubles_;
   Groups groups_;
-  std::vector<Planned> faults_;
+  std::map<std::uint32_t, Planned> faults_;  // By number, until they are over.
+  Listener listener_;
+  std::uint32_t added_ = 0;
   std::uint32_t active_ = 0;
   std::uint32_t begun_ = 0;
   std::uint32_t pending_ = 0;

@@ -38,6 +38,8 @@ class Faults {
   Faults(const World& world, const Scenario& scenario, Time start);
 
   [[nodiscard]] const FaultPlan& plan() const { return plan_; }
+  [[nodiscard]] FaultPlan& plan() { return plan_; }
+  [[nodiscard]] OperatorFaults& operators() { return operators_; }
   [[nodiscard]] const Troubles& troubles() const { return troubles_; }
 
  private:

@@ -13,13 +13,12 @@ namespace meseta {
 
 namespace {
 
-constexpr ClusterId kCluster{0xc0ffee01};
 constexpr ClusterId kOtherCluster{0xc0ffee02};
 
 }  // namespace
 
 ClusterId cluster_of(const Scenario& scenario) {
-  return has_fault_of(FaultKind::Of::Identities, scenario.faults) ? kCluster : ClusterId{};
+  return has_fault_of(FaultKind::Of::Identities, scenario.faults) ? kSimulatedCluster : ClusterId{};
 }
 
 void IdentityFaults::begin(const Fault& fault, Time now) {

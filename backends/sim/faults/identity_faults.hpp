@@ -15,6 +15,8 @@ namespace meseta {
 class Checkers;
 class SimStore;
 
+inline constexpr ClusterId kSimulatedCluster{0xc0ffee01};
+
 // The id of the scenario's cluster. Without such faults it has none, so that the runs of older
 // scenarios stay the same.
 [[nodiscard]] ClusterId cluster_of(const Scenario& scenario);

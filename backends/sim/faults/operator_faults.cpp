@@ -1,6 +1,7 @@
 #include "backends/sim/faults/operator_faults.hpp"
 
 #include <algorithm>
+#include <iterator>
 #include <utility>
 
 #include "engine/base/probe.hpp"
@@ -48,12 +49,37 @@ QuotaConfig limited_quota(const PolicySpec& policy, const Text& role, std::int64
 
 void OperatorFaults::begin(const Fault& fault, Time now) {
   wishes_.push_back({fault, now});
+  note_hits();
   look_soon(now);
 }
 
 void OperatorFaults::heal(const Fault& fault, Time now) {
   std::erase_if(wishes_, [&](const Wish& wish) { return wish.fault.number == fault.number; });
   look_soon(now);
+}
+
+void OperatorFaults::note_hits() {
+  if (alone_) return;
+  for (const Trouble kind : {Trouble::ChangeWeight, Trouble::ChangeQuota}) {
+    for (const auto& [role, size] : roles(kind)) hits_.emplace(kind, role);
+  }
+  for (const auto& [principal, size] : principals(Trouble::ChangeRateLimit)) {
+    hits_.emplace(Trouble::ChangeRateLimit, principal);
+  }
+  for (const Trouble kind : {Trouble::Deactivate, Trouble::Drain}) {
+    for (const Text& host : hosts(kind)) hits_.emplace(Trouble::Drain, host);
+  }
+  for (const Trouble kind : {Trouble::Maintain, Trouble::TakeDown}) {
+    for (const Text& host : hosts(kind)) hits_.emplace(Trouble::Maintain, machine(host).hostname);
+  }
+}
+
+bool OperatorFaults::manages(Trouble kind, const Text& name) const {
+  return alone_ || hits_.contains({kind, name});
+}
+
+bool OperatorFaults::manages(const Machine& machine) const {
+  return manages(Trouble::Maintain, machine.hostname);
 }
 
 void OperatorFaults::look_soon(Time now) {
@@ -75,6 +101,10 @@ void OperatorFaults::due(std::uint64_t, std::uint32_t mark, Time now) {
     satisfied = !set_whitelist(leading->epoch()) && satisfied;
     satisfied = !set_agents(known) && satisfied;
     satisfied = !set_maintenance(known) && satisfied;
+  }
+  if (satisfied && pause_ > kLookAgain) {
+    hits_.clear();
+    note_hits();
   }
   pause_ = satisfied ? pause_ * 2 : kLookAgain;
   agenda_.add(doer_, now + pause_, 0, mark_);
@@ -134,6 +164,7 @@ bool OperatorFaults::set_weights(const Registry& known) {
   for (const auto& [role, size] : roles(Trouble::ChangeWeight)) wanted[role] = size * 1000;
   UpdateWeights call;
   for (const auto& [role, weight_milli] : wanted) {
+    if (!manages(Trouble::ChangeWeight, role)) continue;
     const auto recorded = known.weights().find(role);
     if (recorded == known.weights().end() || recorded->second != weight_milli) {
       call.weights.push_back({role, weight_milli});
@@ -155,6 +186,7 @@ bool OperatorFaults::set_quotas(const Registry& known) {
   }
   UpdateQuotas call{.forced = true};
   for (const auto& [role, config] : wanted) {
+    if (!manages(Trouble::ChangeQuota, role)) continue;
     const auto recorded = known.quotas().find(role);
     if (recorded == known.quotas().end() || recorded->second != config) {
       call.configs.push_back(config);
@@ -167,6 +199,14 @@ bool OperatorFaults::set_quotas(const Registry& known) {
 
 bool OperatorFaults::set_rate_limits(const Registry& known) {
   RateLimits wanted = policy_.rate_limits;
+  if (!alone_) {
+    const auto managed = [this](const RateLimit& limit) {
+      return manages(Trouble::ChangeRateLimit, limit.principal);
+    };
+    wanted = known.rate_limits().value_or(wanted);
+    std::erase_if(wanted.limits, managed);
+    std::ranges::copy_if(policy_.rate_limits.limits, std::back_inserter(wanted.limits), managed);
+  }
   for (const auto& limited : principals(Trouble::ChangeRateLimit)) {
     const Text& principal = limited.first;
     std::erase_if(wanted.limits,
@@ -205,6 +245,7 @@ bool OperatorFaults::set_agents(const Registry& known) {
   bool said = false;
   for (const auto& [id, agent] : known.agents()) {
     const Text& name = agent.info->hostname;
+    if (!manages(Trouble::Drain, name)) continue;
     if (empty.contains(name)) {
       if (agent.drain) continue;
       PROBE("operator: drains an agent");
@@ -241,10 +282,15 @@ bool OperatorFaults::set_maintenance(const Registry& known) {
   StopMaintenance back;
   StartMaintenance away;
   for (const Machine& one : known.maintenance().down()) {
+    if (!manages(one)) continue;
     if (!std::binary_search(down.begin(), down.end(), one)) back.machines.push_back(one);
   }
   if (!back.machines.empty()) return say(std::move(back));
   std::vector<MaintenanceWindow> wanted = schedule();
+  for (MaintenanceWindow window : known.maintenance().schedule()) {
+    std::erase_if(window.machines, [this](const Machine& one) { return manages(one); });
+    if (!window.machines.empty()) wanted.push_back(std::move(window));
+  }
   if (known.maintenance().schedule() != wanted) {
     PROBE("operator: schedules maintenance");
     return say(UpdateMaintenance{.windows = std::move(wanted)});

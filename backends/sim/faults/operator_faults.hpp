@@ -10,6 +10,7 @@
 #include <map>
 #include <optional>
 #include <set>
+#include <utility>
 #include <vector>
 
 #include "backends/sim/agenda.hpp"
@@ -36,6 +37,8 @@ class OperatorFaults final : public FaultGroup, private Agenda::Doer {
   void heal(const Fault& fault, Time now) override;
   // Compares at once, and again for some time.
   void look_soon(Time now);
+  // There are other operators. This one reverts only what its faults have hit lately.
+  void leave_others_changes() { alone_ = false; }
 
  private:
   struct Wish {
@@ -60,6 +63,9 @@ class OperatorFaults final : public FaultGroup, private Agenda::Doer {
   [[nodiscard]] std::map<Text, std::int64_t> roles(Trouble kind) const;
   [[nodiscard]] std::map<Text, std::int64_t> principals(Trouble kind) const;
   [[nodiscard]] std::vector<MaintenanceWindow> schedule() const;
+  void note_hits();
+  [[nodiscard]] bool manages(Trouble kind, const Text& name) const;
+  [[nodiscard]] bool manages(const Machine& machine) const;
 
   const ProcessControl& control_;
   Loop& loop_;
@@ -79,6 +85,8 @@ class OperatorFaults final : public FaultGroup, private Agenda::Doer {
   Time until_;              // When it stops comparing.
   Duration pause_;          // Until the next comparison.
   std::uint32_t mark_ = 0;  // Of the valid agenda entry.
+  bool alone_ = true;
+  std::set<std::pair<Trouble, Text>> hits_;  // Roles, principals and hosts, unless it is alone.
 };
 
 }  // namespace meseta

@@ -31,7 +31,9 @@ AgentRoom::AgentRoom(State& m, const WaitingShape& waiting, Claim& claim, Time& 
 
 // An ordinary offer has no priority, as nobody has asked for it.
 bool AgentRoom::may_rescind(const OfferRecord& offer, const Text& role) {
-  if (const Time end = offer.made + m_.options.preemption.hold;
+  const FrameworkId holder = m_.frameworks[offer.framework].id;
+  if (const Time end =
+          offer.made + wait_for(m_.options.externals, holder, m_.options.preemption.hold);
       offer.copies > 0 && offer.held && now_ < end) {
     wake_ = std::min(wake_, end);
     return false;

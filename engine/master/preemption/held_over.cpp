@@ -50,8 +50,9 @@ void prolong_wait(const State& m, HeldOver& room, Time now) {
   } else if (!room.back) {
     room.back = m.frameworks[framework].served();
     const PreemptionOptions& options = m.options.preemption;
-    room.until = room.back ? now + options.hold
-                           : std::max(room.until, m.preemption->elected + options.recovery);
+    const Duration wait =
+        wait_for(m.options.externals, room.framework, room.back ? options.hold : options.recovery);
+    room.until = room.back ? now + wait : std::max(room.until, m.preemption->elected + wait);
   }
 }
 
@@ -69,8 +70,8 @@ void learn_preemptions(State& m, Slot agent, const RegisterAgent& message, bool 
       return one.framework == cause.framework && one.role == cause.role;
     };
     auto room = std::ranges::find_if(all, same);
-    if (room == all.end())
-      room = all.insert(room, {cause.framework, cause.role, now + m.options.preemption.hold});
+    const Duration hold = wait_for(m.options.externals, cause.framework, m.options.preemption.hold);
+    if (room == all.end()) room = all.insert(room, {cause.framework, cause.role, now + hold});
     room->shapes.push_back(cause.shape);
   }
   if (m.preemption->held_over.contains(id)) Allocator::Rooms(*m.allocator).close(id);

@@ -1,0 +1,60 @@
+#include "backends/sim/world_host.hpp"
+
+#include <algorithm>
+#include <functional>
+#include <memory>
+
+#include "backends/sim/sim_handover.hpp"
+
+namespace meseta {
+
+void WorldHost::adopt(World& world) {
+  world_ = &world;
+  world.last_ = kTimeMax - Duration{1};  // With a known end it does not look for one.
+}
+
+ProcessComponent WorldHost::create(Boot::Role role, std::uint32_t index) {
+  if (role == Boot::Role::Scheduler) return world_->cast_.create(role, index);
+  return role == Boot::Role::Master ? make_master(index) : make_agent(index);
+}
+
+void WorldHost::boot_cluster() { world_->boot_cluster(); }
+
+void WorldHost::begin_run() {
+  world_->begin_now();
+  faults()->operators().leave_others_changes();
+}
+
+void WorldHost::add_fault(const FaultSpec& fault) {
+  World& world = *world_;
+  faults()->plan().add(fault, topology(), world.scenario(), world.now());
+  if (world.handover_) return world.handover_->resume();
+  const bool has_standby = world.scenario().policy.masters > 1;
+  if (!has_standby || fault_kind(fault.kind).of != FaultKind::Of::Leadership) return;
+  world.handover_ = std::make_shared<SimHandover>(world, agenda(), election(), network().links(),
+                                                  faults()->troubles(), std::function<void()>());
+}
+
+bool WorldHost::step(Time until) {
+  World& world = *world_;
+  while (world.faults_ && world.series_.next() < until && world.series_.next() < next()) {
+    world.series_.add(world.point());
+  }
+  // Not drive(): the host also moves the clock, so what was posted for the past is due now.
+  const Time instant = std::max(next(), world.now());
+  if (instant > until) return false;
+  world.clock_.advance(instant);
+  if (agenda().next() <= loop().next()) {
+    agenda().step();
+  } else {
+    loop().step();
+  }
+  world.after_turn();
+  return true;
+}
+
+void WorldHost::look() {
+  if (world_->turns_ >= world_->next_look_) world_->look();
+}
+
+}  // namespace meseta
