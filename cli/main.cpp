@@ -2,6 +2,7 @@
 #include "cli/linux/cluster/cluster.hpp"
 #include "cli/linux/convert/convert.hpp"
 #include "cli/linux/daemons/serve.hpp"
+#include "cli/linux/external/fault.hpp"
 #include "cli/linux/mesos/mesos_programs.hpp"
 #include "cli/linux/registry/registry_commands.hpp"
 #include "cli/linux/scenarios/calibrate.hpp"
@@ -38,6 +39,7 @@ int main(int argc, char** argv) {
     for (const cli::Command& command : group) cli::add_command(command);
   }
   for (const cli::Command& command : cli::registry_commands()) cli::add_command(command);
+  for (const cli::Command& command : cli::fault_commands()) cli::add_command(command);
   cli::add_command(cli::calibrate_command());
   cli::add_backend(cli::linux_backend());
   return cli::run_meseta(argc, argv);

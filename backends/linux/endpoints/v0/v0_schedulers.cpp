@@ -215,7 +215,9 @@ bool V0Schedulers::has_session(FrameworkId framework) const {
 // empty one costs a warning in the driver's log.
 std::string V0Schedulers::agent_pid(const Incoming& registration) const {
   const bool is_pesos = registration.http_1_0 && !registration.oldest;  // It fails on an empty one.
-  return options_.leader_moves && !is_pesos ? "" : registration.to.str();
+  Pid master = registration.to;
+  master.id = "master";  // Each leader at this address has that name too.
+  return options_.leader_moves && !is_pesos ? "" : master.str();
 }
 
 // Else a driver that the master cannot reach would leave a framework behind with each repetition.
