@@ -102,7 +102,7 @@ class ExternalFaults::Parts {
       return inject(entry, {.kind = FaultSpec::Kind::Crash, .master = FaultSpec::kLeader});
     }
     if (!has_leader()) return;
-    world_.after({}, [this] { world_.replace_leader(); });
+    world_.replace_leader();
     book_.strike(entry, false);
   }
 
