@@ -52,6 +52,8 @@ struct TrialQueue {
   std::function<bool(std::uint64_t number, TrialOutcome outcome)> done;
   // Optional. Called several times a second.
   std::function<void()> tick;
+  // Optional. Called once if the first command is slow to subscribe.
+  std::function<void(const std::string& what)> warn;
 };
 
 // Runs trials side by side, until none runs and there is no next one. Nothing is left of them.
