@@ -3,6 +3,7 @@
 #include "cli/linux/convert/convert.hpp"
 #include "cli/linux/daemons/serve.hpp"
 #include "cli/linux/external/fault.hpp"
+#include "cli/linux/external/serve_command.hpp"
 #include "cli/linux/mesos/mesos_programs.hpp"
 #include "cli/linux/registry/registry_commands.hpp"
 #include "cli/linux/scenarios/calibrate.hpp"
@@ -40,6 +41,7 @@ int main(int argc, char** argv) {
   }
   for (const cli::Command& command : cli::registry_commands()) cli::add_command(command);
   for (const cli::Command& command : cli::fault_commands()) cli::add_command(command);
+  cli::add_command(cli::serve_command());
   cli::add_command(cli::calibrate_command());
   cli::add_backend(cli::linux_backend());
   return cli::run_meseta(argc, argv);

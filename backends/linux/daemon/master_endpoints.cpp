@@ -20,7 +20,7 @@ api::MasterAddress api_address(const DaemonInfo& info) {
 MasterEndpoints::MasterEndpoints(const Parts& parts, MasterSettings::Options settings)
     : gate_({parts.reactor, parts.router, parts.log, agents_, parts.master, parts.node,
              api_address(parts.pages.info()), parts.options.heartbeat_interval,
-             parts.pages.info().agent_number, parts.options.hook.get()}),
+             parts.pages.info().agent_number, parts.options.hook.get(), parts.tap}),
       schedulers_(gate_, {.realm = "mesos-master-scheduler",
                           .required = parts.options.security.frameworks}),
       changes_(parts.reactor, parts.router, parts.log, parts.master, parts.node),

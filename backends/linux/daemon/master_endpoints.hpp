@@ -31,6 +31,7 @@ class MasterEndpoints {
     NodeId node;
     DaemonPages& pages;  // With their info and their master.
     DaemonCalls& daemon_calls;
+    SchedulerTap* tap = nullptr;
   };
 
   MasterEndpoints(const Parts& parts, MasterSettings::Options settings);

@@ -41,4 +41,9 @@ HttpResponse masters_page(std::vector<CandidateReport> masters, const std::strin
   return json_response(std::move(body));
 }
 
+HttpResponse lone_master_page(const std::string& address, bool leads) {
+  return masters_page({{.address = address, .version = MESETA_VERSION, .leads = leads}},
+                      leads ? address : "", {});
+}
+
 }  // namespace meseta

@@ -12,5 +12,7 @@ namespace meseta {
 // `leader`: its address, or empty.
 [[nodiscard]] HttpResponse masters_page(std::vector<CandidateReport> masters,
                                         const std::string& leader, const std::string& why_none);
+// Of a master that knows of no others.
+[[nodiscard]] HttpResponse lone_master_page(const std::string& address, bool leads);
 
 }  // namespace meseta

@@ -53,18 +53,7 @@ List authentication_flags(const std::string& credentials, const List& required,
                    .help = "Require operators to authenticate before they change " + change + "."});
   flags.push_back({.name = "authenticate-http-readonly",
                    .help = "Require authentication to read state and sandboxes."});
-  flags.push_back({.name = "insecure", .help = "Allow remote access without authentication."});
-  flags.push_back(
-      {.name = "allowed-hosts",
-       .value = "NAMES",
-       .help = "Names that clients may use for this process, besides its hostname, localhost and "
-               "IP addresses. At most 100, separated by commas. '*' is every name.",
-       .standard = "none on loopback without TLS, else '*'"});
-  flags.push_back({.name = "allowed-origins",
-                   .value = "URLS",
-                   .help = "Web sites that may read pages with jsonp, besides this process and its "
-                           "masters. At most 100, separated by commas. '*' is every site.",
-                   .standard = "none"});
+  for (const Flag& flag : exposure_flags()) flags.push_back(flag);
   for (Flag& flag : flags) flag.group = kAccess;
   return flags;
 }
@@ -284,10 +273,7 @@ Result<void> read_security(const Flags& flags, Daemon::Options& options) {
     if (flags.has(name) && !security.can_authenticate()) return without_credentials(name);
   }
   TRY(read_admins(flags, security));
-  TRY(read_sites(flags, "allowed-hosts", is_host_name, "a name without a port",
-                 security.sites.hosts));
-  TRY(read_sites(flags, "allowed-origins", is_origin,
-                 "an origin such as https://tools.example:8443", security.sites.origins));
+  TRY(read_known_sites(flags, security.sites));
   auto caller = caller_of(flags);
   TRY(caller);
   if (caller->tls && caller->tls->options().certificate.empty()) {
@@ -295,6 +281,30 @@ Result<void> read_security(const Flags& flags, Daemon::Options& options) {
   }
   security.caller = *std::move(caller);
   return check_exposure(flags, options);
+}
+
+std::vector<Flag> exposure_flags() {
+  List flags;
+  flags.push_back({.name = "insecure", .help = "Allow remote access without authentication."});
+  flags.push_back(
+      {.name = "allowed-hosts",
+       .value = "NAMES",
+       .help = "Names that clients may use for this process, besides its hostname, localhost and "
+               "IP addresses. At most 100, separated by commas. '*' is every name.",
+       .standard = "none on loopback without TLS, else '*'"});
+  flags.push_back({.name = "allowed-origins",
+                   .value = "URLS",
+                   .help = "Web sites that may read pages with jsonp, besides this process and its "
+                           "masters. At most 100, separated by commas. '*' is every site.",
+                   .standard = "none"});
+  return flags;
+}
+
+Result<void> read_known_sites(const Flags& flags, KnownSites& sites) {
+  TRY(read_sites(flags, "allowed-hosts", is_host_name, "a name without a port", sites.hosts));
+  TRY(read_sites(flags, "allowed-origins", is_origin,
+                 "an origin such as https://tools.example:8443", sites.origins));
+  return {};
 }
 
 }  // namespace meseta::cli

@@ -15,6 +15,10 @@ namespace meseta::cli {
 [[nodiscard]] CommandLine with_agent_security(CommandLine line);
 [[nodiscard]] CommandLine with_client_security(CommandLine line);
 
+// --insecure, --allowed-hosts and --allowed-origins.
+[[nodiscard]] std::vector<Flag> exposure_flags();
+[[nodiscard]] Result<void> read_known_sites(const Flags& flags, KnownSites& sites);
+
 // The credential and the TLS settings with which to connect to a daemon.
 [[nodiscard]] Result<Caller> caller_of(const Flags& flags);
 

@@ -28,7 +28,10 @@ V0Schedulers::V0Schedulers(Options options)
                      options_.gate.options().log, options_.security,
                      options_.v0.authentication_timeout,
                      [this](const Pid& pid) { return drivers_.contains(pid); }) {
-  options_.messenger.receive_at("master", [this](const Incoming& message) { handle(message); });
+  const auto receive = [this](const Incoming& message) { handle(message); };
+  options_.messenger.receive_at("master", receive);
+  const std::string& own = options_.gate.options().address.process;
+  if (own != "master") options_.messenger.receive_at(own, receive);
 }
 
 void V0Schedulers::begin() { elected_at_ = now(); }
