@@ -8,6 +8,7 @@ set(busy agent_access agent_api bounded_memory calibrate database database_image
 # These do so for half of their time, or have short timers that a crowded computer would miss.
 set(half_busy cni docker_downloads docker_faults docker_parameters docker_pull docker_rights downloads exec full_disk podman store_faults traffic
               docker_disk docker_secrets docker_services docker_volume_crash docker_volume_mounts volume_mounts shop up_pacing up_proxy field_effects docker_field_effects
+              external_processes
               docker_convert jvm_executor_faults jvm_masters jvm_executor jvm_scheduler jvm_state store_namespaces up_images v0_executor v0_scheduler)
 # The long ones start first: seconds on an idle computer.
 set(costs spark 70 service_commands 100 up_addresses 90 up_data 90 shop 80 service_drain 60 hosted_state 50 listings_client 40 jvm_masters 30
