@@ -34,6 +34,13 @@ std::vector<Command>& known() {
   return commands;
 }
 
+const CommandLine* line_named(const std::string& name) {
+  for (const Command& command : known()) {
+    if (command.line->command == name) return command.line;
+  }
+  return nullptr;
+}
+
 // Makes one argument of a name with two words, such as `quota set`.
 void join_name(std::vector<std::string>& arguments) {
   const auto first = arguments.begin() + (arguments.front() == "help" ? 1 : 0);
@@ -43,6 +50,10 @@ void join_name(std::vector<std::string>& arguments) {
     return command.line->command.starts_with(*first + " ");
   });
   if (!has_verbs) return;
+  // The first word can have an argument of its own, as in `fault new_leader`.
+  const CommandLine* const group = line_named(*first);
+  const bool is_verb = first[1] == "list" || line_named(*first + " " + first[1]) != nullptr;
+  if (!is_verb && group != nullptr && !group->argument.empty()) return;
   if (first[1] != "list") *first += " " + first[1];  // The first word alone lists.
   arguments.erase(first + 1);
 }
