@@ -1,7 +1,9 @@
+#include "cli/check/check.hpp"
 #include "cli/commands.hpp"
 #include "cli/linux/cluster/cluster.hpp"
 #include "cli/linux/convert/convert.hpp"
 #include "cli/linux/daemons/serve.hpp"
+#include "cli/linux/external/check_external.hpp"
 #include "cli/linux/external/fault.hpp"
 #include "cli/linux/external/serve_command.hpp"
 #include "cli/linux/mesos/mesos_programs.hpp"
@@ -44,5 +46,6 @@ int main(int argc, char** argv) {
   cli::add_command(cli::serve_command());
   cli::add_command(cli::calibrate_command());
   cli::add_backend(cli::linux_backend());
+  cli::set_external_check(cli::check_external);
   return cli::run_meseta(argc, argv);
 }

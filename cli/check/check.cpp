@@ -1,9 +1,12 @@
 #include "cli/check/check.hpp"
 
+#include <algorithm>
 #include <csignal>
 #include <utility>
 
 #include "cli/check/explain.hpp"
+#include "cli/check/external_flags.hpp"
+#include "cli/check/junit.hpp"
 #include "cli/check/verdict.hpp"
 #include "cli/flags/exit_status.hpp"
 #include "cli/flags/module_flags.hpp"
@@ -15,6 +18,8 @@
 namespace meseta::cli {
 
 namespace {
+
+int (*external_check)(const Flags& flags) = nullptr;
 
 Result<void> record(const CheckPlan& plan) {
   auto worker = Worker::start();
@@ -32,7 +37,30 @@ int status_of_verdict(const Verdict& verdict, const CheckPlan& plan) {
   return plan.require_coverage && !verdict.covered() ? Uncovered : Met;
 }
 
-int check(const Flags& flags) {
+JUnitSuite suite_of_campaign(const CheckPlan& plan, const Campaign& campaign,
+                             const Verdict& verdict, const Result<void>& ran) {
+  JUnitSuite suite{.name = verdict.scenario};
+  // Only a campaign that has ended has no gaps between its seeds.
+  const std::uint64_t listed = ran ? std::min(verdict.seeds, kJUnitPassesMax) : 0;
+  for (std::uint64_t i = 0; i < listed; ++i) {
+    const std::uint64_t seed = plan.campaign.first_seed + i;
+    if (!campaign.failed().contains(seed)) suite.cases.push_back({.name = seed_name(seed)});
+  }
+  suite.add_other_passes(verdict.seeds - campaign.failed().size() - suite.cases.size());
+  for (const Verdict::Failure& failure : verdict.failures) {
+    suite.cases.push_back({.name = seed_name(failure.seed),
+                           .outcome = JUnitSuite::Outcome::Failure,
+                           .type = "violation",
+                           .message = failure.what,
+                           .details = failure_text(failure)});
+  }
+  if (plan.require_coverage) suite.add_coverage(verdict);
+  if (!ran) suite.add_error(ran.error().message);
+  return suite;
+}
+
+int check_simulation(const Flags& flags) {
+  const Stopwatch since;
   auto plan = plan_check(flags);
   if (!plan) return bad_input(plan.error().message);
   std::signal(SIGPIPE, SIG_IGN);  // A worker that has crashed is a result, not an error.
@@ -57,13 +85,40 @@ int check(const Flags& flags) {
   const auto kept = plan->history ? record(*plan) : Result<void>();
   if (!kept) complain(kept.error().message);
   if (!kept && status == Met) status = BadInput;
+  if (plan->junit) {
+    JUnitSuite suite = suite_of_campaign(*plan, campaign, verdict, ran);
+    suite.took = since.elapsed();
+    status = write_junit(*plan->junit, suite, status);
+  }
   return print_out(plan->json ? verdict_json(verdict) : verdict_text(verdict), status);
+}
+
+int check(const Flags& flags) {
+  if (!flags.command().empty()) {
+    if (external_check != nullptr) return external_check(flags);
+    return bad_input(
+        "`check -- COMMAND` needs the Linux backend, which this program lacks; use the full "
+        "`meseta`");
+  }
+  for (const Flag& flag : external_flags()) {
+    if (flags.has(flag.name))
+      return bad_input("--" + flag.name + ": is only for an external framework; add `-- COMMAND`");
+  }
+  return check_simulation(flags);
+}
+
+CommandLine with_external_flags(CommandLine line) {
+  line.may_take_command = true;
+  for (Flag& flag : external_flags()) line.flags.push_back(std::move(flag));
+  return line;
 }
 
 }  // namespace
 
+void set_external_check(int (*run)(const Flags& flags)) { external_check = run; }
+
 Command check_command() {
-  static const CommandLine kLine = with_authorizer_flag(
+  static const CommandLine kLine = with_external_flags(with_authorizer_flag(
       {.command = "check",
        .argument = "SCENARIO",
        .summary = "Run a scenario under random faults, with many seeds.",
@@ -72,13 +127,19 @@ Command check_command() {
            "Then, within some time, a master must lead, all views of the cluster must agree, and "
            "no task may wait. Each seed runs twice, and must give the same results. Failing "
            "scenarios are shrunk.\n\n"
-           "The exit status is 0 if no seed failed, 2 for invalid input, 3 if a seed failed, and 4 "
+           "With a COMMAND it tests that framework, in any language. Each seed starts it once, "
+           "with "
+           "the address of a simulated cluster in place of {master} and in MESOS_MASTER, and a "
+           "folder of its own in place of {folder} and in MESETA_FOLDER. Faults also hit its "
+           "connection. It fails if it does not know the state of its tasks in the end.\n\n"
+           "The exit status is 0 if no seed failed, 2 for invalid input or a seed without a "
+           "verdict, 3 if a seed failed, and 4 "
            "if --require-coverage found that something did not occur.",
        .flags = {
            {.name = "seeds",
             .value = "A..B",
             .help = "Seeds to run, or a single one.",
-            .standard = "1..100"},
+            .standard = "1..100, or 1..50 with a command"},
            {.name = "for",
             .value = std::string(kDuration),
             .help = "Time for which to start new seeds.",
@@ -87,7 +148,7 @@ Command check_command() {
             .value = "N",
             .help = "Number of runs at the same time.",
             .range = "1 to 1024",
-            .standard = "the number of processors"},
+            .standard = "the number of processors, or up to 64 with a command"},
            {.name = "faults",
             .value = "KIND,...",
             .help = "Kinds of random faults to add to those of the scenario, or all, or none.",
@@ -102,14 +163,19 @@ Command check_command() {
             .standard = "the current folder"},
            {.name = "history",
             .value = "FILE",
-            .help = "Write all events to this file, for `meseta replay`. Needs a single seed.",
+            .help = "Write all events to this file, for `meseta replay`. Needs a single seed, and "
+                    "no command.",
             .standard = "none"},
            {.name = "fail-fast", .help = "Stop at the first failure, and do not shrink it."},
            {.name = "require-coverage",
             .help = "Exit with status 4 if a kind of fault never occurred, or a probe in the code "
                     "was never reached."},
            {.name = "json", .help = "Print the results as one JSON object."},
-       }});
+           {.name = "junit",
+            .value = "FILE",
+            .help = "Write the results to this file as JUnit XML.",
+            .standard = "none"},
+       }}));
   return {Purpose::Simulate, &kLine, check};
 }
 

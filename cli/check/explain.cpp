@@ -1,15 +1,12 @@
 #include "cli/check/explain.hpp"
 
-#include <algorithm>
-#include <cerrno>
 #include <string>
 #include <utility>
 
+#include "cli/check/reproduction.hpp"
 #include "cli/check/shrink.hpp"
 #include "cli/flags/exit_status.hpp"
-#include "cli/flags/module_flags.hpp"
 #include "text/output_file.hpp"
-#include "text/shell_word.hpp"
 
 namespace meseta::cli {
 
@@ -17,31 +14,6 @@ namespace {
 
 constexpr Duration kShrinkingLasts = seconds(60);
 constexpr std::size_t kShrunkMax = 3;  // Further failures are reported as they were found.
-
-std::string check_command_for(const std::string& path, const std::string& more,
-                              const std::string& seeds) {
-  return shell_word(program_invocation_name) + " check " + shell_word(path) + more +
-         shell_words(module_arguments()) + " --seeds " + seeds;
-}
-
-// The flags that change the scenario, except --seeds.
-std::string scenario_flags(const CheckPlan& plan) {
-  std::string more;
-  for (const std::string& text : plan.overrides) more += " --set " + shell_word(text);
-  if (plan.faults != "all") more += " --faults " + plan.faults;
-  return more;
-}
-
-// The lines as a comment in YAML.
-std::string as_comment(const std::string& lines) {
-  std::string text;
-  for (std::size_t at = 0; at < lines.size();) {
-    const std::size_t end = std::min(lines.find('\n', at), lines.size());
-    text += (end == at ? "#" : "# " + lines.substr(at, end - at)) + "\n";
-    at = end + 1;
-  }
-  return text;
-}
 
 Verdict::Failure as_found(const CheckPlan& plan, const Trial& trial) {
   return {.seed = trial.seed,

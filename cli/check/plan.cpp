@@ -1,13 +1,16 @@
 #include "cli/check/plan.hpp"
 
 #include <algorithm>
+#include <filesystem>
 #include <utility>
 
 #include "cli/flags/exit_status.hpp"
 #include "cli/flags/jobs_flag.hpp"
 #include "engine/base/closest.hpp"
 #include "engine/base/try.hpp"
+#include "model/reader/external_section.hpp"
 #include "model/reader/reader.hpp"
+#include "model/scenario/external_kinds.hpp"
 #include "model/scenario/fault_kinds.hpp"
 #include "model/scenario/forms.hpp"
 #include "modules/loader/modules.hpp"
@@ -20,6 +23,7 @@ namespace meseta::cli {
 namespace {
 
 constexpr std::uint64_t kSeeds = 100;  // If neither --seeds nor --for is given.
+constexpr std::uint64_t kExternalSeeds = 50;
 
 Result<void> read_seeds(const Flags& flags, Campaign::Options& campaign) {
   if (const auto text = flags.get("for")) {
@@ -48,29 +52,47 @@ std::string comma_list(const std::vector<std::string>& names) {
 Result<std::vector<FaultSpec::Kind>> read_kinds(const std::string& text) {
   std::vector<FaultSpec::Kind> kinds;
   if (text == "none") return kinds;
-  std::vector<std::string> names;
-  for (const FaultKind& kind : fault_kinds()) {
-    if (text == "all") kinds.push_back(kind.kind);
-    names.emplace_back(kind.name);
+  if (text == "all") {
+    for (const FaultKind& kind : fault_kinds()) kinds.push_back(kind.kind);
+    return kinds;
   }
-  if (text == "all") return kinds;
-  for (std::size_t at = 0; at <= text.size();) {
-    const std::size_t end = std::min(text.find(',', at), text.size());
-    const std::string name = text.substr(at, end - at);
-    const FaultKind* const kind = find_fault_kind(name);
-    if (kind == nullptr) {
-      const std::string near(closest(name, names));
-      return refuse("--faults: unknown kind '" + name + "'; " +
-                    (near.empty() ? "expected all, none, or some of " + comma_list(names)
-                                  : "did you mean '" + near + "'?"));
-    }
-    kinds.push_back(kind->kind);
-    at = end + 1;
-  }
+  const auto names = read_kind_names(text);
+  TRY(names);
+  for (const std::string& name : *names) kinds.push_back(find_fault_kind(name)->kind);
   return kinds;
 }
 
+Result<void> check_junit_file(const CheckPlan& plan) {
+  if (!plan.junit) return {};
+  std::error_code ignored;
+  if (plan.junit == plan.history ||
+      std::filesystem::equivalent(*plan.junit, plan.scenario_path, ignored)) {
+    return invalid_value("--junit", *plan.junit, "a file that is not the scenario or the history");
+  }
+  return check_file("--junit", *plan.junit);
+}
+
 }  // namespace
+
+Result<std::vector<std::string>> read_kind_names(const std::string& text,
+                                                 std::vector<std::string> names) {
+  for (const FaultKind& kind : fault_kinds()) names.emplace_back(kind.name);
+  std::vector<std::string> given;
+  for (std::size_t at = 0; at <= text.size();) {
+    const std::size_t end = std::min(text.find(',', at), text.size());
+    const std::string& name = given.emplace_back(text.substr(at, end - at));
+    at = end + 1;
+    if (std::find(names.begin(), names.end(), name) != names.end()) continue;
+    if (find_external_kind(name) != nullptr) {
+      return refuse("--faults: '" + name + "' hits an external framework; add `-- COMMAND`");
+    }
+    const std::string near(closest(name, names));
+    return refuse("--faults: unknown kind '" + name + "'; " +
+                  (near.empty() ? "expected all, none, or some of " + comma_list(names)
+                                : "did you mean '" + near + "'?"));
+  }
+  return given;
+}
 
 Result<CheckPlan> plan_check(const Flags& flags) {
   CheckPlan plan{.scenario_path = flags.argument(),
@@ -79,9 +101,11 @@ Result<CheckPlan> plan_check(const Flags& flags) {
                  .out = flags.get("out").value_or("."),
                  .history = flags.get("history"),
                  .require_coverage = flags.has("require-coverage"),
-                 .json = flags.has("json")};
+                 .json = flags.has("json"),
+                 .junit = flags.get("junit")};
+  const bool external = !flags.command().empty();
   Campaign::Options& campaign = plan.campaign;
-  campaign.last_seed = kSeeds;
+  campaign.last_seed = external ? kExternalSeeds : kSeeds;
   campaign.fail_fast = flags.has("fail-fast");
   TRY(read_seeds(flags, campaign));
   if (plan.history && campaign.first_seed != campaign.last_seed) {
@@ -90,13 +114,15 @@ Result<CheckPlan> plan_check(const Flags& flags) {
   const auto jobs = jobs_of(flags);
   TRY(jobs);
   campaign.jobs = *jobs;
-  auto kinds = read_kinds(plan.faults);
+  auto kinds = read_kinds(external ? "none" : plan.faults);
   TRY(kinds);
   campaign.request.kinds = std::move(*kinds);
 
   std::vector<std::string> warnings;
   auto scenario = read_scenario(plan.scenario_path, plan.overrides, &warnings);
   TRY(scenario);
+  if (const auto unused = unused_external(*scenario); unused && !external)
+    warnings.push_back(*unused);
   for (const std::string& warning : warnings) complain("warning: " + warning);
   if (!scenario->duration) {
     return refuse(plan.scenario_path +
@@ -105,6 +131,7 @@ Result<CheckPlan> plan_check(const Flags& flags) {
   TRY(process_modules().check_policy(scenario->policy.allocator));
   campaign.request.scenario = std::move(*scenario);
   TRY(check_folder("--out", plan.out));
+  TRY(check_junit_file(plan));
   if (!plan.history) return plan;
   TRY(check_file("--history", *plan.history));
   return plan;

@@ -20,8 +20,14 @@ struct CheckPlan {
   std::optional<std::string> history;  // The file for the events of the only seed.
   bool require_coverage = false;
   bool json = false;
+  std::optional<std::string> junit = {};  // The file for the results as JUnit XML.
 };
 
+// With a command, the kinds of faults are left to the caller.
 [[nodiscard]] Result<CheckPlan> plan_check(const Flags& flags);
+
+// The names in a value of --faults. Each is that of a FaultKind, or among `names`.
+[[nodiscard]] Result<std::vector<std::string>> read_kind_names(const std::string& text,
+                                                               std::vector<std::string> names = {});
 
 }  // namespace meseta::cli

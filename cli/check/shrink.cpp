@@ -1,84 +1,21 @@
 #include "cli/check/shrink.hpp"
 
 #include <algorithm>
-#include <filesystem>
 #include <memory>
 #include <utility>
 
+#include "cli/check/reproduction.hpp"
 #include "cli/check/worker.hpp"
+#include "model/reader/external_section.hpp"
 #include "model/reader/reader.hpp"
 #include "model/reader/reduction.hpp"
-#include "model/reader/scenario_tree.hpp"
 #include "model/scenario/fault_kinds.hpp"
-#include "model/scenario/fault_size.hpp"
-#include "model/scenario/forms.hpp"
-#include "modules/loader/modules.hpp"
 #include "text/file.hpp"
 #include "text/yaml_text.hpp"
 
 namespace meseta::cli {
 
 namespace {
-
-YamlNode scalar(std::string text) {
-  YamlNode node;
-  node.kind = YamlNode::Kind::Scalar;
-  node.text = std::move(text);
-  return node;
-}
-
-void set(YamlNode& map, const char* key, YamlNode value) {
-  if (YamlNode* const known = map.find(key)) {
-    *known = std::move(value);
-  } else {
-    map.entries.push_back({.key = key, .place = {}, .value = std::move(value)});
-  }
-}
-
-YamlNode yaml_of(const FaultSpec& fault) {
-  const FaultKind& kind = fault_kind(fault.kind);
-  YamlNode map;
-  map.kind = YamlNode::Kind::Map;
-  set(map, "at", scalar(print_duration(fault.at.ns)));
-  set(map, "kind", scalar(std::string(kind.name)));
-  const std::pair<const char*, const std::string&> victims[] = {{"domain", fault.domain},
-                                                                {"agents", fault.agents},
-                                                                {"framework", fault.framework},
-                                                                {"master", fault.master}};
-  for (const auto& [key, name] : victims) {
-    if (!name.empty()) set(map, key, scalar(name));
-  }
-  if (fault.heal) set(map, "for", scalar(print_duration(fault.heal->ns)));
-  if (kind.unit != FaultKind::Unit::None) {
-    set(map, "size", scalar(print_fault_size(kind, fault.size)));
-  }
-  return map;
-}
-
-void anchor_path(YamlNode& path, const std::filesystem::path& file) {
-  const auto from = path.place.overridden() ? std::filesystem::path() : file.parent_path();
-  path.text = shortened_path(std::filesystem::absolute(from / path.text));
-}
-
-// Makes the paths of traces absolute, as the shrunk scenario may be in another folder.
-void anchor_traces(YamlNode& root, const std::filesystem::path& file) {
-  YamlNode* const traces = root.find("traces");
-  if (traces == nullptr) return;
-  for (YamlNode& trace : traces->items) {
-    YamlNode* const folder = trace.find("dir");
-    if (folder != nullptr) anchor_path(*folder, file);
-  }
-}
-
-// The same for the script of the policy. The policies that it is compared with are left out.
-void anchor_policy(YamlNode& root, const std::filesystem::path& file) {
-  YamlNode* const policy = root.find("policy");
-  if (policy == nullptr) return;
-  std::erase_if(policy->entries,
-                [](const YamlEntry& entry) { return entry.key == "compare_with"; });
-  YamlNode* const name = policy->find("allocator");
-  if (name != nullptr && is_policy_script(name->text)) anchor_path(*name, file);
-}
 
 // Whether all faults are healed by the end of the scenario's duration.
 bool all_heals(const Scenario& scenario) {
@@ -120,7 +57,7 @@ class Shrinker {
     reduce(
         *root, [this](const YamlNode& smaller) { return fails(smaller, false); },
         [this] { return since_.elapsed() > lasts_; });
-    set(*root, "seed", scalar(std::to_string(culprit_.trial.seed)));
+    set_seed(*root, culprit_.trial.seed);
     if (!fails(*root, true)) return refuse("the failure does not occur in each run");
     return Shrunk{.yaml = yaml_text(*root), .trial = std::move(last_), .tried = tried_};
   }
@@ -128,13 +65,8 @@ class Shrinker {
  private:
   // The scenario as it ran: with overrides, and with the random faults in its list.
   Result<YamlNode> whole_scenario() {
-    const auto text = files_.read(culprit_.path);
-    if (!text) return tl::unexpected(text.error());
-    const Sources sources{.file = culprit_.path, .overrides = culprit_.overrides};
-    auto root = scenario_tree(*text, sources);
+    auto root = portable_scenario(culprit_.path, culprit_.overrides);
     if (!root) return root;
-    anchor_traces(*root, culprit_.path);
-    anchor_policy(*root, culprit_.path);
     auto scenario = parse(*root);
     if (!scenario) return tl::unexpected(scenario.error());
     scenario->seed = culprit_.trial.seed;
@@ -142,9 +74,9 @@ class Shrinker {
     YamlNode faults;
     faults.kind = YamlNode::Kind::List;
     for (const FaultSpec& fault : faults_of({.scenario = *scenario, .kinds = culprit_.kinds})) {
-      faults.items.push_back(yaml_of(fault));
+      faults.items.push_back(yaml_of_fault(fault));
     }
-    set(*root, "faults", std::move(faults));
+    value_at(*root, "faults") = std::move(faults);
     return root;
   }
 

@@ -47,6 +47,18 @@ Verdict verdict_on(const Campaign& campaign, const TrialRequest& request) {
   return verdict;
 }
 
+std::string failure_text(const Verdict::Failure& failure) {
+  std::string text = "seed " + std::to_string(failure.seed) + ": " + failure.what + "\n";
+  if (!failure.scenario.empty()) {
+    text += "  shrunk to: " + failure.scenario + " (" + with_separators(failure.tried) +
+            " scenarios tried)\n";
+  }
+  text += "  repeat with: " + failure.again + "\n";
+  if (!failure.last_events.empty())
+    text += "  last events before the failure:\n" + failure.last_events;
+  return text;
+}
+
 std::string verdict_text(const Verdict& verdict) {
   std::string text =
       verdict.scenario + ": " + with_separators(verdict.seeds) +
@@ -58,22 +70,12 @@ std::string verdict_text(const Verdict& verdict) {
   text += list_line("faults that never occurred: ", verdict.kinds_missing);
   text += list_line("probes that were never reached: ", verdict.probes_missing);
   for (const Verdict::Failure& failure : verdict.failures) {
-    text += "\nseed " + std::to_string(failure.seed) + ": " + failure.what + "\n";
-    if (!failure.scenario.empty()) {
-      text += "  shrunk to: " + failure.scenario + " (" + with_separators(failure.tried) +
-              " scenarios tried)\n";
-    }
-    text += "  repeat with: " + failure.again + "\n";
-    if (!failure.last_events.empty())
-      text += "  last events before the failure:\n" + failure.last_events;
+    text += "\n" + failure_text(failure);
   }
   return text + (verdict.failures.empty() ? "no seed failed\n" : "");
 }
 
-std::string verdict_json(const Verdict& verdict) {
-  std::string text;
-  JsonWriter json(text);
-  json.open_object();
+void write_counts(JsonWriter& json, const Verdict& verdict) {
   json.key("seeds").number(verdict.seeds);
   json.key("events").number(verdict.events);
   json.key("simulated_seconds").number(simulated_seconds(verdict));
@@ -81,14 +83,25 @@ std::string verdict_json(const Verdict& verdict) {
   json.key("kinds_total").number(verdict.kinds_total);
   json.key("probes_hit").number(verdict.probes_total - verdict.probes_missing.size());
   json.key("probes_total").number(verdict.probes_total);
+}
+
+void write_failure(JsonWriter& json, const Verdict::Failure& failure) {
+  json.key("seed").number(failure.seed);
+  json.key("what").text(failure.what);
+  json.key("scenario").text(failure.scenario);
+  json.key("again").text(failure.again);
+  json.key("last_events").text(failure.last_events);
+}
+
+std::string verdict_json(const Verdict& verdict) {
+  std::string text;
+  JsonWriter json(text);
+  json.open_object();
+  write_counts(json, verdict);
   json.key("failures").open_array();
   for (const Verdict::Failure& failure : verdict.failures) {
     json.open_object();
-    json.key("seed").number(failure.seed);
-    json.key("what").text(failure.what);
-    json.key("scenario").text(failure.scenario);
-    json.key("again").text(failure.again);
-    json.key("last_events").text(failure.last_events);
+    write_failure(json, failure);
     json.close();
   }
   json.close();

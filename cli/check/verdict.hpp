@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "cli/check/campaign.hpp"
+#include "text/json_writer.hpp"
 
 namespace meseta::cli {
 
@@ -37,5 +38,10 @@ Verdict verdict_on(const Campaign& campaign, const TrialRequest& request);
 
 std::string verdict_text(const Verdict& verdict);
 std::string verdict_json(const Verdict& verdict);
+
+// Parts of these. The keys go into an object that is open.
+std::string failure_text(const Verdict::Failure& failure);
+void write_counts(JsonWriter& json, const Verdict& verdict);
+void write_failure(JsonWriter& json, const Verdict::Failure& failure);
 
 }  // namespace meseta::cli

@@ -111,6 +111,29 @@ Result<void> check_not_empty(const CommandLine& line, const Flags& flags,
 
 std::string repeated(const std::string& name) { return name + " is given more than once"; }
 
+// Takes an optional command, which is what follows `--`, from the positional arguments.
+Result<std::vector<std::string>> split_command(const CommandLine& line,
+                                               std::span<const std::string> arguments,
+                                               std::vector<std::string>& positionals) {
+  const auto dashes = std::find(arguments.begin(), arguments.end(), "--");
+  if (!line.may_take_command || dashes == arguments.end()) return {};
+  std::vector<std::string> command(dashes + 1, arguments.end());
+  if (command.empty() || command.front().empty()) return refuse("missing COMMAND after `--`");
+  // `--` can also stand before an argument that begins with a dash, or be the value of a flag.
+  if (positionals.size() < std::max<std::size_t>(command.size(), 2)) return {};
+  positionals.resize(positionals.size() - command.size());
+  return command;
+}
+
+std::string unexpected_argument(const CommandLine& line, const std::string& extra,
+                                std::size_t most) {
+  const std::size_t url = extra.find("://");  // It may have a password.
+  return "unexpected argument '" +
+         (url == std::string::npos ? extra : extra.substr(0, url) + "://...") + "'; expected " +
+         (most == 0 ? "only flags" : (most == 1 ? "one " : "") + line.argument) +
+         (line.may_take_command ? ", and `--` before a command" : "");
+}
+
 }  // namespace
 
 std::string CommandLine::nearest(std::string name) const {
@@ -214,9 +237,12 @@ Result<Flags> parse_flags(const CommandLine& line, std::span<const std::string> 
     if (flags.has(flag->name)) return refuse(repeated("--" + flag->name));
     flags.given_[flag->name].declined = true;
   }
-  const std::vector<std::string> positionals = flags.all(kArgument);
+  std::vector<std::string> positionals = flags.all(kArgument);
   flags.given_.erase(kArgument);
   if (flags.has("help")) return flags;
+  auto command = split_command(line, arguments, positionals);
+  TRY(command);
+  flags.command_ = *std::move(command);
   const std::size_t most =
       line.argument.empty() ? 0 : 1 + std::count(line.argument.begin(), line.argument.end(), ' ');
   const bool many = line.argument.ends_with("FILE...");
@@ -228,12 +254,7 @@ Result<Flags> parse_flags(const CommandLine& line, std::span<const std::string> 
     flags.command_.assign(positionals.begin() + static_cast<std::ptrdiff_t>(most),
                           positionals.end());
   } else if (positionals.size() > most && !many) {
-    const std::string& extra = positionals[most];
-    const std::size_t url = extra.find("://");  // It may have a password.
-    return refuse("unexpected argument '" +
-                  (url == std::string::npos ? extra : extra.substr(0, url) + "://...") +
-                  "'; expected " +
-                  (most == 0 ? "only flags" : (most == 1 ? "one " : "") + line.argument));
+    return refuse(unexpected_argument(line, positionals[most], most));
   }
   if (positionals.size() < most && !line.argument_optional) {
     return refuse("missing " + line.argument + "; expected `meseta " + line.command + " " +

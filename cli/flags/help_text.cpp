@@ -78,6 +78,7 @@ std::string usage_of(const CommandLine& line) {
   if (!line.argument.empty()) {
     usage += line.argument_optional ? " [" + line.argument + "]" : " " + line.argument;
   }
+  if (line.may_take_command) return usage + " [FLAGS] [-- COMMAND [ARGUMENT...]]";
   return usage + (line.takes_command ? " [FLAGS] -- COMMAND [ARGUMENT...]" : " [FLAGS]");
 }
 

@@ -47,12 +47,14 @@ std::string progress_text(const ProgressState& state, Duration elapsed) {
 }
 
 void Progress::show(const ProgressState& state) {
-  const Duration elapsed = watch_.elapsed();
-  std::string text = progress_text(state, elapsed);
+  show_text(progress_text(state, watch_.elapsed()));
+}
+
+void Progress::show_text(std::string text) {
   text.resize(std::min(text.size(), width_ - 1));
   std::fprintf(stderr, "\r\x1b[K%s", text.c_str());
   std::fflush(stderr);
-  next_ = elapsed + kInterval;
+  next_ = watch_.elapsed() + kInterval;
   shown_ = true;
 }
 

@@ -33,6 +33,7 @@ class Progress {
   // Whether it is time for the next show().
   [[nodiscard]] bool due() const { return terminal_ && watch_.elapsed() >= next_; }
   void show(const ProgressState& state);
+  void show_text(std::string text);
   void clear();
 
  private:

@@ -1,0 +1,36 @@
+#include "cli/check/external_flags.hpp"
+
+namespace meseta::cli {
+
+std::vector<Flag> external_flags() {
+  std::vector<Flag> flags{
+      {.name = "speed",
+       .value = "FACTOR",
+       .help =
+           "Simulated seconds in one real second. Timeouts that wait for the framework stay real.",
+       .range = "1 to 1000",
+       .standard = "such that the scenario's duration takes 10 seconds"},
+      {.name = "settle",
+       .value = std::string(kDuration),
+       .help = "Real time that the framework has to reconcile, after the faults have healed and "
+               "its stream was ended.",
+       .range = "1s to 1h",
+       .standard = "20s"},
+      {.name = "start-timeout",
+       .value = std::string(kDuration),
+       .help = "Real time that the command has to subscribe.",
+       .range = "1s to 1h",
+       .standard = "1m"},
+      {.name = "kill", .help = "Also kill the command with SIGKILL, and start it again."},
+      {.name = "restart", .help = "Start the command again when it fails, as a supervisor does."},
+      {.name = "repeat",
+       .value = "N",
+       .help = "Number of repetitions of a shrunk scenario. With 0, failures are not shrunk.",
+       .range = "0 to 100",
+       .standard = "5"},
+  };
+  for (Flag& flag : flags) flag.group = "With a command";
+  return flags;
+}
+
+}  // namespace meseta::cli

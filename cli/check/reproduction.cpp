@@ -1,0 +1,102 @@
+#include "cli/check/reproduction.hpp"
+
+#include <algorithm>
+#include <cerrno>
+#include <filesystem>
+
+#include "cli/flags/module_flags.hpp"
+#include "engine/base/try.hpp"
+#include "model/reader/scenario_tree.hpp"
+#include "modules/loader/modules.hpp"
+#include "text/file.hpp"
+#include "text/shell_word.hpp"
+
+namespace meseta::cli {
+
+namespace {
+
+void anchor_path(YamlNode* path, const std::filesystem::path& file) {
+  if (path == nullptr || path->kind != YamlNode::Kind::Scalar) return;
+  const auto from = path->place.overridden() ? std::filesystem::path() : file.parent_path();
+  path->text = shortened_path(std::filesystem::absolute(from / path->text));
+}
+
+// Each item is a path, or has one under this key.
+void anchor_items(YamlNode* list, const char* key, const std::filesystem::path& file) {
+  if (list == nullptr) return;
+  for (YamlNode& item : list->items)
+    anchor_path(item.entries.empty() ? &item : item.find(key), file);
+}
+
+void anchor_services(YamlNode* list, const std::filesystem::path& file) {
+  if (list == nullptr) return;
+  for (YamlNode& service : list->items) {
+    for (const char* key : {"files", "templates"}) anchor_items(service.find(key), "file", file);
+  }
+}
+
+// The policies that it is compared with are left out.
+void anchor_policy(YamlNode* policy, const std::filesystem::path& file) {
+  if (policy == nullptr) return;
+  std::erase_if(policy->entries,
+                [](const YamlEntry& entry) { return entry.key == "compare_with"; });
+  YamlNode* const name = policy->find("allocator");
+  if (name != nullptr && is_policy_script(name->text)) anchor_path(name, file);
+}
+
+void anchor_costs(YamlNode* costs, const std::filesystem::path& file) {
+  YamlNode* const name = costs == nullptr ? nullptr : costs->find("profile");
+  if (name != nullptr && name->text != "default" && name->text != "none") anchor_path(name, file);
+}
+
+}  // namespace
+
+Result<YamlNode> portable_scenario(const std::string& path,
+                                   const std::vector<std::string>& overrides) {
+  const auto text = DiskFiles().read(path);
+  TRY(text);
+  auto root = scenario_tree(*text, {.file = path, .overrides = overrides});
+  TRY(root);
+  anchor_items(root->find("traces"), "dir", path);
+  anchor_items(root->find("listings"), "template", path);
+  for (const char* key : {"services", "jobs"}) anchor_services(root->find(key), path);
+  anchor_policy(root->find("policy"), path);
+  anchor_costs(root->find("costs"), path);
+  return root;
+}
+
+YamlNode& value_at(YamlNode& map, const std::string& key) {
+  if (YamlNode* const known = map.find(key)) return *known;
+  map.kind = YamlNode::Kind::Map;
+  map.entries.push_back({.key = key, .place = {}, .value = {}});
+  return map.entries.back().value;
+}
+
+void set_seed(YamlNode& root, std::uint64_t seed) {
+  value_at(root, "seed") = {.kind = YamlNode::Kind::Scalar, .text = std::to_string(seed)};
+}
+
+std::string check_command_for(const std::string& path, const std::string& more,
+                              const std::string& seeds) {
+  return shell_word(program_invocation_name) + " check " + shell_word(path) + more +
+         shell_words(module_arguments()) + " --seeds " + seeds;
+}
+
+std::string scenario_flags(const CheckPlan& plan) {
+  std::string more;
+  for (const std::string& text : plan.overrides) more += " --set " + shell_word(text);
+  if (plan.faults != "all") more += " --faults " + plan.faults;
+  return more;
+}
+
+std::string as_comment(const std::string& lines) {
+  std::string text;
+  for (std::size_t at = 0; at < lines.size();) {
+    const std::size_t end = std::min(lines.find('\n', at), lines.size());
+    text += (end == at ? "#" : "# " + lines.substr(at, end - at)) + "\n";
+    at = end + 1;
+  }
+  return text;
+}
+
+}  // namespace meseta::cli

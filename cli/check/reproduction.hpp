@@ -1,0 +1,28 @@
+// A reproduction is a scenario file and the command that repeats a failure with it.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "cli/check/plan.hpp"
+#include "text/yaml.hpp"
+
+namespace meseta::cli {
+
+// The scenario with its overrides and with absolute paths, so that it can be in any folder.
+[[nodiscard]] Result<YamlNode> portable_scenario(const std::string& path,
+                                                 const std::vector<std::string>& overrides);
+// Adds the key if the map lacks it.
+YamlNode& value_at(YamlNode& map, const std::string& key);
+void set_seed(YamlNode& root, std::uint64_t seed);
+// The lines as a comment in YAML.
+[[nodiscard]] std::string as_comment(const std::string& lines);
+
+// `more` has flags, each after a blank.
+[[nodiscard]] std::string check_command_for(const std::string& path, const std::string& more,
+                                            const std::string& seeds);
+// The flags that change the scenario, except --seeds.
+[[nodiscard]] std::string scenario_flags(const CheckPlan& plan);
+
+}  // namespace meseta::cli
