@@ -140,7 +140,7 @@ class Commands(unittest.TestCase):
         looping = Check(self, f"echo >> $NOTES/starts; mkdir once && {fragile}", "--restart")
         supervised.ends_with(0)
         for check in (alone, looping):
-            self.assertIn('"crashed"', json.dumps(check.ends_with(1)["failures"]))
+            self.assertIn('"crashed"', json.dumps(check.ends_with(3)["failures"]))
         self.assertEqual(len(looping.noted("starts")), 6)
 
     def test_time_in_which_the_machine_stood_still_does_not_count(self) -> None:
