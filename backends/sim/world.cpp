@@ -69,8 +69,7 @@ World::World(const Scenario& scenario, Census& census, Options options)
   if (keeps_volumes(scenario) || options_.host != nullptr) {
     volumes_ = std::make_shared<SimVolumes>(loop_, clock_, agenda_, choices_);
     loop_.attach_volumes(*volumes_);
-    // It tells volumes apart by their paths, which an external framework may choose for each task.
-    if (options_.host == nullptr) checkers_.own(std::make_unique<VolumeChecker>(*volumes_));
+    checkers_.own(std::make_unique<VolumeChecker>(*volumes_));
   }
   launcher_.watch(&checkers_);
   cast_.on_violation([this](std::uint32_t framework, const std::string& what) {
@@ -203,7 +202,6 @@ void World::boot(Boot::Role role, std::uint32_t index) {
     launcher_.join(booted.node, where);
     if (volumes_) volumes_->join(booted.node, where);
     ++agents_up_;
-    if (host != nullptr) host->agent_booted(index, booted.node);
   }
 }
 
@@ -212,8 +210,6 @@ void World::vanish(Boot::Role role, std::uint32_t index) {
   if (!gone.last.valid()) return;
   network_.vanish(gone.last);
   if (role == Boot::Role::Agent) launcher_.vanish(gone.last);
-  if (role == Boot::Role::Agent && options_.host != nullptr)
-    options_.host->agent_ended(index, gone.last, true);
   bury(role, gone);
 }
 
@@ -222,8 +218,6 @@ void World::end(Boot::Role role, std::uint32_t index) {
   if (!gone.node.valid()) return;
   network_.leave(gone.node);
   if (role == Boot::Role::Agent) launcher_.leave(gone.node);
-  if (role == Boot::Role::Agent && options_.host != nullptr)
-    options_.host->agent_ended(index, gone.last, false);
   bury(role, gone);
 }
 

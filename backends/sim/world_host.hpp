@@ -19,12 +19,10 @@ class WorldHost {
   [[nodiscard]] Loop& loop() const { return world_->loop_; }
   [[nodiscard]] SimClock& sim_clock() const { return world_->clock_; }
   [[nodiscard]] Agenda& agenda() const { return world_->agenda_; }
-  [[nodiscard]] const Choices& choices() const { return world_->choices_; }
   [[nodiscard]] SimNetwork& network() const { return world_->network_; }
   [[nodiscard]] SimStore& store() const { return world_->store_; }
   [[nodiscard]] SimLauncher& launcher() const { return world_->launcher_; }
   [[nodiscard]] SimElection& election() const { return world_->election_; }
-  [[nodiscard]] Checkers& checkers() const { return world_->checkers_; }
   [[nodiscard]] ProcessControl& processes() const { return *world_; }
   [[nodiscard]] const Topology& topology() const { return world_->cast_.topology(); }
   // Null before begin_run().
@@ -48,8 +46,6 @@ class WorldHost {
 
   [[nodiscard]] virtual ProcessComponent make_master(std::uint32_t index) = 0;
   [[nodiscard]] virtual ProcessComponent make_agent(std::uint32_t index) = 0;
-  virtual void agent_booted(std::uint32_t index, NodeId node) = 0;
-  virtual void agent_ended(std::uint32_t index, NodeId node, bool vanished) = 0;
 
   void adopt(World& world);
   [[nodiscard]] ProcessComponent create(Boot::Role role, std::uint32_t index);

@@ -63,22 +63,12 @@ class LiveWorld::Parts final : public WorldHost,
 
   ProcessComponent make_master(std::uint32_t index) override;
   ProcessComponent make_agent(std::uint32_t index) override;
-  void agent_booted(std::uint32_t index, NodeId node) override {
-    tell_of_agent(AgentChange::What::Booted, index, node);
-  }
-  void agent_ended(std::uint32_t index, NodeId node, bool vanished) override {
-    tell_of_agent(vanished ? AgentChange::What::Vanished : AgentChange::What::Ended, index, node);
-  }
-  void tell_of_agent(AgentChange::What what, std::uint32_t index, NodeId node) const {
-    if (hooks_.agent)
-      hooks_.agent({what, index, node, processes().seat(Boot::Role::Agent, index).place});
-  }
   void handled(const Handled& what, std::span<const Want> wants) override;
   void due(std::uint64_t what, std::uint32_t /*mark*/, Time /*now*/) override {
     timers_.extract(what).mapped()();
   }
 
-  void attach() const { loop().attach(*transport_, store(), *launcher_); }
+  void attach() const { loop().attach(*transport_, store(), launcher()); }
   void show(const Handled& what, std::span<const Want> wants) const;
   bool advance(Time until);
   void follow_leader();
@@ -99,7 +89,6 @@ class LiveWorld::Parts final : public WorldHost,
 
   std::unique_ptr<Border> border_;
   Transport* transport_ = nullptr;
-  Launcher* launcher_ = nullptr;
   Hooks hooks_;
   std::vector<Observer*> observers_;  // Null: forgotten.
   std::vector<std::weak_ptr<Master>> masters_;
@@ -140,7 +129,6 @@ LiveWorld::Parts::Parts(Scenario scenario, const Clock& real, const Options& opt
   }
   border_ = std::make_unique<Border>(loop(), *this, network(), pace_);
   transport_ = border_.get();
-  launcher_ = &launcher();
   attach();
   doer_ = agenda().enroll(*this);
 }
@@ -169,7 +157,6 @@ ProcessComponent LiveWorld::Parts::make_agent(std::uint32_t index) {
                        .keeps_volumes = true,
                        .reports_times = true,
                        .externals = border_.get()};
-  if (hooks_.configure_agent) hooks_.configure_agent(index, options);
   auto agent = std::make_unique<Agent>(std::move(options));
   const Agent* const view = agent.get();
   return {.component = std::move(agent), .agent = view};
@@ -253,11 +240,6 @@ LiveWorld::LiveWorld(const Scenario& scenario, const Clock& real, const Options&
     : parts_(std::make_unique<Parts>(scenario, real, options)) {}
 
 LiveWorld::~LiveWorld() = default;
-
-void LiveWorld::use_launcher(Launcher& launcher) {
-  parts_->launcher_ = &launcher;
-  parts_->attach();
-}
 
 Transport& LiveWorld::interpose(Transport& outer) {
   Transport* const inner = std::exchange(parts_->transport_, &outer);
@@ -383,7 +365,6 @@ cli::RunOutcome LiveWorld::outcome() {
 }
 
 LiveWorld::Hooks& LiveWorld::hooks() { return parts_->hooks_; }
-void LiveWorld::add_checker(Checker& checker) { parts_->checkers().add(checker); }
 std::optional<Time> LiveWorld::begun() const { return parts_->begun_; }
 Time LiveWorld::now() const { return parts_->now(); }
 std::int64_t LiveWorld::speed_milli() const { return parts_->pace_.speed_milli(); }
@@ -401,8 +382,5 @@ std::vector<std::string> LiveWorld::violations() const { return world().violatio
 const Scenario& LiveWorld::scenario() const { return parts_->scenario_; }
 const World& LiveWorld::world() const { return parts_->world(); }
 SimLauncher& LiveWorld::launcher() { return parts_->launcher(); }
-const SimClock& LiveWorld::sim_clock() const { return parts_->sim_clock(); }
-Agenda& LiveWorld::agenda() { return parts_->agenda(); }
-const Choices& LiveWorld::choices() const { return parts_->choices(); }
 
 }  // namespace meseta::serving

@@ -18,18 +18,12 @@
 #include <vector>
 
 #include "backends/linux/transport/session_router.hpp"
-#include "backends/sim/links.hpp"
-#include "engine/agent/options.hpp"
 #include "engine/base/result.hpp"
 #include "model/scenario/scenario.hpp"
 #include "serving/witness/witness.hpp"
 
 namespace meseta {
-class Agenda;
-class Checker;
-class Choices;
 class Master;
-class SimClock;
 class SimLauncher;
 class World;
 struct Goal;
@@ -63,15 +57,6 @@ class LiveWorld {
     bool paused = false;      // Its process hangs. What is sent to it waits.
   };
 
-  struct AgentChange {
-    // Ended: the process alone. Vanished: its machine, also if the process had ended before.
-    enum class What : std::uint8_t { Booted, Ended, Vanished };
-    What what = What::Booted;
-    std::uint32_t index = 0;  // In World::cast().
-    NodeId node;
-    Place place;
-  };
-
   struct Hooks {
     // A leadership has begun or ended, or `paused` has changed. Between two leaders there is a call
     // without one. The owner of the sessions with the old one must end them.
@@ -82,8 +67,6 @@ class LiveWorld {
     std::function<void(std::int64_t speed_milli)> lags;
     // A checker has found a defect of Meseta.
     std::function<void(const std::string& what)> violated;
-    // Before each start of an agent. All agents keep volumes.
-    std::function<void(std::uint32_t index, AgentOptions&)> configure_agent;
     // After the SimLauncher was told. It may post events, but not change the faults.
     std::function<void(const AgentChange&)> agent;
   };
@@ -95,16 +78,12 @@ class LiveWorld {
   LiveWorld& operator=(const LiveWorld&) = delete;
 
   [[nodiscard]] Hooks& hooks();
-  // Agents call this one instead of launcher(). Before assemble().
-  void use_launcher(Launcher& launcher);
   // All nodes call `outer` from now on. Returns the transport that they have called so far.
   [[nodiscard]] Transport& interpose(Transport& outer);
   // The observer sees each event of all nodes, before its wants are carried out. But it sees
   // Elected after Hooks::leader.
   void observe(Observer& observer);
   void forget(Observer& observer);
-  // A Checker is also a LaunchWatch. It must outlive the last turn.
-  void add_checker(Checker& checker);
 
   // Starts masters and agents, and runs at once until all have registered.
   void assemble();
@@ -157,9 +136,6 @@ class LiveWorld {
   [[nodiscard]] const Scenario& scenario() const;
   [[nodiscard]] const World& world() const;
   [[nodiscard]] SimLauncher& launcher();
-  [[nodiscard]] const SimClock& sim_clock() const;
-  [[nodiscard]] Agenda& agenda();
-  [[nodiscard]] const Choices& choices() const;
 
  private:
   class Parts;
