@@ -24,7 +24,10 @@ if(TARGET tiny_daemon)
   add_test(NAME bench.services COMMAND python3 bench/services.py --tiny --load $<TARGET_FILE:tiny_daemon> WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
   add_test(NAME bench.protocols COMMAND python3 bench/protocols.py --tasks 200 --agents 2 --rounds 1 --load $<TARGET_FILE:tiny_daemon>
            WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
-  set_tests_properties(bench.services bench.protocols PROPERTIES LABELS bench TIMEOUT 300 PROCESSORS 2 ENVIRONMENT "MESETA=$<TARGET_FILE:meseta>")
+  add_test(NAME bench.serve COMMAND python3 bench/serve.py --agents 20 --tasks 200 --rounds 1 --seeds 0 --load $<TARGET_FILE:tiny_daemon>
+           WORKING_DIRECTORY "${PROJECT_SOURCE_DIR}")
+  set_tests_properties(bench.serve bench.services bench.protocols PROPERTIES LABELS bench TIMEOUT 300 PROCESSORS 2
+                       ENVIRONMENT "MESETA=$<TARGET_FILE:meseta>")
 endif()
 
 meseta_find(missing libssl-dev CMAKE OpenSSL 3)

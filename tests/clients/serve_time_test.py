@@ -1,0 +1,147 @@
+"""Time in `meseta serve`: faults come on time, and --speed takes none from an external framework."""
+
+import signal
+import time
+import unittest
+
+from cluster import meseta, started
+from framework import Framework
+from served import SMALL, Served
+from waiting import wait_until
+
+ONE = SMALL.replace("count: 3", "count: 1")
+OWN = """
+duration: 1d
+frameworks:
+  - {name: own, failover_timeout: 10m, service: {instances: 2, task: {resources: "cpus:1;mem:32"}}}
+"""
+HOARDING = SMALL + OWN + "policy: {offer_timeout: 5m}\nfaults: [{kind: keep_offers, framework: own, at: 0s, for: 1d}]"
+
+
+def metric(served: Served, name: str) -> float:
+    return served.page("/metrics/snapshot").get("master/" + name, 0)
+
+
+class Case(unittest.TestCase):
+    def serve(self, scenario: str, speed: int = 1000) -> Served:
+        return started(self, Served(scenario, "--speed", str(speed)))
+
+    def subscribed(self, served: Served, **info: object) -> Framework:
+        framework = served.framework(**info)
+        framework.subscribe()
+        self.addCleanup(framework.disconnect)
+        framework.next("SUBSCRIBED")
+        return framework
+
+    def offer(self, framework: Framework) -> dict:
+        return framework.next("OFFERS")["offers"]["offers"][0]
+
+
+class SimulatedTime(Case):
+    def test_a_task_of_twenty_minutes_takes_them_on_the_fast_clock(self) -> None:
+        wall = time.time()
+        framework = self.subscribed(self.serve(ONE + "external: {tasks: [{duration: 20m}]}"))
+        begun = time.monotonic()
+        framework.launch(self.offer(framework), "t", "work")
+        start, end = (framework.state_of("t", state)["timestamp"] for state in ("TASK_RUNNING", "TASK_FINISHED"))
+        self.assertAlmostEqual(end - start, 1200, delta=1)
+        self.assertGreater(start, wall)
+        self.assertGreater(time.monotonic() - begun, 1.1)
+
+    def test_faults_come_on_time_also_after_the_duration(self) -> None:
+        served = self.serve(SMALL + """
+duration: 1m
+faults:
+  - {kind: lose, agents: rack-0001, at: 30s}
+  - {kind: crash, agents: rack-0002, at: 5m, for: 30s}
+  - {kind: crash, agents: rack-0000, at: 15m, for: 30s}
+""")
+        served.prints("ends for agent rack-0000")
+        wait_until(lambda: metric(served, "slaves_active") == 2)
+        back = {agent["hostname"]: agent["reregistered_time"] for agent in served.page("/slaves")["slaves"]}
+        self.assertAlmostEqual(back["rack-0000"] - back["rack-0002"], 600, delta=3)
+        self.assertEqual(metric(served, "slaves_unreachable"), 1)
+        served.run("fault", "heal")
+        wait_until(lambda: metric(served, "slaves_active") == 3)
+
+    def test_the_scenarios_frameworks_keep_their_timeouts(self) -> None:
+        served = self.serve(HOARDING)
+        wait_until(lambda: any(name.endswith("offers/rescinded") and count for name, count in served.page("/metrics/snapshot").items()))
+        served.run("fault", "crash", "--framework", "own")
+        wait_until(lambda: served.page("/state")["completed_frameworks"])
+
+    def test_a_machine_that_cannot_keep_up_says_so(self) -> None:
+        served = self.serve(HOARDING)
+        served.process.send_signal(signal.SIGSTOP)
+        time.sleep(4)
+        served.process.send_signal(signal.SIGCONT)
+        served.prints("reaches only the speed")
+
+
+class RealTime(Case):
+    """Each watch starts before the timeout does, so a busy machine can only make it longer."""
+
+    def test_the_failover_timeout(self) -> None:
+        served = self.serve(ONE)
+        framework = self.subscribed(served, failover_timeout=2)
+        self.assertEqual(served.page("/state")["frameworks"][0]["failover_timeout"], 2)
+        begun = time.monotonic()
+        framework.disconnect()
+        wait_until(lambda: served.page("/state")["completed_frameworks"])
+        self.assertGreaterEqual(time.monotonic() - begun, 2)
+
+    def test_the_wait_of_a_new_leader(self) -> None:
+        served = self.serve(ONE + "faults: [{kind: restart, agents: rack, at: 30m}]")
+        framework = self.subscribed(served, failover_timeout=0)
+        served.new_leader()
+        served.prints("'restart'")
+        framework.disconnect()
+        framework.subscribe()
+        self.assertEqual(framework.next("SUBSCRIBED", "ERROR")["type"], "SUBSCRIBED")
+
+    def test_the_offer_timeout(self) -> None:
+        served = self.serve(ONE + "policy: {offer_timeout: 2s}")
+        begun = time.monotonic()
+        self.subscribed(served).next("RESCIND")
+        self.assertGreaterEqual(time.monotonic() - begun, 2)
+
+    def test_filters(self) -> None:
+        framework = self.subscribed(self.serve(ONE))
+        offer, begun = self.offer(framework), time.monotonic()
+        framework.call("DECLINE", decline={"offer_ids": [offer["id"]], "filters": {"refuse_seconds": 1}})
+        framework.launch(self.offer(framework), "t", "work", refuse_seconds=1)
+        self.offer(framework)
+        self.assertGreaterEqual(time.monotonic() - begun, 2)
+
+    def test_the_repetition_of_an_update(self) -> None:
+        framework = self.subscribed(self.serve(ONE))
+        begun = time.monotonic()
+        framework.launch(self.offer(framework), "t", "work")
+        first, second = (framework.next("UPDATE")["update"]["status"]["uuid"] for _ in range(2))
+        self.assertEqual(first, second)
+        self.assertGreaterEqual(time.monotonic() - begun, 10)
+
+
+class Injection(Case):
+    def test_the_simulated_operator_leaves_the_changes_of_a_real_one(self) -> None:
+        served = self.serve(SMALL)
+        served.run("quota", "set", "web", "--limit", "cpus:7")
+        served.run("fault", "deactivate", "--agents", "rack-0001")
+        wait_until(lambda: any(agent.get("deactivated") for agent in served.page("/slaves")["slaves"]))
+        served.run("fault", "heal")
+        wait_until(lambda: not any(agent.get("deactivated") for agent in served.page("/slaves")["slaves"]))
+        self.assertIn("web", served.run("quota"))
+
+    def test_a_leader_without_agents_hands_over(self) -> None:
+        served = self.serve(SMALL + "policy: {masters: 3}")
+        served.run("fault", "cut_from_agents", "--masters", "leader", "--for", "1d")
+        wait_until(lambda: len(served.leaders()) > 1)
+
+    def test_misbehaviour_of_a_framework_must_be_in_the_scenario(self) -> None:
+        done = meseta("fault", "decline_all", "--framework", "own", "--master", self.serve(SMALL + OWN).address)
+        self.assertNotEqual(done.returncode, 0)
+        self.assertIn("decline_all", done.stderr)
+
+
+if __name__ == "__main__":
+    unittest.main()
