@@ -49,12 +49,6 @@ void on_ack(State& a, const AckForward& message, const Turn& turn) {
 }
 
 void on_retry_alarm(State& a, const Turn& turn) {
-  if (turn.event.as<Alarm>().owner == kRepeatAll) {
-    if (a.updates.due() == kTimeMax) return;
-    a.updates.pause();
-    a.updates.resume();
-    return send_due_updates(a, turn);
-  }
   a.retry_armed = kTimeMax;
   send_due_updates(a, turn);
 }

@@ -25,9 +25,7 @@ std::map<FrameworkId, Time> drain_deadlines(const State& m, const AgentRecord& a
     const FrameworkRecord& framework = m.frameworks[m.tasks[task].framework];
     const Duration delay = drain_delay_of(framework);
     if (delay <= Duration{} || is_terminal(m.tasks[task].state)) return;
-    deadlines[framework.id] =
-        agent.draining_since +
-        wait_for(m.options.externals, framework.id, std::min(delay, grace_max.value_or(delay)));
+    deadlines[framework.id] = agent.draining_since + std::min(delay, grace_max.value_or(delay));
   });
   return deadlines;
 }

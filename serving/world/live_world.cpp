@@ -319,16 +319,6 @@ void LiveWorld::replace_leader() {
   });
 }
 
-void LiveWorld::repeat_updates() {
-  after({}, [this] {
-    const Alarm alarm{static_cast<std::uint32_t>(agent::AlarmKind::Retry), agent::kRepeatAll};
-    for (std::uint32_t i = 0; i < world().cast().count(Boot::Role::Agent); ++i) {
-      const NodeId node = parts_->processes().seat(Boot::Role::Agent, i).node;
-      if (node.valid()) loop().post(node, alarm, now());
-    }
-  });
-}
-
 void LiveWorld::heal_all() {
   parts_->early_faults_.clear();
   ++parts_->changes_due_;

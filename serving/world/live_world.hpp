@@ -67,8 +67,6 @@ class LiveWorld {
     std::function<void(std::int64_t speed_milli)> lags;
     // A checker has found a defect of Meseta.
     std::function<void(const std::string& what)> violated;
-    // After the SimLauncher was told. It may post events, but not change the faults.
-    std::function<void(const AgentChange&)> agent;
   };
 
   // The scenario is copied. `real` and what the options point to must outlive this.
@@ -119,8 +117,6 @@ class LiveWorld {
   [[nodiscard]] Result<void> inject(const FaultSpec& fault);
   // Ends the leadership. The same master or another one is elected.
   void replace_leader();
-  // All agents send their unacknowledged updates again, and the intervals for that start over.
-  void repeat_updates();
   // Heals all faults, also those without an end, and drops those that have not begun. Those that
   // hold work back until their end, such as hung_disk, run out.
   void heal_all();
