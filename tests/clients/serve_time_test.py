@@ -1,8 +1,10 @@
 """Time in `meseta serve`: faults come on time, and --speed takes none from an external framework."""
 
+import re
 import signal
 import time
 import unittest
+from pathlib import Path
 
 from cluster import meseta, started
 from framework import Framework
@@ -131,6 +133,23 @@ class Injection(Case):
         served.run("fault", "heal")
         wait_until(lambda: not any(agent.get("deactivated") for agent in served.page("/slaves")["slaves"]))
         self.assertIn("web", served.run("quota"))
+
+    def test_the_cluster_recovers_from_all_kinds(self) -> None:
+        served = self.serve(SMALL + OWN + "policy: {masters: 3}")
+        framework = self.subscribed(served, failover_timeout=600, checkpoint=True)
+        framework.launch(self.offer(framework), "t", "work")
+        framework.state_of("t", "TASK_RUNNING")
+        page = Path("docs/planning/faults.md").read_text(encoding="utf-8")
+        rows = re.findall(r"^\| `(\w+)` \|.*\| (masters|agents)([^|]*)\| (\S*)[^|]*\| (optional|required|not allowed) \|$", page, re.M)
+        self.assertGreater(len(rows), 50)
+        for kind, first, others, size, end in rows:
+            for flag, target in (("agents", "rack"), ("masters", "leader")):
+                if flag in first + others:
+                    # A new leader breaks some of these requests off.
+                    meseta("fault", kind, "--" + flag, target, *["--size", size] * bool(size), *["--for", "30s"] * (end != "not allowed"),
+                           "--master", served.address)
+        self.assertGreater(len(set(re.findall(r"the fault '(\w+)' hits", served.printed()))), len(rows) / 2)
+        wait_until(lambda: meseta("execute", "--master", served.address, "--name", "last", "--command", "true").returncode == 0)
 
     def test_a_leader_without_agents_hands_over(self) -> None:
         served = self.serve(SMALL + "policy: {masters: 3}")
