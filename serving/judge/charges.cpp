@@ -35,7 +35,8 @@ Finding about(const std::string& rule, const Evidence& evidence, const Example& 
 }
 
 std::string false_view(const Finding& finding, const TaskRecord& task) {
-  return "Task '" + finding.task + "' " + truth_of(task) + ", but the framework was " +
+  return "Task '" + finding.task + "' " + truth_of(task) + (task.told ? ", but" : ", and") +
+         " the framework was " +
          (task.told ? "last told " + std::string(to_string(*task.told)) : "told nothing about it") +
          ".";
 }
@@ -67,7 +68,7 @@ std::string how_to_reconcile(const Evidence& evidence, const Example& example) {
          "all that have not ended, also those that have never had an update.";
 }
 
-std::string how_to_survive(const Evidence& evidence) {
+std::string how_to_survive(const Evidence& evidence, bool repeated) {
   const FrameworkRecord* latest = nullptr;
   for (const auto& [id, framework] : evidence.frameworks) {
     if (latest == nullptr || framework.subscribed > latest->subscribed) latest = &framework;
@@ -76,14 +77,26 @@ std::string how_to_survive(const Evidence& evidence) {
   const std::string look = "Look for the cause in its output. ";
   if (evidence.error.at > evidence.attempted)
     return look + "The master's last event was the error '" + evidence.error.text + "'.";
-  const bool repeated =
-      evidence.repeated > std::max(evidence.stream_ended, evidence.exited - seconds(2));
+
   if (repeated)
     return look +
            "An update has just come twice: expect that, also for a task that you have forgotten.";
   return look + kSubscribeAgain +
          " Expect updates of tasks that you do not know. To end with a failure on purpose, call "
          "TEARDOWN first.";
+}
+
+// The task of a repeated update, if no fault has come between that and the crash.
+Example behind_crash(const Evidence& evidence) {
+  const auto framework = evidence.frameworks.find(evidence.repeated.framework);
+  if (framework == evidence.frameworks.end()) return {};
+  const auto task = framework->second.tasks.find(evidence.repeated.name);
+  if (task == framework->second.tasks.end()) return {};
+  const Time fault = evidence.faults.size() == 0 ? Time{} : evidence.faults.list().back().at;
+  const Time other = std::max({fault, evidence.stream_ended, evidence.started, evidence.error.at,
+                               evidence.refusal.at, evidence.exited - seconds(2)});
+  if (task->second.told_at < other) return {};
+  return {&framework->second, task->first, &task->second};
 }
 
 // A task that may explain a wrong number: one that has returned, or else the last that has ended.
@@ -105,13 +118,13 @@ Example behind_goal(const Evidence& evidence) {
 }  // namespace
 
 Finding crashed(const Evidence& evidence) {
-  Finding finding = about("crashed", evidence, {});
+  Finding finding = about("crashed", evidence, behind_crash(evidence));
   finding.what =
       evidence.exit_signal != 0
           ? "The command was ended by signal " + std::to_string(evidence.exit_signal) + "."
           : "The command has ended with status " + std::to_string(evidence.exit_status) +
                 ", without TEARDOWN.";
-  finding.repair = how_to_survive(evidence);
+  finding.repair = how_to_survive(evidence, !finding.task.empty());
   return finding;
 }
 
@@ -149,6 +162,14 @@ Finding absent(const Evidence& evidence, const Example& example) {
     finding.repair = kOutliveTimeout;
   } else if (evidence.error.at > evidence.attempted) {
     finding.repair = "Correct its SUBSCRIBE. The master refuses it: '" + evidence.error.text + "'.";
+  } else if (framework.v0) {
+    finding.repair =
+        "Its driver must notice the new leader, which has another pid in /state, and register "
+        "there with the same id. If it waits longer on purpose, raise --settle.";
+  } else if (framework.connection != 0) {
+    finding.repair =
+        "Its stream has gone silent, and it has not replaced it. Subscribe again when nothing has "
+        "come for five of the heartbeat intervals that SUBSCRIBED announces.";
   } else {
     finding.repair = std::string(kSubscribeAgain) +
                      " Do the same when nothing has come for five heartbeat intervals, also before "

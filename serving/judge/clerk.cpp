@@ -14,6 +14,7 @@ namespace meseta::serving {
 namespace {
 
 constexpr std::size_t kJudgedFrameworksMax = 10'000;
+constexpr std::size_t kRefusedTasksMax = 16;
 constexpr std::size_t kCourseLinesMax = 8;
 constexpr std::size_t kFaultLinesMax = 1'000;
 constexpr std::size_t kHostLinesMax = 16;
@@ -89,6 +90,16 @@ void Clerk::note_refusal(unsigned status, std::string_view why) {
   note_repetition("calls that were refused", {});
 }
 
+void Clerk::note_refused_call(const Connection& from, const Body& call) {
+  FrameworkRecord* const framework = find(from.framework);
+  if (framework == nullptr || !call.is<Accept>()) return;
+  for_each_task(call.as<Accept>().operations, [&](const Ref<TaskInfo>& info) {
+    if (!info || framework->refused.size() == kRefusedTasksMax) return;
+    framework->refused[info->name] = {
+        .launched = now_, .launch_refused = true, .wrong_since = now_};
+  });
+}
+
 void Clerk::note_call(const Connection& from, const Body& call, bool lost) {
   if (call.is<Subscribe>()) {
     evidence_.attempted = now_;
@@ -137,6 +148,8 @@ void Clerk::note_launches(FrameworkRecord& framework, const Accept& call, bool l
     if (auto offer = framework.offers.extract(id)) host = offer.mapped().host;
   }
   for_each_task(call.operations, [&](const Ref<TaskInfo>& info) {
+    if (!info) return;
+    framework.refused.erase(info->name);
     TaskRecord& task = record_of(framework, info->name);
     if (task.launched != Time{} && evidence_.reuse) {
       ++evidence_.reuse->count;
@@ -161,6 +174,7 @@ void Clerk::note_questions(FrameworkRecord& framework, const Reconcile& call) {
   }
   (call.tasks.empty() ? framework.asked_for_all : framework.asked_by_name) = now_;
   for (const Reconcile::Claim& claim : call.tasks) {
+    framework.refused.erase(claim.task);
     if (auto* const task = entry_in(framework.tasks, claim.task)) {
       task->asked_at = now_;
       task->note({now_, TaskNote::What::Asked});
@@ -220,6 +234,7 @@ void Clerk::note_subscription(const Connection& to, FrameworkId id, bool lost) {
   note_course(first ? "the framework subscribes, and gets the id " + framework.id
                     : "the framework subscribes again");
   framework.connection = to.number;
+  framework.v0 = to.v0;
   framework.subscribed = now_;
   framework.torn_down = framework.removed = framework.suppressed = false;
   if (evidence_.stream_ended != Time{} && framework.back == Time{}) framework.back = now_;
@@ -242,7 +257,10 @@ void Clerk::note_update(FrameworkRecord& framework, const StatusUpdate& status, 
   if (!status.uuid.valid() && !framework.tasks.contains(status.task)) return;
   TaskRecord& task = record_of(framework, status.task);
   if (lost) return task.note({now_, TaskNote::What::NotTold, status.state});
-  if (task.told != status.state) {
+  if (task.told == status.state) {
+    if (status.uuid.valid() || is_terminal(status.state))
+      evidence_.repeated = {status.framework, status.task};
+  } else {
     if (now_ > evidence_.prompted + kBurstSpan) evidence_.calls_prompted = 0;
     ++evidence_.calls_prompted;
     evidence_.prompted = now_;
@@ -253,7 +271,7 @@ void Clerk::note_update(FrameworkRecord& framework, const StatusUpdate& status, 
   task.tell(status.state, now_);
   note_view(task, before);
   if (!status.uuid.valid()) return;
-  if (status.uuid == task.receipt.uuid) evidence_.repeated = now_;
+
   task.receipt.deliver(status.uuid, status.agent, to_string(status.state), framework.subscribed,
                        now_);
 }

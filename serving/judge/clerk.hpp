@@ -17,6 +17,7 @@ class Clerk {
   Clerk(Evidence& evidence, Time now) : evidence_(evidence), now_(now) {}
 
   void note_call(const Connection& from, const Body& call, bool lost);
+  void note_refused_call(const Connection& from, const Body& call);
   void note_refusal(unsigned status, std::string_view why);
   void note_event(const Connection& to, const Body& event, bool lost);
   void note_end(const Connection& connection);

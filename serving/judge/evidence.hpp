@@ -9,6 +9,7 @@
 #include <optional>
 #include <string>
 
+#include "engine/base/recent.hpp"
 #include "model/results/external_figures.hpp"
 #include "serving/judge/finding.hpp"
 #include "serving/judge/task_record.hpp"
@@ -48,7 +49,10 @@ struct FrameworkRecord {
   bool torn_down = false;   // It has asked for that, even if the call was lost.
   bool removed = false;     // It was told so.
   bool suppressed = false;
+  bool v0 = false;
   std::map<Text, TaskRecord> tasks;
+  // Some tasks whose ACCEPT got an error, and that it has neither launched again nor asked for.
+  std::map<Text, TaskRecord> refused;
   std::map<Text, Receipt> operations;
   std::map<OfferId, HeldOffer> offers;
 };
@@ -68,9 +72,9 @@ struct Evidence {
   int exit_signal = 0;
   Time stream_ended;
   Time deadline;
-  Time changed;    // A task, or what a framework knows of it.
-  Time attempted;  // To subscribe.
-  Time repeated;   // An update.
+  Time changed;     // A task, or what a framework knows of it.
+  Time attempted;   // To subscribe.
+  TaskId repeated;  // Of the latest update that has come twice.
   StoryLine refusal;
   StoryLine error;
   std::optional<std::string> invalid;  // The message of the first TASK_ERROR.

@@ -98,6 +98,10 @@ class Hearing {
     if (!present) examine_absence(framework);
     if (framework.back == Time{}) return;
     last_back_ = std::max(last_back_, framework.back);
+    if (!framework.refused.empty() && framework.asked_by_name < framework.back) {
+      const auto& [id, task] = *framework.refused.begin();
+      refused_ = {&framework, id, &task};
+    }
     for (const auto& [id, task] : framework.tasks) {
       examine_receipt({&framework, id, &task}, task.receipt);
       if (task.view() != TaskRecord::View::True) examine_view({&framework, id, &task});
@@ -181,10 +185,20 @@ class Hearing {
     misled_ = misled_ || task.wrong_since + evidence_.patience() <= now_;
   }
 
+  static bool lacks_tasks(const GoalResult& result) {
+    const auto goal = parse_goal(result.expr, {});
+    return goal && is_external(*goal) && result.value.value <= goal->bound &&
+           goal->op != Goal::Op::Less;
+  }
+
   void examine_goals() {
     const Time calm = std::min(evidence_.changed, evidence_.deadline) + evidence_.patience();
     for (const GoalResult& goal : evidence_.goals) {
       if (goal.met || (at_work_ && !ripe(std::max(calm, last_back_ + evidence_.settle)))) continue;
+      if (refused_.task != nullptr && !misled_ && lacks_tasks(goal)) {
+        findings_ = {charge::unreconciled(evidence_, refused_)};
+        return;
+      }
       Finding finding = charge::missed(evidence_, goal);
       finding.warning = !at_work_ || misled_;
       if (!at_work_) {
@@ -222,6 +236,8 @@ class Hearing {
   bool at_work_ = false;  // Not all frameworks have ended.
   bool misled_ = false;
   bool waits_ = false;
+  // A framework may forget a task whose ACCEPT was refused. A lack of tasks shows that it has not.
+  Example refused_;
   Breaches new_id_;
   Breaches absent_;
   Breaches abandoned_;

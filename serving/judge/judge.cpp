@@ -105,7 +105,15 @@ std::optional<Verdict> Judge::verdict() {
 
 std::uint64_t Judge::tasks_launched() const { return evidence_->figures.launched; }
 
+bool Judge::meets_goals() const {
+  return std::ranges::all_of(options_.goals, [this](const Goal& goal) {
+    return is_external(goal) && evaluate(goal, evidence_->figures).met;
+  });
+}
+
 void Judge::called(const Connection& from, const Body& call, Fate fate) {
+  if (fate != Fate::Arrives && fate != Fate::Lost)
+    return Clerk(*evidence_, now()).note_refused_call(from, call);
   Clerk(*evidence_, now()).note_call(from, call, fate == Fate::Lost);
 }
 

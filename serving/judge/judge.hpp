@@ -63,6 +63,8 @@ class Judge final : public Witness {
   [[nodiscard]] std::optional<Verdict> verdict();
 
   [[nodiscard]] std::uint64_t tasks_launched() const;
+  // Whether all goals are known to hold now. Those of the cluster are known only at the deadline.
+  [[nodiscard]] bool meets_goals() const;
 
   void called(const Connection& from, const Body& call, Fate fate) override;
   void refused(unsigned status, std::string_view why) override;

@@ -21,7 +21,8 @@ std::string sentence_of(const TaskNote& note) {
   const std::string state(to_string(note.state));
   switch (note.what) {
     case TaskNote::What::Told:
-      return "the framework is told " + state;
+      return "the framework is told " + state +
+             (note.times > 1 ? ", " + std::to_string(note.times) + " times" : "");
     case TaskNote::What::NotTold:
       return "the update " + state + " is lost on its way";
     case TaskNote::What::Asked:
@@ -74,13 +75,15 @@ std::vector<std::string> story_of(const Evidence& evidence, const Text& id,
                                   const TaskRecord& task) {
   std::vector<StoryLine> lines;
   if (task.launched != Time{}) {
-    lines.push_back(
-        {task.launched, "the framework launches '" + story_word(id.view()) + "'" +
-                            (task.host.empty() ? "" : " on " + story_word(task.host.view())) +
-                            (task.launch_lost ? ", but the call never reaches the master" : "")});
+    lines.push_back({task.launched,
+                     "the framework launches '" + story_word(id.view()) + "'" +
+                         (task.host.empty() ? "" : " on " + story_word(task.host.view())) +
+                         (task.launch_lost ? ", but the call never reaches the master" : "") +
+                         (task.launch_refused ? ", but the call is answered with an error" : "")});
   }
-  for (const TaskNote& note : task.notes.list()) lines.push_back({note.at, sentence_of(note)});
-  if (task.view() != TaskRecord::View::True && !task.launch_lost) {
+  for (const TaskNote& note : task.notes) lines.push_back({note.at, sentence_of(note)});
+  if ((task.view() != TaskRecord::View::True || task.was_given_up) && !task.receipt.due() &&
+      !task.launch_lost) {
     // A fault that the launch has set off is noted just before it.
     const Time from = task.launched - seconds(1);
     add_nearest(evidence.faults.list(), from, kTimeMax, task.wrong_since, 2, lines);

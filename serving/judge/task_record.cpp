@@ -50,9 +50,12 @@ void TaskRecord::tell(TaskState state, Time now) {
 }
 
 void TaskRecord::note(TaskNote next) {
-  const TaskNote* const last = notes.size() == 0 ? nullptr : notes.nth(notes.added() - 1);
-  if (last != nullptr && last->what == next.what && last->state == next.state) return;
-  notes.add(next, kTaskNotesMax);
+  if (!notes.empty() && notes.back().what == next.what && notes.back().state == next.state) {
+    ++notes.back().times;
+    return;
+  }
+  if (notes.size() == kTaskNotesMax) notes.erase(notes.begin());
+  notes.push_back(next);
 }
 
 }  // namespace meseta::serving

@@ -7,7 +7,6 @@
 #include <optional>
 #include <vector>
 
-#include "engine/base/recent.hpp"
 #include "engine/event/info.hpp"
 
 namespace meseta::serving {
@@ -33,6 +32,7 @@ struct TaskNote {
   Time at;
   What what = What::Told;
   TaskState state = TaskState::Staging;
+  std::uint32_t times = 1;  // In a row.
 };
 
 struct TaskRecord {
@@ -51,6 +51,7 @@ struct TaskRecord {
   Text host;
   Time launched;  // Never: the framework has only asked about this id.
   bool launch_lost = false;
+  bool launch_refused = false;
   bool kill_asked = false;
   bool was_given_up = false;
   std::optional<TaskState> end;  // Of the latest copy that has ended.
@@ -60,7 +61,7 @@ struct TaskRecord {
   Time wrong_since;
   std::vector<Copy> copies;  // Those that live.
   Receipt receipt;
-  Recent<TaskNote> notes;
+  std::vector<TaskNote> notes;  // The latest.
 
   [[nodiscard]] bool lives() const { return !copies.empty(); }
   [[nodiscard]] View view() const;
