@@ -1,6 +1,7 @@
 #include "serving/faults/faulty_connections.hpp"
 
 #include <algorithm>
+#include <type_traits>
 #include <utility>
 #include <variant>
 #include <vector>
@@ -62,6 +63,20 @@ void FaultyConnections::ended(SessionId session) {
 
 void FaultyConnections::refused(unsigned status, std::string_view why) {
   with_.witness.refused(status, why);
+}
+
+// A driver never learns that its call has reached nobody.
+void FaultyConnections::missed(api::SchedulerCall call, bool v0) {
+  if (!v0 && !std::holds_alternative<Accept>(call.content)) return;
+  std::visit(
+      [&]<class Content>(Content& content) {
+        if constexpr (!std::is_same_v<Content, api::NoEffect>) {
+          with_.witness.called({.framework = call.framework, .v0 = v0},
+                               with_.world.loop().dispatcher().bodies().make(std::move(content)),
+                               v0 ? Witness::Fate::Lost : Witness::Fate::Refused);
+        }
+      },
+      call.content);
 }
 
 bool FaultyConnections::sends_heartbeats(SessionId session) const {

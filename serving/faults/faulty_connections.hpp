@@ -40,6 +40,7 @@ class FaultyConnections final : public SchedulerTap {
   [[nodiscard]] std::uint32_t tells(Session& session, const Body& event) override;
   [[nodiscard]] bool sends_heartbeats(SessionId session) const override;
   void refused(unsigned status, std::string_view why) override;
+  void missed(api::SchedulerCall call, bool v0) override;
 
   // False: there is no stream that these could hit.
   [[nodiscard]] bool break_streams();

@@ -57,6 +57,11 @@ LeaderFront::LeaderFront(Shared shared, const LiveWorld::Leader& leader, HttpSer
           reactor_,
           [this](const HttpRequest& request, const std::shared_ptr<HttpExchange>& exchange) {
             if (const auto message = MessageHead::of(request)) {
+              if (message->receiver.starts_with("master(") &&
+                  message->receiver != pages_.info().process) {
+                shared_.faults.tap().note_dropped(message->name,
+                                                  request.body);  // For a former leader.
+              }
               return messenger_.handle(*message, request, exchange);
             }
             serve(request, logged(shared_.log, request, exchange));
@@ -150,7 +155,7 @@ void LeaderFront::serve(const HttpRequest& request, const std::shared_ptr<HttpEx
   if (auto answer = unserved(path, request)) return exchange->answer(*std::move(answer));
   if (!leads() && !is_own_page(request.path)) {
     HttpResponse none = redirect_to_leader(request, {}, {});
-    if (path == "/api/v1/scheduler") shared_.faults.tap().refused(none.status, none.body);
+    if (path == "/api/v1/scheduler") shared_.faults.tap().note_refused(request, none);
     return exchange->answer(std::move(none));
   }
   if (path == "/masters")

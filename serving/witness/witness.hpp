@@ -16,11 +16,12 @@ class Witness {
  public:
   // One stream of the v1 API, or one registration of a v0 driver.
   struct Connection {
-    std::uint64_t number = 0;  // From 1, over all leaders.
+    std::uint64_t number = 0;  // From 1, over all leaders. 0: the call has reached none.
     FrameworkId framework;     // Invalid until the master has answered.
     bool v0 = false;
   };
-  enum class Fate : std::uint8_t { Arrives, Lost };
+  // Refused: an ACCEPT of v1 got an error status, so the framework knows that it had no effect.
+  enum class Fate : std::uint8_t { Arrives, Lost, Refused };
   struct Task {
     FrameworkId framework;
     Text id;
@@ -32,7 +33,7 @@ class Witness {
   Witness& operator=(const Witness&) = delete;
   virtual ~Witness() = default;
 
-  // The framework has made a call that was not refused, also a Subscribe.
+  // The framework has made a call, also a Subscribe. Of the refused ones, only an Accept.
   virtual void called(const Connection& /*from*/, const Body& /*call*/, Fate /*fate*/) {}
   // A request to the scheduler API got another status than 200 or 202.
   virtual void refused(unsigned /*status*/, std::string_view /*why*/) {}

@@ -145,7 +145,7 @@ void SchedulerEndpoint::handle(const HttpRequest& request,
                                const std::shared_ptr<HttpExchange>& exchange) {
   HttpResponse response = respond(request, exchange, std::nullopt);
   if (SchedulerTap* const tap = gate_.options().tap; tap != nullptr && response.status > 202) {
-    tap->refused(response.status, response.body);
+    tap->note_refused(request, response);
   }
   if (response.status != 200) exchange->answer(std::move(response));
 }

@@ -8,6 +8,7 @@
 #include <string_view>
 
 #include "backends/linux/endpoints/scheduler_gate.hpp"
+#include "backends/linux/net/http_message.hpp"
 
 namespace meseta {
 
@@ -32,6 +33,12 @@ class SchedulerTap {
   [[nodiscard]] virtual std::uint32_t tells(Session& session, const Body& event) = 0;
   [[nodiscard]] virtual bool sends_heartbeats(SessionId session) const = 0;
   virtual void refused(unsigned status, std::string_view why) = 0;
+  // A valid call that has reached no session, such as one for a former leader.
+  virtual void missed(api::SchedulerCall call, bool v0) = 0;
+
+  // These read a request of v1 or a message of v0, for the two above.
+  void note_refused(const HttpRequest& request, const HttpResponse& answer);
+  void note_dropped(std::string_view name, std::string_view body);
 };
 
 }  // namespace meseta

@@ -51,7 +51,11 @@ void V0Schedulers::handle(const Incoming& message) {
       ++authentications_;
     return;
   }
-  if (!options_.leads()) return messenger.drop(message, "this master does not lead");
+  SchedulerTap* const tap = options_.gate.options().tap;
+  if (!options_.leads()) {
+    if (tap != nullptr) tap->note_dropped(message.name, message.body);
+    return messenger.drop(message, "this master does not lead");
+  }
   auto call = api::v0::translate_call(message.name, message.body);
   if (!call) return messenger.drop(message, call.error().message);
   const auto found = drivers_.find(message.from);
@@ -71,8 +75,10 @@ void V0Schedulers::handle(const Incoming& message) {
         message, [this](const Incoming& same) { handle_registration(same); });
   }
   if (!call->framework.valid()) return messenger.drop(message, "framework_id: missing");
-  if (driver == nullptr || driver->claimed() != call->framework)
+  if (driver == nullptr || driver->claimed() != call->framework) {
+    if (tap != nullptr) tap->note_dropped(message.name, message.body);
     return handle_stranger(message, *call);
+  }
   messenger.trust(message);
   driver->handle(message, *std::move(call));
 }
