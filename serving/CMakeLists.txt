@@ -1,1 +1,2 @@
-meseta_library(serving DEPS planning backends_linux INTERNAL ".*")
+meseta_library(serving DEPS planning backends_linux INTERNAL ".*"
+  COLD faults/draw_external faults/fault_route)

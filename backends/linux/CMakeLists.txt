@@ -19,7 +19,7 @@ meseta_library(backends_linux DEPS netlink api model_components model_reader mod
                     daemon/* !daemon/daemon !daemon/local_master !daemon/agent_transport !daemon/task_changes !daemon/master_endpoints !daemon/request_path
                     endpoints/agent/* !endpoints/agent/*_feed endpoints/operators/*setting* endpoints/operators/obstacle_words
                     endpoints/operators/preemption_* metrics/preemption_metrics metrics/service_metrics pages/cluster_timeline
-                    endpoints/operators/why_page endpoints/v0/cram_* endpoints/v0/executor_pid_file pages/group_usage pages/network_statistics pages/volumes_page
+                    endpoints/scheduler_tap endpoints/operators/why_page endpoints/v0/cram_* endpoints/v0/executor_pid_file pages/group_usage pages/network_statistics pages/volumes_page
                     net/*probe* net/address net/async_request net/http_call net/port_check net/redirect net/request_pipeline net/socket_file net/tls
                     os/access_list os/machine os/network_namespace os/signal_name os/temporary_folder
                     services/* !services/services_scheduler !services/state_folder
