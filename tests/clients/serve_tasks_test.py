@@ -182,7 +182,7 @@ class Commands(Case):
             self.assertEqual(client.end(str(i))["state"], "TASK_KILLED", line)
 
     def test_execute_has_the_exit_status_of_the_command(self) -> None:
-        served = started(self, Served(ONE_AGENT))
+        served = started(self, Served())
         done = meseta("execute", "--master", served.address, "--command", "exit 3")
         self.assertEqual(done.returncode, 3, done)
 
