@@ -51,7 +51,7 @@ class Client:
         test.addCleanup(self.framework.disconnect)
         self.updates: dict[str, list[dict]] = defaultdict(list)
         self.offers: list[dict] = []
-        self.exits: list[int] = []
+        self.exits: list[int | None] = []
         self.until(lambda: self.offers)
         self.agent = self.offers[0]["agent_id"]
 
@@ -64,7 +64,7 @@ class Client:
             elif event["type"] == "RESCIND":
                 self.offers = [one for one in self.offers if one["id"] != event["rescind"]["offer_id"]]
             elif event["type"] == "FAILURE" and "executor_id" in event["failure"]:
-                self.exits.append(event["failure"]["status"])
+                self.exits.append(event["failure"].get("status"))
             elif event["type"] == "UPDATE":
                 status = event["update"]["status"]
                 self.framework.acknowledge(status)

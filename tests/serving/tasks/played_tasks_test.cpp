@@ -16,6 +16,7 @@
 #include "model/reader/external_section.hpp"
 #include "model/reader/reader.hpp"
 #include "serving/world/live_world.hpp"
+#include "text/file.hpp"
 
 namespace meseta::serving {
 namespace {
@@ -53,7 +54,7 @@ class PlayedRun final : public Witness, public RemoteSession {
  public:
   explicit PlayedRun(std::uint64_t seed)
       : choices_(seed),
-        live_(*parse_scenario(kPlayedScenario, "played.yaml"), real_, {.seed = seed}) {
+        live_(*parse_scenario(kPlayedScenario, "played.yaml", {}, files_), real_, {.seed = seed}) {
     live_.assemble();
     const auto interpose = [this](Transport& outer) -> Transport& {
       return live_.interpose(outer);
@@ -154,6 +155,7 @@ class PlayedRun final : public Witness, public RemoteSession {
   }
 
   Choices choices_;
+  DiskFiles files_;
   SimClock real_{Time{} + days(20'000)};
   LiveWorld live_;
   std::unique_ptr<PlayedTasks> played_;
