@@ -298,16 +298,15 @@ class Faults(Case):
         return client
 
     def test_checkpointed_tasks_outlive_their_agent(self) -> None:
-        client = self.both(checkpoint=True, speed=10)
+        client = self.both(checkpoint=True)
         client.launch(task("stays", None))
         client.running("stays")
-        self.fault("hung_kills", "--for", "1d")
+        self.fault("hung_kills", "--after", "KILL", "--for", "30s")
+        self.fault("restart", "--after", "KILL", "--delay", "5s")
         for name in self.BOTH:
             client.kill(name)
-            client.first(name, lambda one: one["state"] == "TASK_KILLING")
-        self.fault("restart")
-        self.served.run("fault", "heal")
         self.assertEqual([client.reason(name) for name in self.BOTH], [("TASK_KILLED", None)] * 2)
+        self.assertGreaterEqual(client.outcome("command")[1], 30)
         client.kill("stays")
         self.assertEqual([one["state"] for one in client.story("stays")], [*LIVE, "TASK_KILLED"])
 

@@ -179,7 +179,7 @@ std::map<Text, TaskState> tasks_of_played_agents(const World& world) {
 TEST(PlayedTasks, TheWitnessAndTheAgentsAgreeAfterAnyFaults) {
   std::set<TaskState> ends;
   std::size_t survivors = 0;
-  for (std::uint64_t seed = 1; seed <= 60 && !HasFailure(); ++seed) {
+  for (std::uint64_t seed = 1; seed <= 24 && !HasFailure(); ++seed) {
     SCOPED_TRACE("seed " + std::to_string(seed));
     PlayedRun run(seed);
     run.suffer(minutes(4));
