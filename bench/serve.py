@@ -6,6 +6,7 @@ The load is that of bench/daemon: tasks of one CPU that end at once. The real ma
 
 import argparse
 import contextlib
+import json
 import os
 import statistics
 import subprocess
@@ -36,6 +37,7 @@ external: {{tasks: [{{start: 0s, duration: 0s}}]}}
 
 
 def peak_megabytes(server: Served) -> float:
+    assert server.process
     status = Path(f"/proc/{server.process.pid}/status").read_text(encoding="utf-8")
     return int(status.split("VmHWM:")[1].split()[0]) * 1024 / 1e6
 
@@ -65,7 +67,7 @@ def one_round(flags: argparse.Namespace) -> dict[str, float]:
     with serve(flags.agents, cpus=4) as large:
         first = state(large.port)
         rows["ms from the start to a whole /state (target 3000)"] = (time.monotonic() - begun) * 1000
-        if first.count(b'"hostname":"rack') != flags.agents:
+        if len(json.loads(first)["slaves"]) != flags.agents:
             sys.exit("the first answer does not have all agents")
         rows["peak MB until then"] = peak_megabytes(large)
         large_rate = rate(large.port, flags)

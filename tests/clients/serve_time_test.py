@@ -8,6 +8,7 @@ from pathlib import Path
 
 from cluster import meseta, started
 from framework import Framework
+from full_cluster import ask
 from served import SMALL, Served
 from waiting import wait_until
 
@@ -113,6 +114,20 @@ class RealTime(Case):
         framework.call("DECLINE", decline={"offer_ids": [offer["id"]], "filters": {"refuse_seconds": 1}})
         framework.launch(self.offer(framework), "t", "work", refuse_seconds=1)
         self.offer(framework)
+        self.assertGreaterEqual(time.monotonic() - begun, 2)
+
+    def test_the_hold_of_room_that_preemption_has_made(self) -> None:
+        served = self.serve(ONE + "policy: {preemption: true, preemption_hold: 2s, quotas: [{role: web, priority_max: 9}]}")
+        victim = self.subscribed(served, role="web")
+        victim.launch(self.offer(victim), "t", "work", cpus=4, mem=4096)
+        victim.call("SUPPRESS")
+        victim.state_of("t", "TASK_RUNNING")
+        first, begun = self.subscribed(served, role="web"), time.monotonic()
+        ask(first, cpus=4, priority=1)
+        victim.state_of("t", "TASK_GONE", "TASK_LOST")
+        self.offer(first)
+        ask(self.subscribed(served, role="web"), cpus=4, priority=2)
+        first.next("RESCIND")
         self.assertGreaterEqual(time.monotonic() - begun, 2)
 
     def test_the_repetition_of_an_update(self) -> None:

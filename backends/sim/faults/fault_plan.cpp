@@ -9,10 +9,8 @@ namespace meseta {
 
 namespace {
 
-bool holds_work_back(Trouble kind) {
-  return kind == Trouble::Clog || kind == Trouble::HungDisk || kind == Trouble::HungLaunches ||
-         kind == Trouble::HungKills || kind == Trouble::UnseenTasks;
-}
+// Later messages and writes would wait behind those that are held.
+bool holds_work_back(Trouble kind) { return kind == Trouble::Clog || kind == Trouble::HungDisk; }
 
 }  // namespace
 

@@ -74,8 +74,6 @@ void RoomMaker::carry_out(const WaitingShape& waiting, RoomPlan plan) {
     if (quota.limits.without(quotas.consumed(role)).cap(copy) == copy) return;
     until = std::max(until, m_.preemption->occupants.last_deadline());
   });
-  const Duration hold = m_.options.preemption.hold;  // Each of those times includes it.
-  until = until + (wait_for(m_.options.externals, waiting.framework, hold) - hold);
   rooms_.hold(waiting, m_.agents[plan.agent].id, std::move(plan.copy), until);
   ++m_.preemption->events;  // The next round grants it if it is full.
   --work_left_;
