@@ -2,7 +2,22 @@
 
 #include <string>
 
+#include "api/agent_call.hpp"
+#include "backends/linux/net/media_types.hpp"
+
 namespace meseta::serving {
+
+namespace {
+
+// The pids of the agents lead their clients to the master's port.
+bool is_for_an_agent(std::string_view path, const HttpRequest& request) {
+  if (request.path.starts_with("/slave(") || path.starts_with("/monitor/")) return true;
+  if (path != "/api/v1") return path == "/containers" || path == "/volumes";
+  const auto encoding = encoding_of(request);
+  return encoding && api::is_only_for_agents(request.body, *encoding);
+}
+
+}  // namespace
 
 std::optional<HttpResponse> unserved(std::string_view path, const HttpRequest& request) {
   // Clients would try again after a status from 500 on.
@@ -12,8 +27,7 @@ std::optional<HttpResponse> unserved(std::string_view path, const HttpRequest& r
   if (path.starts_with("/files/") || path.starts_with("/agents/")) {
     return lacks("its tasks have no files and no output");
   }
-  if (request.path.starts_with("/slave(") || path.starts_with("/monitor/") ||
-      path == "/containers" || path == "/volumes") {
+  if (is_for_an_agent(path, request)) {
     return lacks("its agents have no pages and no API");
   }
   if (path == "/peer" || path == "/api/v1/executor") {

@@ -6,7 +6,8 @@ set(busy agent_access agent_api bounded_memory calibrate database database_image
          parallel_jobs plan plan_search port_mapping shared_pages spark store_mesos_go sweep trace web_degraded web_page web_planning web_preemption web_report web_scale
          docker_up_postgres shop web_services check_rules job_chains kubernetes_answers plan_mix web_kubernetes)
 # These do so for half of their time, or have short timers that a crowded computer would miss.
-set(half_busy external_check external_java cni docker_downloads docker_faults docker_parameters docker_pull docker_rights downloads exec full_disk podman store_faults traffic
+set(half_busy serve web_served
+              external_check external_java cni docker_downloads docker_faults docker_parameters docker_pull docker_rights downloads exec full_disk podman store_faults traffic
               docker_disk docker_secrets docker_services docker_volume_crash docker_volume_mounts volume_mounts shop up_pacing up_proxy field_effects docker_field_effects
               external_processes
               docker_convert jvm_executor_faults jvm_masters jvm_executor jvm_scheduler jvm_state store_namespaces up_images v0_executor v0_scheduler)

@@ -159,7 +159,7 @@ class Guide(unittest.TestCase):
     def test_its_commands_work(self) -> None:
         port = str(free_port())
         check_page(self, "docs/frameworks/serve.md", self.enterContext(tempfile.TemporaryDirectory()), 6,
-                   lambda text: text.replace("5050", port).replace("scenarios/", os.getcwd() + "/scenarios/"), patience=300)
+                   lambda text: text.replace("5050", port).replace("scenarios/", os.getcwd() + "/scenarios/"), patience=120)
 
 
 if __name__ == "__main__":
