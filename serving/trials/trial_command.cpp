@@ -48,7 +48,7 @@ std::vector<std::string> variables_of_command(const TrialSetting& setting,
   return variables;
 }
 
-// Between fork() and exec in a process with threads, so it must not allocate.
+// Between fork() and exec in a process that can have threads, so it must not allocate.
 bool prepare_child(const TrialSetting& setting) {
   setpgid(0, 0);                     // `kill 0` in a script must not hit the cluster.
   prctl(PR_SET_PDEATHSIG, SIGKILL);  // In case all processes of Meseta are killed at once.

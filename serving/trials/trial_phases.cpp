@@ -26,6 +26,7 @@ namespace meseta::serving {
 namespace {
 
 constexpr std::uint64_t kTicksPerMeasurement = 5;
+constexpr std::int64_t kGuessedRanMilli = 100;
 constexpr Duration kSteady = seconds(1);  // What is under way has arrived after that.
 constexpr Duration kCommandGrace = seconds(1);
 constexpr Duration kRestartPause = seconds(1);
@@ -225,7 +226,7 @@ class TrialPhases {
     if (presence_.subscriptions() > 0 || was_hit) {
       measure();
       // What a start takes says nothing about the rest, and would hold up the next trials.
-      setting_.board.ran_milli = std::min<std::int64_t>(setting_.board.ran_milli, 100);
+      setting_.board.ran_milli = std::min(setting_.board.ran_milli.load(), kGuessedRanMilli);
       setting_.board.waited_milli = 0;
       setting_.board.subscribed = true;
       enter(Phase::Faults);
@@ -243,9 +244,9 @@ class TrialPhases {
     const bool waits = faults().waiting() > 0 || has_endless_fault(scenario);
     const bool pending = faults().pending() > 0 || world().faults_pending() > 0;
     // Also ends the phase of a command that is always starting.
-    const bool overdue = simulated() >= duration + duration &&
-                         (active_ >= real + real + ExternalFaults::kSilenceNoticed ||
-                          now() - entered_ >= real + real + terms_.start_timeout);
+    const bool overdue =
+        simulated() >= duration * 2 && (active_ >= real * 2 + ExternalFaults::kSilenceNoticed ||
+                                        now() - entered_ >= real * 2 + terms_.start_timeout);
     if (!has_held(!pending && (had_time || !waits)) && !overdue && !has_ended()) return;
     faults().heal();
     enter(Phase::Heal);
@@ -271,7 +272,11 @@ class TrialPhases {
   }
 
   void await_settling() {
-    if (has_held(has_ended()) || now() - entered_ >= terms_.settle) enter(Phase::Judge);
+    // Goals are set for the whole duration, which takes longer at a low speed.
+    const bool had_time =
+        now() - entered_ >= terms_.settle &&
+        (simulated() >= *setting_.trial.scenario.duration || judge_.meets_goals());
+    if (has_held(has_ended()) || had_time) enter(Phase::Judge);
   }
 
   void await_verdict() {

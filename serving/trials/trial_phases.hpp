@@ -4,7 +4,7 @@
 //     Faults  until all have struck and healed, or it has had its time to set them off
 //     Heal    until the cluster is calm, and it is subscribed or has had its chance to be
 //     Return  its stream is ended; until it subscribes again or has had its chance
-//     Settle  for TrialTerms::settle
+//     Settle  for TrialTerms::settle, and until the goals hold or the duration is over
 //     Judge   until there is a verdict
 //
 // A command that has ended for good needs only Heal and Judge. All limits are on the FairClock.

@@ -143,6 +143,10 @@ class Commands(unittest.TestCase):
             self.assertIn('"crashed"', json.dumps(check.ends_with(3)["failures"]))
         self.assertEqual(len(looping.noted("starts")), 6)
 
+    def test_a_goal_gets_the_whole_duration(self) -> None:
+        Check(self, WORKERS, "--set", "duration=1h", "--set", "external.tasks.duration=5m", "--set", "goals=[external.tasks.finished >= 1]",
+              settle="2s").ends_with(0)
+
     def test_time_in_which_the_machine_stood_still_does_not_count(self) -> None:
         check = Check(self, f"echo >> $NOTES/starts; until test -e $NOTES/go; do sleep 0.1; done; {WORKERS}", "--start-timeout", "4s")
         check.noted("starts")
