@@ -9,7 +9,6 @@ set(busy agent_access agent_api bounded_memory calibrate database database_image
 set(half_busy serve web_served
               external_check external_java cni docker_downloads docker_faults docker_parameters docker_pull docker_rights downloads exec full_disk podman store_faults traffic
               docker_disk docker_secrets docker_services docker_volume_crash docker_volume_mounts volume_mounts shop up_pacing up_proxy field_effects docker_field_effects
-              external_processes
               docker_convert jvm_executor_faults jvm_masters jvm_executor jvm_scheduler jvm_state store_namespaces up_images v0_executor v0_scheduler)
 # The long ones start first: seconds on an idle computer.
 set(costs external_go 90 external_check 80 external_java 50 serve_time 40
