@@ -241,6 +241,11 @@ Finding missed(const Evidence& evidence, const GoalResult& goal) {
     if (std::ranges::any_of(evidence.frameworks, suppresses)) {
       finding.repair += " Its offers are suppressed: call REVIVE when there is work.";
     }
+    const auto names_tasks = [](const auto& entry) { return entry.second.asked_by_name != Time{}; };
+    if (std::ranges::none_of(evidence.frameworks, names_tasks)) {
+      finding.repair +=
+          " It may still count a task whose ACCEPT has failed: name your tasks in RECONCILE.";
+    }
     if (evidence.started > evidence.began)
       finding.repair += " After a restart count the tasks that RECONCILE finds.";
   }

@@ -112,8 +112,7 @@ bool Judge::meets_goals() const {
 }
 
 void Judge::called(const Connection& from, const Body& call, Fate fate) {
-  if (fate != Fate::Arrives && fate != Fate::Lost)
-    return Clerk(*evidence_, now()).note_refused_call(from, call);
+  if (fate == Fate::Refused) return Clerk(*evidence_, now()).note_refused_call(from, call);
   Clerk(*evidence_, now()).note_call(from, call, fate == Fate::Lost);
 }
 

@@ -56,7 +56,11 @@ class Court {
   }
   void tell(const std::string& id, State state, std::uint64_t uuid = 0,
             Witness::Fate fate = kArrives) {
-    event(UpdateForward{{.agent = kAgent, .task = Text(id), .uuid = {0, uuid}, .state = state}},
+    event(UpdateForward{{.framework = link.framework,
+                         .agent = kAgent,
+                         .task = Text(id),
+                         .uuid = {0, uuid},
+                         .state = state}},
           fate);
   }
   void ack(const std::string& id, std::uint64_t uuid, Witness::Fate fate = kArrives) {
@@ -418,6 +422,28 @@ TEST(Judge, ShortTasksAreAlwaysInFlight) {
   };
   churn();
   EXPECT_EQ(c.rules(churn), "");
+}
+
+TEST(Judge, ARefusedLaunchCountsOnlyIfTasksAreMissing) {
+  for (const auto& [wanted, rules] :
+       {std::pair{"0", "misses-goal"}, {"1", ""}, {"2", "does-not-reconcile"}}) {
+    Court c(std::string("external.tasks.running == ") + wanted);
+    c.launch("t", Witness::Fate::Refused);
+    c.run("u");
+    c.come_back();
+    EXPECT_EQ(c.judge.meets_goals(), *wanted == '1');
+    EXPECT_EQ(c.rules(), rules);
+  }
+}
+
+TEST(Judge, ACrashAfterARepeatedUpdateHasItsStory) {
+  Court c;
+  c.run("t");
+  c.finish("t");
+  c.tell("t", State::Finished, 2);
+  c.exit({.status = 1});
+  c.expect("crashed", "twice");
+  EXPECT_EQ(c.findings.at(0).task, "t");
 }
 
 TEST(Judge, AFailureStatusIsACrash) {
