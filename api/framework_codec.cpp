@@ -432,4 +432,10 @@ Result<FrameworkCodec::Message> FrameworkCodec::read(std::string_view record) {
   return Reader(*this).read(event);
 }
 
+double FrameworkCodec::heartbeat_seconds(std::string_view record) {
+  WireEvent event;
+  if (!parse(record, Encoding::Protobuf, event)) return 0;
+  return event.subscribed().heartbeat_interval_seconds();
+}
+
 }  // namespace meseta::api

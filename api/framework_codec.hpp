@@ -49,6 +49,8 @@ class FrameworkCodec {
   [[nodiscard]] std::string write(const Body& message);
   // No message for events that a Driver does not need.
   [[nodiscard]] Result<Message> read(std::string_view record);
+  // The interval that a SUBSCRIBED event in protobuf announces. Else 0.
+  [[nodiscard]] static double heartbeat_seconds(std::string_view record);
 
   // A call without an effect that each master answers at its turn: RECONCILE of a task on an agent
   // that does not exist.

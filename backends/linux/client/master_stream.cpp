@@ -1,10 +1,13 @@
 #include "backends/linux/client/master_stream.hpp"
 
+#include <algorithm>
 #include <charconv>
 #include <condition_variable>
 #include <mutex>
 #include <thread>
 #include <utility>
+
+#include "api/framework_codec.hpp"
 
 namespace meseta {
 
@@ -51,13 +54,26 @@ struct MasterStream::Shared : std::enable_shared_from_this<Shared> {
     }
   }
 
+  // A master is lost after five heartbeats, or after the minute that every stream has.
+  void expect_heartbeats(double interval_seconds) {
+    if (interval_seconds > 0) {
+      stream.set_timeout(
+          seconds(static_cast<std::int64_t>(std::clamp(5 * interval_seconds, 5.0, 60.0))));
+    }
+  }
+
   void run(std::string subscribe) {
     const auto open = [this](const HttpRequest& request) {
       auto opened = callbacks.open(request);
       if (opened) read_notice(opened->events->head().headers);
       return opened;
     };
-    const auto received = [this](std::string record) { report(std::move(record), false); };
+    bool first = true;
+    const auto received = [&](std::string record) {
+      if (std::exchange(first, false))
+        expect_heartbeats(api::FrameworkCodec::heartbeat_seconds(record));
+      report(std::move(record), false);
+    };
     report(stream.run(std::move(subscribe), {.open = open, .received = received}).why, true);
   }
 

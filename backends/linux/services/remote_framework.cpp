@@ -192,6 +192,7 @@ void RemoteFramework::receive(const std::string& record) {
 
 void RemoteFramework::lose(const std::string& why) {
   if (!subscription_) return;
+  ended_after_teardown_ = torn_down();
   subscription_.reset();
   unsent_.clear();
   ++lost_;

@@ -73,6 +73,8 @@ class RemoteFramework final : private Component {
   [[nodiscard]] bool tearing_down() const { return tearing_down_ && subscribed(); }
   // The master has accepted that call, or has refused the next subscription after it.
   [[nodiscard]] bool torn_down() const;
+  // The master had accepted that call when the latest subscription ended.
+  [[nodiscard]] bool ended_after_teardown() const { return ended_after_teardown_; }
 
   [[nodiscard]] const std::string& id() const { return codec_.framework(); }
   [[nodiscard]] std::string agent_id(AgentId agent) const { return codec_.agent(agent); }
@@ -110,6 +112,7 @@ class RemoteFramework final : private Component {
   std::string problem_;
   api::PreemptionNotice preemption_;
   bool tearing_down_ = false;
+  bool ended_after_teardown_ = false;
   bool active_ = false;
 };
 

@@ -1,5 +1,6 @@
 #include "cli/linux/cluster/single_task.hpp"
 
+#include <algorithm>
 #include <charconv>
 #include <csignal>
 #include <cstdio>
@@ -25,6 +26,7 @@ constexpr Duration kSignalPoll = milliseconds(20);
 constexpr Duration kSilentWait = seconds(3);  // Then it says what it waits for.
 constexpr Duration kExitStatusWait = seconds(15);
 constexpr Duration kExecutorWait = seconds(30);
+constexpr Duration kTeardownWait = seconds(10);
 
 constexpr std::string_view kExited = "Command exited with status ";
 constexpr std::string_view kTerminated = "Command terminated with signal ";
@@ -223,8 +225,7 @@ int SingleTask::finish() {
   while (!framework_.subscribed() && framework_.problem().empty() &&
          reactor_.clock().now() < overdue)
     reactor_.run_for(milliseconds(1));
-  framework_.tear_down();
-  while (framework_.tearing_down() && !framework_.torn_down()) reactor_.run_for(milliseconds(1));
+  tear_down();
   finish_output();
   if (!end_) {
     complain("interrupted before the task was launched");
@@ -236,6 +237,23 @@ int SingleTask::finish() {
   const bool preempted =
       end_->reason == StatusReason::ContainerPreempted && framework_.preemption().enabled;
   return preempted ? kTryAgain : exit_status(end_->message.view());
+}
+
+// If the connection breaks now, it subscribes again. Else the master would keep the framework, and
+// a task that is only unreachable, for the whole failover timeout.
+void SingleTask::tear_down() {
+  const Duration patience =
+      interrupted_ != 0 ? Duration{} : std::min(kTeardownWait, options_.framework.failover_timeout);
+  const Time overdue = reactor_.clock().now() + patience;
+  framework_.tear_down();
+  while (!framework_.torn_down() && !framework_.ended_after_teardown() && !framework_.refused()) {
+    if (reactor_.clock().now() < overdue) {
+      framework_.tear_down();
+    } else if (!framework_.tearing_down()) {
+      return;
+    }
+    reactor_.run_for(milliseconds(1));
+  }
 }
 
 void SingleTask::finish_output() {

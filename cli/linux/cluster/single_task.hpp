@@ -50,6 +50,7 @@ class SingleTask final : private SchedulerPolicy {
   [[nodiscard]] Result<void> check_progress() const;
   void report_waiting() const;
   [[nodiscard]] int finish();
+  void tear_down();
   void finish_output();
   void follow(MasterQuery masters, const std::string& framework, const std::string& agent);
 
