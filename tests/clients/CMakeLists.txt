@@ -6,12 +6,13 @@ set(busy agent_access agent_api bounded_memory calibrate database database_image
          parallel_jobs plan plan_search port_mapping shared_pages spark store_mesos_go sweep trace web_degraded web_page web_planning web_preemption web_report web_scale
          docker_up_postgres shop web_services check_rules job_chains kubernetes_answers plan_mix web_kubernetes)
 # These do so for half of their time, or have short timers that a crowded computer would miss.
-set(half_busy serve web_served
+set(half_busy external_correct external_guide serve web_served
               external_check external_java cni docker_downloads docker_faults docker_parameters docker_pull docker_rights downloads exec full_disk podman store_faults traffic
               docker_disk docker_secrets docker_services docker_volume_crash docker_volume_mounts volume_mounts shop up_pacing up_proxy field_effects docker_field_effects
               docker_convert jvm_executor_faults jvm_masters jvm_executor jvm_scheduler jvm_state store_namespaces up_images v0_executor v0_scheduler)
 # The long ones start first: seconds on an idle computer.
-set(costs external_go 90 external_check 80 external_java 50 serve_time 40
+set(costs external_correct 180 external_mistakes 120 external_guide 90 external_commands 70
+          external_go 90 external_check 80 external_java 50 serve_time 40
           spark 70 service_commands 100 up_addresses 90 up_data 90 shop 80 service_drain 60 hosted_state 50 listings_client 40 jvm_masters 30
           store_faults 150 docker_faults 100 up_proxy 120 shop 70 web_page 40 docker 40 image_cases 40 cni 30 up 30 up_failover 30 traffic 30 mesos_go 20 operating 20
           database_image 40 docker_volume_crash 40 priorities_upgrade 40 stores 30 debian_image 40 survival 20 master_events 20 exec 20 port_mapping 15 podman 15 bounded_memory 15 sweep 15 tutorial 15)

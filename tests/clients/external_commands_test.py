@@ -1,0 +1,39 @@
+#!/usr/bin/env python3
+"""Meseta's own frameworks, `meseta up` and `meseta execute`, under `meseta check`."""
+
+import unittest
+
+from cluster import MESETA
+from python_frameworks import QUICK, FrameworkCase
+
+SEEDS = range(1, 31)
+EXECUTE = [MESETA, "execute", "--master", "{master}", "--command", "true"]
+
+
+class Up(FrameworkCase):
+    def test_it_keeps_its_instances_running_also_if_it_is_killed(self) -> None:
+        file = self.folder() / "services.yaml"
+        file.write_text("services:\n  - {name: worker, command: sleep 86400, instances: 4}\n", encoding="utf-8")
+        report = self.passes([MESETA, "up", str(file), "--master", "{master}", "--state-dir", "{folder}/state"], SEEDS, "--kill", *QUICK)
+        self.assertLessEqual({"kill_framework", "silence_stream", "lose_call"}, set(report["faults_struck"]))
+
+
+class Execute(FrameworkCase):
+    def test_it_passes_whether_its_task_ends_during_the_faults_or_runs_on(self) -> None:
+        report = self.passes(EXECUTE, SEEDS, *QUICK, scenario=self.scenario("{tasks: [{duration: {min: 1s, max: 30m}, fail: 50%}]}"))
+        self.assertGreaterEqual(report["tasks"], len(SEEDS))
+
+    def passes_fault(self, task: str, fault: str) -> None:
+        scenario = self.scenario(f"{{tasks: [{task}], faults: [{fault}]}}")
+        report = self.passes(EXECUTE, range(1, 2), "--faults", "none", *QUICK, scenario=scenario)
+        self.assertEqual(sum(report["faults_struck"].values()), 1)
+
+    def test_it_leaves_a_silent_stream(self) -> None:
+        self.passes_fault("{start: 1s}", "{kind: silence_stream, after: ACCEPT}")
+
+    def test_it_removes_its_framework_if_the_connection_breaks_as_its_task_fails(self) -> None:
+        self.passes_fault("{duration: 10s, fail: 100%}", "{kind: lose_answer, after: ACKNOWLEDGE, number: 3}")
+
+
+if __name__ == "__main__":
+    unittest.main()
