@@ -1,2 +1,2 @@
 meseta_library(serving DEPS planning backends_linux INTERNAL ".*"
-  COLD faults/draw_external faults/fault_route)
+  COLD trials/* faults/draw_external faults/fault_route)
