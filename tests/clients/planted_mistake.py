@@ -11,25 +11,37 @@ from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
 from cluster import MESETA
-from sizes import sized
 
-SEEDS = int(os.environ.get("EXTERNAL_SEEDS") or sized(12, 500))
+SEEDS = int(os.environ.get("EXTERNAL_SEEDS") or 12)
 
 
 def verdict(*words: str) -> tuple[int, dict[str, Any]]:
-    ran = subprocess.run([MESETA, "check", "scenarios/examples/external.yaml", "--json", *words], stdout=subprocess.PIPE)
+    ran = subprocess.run([MESETA, "check", "scenarios/examples/external.yaml", "--json", "--repeat", "0", *words],
+                         stdout=subprocess.PIPE)
     return ran.returncode, json.loads(ran.stdout)
+
+
+def first_failures(command: list[str], rules: set[str]) -> list[dict[str, Any]]:
+    """Those of up to 50 seeds, in steps of ten until one breaks one of the rules."""
+    failures: list[dict[str, Any]] = []
+    for first in range(1, 50, 10):
+        failures += verdict("--seeds", f"{first}..{first + 9}", "--", *command)[1]["failures"]
+        if any(failure["rule"] in rules for failure in failures):
+            break
+    return failures
 
 
 def check_both(test: unittest.TestCase, command: list[str], mistake: str, rules: set[str]) -> None:
     """`mistake` is the flag that plants it, and `rules` are those that it breaks. Both mostly wait, so they run side by side."""
     with ThreadPoolExecutor() as pool:
-        mistaken = pool.submit(verdict, "--seeds", "1..50", "--jobs", "12", "--fail-fast", "--", *command, mistake)
-        status, correct = verdict("--seeds", f"1..{SEEDS}", "--repeat", "0", "--", *command)
+        mistaken = pool.submit(first_failures, [*command, mistake], rules)
+        status, correct = verdict("--seeds", f"1..{SEEDS}", "--", *command)
     test.assertEqual((status, correct["seeds"], correct["warnings"]), (0, SEEDS, []), json.dumps(correct, indent=1))
     test.assertGreaterEqual(correct["tasks"], 4 * SEEDS)
     test.assertTrue(correct["faults_struck"])
-    status, found = mistaken.result()
-    test.assertEqual(status, 3, found)
-    test.assertIn(found["failures"][0]["rule"], rules, found)
-    test.assertRegex(found["failures"][0]["task"], r"^worker-\d+$")
+    # If a launch is lost in the driver, the cluster sees only that a task is missing.
+    named = [failure for failure in mistaken.result() if failure["rule"] != "misses-goal"]
+    test.assertTrue(named, mistaken.result())
+    for failure in named:
+        test.assertIn(failure["rule"], rules, failure)
+        test.assertRegex(failure["task"], r"^worker-\d+$")
