@@ -82,7 +82,8 @@ std::string how_to_survive(const Evidence& evidence, bool repeated) {
     return look +
            "An update has just come twice: expect that, also for a task that you have forgotten.";
   return look + kSubscribeAgain +
-         " Expect updates of tasks that you do not know. To end with a failure on purpose, call "
+         " Expect repeated updates, and those of tasks that you do not know. To end with a failure "
+         "on purpose, call "
          "TEARDOWN first.";
 }
 

@@ -94,6 +94,7 @@ void Clerk::note_refused_call(const Connection& from, const Body& call) {
   FrameworkRecord* const framework = find(from.framework);
   if (framework == nullptr || !call.is<Accept>()) return;
   for_each_task(call.as<Accept>().operations, [&](const Ref<TaskInfo>& info) {
+    ++evidence_.figures.launched;
     if (!info || framework->refused.size() == kRefusedTasksMax) return;
     framework->refused[info->name] = {
         .launched = now_, .launch_refused = true, .wrong_since = now_};
@@ -258,8 +259,7 @@ void Clerk::note_update(FrameworkRecord& framework, const StatusUpdate& status, 
   TaskRecord& task = record_of(framework, status.task);
   if (lost) return task.note({now_, TaskNote::What::NotTold, status.state});
   if (task.told == status.state) {
-    if (status.uuid.valid() || is_terminal(status.state))
-      evidence_.repeated = {status.framework, status.task};
+    if (is_terminal(status.state)) evidence_.repeated = {status.framework, status.task};
   } else {
     if (now_ > evidence_.prompted + kBurstSpan) evidence_.calls_prompted = 0;
     ++evidence_.calls_prompted;

@@ -74,7 +74,7 @@ struct Evidence {
   Time deadline;
   Time changed;     // A task, or what a framework knows of it.
   Time attempted;   // To subscribe.
-  TaskId repeated;  // Of the latest update that has come twice.
+  TaskId repeated;  // The latest task whose end was told twice.
   StoryLine refusal;
   StoryLine error;
   std::optional<std::string> invalid;  // The message of the first TASK_ERROR.

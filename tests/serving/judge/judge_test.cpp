@@ -502,6 +502,14 @@ TEST(Judge, WithoutAFailoverTimeoutNoTaskIsLeft) {
   EXPECT_EQ(c.rules(), "does-not-resubscribe?");
 }
 
+TEST(Judge, ARefusedLaunchIsATest) {
+  Court c;
+  c.launch("t", Witness::Fate::Refused);
+  c.call(Teardown{});
+  c.exit({.status = 1});
+  EXPECT_EQ(c.rules(), "");
+}
+
 TEST(Judge, NoLaunchIsNoPass) {
   Court c;
   c.come_back();
