@@ -12,6 +12,8 @@ namespace meseta::serving::charge {
 
 namespace {
 
+// The loop of the docs names tasks after 5 s, and again after 15 s.
+constexpr Duration kSettleOfTheDocs = seconds(15);
 constexpr const char* kSubscribeAgain =
     "When the stream ends, or a call fails with 307, 403, 503 or without an answer, wait a second "
     "and subscribe again with the same id, until that succeeds.";
@@ -207,6 +209,8 @@ Finding unreconciled(const Evidence& evidence, const Example& example) {
   Finding finding = about("does-not-reconcile", evidence, example);
   finding.what = false_view(finding, *example.task);
   finding.repair = how_to_reconcile(evidence, example);
+  if (evidence.settle < kSettleOfTheDocs)
+    finding.repair += " If it waits before it asks, raise --settle.";
   return finding;
 }
 
