@@ -10,10 +10,12 @@
 #include "engine/base/try.hpp"
 #include "model/reader/external_section.hpp"
 #include "model/reader/reader.hpp"
+#include "model/results/external_figures.hpp"
 #include "model/scenario/external_kinds.hpp"
 #include "model/scenario/fault_kinds.hpp"
 #include "model/scenario/forms.hpp"
 #include "modules/loader/modules.hpp"
+#include "planning/run/run_plan.hpp"
 #include "planning/trials/in_parallel.hpp"
 #include "planning/trials/seeds.hpp"
 #include "text/output_file.hpp"
@@ -60,6 +62,15 @@ Result<std::vector<FaultSpec::Kind>> read_kinds(const std::string& text) {
   TRY(names);
   for (const std::string& name : *names) kinds.push_back(find_fault_kind(name)->kind);
   return kinds;
+}
+
+// A forgotten command must not look like a framework that has passed.
+Result<void> check_no_external_goal(const std::string& path, const Scenario& scenario) {
+  for (const GoalSpec& spec : scenario.goals) {
+    const auto goal = parse_goal(spec.expr, {});
+    if (goal && is_external(*goal)) return refuse(path + ": " + why_unmeasured(*goal, scenario));
+  }
+  return {};
 }
 
 Result<void> check_junit_file(const CheckPlan& plan) {
@@ -121,6 +132,7 @@ Result<CheckPlan> plan_check(const Flags& flags) {
   std::vector<std::string> warnings;
   auto scenario = read_scenario(plan.scenario_path, plan.overrides, &warnings);
   TRY(scenario);
+  if (!external) TRY(check_no_external_goal(plan.scenario_path, *scenario));
   if (const auto unused = unused_external(*scenario); unused && !external)
     warnings.push_back(*unused);
   for (const std::string& warning : warnings) complain("warning: " + warning);

@@ -75,6 +75,9 @@ class Flags(CheckCase):
         for flags in ("--speed 2", "--settle 5s", "--start-timeout 5s", "--kill", "--restart", "--repeat 2", "--faults lose_call"):
             self.assertRegex(self.check(2, *flags.split()).stderr, f"{flags.split()[0]}: .* add `-- COMMAND`")
 
+    def test_a_goal_of_an_external_framework_needs_a_command(self) -> None:
+        self.assertIn("-- COMMAND", self.check(2, "--set", "goals=[external.tasks.running == 4]").stderr)
+
     def test_a_command_follows_two_dashes(self) -> None:
         self.assertIn("`--` before a command", self.check(2, "true").stderr)
         self.assertIn("missing COMMAND", self.check(2, "--").stderr)
