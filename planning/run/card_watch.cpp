@@ -30,6 +30,15 @@ void CardWatch::handled(const Handled& what, std::span<const Want> wants) {
   }
   for (const Want& want : wants) {
     if (want.verb == Want::Verb::Launch) launch(node, want.body.as<RunTask>());
+    if (want.verb != Want::Verb::Resize) continue;
+    // A custom executor has the cards of its tasks, and gives them up while it runs.
+    const auto& run = want.body.as<RunTask>();
+    const TaskId executor{run.framework, run.task->name};
+    const auto held = agent.tasks.find(executor);
+    if (held == agent.tasks.end() || held->second.cards == run.task->resources->cards()) continue;
+    end(agent, executor);
+    launch(node, run);
+    if (agent.tasks.contains(executor)) agent.tasks[executor].started = world_->now();
   }
 }
 

@@ -2,6 +2,8 @@
 
 import re
 import signal
+import sys
+import tempfile
 import time
 import unittest
 from pathlib import Path
@@ -175,6 +177,31 @@ class Injection(Case):
         done = meseta("fault", "decline_all", "--framework", "own", "--master", self.serve(SMALL + OWN).address)
         self.assertNotEqual(done.returncode, 0)
         self.assertIn("decline_all", done.stderr)
+
+
+class Figures(unittest.TestCase):
+    FRAMEWORK = """
+import os
+from framework import Framework, scalar
+framework = Framework(*os.environ["MESOS_MASTER"].split(":"), capabilities=[{"type": "GPU_RESOURCES"}])
+framework.subscribe()
+for name in "ab":
+    while "gpus" not in str(offer := framework.next("OFFERS")["offers"]["offers"][0]):
+        framework.skipped.append(offer["id"])
+    task = {"name": name, "task_id": {"value": name}, "agent_id": offer["agent_id"], "resources": [scalar("cpus", 1), scalar("gpus", 1)],
+            "executor": {"executor_id": {"value": name}, "command": {"value": "executor"}}}
+    framework.call("ACCEPT", accept={"offer_ids": [offer["id"]], "operations": [{"type": "LAUNCH", "launch": {"task_infos": [task]}}]})
+    framework.state_of(name, "TASK_FINISHED")
+framework.call("TEARDOWN")
+"""
+
+    def test_the_clusters_goals_are_judged_while_executors_pass_a_gpu_on(self) -> None:
+        scenario = Path(self.enterContext(tempfile.TemporaryDirectory()), "scenario.yaml")
+        scenario.write_text(ONE.replace("cpus:4", "cpus:4;gpus:1") + "duration: 1h\nexternal: {tasks: [{duration: 1s}]}\n"
+                            "goals: [utilization.gpus > 0]", encoding="utf-8")
+        done = meseta("check", str(scenario), "--seeds", "1..1", "--faults", "none", "--speed", "10", "--", sys.executable, "-c",
+                      self.FRAMEWORK, PYTHONPATH=str(Path(__file__).resolve().parent))
+        self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
 
 
 if __name__ == "__main__":
