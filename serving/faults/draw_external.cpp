@@ -52,7 +52,7 @@ class EpisodeDrawer {
     std::vector<Episode> deck;
     for (const Episode episode : {&D::any_of_cluster,
                                   &D::lost_launch,
-                                  &D::long_partition,
+                                  &D::return_while_away,
                                   &D::failover,
                                   &D::silence,
                                   &D::repetition,
@@ -72,7 +72,8 @@ class EpisodeDrawer {
                                   &D::failover,
                                   &D::silence,
                                   &D::kill,
-                                  &D::failover_in_partition}) {
+                                  &D::failover_in_partition,
+                                  &D::return_in_silence}) {
       const Drawn sample = (this->*episode)();
       const auto fits = [this](const ExternalFault& fault) { return allows(fault); };
       if (!sample.empty() && std::all_of(sample.begin(), sample.end(), fits)) {
@@ -107,7 +108,8 @@ class EpisodeDrawer {
     return rounded(choices_.between(most / 4, most, kSite, episode_, ordinal_++));
   }
   // Shorter than any sensible failover timeout.
-  Duration a_while() { return up_to(std::min(duration_ / 8, seconds(30))); }
+  [[nodiscard]] Duration while_max() const { return std::min(duration_ / 8, seconds(30)); }
+  Duration a_while() { return up_to(while_max()); }
   Duration beyond_pings() {
     const PolicySpec& policy = scenario_.policy;
     const Duration noticed = policy.agent_ping_timeout * (policy.max_agent_ping_timeouts + 1);
@@ -178,6 +180,13 @@ class EpisodeDrawer {
     const ExternalFault cut = long_partition().front();
     return {cut, {What::NewLeader, later(cut.trigger, up_to(cut.heal.value_or(duration_)))}};
   }
+  // The master says only once that a lost task runs again.
+  Drawn return_during(What kind, std::optional<Duration> heal) {
+    const ExternalFault cut = long_partition().front();
+    return {cut, {kind, later(cut.trigger, cut.heal.value_or(Duration{})), heal}};
+  }
+  Drawn return_while_away() { return return_during(What::BreakStream, rounded(while_max())); }
+  Drawn return_in_silence() { return return_during(What::SilenceStream, std::nullopt); }
   Drawn during(What kind, Of end) {
     const FaultTrigger trigger = while_it_runs();
     return {{kind, trigger, a_while()}, of_agent(end, trigger)};
