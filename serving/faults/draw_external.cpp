@@ -27,7 +27,12 @@ class EpisodeDrawer {
     const std::vector<Episode> deck = allowed_episodes();
     if (deck.empty()) return {};
     // Seeds take turns with their first episode, so that a short range of seeds has each of them.
-    std::vector<ExternalFault> faults = (this->*deck[seed_ % deck.size()])();
+    const Episode first = deck[seed_ % deck.size()];
+    std::vector<ExternalFault> faults = (this->*first)();
+    // Nearly any other fault hides what these show.
+    if (first == &EpisodeDrawer::return_while_away || first == &EpisodeDrawer::return_in_silence) {
+      return faults;
+    }
     const auto episodes = one_of<std::uint64_t>({1, 2, 2, 3, 3, 4});
     for (episode_ = 1; episode_ < episodes; ++episode_) {
       ordinal_ = 0;
@@ -182,8 +187,11 @@ class EpisodeDrawer {
   }
   // The master says only once that a lost task runs again.
   Drawn return_during(What kind, std::optional<Duration> heal) {
-    const ExternalFault cut = long_partition().front();
-    return {cut, {kind, later(cut.trigger, cut.heal.value_or(Duration{})), heal}};
+    const Duration away = beyond_pings();
+    // It begins late, as an update that is not yet acknowledged would tell the framework too.
+    const Duration delay = rounded(std::min(duration_ / 3, duration_ - away - while_max()));
+    const FaultTrigger cut = later(at({On::Update}), delay);
+    return {of_agent(Of::CutOff, cut, away), {kind, later(cut, away), heal}};
   }
   Drawn return_while_away() { return return_during(What::BreakStream, rounded(while_max())); }
   Drawn return_in_silence() { return return_during(What::SilenceStream, std::nullopt); }

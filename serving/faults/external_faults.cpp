@@ -102,6 +102,7 @@ class ExternalFaults::Parts {
       return inject(entry, {.kind = FaultSpec::Kind::Crash, .master = FaultSpec::kLeader});
     }
     if (!has_leader()) return;
+    witness_.happened("the master fails over", {});
     world_.replace_leader();
     book_.strike(entry, false);
   }
