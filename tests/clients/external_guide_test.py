@@ -1,0 +1,36 @@
+#!/usr/bin/env python3
+"""Runs docs/frameworks/testing.md."""
+
+import os
+import re
+import sys
+import unittest
+
+from cluster import free_port
+from docs_test import check_page
+from python_frameworks import QUICK, FrameworkCase
+
+# The page shows one real run. Which seed is shrunk, and so its story, depends on timing.
+VARYING = {
+    r"worker-[0-9a-f]{8}": "worker-...",
+    r"launched \d+ tasks": "launched ... tasks",
+    r"(?s)(?<=does-not-reconcile: )\d+ of 50 .*?(?=  rule: )": "...",
+    r"(?s)(?<=shrunk to ).*? \d+(?= of 50 seeds failed)": "... repeat with: meseta check failures/...",
+    r"\{kind: lose_call.*": "{kind: ...}",
+    r"5 of 5 seeds": "... of 5 seeds",
+}
+
+
+class Guide(FrameworkCase):
+    def test_it_leads_to_the_bug_and_to_the_repair(self) -> None:
+        def adapted(text: str) -> str:
+            for pattern, replacement in VARYING.items():
+                text = re.sub(pattern, replacement, text)
+            text = text.replace("5050", str(free_port())).replace("~/", f"{self.folder()}/")
+            return text.replace(" -- ", f" {' '.join(QUICK)} -- ").replace("python3 ", f"{sys.executable} -S ")
+
+        check_page(self, "docs/frameworks/testing.md", os.getcwd(), 18, adapted, patience=480)
+
+
+if __name__ == "__main__":
+    unittest.main()
