@@ -74,6 +74,7 @@ std::string why_not_started(const std::string& program, int error) {
                       ? "; expected ./ before a program in the current folder"
                       : "; the interpreter that it names is missing");
   }
+  if (program.find('=') < program.find(' ')) return why + "; expected env before a variable";
   if (program.find(' ') != std::string::npos) why += "; expected the command without quotes";
   return why;
 }

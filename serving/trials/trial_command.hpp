@@ -16,6 +16,7 @@ class TrialCommand {
 
   [[nodiscard]] Result<void> start();
   [[nodiscard]] bool runs() const { return pid_ != 0; }
+  [[nodiscard]] bool has_detached() const { return detached_; }  // Since its latest start.
   // SIGKILL for all that it has started.
   void kill();
   // The status of wait(2), once, if it has ended. What it has left is killed. If it `may_detach`

@@ -148,17 +148,33 @@ class TrialPhases {
 
   void kill_command() {
     ++kills_;
+    look_for_exit();
     // A framework that has done its work would do it again.
-    if (!command_.runs() || presence_.torn_down()) return;
-    if (const auto status = command_.take_exit(was_starting_)) return note_exit(*status);
+    if (!command_.runs() || presence_.torn_down() || seems_ended()) return;
     command_.kill();
     judge_.command_killed();
     start_at_ = now();
   }
 
+  // A command that exits with 0 after a subscription has left either the framework, as a start
+  // script does, or mere helpers. Only the framework subscribes again.
+  [[nodiscard]] bool may_be_helpers() const {
+    return command_.has_detached() && subscriptions_at_exit_ == presence_.subscriptions();
+  }
+  [[nodiscard]] bool seems_ended() const { return may_be_helpers() && !presence_.connected(); }
+
+  void look_for_exit() {
+    if (!command_.has_detached()) {
+      subscriptions_at_exit_.reset();
+      if (!was_starting_) subscriptions_at_exit_ = presence_.subscriptions();
+    }
+    if (const auto status = command_.take_exit(!presence_.torn_down()))
+      note_exit(may_be_helpers() ? 0 : *status);
+  }
+
   void supervise() {
-    if (const auto status = command_.take_exit(std::exchange(was_starting_, is_starting())))
-      note_exit(*status);
+    look_for_exit();
+    was_starting_ = is_starting();
     if (!start_at_ || now() < *start_at_ || kills_ > 0) return;
     start_at_.reset();
     if (const auto started = command_.start(); !started) return give_up(started.error().message);
@@ -280,6 +296,10 @@ class TrialPhases {
   }
 
   void await_verdict() {
+    if (command_.runs() && seems_ended()) {
+      command_.kill();
+      note_exit(0);
+    }
     auto verdict = judge_.verdict();
     if (!verdict) return;
     outcome_.findings = std::move(verdict->findings);
@@ -301,6 +321,7 @@ class TrialPhases {
   std::uint64_t subscriptions_before_ = 0;  // Its latest start.
   std::uint32_t kills_ = 0;                 // Faults that keep it from starting.
   std::uint32_t late_restarts_ = 0;
+  std::optional<std::uint64_t> subscriptions_at_exit_;  // None if it exited while it was starting.
 
   Phase phase_ = Phase::Start;
   Time entered_;
