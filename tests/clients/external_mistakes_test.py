@@ -36,8 +36,9 @@ class Mistakes(FrameworkCase):
     def test_it_does_not_acknowledge(self) -> None:
         self.finds('if "uuid" in status:', "if False:", "does-not-acknowledge", jobs=3)
 
-    def test_it_crashes_if_the_end_of_a_task_comes_twice(self) -> None:
-        self.finds("state in TERMINAL and task_id in self.tasks", "state in TERMINAL", "crashed")
+    def test_it_crashes_if_the_failure_of_a_task_comes_twice(self) -> None:
+        self.finds("state in TERMINAL and task_id in self.tasks", 'state == "TASK_FAILED" or state in TERMINAL and task_id in self.tasks',
+                   "crashed")
 
     def test_it_does_not_replace_a_lost_task(self) -> None:
         self.finds("del self.tasks[task_id]", 'del self.tasks[task_id]; self.count -= state == "TASK_LOST"', "misses-goal", jobs=12)
