@@ -257,6 +257,17 @@ Finding missed(const Evidence& evidence, const GoalResult& goal) {
   return finding;
 }
 
+Finding gave_up(const Evidence& evidence) {
+  Finding finding = about("crashed", evidence, behind_crash(evidence));
+  finding.warning = true;
+  finding.what = "The command has called TEARDOWN, and has ended with status " +
+                 std::to_string(evidence.exit_status) + ".";
+  finding.repair =
+      "That is in order if it has given up on purpose. But some drivers also call TEARDOWN after "
+      "an exception, which kills all tasks.";
+  return finding;
+}
+
 Finding held(const Evidence& evidence, const FrameworkRecord::HeldOffer& offer) {
   Finding finding = under("holds-offers");
   finding.warning = true;
@@ -278,7 +289,7 @@ Finding hasty(const Evidence& evidence, std::string_view calls, const CallBurst&
   finding.warning = true;
   finding.count = burst.calls;
   finding.what = "The framework has made " + std::to_string(burst.calls) + " " +
-                 std::string(calls) + " within " + to_text(now - burst.since) + ".";
+                 std::string(calls) + " within " + to_text(evidence.elapsed() - burst.since) + ".";
   finding.story = story_until(evidence, now);
   finding.repair =
       "Wait before you repeat a call, such as a second at first, and longer each time.";

@@ -23,6 +23,7 @@ Finding unreconciled(const Evidence& evidence, const Example& example);
 Finding lost_task_runs(const Evidence& evidence, const Example& example);
 Finding missed(const Evidence& evidence, const GoalResult& goal);
 
+Finding gave_up(const Evidence& evidence);
 Finding held(const Evidence& evidence, const FrameworkRecord::HeldOffer& offer);
 Finding hasty(const Evidence& evidence, std::string_view calls, const CallBurst& burst, Time now);
 Finding reused(const Evidence& evidence, const Example& example, Time now);

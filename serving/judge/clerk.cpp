@@ -19,7 +19,7 @@ constexpr std::size_t kCourseLinesMax = 8;
 constexpr std::size_t kFaultLinesMax = 1'000;
 constexpr std::size_t kHostLinesMax = 16;
 constexpr std::uint64_t kBurstCalls = 30;
-constexpr Duration kBurstSpan = seconds(1);
+constexpr Duration kBurstSpan = seconds(2);
 
 template <class Map, class Key>
 auto* entry_in(Map& map, const Key& key) {
@@ -75,7 +75,9 @@ void Clerk::note_fault(std::string_view what, std::string_view hostname) {
 void Clerk::note_repetition(std::string_view calls, Digest of) {
   if (evidence_.haste) return;
   CallBurst& burst = evidence_.bursts[calls];
-  if (burst.of != of || now_ > burst.since + kBurstSpan) burst = {.of = of, .since = now_};
+  const Duration elapsed = evidence_.elapsed();
+  if (burst.calls == 0 || burst.of != of || elapsed > burst.since + kBurstSpan)
+    burst = {.of = of, .since = elapsed};
   // A framework may answer each update with a call, however many come at once.
   if (evidence_.calls_prompted > 0 && now_ < evidence_.prompted + evidence_.patience()) {
     --evidence_.calls_prompted;
@@ -85,9 +87,11 @@ void Clerk::note_repetition(std::string_view calls, Digest of) {
 }
 
 void Clerk::note_refusal(unsigned status, std::string_view why) {
+  if (why.ends_with('\n')) why.remove_suffix(1);
   evidence_.refusal = {now_,
                        "a call is refused with " + std::to_string(status) + ": " + story_word(why)};
-  note_repetition("calls that were refused", {});
+  if (evidence_.offers_to_answer == 0) return note_repetition("calls that were refused", {});
+  --evidence_.offers_to_answer;
 }
 
 void Clerk::note_refused_call(const Connection& from, const Body& call) {
@@ -112,7 +116,7 @@ void Clerk::note_call(const Connection& from, const Body& call, bool lost) {
   FrameworkRecord* const framework = find(from.framework);
   if (framework == nullptr) return;
   if (call.is<Accept>()) {
-    note_launches(*framework, call.as<Accept>(), lost);
+    note_launches(*framework, from, call.as<Accept>(), lost);
   } else if (call.is<Decline>()) {
     for (const OfferId offer : call.as<Decline>().offers) framework->offers.erase(offer);
   } else if (call.is<Ack>()) {
@@ -129,7 +133,8 @@ void Clerk::note_call(const Connection& from, const Body& call, bool lost) {
   } else if (call.is<Kill>()) {
     if (auto* const task = entry_in(framework->tasks, call.as<Kill>().task)) {
       task->kill_asked = true;
-      task->note({now_, TaskNote::What::Killed});
+      task->kill_arrived = task->kill_arrived || !lost;
+      task->note({now_, lost ? TaskNote::What::NotKilled : TaskNote::What::Killed});
     }
     note_repetition("equal calls of KILL", call.digest());
   } else if (call.is<Revive>()) {
@@ -143,7 +148,8 @@ void Clerk::note_call(const Connection& from, const Body& call, bool lost) {
   }
 }
 
-void Clerk::note_launches(FrameworkRecord& framework, const Accept& call, bool lost) {
+void Clerk::note_launches(FrameworkRecord& framework, const Connection& from, const Accept& call,
+                          bool lost) {
   Text host;
   for (const OfferId id : call.offers) {
     if (auto offer = framework.offers.extract(id)) host = offer.mapped().host;
@@ -160,6 +166,7 @@ void Clerk::note_launches(FrameworkRecord& framework, const Accept& call, bool l
     task = {.host = host,
             .launched = now_,
             .launch_lost = lost,
+            .launch_unconnected = from.number == 0,
             .wrong_since = now_,
             .copies = std::move(task.copies),
             .receipt = task.receipt};
@@ -205,6 +212,7 @@ void Clerk::note_event(const Connection& to, const Body& event, bool lost) {
     for (const Offer& offer : event.as<Offers>().offers) {
       framework->offers[offer.id] = {now_, offer.info ? offer.info->hostname : Text()};
     }
+    evidence_.offers_to_answer = framework->offers.size();
   } else if (event.is<OperationUpdateForward>() && !lost) {
     const OperationStatus& status = event.as<OperationUpdateForward>().status;
     if (!status.uuid.valid()) return;

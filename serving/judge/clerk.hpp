@@ -30,7 +30,8 @@ class Clerk {
   TaskRecord& record_of(FrameworkRecord& framework, const Text& id);
   void forget_settled();
   void note_view(TaskRecord& task, TaskRecord::View before);
-  void note_launches(FrameworkRecord& framework, const Accept& call, bool lost);
+  void note_launches(FrameworkRecord& framework, const Connection& from, const Accept& call,
+                     bool lost);
   void note_questions(FrameworkRecord& framework, const Reconcile& call);
   void note_receipt(FrameworkRecord& framework, Receipt& receipt, Uuid uuid, AgentId agent);
   void note_subscription(const Connection& to, FrameworkId id, bool lost);

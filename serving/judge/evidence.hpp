@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <optional>
 #include <string>
@@ -24,7 +25,7 @@ struct StoryLine {
 // Equal calls that follow each other closely.
 struct CallBurst {
   Digest of;
-  Time since;
+  Duration since;  // By Evidence::elapsed.
   std::uint64_t calls = 0;
 };
 
@@ -65,6 +66,9 @@ struct Evidence {
 
   Duration settle;
   std::size_t records_max = 0;
+  bool shares_cluster = false;
+  std::function<Duration()>
+      elapsed;  // Unlike the times, it includes what a busy machine has taken.
   Time began;
   Time started;  // The latest process of the command.
   Time exited;
@@ -94,6 +98,7 @@ struct Evidence {
   std::map<std::string_view, CallBurst> bursts;
   Time prompted;                     // The latest news of a task.
   std::uint64_t calls_prompted = 0;  // How many calls such news explain.
+  std::size_t offers_to_answer = 0;  // Each explains one refused call.
   std::optional<Finding> haste;
   std::optional<Finding> reuse;
 

@@ -39,6 +39,8 @@ class Hearing {
       if (findings_.empty()) {
         examine_goals();
         report(abandoned_, charge::absent, /*warning=*/true);
+        if (evidence_.ended() && evidence_.exit_status != 0)
+          findings_.push_back(charge::gave_up(evidence_));
       }
     }
     if (waits_) return std::nullopt;
@@ -115,7 +117,7 @@ class Hearing {
     const bool doomed = framework.removed ||
                         (framework.failover_timeout == Duration{} && framework.connection == 0);
     for (const auto& [id, task] : framework.tasks) {
-      if (task.kill_asked) continue;
+      if (task.kill_arrived) continue;
       if (task.lives() && !doomed) {
         suspect(breaches, {&framework, id, &task}, task.launched, {});
       } else if (&breaches == &absent_ && task.awaited() && task.launched > evidence_.started) {
@@ -191,6 +193,12 @@ class Hearing {
            goal->op != Goal::Op::Less;
   }
 
+  // Faults that are drawn for this framework also hit the others.
+  [[nodiscard]] bool is_shared(const GoalResult& result) const {
+    const auto goal = parse_goal(result.expr, {});
+    return evidence_.shares_cluster && (!goal || !is_external(*goal));
+  }
+
   void examine_goals() {
     const Time calm = std::min(evidence_.changed, evidence_.deadline) + evidence_.patience();
     for (const GoalResult& goal : evidence_.goals) {
@@ -200,8 +208,12 @@ class Hearing {
         return;
       }
       Finding finding = charge::missed(evidence_, goal);
-      finding.warning = !at_work_ || misled_;
-      if (!at_work_) {
+      finding.warning = !at_work_ || misled_ || is_shared(goal);
+      if (is_shared(goal)) {
+        finding.repair =
+            "This goal also depends on the scenario's own frameworks, so this is no failure. Goals "
+            "about your framework alone begin with 'external.'.";
+      } else if (!at_work_) {
         finding.repair =
             "The framework has ended in order, so this is no failure. See whether it has ended too "
             "early.";

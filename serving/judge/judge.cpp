@@ -24,6 +24,14 @@ void look_at_goals(const std::vector<Goal>& goals, Evidence& evidence) {
   }
 }
 
+// A fault can stop a launch before it leaves the framework, which then asks for it and gives up.
+bool gave_up_a_launch(const Evidence& evidence) {
+  return evidence.faults.size() > 0 &&
+         std::ranges::any_of(evidence.frameworks, [](const auto& entry) {
+           return entry.second.torn_down && entry.second.asked_by_name != Time{};
+         });
+}
+
 }  // namespace
 
 Result<std::vector<Goal>> judged_goals(const std::string& path, const Scenario& scenario) {
@@ -42,6 +50,8 @@ Judge::Judge(Options options)
     : options_(std::move(options)), evidence_(std::make_unique<Evidence>()) {
   evidence_->settle = options_.settle;
   evidence_->records_max = options_.tasks_max;
+  evidence_->shares_cluster = options_.shares_cluster;
+  evidence_->elapsed = options_.elapsed;
 }
 
 Judge::~Judge() = default;
@@ -92,7 +102,7 @@ std::optional<Verdict> Judge::verdict() {
   if (!std::ranges::all_of(verdict.findings, &Finding::warning)) return verdict;
   if (evidence.figures.frameworks == 0) {
     verdict.untested = "the command has never subscribed, so nothing was tested";
-  } else if (evidence.figures.launched == 0) {
+  } else if (evidence.figures.launched == 0 && !gave_up_a_launch(evidence)) {
     verdict.untested =
         "the framework has launched no task, so nothing was tested; give it work, and agents that "
         "fit its tasks";

@@ -17,6 +17,7 @@
 #include "engine/base/result.hpp"
 #include "model/results/external_figures.hpp"
 #include "model/scenario/scenario.hpp"
+#include "planning/run/stopwatch.hpp"
 #include "serving/judge/finding.hpp"
 #include "serving/witness/witness.hpp"
 
@@ -36,12 +37,15 @@ struct Verdict {
 class Judge final : public Witness {
  public:
   struct Options {
-    std::function<Time()> clock;  // Real time.
+    std::function<Time()> clock;  // Real time, without what a busy machine has taken.
     Duration settle = seconds(20);
     std::vector<Goal> goals = {};  // From judged_goals().
     // The results of the goals that are not is_external(). Called once, if there are any.
     std::function<std::vector<GoalResult>()> cluster_goals = {};
     std::size_t tasks_max = 1'000'000;  // That it follows at one time.
+    bool shares_cluster = false;        // The scenario has frameworks of its own.
+    // The framework's pauses pass by this, however busy the machine is.
+    std::function<Duration()> elapsed = [watch = cli::Stopwatch()] { return watch.elapsed(); };
   };
   struct Exit {
     int status = 0;

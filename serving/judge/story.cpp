@@ -29,6 +29,8 @@ std::string sentence_of(const TaskNote& note) {
       return "the framework names the task in RECONCILE";
     case TaskNote::What::Killed:
       return "the framework calls KILL";
+    case TaskNote::What::NotKilled:
+      return "the framework calls KILL, but the call never reaches the master";
     case TaskNote::What::Is:
       break;
   }
@@ -83,7 +85,7 @@ std::vector<std::string> story_of(const Evidence& evidence, const Text& id,
   }
   for (const TaskNote& note : task.notes) lines.push_back({note.at, sentence_of(note)});
   if ((task.view() != TaskRecord::View::True || task.was_given_up) && !task.receipt.due() &&
-      !task.launch_lost) {
+      (!task.launch_lost || task.launch_unconnected)) {
     // A fault that the launch has set off is noted just before it.
     const Time from = task.launched - seconds(1);
     add_nearest(evidence.faults.list(), from, kTimeMax, task.wrong_since, 2, lines);
@@ -105,12 +107,13 @@ std::string story_end(const Text& id, const TaskRecord& task) {
 }
 
 std::vector<std::string> story_until(const Evidence& evidence, Time moment) {
-  std::vector<StoryLine> faults = evidence.faults.list();
+  std::vector<StoryLine> of_agents;
   for (const auto& [host, own] : evidence.faults_by_host) {
-    for (StoryLine& line : own.list()) faults.push_back(std::move(line));
+    for (StoryLine& line : own.list()) of_agents.push_back(std::move(line));
   }
   std::vector<StoryLine> lines;
-  add_nearest(std::move(faults), {}, moment, moment, 3, lines);
+  add_nearest(evidence.faults.list(), {}, moment, moment, 3, lines);
+  add_nearest(std::move(of_agents), {}, moment, moment, 2, lines);
   add_nearest(evidence.course.list(), {}, kTimeMax, kTimeMax, 4, lines);
   if (evidence.refusal.at > evidence.attempted) lines.push_back(evidence.refusal);
   return in_order_of_time(evidence, std::move(lines));

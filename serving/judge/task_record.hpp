@@ -28,7 +28,7 @@ struct Receipt {
 };
 
 struct TaskNote {
-  enum class What : std::uint8_t { Told, NotTold, Is, Asked, Killed };
+  enum class What : std::uint8_t { Told, NotTold, Is, Asked, Killed, NotKilled };
   Time at;
   What what = What::Told;
   TaskState state = TaskState::Staging;
@@ -51,8 +51,10 @@ struct TaskRecord {
   Text host;
   Time launched;  // Never: the framework has only asked about this id.
   bool launch_lost = false;
+  bool launch_unconnected = false;  // So an earlier fault is why it was lost.
   bool launch_refused = false;
   bool kill_asked = false;
+  bool kill_arrived = false;
   bool was_given_up = false;
   std::optional<TaskState> end;  // Of the latest copy that has ended.
   std::optional<TaskState> told;

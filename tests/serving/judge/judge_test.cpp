@@ -20,14 +20,16 @@ using State = TaskState;
 // Plays a framework and its cluster. The command has started and subscribed.
 class Court {
  public:
-  explicit Court(const std::string& goal = "", std::size_t tasks_max = 1'000)
+  explicit Court(const std::string& goal = "", std::size_t tasks_max = 1'000, bool shared = false)
       : judge({.clock = [this] { return now_; },
                .goals = goal.empty() ? std::vector<Goal>{} : std::vector{*parse_goal(goal, {})},
                .cluster_goals =
                    [goal] {
                      return std::vector<GoalResult>{{goal, Measure::count(3), false}};
                    },
-               .tasks_max = tasks_max}) {
+               .tasks_max = tasks_max,
+               .shares_cluster = shared,
+               .elapsed = [this] { return now_ - Time{} + stalled; }}) {
     judge.command_started();
     subscribe();
   }
@@ -121,6 +123,7 @@ class Court {
   Judge judge;
   Witness::Connection link;
   std::vector<Finding> findings;
+  Duration stalled;  // What a busy machine has taken.
 
  private:
   Bodies bodies_;
@@ -149,6 +152,28 @@ TEST(Judge, AStoryHasTheLaunchTheFaultsOfItsAgentAndTheTruth) {
       " 13.0 s  the framework subscribes again",
       "    now  't' has ended; the framework was last told TASK_RUNNING"};
   EXPECT_EQ(c.findings.at(0).story, story);
+}
+
+TEST(Judge, FaultsOfAgentsDoNotPushAFailoverOutOfAStory) {
+  Court c;
+  c.judge.happened("the master fails over", "");
+  for (const char* host : {"a-1", "a-2", "a-3"}) c.judge.happened("an agent is lost", host);
+  c.judge.refused(503, "no leader\n");
+  c.exit({.status = 1});
+  ASSERT_EQ(c.rules(), "crashed");
+  EXPECT_EQ(c.findings[0].story.at(2), "  0.0 s  the master fails over");
+  EXPECT_EQ(c.findings[0].story.at(5), "  0.0 s  a call is refused with 503: no leader");
+}
+
+TEST(Judge, AStoryHasTheFailoverThatTookALaunch) {
+  Court c;
+  c.judge.happened("the master fails over", "");
+  c.link.number = 0;
+  c.launch("t", kLost);
+  c.link.number = 1;
+  c.come_back();
+  ASSERT_EQ(c.rules(), "does-not-reconcile");
+  EXPECT_EQ(c.findings[0].story.at(0), "  0.0 s  the master fails over");
 }
 
 TEST(Judge, AnEmptyListDoesNotFindALostLaunch) {
@@ -453,12 +478,12 @@ TEST(Judge, AFailureStatusIsACrash) {
   EXPECT_EQ(c.rules(), "crashed");
 }
 
-TEST(Judge, AFailureStatusAfterTeardownIsInOrder) {
+TEST(Judge, AFailureStatusAfterTeardownIsAWarning) {
   Court c;
   c.run("t");
   c.call(Teardown{}, kLost);
   c.exit({.status = 1});
-  EXPECT_EQ(c.rules(), "");
+  c.expect("crashed?", "exception");
 }
 
 TEST(Judge, ASignalAfterTeardownIsACrash) {
@@ -494,6 +519,16 @@ TEST(Judge, AnEndMustLeaveNoTask) {
   c.expect("does-not-resubscribe", "TEARDOWN");
 }
 
+TEST(Judge, ALostKillLeavesItsTask) {
+  for (const auto& [fate, rules] : {std::pair{kArrives, ""}, {kLost, "does-not-resubscribe"}}) {
+    Court c;
+    c.run("t");
+    c.call(Kill{.task = Text("t")}, fate);
+    c.exit({});
+    EXPECT_EQ(c.rules(), rules);
+  }
+}
+
 TEST(Judge, WithoutAFailoverTimeoutNoTaskIsLeft) {
   Court c;
   c.subscribe(1, kArrives, {});
@@ -506,8 +541,19 @@ TEST(Judge, ARefusedLaunchIsATest) {
   Court c;
   c.launch("t", Witness::Fate::Refused);
   c.call(Teardown{});
-  c.exit({.status = 1});
+  c.exit({});
   EXPECT_EQ(c.rules(), "");
+}
+
+TEST(Judge, ALaunchThatAFaultKeptInTheFrameworkIsATest) {
+  for (const bool fault : {true, false}) {
+    Court c;
+    if (fault) c.judge.happened("its stream breaks", "");
+    c.ask("t");
+    c.call(Teardown{});
+    c.exit({});
+    EXPECT_EQ(c.rules(), fault ? "" : "untested");
+  }
 }
 
 TEST(Judge, NoLaunchIsNoPass) {
@@ -529,6 +575,16 @@ TEST(Judge, GoalsOfTheClusterCount) {
   c.run("t");
   c.come_back();
   EXPECT_EQ(c.rules(), "misses-goal");
+}
+
+TEST(Judge, AmongOtherFrameworksOnlyItsOwnGoalsFail) {
+  for (const auto& [goal, rules] : {std::pair{"tasks.lost == 0", "misses-goal?"},
+                                    {"external.tasks.running == 2", "misses-goal"}}) {
+    Court c(goal, 1'000, /*shared=*/true);
+    c.run("t");
+    c.come_back();
+    EXPECT_EQ(c.rules(), rules);
+  }
 }
 
 TEST(Judge, AReusedIdCanRunOnTwoMachines) {
@@ -561,6 +617,28 @@ TEST(Judge, RetriesNeedAPause) {
   for (int i = 0; i < 50; ++i) c.judge.refused(503, "no leader");
   c.come_back();
   EXPECT_EQ(c.rules(), "no-backoff?");
+}
+
+TEST(Judge, ABusyMachineDoesNotShortenAPause) {
+  Court c;
+  c.run("t");
+  for (int i = 0; i < 50; ++i) {
+    c.judge.refused(503, "no leader");
+    c.wait(milliseconds(10));
+    c.stalled = c.stalled + milliseconds(90);
+  }
+  c.come_back();
+  EXPECT_EQ(c.rules(), "");
+}
+
+TEST(Judge, ARefusedAnswerToEachOfferIsNoRetry) {
+  Court c;
+  c.run("t");
+  for (std::uint32_t n = 1; n <= 100; ++n) c.event(Offers{{Offer{.id = {1, n, {}}}}});
+  c.judge.disconnected(c.link);
+  for (int i = 0; i < 100; ++i) c.judge.refused(503, "no leader");
+  c.come_back();
+  EXPECT_EQ(c.rules(), "");
 }
 
 TEST(Judge, ACallForEachUpdateIsNoRetry) {
