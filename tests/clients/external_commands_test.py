@@ -19,6 +19,8 @@ class Up(FrameworkCase):
 
 
 class Execute(FrameworkCase):
+    expected_warnings = ("crashed",)  # Its exit status is that of its task.
+
     def test_it_passes_whether_its_task_ends_during_the_faults_or_runs_on(self) -> None:
         report = self.passes(EXECUTE, SEEDS, *QUICK, scenario=self.scenario("{tasks: [{duration: {min: 1s, max: 30m}, fail: 50%}]}"))
         self.assertGreaterEqual(report["tasks"], len(SEEDS))

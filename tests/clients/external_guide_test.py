@@ -15,9 +15,10 @@ VARYING = {
     r"worker-[0-9a-f]{8}": "worker-...",
     r"launched \d+ tasks": "launched ... tasks",
     r"(?s)(?<=does-not-reconcile: )\d+ of 50 .*?(?=  rule: )": "...",
+    r"had no answer\.": "had no answer....",  # A short --settle adds a hint.
     r"(?s)(?<=shrunk to ).*? \d+(?= of 50 seeds failed)": "... repeat with: meseta check failures/...",
-    r"\{kind: lose_call.*": "{kind: ...}",
-    r"5 of 5 seeds": "... of 5 seeds",
+    r"\{kind: new_leader.*": "{kind: ...}",
+    r"5 of 5 seeds failed\n    status 3": "...seed... failed\n    status ...",
 }
 
 

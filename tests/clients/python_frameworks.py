@@ -17,6 +17,8 @@ QUICK = ["--settle", "8s", "--speed", "60"]  # A framework needs 6 s to leave a 
 
 
 class FrameworkCase(unittest.TestCase):
+    expected_warnings: tuple[str, ...] = ()
+
     def folder(self) -> Path:
         return Path(self.enterContext(tempfile.TemporaryDirectory(prefix="meseta-")))
 
@@ -46,7 +48,8 @@ class FrameworkCase(unittest.TestCase):
 
     def passes(self, command: list[str], seeds: range, *flags: str, scenario: str = SCENARIO) -> dict[str, Any]:
         report = self.check(command, "--seeds", f"{seeds[0]}..{seeds[-1]}", *flags, status=0, scenario=scenario)
-        self.assertEqual((report["seeds"], report["failures"], report["warnings"]), (len(seeds), [], []))
+        warnings = [one for one in report["warnings"] if one["rule"] not in self.expected_warnings]
+        self.assertEqual((report["seeds"], report["failures"], warnings), (len(seeds), [], []))
         return report
 
     def scenario(self, external: str) -> str:
