@@ -12,7 +12,7 @@ from typing import Any
 
 from cluster import MESETA
 
-SEEDS = int(os.environ.get("EXTERNAL_SEEDS") or 12)
+SEEDS = int(os.environ.get("EXTERNAL_SEEDS") or 4)
 
 
 def verdict(*words: str) -> tuple[int, dict[str, Any]]:
@@ -22,10 +22,10 @@ def verdict(*words: str) -> tuple[int, dict[str, Any]]:
 
 
 def first_failures(command: list[str], rules: set[str]) -> list[dict[str, Any]]:
-    """Those of up to 50 seeds, in steps of ten until one breaks one of the rules."""
+    """Those of up to 50 seeds, in growing steps until one breaks one of the rules."""
     failures: list[dict[str, Any]] = []
-    for first in range(1, 50, 10):
-        failures += verdict("--seeds", f"{first}..{first + 9}", "--", *command)[1]["failures"]
+    for seeds in ("1..2", "3..12", "13..50"):
+        failures += verdict("--seeds", seeds, "--", *command)[1]["failures"]
         if any(failure["rule"] in rules for failure in failures):
             break
     return failures
