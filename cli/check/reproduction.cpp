@@ -9,7 +9,6 @@
 #include "model/reader/scenario_tree.hpp"
 #include "modules/loader/modules.hpp"
 #include "text/file.hpp"
-#include "text/shell_word.hpp"
 
 namespace meseta::cli {
 
@@ -26,6 +25,17 @@ void anchor_items(YamlNode* list, const char* key, const std::filesystem::path& 
   if (list == nullptr) return;
   for (YamlNode& item : list->items)
     anchor_path(item.entries.empty() ? &item : item.find(key), file);
+}
+
+// The files of a trace without a folder are beside the scenario.
+void anchor_traces(YamlNode* list, const std::filesystem::path& file) {
+  if (list == nullptr) return;
+  for (YamlNode& trace : list->items) {
+    YamlNode& folder = value_at(trace, "dir");
+    if (folder.kind != YamlNode::Kind::Scalar)
+      folder = {.kind = YamlNode::Kind::Scalar, .text = "."};
+    anchor_path(&folder, file);
+  }
 }
 
 void anchor_services(YamlNode* list, const std::filesystem::path& file) {
@@ -57,7 +67,7 @@ Result<YamlNode> portable_scenario(const std::string& path,
   TRY(text);
   auto root = scenario_tree(*text, {.file = path, .overrides = overrides});
   TRY(root);
-  anchor_items(root->find("traces"), "dir", path);
+  anchor_traces(root->find("traces"), path);
   anchor_items(root->find("listings"), "template", path);
   for (const char* key : {"services", "jobs"}) anchor_services(root->find(key), path);
   anchor_policy(root->find("policy"), path);
@@ -77,14 +87,16 @@ void set_seed(YamlNode& root, std::uint64_t seed) {
 }
 
 std::string check_command_for(const std::string& path, const std::string& more,
-                              const std::string& seeds) {
-  return shell_word(program_invocation_name) + " check " + shell_word(path) + more +
-         shell_words(module_arguments()) + " --seeds " + seeds;
+                              const std::string& seeds, QuoteWord quote) {
+  std::string command = quote(program_invocation_name) + " check " +
+                        quote(path.starts_with('-') ? "./" + path : path) + more;
+  for (const std::string& word : module_arguments()) command += " " + quote(word);
+  return command + " --seeds " + seeds;
 }
 
-std::string scenario_flags(const CheckPlan& plan) {
+std::string scenario_flags(const CheckPlan& plan, QuoteWord quote) {
   std::string more;
-  for (const std::string& text : plan.overrides) more += " --set " + shell_word(text);
+  for (const std::string& text : plan.overrides) more += " --set " + quote(text);
   if (plan.faults != "all") more += " --faults " + plan.faults;
   return more;
 }

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "cli/check/plan.hpp"
+#include "text/shell_word.hpp"
 #include "text/yaml.hpp"
 
 namespace meseta::cli {
@@ -19,10 +20,12 @@ void set_seed(YamlNode& root, std::uint64_t seed);
 // The lines as a comment in YAML.
 [[nodiscard]] std::string as_comment(const std::string& lines);
 
+using QuoteWord = std::string (*)(const std::string& word);
+
 // `more` has flags, each after a blank.
 [[nodiscard]] std::string check_command_for(const std::string& path, const std::string& more,
-                                            const std::string& seeds);
+                                            const std::string& seeds, QuoteWord quote = shell_word);
 // The flags that change the scenario, except --seeds.
-[[nodiscard]] std::string scenario_flags(const CheckPlan& plan);
+[[nodiscard]] std::string scenario_flags(const CheckPlan& plan, QuoteWord quote = shell_word);
 
 }  // namespace meseta::cli

@@ -117,9 +117,15 @@ Result<std::vector<std::string>> split_command(const CommandLine& line,
                                                std::vector<std::string>& positionals) {
   const auto dashes = std::find(arguments.begin(), arguments.end(), "--");
   if (!line.may_take_command || dashes == arguments.end()) return {};
+  // The parser takes `--` for the value, and would then read the flags of the command.
+  if (dashes != arguments.begin() && dashes[-1].starts_with("--")) {
+    const Flag* const flag = line.find(dashes[-1].substr(2));
+    if (flag != nullptr && !flag->value.empty() && flag->value != kBool)
+      return refuse("--" + flag->name + ": missing value before `--`");
+  }
   std::vector<std::string> command(dashes + 1, arguments.end());
   if (command.empty() || command.front().empty()) return refuse("missing COMMAND after `--`");
-  // `--` can also stand before an argument that begins with a dash, or be the value of a flag.
+  // `--` can also stand before an argument that begins with a dash.
   if (positionals.size() < std::max<std::size_t>(command.size(), 2)) return {};
   positionals.resize(positionals.size() - command.size());
   return command;

@@ -65,7 +65,7 @@ class Flags(CheckCase):
     def test_what_cannot_be_done_is_refused_by_name_before_the_command_starts(self) -> None:
         for flags in ("--speed 0.5", "--speed 1001", "--speed fast", "--settle 0s", "--settle 2h", "--start-timeout 5", "--repeat 101",
                       "--repeat 2 --fail-fast", "--history h --seeds 1", "--jobs 0", "--faults lose_cal", "--faults decline_all",
-                      "--out small.yaml", "--junit no/such.xml", "--junit ./small.yaml"):
+                      "--out small.yaml", "--junit no/such.xml", "--junit ./small.yaml", "--junit"):
             with self.subTest(flags):
                 ran = self.run_here(2, PROGRAM, "check", "small.yaml", *flags.split(), "--", "touch", "started")
                 self.assertIn(f"meseta: {flags.split()[0]}: ", ran.stderr)
@@ -143,18 +143,26 @@ class Reports(CheckCase):
 class Shrinking(CheckCase):
     def test_only_the_fault_that_is_needed_stays(self) -> None:
         self.scenario.write_text(SCENARIO + FAULTS)
-        ran = self.check(3, *ONE_SEED, "--repeat", "2", "--set", "cluster.rack.count=5", "--json", "--", *MISTAKEN)
+        ran = self.check(3, *ONE_SEED, "--repeat", "1", "--set", "cluster.rack.count=5", "--json", "--", *MISTAKEN)
         [failure] = json.loads(ran.stdout)["failures"]
-        self.assertEqual([failure[key] for key in ("seed", "rule", "faults", "repetitions_failed", "repetitions")],
-                         [7, "does-not-reconcile", ["lose_call"], 2, 2])
+        self.assertEqual([failure[key] for key in ("seed", "rule", "faults", "repetitions_failed", "repetitions", "minimal")],
+                         [7, "does-not-reconcile", ["lose_call"], 1, 1, True])
         shrunk = (self.folder / failure["scenario"]).read_text()
-        for part in (failure["again"], "failed in 2 of 2 repetitions", "count: 5", "kind: lose_call"):
+        for part in (failure["again"], "failed in 1 of 1 repetition", "count: 5", "kind: lose_call"):
             self.assertIn(part, shrunk)
         self.assertEqual(shrunk.count("kind: "), 1)
 
+    def test_a_failure_that_does_not_come_again_keeps_the_command_that_showed_it(self) -> None:
+        once = ("sh", "-c", 'mkdir "$0" && exec "$@"', str(self.folder / "started"), *CRASHING)
+        text = self.check(3, *ONE_SEED, "--jobs", "1", "--repeat", "2", "--set", "policy={\nmasters: 1}", "--", *once).stdout
+        self.assertRegex(text, r"not shrunk, .* failed in 0 of 2 repetitions \(2 without a verdict\)")
+        self.assertRegex(text, r"repeat with: .* check small.yaml --set .* --jobs 1 .* -- sh ")
+
     def test_any_command_is_repeated_and_any_output_stays_text(self) -> None:
         (self.folder / "job.sh").write_text("true")
+        (self.folder / "log.swf").write_text("1 0 0 5 1 -1 -1 1 5 -1 1 1 1 1 1 1 -1 -1\n")
         self.scenario.write_text(SCENARIO + "jobs: [{name: job, command: ./job.sh, files: [job.sh]}]\n"
+                                 "traces: [{format: swf, jobs: log.swf}]\nframeworks: [{name: log, trace: {}}]\n"
                                  "external: {faults: [{kind: lose_call, after: ACCEPT}]}")
         mine = self.folder / "it's out/small-1.yaml"
         mine.parent.mkdir()
