@@ -70,7 +70,13 @@ void FaultBook::heal_all() {
   for (auto& [number, entry] : entries_) {
     if (entry.stage < Stage::Active) entry.stage = Stage::Dropped;
   }
-  for (const auto& [number, entry] : entries_) heal(number);
+  for (const auto& [number, entry] : entries_) {
+    // FaultPlan::heal_all() leaves these to their time.
+    const FaultSpec::Kind kind = entry.fault.cluster.kind;
+    const bool stays = entry.fault.kind == ExternalFault::Kind::OfCluster &&
+                       (kind == FaultSpec::Kind::Clog || kind == FaultSpec::Kind::HungDisk);
+    if (!stays) heal(number);
+  }
 }
 
 bool FaultBook::is_active(ExternalFault::Kind kind) const {

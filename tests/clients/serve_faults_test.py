@@ -248,6 +248,12 @@ class Command(FaultCase):
             self.assertIn(error, done.stderr)
         self.assertEqual(self.states(), [])
 
+    def test_what_healing_cannot_shorten_stays_active(self) -> None:
+        for kind in ("clog", "hung_disk", "cut_off"):
+            self.fault(f"{kind} --agents rack --for 100h")
+        self.fault("heal")
+        self.assertEqual(self.states(), ["active", "active", "over"])
+
     def test_it_works_without_a_leader(self) -> None:
         self.fault("crash --masters all")
         wait_until(lambda: "leading master" in meseta("quota", "--master", self.served.address, "--request-timeout", "1s").stderr)
