@@ -46,7 +46,8 @@ class Readme(unittest.TestCase):
         self.assertLessEqual(services_file("README.md").count("\n"), 10)
 
     def test_each_command_with_its_output_is_part_of_a_page_that_is_run(self) -> None:
-        run = [step for page in (TUTORIAL, "docs/mesos/migrating.md", "docs/planning/README.md") for step in steps(text_of(page))]
+        pages = (TUTORIAL, "docs/mesos/migrating.md", "docs/planning/README.md", "docs/frameworks/testing.md")
+        run = [step for page in pages for step in steps(text_of(page))]
         shown = steps(text_of("README.md"))
         self.assertGreaterEqual(len(shown), 5)
         for command, output in shown:
