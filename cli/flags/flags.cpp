@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <boost/program_options.hpp>
 
+#include "cli/flags/exit_status.hpp"
 #include "cli/flags/mesos_names.hpp"
 #include "engine/base/closest.hpp"
 #include "engine/base/number_text.hpp"
@@ -117,6 +118,11 @@ Result<std::vector<std::string>> split_command(const CommandLine& line,
                                                std::vector<std::string>& positionals) {
   const auto dashes = std::find(arguments.begin(), arguments.end(), "--");
   if (!line.may_take_command || dashes == arguments.end()) return {};
+  // Without a command, `--` only ends the flags, as for an argument that begins with a dash.
+  if (positionals.size() < 2) {
+    if (arguments.back() == "--") complain("warning: no COMMAND follows `--`, so none is run");
+    return {};
+  }
   // The parser takes `--` for the value, and would then read the flags of the command.
   if (dashes != arguments.begin() && dashes[-1].starts_with("--")) {
     const Flag* const flag = line.find(dashes[-1].substr(2));
@@ -125,8 +131,7 @@ Result<std::vector<std::string>> split_command(const CommandLine& line,
   }
   std::vector<std::string> command(dashes + 1, arguments.end());
   if (command.empty() || command.front().empty()) return refuse("missing COMMAND after `--`");
-  // `--` can also stand before an argument that begins with a dash.
-  if (positionals.size() < std::max<std::size_t>(command.size(), 2)) return {};
+  if (positionals.size() < command.size()) return {};
   positionals.resize(positionals.size() - command.size());
   return command;
 }

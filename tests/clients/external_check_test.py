@@ -80,7 +80,8 @@ class Flags(CheckCase):
 
     def test_a_command_follows_two_dashes(self) -> None:
         self.assertIn("`--` before a command", self.check(2, "true").stderr)
-        self.assertIn("missing COMMAND", self.check(2, "--").stderr)
+        self.assertIn("missing COMMAND", self.check(2, "--", "").stderr)
+        self.assertIn("no COMMAND follows", self.check(0, "--seeds", "1", "--").stderr)
         self.assertIn("missing SCENARIO", self.run_here(2, PROGRAM, "check", "--", *CORRECT).stderr)
         self.run_here(0, PROGRAM, "check", "--seeds", "1", "--", "small.yaml")
 
