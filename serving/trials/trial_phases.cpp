@@ -56,7 +56,8 @@ class TrialPhases {
         judge_({.clock = [this] { return now(); },
                 .settle = terms_.settle,
                 .goals = goals,
-                .cluster_goals = [this] { return results_of_cluster(); }}) {
+                .cluster_goals = [this] { return results_of_cluster(); },
+                .shares_cluster = !setting.trial.scenario.frameworks.empty()}) {
     std::ranges::copy_if(goals, std::back_inserter(cluster_goals_),
                          [](const Goal& goal) { return !is_external(goal); });
   }
