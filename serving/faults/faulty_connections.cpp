@@ -80,7 +80,7 @@ void FaultyConnections::missed(api::SchedulerCall call, bool v0) {
 }
 
 bool FaultyConnections::sends_heartbeats(SessionId session) const {
-  return lines_.at(session).flow == Flow::Open;
+  return lines_.at(session).flow == Flow::Open && !with_.world.leader().paused;
 }
 
 void FaultyConnections::note_agent(const Session& session, AgentId agent) {

@@ -20,6 +20,7 @@ namespace {
 
 // mesos-go looks for the leader every 30 seconds, and may look while there is none.
 constexpr Duration kLeaderDetectionTime = seconds(90);
+constexpr std::size_t kHeldRequestsMax = 256;
 
 }  // namespace
 
@@ -68,7 +69,7 @@ LeaderFront::LeaderFront(Shared shared, const LiveWorld::Leader& leader, HttpSer
           },
           {.connections = connections_max(shared_.options)},
           [this](HttpRequest& head, const std::function<void(HttpServer::Admission)>& decided) {
-            decided(admit(head));
+            receive(head, decided);
           }) {
   messenger_.set_address(
       {.ip = parse_ipv4(shared_.options.ip).value_or(0), .port = shared_.options.port});
@@ -100,7 +101,8 @@ Observer& LeaderFront::show_master() {
            },
        .security_metrics = [this](MetricWriter& out) { messenger_.write_metrics(out); },
        .process = leader_.term <= 1 ? "master" : "master(" + std::to_string(leader_.term) + ")",
-       .agent_address = address()});
+       .agent_address = address(),
+       .paused = [this] { return shared_.world.leader().paused; }});
   return pages_.add_master(pending_updates_);
 }
 
@@ -131,6 +133,22 @@ void LeaderFront::handled(const Handled& what, std::span<const Want> wants) {
   chronicle_.handled(what, wants);
   if (what.event.body.is<Elected>() && !shared_.settings.empty())
     endpoints_.settings().send_whitelist();
+}
+
+// A paused master reads no requests. Those about faults are not for it, and can end the pause.
+void LeaderFront::receive(HttpRequest& head,
+                          const std::function<void(HttpServer::Admission)>& decided) {
+  if (!shared_.world.leader().paused || route_of(head.path) == kFaultsPath) {
+    return decided(admit(head));
+  }
+  if (held_.size() == kHeldRequestsMax) held_.pop_front();  // That closes its connection.
+  held_.emplace_back([this, &head, decided] { receive(head, decided); });
+}
+
+void LeaderFront::follow_pause() {
+  reactor_.post([this] {
+    for (const auto& request : std::exchange(held_, {})) request();
+  });
 }
 
 HttpServer::Admission LeaderFront::admit(HttpRequest& head) {

@@ -5,6 +5,7 @@
 // Endpoints leave callbacks in their reactor, so they can only end together with it.
 #pragma once
 
+#include <deque>
 #include <functional>
 #include <memory>
 #include <string>
@@ -37,6 +38,8 @@ class LeaderFront final : private Observer {
 
   // Leaves the world. Its reactor stops when it has sent what was written so far.
   void retire();
+  // Serves the requests that have waited, if its master is no longer paused.
+  void follow_pause();
 
   [[nodiscard]] bool serves(const LiveWorld::Leader& leader) const;
   [[nodiscard]] std::string pid() const;  // Empty without a leader.
@@ -48,6 +51,7 @@ class LeaderFront final : private Observer {
   [[nodiscard]] Observer& show_master();
   [[nodiscard]] bool leads() const { return !retired_ && master_->leading(); }
   [[nodiscard]] std::string address() const;
+  void receive(HttpRequest& head, const std::function<void(HttpServer::Admission)>& decided);
   [[nodiscard]] HttpServer::Admission admit(HttpRequest& head);
   void serve(const HttpRequest& request, const std::shared_ptr<HttpExchange>& exchange);
   [[nodiscard]] HttpResponse masters() const;
@@ -67,6 +71,7 @@ class LeaderFront final : private Observer {
   MasterEndpoints endpoints_;
   V0Schedulers v0_;
   HttpServer http_;
+  std::deque<std::function<void()>> held_;  // Each has a request and its connection.
 };
 
 }  // namespace meseta::serving

@@ -47,9 +47,7 @@ class FrontedWorld final : public ServedCluster {
                 .speed_milli = options_.speed_milli,
                 .witness = options_.witness,
                 .goals = options_.goals}),
-        faults_(world_, options_.witness),
-        waiting_(
-            {.loop = world_.loop(), .clock = world_.clock(), .turn = [this] { return turn(); }}) {}
+        faults_(world_, options_.witness) {}
 
   [[nodiscard]] Result<void> open();
 
@@ -78,8 +76,6 @@ class FrontedWorld final : public ServedCluster {
   ExternalFaults faults_;
   RegistryEntries settings_;
   std::multimap<Time, std::function<void()>> timers_;
-  // Runs the world while the leader hangs, so that its sockets are not served.
-  Reactor waiting_;
   // The last one has the port. The others have retired, and are destroyed outside of their run.
   std::deque<std::unique_ptr<LeaderFront>> fronts_;
   Reactor* running_ = nullptr;
@@ -87,7 +83,9 @@ class FrontedWorld final : public ServedCluster {
 };
 
 Result<void> FrontedWorld::open() {
-  HttpServer first(waiting_, {});
+  // A front must know the number of its port, so another server opens it.
+  Reactor never_run({.loop = world_.loop(), .clock = world_.clock(), .turn = {}});
+  HttpServer first(never_run, {});
   const auto port = first.listen(options_.ip, options_.port);
   TRY(port);
   daemon_.port = *port;
@@ -116,9 +114,7 @@ void FrontedWorld::add_front(const LiveWorld::Leader& leader, HttpServer& before
 
 void FrontedWorld::follow(const LiveWorld::Leader& leader) {
   LeaderFront& before = *fronts_.back();
-  const bool same = before.serves(leader);
-  if (running_ != nullptr && (same || running_ == &waiting_)) running_->stop();
-  if (same) return;
+  if (before.serves(leader)) return before.follow_pause();
   before.retire();
   add_front(leader, before.server());
   if (running_ != nullptr && options_.leader_is) options_.leader_is(fronts_.back()->pid());
@@ -129,7 +125,7 @@ void FrontedWorld::run() {
   if (!options_.awaits_framework) faults_.begin();
   while (!std::exchange(stopped_, false)) {
     while (fronts_.size() > 1) fronts_.pop_front();
-    running_ = world_.leader().paused ? &waiting_ : &fronts_.back()->reactor();
+    running_ = &fronts_.back()->reactor();
     running_->run();
     running_ = nullptr;
   }

@@ -5,6 +5,7 @@ import contextlib
 import http.client
 import json
 import os
+import select
 import socket
 import tempfile
 import unittest
@@ -126,10 +127,36 @@ class Leaders(unittest.TestCase):
         self.assertEqual({status_of(served, path) for path in OWN_PAGES}, {200})
         self.assertEqual({status_of(served, path) for path in [*LEADER_PAGES, "api/v1/scheduler"]}, {503})
 
-    def test_a_leader_that_hangs_answers_later(self) -> None:
-        served = started(self, Served(SMALL + "faults: [{kind: pause, master: leader, at: 0s, for: 2s}]"))
-        served.prints("leader is .*\n.*\n")
-        self.assertGreater(served.page("/metrics/snapshot")["master/uptime_secs"], 1.9)
+    def sent(self, served: Served, path: str, call: dict) -> socket.socket:
+        body = json.dumps(call)
+        client = self.enterContext(socket.create_connection(("127.0.0.1", served.port), timeout=60))
+        client.sendall(f"POST {path} HTTP/1.1\r\nContent-Type: application/json\r\nContent-Length: {len(body)}\r\n\r\n{body}".encode())
+        return client
+
+    def pause(self, served: Served) -> None:
+        served.run("fault", "pause", "--masters", "leader", "--for", "1d")
+        served.prints("'pause' hits")
+        self.assertIn("active", served.run("fault"))
+
+    def test_a_paused_leader_is_silent_until_it_is_healed(self) -> None:
+        served = started(self, Served(SMALL + "policy: {masters: 1}"))
+        subscribe = {"type": "SUBSCRIBE", "subscribe": {"framework_info": {"user": "root", "name": "example"}}}
+        streams = [self.sent(served, "/api/v1", {"type": "SUBSCRIBE"}), self.sent(served, "/api/v1/scheduler", subscribe)]
+        wait_until(lambda: all(b"HEARTBEAT" in stream.recv(1 << 20, socket.MSG_PEEK) for stream in streams))
+        self.pause(served)
+        for stream in streams:
+            stream.recv(1 << 20)
+        call = self.sent(served, "/api/v1", {"type": "GET_HEALTH"})
+        self.assertEqual(select.select([call, *streams], [], [], 2)[0], [])
+        served.run("fault", "heal")
+        self.assertIn(b" 200 ", call.recv(100))
+        self.assertTrue(all(stream.recv(100) for stream in streams))
+
+    def test_only_so_many_requests_wait_for_a_paused_leader(self) -> None:
+        served = started(self, Served(SMALL + "policy: {masters: 1}"))
+        self.pause(served)
+        calls = [self.sent(served, "/api/v1", {"type": "GET_HEALTH"}) for _ in range(257)]
+        self.assertEqual([call.recv(100) for call in select.select(calls, [], [], 60)[0]], [b""])
 
     def test_leaders_end_with_open_streams_and_unread_pages(self) -> None:
         served = started(self, Served(SMALL, *FAST, "--set", "cluster.rack.count=1000"))

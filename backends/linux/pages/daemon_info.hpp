@@ -66,8 +66,9 @@ struct DaemonInfo {
   std::function<std::string(NodeId)> agent_trouble = [](NodeId) { return std::string(); };
   LocalVolumes* volumes = nullptr;  // Of the agents here.
   std::function<void(MetricWriter&)> security_metrics = [](MetricWriter&) {};
-  std::string process = "master";  // The name in the pid of a master.
-  std::string agent_address;       // For the pid of an agent that has none.
+  std::string process = "master";                       // The name in the pid of a master.
+  std::string agent_address;                            // For the pid of an agent that has none.
+  std::function<bool()> paused = [] { return false; };  // Only a simulated master can know that.
 
   // The process of an agent, as tools address it: `slave(1)@10.0.0.1:5051`.
   [[nodiscard]] std::string agent_pid(AgentId agent, const std::string& address) const {

@@ -106,6 +106,7 @@ void EventStreams::send_heartbeats() {
     const Time now = reactor_.clock().now();
     if (now - subscriber->busy_since.value_or(now) > sources_.stalled_max)
       subscriber->stream->cut();
+    if (sources_.info.paused()) continue;
     subscriber->heartbeat_due = true;
     wake(subscriber);
   }
