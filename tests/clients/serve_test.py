@@ -20,6 +20,7 @@ from v0_drivers import Scheduler
 from waiting import wait_until
 
 FAST = ("--speed", "50")
+ENDLESS = SMALL + "external: {tasks: [{name: web}]}"  # At that speed its sleep would end during a test.
 OWN_PAGES = "health healthz version flags metrics metrics/snapshot masters".split()
 LEADER_PAGES = """state master/state.json state-summary slaves frameworks tasks roles timeline readyz leaderz quota weights acls whitelist
                   rate-limits maintenance/schedule maintenance/status why?role=*""".split()
@@ -33,7 +34,7 @@ def status_of(served: Served, path: str) -> int:
 
 class Operators(unittest.TestCase):
     def setUp(self) -> None:
-        self.served = started(self, Served(SMALL, *FAST))
+        self.served = started(self, Served(ENDLESS, *FAST))
         self.client = MasterClient(self.served)
 
     def test_all_pages_calls_and_commands_answer(self) -> None:
@@ -96,7 +97,7 @@ class Operators(unittest.TestCase):
 
 class Frameworks(unittest.TestCase):
     def test_any_secret_is_right_and_heartbeats_come(self) -> None:
-        served = started(self, Served(SMALL, *FAST))
+        served = started(self, Served(ENDLESS, *FAST))
         framework = served.framework(login=("alice", "anything"))
         framework.subscribe()
         self.addCleanup(framework.disconnect)
@@ -109,7 +110,7 @@ class Frameworks(unittest.TestCase):
         self.assertEqual([one["principal"] for one in served.page("/frameworks")["frameworks"]], ["alice", "bob"])
 
     def test_drivers_reach_a_new_leader_by_its_pid_and_by_the_plain_one(self) -> None:
-        served = started(self, Served(SMALL, *FAST))
+        served = started(self, Served(ENDLESS, *FAST))
         self.assertEqual(served.page("/state")["leader"], f"master@{served.address}")
         for pid in (served.new_leader(), f"master@{served.address}"):
             for version in VERSIONS:
@@ -159,7 +160,7 @@ class Leaders(unittest.TestCase):
         self.assertEqual([call.recv(100) for call in select.select(calls, [], [], 60)[0]], [b""])
 
     def test_leaders_end_with_open_streams_and_unread_pages(self) -> None:
-        served = started(self, Served(SMALL, *FAST, "--set", "cluster.rack.count=1000"))
+        served = started(self, Served(ENDLESS, *FAST, "--set", "cluster.rack.count=1000"))
         client, framework = MasterClient(served), with_task(self, served)
         masters, files = [], []
         for _ in range(8):
