@@ -7,10 +7,11 @@ import json
 import os
 import select
 import socket
+import subprocess
 import tempfile
 import unittest
 
-from cluster import free_port, meseta, started
+from cluster import MESETA, free_port, meseta, started
 from docs_test import check_page
 from libprocess import VERSIONS
 from master_client import MasterClient, Subscription, subscribed, with_task
@@ -86,6 +87,16 @@ class Operators(unittest.TestCase):
         for method, path in (("DELETE", "/simulation/faults"), ("POST", "/teardown")):
             self.assertEqual(self.client.send(method, path, Origin="http://other.example").status, 403)
             self.assertEqual(self.client.send(method, path, Content_Length=str(2 << 20)).status, 413)
+
+    def test_it_outlasts_the_reader_of_its_output(self) -> None:
+        process = self.enterContext(subprocess.Popen([MESETA, "serve", self.served.scenario, "--port=0"], text=True,
+                                                     stdout=subprocess.PIPE, stderr=subprocess.STDOUT))
+        self.addCleanup(process.kill)
+        assert process.stdout
+        address = process.stdout.readline().split("//")[1].strip()
+        process.stdout.close()
+        for command in ("fault restart --agents rack", "state"):
+            self.assertEqual(meseta(*command.split(), "--master", address).returncode, 0)
 
     def test_bad_flags_are_refused(self) -> None:
         for flag, words in {"--ip=0.0.0.0": "--insecure", "--ip=here": "IPv4", "--speed=0": "1 to 1000", "--port=70000": "65535",
