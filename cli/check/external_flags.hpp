@@ -1,4 +1,4 @@
-// The external flags are those that `meseta check` takes only together with a command.
+// The flags of `meseta check` that need a command.
 #pragma once
 
 #include <vector>

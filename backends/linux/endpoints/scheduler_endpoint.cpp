@@ -208,7 +208,7 @@ HttpResponse SchedulerEndpoint::respond(const HttpRequest& request,
     if (call->is_update) return update(*std::move(call), **caller, exchange);
     const auto sent = (*caller)->forward(*std::move(call));
     if (!sent) return refused(400, sent.error().message);
-    // An exchange that nobody keeps closes its connection.
+    // Without an answer, the connection closes when the exchange is destroyed.
     return *sent == CallFate::Unanswered ? HttpResponse() : HttpResponse{.status = 202};
   }
   const auto answer = accepted(request.header_list("Accept"));

@@ -9,7 +9,7 @@ namespace meseta {
 
 namespace {
 
-// Later messages and writes would wait behind those that are held.
+// These cannot heal early: new messages and writes would still queue behind the delayed ones.
 bool holds_work_back(Trouble kind) { return kind == Trouble::Clog || kind == Trouble::HungDisk; }
 
 }  // namespace
