@@ -30,15 +30,7 @@ void CardWatch::handled(const Handled& what, std::span<const Want> wants) {
   }
   for (const Want& want : wants) {
     if (want.verb == Want::Verb::Launch) launch(node, want.body.as<RunTask>());
-    if (want.verb != Want::Verb::Resize) continue;
-    // A custom executor has the cards of its tasks, and gives them up while it runs.
-    const auto& run = want.body.as<RunTask>();
-    const TaskId executor{run.framework, run.task->name};
-    const auto held = agent.tasks.find(executor);
-    if (held == agent.tasks.end() || held->second.cards == run.task->resources->cards()) continue;
-    end(agent, executor);
-    launch(node, run);
-    if (agent.tasks.contains(executor)) agent.tasks[executor].started = world_->now();
+    if (want.verb == Want::Verb::Resize) resize(agent, want.body.as<RunTask>());
   }
 }
 
@@ -55,11 +47,22 @@ void CardWatch::boot(NodeId node, const Boot& boot) {
 }
 
 void CardWatch::launch(NodeId node, const RunTask& run) {
-  Cards cards = run.task->resources->cards();
+  // An executor is not resized if a task is killed before it has got it.
+  const Ref<ExecutorInfo>& executor = run.task->executor;
+  Cards cards = (executor && executor->custom ? executor->resources : *run.task->resources).cards();
   if (cards.empty()) return;
   Agent& agent = agents_[node.value];
   book_.take(agent.index, cards, world_->now());
   agent.tasks[{run.framework, run.task->name}] = {.cards = std::move(cards)};
+}
+
+// A custom executor has the cards of the tasks that it has got.
+void CardWatch::resize(Agent& agent, const RunTask& run) {
+  const TaskId executor{run.framework, run.task->name};
+  end(agent, executor);
+  Cards cards = run.task->resources->cards();
+  book_.take(agent.index, cards, world_->now());
+  agent.tasks[executor] = {.cards = std::move(cards), .started = world_->now()};
 }
 
 void CardWatch::end(Agent& agent, const TaskId& task) {

@@ -44,6 +44,7 @@ class CardWatch final : public Observer {
 
   void boot(NodeId node, const Boot& boot);
   void launch(NodeId node, const RunTask& run);
+  void resize(Agent& agent, const RunTask& run);
   void end(Agent& agent, const TaskId& task);
 
   CardBook book_;
