@@ -94,7 +94,7 @@ Result<void> FrontedWorld::open() {
   world_.hooks().wake = [this] { wake(); };
   world_.assemble();
   auto tasks = PlayedTasks::create(
-      {world_.world(), world_.loop(), world_.launcher(),
+      {world_.world(), world_.loop(), world_.launcher(), world_.externals(),
        [this](Transport& outer) -> Transport& { return world_.interpose(outer); }},
       options_.seed, options_.witness);
   TRY(tasks);

@@ -9,7 +9,7 @@ namespace meseta::serving {
 
 NodeId PlayedExecutors::begin(FrameworkId framework, const Text& name) {
   if (unused_.empty()) {
-    auto fresh = std::make_unique<PlayedExecutor>(loop_, unused_);
+    auto fresh = std::make_unique<PlayedExecutor>(loop_, externals_, unused_);
     unused_.push_back(fresh->node());
     all_.insert(unused_.back(), std::move(fresh));
   }
@@ -19,8 +19,9 @@ NodeId PlayedExecutors::begin(FrameworkId framework, const Text& name) {
   return node;
 }
 
-PlayedExecutor::PlayedExecutor(Loop& loop, std::vector<NodeId>& unused)
-    : node_(loop.add(*this)), unused_(unused) {}
+PlayedExecutor::PlayedExecutor(Loop& loop, const ExternalFrameworks& externals,
+                               std::vector<NodeId>& unused)
+    : node_(loop.add(*this)), externals_(externals), unused_(unused) {}
 
 void PlayedExecutor::begin(FrameworkId framework, const Text& name) {
   framework_ = framework;
@@ -34,7 +35,7 @@ void PlayedExecutor::handle(const Event& event, Time now, Outbox& out) {
   dispatch(event, {now, out});
   if (!tasks_.empty()) return;
   if (exiting_) return out.kill(framework_, process_, {});
-  if (unacknowledged_.empty()) out.arm(Idle, 0, now + kIdleMax);
+  if (unacknowledged_.empty()) out.arm(Idle, 0, now + externals_.stretch(kIdleMax));
 }
 
 void PlayedExecutor::dispatch(const Event& event, const Turn& turn) {

@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "engine/agent/supervisor.hpp"
+#include "engine/base/external_frameworks.hpp"
 #include "engine/base/lookup.hpp"
 #include "engine/event/executor_messages.hpp"
 #include "engine/loop/loop.hpp"
@@ -22,11 +23,11 @@ namespace meseta::serving {
 
 class PlayedExecutor final : public Component {
  public:
-  // It exits when it has had no task for so long, which frees its resources.
+  // It exits when it has had no task for so long in real time, which frees its resources.
   static constexpr Duration kIdleMax = minutes(1);
 
   // It adds its node to `unused` whenever its process has ended.
-  PlayedExecutor(Loop& loop, std::vector<NodeId>& unused);
+  PlayedExecutor(Loop& loop, const ExternalFrameworks& externals, std::vector<NodeId>& unused);
 
   void begin(FrameworkId framework, const Text& name);
   void handle(const Event& event, Time now, Outbox& out) override;
@@ -60,6 +61,7 @@ class PlayedExecutor final : public Component {
   void forget_all(Outbox& out);
 
   NodeId node_;
+  const ExternalFrameworks& externals_;
   std::vector<NodeId>& unused_;
   FrameworkId framework_;
   Text name_;
@@ -77,13 +79,15 @@ class PlayedExecutor final : public Component {
 // A loop never forgets a node, so the component of an executor that has ended plays the next one.
 class PlayedExecutors {
  public:
-  explicit PlayedExecutors(Loop& loop) : loop_(loop) {}
+  PlayedExecutors(Loop& loop, const ExternalFrameworks& externals)
+      : loop_(loop), externals_(externals) {}
 
   [[nodiscard]] NodeId begin(FrameworkId framework, const Text& name);
   [[nodiscard]] bool has(NodeId node) const { return all_.contains(node); }
 
  private:
   Loop& loop_;
+  const ExternalFrameworks& externals_;
   std::vector<NodeId> unused_;
   Lookup<NodeId, std::unique_ptr<PlayedExecutor>> all_;
 };

@@ -27,7 +27,7 @@ PlayedLauncher::PlayedLauncher(const PlayedTasks::Ground& ground, TaskRules rule
       choices_(choices),
       witness_(witness),
       containers_(choices),
-      executors_(ground.loop),
+      executors_(ground.loop, ground.externals),
       first_agent_(world_.cast().count(Boot::Role::Master)),
       machines_(world_.cast().count(Boot::Role::Agent)) {
   host_.host(this);

@@ -15,6 +15,7 @@
 #include "engine/base/result.hpp"
 
 namespace meseta {
+class ExternalFrameworks;
 class Loop;
 class SimLauncher;
 class Transport;
@@ -31,6 +32,7 @@ class PlayedTasks {
     const World& world;
     Loop& loop;
     SimLauncher& launcher;
+    const ExternalFrameworks& externals;
     // Lets the loop use this transport, and returns the one that it has used before.
     std::function<Transport&(Transport&)> interpose;
   };

@@ -337,15 +337,16 @@ bool LiveWorld::calm() const {
   const Master* const master = leader().master.get();
   if (master == nullptr || parts_->changes_due_ > 0) return false;
   if (parts_->faults() != nullptr && world().faults().active() > 0) return false;
-  // An agent that has come back under a new id is still known under its old one.
-  const std::uint32_t up = world().agents_up();
-  if (master->agents_awaited() > 0 || master->agents_known() != up ||
-      master->agents_reached() != up)
-    return false;
+  std::uint32_t up = 0;
   for (std::uint32_t i = 0; i < world().cast().count(Boot::Role::Agent); ++i) {
-    if (world().agent(i) != nullptr && !world().agent(i)->registered()) return false;
+    const Agent* const agent = world().agent(i);
+    if (agent == nullptr || master->registry().gone(agent->id())) continue;
+    if (!agent->registered()) return false;
+    ++up;
   }
-  return true;
+  // An agent that has come back under a new id is still known under its old one.
+  return master->agents_awaited() == 0 && master->agents_known() == up &&
+         master->agents_reached() == up;
 }
 
 cli::RunOutcome LiveWorld::outcome() {
@@ -368,6 +369,7 @@ const Clock& LiveWorld::clock() const { return *parts_; }
 bool LiveWorld::is_external(FrameworkId framework) const {
   return parts_->border_->contains(framework);
 }
+const ExternalFrameworks& LiveWorld::externals() const { return *parts_->border_; }
 std::vector<std::string> LiveWorld::violations() const { return world().violations(); }
 const Scenario& LiveWorld::scenario() const { return parts_->scenario_; }
 const World& LiveWorld::world() const { return parts_->world(); }

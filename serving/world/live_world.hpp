@@ -23,6 +23,7 @@
 #include "serving/witness/witness.hpp"
 
 namespace meseta {
+class ExternalFrameworks;
 class Master;
 class SimLauncher;
 class World;
@@ -111,6 +112,7 @@ class LiveWorld {
   [[nodiscard]] const Clock& clock() const;
   // Whether the framework is none of the scenario's.
   [[nodiscard]] bool is_external(FrameworkId framework) const;
+  [[nodiscard]] const ExternalFrameworks& externals() const;
 
   // The fault begins `at` from now, or from begin() if that is later. It may be called during an
   // event.
@@ -123,6 +125,7 @@ class LiveWorld {
   // The faults that have not begun, and those that will heal by themselves.
   [[nodiscard]] std::uint32_t faults_pending() const;
   // There is a leader and no active fault, all living agents have registered, and none is awaited.
+  // Agents that were marked gone do not count.
   [[nodiscard]] bool calm() const;
 
   [[nodiscard]] std::vector<std::string> violations() const;

@@ -253,7 +253,7 @@ class Rules(Case):
 
 
 class Executors(Case):
-    def test_it_runs_tasks_and_exits_when_it_is_idle(self) -> None:
+    def test_it_runs_tasks_and_waits_for_more(self) -> None:
         client = self.serve('{name: "short.*", command: "./executor", duration: 3s}')
         client.launch(task("short", None), task("long", None), task("late", None, max_completion_time={"nanoseconds": 10**9}))
         self.assertEqual(client.outcome("short"), ("TASK_FINISHED", 3))
@@ -263,6 +263,10 @@ class Executors(Case):
         self.assertEqual([(one["state"], one["source"], one["executor_id"]["value"]) for one in client.story("long")],
                          [(state, "SOURCE_EXECUTOR", "own") for state in (*LIVE, "TASK_KILLED")])
         self.assertEqual(container_of(client.end("long")), container_of(client.end("short")))
+        client.launch(task("clock", "sleep 70"))
+        client.end("clock")
+        self.assertEqual(client.exits, [])
+        client.framework.call("SHUTDOWN", shutdown={"agent_id": client.agent, "executor_id": CUSTOM["executor_id"]})
         client.until(lambda: client.exits == [0])
         self.await_all_free()
         client.launch(task("short2", None))

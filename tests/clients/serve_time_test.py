@@ -179,29 +179,65 @@ class Injection(Case):
         self.assertIn("decline_all", done.stderr)
 
 
-class Figures(unittest.TestCase):
+class Checks(unittest.TestCase):
     FRAMEWORK = """
-import os
+import json, os
 from framework import Framework, scalar
-framework = Framework(*os.environ["MESOS_MASTER"].split(":"), capabilities=[{"type": "GPU_RESOURCES"}])
+framework = Framework(*os.environ["MESOS_MASTER"].split(":"), failover_timeout=600, capabilities=[{"type": "GPU_RESOURCES"}])
 framework.subscribe()
-for name in "ab":
-    while "gpus" not in str(offer := framework.next("OFFERS")["offers"]["offers"][0]):
+def leave():
+    framework.call("SUPPRESS")
+    framework.call("TEARDOWN")
+def launch(name, executor, needs="gpus"):
+    while needs not in str(offer := framework.next("OFFERS")["offers"]["offers"][0]):
         framework.skipped.append(offer["id"])
-    task = {"name": name, "task_id": {"value": name}, "agent_id": offer["agent_id"], "resources": [scalar("cpus", 1), scalar("gpus", 1)],
-            "executor": {"executor_id": {"value": name}, "command": {"value": "executor"}}}
-    framework.call("ACCEPT", accept={"offer_ids": [offer["id"]], "operations": [{"type": "LAUNCH", "launch": {"task_infos": [task]}}]})
-    framework.state_of(name, "TASK_FINISHED")
-framework.call("TEARDOWN")
+    task = {"name": name, "task_id": {"value": name}, "agent_id": offer["agent_id"], "resources": [scalar("mem", 32), scalar(needs, 1)],
+            "executor": {"executor_id": {"value": executor}, "command": {"value": "executor"}}}
+    framework.call("ACCEPT", accept={"offer_ids": [offer["id"]], "operations": [{"type": "LAUNCH", "launch": {"task_infos": [task]}}],
+                                     "filters": {"refuse_seconds": 0}})
 """
 
-    def test_the_clusters_goals_are_judged_while_executors_pass_a_gpu_on(self) -> None:
-        scenario = Path(self.enterContext(tempfile.TemporaryDirectory()), "scenario.yaml")
-        scenario.write_text(ONE.replace("cpus:4", "cpus:4;gpus:1") + "duration: 1h\nexternal: {tasks: [{duration: 1s}]}\n"
-                            "goals: [utilization.gpus > 0]", encoding="utf-8")
-        done = meseta("check", str(scenario), "--seeds", "1..1", "--faults", "none", "--speed", "10", "--", sys.executable, "-c",
-                      self.FRAMEWORK, PYTHONPATH=str(Path(__file__).resolve().parent))
+    def passes(self, more: str, program: str) -> None:
+        folder = self.enterContext(tempfile.TemporaryDirectory())
+        scenario = Path(folder, "scenario.yaml")
+        # The stream is not ended while a fault waits for its trigger.
+        external = "external: {tasks: [{duration: 1s}], faults: [{kind: lose_call, after: SUPPRESS}]}"
+        scenario.write_text(ONE.replace("cpus:4", "cpus:4;gpus:1") + f"duration: 2m\n{external}\n{more}", encoding="utf-8")
+        done = meseta("check", str(scenario), "--seeds", "1..1", "--faults", "none", "--speed", "10", "--settle", "5s", "--out", folder,
+                      "--", sys.executable, "-c", self.FRAMEWORK + program, PYTHONPATH=str(Path(__file__).resolve().parent))
         self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
+
+    def test_executors_get_a_gpu_later_and_pass_it_on(self) -> None:
+        self.passes("goals: [utilization.gpus > 0, gpu_allocated_max > 0]", """
+for needs in ("cpus", "gpus"):
+    for executor in "ab":
+        launch(executor + needs, executor, needs)
+        framework.state_of(executor + needs, "TASK_FINISHED")
+framework.call("SUPPRESS")
+while not framework.status_where(lambda status: False):  # Goals are not judged after a teardown.
+    framework.subscribe()
+""")
+
+    def test_a_task_with_a_gpu_is_killed_while_its_executor_starts(self) -> None:
+        self.passes("faults: [{kind: slow_launches, agents: rack, size: 20s, at: 0s, for: 20s}]\ngoals: [utilization.gpus > 0]", """
+launch("killed", "a")
+launch("waits", "a", "cpus")
+framework.call("KILL", kill={"task_id": {"value": "killed"}})
+framework.state_of("killed", "TASK_KILLED", "TASK_FINISHED")
+launch("next", "b")
+framework.state_of("next", "TASK_FINISHED")
+leave()
+""")
+
+    def test_an_agent_that_is_marked_gone_is_not_awaited(self) -> None:
+        self.passes("", """
+launch("a", "a")
+gone = {"type": "MARK_AGENT_GONE", "mark_agent_gone": {"agent_id": framework.state_of("a", "TASK_RUNNING")["agent_id"]}}
+operator = framework.connect()
+operator.request("POST", "/api/v1", json.dumps(gone), framework.headers)
+assert operator.getresponse().status == 200
+leave()
+""")
 
 
 if __name__ == "__main__":

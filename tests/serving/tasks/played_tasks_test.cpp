@@ -52,15 +52,16 @@ constexpr std::array kPlayedFaults{"lose, for: 10s",
 // A framework that launches and kills at random, and a witness that checks what it hears.
 class PlayedRun final : public Witness, public RemoteSession {
  public:
-  explicit PlayedRun(std::uint64_t seed)
+  explicit PlayedRun(std::uint64_t seed, std::int64_t speed = 1)
       : choices_(seed),
-        live_(*parse_scenario(kPlayedScenario, "played.yaml", {}, files_), real_, {.seed = seed}) {
+        live_(*parse_scenario(kPlayedScenario, "played.yaml", {}, files_), real_,
+              {.seed = seed, .speed_milli = speed * 1000}) {
     live_.assemble();
     const auto interpose = [this](Transport& outer) -> Transport& {
       return live_.interpose(outer);
     };
-    played_ = *PlayedTasks::create({live_.world(), live_.loop(), live_.launcher(), interpose}, seed,
-                                   this);
+    played_ = *PlayedTasks::create(
+        {live_.world(), live_.loop(), live_.launcher(), live_.externals(), interpose}, seed, this);
     live_.begin();
     session_ = live_.router().accept(*this, live_.leader().node);
     call(Subscribe{.info = make_ref(FrameworkInfo{.name = Text("random"),
@@ -74,9 +75,13 @@ class PlayedRun final : public Witness, public RemoteSession {
     live_.router().deliver(session_, live_.loop().dispatcher().bodies().make(std::move(message)));
   }
 
+  void use_offers() {
+    for (const Offer& offer : std::exchange(offers_, {})) launch(offer);
+  }
+
   void suffer(Duration span) {
     for (const Time end = live_.now() + span; live_.now() < end; wait(seconds(1))) {
-      for (const Offer& offer : std::exchange(offers_, {})) launch(offer);
+      use_offers();
       if (!living.empty())
         call(Kill{.task = std::next(living.begin(), below(living.size()))->first});
       if (below(8) != 0) continue;
@@ -199,6 +204,27 @@ TEST(PlayedTasks, TheWitnessAndTheAgentsAgreeAfterAnyFaults) {
   EXPECT_GT(survivors, 0U);
   EXPECT_EQ(ends,
             (std::set{TaskState::Finished, TaskState::Failed, TaskState::Killed, TaskState::Lost}));
+}
+
+TEST(PlayedTasks, AnIdleExecutorExitsAfterARealMinute) {
+  constexpr int kSpeed = 10;
+  PlayedRun run(1, kSpeed);
+  const auto all_free = [&] {
+    for (std::uint32_t i = 0; i < kPlayedAgents; ++i) {
+      if (run.world().agent(i)->free() != run.world().agent(i)->total()) return false;
+    }
+    return true;
+  };
+  for (int round = 0; round < 4; ++round) {
+    run.use_offers();
+    run.wait(seconds(5));
+  }
+  for (const auto& [name, state] : run.living) run.call(Kill{.task = name});
+  run.wait(seconds(50) * kSpeed);
+  ASSERT_TRUE(run.living.empty());
+  EXPECT_FALSE(all_free());
+  run.wait(seconds(20) * kSpeed);
+  EXPECT_TRUE(all_free());
 }
 
 }  // namespace
