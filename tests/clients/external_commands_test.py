@@ -1,12 +1,16 @@
 #!/usr/bin/env python3
 """Meseta's own frameworks, `meseta up` and `meseta execute`, under `meseta check`."""
 
+import signal
+import subprocess
 import unittest
 
-from cluster import MESETA
+from cluster import MESETA, started
 from python_frameworks import QUICK, FrameworkCase
+from served import Served
+from waiting import wait_until
 
-SEEDS = range(1, 31)
+SEEDS = range(1, 25)  # So many have each episode of faults.
 EXECUTE = [MESETA, "execute", "--master", "{master}", "--command", "true"]
 
 
@@ -19,7 +23,7 @@ class Up(FrameworkCase):
 
 
 class Execute(FrameworkCase):
-    expected_warnings = ("crashed",)  # Its exit status is that of its task.
+    expected_warnings = ("crashed", "ends-with-failure")  # Its exit status is that of its task.
 
     def test_it_passes_whether_its_task_ends_during_the_faults_or_runs_on(self) -> None:
         report = self.passes(EXECUTE, SEEDS, *QUICK, scenario=self.scenario("{tasks: [{duration: {min: 1s, max: 30m}, fail: 50%}]}"))
@@ -35,6 +39,20 @@ class Execute(FrameworkCase):
 
     def test_it_removes_its_framework_if_the_connection_breaks_as_its_task_fails(self) -> None:
         self.passes_fault("{duration: 10s, fail: 100%}", "{kind: lose_answer, after: ACKNOWLEDGE, number: 3}")
+
+    def test_without_a_failover_timeout_its_task_survives_a_master_that_stalls(self) -> None:
+        cluster = started(self, Served())
+        command = [MESETA, "execute", "--master", cluster.address, "--failover-timeout", "0s", "--command", "sleep 1000"]
+        process = self.enterContext(subprocess.Popen(command, stderr=subprocess.PIPE, text=True))
+        self.addCleanup(process.kill)
+        wait_until(lambda: any(task["state"] == "TASK_RUNNING" for task in cluster.page("/tasks")["tasks"]))
+        cluster.process.send_signal(signal.SIGSTOP)
+        try:
+            self.assertRaises(subprocess.TimeoutExpired, process.wait, 7)  # More than five heartbeats.
+        finally:
+            cluster.process.send_signal(signal.SIGCONT)
+        process.terminate()
+        self.assertIn("TASK_KILLED", process.communicate(timeout=60)[1])
 
 
 if __name__ == "__main__":

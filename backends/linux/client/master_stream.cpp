@@ -54,15 +54,18 @@ struct MasterStream::Shared : std::enable_shared_from_this<Shared> {
     }
   }
 
-  // A master is lost after five heartbeats, or after the minute that every stream has.
-  void expect_heartbeats(double interval_seconds) {
+  // A master is lost after five heartbeats, or after the minute that every stream has. To leave it
+  // starts the failover timeout, so a framework with a short one stays longer: a master that stalls
+  // for less than a minute must cost no task.
+  void expect_heartbeats(double interval_seconds, Duration failover_timeout) {
     if (interval_seconds > 0) {
-      stream.set_timeout(
-          seconds(static_cast<std::int64_t>(std::clamp(5 * interval_seconds, 5.0, 60.0))));
+      const Duration missed =
+          seconds(static_cast<std::int64_t>(std::clamp(5 * interval_seconds, 5.0, 60.0)));
+      stream.set_timeout(std::max(missed, seconds(60) - failover_timeout));
     }
   }
 
-  void run(std::string subscribe) {
+  void run(std::string subscribe, Duration failover_timeout) {
     const auto open = [this](const HttpRequest& request) {
       auto opened = callbacks.open(request);
       if (opened) read_notice(opened->events->head().headers);
@@ -71,7 +74,7 @@ struct MasterStream::Shared : std::enable_shared_from_this<Shared> {
     bool first = true;
     const auto received = [&](std::string record) {
       if (std::exchange(first, false))
-        expect_heartbeats(api::FrameworkCodec::heartbeat_seconds(record));
+        expect_heartbeats(api::FrameworkCodec::heartbeat_seconds(record), failover_timeout);
       report(std::move(record), false);
     };
     report(stream.run(std::move(subscribe), {.open = open, .received = received}).why, true);
@@ -89,9 +92,9 @@ struct MasterStream::Shared : std::enable_shared_from_this<Shared> {
 };
 
 MasterStream::MasterStream(Reactor& reactor, std::string subscribe, Callbacks callbacks,
-                           Duration pause)
+                           Duration pause, Duration failover_timeout)
     : shared_(std::make_shared<Shared>(reactor, std::move(callbacks), pause)) {
-  std::thread(&Shared::run, shared_, std::move(subscribe)).detach();
+  std::thread(&Shared::run, shared_, std::move(subscribe), failover_timeout).detach();
 }
 
 MasterStream::~MasterStream() {

@@ -25,8 +25,10 @@ class MasterStream final : public MasterLink {
     std::function<void(const std::string& why)> ended;  // Once. Nothing follows it.
   };
 
-  // `subscribe` and all calls are protobuf. `pause` follows each call.
-  MasterStream(Reactor& reactor, std::string subscribe, Callbacks callbacks, Duration pause = {});
+  // `subscribe` and all calls are protobuf. `pause` follows each call. `failover_timeout` is that
+  // in `subscribe`.
+  MasterStream(Reactor& reactor, std::string subscribe, Callbacks callbacks, Duration pause,
+               Duration failover_timeout);
   ~MasterStream() override;
   MasterStream(const MasterStream&) = delete;
   MasterStream& operator=(const MasterStream&) = delete;

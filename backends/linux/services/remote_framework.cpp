@@ -29,7 +29,7 @@ RemoteFramework::RemoteFramework(Reactor& reactor, Open open)
     return std::make_unique<MasterStream>(
         reactor_, std::move(call),
         MasterStream::Callbacks{ask, std::move(listener.received), std::move(listener.ended)},
-        pause);
+        pause, failover_timeout_);
   };
 }
 
@@ -65,6 +65,7 @@ void RemoteFramework::Ports::persist(NodeId from, std::uint64_t ticket, Ref<Reco
 void RemoteFramework::start(SchedulerPolicy& policy, Ref<FrameworkInfo> info, std::string id) {
   stop();
   policy_ = &policy;
+  failover_timeout_ = info->failover_timeout;
   driver_.emplace(Driver::Options{.info = std::move(info),
                                   .subscription_backoff = milliseconds(100),
                                   .subscription_backoff_max = seconds(2),

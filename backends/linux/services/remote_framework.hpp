@@ -101,6 +101,7 @@ class RemoteFramework final : private Component {
   Ports& ports_;
   Connect connect_;
   std::size_t lost_ = 0;
+  Duration failover_timeout_;
   std::function<void(const MessageToFramework&)> hear_;
   SchedulerPolicy* policy_ = nullptr;
   std::optional<Driver> driver_;
