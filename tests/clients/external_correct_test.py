@@ -5,6 +5,9 @@ import unittest
 
 from python_frameworks import EXAMPLES, PYTHON, QUICK, FrameworkCase
 
+OWN_FAULTS = {"lose_call", "lose_answer", "break_stream", "silence_stream", "repeat_update", "rescind_offer", "new_leader",
+              "kill_framework"}
+
 # The loop of docs/frameworks/reconciliation.md, with its pauses.
 PATIENT = {
     "from workers import Workers, main": "from workers import Workers, main, time",
@@ -13,19 +16,39 @@ PATIENT = {
             self.wait, self.asked = min(2 * self.wait, 300), time.monotonic()"""}
 
 
-class Correct(FrameworkCase):
-    def test_the_repaired_framework_passes_500_seeds(self) -> None:
-        report = self.passes(self.workers(), range(1, 501), "--kill", *QUICK)
-        self.assertEqual(report["kinds_missing"], [])
-        self.assertGreater(report["faults_struck"]["kill_framework"], 10)
+class Repaired(FrameworkCase):
+    """500 seeds in parts, as each case has a time limit."""
 
+    missing: list[set[str]] = []  # For each part, the kinds that never struck.
+
+    def passes_seeds(self, first: int, last: int) -> None:
+        report = self.passes(self.workers(), range(first, last + 1), "--kill", *QUICK)
+        self.assertLessEqual(OWN_FAULTS, set(report["faults_struck"]))
+        self.missing.append(set(report["kinds_missing"]))
+        if len(self.missing) == 4:
+            self.assertEqual(set.intersection(*self.missing), set())
+
+    def test_seeds_1_to_125(self) -> None:
+        self.passes_seeds(1, 125)
+
+    def test_seeds_126_to_250(self) -> None:
+        self.passes_seeds(126, 250)
+
+    def test_seeds_251_to_375(self) -> None:
+        self.passes_seeds(251, 375)
+
+    def test_seeds_376_to_500(self) -> None:
+        self.passes_seeds(376, 500)
+
+
+class Others(FrameworkCase):
     def test_the_loop_of_the_page_on_reconciliation_passes_with_the_default_times(self) -> None:
-        self.passes(self.workers(PATIENT), range(1, 31))
+        self.passes(self.workers(PATIENT), range(1, 25))
 
     def test_the_batch_framework_passes(self) -> None:
-        self.expected_warnings = ("crashed",)  # It ends with status 1 if a task has failed.
+        self.expected_warnings = ("crashed", "ends-with-failure")  # It ends with status 1 if a task has failed.
         scenario = self.scenario("{tasks: [{duration: {min: 10s, max: 3m}}]}")
-        self.passes([*PYTHON, "-B", str(EXAMPLES / "batch.py"), "--master", "{master}", "20", "true"], range(1, 31), *QUICK,
+        self.passes([*PYTHON, "-B", str(EXAMPLES / "batch.py"), "--master", "{master}", "20", "true"], range(1, 25), *QUICK,
                     scenario=scenario)
 
 

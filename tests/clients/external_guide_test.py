@@ -17,9 +17,11 @@ VARYING = {
     r"(?s)(?<=does-not-reconcile: )\d+ of 50 .*?(?=  rule: )": "...",
     r"had no answer\.": "had no answer....",  # A short --settle adds a hint.
     r"(?s)(?<=shrunk to ).*? \d+(?= of 50 seeds failed)": "... repeat with: meseta check failures/...",
-    r"\{kind: new_leader.*": "{kind: ...}",
-    r"5 of 5 seeds failed\n    status 3": "...seed... failed\n    status ...",
+    r"\{kind: new_leader.*": "{kind: lose_call, after: ACCEPT...}",
 }
+# A failover can miss its moment, but a lost launch fails each time. external_mistakes_test.py and external_correct_test.py
+# have both frameworks with all faults and all seeds.
+SMALLER = {"1..50 --out": "1..8 --faults lose_call --out", "1..50": "1..8", "50 seeds": "8 seeds"}
 
 
 class Guide(FrameworkCase):
@@ -27,6 +29,8 @@ class Guide(FrameworkCase):
         def adapted(text: str) -> str:
             for pattern, replacement in VARYING.items():
                 text = re.sub(pattern, replacement, text)
+            for old, new in SMALLER.items():
+                text = text.replace(old, new)
             text = text.replace("5050", str(free_port())).replace("~/", f"{self.folder()}/")
             return text.replace(" -- ", f" {' '.join(QUICK)} -- ").replace("python3 ", f"{sys.executable} -S ")
 

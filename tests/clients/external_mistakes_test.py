@@ -1,8 +1,5 @@
 #!/usr/bin/env python3
-"""`meseta check` finds and names mistakes that are planted in the correct framework of the docs, one at a time.
-
-external_guide_test.py has a ninth: it reconciles only with an empty list.
-"""
+"""`meseta check` finds and names mistakes that are planted in the correct framework of the docs, one at a time."""
 
 import unittest
 
@@ -20,6 +17,9 @@ class Mistakes(FrameworkCase):
 
     def test_it_never_reconciles(self) -> None:
         self.finds("dict(self.tasks)\n        super().reconcile(master)", "{}", "does-not-reconcile", "lost-task-runs")
+
+    def test_it_reconciles_only_with_an_empty_list(self) -> None:
+        self.finds("main(RepairedWorkers)", "main(Workers)", "does-not-reconcile", jobs=10)
 
     def test_it_reconciles_only_the_tasks_that_it_knows(self) -> None:
         self.finds('master.call("RECONCILE", tasks=[])', "pass", "lost-task-runs")
