@@ -258,13 +258,13 @@ Finding missed(const Evidence& evidence, const GoalResult& goal) {
 }
 
 Finding gave_up(const Evidence& evidence) {
-  Finding finding = about("crashed", evidence, behind_crash(evidence));
+  Finding finding = about("ends-with-failure", evidence, behind_crash(evidence));
   finding.warning = true;
   finding.what = "The command has called TEARDOWN, and has ended with status " +
                  std::to_string(evidence.exit_status) + ".";
   finding.repair =
-      "That is in order if it has given up on purpose. But some drivers also call TEARDOWN after "
-      "an exception, which kills all tasks.";
+      "That is in order if a task has failed, or if it has given up on purpose. But some drivers "
+      "also call TEARDOWN after an exception, which kills all tasks.";
   return finding;
 }
 

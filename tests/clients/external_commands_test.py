@@ -23,7 +23,7 @@ class Up(FrameworkCase):
 
 
 class Execute(FrameworkCase):
-    expected_warnings = ("crashed", "ends-with-failure")  # Its exit status is that of its task.
+    expected_warnings = ("ends-with-failure",)  # Its exit status is that of its task.
 
     def test_it_passes_whether_its_task_ends_during_the_faults_or_runs_on(self) -> None:
         report = self.passes(EXECUTE, SEEDS, *QUICK, scenario=self.scenario("{tasks: [{duration: {min: 1s, max: 30m}, fail: 50%}]}"))

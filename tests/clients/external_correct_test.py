@@ -46,7 +46,7 @@ class Others(FrameworkCase):
         self.passes(self.workers(PATIENT), range(1, 25))
 
     def test_the_batch_framework_passes(self) -> None:
-        self.expected_warnings = ("crashed", "ends-with-failure")  # It ends with status 1 if a task has failed.
+        self.expected_warnings = ("ends-with-failure",)  # It ends with status 1 if a task has failed.
         scenario = self.scenario("{tasks: [{duration: {min: 10s, max: 3m}}]}")
         self.passes([*PYTHON, "-B", str(EXAMPLES / "batch.py"), "--master", "{master}", "20", "true"], range(1, 25), *QUICK,
                     scenario=scenario)

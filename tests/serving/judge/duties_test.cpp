@@ -168,7 +168,7 @@ TEST(Judge, AFailureStatusAfterTeardownIsAWarning) {
   c.run("t");
   c.call(Teardown{}, kLost);
   c.exit({.status = 1});
-  c.expect("crashed?", "exception");
+  c.expect("ends-with-failure?", "exception");
 }
 
 TEST(Judge, ASignalAfterTeardownIsACrash) {
