@@ -5,6 +5,7 @@
 #
 # Each unit has its own copy of these, and the linker keeps the first one that it sees. With equal names, optimised code
 # would call the unoptimised std::sort of a cold unit. Variables keep their names, as there must be only one of each.
+# The exception is the constant tables of std::visit, through which large variants are copied, moved and destroyed.
 #
 # If the source is a precompiled header, its new names are kept in HEADER.names, for the units that call its functions.
 set -eu
@@ -29,6 +30,7 @@ if [ -f "$header.names" ]; then set -- "$header.names"; else set --; fi
 # C5 and D5 name the groups of constructors and destructors. The linker keeps one group of each name.
 awk -F ' *[|] *| ' '
      FILENAME ~ /[.]names$/ { of_header[$1]; next }
+     $3 == "V" && $1 ~ /^_ZNSt8__detail9__variant12__gen_vtableI/ { print $1, $1 ".unoptimised"; next }
      $1 ~ /^_Z/ && $4 != "TLS" && ($3 == "W" || $1 in of_header || ($3 ~ /[nNr]/ && $1 ~ /[CD]5/)) { print $1, $1 ".unoptimised" }' \
   "$@" "$object.symbols" >"$object.renamed"
 "$objcopy" "--redefine-syms=$object.renamed" "$object"

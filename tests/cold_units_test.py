@@ -18,6 +18,8 @@ class ColdUnits(unittest.TestCase):
         hot: set[str] = set()
         for unit, function in re.findall(r"(?m)^[^|\n]*:([^:|]+): ?(_Z[^\s|]+) *\|\w+\| *W *\| *FUNC\|", listed):
             (cold if "_cold_" in unit else hot).add(function)
+        for unit, table in re.findall(r"(?m)^[^|\n]*:([^:|]+): ?(_Z\w+_S_vtableE[^\s|]*) *\|\w+\| *V ", listed):  # Of std::visit.
+            (cold if "_cold_" in unit else hot).add(table)
         self.assertTrue(cold and hot)
         self.assertEqual(sorted(cold & hot)[:5], [])
 
