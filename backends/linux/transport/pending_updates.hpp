@@ -10,9 +10,11 @@
 #include <deque>
 #include <map>
 #include <span>
+#include <unordered_map>
 
 #include "backends/linux/reactor/reactor.hpp"
 #include "backends/linux/transport/session_router.hpp"
+#include "engine/base/lookup.hpp"
 #include "engine/loop/dispatcher.hpp"
 #include "engine/master/master.hpp"
 
@@ -34,6 +36,11 @@ class PendingUpdates final : public Observer {
     SessionId session;
     std::deque<Uuid> updates;  // Of tasks and operations.
   };
+  struct Hash {
+    std::size_t operator()(const Uuid& uuid) const noexcept {
+      return LookupHash::mix(LookupHash::mix(uuid.high) + uuid.low);
+    }
+  };
 
   [[nodiscard]] bool is_latest(const StatusUpdate& status) const;
   void subscribed(NodeId master, FrameworkId id);
@@ -44,7 +51,7 @@ class PendingUpdates final : public Observer {
   SessionRouter& router_;
   const Master& master_;
   Observer& next_;
-  std::map<Uuid, StatusUpdate> updates_;
+  std::unordered_map<Uuid, StatusUpdate, Hash> updates_;
   std::map<FrameworkId, SessionId> sessions_;  // The latest on which each has subscribed.
 };
 
