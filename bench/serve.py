@@ -76,8 +76,10 @@ def one_round(flags: argparse.Namespace) -> dict[str, float]:
     rows[f"tasks/s, served, {flags.agents} agents of 4 CPUs"] = large_rate
     with serve(FEW_AGENTS, cpus=40) as small:
         rows[f"tasks/s, served, {FEW_AGENTS} agents of 40 CPUs"] = rate(small.port, flags)
-    with contextlib.closing(Daemon("master")) as real:
-        rows[f"tasks/s, real master, {FEW_AGENTS} agents of 40 CPUs"] = rate(real.port, flags, FEW_AGENTS)
+    # The second has the CPUs of the large cluster, and so as many tasks at once.
+    for agents in (FEW_AGENTS, max(1, flags.agents // 10)):
+        with contextlib.closing(Daemon("master")) as real:
+            rows[f"tasks/s, real master, {agents} agents of 40 CPUs"] = rate(real.port, flags, agents)
     return rows
 
 
