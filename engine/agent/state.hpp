@@ -47,9 +47,6 @@ enum class AlarmKind : std::uint32_t {
   Victim,    // Owner: slot of a preempted task that its custom executor must have ended.
 };
 
-// A backend can post the alarm Retry with this owner. Then all intervals of updates start over.
-inline constexpr std::uint64_t kRepeatAll = 1;
-
 // Where the agent stands with the leading master.
 enum class Standing : std::uint8_t {
   Unregistered,
