@@ -28,7 +28,8 @@ SimStore::SimStore(Loop& loop, const SimClock& clock, Agenda& agenda, const Choi
       sync_(options.sync, choices),
       timeout_(options.timeout),
       resigned_([](NodeId) {}),
-      disks_(1) {}
+      disks_(1),
+      compacted_min_(options.compacted_min) {}
 
 void SimStore::add_node(NodeId node, Place place, DiskId disk) {
   if (node.value >= nodes_.size()) nodes_.resize(node.value + 1);
@@ -39,7 +40,8 @@ void SimStore::add_node(NodeId node, Place place, DiskId disk) {
 
 void SimStore::join(NodeId node, Place place, Compact shorter) {
   add_node(node, place, place.value + 1);
-  disks_[place.value + 1].compact = shorter;
+  Disk& disk = disks_[place.value + 1];
+  if (std::exchange(disk.compact, shorter) == nullptr) disk.compacted = compacted_min_;
 }
 
 void SimStore::join_master(NodeId node, Place place) { add_node(node, place, kRegistry); }
@@ -196,11 +198,11 @@ bool SimStore::fails(const Write& write) const {
   return true;
 }
 
-void SimStore::compact(Disk& disk) {
+void SimStore::compact(Disk& disk) const {
   std::vector<Record> records = disk.compact(disk.records);
   disk.records.clear();
   for (Record& record : records) disk.records.push_back(make_ref(std::move(record)));
-  disk.compacted = std::max(disk.records.size(), std::size_t{64});
+  disk.compacted = std::max(disk.records.size(), compacted_min_);
 }
 
 void SimStore::leave(NodeId from) {

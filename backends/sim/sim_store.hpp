@@ -33,6 +33,7 @@ class SimStore final : public Store, private Agenda::Doer {
   struct Options {
     Distribution sync = Distribution::uniform(milliseconds(1), milliseconds(3));
     Duration timeout = seconds(20);
+    std::size_t compacted_min = 64;  // The disk of a process is not compacted below twice as many.
   };
 
   SimStore(Loop& loop, const SimClock& clock, Agenda& agenda, const Choices& choices,
@@ -108,7 +109,7 @@ class SimStore final : public Store, private Agenda::Doer {
   void due(std::uint64_t what, std::uint32_t mark, Time now) override;
   void finish_sync(Disk& disk, Time now);
   void keep(Disk& disk, Write& write);
-  static void compact(Disk& disk);
+  void compact(Disk& disk) const;
   void interrupt(const Disk& disk, Time midway);
   // When a sync that begins now ends.
   [[nodiscard]] Time end_of_sync(const Disk& disk, Time end) const;
@@ -136,6 +137,7 @@ class SimStore final : public Store, private Agenda::Doer {
   std::vector<Node> nodes_;
   Epoch newest_;
   std::uint64_t crashes_ = 0;
+  std::size_t compacted_min_;
 };
 
 }  // namespace meseta

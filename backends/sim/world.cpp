@@ -34,6 +34,11 @@ World::Options bounded(World::Options options, const Scenario& scenario) {
   return options;
 }
 
+// A hosted world has no end, so the disks of all its agents would fill up to the threshold.
+SimStore::Options store_options(const World::Options& options) {
+  return options.host == nullptr ? SimStore::Options{} : SimStore::Options{.compacted_min = 8};
+}
+
 void add_new(std::vector<FrameworkId>& ids, FrameworkId id) {
   const bool known = std::find(ids.begin(), ids.end(), id) != ids.end();
   if (id.valid() && !known) ids.push_back(id);
@@ -49,7 +54,7 @@ World::World(const Scenario& scenario, Census& census, Options options)
       cast_(scenario, options_.seed, census),
       clock_(options_.start),
       network_(loop_, clock_, agenda_, choices_, scenario.network, scenario.costs),
-      store_(loop_, clock_, agenda_, choices_, network_.links(), {}),
+      store_(loop_, clock_, agenda_, choices_, network_.links(), store_options(options_)),
       checkers_(cast_, Place{cast_.count(Boot::Role::Master)}, options_.start),
       launcher_(loop_, clock_, agenda_, choices_, {.total = Usage::amounts_of(cast_.total())}),
       election_(loop_, clock_, agenda_, choices_, store_, network_.links(),

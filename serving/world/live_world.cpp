@@ -27,6 +27,7 @@ constexpr Duration kSleepMax = minutes(1);
 
 constexpr unsigned kStepsPerClockRead = 32;
 constexpr std::uint32_t kLiveFaultsMax = 10'000;
+constexpr std::uint32_t kCompletedTasksMax = 20'000;  // That all agents together remember.
 
 // The process of a master that others may go on reading.
 struct SharedMaster final : Component {
@@ -157,6 +158,9 @@ ProcessComponent LiveWorld::Parts::make_agent(std::uint32_t index) {
                        .keeps_volumes = true,
                        .reports_times = true,
                        .externals = border_.get()};
+  options.completed_tasks_max =
+      std::clamp(kCompletedTasksMax / world().cast().count(Boot::Role::Agent), 1U,
+                 options.completed_tasks_max);
   auto agent = std::make_unique<Agent>(std::move(options));
   const Agent* const view = agent.get();
   return {.component = std::move(agent), .agent = view};

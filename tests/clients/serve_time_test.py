@@ -179,6 +179,20 @@ class Injection(Case):
         self.assertIn("decline_all", done.stderr)
 
 
+class LongRuns(Case):
+    def test_each_of_many_agents_remembers_few_completed_tasks(self) -> None:
+        served = self.serve(ONE + '  - {name: too-small, count: 9999, resources: "mem:1"}', speed=10)
+        framework = self.subscribed(served, failover_timeout=600)
+        for name in "abcde":
+            framework.launch(self.offer(framework), name, "true", cpus=4, mem=4096)
+            framework.state_of(name, "TASK_FINISHED")
+        framework.launch(self.offer(framework), "last", "work")
+        framework.state_of("last", "TASK_RUNNING")
+        served.new_leader()
+        wait_until(lambda: metric(served, "tasks_running") == 1)
+        self.assertEqual({task["id"] for task in served.page("/tasks")["tasks"]}, {"d", "e", "last"})
+
+
 class Checks(unittest.TestCase):
     FRAMEWORK = """
 import json, os
