@@ -25,10 +25,14 @@ constexpr std::size_t kAhead = 32;    // The run is extended when fewer are left
 static_assert(kAhead <= kRunMin);
 constexpr std::size_t kSlabChunks = 63;  // Almost 128 KiB, a size that allocators reuse.
 
+constexpr std::uint64_t kSignBit = std::uint64_t{1} << 63U;
+
 // Converts instants to unsigned numbers with the same order.
 std::uint64_t key_of(const QueueEntry& entry) {
-  return static_cast<std::uint64_t>(entry.at.ns) ^ (std::uint64_t{1} << 63U);
+  return static_cast<std::uint64_t>(entry.at.ns) ^ kSignBit;
 }
+
+Time time_of(std::uint64_t key) { return {static_cast<std::int64_t>(key ^ kSignBit)}; }
 
 // Copies `from` to `to` (of the same size, at most kRunMax) in the order of the highest bits in
 // which keys differ: about as many values of these bits as there are entries, so that hardly more
@@ -112,9 +116,14 @@ QueueEntry EventQueue::pop() {
   } else {
     entry = run_[run_head_++];
   }
-  if (run_.size() - run_head_ < kAhead && occupied_levels_ != 0) feed();
   --size_;
-  next_ = size_ == 0 ? kTimeMax : first().at;
+  if (run_head_ == run_.size() && late_.empty()) {
+    // Not feed(), which could move base past the entries that this event is about to add.
+    next_ = size_ == 0 ? kTimeMax : time_of(bucket_at(first_place()).first);
+  } else {
+    if (run_.size() - run_head_ < kAhead && occupied_levels_ != 0) feed();
+    next_ = first().at;
+  }
   now_ = key_of(entry);
   if (watch_ != nullptr) watch_->popped(entry.at);
   return entry;
@@ -142,6 +151,7 @@ void EventQueue::push_to_bucket(const QueueEntry& entry, std::uint64_t key) {
   if (place == 0 && bucket.count > 0) bucket.tail = bucket.tail->next = take_chunk();
   bucket.tail->entries[place] = entry;
   bucket.differ |= key ^ bucket.first;
+  bucket.first = std::min(bucket.first, key);  // The first by time, not by arrival.
   ++bucket.count;
 }
 
@@ -154,10 +164,7 @@ void EventQueue::push_near(const QueueEntry& entry) {
     return;
   }
   late_.push(entry);
-
-  // Entries before base have no bucket, so base must not be later than now.
-  const std::size_t run_left = run_.size() - run_head_;
-  if (base_ <= now_ && late_.size() > std::max(kLateMin, run_left)) spill();
+  if (late_.size() > std::max(kLateMin, run_.size() - run_head_)) spill();
 }
 
 // Puts all entries back into buckets. This costs as much as adding them did.

@@ -261,6 +261,30 @@ TEST(EventQueue, ManyEntriesBeforeALongRunComeOutInOrder) {
   }
 }
 
+// As when one call launches many tasks, and all other entries are far away.
+TEST(EventQueue, ShowsABurstBeforeALargeBucketInOrder) {
+  EventQueue queue;
+  std::uint64_t number = 0;
+  const auto scattered = [&] { return nanoseconds(++number * 7919 % 1'000'000); };
+  const auto push_many = [&](Time from) {
+    for (int i = 0; i < 10'000; ++i) {
+      const Time at = from + scattered();
+      queue.push(entry(at, number));
+    }
+  };
+  queue.push(entry(at_ms(1), 0));
+  push_many(at_ms(60'000));
+  ASSERT_EQ(queue.pop().at, at_ms(1));
+  EXPECT_LT(queue.next(), at_ms(60'001));
+
+  push_many(at_ms(2));
+  for (int i = 0; i < 100; ++i) static_cast<void>(queue.pop());
+
+  const auto upcoming = queue.upcoming();
+  EXPECT_FALSE(upcoming.empty());
+  EXPECT_TRUE(std::is_sorted(upcoming.begin(), upcoming.end(), pops_before));
+}
+
 TEST(EventQueue, ShowsWhatIsNearInOrder) {
   EventQueue queue;
   EXPECT_TRUE(queue.upcoming().empty());
