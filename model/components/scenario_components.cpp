@@ -116,6 +116,10 @@ ScenarioComponents::ScenarioComponents(const Scenario& scenario, std::uint64_t s
       master_options_(master_options(scenario.policy)) {
   master_options_.allocator.seed = seed;
   if (hands_over(scenario)) master_options_.handover_grace = kSimulatedSessionTimeout;
+  // Only pages show ended tasks, and no cluster is served in this detail.
+  if (scenario.detail == Scenario::Detail::Placement) {
+    master_options_.completed_tasks_per_framework_max = 0;
+  }
   for (const AgentClass& agent_class : scenario.cluster) add_agents(agent_class);
   add_room_for_empty_tasks(scenario, agents_, total_);
   for (const FrameworkSpec& framework : scenario.frameworks) add_frameworks(framework);
