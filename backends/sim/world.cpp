@@ -70,7 +70,8 @@ World::World(const Scenario& scenario, Census& census, Options options)
   if (scenario.detail == Scenario::Detail::Placement) {
     CHECK(!options_.thorough && options_.host == nullptr);
     light_ = std::make_shared<LightAgents>(loop_, clock_, network_, launcher_);
-    jobs_ = std::make_shared<SimJobs>(*this, launcher_, checkers_, options_.joins_tasks);
+    const ProcessControl& control = *this;
+    jobs_ = std::make_shared<SimJobs>(*this, control, launcher_, checkers_, options_.joins_tasks);
     census_.host_jobs(jobs_);
   }
   loop_.attach(light_ ? static_cast<Transport&>(*light_) : network_, store_, launcher_);
@@ -223,6 +224,7 @@ void World::vanish(Boot::Role role, std::uint32_t index) {
   if (!gone.last.valid()) return;
   network_.vanish(gone.last);
   if (role == Boot::Role::Agent) launcher_.vanish(gone.last);
+  if (jobs_) jobs_->vanish(gone.last);
   bury(role, gone);
 }
 

@@ -1,9 +1,11 @@
 #include "model/components/job_terms.hpp"
 
 #include <algorithm>
+#include <tuple>
 
 #include "engine/allocator/options.hpp"
 #include "engine/resources/role.hpp"
+#include "engine/resources/text_cursor.hpp"
 #include "engine/resources/text_form.hpp"
 #include "model/components/scenario_board.hpp"
 #include "model/components/unwrap.hpp"
@@ -46,21 +48,63 @@ Limits limits_of_role(const PolicySpec& policy, const std::string& role) {
   return limits;
 }
 
-// Whether the master would launch each task that fits, and never take an offer back.
-bool needs_no_master(const Scenario& scenario, const FrameworkSpec& framework) {
-  const PolicySpec& policy = scenario.policy;
-  const auto is_plain = [](const TraceJob& job) {
-    return job.resources.empty() && job.agent.empty() && (job.cpus_milli > 0 || job.mem_mib > 0);
+// What could make the master refuse a task that fits, or take back the offer of a living agent.
+std::optional<std::string> policy_for_master(const PolicySpec& policy) {
+  for (const QuotaConfig& quota : policy.quotas) {
+    if (!quota.guarantees.empty()) return "a guarantee in policy.quotas";
+  }
+  if (!policy.max_offer.empty()) return "policy.max_offer";
+  if (policy.offer_timeout) return "policy.offer_timeout";
+  if (!policy.allocation_batch) return "policy.offers_on_release: false";
+  if (policy.preemption.enabled) return "policy.preemption";
+  if (policy.acls != Acls{}) return "policy.acls";
+  if (process_modules().authorizer()) return "an authorizer module";
+  return std::nullopt;
+}
+
+std::optional<std::string> job_for_master(const Scenario& scenario) {
+  for (const TraceSpec& trace : scenario.traces) {
+    for (const TraceJob& job : trace.jobs) {
+      const char* has = nullptr;
+      if (job.cpus_milli == 0 && job.mem_mib == 0) has = "needs neither CPUs nor memory";
+      if (!job.resources.empty()) has = "needs other resources";
+      if (!job.agent.empty()) has = "names its agent";
+      if (has != nullptr) return "job " + meseta::quoted(job.name) + " " + has;
+    }
+  }
+  return std::nullopt;
+}
+
+bool leaves_agent_spare(const Limits& limits, const AgentClass& agents, const TraceJob& job) {
+  const Need need{.cpus = job.cpus_milli,
+                  .mem = Quantity::whole(job.mem_mib).milli,
+                  .disk = Quantity::whole(job.disk_mib).milli};
+  const Room allowed{.cpus = limits.get(KnownName::Cpus).milli,
+                     .mem = limits.get(KnownName::Mem).milli,
+                     .disk = limits.get(KnownName::Disk).milli};
+  const std::uint64_t each =
+      Room::of(unwrap(parse_resources(agents.resources))).copies(need, UINT32_MAX);
+  return allowed.copies(need, UINT32_MAX) + each <= each * agents.count;
+}
+
+// Under a limit the master chooses the agents and shapes that it offers, so they must not matter.
+std::optional<std::string> limit_for_master(const Scenario& scenario,
+                                            const FrameworkSpec& framework) {
+  const Limits limits = limits_of_role(scenario.policy, framework.role);
+  const std::vector<TraceJob>& jobs = scenario.traces[framework.trace->trace].jobs;
+  if (limits.empty() || jobs.empty()) return std::nullopt;
+  if (!scenario.faults.empty()) return "and faults";
+  if (scenario.cluster.size() != 1) return "and several classes of agents";
+  const auto shape = [](const TraceJob& job) {
+    return std::tie(job.cpus_milli, job.mem_mib, job.disk_mib, job.card_milli, job.models,
+                    job.priority);
   };
-  const auto has_plain_jobs = [&](const TraceSpec& trace) {
-    return std::all_of(trace.jobs.begin(), trace.jobs.end(), is_plain);
-  };
-  return scenario.faults.empty() && scenario.network.clock_drift_ppm_max == 0 &&
-         !has_rules(scenario) && policy.quotas.empty() && policy.max_offer.empty() &&
-         !policy.offer_timeout && policy.allocation_batch && !policy.preemption.enabled &&
-         policy.acls == Acls{} && !process_modules().authorizer() &&
-         framework.trace->durations.empty() &&
-         std::all_of(scenario.traces.begin(), scenario.traces.end(), has_plain_jobs);
+  for (const TraceJob& job : jobs) {
+    if (job.cards > 0) return "and jobs with GPUs";
+    if (shape(job) != shape(jobs.front())) return "and tasks that are not all alike";
+  }
+  if (leaves_agent_spare(limits, scenario.cluster.front(), jobs.front())) return std::nullopt;
+  return "that leaves no agent spare";
 }
 
 Duration mean_latency(const Distribution& latency) {
@@ -72,17 +116,40 @@ Duration mean_latency(const Distribution& latency) {
 }
 
 JobRunner::Terms::Delays delays_without_master(const Scenario& scenario) {
-  constexpr Duration kMeanStart = milliseconds(3);  // Of the simulated launcher.
+  // Of the simulated launcher.
+  constexpr Duration kMeanStart = milliseconds(3);
+  constexpr Duration kKillMin = milliseconds(1);
+  constexpr Duration kKillMax = milliseconds(20);
+  const Duration batch = scenario.policy.allocation_batch.value_or(Duration{});
   const Duration hops = mean_latency(scenario.network.latency) * 2;
   return {.start = hops + kMeanStart,
           .known = hops,
-          .offered = hops + scenario.policy.allocation_batch.value_or(Duration{})};
+          .offered = hops + batch,
+          .killed = hops + kKillMin,
+          .dying = kKillMax - kKillMin,
+          .batch = batch};
 }
 
 }  // namespace
 
 bool starts_jobs_whole(const FrameworkSpec& framework) {
   return framework.trace && framework.trace->start != TraceLoad::Start::Apart;
+}
+
+std::optional<std::string> jobs_need_master(const Scenario& scenario) {
+  const std::vector<FrameworkSpec>& all = scenario.frameworks;
+  const auto whole = std::find_if(all.begin(), all.end(), [](const FrameworkSpec& framework) {
+    return framework.count > 0 && starts_jobs_whole(framework);
+  });
+  if (whole == all.end()) return std::nullopt;
+  if (framework_count(scenario) > 1) return "the scenario has more than one framework";
+  if (const auto part = policy_for_master(scenario.policy)) return "the scenario has " + *part;
+  if (scenario.network.clock_drift_ppm_max != 0) return "the scenario has drifting clocks";
+  if (has_rules(scenario)) return "the scenario has placement rules";
+  if (!whole->trace->durations.empty()) return "the jobs are stages";
+  if (auto job = job_for_master(scenario)) return job;
+  const auto limit = limit_for_master(scenario, *whole);
+  return limit ? std::optional("the scenario has a quota limit " + *limit) : std::nullopt;
 }
 
 JobRunner::Terms job_terms(const Scenario& scenario, const FrameworkSpec& framework) {
@@ -102,8 +169,9 @@ JobRunner::Terms job_terms(const Scenario& scenario, const FrameworkSpec& framew
                (quota.role == terms.role || is_ancestor(quota.role.view(), framework.role));
       });
   if (framework_count(scenario) == 1) {
-    if (scenario.detail == Scenario::Detail::Placement && needs_no_master(scenario, framework)) {
+    if (scenario.detail == Scenario::Detail::Placement && !jobs_need_master(scenario)) {
       terms.alone = delays_without_master(scenario);
+      terms.loses_agents = !scenario.faults.empty();
     }
     return terms;
   }

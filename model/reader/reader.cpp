@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "engine/base/try.hpp"
+#include "model/components/job_terms.hpp"
 #include "model/reader/build_rules.hpp"
 #include "model/reader/build_services.hpp"
 #include "model/reader/builders.hpp"
@@ -45,6 +46,10 @@ void build_detail(const scenario::Scenario& from, const Building& building, Scen
   made.detail = Scenario::Detail::Placement;
   if (const auto part = needs_full_detail(made)) {
     building.refuse(from, "detail", "detail is 'placement', but " + *part + "; expected full");
+  } else if (const auto why = jobs_need_master(made)) {
+    building.findings.warn(building.places.of(from, "detail"),
+                           "parallel jobs are not placed as a whole, because " + *why +
+                               "; each of their tasks goes through the master, which is slower");
   }
 }
 

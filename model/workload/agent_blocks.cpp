@@ -19,9 +19,21 @@ void AgentBlocks::add(std::uint32_t agent, const Room& room, const Text& model) 
     blocks_.push_back({.model = model, .first = agent});
     edges_.push_back(0);
   }
+  release(agent, 1, room);
+}
+
+void AgentBlocks::release(std::uint32_t first, std::uint32_t agents, const Room& room) {
+  cut(first);
+  cut(first + agents);
+  for (auto [block, end] = under({.agent = first, .agents = agents}); block < end; ++block) {
+    blocks_[block].free.add(room);
+  }
+}
+
+void AgentBlocks::clear(std::uint32_t agent) {
   cut(agent);
   cut(agent + 1);
-  blocks_[index_from(agent)].free.add(room);
+  blocks_[index_from(agent)].free = {};
 }
 
 std::optional<std::uint32_t> AgentBlocks::cut(std::uint32_t agent) {
@@ -67,10 +79,9 @@ void AgentBlocks::take(const JobQueue::Share& share) {
   }
 }
 
-void AgentBlocks::give_back(const JobQueue::Share& share) {
+void AgentBlocks::drop(const JobQueue::Share& share) {
   --edges_[share.agent];
   --edges_[share.agent + share.agents];
-  for (auto [block, end] = under(share); block < end; ++block) blocks_[block].free.add(share.room);
 }
 
 }  // namespace meseta

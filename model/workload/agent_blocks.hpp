@@ -6,7 +6,7 @@
 // So a job costs as much as it has blocks, on however many agents it runs.
 //
 // 1. The blocks are in the order of their agents, and leave none out.
-// 2. A share that is taken covers whole blocks, until it is given back.
+// 2. A share that is taken covers whole blocks, until it is dropped.
 #pragma once
 
 #include <cstdint>
@@ -31,9 +31,14 @@ class AgentBlocks {
 
   // The share must begin and end at cuts.
   void take(const JobQueue::Share& share);
-  void give_back(const JobQueue::Share& share);
+  // Its room does not return by this, as its tasks can end at different times, or be lost.
+  void drop(const JobQueue::Share& share);
+  // More room on each of so many agents from `first` on.
+  void release(std::uint32_t first, std::uint32_t agents, const Room& room);
+  // The agent has no free room any more.
+  void clear(std::uint32_t agent);
 
-  // Valid until the next cut() or join(), like indices.
+  // Valid until the blocks change, like indices.
   [[nodiscard]] std::span<JobQueue::Agent> all() { return blocks_; }
   // The index of the share's first block, and that after its last.
   [[nodiscard]] std::pair<std::uint32_t, std::uint32_t> under(const JobQueue::Share& share) const;

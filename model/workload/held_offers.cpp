@@ -35,9 +35,9 @@ std::uint32_t HeldOffers::add(const Offer& offer) {
   return agent;
 }
 
-void HeldOffers::rescind(OfferId offer) {
+std::optional<std::uint32_t> HeldOffers::rescind(OfferId offer) {
   const auto found = agent_of_.find(offer);
-  if (found == agent_of_.end()) return;
+  if (found == agent_of_.end()) return std::nullopt;
   const std::uint32_t agent = found->second;
   agent_of_.erase(found);
   std::vector<Held>& offers = books_[agent].offers;
@@ -46,6 +46,7 @@ void HeldOffers::rescind(OfferId offer) {
   rooms_[agent].free.subtract(held->room);
   offers.erase(held);
   review(agent);
+  return agent;
 }
 
 std::vector<OfferId> HeldOffers::take(std::uint32_t agent) {

@@ -8,6 +8,7 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <span>
 #include <vector>
 
@@ -23,7 +24,8 @@ class HeldOffers {
   explicit HeldOffers(AgentClasses& classes) : classes_(classes) {}
 
   std::uint32_t add(const Offer& offer);  // Returns the number of its agent.
-  void rescind(OfferId offer);            // It need not be held.
+  // It need not be held. If it is, returns the number of its agent.
+  std::optional<std::uint32_t> rescind(OfferId offer);
   // Gives up the offers of one agent, or of all, and returns them.
   [[nodiscard]] std::vector<OfferId> take(std::uint32_t agent);
   [[nodiscard]] std::vector<OfferId> take_all();

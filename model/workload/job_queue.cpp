@@ -59,7 +59,7 @@ void JobQueue::stopping(std::uint32_t job, Time now) {
 void JobQueue::ended(std::uint32_t job) {
   const auto entry = running_.extract({ends_.at(job), job});
   if (options_.blocks != nullptr) {
-    for (const Share& share : entry.mapped()) options_.blocks->give_back(share);
+    for (const Share& share : entry.mapped()) options_.blocks->drop(share);
   }
   ends_.erase(job);
 }

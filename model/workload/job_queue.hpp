@@ -42,7 +42,7 @@ class JobQueue {
     bool fullest_first = false;  // If false, agents are filled in the order of their numbers.
     Duration slack;              // Estimated ends that differ by at most this are simultaneous.
     RuleBook* rules = nullptr;   // Each call leaves it as it was.
-    // If it is set, the queue keeps the agents' room there, and has no rules.
+    // If it is set, the queue takes the agents' room from there, and has no rules.
     AgentBlocks* blocks = nullptr;
   };
   struct Agent {

@@ -56,12 +56,13 @@ JobRunner::JobRunner(Options options, Terms terms, std::unique_ptr<TraceReplay> 
     job_request_ = std::make_unique<Requests>(terms_.role, kOfferCopiesMax, replay_.demands());
   }
   if (terms_.on_demand || terms_.limits.empty()) return;
+  terms_.turns = std::max(terms_.turns, 1U);
+  if (blocks_) return;
   // It gives back most of what it asks for, so no task must end for that.
   shapes_ = replay_.demands();
   for (Demand& shape : shapes_) {
     if (options.tasks.preemption) shape.priority = kPriorityMin;
   }
-  terms_.turns = std::max(terms_.turns, 1U);
   requests_ = std::make_unique<Requests>(terms_.role, kOfferCopiesMax, shapes_);
   if (classes.rules() != nullptr) requests_->obey(*classes.rules(), placer(), true);
 }
@@ -101,6 +102,7 @@ void JobRunner::enqueue(Job& job) {
   job.stage = Stage::Queued;
   first_try_ = first_try_ || queue_.waiting().empty();
   queue_.add(job.entry);
+  await_host();
   unexplained_.push_back(job.entry.id);
   for (std::uint32_t i = 0; requests_ && i < job.entry.tasks; ++i) {
     requests_->submitted(job.entry.need);
@@ -134,9 +136,13 @@ void JobRunner::set_stage(Job& job, Stage stage) {
 
 void JobRunner::on_ended(std::uint32_t task, AgentId, TaskState state, Calls& calls) {
   Job& job = jobs_[replay_.job_of(task)];
-  const std::uint32_t end = job.first + tasks_of(job);
-  if (!blocks_) held_.use(agent_of_[task], queue_.need(job.entry.need), -1);
+  held_.use(agent_of_[task], queue_.need(job.entry.need), -1);
   --job.live;
+  follow_end(job, task, state, calls);
+  if (job.live == 0) retire(job);
+}
+
+void JobRunner::follow_end(Job& job, std::uint32_t task, TaskState state, Calls& calls) {
   const bool fails = script(task).outcome == TaskScript::Outcome::Fail;
   if (job.stage == Stage::Stopping) {
     // The first cause decides what becomes of the job.
@@ -148,9 +154,13 @@ void JobRunner::on_ended(std::uint32_t task, AgentId, TaskState state, Calls& ca
     job.preempted = preempted(task);
     if (job.preempted) ++job.preemptions;
     queue_.stopping(job.entry.id, now());
-    for (std::uint32_t other = job.first; other < end; ++other) kill(other, calls);
+    if (blocks_) return kill_whole(job);
+    for (std::uint32_t i = 0; i < tasks_of(job); ++i) kill(job.first + i, calls);
   }
-  if (job.live > 0) return;
+}
+
+void JobRunner::retire(Job& job) {
+  const std::uint32_t end = job.first + tasks_of(job);
   set_stage(job, Stage::Out);
   queue_.ended(job.entry.id);
   used_ -= amounts(job.entry);

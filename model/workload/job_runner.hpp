@@ -17,7 +17,8 @@
 // place in the queue. If a task fails against its script, the job is stopped for good.
 //
 // With Terms::alone it never answers its offers, and runs the jobs on them itself, each as a whole.
-// The master would only offer the same room to it again.
+// The master would only offer the same room to it again. It still learns from the master that an
+// agent is lost.
 #pragma once
 
 #include <cstdint>
@@ -60,9 +61,14 @@ class JobRunner final : public LoadFollower {
       Duration start;    // From the decision until the tasks run.
       Duration known;    // From then until the framework knows it.
       Duration offered;  // From their end until their room is offered.
+      Duration killed;   // From the decision to kill them until the earliest end.
+      Duration dying;    // From then until the latest end.
+      Duration batch;    // Between two offers of their room.
     };
-    // Only if no offer is ever rescinded, and the master would refuse no task.
+    // Only if the master rescinds no offers but those of lost agents, and would refuse no task.
+    // With `limits` all tasks and all agents must be alike, one agent spare, and none lost.
     std::optional<Delays> alone = {};
+    bool loses_agents = false;
   };
 
   // `policy` can be null. `classes` and `census` must outlive the runner.
@@ -71,6 +77,8 @@ class JobRunner final : public LoadFollower {
 
   void offered(std::span<const Offer> offers, Time now, Calls& calls) override;
   void rescinded(std::span<const OfferId> offers, Time now, Calls& calls) override;
+  void agent_failed(AgentId agent, Time now, Calls& calls) override;
+  void executor_failed(const ExecutorFailure& failure, Time now, Calls& calls) override;
   [[nodiscard]] std::string violated() const override;
 
  private:
@@ -90,6 +98,8 @@ class JobRunner final : public LoadFollower {
   void on_submitted(std::uint32_t task, std::uint32_t demand) override;
   void on_withdrawn(std::uint32_t task) override;
   void on_ended(std::uint32_t task, AgentId agent, TaskState state, Calls& calls) override;
+  void follow_end(Job& job, std::uint32_t task, TaskState state, Calls& calls);
+  void retire(Job& job);
   void enqueue(Job& job);
   void leave_queue(Job& job, Stage stage);
   void set_stage(Job& job, Stage stage);
@@ -112,12 +122,25 @@ class JobRunner final : public LoadFollower {
   }
 
   // job_runner_alone.cpp
+  struct Alone;
   void on_begin() override;
   [[nodiscard]] std::uint32_t copies_of(std::uint32_t task) const override;
-  void own(std::uint32_t agent, const Offer& offer);
-  void run_whole(const Job& job, std::span<const JobQueue::Share> shares);
+  void own(std::uint32_t agent, const Offer& offer, Calls& calls);
+  void disown(std::uint32_t agent);
+  void lose_silent_tasks(std::uint32_t agent, Calls& calls);
+  void await_host();
+  void silence(std::uint32_t agent);
+  void run_whole(Job& job, std::span<const JobQueue::Share> shares);
+  void kill_whole(const Job& job);
   void end_due_jobs(Calls& calls);
+  void end_tasks(Job& job, std::uint32_t tasks, TaskState state, Calls& calls);
   [[nodiscard]] std::uint64_t look_at_blocks(const JobQueue::Job& job, std::vector<Seen>& seen);
+
+  // job_runner_limited.cpp
+  void ask_for_limit(Calls& calls);
+  Time take_turns_alone(Calls& calls);
+  void skip_idle_turns();
+  [[nodiscard]] bool has_free_room();
 
   // job_runner_offers.cpp
   void on_session() override;
@@ -141,7 +164,8 @@ class JobRunner final : public LoadFollower {
   Terms terms_;
   TraceReplay& replay_;
   std::unique_ptr<JobPolicy> policy_;
-  std::shared_ptr<AgentBlocks> blocks_;  // Null unless it is alone. The next two are empty then.
+  std::shared_ptr<AgentBlocks> blocks_;  // Null unless it is alone. The next three are empty then.
+  std::shared_ptr<Alone> alone_;
   std::vector<std::vector<std::uint32_t>> agents_of_class_;
   std::set<std::pair<Time, std::uint32_t>> ends_;  // Of the running jobs.
   JobQueue queue_;
@@ -170,6 +194,14 @@ class JobRunner final : public LoadFollower {
   Time turn_begins_ = kTimeMax;
   Time turn_ends_ = kTimeMax;  // kTimeMax between turns.
   Time rests_until_{INT64_MIN};
+  // If it is alone under a limit.
+  struct {
+    bool asked = false;
+    bool released = false;  // Room, since the last look.
+    bool listens = false;
+    bool idles = false;  // It sleeps through its turns, from `turn_begins_` on.
+  } limited_;
+  Time blind_until_{INT64_MIN};  // Before this it does not know which computers have ended.
 };
 
 }  // namespace meseta

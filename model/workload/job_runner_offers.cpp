@@ -2,7 +2,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "engine/base/check.hpp"
 #include "model/workload/job_runner.hpp"
 #include "model/workload/rule_book.hpp"
 
@@ -22,7 +21,7 @@ void JobRunner::offered(std::span<const Offer> offers, Time now, Calls& calls) {
   } else {
     for (const Offer& offer : offers) {
       const std::uint32_t agent = held_.add(offer);
-      if (blocks_) own(agent, offer);
+      if (blocks_) own(agent, offer, calls);
     }
   }
   changed_ = true;
@@ -30,9 +29,11 @@ void JobRunner::offered(std::span<const Offer> offers, Time now, Calls& calls) {
 }
 
 void JobRunner::rescinded(std::span<const OfferId> offers, Time now, Calls& calls) {
-  CHECK(!blocks_);
   advance(now);
-  for (const OfferId offer : offers) held_.rescind(offer);
+  for (const OfferId offer : offers) {
+    const std::optional<std::uint32_t> agent = held_.rescind(offer);
+    if (agent && blocks_) disown(*agent);
+  }
   changed_ = true;
   settle(calls);
 }
@@ -47,11 +48,20 @@ void JobRunner::on_session() {
 
 LoadFollower::Outlook JobRunner::act(Calls& calls) {
   if (job_request_) return ask_for_jobs(calls);
+  if (now() < blind_until_) {
+    return {.waits = !queue_.waiting().empty(), .tried = false, .next = blind_until_};
+  }
   Time next = kTimeMax;
   end_due_jobs(calls);
+  const bool limited_alone = blocks_ && terms_.turns > 0;
+  if (limited_alone) ask_for_limit(calls);
   if (calls.subscribed()) {
     undecided_ = undecided_ || changed_ || now() >= end_of_patience();
-    next = terms_.turns == 0 ? hold_all(calls) : take_turns(calls);
+    if (limited_alone) {
+      next = take_turns_alone(calls);
+    } else {
+      next = terms_.turns == 0 ? hold_all(calls) : take_turns(calls);
+    }
     const bool idle = running_ == 0 && !queue_.waiting().empty();
     idle_since_ = idle ? std::min(idle_since_, now()) : kTimeMax;
     if (!undecided_) next = std::min(next, end_of_patience());

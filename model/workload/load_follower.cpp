@@ -197,17 +197,24 @@ void LoadFollower::update(const StatusUpdate& status, Time now, Calls& calls) {
   census_.started(options_.framework, std::max(now - task.since, Duration{}));
 }
 
-void LoadFollower::count_start(std::uint32_t task, Duration delay) {
-  tasks_[task].phase = Phase::Running;
-  census_.started(options_.framework, now_ + delay - tasks_[task].since, copies_of(task));
+void LoadFollower::count_starts(std::uint32_t task, std::uint32_t tasks, Duration delay) {
+  const std::uint32_t at_once = std::min(tasks, copies_of(task));
+  for (std::uint32_t counted = 0; counted < tasks; counted += at_once) {
+    census_.started(options_.framework, now_ + delay - tasks_[task].since, at_once);
+  }
 }
 
-void LoadFollower::count_end(std::uint32_t task, TaskState state, Calls& calls) {
-  end(task, state);
-  on_ended(task, tasks_[task].agent, state, calls);
+void LoadFollower::count_never_started(std::uint32_t task, std::uint32_t tasks) {
+  for (std::uint32_t i = 0; i < tasks; ++i) {
+    census_.never_started(options_.framework, std::max(now_ - tasks_[task].since, Duration{}));
+  }
 }
 
-void LoadFollower::end(std::uint32_t task, TaskState state) {
+void LoadFollower::count_ends(TaskState state, std::uint32_t tasks) {
+  census_.ended(options_.framework, state, tasks);
+}
+
+void LoadFollower::forget(std::uint32_t task) {
   Task& ended = tasks_[task];
   tasks_[live_.back()].slot = ended.slot;
   live_[ended.slot] = live_.back();
@@ -215,11 +222,13 @@ void LoadFollower::end(std::uint32_t task, TaskState state) {
   if (RuleBook* const rules = classes_.rules()) {
     rules->remove(placer_.kind(ended.demand), rules->site(ended.agent));
   }
-  if (ended.phase == Phase::Launched && is_lost(state)) {
-    census_.never_started(options_.framework, std::max(now_ - ended.since, Duration{}));
-  }
   ended.phase = Phase::Over;
-  census_.ended(options_.framework, state, copies_of(task));
+}
+
+void LoadFollower::end(std::uint32_t task, TaskState state) {
+  if (tasks_[task].phase == Phase::Launched && is_lost(state)) count_never_started(task, 1);
+  forget(task);
+  count_ends(state, copies_of(task));
 }
 
 LoadFollower::Why LoadFollower::why(std::uint32_t demand, std::span<const Seen> seen) const {

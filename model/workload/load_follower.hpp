@@ -87,9 +87,13 @@ class LoadFollower : public SchedulerPolicy, public Invariants, private Submissi
   [[nodiscard]] Ref<TaskInfo> launch(std::uint32_t task, AgentId agent, Ref<Resources> resources,
                                      std::optional<Priority> priority = {});
   void kill(std::uint32_t task, Calls& calls);  // If it is live.
-  // For a task that no master sees, in place of its updates. It runs after `delay`.
-  void count_start(std::uint32_t task, Duration delay);
-  void count_end(std::uint32_t task, TaskState state, Calls& calls);
+  // For tasks that no master sees, in place of their updates. So many `tasks` were submitted
+  // together with `task`. They run after `delay`.
+  void await_no_update(std::uint32_t task) { tasks_[task].phase = Phase::Running; }
+  void count_starts(std::uint32_t task, std::uint32_t tasks, Duration delay);
+  void count_never_started(std::uint32_t task, std::uint32_t tasks);
+  void count_ends(TaskState state, std::uint32_t tasks);
+  void forget(std::uint32_t task);  // It is no longer live. Its end is counted apart.
   [[nodiscard]] const Census& census() const { return census_; }
   // The load can submit the task again.
   void hand_back(std::uint32_t task, TaskState state) { load_->ended(task, state, now_, *this); }

@@ -136,7 +136,7 @@ class Hints(SimulationCase):
                     self.assertEqual(done.stderr.count(HINT), hints, done.stderr)
 
 
-class WideJobs(SimulationCase):
+class JobCase(SimulationCase):
     def logged(self, rows: list[tuple[int, int, int, int]], start: str = "easy", **more: object) -> Fields:
         """Of rows (submit, seconds, processors, status)."""
         self.write("log.swf", "".join(f"{i + 1} {submit} -1 {runs} {wide} -1 -1 {wide} {2 * runs} -1 {status} 1 1 -1 -1 -1 -1 -1\n"
@@ -152,6 +152,19 @@ class WideJobs(SimulationCase):
                 for i in range(40)]
         return self.logged([*rows, (41000, 10, 65, 1)], start, **more)
 
+    def alike(self, scenario: Fields) -> Any:
+        """The run whose jobs are placed as a whole, which must agree with the full detail."""
+        full, light = self.summary(scenario), self.summary(scenario, *LIGHT)
+        self.assertEqual(light["messages"]["accept"], 0)
+        for part in "tasks", "jobs", "violations":
+            self.assertEqual(light[part], full[part])
+        for group, figure, slack in [*FIGURES, ("job_waiting_ms", "mean", 20)]:
+            truth = full[group][figure]
+            self.assertAlmostEqual(light[group][figure], truth, delta=max(truth / 100, slack), msg=f"{group}.{figure}")
+        return light
+
+
+class WideJobs(JobCase):
     def test_the_events_of_a_job_do_not_depend_on_its_width(self) -> None:
         def run(wide: int) -> Any:
             scenario = self.logged([(1000 * i, 900, wide, 1) for i in range(20)])
@@ -185,11 +198,110 @@ class WideJobs(SimulationCase):
         with open(os.path.join(out, "job_tasks.csv"), encoding="utf-8") as file:
             self.assertEqual(len(list(csv.DictReader(file))), plain["tasks"]["submitted"])
 
+
+class LostAgentsOfWideJobs(JobCase):
+    """The master gives up an agent 75 to 90 s after its loss."""
+
+    def lost(self, at: str, lasts: str, agents: str = "twin") -> list[Fields]:
+        return [{"at": at, "kind": "lose", "agents": agents, "for": lasts}]
+
+    def ends(self, run: Any) -> list[int]:
+        return [run["tasks"][state] for state in ("lost", "killed", "finished")]
+
     def test_a_job_that_loses_an_agent_runs_again(self) -> None:
-        scenario = self.logged([(0, 900, 64, 1)], faults=[{"at": "100s", "kind": "lose", "agents": "twin", "for": "5m"}])
-        light = self.summary(scenario, *LIGHT)
-        self.assertEqual([light["tasks"][state] for state in ("lost", "killed", "finished")], [16, 48, 64])
-        self.assertEqual(light["jobs"], self.summary(scenario)["jobs"])
+        for lasts in "1ms", "20s", "5m":
+            with self.subTest(lasts):
+                run = self.alike(self.logged([(0, 900, 64, 1)], faults=self.lost("100s", lasts)))
+                self.assertEqual(self.ends(run), [16, 48, 64])
+
+    def test_a_job_that_ends_before_the_loss_is_known_runs_again(self) -> None:
+        run = self.alike(self.logged([(0, 130, 64, 1), (10, 20, 48, 1)], faults=self.lost("100s", "5m")))
+        self.assertEqual(self.ends(run), [16, 0, 48 + 48 + 64])
+
+    def test_tasks_do_not_start_on_an_agent_whose_loss_is_not_known(self) -> None:
+        for at in 0, 100:
+            with self.subTest(at):
+                unnoticed = {"break_detected_within": "1m"}
+                run = self.alike(self.logged([(at, 900, 64, 1)], faults=self.lost(f"{at}s", "5m"), network=unnoticed))
+                self.assertEqual(self.ends(run), [16, 48, 64])
+
+    def test_the_next_job_takes_the_room_of_killed_tasks(self) -> None:
+        run = self.alike(self.logged([(0, 900, 64, 1), (10, 2000, 3, 1)], faults=self.lost("100s", "5m", "twin-0000")))
+        self.assertAlmostEqual(run["sim_seconds"], 180 + 2000 + 900, delta=10)
+
+    def test_killed_tasks_use_their_grace(self) -> None:
+        scenario = self.logged([(0, 900, 64, 1)], faults=self.lost("100s", "20s"))
+        scenario["frameworks"][0]["grace"] = "5m"
+        self.assertAlmostEqual(self.alike(scenario)["sim_seconds"], 120 + 300 + 900, delta=2)
+
+    def test_jobs_pass_a_job_that_needs_the_lost_agents(self) -> None:
+        scenario = self.logged([(200, 100, 64, 1), (210, 900, 48, 1)], faults=self.lost("10s", "1h"), duration="30m")
+        self.assertEqual(self.ends(self.alike(scenario)), [0, 0, 48])
+
+    def test_a_report_and_a_replay_have_the_same_losses(self) -> None:
+        scenario = self.drawn(5, faults=[*self.lost("2h", "10m"), *self.lost("5h", "10s", "node")])
+        out, history = os.path.join(self.folder, "out"), os.path.join(self.folder, "h.bin")
+        plain, reported = self.summary(scenario, *LIGHT, "--history", history), self.summary(scenario, *LIGHT, "--out", out)
+        self.assertGreater(plain["tasks"]["lost"], 0)
+        for part in "tasks", "jobs", "utilization", "launch_latency_ms", "digest":
+            self.assertEqual(reported[part], plain[part])
+        with open(os.path.join(out, "job_tasks.csv"), encoding="utf-8") as file:
+            self.assertEqual(len(list(csv.DictReader(file))), plain["tasks"]["submitted"])
+        self.assertIn(plain["digest"], self.output("replay", history))
+
+
+class WideJobsUnderALimit(JobCase):
+    def limited(self, scenario: Fields, limits: str) -> Fields:
+        scenario["cluster"] = [{"name": "node", "count": 32, "resources": "cpus:4;mem:8192"}]
+        scenario["frameworks"][0]["role"] = "hpc"
+        return {**scenario, "policy": {"quotas": [{"role": "hpc", "limits": limits}]}}
+
+    def test_summaries_count_as_in_full_detail(self) -> None:
+        for seed, start, limits in (1, "easy", "cpus:64"), (2, "fcfs", "cpus:50"), (3, "easy", "mem:102400"):
+            with self.subTest(seed):
+                self.alike(self.limited(self.drawn(seed, start), limits))
+
+    def test_jobs_wait_for_the_turns_of_their_framework(self) -> None:
+        """Turns begin every 6 s. These waits are so short that one turn is more than 1 %."""
+        for rows in ([(0, 100, 10, 1), (10, 100, 10, 1), (50, 20, 2, 1), (65, 9, 3, 1)], [(0, 20, 16, 1), (10, 20, 16, 1)],
+                     [(0, 20, 16, 1), (10, 20, 1, 1)]):
+            with self.subTest(rows):
+                self.alike(self.limited(self.logged(rows), "cpus:16"))
+
+    def test_a_job_that_waits_costs_no_events(self) -> None:
+        short, long = (self.summary(self.limited(self.logged([(0, runs, 10, 1), (10, 10, 10, 1)]), "cpus:16"), *LIGHT)["events"]
+                       for runs in (100, 800))
+        self.assertLess(long, short + 10)
+
+
+class JobsThroughTheMaster(JobCase):
+    def test_a_run_says_why_its_jobs_are_not_placed_as_a_whole(self) -> None:
+        hpc = {"name": "hpc", "trace": {"start": "easy"}}
+        limited = {"frameworks": [{**hpc, "role": "hpc"}], "policy": {"quotas": [{"role": "hpc", "limits": "cpus:8"}]}}
+        two = [{"name": "node", "count": 2, "resources": "cpus:8;mem:8192"}]
+        for more, words in [
+                (limited, "the scenario has a quota limit and several classes of agents"),
+                ({**limited, "cluster": two, "faults": [{"at": "1m", "kind": "lose", "agents": "node"}]},
+                 "the scenario has a quota limit and faults"),
+                ({**limited, "cluster": [{**two[0], "count": 1}]}, "the scenario has a quota limit that leaves no agent spare"),
+                ({**limited, "cluster": two}, None),
+                ({"frameworks": [hpc, {**hpc, "name": "other"}]}, "the scenario has more than one framework"),
+                ({"policy": {"offer_timeout": "1m"}}, "the scenario has policy.offer_timeout"),
+                ({"policy": {"max_offer": "cpus:2;mem:4096"}}, "the scenario has policy.max_offer"),
+                ({"policy": {"quotas": [{"role": "web", "guarantees": "cpus:4"}]}}, "the scenario has a guarantee in policy.quotas"),
+                ({"network": {"clocks": {"drift_ppm_max": 10}}}, "the scenario has drifting clocks"),
+                ({}, None),
+                ({"frameworks": [{**hpc, "trace": {"start": "apart"}}]}, None)]:
+            with self.subTest(words):
+                path = self.write("s.yaml", json.dumps({"name": "s", **self.logged([(0, 10, 8, 1)], "easy", **more)}))
+                self.assertEqual(attempt("run", path).stderr, "")
+                done = attempt("run", path, "--json", *LIGHT)
+                self.assertEqual(done.returncode, 0)
+                if words is None:
+                    self.assertEqual(done.stderr, "")
+                    continue
+                self.assertRegex(done.stderr, f"^meseta: warning: .*parallel jobs are not placed as a whole, because {words};.*\n$")
+                self.assertGreater(json.loads(done.stdout)["messages"]["accept"], 0)
 
 
 if __name__ == "__main__":

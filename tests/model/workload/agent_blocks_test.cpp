@@ -34,6 +34,10 @@ Places places_of(const std::vector<JobQueue::Start>& starts) {
   return places;
 }
 
+void release(AgentBlocks& blocks, const std::vector<JobQueue::Share>& shares) {
+  for (const JobQueue::Share& share : shares) blocks.release(share.agent, share.agents, share.room);
+}
+
 TEST(AgentBlocks, AJobOnAThousandAgentsHasTwoSharesAndLeavesOneBlock) {
   AgentBlocks blocks;
   for (std::uint32_t agent = 0; agent < 1024; ++agent) {
@@ -42,9 +46,11 @@ TEST(AgentBlocks, AJobOnAThousandAgentsHasTwoSharesAndLeavesOneBlock) {
   JobQueue queue({.blocks = &blocks}, needs());
   queue.add({.tasks = 3999, .estimate = seconds(1)});
 
-  EXPECT_EQ(queue.start({}, Time{}, true).at(0).shares.size(), 2U);
+  const std::vector<JobQueue::Share> shares = queue.start({}, Time{}, true).at(0).shares;
+  EXPECT_EQ(shares.size(), 2U);
   EXPECT_EQ(blocks.all().size(), 3U);
   queue.ended(0);
+  release(blocks, shares);
   blocks.join();
   EXPECT_EQ(blocks.all().size(), 1U);
 }
@@ -86,6 +92,7 @@ RC_GTEST_PROP(AgentBlocks, JobsStartWhenAndWhereTheyWouldOnSingleAgents, ()) {
     for (const JobQueue::Share& share : ended->second) agents[share.agent].free.add(share.room);
     single.ended(ended->first);
     joined.ended(ended->first);
+    release(blocks, ended->second);
     running.erase(ended);
   }
 }

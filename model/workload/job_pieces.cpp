@@ -1,0 +1,88 @@
+#include "model/workload/job_pieces.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace meseta {
+
+namespace {
+
+JobPieces::Piece part_of_piece(const JobPieces::Piece& piece, std::uint32_t from,
+                               std::uint32_t to) {
+  return {.agent = from,
+          .agents = to - from,
+          .each = piece.each,
+          .task = piece.task + (from - piece.agent) * piece.each,
+          .room = piece.room};
+}
+
+// Takes the first tasks from a piece with one agent.
+JobPieces::Piece split_on_agent(JobPieces::Piece& piece, std::uint32_t tasks) {
+  const auto part = [&](std::int64_t all) { return all / piece.each * tasks; };
+  JobPieces::Piece first{
+      .agent = piece.agent,
+      .each = tasks,
+      .task = piece.task,
+      .room = {part(piece.room.cpus), part(piece.room.mem), part(piece.room.disk), {}}};
+  piece.each -= tasks;
+  piece.task += tasks;
+  piece.room.subtract(first.room);
+  return first;
+}
+
+}  // namespace
+
+JobPieces::JobPieces(std::span<const JobQueue::Share> shares) {
+  pieces_.reserve(shares.size());
+  std::uint32_t task = 0;
+  for (const JobQueue::Share& share : shares) {
+    pieces_.push_back({share.agent, share.agents, share.tasks, task, share.room});
+    task += pieces_.back().tasks();
+  }
+}
+
+std::vector<JobPieces::Piece> JobPieces::take_out(const std::set<std::uint32_t>& agents) {
+  const auto is_hit = [&](const Piece& piece) {
+    const auto found = agents.lower_bound(piece.agent);
+    return found != agents.end() && *found < piece.agent + piece.agents;
+  };
+  std::vector<Piece> taken;
+  if (std::none_of(pieces_.begin(), pieces_.end(), is_hit)) return taken;
+  for (const Piece& piece : std::exchange(pieces_, {})) {
+    const std::uint32_t end = piece.agent + piece.agents;
+    std::uint32_t from = piece.agent;
+    for (auto hit = agents.lower_bound(from); hit != agents.end() && *hit < end; ++hit) {
+      if (from < *hit) pieces_.push_back(part_of_piece(piece, from, *hit));
+      from = *hit + 1;
+      taken.push_back(part_of_piece(piece, *hit, from));
+    }
+    if (from < end) pieces_.push_back(part_of_piece(piece, from, end));
+  }
+  return taken;
+}
+
+std::vector<JobPieces::Piece> JobPieces::take_first(std::uint32_t tasks) {
+  if (tasks >= this->tasks()) return std::exchange(pieces_, {});
+  std::vector<Piece> taken;
+  for (const Piece& piece : std::exchange(pieces_, {})) {
+    const std::uint32_t end = piece.agent + piece.agents;
+    std::uint32_t from = piece.agent + std::min(piece.agents, tasks / piece.each);
+    if (piece.agent < from) taken.push_back(part_of_piece(piece, piece.agent, from));
+    tasks -= (from - piece.agent) * piece.each;
+    if (from < end && tasks > 0) {
+      Piece& rest = pieces_.emplace_back(part_of_piece(piece, from, from + 1));
+      taken.push_back(split_on_agent(rest, std::exchange(tasks, 0)));
+      ++from;
+    }
+    if (from < end) pieces_.push_back(part_of_piece(piece, from, end));
+  }
+  return taken;
+}
+
+std::uint32_t JobPieces::tasks() const {
+  std::uint32_t sum = 0;
+  for (const Piece& piece : pieces_) sum += piece.tasks();
+  return sum;
+}
+
+}  // namespace meseta
