@@ -406,8 +406,8 @@ std::string FrameworkCodec::agent(AgentId id) const {
 }
 
 std::string FrameworkCodec::write(const Body& message) {
-  WireCall call;
-  return Writer(*this, call).write(message) ? serialize(call, encoding_) : "";
+  ArenaMessage<WireCall> call;
+  return Writer(*this, *call).write(message) ? serialize(*call, encoding_) : "";
 }
 
 std::string FrameworkCodec::write_mark() const {
@@ -427,9 +427,9 @@ bool FrameworkCodec::answers_mark(const Message& message) {
 }
 
 Result<FrameworkCodec::Message> FrameworkCodec::read(std::string_view record) {
-  WireEvent event;
-  TRY(parse(record, encoding_, event));
-  return Reader(*this).read(event);
+  ArenaMessage<WireEvent> event;
+  TRY(parse(record, encoding_, *event));
+  return Reader(*this).read(*event);
 }
 
 double FrameworkCodec::heartbeat_seconds(std::string_view record) {

@@ -3,6 +3,7 @@
 #include <google/protobuf/descriptor.pb.h>
 #include <google/protobuf/wire_format.h>
 
+#include <algorithm>
 #include <map>
 
 #include "engine/base/check.hpp"
@@ -15,9 +16,13 @@ JsonType::Field::Field(const google::protobuf::FieldDescriptor& field)
       tag(google::protobuf::internal::WireFormat::MakeTag(&field)),
       name(field.name()),
       key('"' + std::string(field.name()) + "\":"),
-      is_map(field.is_map()),
-      is_always_written(field.has_default_value() && !field.options().deprecated()) {
+      is_repeated(field.is_repeated()),
+      is_map(field.is_map()) {
   CHECK(!field.is_packed());  // The API has no such field.
+  const google::protobuf::EnumDescriptor* const values = field.enum_type();
+  for (int i = 0; values != nullptr && i < values->value_count(); ++i) {
+    values_.push_back({values->value(i)->number(), values->value(i)->name()});
+  }
 }
 
 const JsonType& JsonType::Field::find_type() const {
@@ -26,11 +31,16 @@ const JsonType& JsonType::Field::find_type() const {
   return *type_;
 }
 
-const google::protobuf::EnumValueDescriptor* JsonType::Field::find_value(
-    std::string_view value) const {
-  const google::protobuf::EnumDescriptor& values = *descriptor->enum_type();
-  for (int i = 0; i < values.value_count(); ++i) {
-    if (values.value(i)->name() == value) return values.value(i);
+const JsonType::EnumValue* JsonType::Field::find_value(std::string_view value) const {
+  for (const EnumValue& known : values_) {
+    if (known.name == value) return &known;
+  }
+  return nullptr;
+}
+
+const JsonType::EnumValue* JsonType::Field::find_value(int number) const {
+  for (const EnumValue& known : values_) {
+    if (known.number == number) return &known;
   }
   return nullptr;
 }
@@ -44,6 +54,17 @@ JsonType::JsonType(const google::protobuf::Message& message)
     : reflection_(message.GetReflection()) {
   const google::protobuf::Descriptor& type = *message.GetDescriptor();
   for (int i = 0; i < type.field_count(); ++i) fields_.emplace_back(*type.field(i));
+  CHECK(std::is_sorted(fields_.begin(), fields_.end(),  // As the writer finds them.
+                       [](const Field& a, const Field& b) { return a.tag < b.tag; }));
+  std::size_t place = 0;
+  for (const Field& field : fields_) {
+    if (field.descriptor->has_default_value() && !field.descriptor->options().deprecated()) {
+      always_written_.push_back(&field);
+    }
+    if (++place <= UINT8_MAX && field.tag < by_tag_.size()) {
+      by_tag_[field.tag] = static_cast<std::uint8_t>(place);
+    }
+  }
 }
 
 const JsonType::Field* JsonType::find(std::string_view name) const {
@@ -53,7 +74,7 @@ const JsonType::Field* JsonType::find(std::string_view name) const {
   return nullptr;
 }
 
-const JsonType::Field* JsonType::find_tag(std::uint64_t tag) const {
+const JsonType::Field* JsonType::search_tag(std::uint64_t tag) const {
   for (const Field& field : fields_) {
     if (field.tag == tag) return &field;
   }

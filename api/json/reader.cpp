@@ -10,6 +10,7 @@
 
 #include "api/json/json.hpp"
 #include "api/json/json_type.hpp"
+#include "api/json/usual_json.hpp"
 #include "engine/base/check.hpp"
 #include "engine/base/utf8.hpp"
 #include "engine/resources/json_value.hpp"
@@ -167,7 +168,7 @@ class Reader {
     if (to.field.is_map) return read_map(value, to);
     simdjson::dom::array list;
     if (value.get(list) != simdjson::SUCCESS) return read_value(value, to);
-    if (!to.field.descriptor->is_repeated()) return mismatch("one value", value);
+    if (!to.field.is_repeated) return mismatch("one value", value);
     std::size_t index = 0;
     for (const element item : list) {
       if (!read_value(item, to)) return mismatch_in("[" + std::to_string(index) + "]");
@@ -193,7 +194,7 @@ class Reader {
 
   template <class Value, class Set, class Add>
   static void put(const Target& to, Value value, Set set, Add add) {
-    if (to.field.descriptor->is_repeated()) {
+    if (to.field.is_repeated) {
       (to.reflection.*add)(&to.message, to.field.descriptor, std::move(value));
     } else {
       (to.reflection.*set)(&to.message, to.field.descriptor, std::move(value));
@@ -251,7 +252,7 @@ class Reader {
     const bool named = value.get(name) == simdjson::SUCCESS;
     const auto* const known = named ? to.field.find_value(name) : nullptr;
     if (known != nullptr) {
-      put(to, known, &Reflection::SetEnum, &Reflection::AddEnum);
+      put(to, known->number, &Reflection::SetEnumValue, &Reflection::AddEnumValue);
       return true;
     }
     // A newer client may send a name that this version does not have.
@@ -297,6 +298,7 @@ Result<void> from_partial_json(std::string_view text, Message& message) {
   if (const auto error = parser.parse(text.data(), text.size()).get(document); error) {
     return refuse("invalid JSON: " + syntax_error(text, simdjson::error_message(error)));
   }
+  if (text.size() <= kShortTextMax && read_usual_json(document, message)) return {};
   return Reader().read_document(document, message);
 }
 

@@ -9,6 +9,7 @@
 #include <boost/container/small_vector.hpp>
 #include <charconv>
 #include <cmath>
+#include <span>
 #include <utility>
 #include <vector>
 
@@ -48,7 +49,9 @@ WireFormatLite::WireType wire_type_of(const WireValue& value) {
   return WireFormatLite::GetTagWireType(static_cast<std::uint32_t>(value.tag));
 }
 
-WireValue take_wire_value(std::string_view& wire) {
+void skip_wire_group(std::string_view& wire);
+
+[[gnu::always_inline]] inline WireValue take_wire_value(std::string_view& wire) {
   WireValue value{.tag = take_wire_number(wire), .bits = 0, .bytes = {}};
   switch (wire_type_of(value)) {
     case WireFormatLite::WIRETYPE_VARINT:
@@ -69,13 +72,17 @@ WireValue take_wire_value(std::string_view& wire) {
       wire.remove_prefix(sizeof(std::uint32_t));
       break;
     case WireFormatLite::WIRETYPE_START_GROUP:
-      while (wire_type_of(take_wire_value(wire)) != WireFormatLite::WIRETYPE_END_GROUP) {
-      }
+      skip_wire_group(wire);
       break;
     case WireFormatLite::WIRETYPE_END_GROUP:
       break;
   }
   return value;
+}
+
+void skip_wire_group(std::string_view& wire) {
+  while (wire_type_of(take_wire_value(wire)) != WireFormatLite::WIRETYPE_END_GROUP) {
+  }
 }
 
 WireValue default_wire_value(const FieldDescriptor& field) {
@@ -102,9 +109,52 @@ WireValue default_wire_value(const FieldDescriptor& field) {
   }
 }
 
-const google::protobuf::EnumValueDescriptor* enum_value_of(const JsonType::Field& field,
-                                                           const WireValue& value) {
-  return field.descriptor->enum_type()->FindValueByNumber(static_cast<int>(value.bits));
+// A message keeps a number of an enum that a newer client has sent, as an unknown field.
+bool is_value_of(const JsonType::Field& field, const WireValue& value) {
+  return value.tag == field.tag && (field.kind != FieldDescriptor::TYPE_ENUM ||
+                                    field.find_value(static_cast<int>(value.bits)) != nullptr);
+}
+
+// Takes the next value only if it belongs to the field.
+bool take_further_value(std::string_view& wire, const JsonType::Field& field, WireValue& value) {
+  if (wire.empty()) return false;
+  std::string_view rest = wire;
+  value = take_wire_value(rest);
+  if (!is_value_of(field, value)) return false;
+  wire = rest;
+  return true;
+}
+
+// Collects short texts for a string, each append() of which would be a call into the library.
+class JsonOutput {
+ public:
+  JsonOutput& operator+=(char character) {
+    if (used_ == part_.size()) flush();
+    part_[used_++] = character;
+    return *this;
+  }
+
+  JsonOutput& operator+=(std::string_view text) {
+    if (text.size() > part_.size() - used_) {
+      flush() += text;
+    } else {
+      used_ += text.copy(part_.data() + used_, text.size());
+    }
+    return *this;
+  }
+
+  // The whole text so far.
+  std::string& flush() { return text_.append(part_.data(), std::exchange(used_, 0)); }
+
+ private:
+  std::string text_;
+  std::size_t used_ = 0;
+  std::array<char, 2'048> part_;
+};
+
+bool needs_escapes(std::string_view text) {
+  return std::any_of(text.begin(), text.end(),
+                     [](unsigned char c) { return c < ' ' || c == '"' || c == '\\'; });
 }
 
 // It translates the wire format, which has only the fields that are set. To ask the message for
@@ -112,67 +162,60 @@ const google::protobuf::EnumValueDescriptor* enum_value_of(const JsonType::Field
 class Writer {
  public:
   // `standard`: the text is standard JSON, see to_standard_json().
-  Writer(std::string& out, bool standard) : out_(out), standard_(standard) {}
+  Writer(JsonOutput& out, bool standard) : out_(out), standard_(standard) {}
 
+  // Protobuf writes the known fields in the order of their numbers, and then the unknown ones.
   void write(std::string_view wire, const JsonType& type) {
-    std::size_t slot = find_fields(wire, type);
-    const std::size_t outer = slot;
-    char before = '{';
-    for (const JsonType::Field& field : type.fields()) {
-      const std::string_view values = found_[slot++];
-      if (values.empty() && !field.is_always_written) continue;
-      out_ += std::exchange(before, ',');
+    std::span<const JsonType::Field* const> defaults = type.always_written();
+    const JsonType::Field* latest = nullptr;
+    const auto begin_member = [&](const JsonType::Field& field) {
+      if (std::exchange(latest, &field) != nullptr) out_ += ',';
       out_ += field.key;
-      write_field(values, field);
+    };
+    const auto write_default = [&] {
+      begin_member(*defaults.front());
+      write_value(default_wire_value(*latest->descriptor), *latest);
+      defaults = defaults.subspan(1);
+    };
+    out_ += '{';
+    while (!wire.empty()) {
+      const WireValue value = take_wire_value(wire);
+      const JsonType::Field* const field = type.find_tag(value.tag);
+      if (field == nullptr || !is_value_of(*field, value)) continue;
+      if (latest != nullptr && field <= latest) continue;
+      while (!defaults.empty() && defaults.front() < field) write_default();
+      if (!defaults.empty() && defaults.front() == field) defaults = defaults.subspan(1);
+      begin_member(*field);
+      if (!field->is_repeated) {
+        write_value(value, *field);
+      } else if (field->is_map) {
+        write_map(value, wire, *field);
+      } else {
+        write_list(value, wire, *field);
+      }
     }
-    if (before == '{') out_ += '{';
+    while (!defaults.empty()) write_default();
     out_ += '}';
-    found_.resize(outer);
   }
 
  private:
-  // Adds a slot for each field of the type to `found_`, and returns the first.
-  std::size_t find_fields(std::string_view wire, const JsonType& type) {
-    const std::size_t first = found_.size();
-    found_.resize(first + type.fields().size());
-    while (!wire.empty()) {
-      const char* const begin = wire.data();
-      const WireValue value = take_wire_value(wire);
-      const JsonType::Field* const field = type.find_tag(value.tag);
-      if (field == nullptr) continue;
-      // A message keeps a number that a newer client has sent, as an unknown field.
-      if (field->kind == FieldDescriptor::TYPE_ENUM && enum_value_of(*field, value) == nullptr) {
-        continue;
-      }
-      std::string_view& values =
-          found_[first + static_cast<std::size_t>(field - type.fields().data())];
-      if (values.empty()) {
-        values = {begin, wire.data()};
-      } else if (values.data() + values.size() == begin) {
-        values = {values.data(), wire.data()};
-      }
-    }
-    return first;
-  }
-
-  void write_field(std::string_view values, const JsonType::Field& field) {
-    if (values.empty()) return write_value(default_wire_value(*field.descriptor), field);
-    if (!field.descriptor->is_repeated()) return write_value(take_wire_value(values), field);
-    if (field.is_map) return write_map(values, field.type());
-    for (char before = '['; !values.empty(); before = ',') {
-      out_ += before;
-      write_value(take_wire_value(values), field);
-    }
+  // It takes the other values of the list from `wire`.
+  void write_list(WireValue value, std::string_view& wire, const JsonType::Field& field) {
+    char before = '[';
+    do {
+      out_ += std::exchange(before, ',');
+      write_value(value, field);
+    } while (take_further_value(wire, field, value));
     out_ += ']';
   }
 
-  void write_map(std::string_view values, const JsonType& type) {
+  void write_map(WireValue pair, std::string_view& wire, const JsonType::Field& field) {
+    const JsonType& type = field.type();
     std::vector<std::pair<WireValue, WireValue>> entries;
-    while (!values.empty()) {
-      std::string_view entry = take_wire_value(values).bytes;
-      const WireValue key = take_wire_value(entry);
-      entries.emplace_back(key, take_wire_value(entry));
-    }
+    do {
+      const WireValue key = take_wire_value(pair.bytes);
+      entries.emplace_back(key, take_wire_value(pair.bytes));
+    } while (take_further_value(wire, field, pair));
     std::sort(entries.begin(), entries.end(),
               [](const auto& a, const auto& b) { return a.first.bytes < b.first.bytes; });
     char before = '{';
@@ -199,9 +242,10 @@ class Writer {
         out_ += value.bits != 0 ? "true" : "false";
         return;
       case FieldDescriptor::TYPE_ENUM:
-        return write_plain(enum_value_of(field, value)->name());
+        return write_plain(field.find_value(static_cast<int>(value.bits))->name);
       case FieldDescriptor::TYPE_STRING:
-        return append_json_quoted(out_, value.bytes);
+        if (needs_escapes(value.bytes)) return append_json_quoted(out_.flush(), value.bytes);
+        return write_plain(value.bytes);
       case FieldDescriptor::TYPE_BYTES:
         return write_plain(to_base64(value.bytes));
       case FieldDescriptor::TYPE_MESSAGE:
@@ -215,7 +259,7 @@ class Writer {
   void write_number(Number number) {
     std::array<char, 32> text{};
     const auto end = std::to_chars(text.data(), text.data() + text.size(), number).ptr;
-    out_.append(text.data(), end);
+    out_ += std::string_view(text.data(), end);
   }
 
   // The shortest number that reads back as the same. NaN and infinity are not JSON. In the API they
@@ -232,22 +276,20 @@ class Writer {
     out_ += '"';
   }
 
-  std::string& out_;
+  JsonOutput& out_;
   bool standard_;
-  // For each field of the messages that are being written, its values with their tags.
-  boost::container::small_vector<std::string_view, 96> found_;
 };
 
 std::string json_of(const Message& message, bool standard) {
-  constexpr std::size_t kUsualBytes = 300;  // Of a status update.
-  boost::container::small_vector<char, 1'024> wire(message.ByteSizeLong(),
-                                                   boost::container::default_init);
+  constexpr std::size_t kShortWireMax = 1'024;
+  boost::container::small_vector<char, kShortWireMax> wire(message.ByteSizeLong(),
+                                                           boost::container::default_init);
   CHECK(std::in_range<int>(wire.size()));
   message.SerializeWithCachedSizesToArray(reinterpret_cast<std::uint8_t*>(wire.data()));
-  std::string text;
-  text.reserve(std::max(kUsualBytes, 2 * wire.size()));
-  Writer(text, standard).write({wire.data(), wire.size()}, JsonType::of(message));
-  return text;
+  JsonOutput out;
+  if (wire.size() > kShortWireMax) out.flush().reserve(2 * wire.size());
+  Writer(out, standard).write({wire.data(), wire.size()}, JsonType::of(message));
+  return std::move(out.flush());
 }
 
 }  // namespace

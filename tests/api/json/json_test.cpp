@@ -113,6 +113,32 @@ TEST(Json, QuotesBackslashesAndControlCharactersAreEscaped) {
   EXPECT_EQ(written("a \xc3\xa4"), "{\"value\":\"a \xc3\xa4\"}");
 }
 
+TEST(Json, LongTextsAreWrittenWhole) {
+  for (std::size_t size = 2'020; size < 2'060; ++size) {
+    const std::string plain(size, 'v');
+    CommandInfo command;
+    for (const std::string& text : {plain, plain + "\n", plain}) command.add_arguments(text);
+    EXPECT_EQ(to_json(command), R"({"shell":true,"arguments":[")" + plain + R"(",")" + plain +
+                                    R"(\u000a",")" + plain + R"("]})");
+  }
+}
+
+TEST(Json, ADefaultIsWrittenOnceAndAtItsPlace) {
+  CommandInfo command;
+  command.set_value("v");
+  command.add_arguments("a");
+  EXPECT_EQ(to_json(command), R"({"value":"v","shell":true,"arguments":["a"]})");
+  command.set_shell(false);
+  EXPECT_EQ(to_json(command), R"({"value":"v","shell":false,"arguments":["a"]})");
+}
+
+TEST(Json, AnUnknownValueAfterAListOfAnEnumIsLeftOut) {
+  mesos::v1::CapabilityInfo list;
+  list.add_capabilities(mesos::v1::CapabilityInfo::CHOWN);
+  list.mutable_unknown_fields()->AddVarint(mesos::v1::CapabilityInfo::kCapabilitiesFieldNumber, 99);
+  EXPECT_EQ(to_json(list), R"({"capabilities":["CHOWN"]})");
+}
+
 TEST(Json, DefaultsAreWrittenUnlessDeprecated) {
   FrameworkInfo info;
   info.set_user("u");
