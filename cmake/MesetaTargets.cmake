@@ -200,6 +200,15 @@ function(meseta_memory target)
   endif()
 endfunction()
 
+# A process has each 64 KiB of code resident of which it has run one function. So equal functions become one, as cold units
+# have thousands of them, and the initialisers of all units lie together. No code may compare the addresses of functions.
+# They are LINK_FLAGS, which the tuned program does not inherit: it has another linker.
+function(meseta_compact target)
+  if(MOLD AND meseta_has_cold_units AND NOT MESETA_SANITIZE)
+    set_property(TARGET ${target} PROPERTY LINK_FLAGS "-Wl,--icf=all,-z,keep-text-section-prefix")
+  endif()
+endfunction()
+
 # meseta_benches([EXCEPT names...] [DEPS libraries...]): every .cpp of this folder, and every folder in it
 # with a main.cpp, is a program of its own. ctest runs each with --tiny, so that all keep working.
 function(meseta_benches)
