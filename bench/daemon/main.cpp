@@ -127,15 +127,20 @@ void serve(Daemon::Options options, const Child::Ready& ready) {
 Child start_cluster(const Options& options, const WorkFolder& work) {
   return Child([&](const Child::Ready& ready) {
     if (options.sync > Duration{}) slow_down_syncs(options.sync);
-    serve(
-        {.work = work.path(),
-         .agents = options.agents.value_or(50),
-         .resources = *parse_resources("cpus:40;mem:1024"),
-         .launcher = options.processes
-                         ? MakeLauncher()
-                         : [](Reactor& reactor) { return std::make_unique<IdleLauncher>(reactor); },
-         .v0 = {.enabled = options.protocols}},
-        ready);
+    Daemon::Options cluster{
+        .work = work.path(),
+        .agents = options.agents.value_or(50),
+        .resources = *parse_resources("cpus:40;mem:1024"),
+        .launcher = options.processes
+                        ? MakeLauncher()
+                        : [](Reactor& reactor) { return std::make_unique<IdleLauncher>(reactor); },
+        .v0 = {.enabled = options.protocols}};
+    // The agents of a process share the reserve. With a fiftieth of it each would compact its log
+    // fifty times as often as on a machine of its own, on the cores that the master needs.
+    constexpr std::int64_t kReserveBytesMax = 256U << 20U;
+    cluster.disk_reserve_bytes =
+        std::min<std::int64_t>(kReserveBytesMax, cluster.disk_reserve_bytes * cluster.agents);
+    serve(std::move(cluster), ready);
   });
 }
 
