@@ -7,6 +7,7 @@
 #include "api/codec/numbers.hpp"
 #include "api/codec/priorities.hpp"
 #include "api/codec/resources.hpp"
+#include "api/usual_ack.hpp"
 #include "engine/base/try.hpp"
 #include "engine/event/calls.hpp"
 #include "mesos/v1/scheduler/scheduler.pb.h"
@@ -406,6 +407,17 @@ std::string FrameworkCodec::agent(AgentId id) const {
 }
 
 std::string FrameworkCodec::write(const Body& message) {
+  if (encoding_ == Encoding::Json && message.is<Ack>() && !framework_.empty()) {
+    const Ack& ack = message.as<Ack>();
+    if (const auto agent = agents_.find(ack.agent); agent != agents_.end()) {
+      const auto uuid = uuids_.extract(ack.uuid);
+      if (!uuid) return "";
+      return write_usual_ack({.framework = framework_,
+                              .agent = agent->second,
+                              .task = ack.task.view(),
+                              .uuid = uuid.mapped()});
+    }
+  }
   ArenaMessage<WireCall> call;
   return Writer(*this, *call).write(message) ? serialize(*call, encoding_) : "";
 }

@@ -3,6 +3,7 @@
 #include <simdjson.h>
 
 #include "api/codec/ids.hpp"
+#include "engine/resources/json_value.hpp"
 #include "text/base64.hpp"
 
 namespace meseta::api {
@@ -47,6 +48,18 @@ std::optional<SchedulerCall> read_usual_ack(std::string_view json) {
   read.has_framework = true;
   read.content = Ack{agent_id(*agent), Text(*task), *id};
   return read;
+}
+
+std::string write_usual_ack(const AckTexts& ack) {
+  constexpr std::size_t kUsualBytes = 256;
+  std::string json;
+  json.reserve(kUsualBytes);
+  append_json_quoted(json += R"({"framework_id":{"value":)", ack.framework);
+  append_json_quoted(json += R"(},"type":"ACKNOWLEDGE","acknowledge":{"agent_id":{"value":)",
+                     ack.agent);
+  append_json_quoted(json += R"(},"task_id":{"value":)", ack.task);
+  json.append(R"(},"uuid":")").append(to_base64(ack.uuid)).append(R"("}})");
+  return json;
 }
 
 }  // namespace meseta::api

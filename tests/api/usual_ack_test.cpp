@@ -4,6 +4,9 @@
 
 #include <string>
 
+#include "api/json/json.hpp"
+#include "mesos/v1/scheduler/scheduler.pb.h"
+
 namespace meseta::api::usual_ack_test {
 namespace {
 
@@ -41,6 +44,21 @@ TEST(UsualAck, AfterAnyChangeOfOneCharacterItAgreesWithTheGeneralReaderOrDecline
       if (const auto call = read_usual_ack(json)) expect_as_the_general_reader(json, *call);
     }
   }
+}
+
+TEST(UsualAck, ItIsWrittenAsByTheGeneralWriter) {
+  const std::string uuid(
+      "\0\xff"
+      "23456789abcdef",
+      16);
+  mesos::v1::scheduler::Call call;
+  call.set_type(mesos::v1::scheduler::Call::ACKNOWLEDGE);
+  call.mutable_framework_id()->set_value("f\\");
+  call.mutable_acknowledge()->mutable_agent_id()->set_value("a\n");
+  call.mutable_acknowledge()->mutable_task_id()->set_value("t\"");
+  call.mutable_acknowledge()->set_uuid(uuid);
+  EXPECT_EQ(write_usual_ack({.framework = "f\\", .agent = "a\n", .task = "t\"", .uuid = uuid}),
+            to_json(call));
 }
 
 TEST(UsualAck, AFieldThatComesTwiceIsLeftToTheGeneralReader) {
