@@ -201,7 +201,7 @@ class JobRunner final : public LoadFollower {
     bool listens = false;
     bool idles = false;  // It sleeps through its turns, from `turn_begins_` on.
   } limited_;
-  Time blind_until_{INT64_MIN};  // Before this it does not know which computers have ended.
+  bool awaits_host_ = false;
 };
 
 }  // namespace meseta

@@ -78,10 +78,8 @@ void JobRunner::own(std::uint32_t agent, const Offer& offer, Calls& calls) {
 }
 
 // A computer may have ended at this instant, or before its offer came. The host's message about it
-// must come before the next decision.
-void JobRunner::await_host() {
-  if (terms_.loses_agents && blocks_) blind_until_ = now() + Duration{1};
-}
+// must come before the next decision, so that waits for an alarm at the same instant.
+void JobRunner::await_host() { awaits_host_ = terms_.loses_agents && blocks_; }
 
 void JobRunner::disown(std::uint32_t agent) {
   if (const std::shared_ptr<JobHost> host = census().job_host()) host->lose(agent);
@@ -103,6 +101,9 @@ void JobRunner::lose_silent_tasks(std::uint32_t agent, Calls& calls) {
   for (const Alone::Silent& some : lost.mapped()) {
     Job& job = jobs_[some.job];
     if (!some.started) count_never_started(job.first, some.tasks);
+    // The agent owes their room, so no job passes another before the stopped jobs have returned.
+    held_.use(agent, queue_.need(job.entry.need), some.tasks);
+    held_.use(agent, queue_.need(job.entry.need), -std::int64_t{some.tasks});
     end_tasks(job, some.tasks, TaskState::Lost, calls);
   }
 }

@@ -48,8 +48,8 @@ void JobRunner::on_session() {
 
 LoadFollower::Outlook JobRunner::act(Calls& calls) {
   if (job_request_) return ask_for_jobs(calls);
-  if (now() < blind_until_) {
-    return {.waits = !queue_.waiting().empty(), .tried = false, .next = blind_until_};
+  if (std::exchange(awaits_host_, false)) {
+    return {.waits = !queue_.waiting().empty(), .tried = false, .next = now()};
   }
   Time next = kTimeMax;
   end_due_jobs(calls);

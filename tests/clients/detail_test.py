@@ -175,6 +175,13 @@ class WideJobs(JobCase):
         self.assertEqual((wide["tasks"]["finished"], wide["tasks"]["running_max"]), (20000, 1000))
         self.assertAlmostEqual(wide["utilization"]["cpus"], 18 / 19.9, delta=0.001)
 
+    def test_the_memory_of_a_job_does_not_depend_on_its_width(self) -> None:
+        def peak(wide: int) -> Any:
+            scenario = self.logged([(1000 * i, 900, wide, 1) for i in range(200)])
+            scenario["cluster"] = [{"name": "node", "count": 100, "resources": "cpus:100;mem:204800"}]
+            return self.summary(scenario, *LIGHT)["peak_rss_bytes"]
+        self.assertLess(peak(10000), peak(1) + 100e6)
+
     def test_summaries_count_as_in_full_detail(self) -> None:
         for seed, start, more in (1, "easy", {}), (2, "fcfs", {}), (3, "easy", {"duration": "8h"}):
             with self.subTest(seed):
@@ -226,8 +233,12 @@ class LostAgentsOfWideJobs(JobCase):
                 self.assertEqual(self.ends(run), [16, 48, 64])
 
     def test_the_next_job_takes_the_room_of_killed_tasks(self) -> None:
-        run = self.alike(self.logged([(0, 900, 64, 1), (10, 2000, 3, 1)], faults=self.lost("100s", "5m", "twin-0000")))
-        self.assertAlmostEqual(run["sim_seconds"], 180 + 2000 + 900, delta=10)
+        run = self.alike(self.logged([(0, 900, 64, 1), (10, 2000, 8, 1)], faults=self.lost("100s", "20s", "twin-0000")))
+        self.assertAlmostEqual(run["sim_seconds"], 120 + 2000 + 900, delta=10)
+
+    def test_no_job_is_backfilled_into_the_room_of_killed_tasks(self) -> None:
+        scenario = self.logged([(0, 900, 60, 1), (10, 100, 64, 1), (20, 500, 8, 1)], faults=self.lost("100s", "5m", "node-0000"))
+        self.assertEqual(self.ends(self.alike(scenario)), [4, 56, 60 + 64 + 8])
 
     def test_killed_tasks_use_their_grace(self) -> None:
         scenario = self.logged([(0, 900, 64, 1)], faults=self.lost("100s", "20s"))
@@ -237,6 +248,14 @@ class LostAgentsOfWideJobs(JobCase):
     def test_jobs_pass_a_job_that_needs_the_lost_agents(self) -> None:
         scenario = self.logged([(200, 100, 64, 1), (210, 900, 48, 1)], faults=self.lost("10s", "1h"), duration="30m")
         self.assertEqual(self.ends(self.alike(scenario)), [0, 0, 48])
+
+    def test_a_report_has_the_tasks_that_never_started(self) -> None:
+        def states(name: str, *detail: str) -> list[str]:
+            self.summary(self.logged([(0, 900, 64, 1)], faults=self.lost("0s", "5m"), network={"break_detected_within": "1m"}),
+                         "--out", os.path.join(self.folder, name), *detail)
+            with open(os.path.join(self.folder, name, "job_tasks.csv"), encoding="utf-8") as file:
+                return sorted(row["final_state"] for row in csv.DictReader(file))
+        self.assertEqual(states("light", *LIGHT), states("full"))
 
     def test_a_report_and_a_replay_have_the_same_losses(self) -> None:
         scenario = self.drawn(5, faults=[*self.lost("2h", "10m"), *self.lost("5h", "10s", "node")])

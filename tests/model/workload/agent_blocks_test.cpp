@@ -55,6 +55,19 @@ TEST(AgentBlocks, AJobOnAThousandAgentsHasTwoSharesAndLeavesOneBlock) {
   EXPECT_EQ(blocks.all().size(), 1U);
 }
 
+TEST(AgentBlocks, TheFullAgentsOfTwoJobsStayApart) {
+  AgentBlocks blocks;
+  for (std::uint32_t agent = 0; agent < 8; ++agent)
+    blocks.add(agent, {.cpus = 1000, .mem = 1000}, {});
+  JobQueue queue({.blocks = &blocks}, needs());
+  queue.add({.id = 0, .tasks = 3, .estimate = seconds(1)});
+  queue.add({.id = 1, .tasks = 5, .estimate = seconds(9)});
+
+  EXPECT_EQ(queue.start({}, Time{}, true).size(), 2U);
+  blocks.join();
+  EXPECT_EQ(blocks.all().size(), 2U);
+}
+
 RC_GTEST_PROP(AgentBlocks, JobsStartWhenAndWhereTheyWouldOnSingleAgents, ()) {
   AgentBlocks blocks;
   std::vector<JobQueue::Agent> agents;
