@@ -12,7 +12,7 @@ if(MESETA_WITH_ETCD)
   endforeach()
 endif()
 list(TRANSFORM borrowed PREPEND backends/linux/)
-list(APPEND borrowed api/json/json_type api/json/reader api/master_info api/record_io api/v0/old_parsers
+list(APPEND borrowed api/json/json_type api/json/reader api/json/usual_json api/master_info api/record_io api/v0/old_parsers
   engine/base/check engine/base/number_text engine/resources/json_value engine/resources/text_cursor text/base64 text/screen)
 list(TRANSFORM borrowed REPLACE "^.+$" "${PROJECT_SOURCE_DIR}/\\0.cpp")
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.cpp)

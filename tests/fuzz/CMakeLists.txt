@@ -34,7 +34,7 @@ endfunction()
 
 meseta_instrument(net backends/linux net/http_connection net/request_reader net/http_message net/media_types net/credentials
                   net/request_parser net/held_answers os/percent os/gzip)
-meseta_instrument(calls api json/reader codec/* scheduler_calls command container check)
+meseta_instrument(calls api json/reader json/usual_json codec/* scheduler_calls command container check)
 meseta_instrument(libprocess backends/linux libprocess/pid libprocess/message_head libprocess/address_claims libprocess/http_messenger
                   net/request_parser)
 meseta_instrument(v0 api v0/*)
