@@ -9,6 +9,7 @@
 #include <type_traits>
 
 #include "engine/event/agent_calls.hpp"
+#include "engine/event/allotment_messages.hpp"
 #include "engine/event/calls.hpp"
 #include "engine/event/executor_messages.hpp"
 #include "engine/event/leadership.hpp"
@@ -45,7 +46,7 @@ using EventTypes =
              ExecutorFailure, SubscribeExecutor, ExecutorSubscribed, ExecutorUpdate,  // executors
              ExecutorAcknowledged, LaunchTasks, ShutdownExecutor, MessageToExecutor,  //
              MessageToFramework, KillFrameworkTask, TaskChecked, AgentRefused, RequestOffers,
-             DeactivateFramework>;
+             DeactivateFramework, Allot, Allotted, EndAllotment>;
 
 using Kind = std::uint16_t;
 

@@ -5,7 +5,6 @@
 #include <utility>
 
 #include "engine/master/apply_operation.hpp"
-#include "engine/master/bundle.hpp"
 #include "engine/master/demands.hpp"
 #include "engine/master/launch.hpp"
 #include "engine/master/offers.hpp"
@@ -53,14 +52,7 @@ void refuse_accept(State& m, const Accept& call, Slot framework, const std::stri
 Bundle take_offers(State& m, const Accept& call, Slot framework) {
   const OfferRecord& first = m.offers[m.offers.find(call.offers.front())];
   Bundle bundle{.framework = framework, .agent = first.agent, .role = first.role};
-  for (const OfferId id : call.offers) {
-    const OfferTable::Number offer = m.offers.find(id);
-    bundle.total.add(m.offers[offer].resources);
-    add_copies(bundle, m.offers[offer]);
-    release_offer(m, offer);
-    ++m.stats.offers_accepted;
-  }
-  bundle.remainder = bundle.total;
+  for (const OfferId id : call.offers) take_offer(m, m.offers.find(id), bundle);
   return bundle;
 }
 
@@ -73,6 +65,26 @@ void give_back_converted(State& m, Bundle& bundle, const Turn& turn) {
   const FrameworkRecord& framework = m.frameworks[bundle.framework];
   m.allocator->recall(framework.id, framework.roles[bundle.role], m.agents[bundle.agent].id,
                       bundle.converted, turn.now);
+}
+
+void apply(State& m, Bundle& bundle, const Operation& operation, const Turn& turn) {
+  if (const auto* tasks = std::get_if<Operation::Launch>(&operation.content)) {
+    return launch(m, bundle, operation.id, *tasks, turn);
+  }
+  if (const auto* group = std::get_if<Operation::LaunchGroup>(&operation.content)) {
+    return launch(m, bundle, operation.id, *group, turn);
+  }
+  apply_operation(m, bundle, operation, turn);
+}
+
+}  // namespace
+
+void take_offer(State& m, OfferTable::Number offer, Bundle& bundle) {
+  bundle.total.add(m.offers[offer].resources);
+  bundle.remainder = bundle.total;
+  add_copies(bundle, m.offers[offer]);
+  release_offer(m, offer);
+  ++m.stats.offers_accepted;
 }
 
 // Updates the allocator once for all tasks of the call: their resources change from offered to
@@ -99,18 +111,6 @@ void settle(State& m, Bundle& bundle, std::optional<Duration> refuse, const Turn
                          filter_span(m, framework.id, refuse));
   }
 }
-
-void apply(State& m, Bundle& bundle, const Operation& operation, const Turn& turn) {
-  if (const auto* tasks = std::get_if<Operation::Launch>(&operation.content)) {
-    return launch(m, bundle, operation.id, *tasks, turn);
-  }
-  if (const auto* group = std::get_if<Operation::LaunchGroup>(&operation.content)) {
-    return launch(m, bundle, operation.id, *group, turn);
-  }
-  apply_operation(m, bundle, operation, turn);
-}
-
-}  // namespace
 
 void on(State& m, const Accept& call, Slot framework, const Turn& turn) {
   if (!asks_for_something(call)) return decline(m, framework, call.offers, call.refuse, turn);

@@ -9,6 +9,7 @@
 #include "engine/master/agent_calls.hpp"
 #include "engine/master/agents.hpp"
 #include "engine/master/allocator_input.hpp"
+#include "engine/master/allotments.hpp"
 #include "engine/master/announce.hpp"
 #include "engine/master/executors.hpp"
 #include "engine/master/lost_agents.hpp"
@@ -195,6 +196,11 @@ void complete_registration(State& m, Slot slot, const RegisterAgent& message, co
   turn.out.send(agent.session, AgentRegistered{agent.id, m.cluster});
   for (const Slot operation : reported.lost) say_operation(m, operation, turn);
   compare(m, slot, message, std::exchange(agent.given_up, false), turn);
+  for (const Slot framework : end_allotments_on_agent(m, slot, turn.now)) {
+    const FrameworkRecord& owner = m.frameworks[framework];
+    if (owner.state != FrameworkState::Connected) continue;
+    turn.out.send(owner.session, AgentFailure{agent.id});
+  }
   if (m.preemption) learn_preemptions(m, slot, message, awaited, turn.now);
   agent.restarted = false;
   drain_again(m, slot, turn);

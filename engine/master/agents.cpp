@@ -5,6 +5,7 @@
 #include "engine/base/probe.hpp"
 #include "engine/event/calls.hpp"
 #include "engine/event/registration_messages.hpp"
+#include "engine/master/allotments.hpp"
 #include "engine/master/announce.hpp"
 #include "engine/master/executors.hpp"
 #include "engine/master/inverse_offers.hpp"
@@ -47,6 +48,7 @@ void remove_work(State& m, Slot agent, const Fate& fate, const Turn& turn) {
     remove_task(m, task, turn.now);
   });
   remove_executors_of_agent(m, agent, turn.now);
+  end_allotments_on_agent(m, agent, turn.now);
   give_up_operations(m, agent, fate.operations, message, turn);
 }
 

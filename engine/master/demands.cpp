@@ -23,11 +23,12 @@ std::array<Quantity, 4> part_of(const Resources& all, std::uint32_t parts) {
 }
 
 // Null if no copy is left.
-const BundledCopies* taken_copy(Bundle& bundle, const Resources& launched) {
+const BundledCopies* taken_copy(Bundle& bundle, const Resources& launched,
+                                std::uint32_t parts = 1) {
   BundledCopies* taken = nullptr;
   for (BundledCopies& shape : bundle.shapes) {
     if (shape.copies.launched == shape.copies.offered) continue;
-    const bool equal = bundle.shapes.size() == 1 || shape.each == part_of(launched, 1);
+    const bool equal = bundle.shapes.size() == 1 || shape.each == part_of(launched, parts);
     if (taken == nullptr || equal) taken = &shape;
     if (equal) break;
   }
@@ -71,6 +72,10 @@ void add_copies(Bundle& bundle, const OfferRecord& offer) {
 }
 
 void take_copy(Bundle& bundle, const Resources& launched) { taken_copy(bundle, launched); }
+
+void take_copies(Bundle& bundle, const Resources& all, std::uint32_t copies) {
+  for (std::uint32_t i = 0; i < copies && taken_copy(bundle, all, copies) != nullptr; ++i) continue;
+}
 
 void take_copy(const State& m, Bundle& bundle, const Resources& launched,
                std::span<Ref<TaskInfo>> tasks) {

@@ -20,6 +20,8 @@ void on(State& m, const RequestOffers& call, Slot framework, const Turn& turn);
 
 void add_copies(Bundle& bundle, const OfferRecord& offer);
 void take_copy(Bundle& bundle, const Resources& launched);
+// The same for so many equal launches, which take `all` together.
+void take_copies(Bundle& bundle, const Resources& all, std::uint32_t copies);
 // The same, and tasks without a priority get that of the shape. In room that preemption has made
 // they get at least that, or the demand could end its own tasks again and again.
 void take_copy(const State& m, Bundle& bundle, const Resources& launched,

@@ -6,6 +6,7 @@
 #include "engine/master/accept.hpp"
 #include "engine/master/agent_calls.hpp"
 #include "engine/master/agents.hpp"
+#include "engine/master/allotments.hpp"
 #include "engine/master/authorization.hpp"
 #include "engine/master/call_limits.hpp"
 #include "engine/master/demands.hpp"
@@ -231,6 +232,10 @@ void dispatch_call(State& m, const Turn& turn) {
       return on_call<AcceptInverse>(m, turn);
     case kind_of<DeclineInverse>:
       return on_call<DeclineInverse>(m, turn);
+    case kind_of<Allot>:
+      return on_call<Allot>(m, turn);
+    case kind_of<EndAllotment>:
+      return on_call<EndAllotment>(m, turn);
     default:
       return dispatch_operator(m, turn);
   }

@@ -7,6 +7,7 @@
 
 #include "engine/event/messages.hpp"
 #include "engine/master/agent_calls.hpp"
+#include "engine/master/allotments.hpp"
 #include "engine/master/announce.hpp"
 #include "engine/master/call_limits.hpp"
 #include "engine/master/executors.hpp"
@@ -88,6 +89,7 @@ void on_durable(State& m, const FrameworkRemoved& record, const Turn& turn) {
   });
   announce_framework(m, MasterNews::Kind::FrameworkRemoved, slot);
   remove_executors_of_framework(m, slot, turn.now);
+  end_allotments_of_framework(m, slot, turn.now);
   disown_operations(m, slot);
   for (const AgentId id : agents) check_drained(m, m.agents.find(id), turn);
   m.allocator->remove_framework(framework.id);

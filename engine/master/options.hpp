@@ -96,6 +96,9 @@ struct MasterOptions {
 
   // Null unless the cluster is simulated and served. It must outlive the master.
   const ExternalFrameworks* externals = nullptr;
+
+  // Whether frameworks can take room without tasks. Only for simulations without a failover.
+  bool allotments = false;
 };
 
 }  // namespace meseta

@@ -7,7 +7,8 @@
 //   has
 //      no offers. A framework has offers only if it is Connected or Leaving.
 //   3. In the allocator the resources in the offer table are offered. Those of executors and of
-//      tasks that are not terminal are used, and `allocated` is their sum.
+//      tasks that are not terminal are used, and `allocated` is their sum. Allotments are used,
+//      too.
 #pragma once
 
 #include <cstdint>
@@ -90,6 +91,7 @@ struct Peer {
   Slot slot = kNoSlot;
 };
 
+struct Allotments;
 struct Preemption;
 
 struct State {
@@ -152,6 +154,7 @@ struct State {
 
   std::shared_ptr<Preemption>
       preemption;  // Null if it is off. See preemption/preemption_state.hpp.
+  std::shared_ptr<Allotments> allotments;  // Null before the first. See allotments.hpp.
 };
 
 }  // namespace meseta::master

@@ -111,6 +111,14 @@ void Calls::teardown() {
   driver_.end(out_);
 }
 
+void Calls::allot(Allot call) {
+  if (subscribed()) out_.send(driver_.link_.session(), std::move(call));
+}
+
+void Calls::end_allotment(EndAllotment end) {
+  if (subscribed()) out_.send(driver_.link_.session(), std::move(end));
+}
+
 void Calls::wake(Time at) {
   out_.arm(static_cast<std::uint32_t>(Driver::AlarmKind::Policy), 0, at);
 }

@@ -15,6 +15,7 @@
 #include <string>
 #include <vector>
 
+#include "engine/event/allotment_messages.hpp"
 #include "engine/event/calls.hpp"
 #include "engine/event/maintenance_messages.hpp"
 #include "engine/event/operation_messages.hpp"
@@ -53,6 +54,9 @@ class Calls {
   void reconcile(std::vector<Reconcile::Claim> tasks = {});
   // Ends the framework. No callback follows but woken().
   void teardown();
+  // Only for the parallel jobs of the simulator, and only with a subscription.
+  void allot(Allot call);
+  void end_allotment(EndAllotment end);
 
   // Calls woken() at `at`, or at once if that has passed. There is one alarm: a new one replaces
   // it.
@@ -107,6 +111,8 @@ class SchedulerPolicy {
 
   // As Component::prefetch, for a task whose update() follows.
   virtual void prefetch(const Text& /*task*/, int /*step*/) const {}
+
+  virtual void allotted(const Allotted& /*answer*/, Time, Calls&) {}
 };
 
 }  // namespace meseta

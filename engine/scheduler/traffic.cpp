@@ -39,6 +39,11 @@ void Driver::on_calls_queued(const CallsQueued& message, Time now, Outbox& out) 
   policy_.calls_queued(message, now, calls);
 }
 
+void Driver::on_allotted(const Allotted& message, Time now, Outbox& out) {
+  Calls calls(*this, now, out);
+  policy_.allotted(message, now, calls);
+}
+
 void Driver::on_update(const UpdateForward& message, Time now, Outbox& out) {
   const StatusUpdate& status = message.status;
   if (reconciliation_.active()) {
