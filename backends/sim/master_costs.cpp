@@ -24,6 +24,12 @@ std::int64_t items_of_accept(const Accept& call) {
   return items;
 }
 
+std::int64_t tasks_of_parts(const std::vector<AllotmentPart>& parts) {
+  std::int64_t tasks = 0;
+  for (const AllotmentPart& part : parts) tasks += std::ssize(part.agents) * part.tasks;
+  return tasks;
+}
+
 bool follows_transition(const StatusUpdate& status) {
   return status.state == TaskState::Killed ||
          (status.state == TaskState::Running && status.reason == StatusReason::None);
@@ -89,6 +95,10 @@ Duration MasterCosts::spend(const Body& message, Duration more) {
   return cost;
 }
 
+Duration MasterCosts::updates_of(const std::vector<AllotmentPart>& parts) const {
+  return transition_ * tasks_of_parts(parts);
+}
+
 Duration MasterCosts::send(const Body& message) { return spend(message, {}); }
 
 Duration MasterCosts::receive(const Body& message, Time arrived, Time start) {
@@ -97,6 +107,16 @@ Duration MasterCosts::receive(const Body& message, Time arrived, Time start) {
     const StatusUpdate& status = message.as<Update>().status;
     const Duration ack = status.uuid.valid() ? Duration{} : prices_[kind_of<Ack>].base;
     return spend(message, follows_transition(status) ? ack + transition_ : ack);
+  }
+  if (message.is<EndAllotment>())
+    return spend(message, updates_of(message.as<EndAllotment>().parts));
+  if (message.is<Allot>()) {
+    const std::vector<AllotmentPart>& parts = message.as<Allot>().parts;
+    const Price& accept = prices_[kind_of<Accept>];
+    Duration launches = (accept.per_item + prices_[kind_of<RunTask>].base) * tasks_of_parts(parts);
+    for (const AllotmentPart& part : parts)
+      launches = launches + accept.base * std::ssize(part.agents);
+    return spend(message, launches);
   }
   if (!message.is<Revive>() || arrived < latest_run_) return spend(message, {});
   latest_run_ = start + prices_[kind_of<Revive>].base;
@@ -110,7 +130,11 @@ std::optional<Time> MasterCosts::queue(NodeId master, const Body& message, Time 
   const Time start = std::max(server.free, now);
   server.free = start + receive(message, now, start);
   server.done.push_back(server.free);
-  return server.free;
+  if (message.is<Allot>()) {
+    // The answer does not wait for the updates that would say STARTING and RUNNING.
+    server.free = server.free + spend(message, updates_of(message.as<Allot>().parts) * 2);
+  }
+  return server.done.back();
 }
 
 void MasterCosts::occupy(NodeId master, Duration work, Time now) {

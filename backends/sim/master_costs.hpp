@@ -14,7 +14,7 @@
 // share one run of the allocator, which is their cost for the size of the cluster. And real agents
 // report TASK_STARTING and TASK_KILLING, which simulated ones leave out: the update after such a
 // state costs that update and its acknowledgement, too. An update of LightAgents, which is not
-// acknowledged, costs as much as if it were.
+// acknowledged, costs as much as if it were. So does each task of an allotment.
 //
 // If processes have inboxes, those do the queueing and ask here only for the costs.
 #pragma once
@@ -76,6 +76,8 @@ class MasterCosts {
   };
 
   [[nodiscard]] Duration spend(const Body& message, Duration more);
+  // Of an update and its acknowledgement for each task.
+  [[nodiscard]] Duration updates_of(const std::vector<AllotmentPart>& parts) const;
   [[nodiscard]] Server& server_of(NodeId master);
 
   bool used_ = false;

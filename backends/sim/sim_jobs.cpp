@@ -8,26 +8,35 @@
 
 namespace meseta {
 
-SimJobs::SimJobs(World& world, const ProcessControl& control, SimLauncher& launcher,
-                 Checkers& checkers, bool joins)
-    : world_(world),
+SimJobs::SimJobs(Options options, World& world, const ProcessControl& control,
+                 const SimClock& clock, SimLauncher& launcher, Checkers& checkers, Census& census)
+    : options_(options),
+      world_(world),
       control_(control),
+      clock_(clock),
       launcher_(launcher),
       checkers_(checkers),
-      joins_(joins),
+      census_(census),
       doer_(launcher.agenda().enroll(*this)) {}
 
-void SimJobs::offered(std::uint32_t agent, AgentId id) {
+void SimJobs::meet(std::uint32_t agent, AgentId id) {
   const auto& table = world_.leader()->agents();
-  const auto& record = table[table.find(id)];
-  if (agent == agents_.size()) {
-    agents_.emplace_back();
-    capacity_.add(Room::of(record.info->resources));
+  const Slot slot = table.find(id);
+  if (agent >= agents_.size()) {
+    agents_.resize(agent + std::size_t{1});
+    const Room total = slot == kNoSlot ? Room{} : Room::of(table[slot].info->resources);
+    if (options_.alone) capacity_.add(total);
   }
-  agents_[agent] = {id, record.node};
-  numbers_[record.node] = agent;
+  Agent& known = agents_[agent];
+  known.id = id;
   down_.erase(agent);
-  if (!world_.dispatcher().alive(record.node)) vanish(record.node);
+  // The master may have forgotten it while its message travelled.
+  const NodeId node = slot == kNoSlot ? NodeId{} : table[slot].node;
+  if (node.valid() && std::exchange(known.node, node) != node) numbers_[node] = agent;
+  if (node.valid() && world_.dispatcher().alive(node)) return;
+  numbers_.erase(node);
+  lose(agent);
+  tell_framework(agent);
 }
 
 void SimJobs::vanish(NodeId node) {
@@ -39,20 +48,41 @@ void SimJobs::vanish(NodeId node) {
 
 void SimJobs::tell_framework(std::uint32_t agent) {
   const auto& frameworks = world_.leader()->frameworks();
-  const auto& framework = frameworks[frameworks.find(world_.framework_id(0))];
+  const auto& framework = frameworks[frameworks.find(world_.framework_id(options_.framework))];
   Loop& loop = world_.loop();
-  loop.deliver(control_.seat(Boot::Role::Scheduler, 0).node, framework.session,
+  loop.deliver(framework_node(), framework.session,
                loop.dispatcher().bodies().make(ExecutorFailure{.agent = agents_[agent].id}),
                world_.now());
+}
+
+NodeId SimJobs::framework_node() const {
+  return control_.seat(Boot::Role::Scheduler, options_.framework).node;
+}
+
+Time SimJobs::after(Time from, Duration span) const {
+  const NodeId node = framework_node();
+  return std::max(from, clock_.global(node, clock_.local(node, from) + span));
 }
 
 void SimJobs::lose(std::uint32_t agent) {
   if (!down_.insert(agent).second) return;
   const std::set<std::uint32_t> one{agent};
   for (auto& [id, job] : jobs_) {
+    if (!job.launched) {
+      drop(job, one);
+      continue;
+    }
     // The framework may count an end of this very instant before it hears of the loss.
     const auto state = job.ends <= world_.now() ? std::optional(job.state) : std::nullopt;
     for (const Piece& piece : job.pieces.take_out(one)) end(job, piece, state);
+  }
+}
+
+void SimJobs::drop(Job& job, const std::set<std::uint32_t>& agents) {
+  for (const Piece& piece : job.pieces.take_out(agents)) {
+    for (std::uint32_t i = 0; !options_.joins && i < piece.tasks(); ++i) {
+      census_.refused(options_.framework, *job.tasks[piece.task + i], TaskState::Lost);
+    }
   }
 }
 
@@ -61,15 +91,20 @@ void SimJobs::run(std::uint32_t job, const JobPieces& pieces, std::vector<Ref<Ta
                   Duration delay) {
   Job& made = jobs_[job];
   CHECK(made.pieces.all().empty());
-  made = {.pieces = pieces, .tasks = std::move(tasks), .started = world_.now() + delay};
+  made = {.pieces = pieces,
+          .tasks = std::move(tasks),
+          .placed = world_.now(),
+          .delay = delay,
+          .started = after(world_.now(), delay)};
+  drop(made, down_);
   plan(job, made, world_.now());
 }
 
 void SimJobs::kill(std::uint32_t job, Duration delay) {
   Job& killed = jobs_.at(job);
   killed.state = TaskState::Killed;
-  killed.ends = world_.now() + delay;
-  plan(job, killed, killed.ends);
+  killed.ends = after(world_.now(), delay);
+  if (killed.launched) plan(job, killed, killed.ends);
 }
 
 void SimJobs::plan(std::uint32_t id, Job& job, Time at) {
@@ -88,33 +123,26 @@ void SimJobs::due(std::uint64_t what, std::uint32_t mark, Time) {
 
 template <class Act>
 void SimJobs::for_runs(const Job& job, const Piece& piece, Act act) const {
-  const FrameworkId framework = world_.framework_id(0);
-  const std::uint32_t copies = joins_ ? piece.tasks() : 1;
+  const FrameworkId framework = world_.framework_id(options_.framework);
+  const std::uint32_t copies = options_.joins ? piece.tasks() : 1;
   for (std::uint32_t i = 0; i < piece.tasks(); i += copies) {
     const NodeId node = agents_[piece.agent + i / piece.each].node;
     act(LaunchWatch::Run{.place = launcher_.place_of(node),
                          .agent = node,
                          .framework = framework,
-                         .task = *job.tasks[joins_ ? 0 : piece.task + i],
+                         .task = *job.tasks[options_.joins ? 0 : piece.task + i],
                          .started = job.started,
                          .copies = copies});
   }
 }
 
 void SimJobs::launch(std::uint32_t id, Job& job) {
-  for (const Piece& piece : job.pieces.take_out(down_)) {
-    if (joins_) break;
-    for_runs(job, piece, [&](LaunchWatch::Run run) {
-      run.starts = false;
-      checkers_.launched(run, world_.now());
-      checkers_.gone(run, world_.now());
-    });
-  }
   for (const Piece& piece : job.pieces.all()) begin(job, piece);
+  if (job.state == TaskState::Killed) return plan(id, job, job.ends);
   const TaskScript script = decode_task_script(job.tasks[0]->payload).value_or(TaskScript{});
   if (script.outcome == TaskScript::Outcome::Hang) return;
   if (script.outcome == TaskScript::Outcome::Fail) job.state = TaskState::Failed;
-  job.ends = job.started + script.runs;
+  job.ends = after(job.placed, job.delay + script.runs);
   plan(id, job, job.ends);
 }
 
@@ -122,20 +150,38 @@ void SimJobs::begin(const Job& job, const Piece& piece) {
   const Time now = world_.now();
   for_runs(job, piece, [&](const LaunchWatch::Run& run) {
     launcher_.usage().begin(run.framework, *run.task.resources, run.started, now, run.copies);
-    if (!joins_) return checkers_.launched(run, now);
-    const std::optional<std::uint32_t> full = capacity_.take(piece, *run.task.resources);
-    if (!full) return;
-    checkers_.violated(now, agents_[*full].node,
-                       "capacity: " + std::to_string(piece.each) + " tasks of job " +
-                           run.task.name.str() + " run on an agent that has no room for them");
+    options_.joins ? occupy(job, piece, true) : checkers_.launched(run, now);
   });
+}
+
+void SimJobs::occupy(const Job& job, const Piece& piece, bool takes) {
+  const Time now = world_.now();
+  const TaskInfo& task = *job.tasks[0];
+  if (options_.alone) {
+    if (!takes) return capacity_.give_back(piece, *task.resources);
+    const std::optional<std::uint32_t> full = capacity_.take(piece, *task.resources);
+    if (!full) return;
+    return checkers_.violated(now, agents_[*full].node,
+                              "capacity: " + std::to_string(piece.each) + " tasks of job " +
+                                  task.name.str() + " run on an agent that has no room for them");
+  }
+  const TaskInfo together{.name = task.name,
+                          .resources = make_ref(times(*task.resources, piece.each))};
+  LaunchWatch::Run run{.framework = world_.framework_id(options_.framework),
+                       .task = together,
+                       .started = job.started};
+  for (std::uint32_t agent = piece.agent; agent < piece.agent + piece.agents; ++agent) {
+    run.agent = agents_[agent].node;
+    run.place = launcher_.place_of(run.agent);
+    takes ? checkers_.launched(run, now) : checkers_.gone(run, now);
+  }
 }
 
 void SimJobs::end(const Job& job, const Piece& piece, std::optional<TaskState> state) {
   const Time now = world_.now();
   for_runs(job, piece, [&](const LaunchWatch::Run& run) {
     if (state) checkers_.ended(run, *state, now);
-    joins_ ? capacity_.give_back(piece, *run.task.resources) : checkers_.gone(run, now);
+    options_.joins ? occupy(job, piece, false) : checkers_.gone(run, now);
     launcher_.usage().end(run.framework, *run.task.resources, run.started, now, run.copies);
   });
 }

@@ -12,6 +12,8 @@
 #include "backends/sim/sim_jobs.hpp"
 #include "backends/sim/world_host.hpp"
 #include "engine/base/check.hpp"
+#include "model/components/job_terms.hpp"
+#include "model/components/scenario_board.hpp"
 #include "model/components/simulated_team.hpp"
 #include "model/components/volume_use.hpp"
 #include "model/scenario/leadership.hpp"
@@ -71,8 +73,16 @@ World::World(const Scenario& scenario, Census& census, Options options)
     CHECK(!options_.thorough && options_.host == nullptr);
     light_ = std::make_shared<LightAgents>(loop_, clock_, network_, launcher_);
     const ProcessControl& control = *this;
-    jobs_ = std::make_shared<SimJobs>(*this, control, launcher_, checkers_, options_.joins_tasks);
-    census_.host_jobs(jobs_);
+    for (std::uint32_t i = 0; i < cast_.count(Boot::Role::Scheduler); ++i) {
+      const JobWay way = way_of_jobs(scenario, cast_.spec(i));
+      if (way == JobWay::Tasks) continue;
+      const SimJobs::Options jobs{.framework = i,
+                                  .joins = options_.joins_tasks && !has_rules(scenario),
+                                  .alone = way == JobWay::Blocks};
+      jobs_.push_back(
+          std::make_shared<SimJobs>(jobs, *this, control, clock_, launcher_, checkers_, census_));
+      census_.host_jobs(i, jobs_.back());
+    }
   }
   loop_.attach(light_ ? static_cast<Transport&>(*light_) : network_, store_, launcher_);
   if (options_.thorough) {
@@ -224,7 +234,7 @@ void World::vanish(Boot::Role role, std::uint32_t index) {
   if (!gone.last.valid()) return;
   network_.vanish(gone.last);
   if (role == Boot::Role::Agent) launcher_.vanish(gone.last);
-  if (jobs_) jobs_->vanish(gone.last);
+  for (const std::shared_ptr<SimJobs>& jobs : jobs_) jobs->vanish(gone.last);
   bury(role, gone);
 }
 

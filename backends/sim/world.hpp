@@ -155,8 +155,8 @@ class World final : private ProcessControl, private Inboxes::Gate {
   std::uint64_t next_look_ = 0;  // In turns.
   MasterStats past_;             // The sum over masters that have ended.
   Series series_;
-  std::shared_ptr<LightAgents> light_;  // Null in full detail, like the next.
-  std::shared_ptr<SimJobs> jobs_;
+  std::shared_ptr<LightAgents> light_;          // Null in full detail.
+  std::vector<std::shared_ptr<SimJobs>> jobs_;  // Of the frameworks whose jobs run as a whole.
 };
 
 }  // namespace meseta

@@ -20,6 +20,7 @@ SCENARIOS = {"c2m": "scenarios/c2m.yaml", "openb": "scenarios/openb.yaml", "arri
              "failover-40k": "scenarios/failover-40k.yaml", "wide": "bench/simulator/wide.yaml"}
 NEED_FULL_DETAIL = {"failover-40k"}
 PLACEMENT = "--set", "detail=placement"
+TWO_FRAMEWORKS = "--set", "frameworks=[{name: a, trace: {}}, {name: b, trace: {}}]"
 ON_DEMAND = re.compile(r"offers: on_demand, |^ *offers: on_demand.*\n", re.MULTILINE)
 
 
@@ -73,6 +74,9 @@ def rows_of(name: str, flags: argparse.Namespace, folder: Path) -> list[Row]:
     if name == "wide":
         rows += [Row(f"50,000 jobs on {width:,}, placement", [str(flags.meseta.resolve()), "run", str(path), "--json", *PLACEMENT,
                                                              *log_of_jobs(folder, 50_000, width)]) for width in (1, 1000)]
+        rows += [Row(f"2 frameworks, 1,000 jobs on {width:,}, {detail}",
+                     [str(flags.meseta.resolve()), "run", str(path), "--json", "--set", f"detail={detail}", *TWO_FRAMEWORKS,
+                      *log_of_jobs(folder, 500, width)]) for width, detail in ((1, "placement"), (500, "placement"), (500, "full"))]
     if flags.before:
         rows.append(Row(f"{name}, all offers, before", [str(flags.before.resolve()), "run", str(plain), *more]))
     return rows
@@ -103,10 +107,10 @@ def main() -> None:
         for _ in range(flags.rounds):
             for row in rows:
                 row.run()
-    print(f"{'':34}{'CPU s':>8}{'least':>8}{'most':>8}{'floors':>8}{'MiB':>8}{'offers':>14}")
+    print(f"{'':44}{'CPU s':>8}{'least':>8}{'most':>8}{'floors':>8}{'MiB':>8}{'offers':>14}")
     for row in rows:
         median = statistics.median(row.seconds)
-        print(f"{row.name:34}{median:8.2f}{min(row.seconds):8.2f}{max(row.seconds):8.2f}"
+        print(f"{row.name:44}{median:8.2f}{min(row.seconds):8.2f}{max(row.seconds):8.2f}"
               f"{median / statistics.median(floor.seconds):8.1f}{row.mebibytes:8.0f}{row.offers:>14}")
 
 

@@ -1,9 +1,12 @@
 #include "model/components/job_terms.hpp"
 
 #include <algorithm>
+#include <string_view>
 #include <tuple>
+#include <utility>
 
 #include "engine/allocator/options.hpp"
+#include "engine/event/messages.hpp"
 #include "engine/resources/role.hpp"
 #include "engine/resources/text_cursor.hpp"
 #include "engine/resources/text_form.hpp"
@@ -48,31 +51,19 @@ Limits limits_of_role(const PolicySpec& policy, const std::string& role) {
   return limits;
 }
 
-// What could make the master refuse a task that fits, or take back the offer of a living agent.
-std::optional<std::string> policy_for_master(const PolicySpec& policy) {
-  for (const QuotaConfig& quota : policy.quotas) {
-    if (!quota.guarantees.empty()) return "a guarantee in policy.quotas";
-  }
-  if (!policy.max_offer.empty()) return "policy.max_offer";
-  if (policy.offer_timeout) return "policy.offer_timeout";
-  if (!policy.allocation_batch) return "policy.offers_on_release: false";
-  if (policy.preemption.enabled) return "policy.preemption";
-  if (policy.acls != Acls{}) return "policy.acls";
-  if (process_modules().authorizer()) return "an authorizer module";
-  return std::nullopt;
+// Whether the master could refuse a task that fits, withhold free room, or take back an offer.
+bool master_decides(const PolicySpec& policy) {
+  const auto guarantees = [](const QuotaConfig& quota) { return !quota.guarantees.empty(); };
+  return std::ranges::any_of(policy.quotas, guarantees) || !policy.max_offer.empty() ||
+         policy.offer_timeout || !policy.allocation_batch || policy.preemption.enabled ||
+         policy.acls != Acls{} || process_modules().authorizer();
 }
 
-std::optional<std::string> job_for_master(const Scenario& scenario) {
-  for (const TraceSpec& trace : scenario.traces) {
-    for (const TraceJob& job : trace.jobs) {
-      const char* has = nullptr;
-      if (job.cpus_milli == 0 && job.mem_mib == 0) has = "needs neither CPUs nor memory";
-      if (!job.resources.empty()) has = "needs other resources";
-      if (!job.agent.empty()) has = "names its agent";
-      if (has != nullptr) return "job " + meseta::quoted(job.name) + " " + has;
-    }
-  }
-  return std::nullopt;
+// Blocks know only CPUs, memory, disk and cards.
+bool fits_blocks(const TraceSpec& trace) {
+  return std::ranges::all_of(trace.jobs, [](const TraceJob& job) {
+    return (job.cpus_milli > 0 || job.mem_mib > 0) && job.resources.empty() && job.agent.empty();
+  });
 }
 
 bool leaves_agent_spare(const Limits& limits, const AgentClass& agents, const TraceJob& job) {
@@ -88,23 +79,61 @@ bool leaves_agent_spare(const Limits& limits, const AgentClass& agents, const Tr
 }
 
 // Under a limit the master chooses the agents and shapes that it offers, so they must not matter.
-std::optional<std::string> limit_for_master(const Scenario& scenario,
-                                            const FrameworkSpec& framework) {
+bool fits_limit(const Scenario& scenario, const FrameworkSpec& framework) {
   const Limits limits = limits_of_role(scenario.policy, framework.role);
   const std::vector<TraceJob>& jobs = scenario.traces[framework.trace->trace].jobs;
-  if (limits.empty() || jobs.empty()) return std::nullopt;
-  if (!scenario.faults.empty()) return "and faults";
-  if (scenario.cluster.size() != 1) return "and several classes of agents";
+  if (limits.empty() || jobs.empty()) return true;
   const auto shape = [](const TraceJob& job) {
     return std::tie(job.cpus_milli, job.mem_mib, job.disk_mib, job.card_milli, job.models,
                     job.priority);
   };
-  for (const TraceJob& job : jobs) {
-    if (job.cards > 0) return "and jobs with GPUs";
-    if (shape(job) != shape(jobs.front())) return "and tasks that are not all alike";
+  const auto is_alike = [&](const TraceJob& job) {
+    return job.cards == 0 && shape(job) == shape(jobs.front());
+  };
+  return scenario.faults.empty() && scenario.cluster.size() == 1 &&
+         std::ranges::all_of(jobs, is_alike) &&
+         leaves_agent_spare(limits, scenario.cluster.front(), jobs.front());
+}
+
+bool is_alone(const Scenario& scenario, const FrameworkSpec& framework) {
+  return framework_count(scenario) == 1 && !master_decides(scenario.policy) &&
+         scenario.network.clock_drift_ppm_max == 0 && framework.trace->durations.empty() &&
+         !has_rules(scenario) && std::ranges::all_of(scenario.traces, fits_blocks) &&
+         fits_limit(scenario, framework);
+}
+
+// The lowest and the highest of its tasks, as the master counts them.
+std::pair<Priority, Priority> priorities_of(const Scenario& scenario,
+                                            const FrameworkSpec& framework) {
+  const RolePriorities role = priorities_of_role(scenario.policy, framework.role);
+  std::pair range{kPriorityMax, kPriorityMin};
+  const auto add = [&](std::optional<Priority> own) {
+    const Priority counted = role.effective(own, framework.priority);
+    range = {std::min(range.first, counted), std::max(range.second, counted)};
+  };
+  if (framework.service) add(framework.service->task.priority);
+  if (framework.batch) add(framework.batch->task.priority);
+  if (!framework.trace) return range;
+  for (const std::uint32_t job : framework.trace->jobs) {
+    add(scenario.traces[framework.trace->trace].jobs[job].priority);
   }
-  if (leaves_agent_spare(limits, scenario.cluster.front(), jobs.front())) return std::nullopt;
-  return "that leaves no agent spare";
+  return range;
+}
+
+// Why the master could end single tasks of a job.
+std::optional<std::string> ends_apart(const Scenario& scenario, const FrameworkSpec& framework) {
+  if (!scenario.policy.preemption.enabled) return std::nullopt;
+  for (const QuotaConfig& quota : scenario.policy.quotas) {
+    if (!quota.lend) continue;
+    return "single tasks can be preempted for the loan of role " + meseta::quoted(quota.role.str());
+  }
+  const Priority lowest = priorities_of(scenario, framework).first;
+  for (const FrameworkSpec& other : scenario.frameworks) {
+    if (other.count == 0 || !can_preempt(other) || priorities_of(scenario, other).second <= lowest)
+      continue;
+    return "single tasks can be preempted for framework " + meseta::quoted(other.name);
+  }
+  return std::nullopt;
 }
 
 Duration mean_latency(const Distribution& latency) {
@@ -115,19 +144,37 @@ Duration mean_latency(const Distribution& latency) {
   return sum / kDraws;
 }
 
-JobRunner::Terms::Delays delays_without_master(const Scenario& scenario) {
+CostSpec::OfMaster master_cost_of(const Scenario& scenario, std::string_view type) {
+  const std::vector<CostSpec::OfMaster>& costs = scenario.costs.master;
+  const auto found = std::find_if(costs.begin(), costs.end(),
+                                  [&](const CostSpec::OfMaster& one) { return one.type == type; });
+  return found == costs.end() ? CostSpec::OfMaster{} : *found;
+}
+
+JobRunner::Terms::Delays delays_of_whole_jobs(const Scenario& scenario, bool alone) {
   // Of the simulated launcher.
   constexpr Duration kMeanStart = milliseconds(3);
   constexpr Duration kKillMin = milliseconds(1);
   constexpr Duration kKillMax = milliseconds(20);
   const Duration batch = scenario.policy.allocation_batch.value_or(Duration{});
   const Duration hops = mean_latency(scenario.network.latency) * 2;
-  return {.start = hops + kMeanStart,
+  // A master serves all launches of a job before its updates. A task waits for half of these, which
+  // say STARTING and RUNNING, and for the acknowledgements between them.
+  const auto base = [&](std::string_view type) { return master_cost_of(scenario, type).base; };
+  const Duration updates = base(Update::kName) + base(UpdateForward::kName) + base(Ack::kName) / 2;
+  const CostSpec::OfMaster accept = master_cost_of(scenario, Accept::kName);
+  // An allotment has made the first two hops, and its end makes those of the last update. The host
+  // must have seen the end before.
+  constexpr Duration kAtOnce{1};
+  return {.start = alone ? hops + kMeanStart : kMeanStart,
           .known = hops,
-          .offered = hops + batch,
+          .ended = alone ? hops + batch : kAtOnce,
           .killed = hops + kKillMin,
+          .dead = alone ? hops : kAtOnce,
           .dying = kKillMax - kKillMin,
-          .batch = batch};
+          .batch = batch,
+          .per_task = alone ? updates + accept.per_item + base(RunTask::kName) : updates,
+          .per_agent = alone ? accept.base : Duration{}};
 }
 
 }  // namespace
@@ -136,20 +183,19 @@ bool starts_jobs_whole(const FrameworkSpec& framework) {
   return framework.trace && framework.trace->start != TraceLoad::Start::Apart;
 }
 
-std::optional<std::string> jobs_need_master(const Scenario& scenario) {
-  const std::vector<FrameworkSpec>& all = scenario.frameworks;
-  const auto whole = std::find_if(all.begin(), all.end(), [](const FrameworkSpec& framework) {
-    return framework.count > 0 && starts_jobs_whole(framework);
-  });
-  if (whole == all.end()) return std::nullopt;
-  if (framework_count(scenario) > 1) return "the scenario has more than one framework";
-  if (const auto part = policy_for_master(scenario.policy)) return "the scenario has " + *part;
-  if (scenario.network.clock_drift_ppm_max != 0) return "the scenario has drifting clocks";
-  if (has_rules(scenario)) return "the scenario has placement rules";
-  if (!whole->trace->durations.empty()) return "the jobs are stages";
-  if (auto job = job_for_master(scenario)) return job;
-  const auto limit = limit_for_master(scenario, *whole);
-  return limit ? std::optional("the scenario has a quota limit " + *limit) : std::nullopt;
+JobWay way_of_jobs(const Scenario& scenario, const FrameworkSpec& framework) {
+  if (scenario.detail != Scenario::Detail::Placement || !starts_jobs_whole(framework) ||
+      ends_apart(scenario, framework)) {
+    return JobWay::Tasks;
+  }
+  if (is_alone(scenario, framework)) return JobWay::Blocks;
+  return scenario.allotments ? JobWay::Allotments : JobWay::Tasks;
+}
+
+std::optional<std::string> why_tasks_go_singly(const Scenario& scenario,
+                                               const FrameworkSpec& framework) {
+  if (framework.count == 0 || !starts_jobs_whole(framework)) return std::nullopt;
+  return ends_apart(scenario, framework);
 }
 
 JobRunner::Terms job_terms(const Scenario& scenario, const FrameworkSpec& framework) {
@@ -168,13 +214,12 @@ JobRunner::Terms job_terms(const Scenario& scenario, const FrameworkSpec& framew
         return quota.lend &&
                (quota.role == terms.role || is_ancestor(quota.role.view(), framework.role));
       });
-  if (framework_count(scenario) == 1) {
-    if (scenario.detail == Scenario::Detail::Placement && !jobs_need_master(scenario)) {
-      terms.alone = delays_without_master(scenario);
-      terms.loses_agents = !scenario.faults.empty();
-    }
-    return terms;
+  if (const JobWay way = way_of_jobs(scenario, framework); way != JobWay::Tasks) {
+    terms.alone = way == JobWay::Blocks;
+    terms.whole = delays_of_whole_jobs(scenario, terms.alone);
+    terms.loses_agents = !scenario.faults.empty();
   }
+  if (framework_count(scenario) == 1) return terms;
   for (const FrameworkSpec& other : scenario.frameworks) {
     if (other.name == framework.name) terms.turn = terms.turns;
     if (starts_jobs_whole(other)) ++terms.turns;

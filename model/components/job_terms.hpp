@@ -1,6 +1,7 @@
 // job_terms() is what a framework with parallel jobs must know of the rest of its scenario.
 #pragma once
 
+#include <cstdint>
 #include <optional>
 #include <string>
 
@@ -12,9 +13,15 @@ namespace meseta {
 // Whether all tasks of a job start together.
 [[nodiscard]] bool starts_jobs_whole(const FrameworkSpec& framework);
 
-// Why each task of a parallel job must go through the master, even with `detail: placement`. No
-// value if there is no such job, or no reason.
-[[nodiscard]] std::optional<std::string> jobs_need_master(const Scenario& scenario);
+// How the jobs of a framework get their room: by a launch for each task, by an allotment for each
+// job, or from offers that it never answers.
+enum class JobWay : std::uint8_t { Tasks, Allotments, Blocks };
+[[nodiscard]] JobWay way_of_jobs(const Scenario& scenario, const FrameworkSpec& framework);
+
+// Why its parallel jobs need a launch for each task, even with `detail: placement`. No value if it
+// has no such jobs, or there is no reason.
+[[nodiscard]] std::optional<std::string> why_tasks_go_singly(const Scenario& scenario,
+                                                             const FrameworkSpec& framework);
 
 // `framework` is one of the scenario's, and starts jobs whole.
 [[nodiscard]] JobRunner::Terms job_terms(const Scenario& scenario, const FrameworkSpec& framework);

@@ -119,6 +119,7 @@ ScenarioComponents::ScenarioComponents(const Scenario& scenario, std::uint64_t s
   // Only pages show ended tasks, and no cluster is served in this detail.
   if (scenario.detail == Scenario::Detail::Placement) {
     master_options_.completed_tasks_per_framework_max = 0;
+    master_options_.allotments = true;
   }
   for (const AgentClass& agent_class : scenario.cluster) add_agents(agent_class);
   add_room_for_empty_tasks(scenario, agents_, total_);

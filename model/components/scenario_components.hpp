@@ -47,6 +47,9 @@ class ScenarioComponents : public ComponentFactory {
   [[nodiscard]] const Ref<FrameworkInfo>& framework(std::uint32_t index) const {
     return frameworks_[index].info;
   }
+  [[nodiscard]] const FrameworkSpec& spec(std::uint32_t index) const {
+    return *frameworks_[index].spec;
+  }
   // The policy of a framework. It outlives the framework's processes: a restarted process continues
   // with it. Null before the first process.
   [[nodiscard]] const SchedulerPolicy* policy(std::uint32_t index) const {

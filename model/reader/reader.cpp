@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "engine/base/try.hpp"
+#include "engine/resources/text_cursor.hpp"
 #include "model/components/job_terms.hpp"
 #include "model/reader/build_rules.hpp"
 #include "model/reader/build_services.hpp"
@@ -45,10 +46,15 @@ void build_detail(const scenario::Scenario& from, const Building& building, Scen
   if (from.detail() != scenario::Scenario::PLACEMENT) return;
   made.detail = Scenario::Detail::Placement;
   if (const auto part = needs_full_detail(made)) {
-    building.refuse(from, "detail", "detail is 'placement', but " + *part + "; expected full");
-  } else if (const auto why = jobs_need_master(made)) {
+    return building.refuse(from, "detail",
+                           "detail is 'placement', but " + *part + "; expected full");
+  }
+  for (const FrameworkSpec& framework : made.frameworks) {
+    const auto why = why_tasks_go_singly(made, framework);
+    if (!why) continue;
     building.findings.warn(building.places.of(from, "detail"),
-                           "parallel jobs are not placed as a whole, because " + *why +
+                           "the jobs of framework " + meseta::quoted(framework.name) +
+                               " are not placed as a whole, because " + *why +
                                "; each of their tasks goes through the master, which is slower");
   }
 }

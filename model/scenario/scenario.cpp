@@ -14,7 +14,7 @@ namespace {
 // their data. Without the mark they have that of their history, and begin with the length of their
 // name.
 constexpr std::string_view kScenarioMark = "scenario\n";
-constexpr std::uint32_t kScenarioEncoding = 14;
+constexpr std::uint32_t kScenarioEncoding = 15;
 static_assert(kScenarioEncoding >= kEncoding);
 
 std::string numbered(const std::string& name, std::uint32_t index) {
@@ -83,6 +83,7 @@ std::optional<Scenario> decode_scenario(std::string_view bytes, std::uint32_t en
   for (TraceSpec& trace : scenario->traces) {
     if (encoding < 13 && trace.use == TraceSpec::Use::Model) trace.even_model = true;
   }
+  if (encoding < 15) scenario->allotments = scenario->detail != Scenario::Detail::Placement;
   if (!decoder.done()) scenario.reset();
   return scenario;
 }

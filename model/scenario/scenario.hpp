@@ -106,6 +106,7 @@ struct Scenario {
   std::string currency = {};
   ExternalSpec external = {};  // Not encoded.
   Detail detail = Detail::Full;
+  bool allotments = true;  // False only in histories that were recorded without them.
 
   friend bool operator==(const Scenario&, const Scenario&) = default;
   template <class Self, class V>
@@ -127,6 +128,7 @@ struct Scenario {
     visit_since(13, v, "losses", self.losses);
     visit_since(13, v, "currency", self.currency);
     visit_since(14, v, "detail", self.detail);
+    visit_since(15, v, "allotments", self.allotments);
   }
 };
 

@@ -25,6 +25,7 @@
 namespace meseta {
 
 class JobHost;
+struct TaskInfo;
 
 class Census {
  public:
@@ -99,9 +100,18 @@ class Census {
   // The same for the waits of a framework whose tasks can be preempted.
   [[nodiscard]] WaitBook& wait_book(std::uint32_t framework) { return wait_books_[framework]; }
 
-  // Where tasks run that no master sees. Null: nowhere, as in a replay.
-  void host_jobs(const std::shared_ptr<JobHost>& host) { job_host_ = host; }
-  [[nodiscard]] std::shared_ptr<JobHost> job_host() const { return job_host_.lock(); }
+  // Where the tasks of a framework run that no master sees. Null: nowhere, as in a replay.
+  void host_jobs(std::uint32_t framework, const std::shared_ptr<JobHost>& host) {
+    job_hosts_[framework] = host;
+  }
+  [[nodiscard]] std::shared_ptr<JobHost> job_host(std::uint32_t framework) const {
+    const auto found = job_hosts_.find(framework);
+    return found == job_hosts_.end() ? nullptr : found->second.lock();
+  }
+  // In addition to ended(), if it follows tasks: such a task was launched, but will not start.
+  void refused(std::uint32_t framework, const TaskInfo& task, TaskState state) {
+    on_refusal(framework, task, state);
+  }
 
   [[nodiscard]] const Counts& total() const { return total_; }
   [[nodiscard]] const Counts& of(std::uint32_t framework) const { return of_[framework]; }
@@ -132,6 +142,7 @@ class Census {
   // In place of on_launch() and on_start(), for several tasks. By default they call these for each.
   virtual void on_launches(std::uint32_t framework, Duration waited, std::uint32_t tasks);
   virtual void on_starts(std::uint32_t framework, Duration latency, std::uint32_t tasks);
+  virtual void on_refusal(std::uint32_t /*framework*/, const TaskInfo& /*task*/, TaskState) {}
 
   template <class Change>
   void change(std::uint32_t framework, Change change) {
@@ -151,7 +162,7 @@ class Census {
   std::map<std::uint32_t, JobBook> jobs_;  // By framework.
   Lookup<FrameworkId, std::uint32_t> framework_of_;
   std::map<std::uint32_t, WaitBook> wait_books_;  // By framework.
-  std::weak_ptr<JobHost> job_host_;
+  std::map<std::uint32_t, std::weak_ptr<JobHost>> job_hosts_;
 };
 
 }  // namespace meseta

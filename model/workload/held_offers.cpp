@@ -52,6 +52,11 @@ std::optional<std::uint32_t> HeldOffers::rescind(OfferId offer) {
 std::vector<OfferId> HeldOffers::take(std::uint32_t agent) {
   std::vector<OfferId> ids;
   ids.reserve(books_[agent].offers.size());
+  take(agent, ids);
+  return ids;
+}
+
+void HeldOffers::take(std::uint32_t agent, std::vector<OfferId>& ids) {
   for (const Held& held : books_[agent].offers) {
     ids.push_back(held.id);
     agent_of_.erase(held.id);
@@ -61,15 +66,12 @@ std::vector<OfferId> HeldOffers::take(std::uint32_t agent) {
   if (room.free.cpus == 0) room.spare.add(room.free);
   room.free = {};
   review(agent);
-  return ids;
 }
 
 std::vector<OfferId> HeldOffers::take_all() {
   std::vector<OfferId> all;
-  while (!agent_of_.empty()) {
-    const std::vector<OfferId> ids = take(agent_of_.begin()->second);
-    all.insert(all.end(), ids.begin(), ids.end());
-  }
+  all.reserve(agent_of_.size());
+  while (!agent_of_.empty()) take(agent_of_.begin()->second, all);
   return all;
 }
 

@@ -29,6 +29,7 @@ class HeldOffers {
   // Gives up the offers of one agent, or of all, and returns them.
   [[nodiscard]] std::vector<OfferId> take(std::uint32_t agent);
   [[nodiscard]] std::vector<OfferId> take_all();
+  void take(std::uint32_t agent, std::vector<OfferId>& ids);  // Appends them.
   // So many tasks begin to use the agent. Negative: they have ended.
   void use(std::uint32_t agent, const Need& need, std::int64_t tasks);
 

@@ -1,4 +1,4 @@
-// JobHost is where tasks run that no master sees, see JobRunner::Terms::alone.
+// JobHost is where tasks run that no master sees, see JobRunner::Terms::whole.
 //
 // It counts what they use, and answers no call. If the computer of a known agent ends, or has
 // ended, it sends the framework an ExecutorFailure at once. That is an event like any other, so a
@@ -21,9 +21,9 @@ class JobHost {
 
   // Whether one task can stand for all tasks of its job.
   [[nodiscard]] virtual bool joins_tasks() const = 0;
-  // The agent with this number is offered: for the first time, or after it was lost.
-  virtual void offered(std::uint32_t agent, AgentId id) = 0;
-  // Its tasks end, and none starts there until it is offered again.
+  // Jobs can run on the agent with this number from now on, also if it was lost.
+  virtual void meet(std::uint32_t agent, AgentId id) = 0;
+  // Its tasks end, and none starts there until it is met again.
   virtual void lose(std::uint32_t agent) = 0;
   // The tasks start after `delay`, and follow their script. There is only one if they are joined.
   virtual void run(std::uint32_t job, const JobPieces& pieces, std::vector<Ref<TaskInfo>> tasks,

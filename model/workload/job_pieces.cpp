@@ -33,11 +33,16 @@ JobPieces::Piece split_on_agent(JobPieces::Piece& piece, std::uint32_t tasks) {
 }  // namespace
 
 JobPieces::JobPieces(std::span<const JobQueue::Share> shares) {
-  pieces_.reserve(shares.size());
   std::uint32_t task = 0;
   for (const JobQueue::Share& share : shares) {
-    pieces_.push_back({share.agent, share.agents, share.tasks, task, share.room});
-    task += pieces_.back().tasks();
+    Piece* const last = pieces_.empty() ? nullptr : &pieces_.back();
+    if (last != nullptr && last->agent + last->agents == share.agent && last->each == share.tasks &&
+        last->room == share.room) {
+      last->agents += share.agents;
+    } else {
+      pieces_.push_back({share.agent, share.agents, share.tasks, task, share.room});
+    }
+    task += share.agents * share.tasks;
   }
 }
 

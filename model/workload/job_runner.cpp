@@ -6,6 +6,7 @@
 #include "engine/demand/validation.hpp"
 #include "model/workload/agent_blocks.hpp"
 #include "model/workload/rule_book.hpp"
+#include "model/workload/whole_jobs.hpp"
 
 namespace meseta {
 
@@ -22,14 +23,6 @@ std::vector<Need> needs_of_demands(const std::vector<Demand>& demands, const Pla
     needs.emplace_back(Need::of(demands[i])).kind = placer.kind(i);
   }
   return needs;
-}
-
-Ref<Resources> with_these_cards(const Resources& resources, const Cards& cards) {
-  Resource gpus = Resource::of(KnownName::Gpus, cards.total());
-  gpus.cards = cards;
-  Resources all = resources;
-  all.add(gpus);
-  return make_ref(std::move(all));
 }
 
 }  // namespace
@@ -154,7 +147,7 @@ void JobRunner::follow_end(Job& job, std::uint32_t task, TaskState state, Calls&
     job.preempted = preempted(task);
     if (job.preempted) ++job.preemptions;
     queue_.stopping(job.entry.id, now());
-    if (blocks_) return kill_whole(job);
+    if (whole_) return kill_whole(job);
     for (std::uint32_t i = 0; i < tasks_of(job); ++i) kill(job.first + i, calls);
   }
 }
@@ -273,12 +266,24 @@ bool JobRunner::start_jobs(bool complete, Calls& calls) {
 
 void JobRunner::launch_jobs(std::span<const JobQueue::Start> starts, bool complete, Calls& calls) {
   std::map<std::uint32_t, std::vector<Ref<TaskInfo>>> by_agent;
-  for (const JobQueue::Start& start : starts) launch_job(start, by_agent);
+  std::vector<Placed> placed;
+  for (const JobQueue::Start& start : starts) {
+    Job& job = jobs_[start.job];
+    begin_job(job);
+    if (blocks_) {
+      run_whole(place_whole(job, start.shares));
+    } else if (whole_) {
+      placed.push_back(place_whole(job, start.shares));
+    } else {
+      launch_tasks(start, by_agent);
+    }
+  }
   if (complete) {
     explain_new_waits();
     undecided_ = false;
     tried_ = true;
   }
+  ask_for_room(std::move(placed), calls);
   for (auto& [agent, tasks] : by_agent) {
     calls.accept(launch_on(held_.take(agent), std::move(tasks), Duration{}));
   }
@@ -287,18 +292,20 @@ void JobRunner::launch_jobs(std::span<const JobQueue::Start> starts, bool comple
 Ref<Resources> JobRunner::resources_of(const Job& job, const JobQueue::Share& share,
                                        std::uint32_t nth) {
   const Ref<Resources>& plain = placer().resources(job.entry.need);
-  return share.cards.empty() ? plain : with_these_cards(*plain, share.cards[nth]);
+  return share.cards.empty() ? plain : with_cards(*plain, share.cards[nth]);
 }
 
-void JobRunner::launch_job(const JobQueue::Start& start,
-                           std::map<std::uint32_t, std::vector<Ref<TaskInfo>>>& by_agent) {
-  Job& job = jobs_[start.job];
+void JobRunner::begin_job(Job& job) {
   leave_queue(job, Stage::Running);
   job.live = tasks_of(job);
   used_ += amounts(job.entry);
   ++running_;
-  if (policy_) policy_->started(replay_.job(start.job), now() - job.since);
-  if (blocks_) return run_whole(job, start.shares);
+  if (policy_) policy_->started(replay_.job(job.entry.id), now() - job.since);
+}
+
+void JobRunner::launch_tasks(const JobQueue::Start& start,
+                             std::map<std::uint32_t, std::vector<Ref<TaskInfo>>>& by_agent) {
+  const Job& job = jobs_[start.job];
   // A task that names no priority would get that of the shape in whose offer it is launched.
   const bool shapes_differ =
       (requests_ || classes().rules() != nullptr) && options().tasks.preemption;

@@ -16,9 +16,9 @@
 // If a task is lost or killed, the other tasks of its job are killed, and the job returns to its
 // place in the queue. If a task fails against its script, the job is stopped for good.
 //
-// With Terms::alone it never answers its offers, and runs the jobs on them itself, each as a whole.
-// The master would only offer the same room to it again. It still learns from the master that an
-// agent is lost.
+// With Terms::whole it runs each job itself, as a whole, in room that the master allots to it. With
+// Terms::alone it does not even answer its offers: the master would only offer the same room to it
+// again. It still learns from the master that an agent is lost.
 #pragma once
 
 #include <cstdint>
@@ -32,6 +32,7 @@
 
 #include "engine/allocator/limits.hpp"
 #include "model/workload/held_offers.hpp"
+#include "model/workload/job_pieces.hpp"
 #include "model/workload/job_policy.hpp"
 #include "model/workload/job_queue.hpp"
 #include "model/workload/load_follower.hpp"
@@ -58,16 +59,23 @@ class JobRunner final : public LoadFollower {
     bool lends = false;      // Its role, or one above it.
     // The time that the messages would take which are left out.
     struct Delays {
-      Duration start;    // From the decision until the tasks run.
-      Duration known;    // From then until the framework knows it.
-      Duration offered;  // From their end until their room is offered.
-      Duration killed;   // From the decision to kill them until the earliest end.
-      Duration dying;    // From then until the latest end.
-      Duration batch;    // Between two offers of their room.
+      Duration start;   // From when it has the room until the tasks run.
+      Duration known;   // From then until the framework knows it.
+      Duration ended;   // From their end until it releases their room.
+      Duration killed;  // From the decision to kill them until the earliest end.
+      Duration dead;    // From then until it releases the first room.
+      Duration dying;   // From then until the latest end.
+      Duration batch;   // Between two offers of their room.
+      // What the master's work adds to `known` on average, for each task and each agent of the job.
+      Duration per_task;
+      Duration per_agent;
     };
-    // Only if the master rescinds no offers but those of lost agents, and would refuse no task.
-    // With `limits` all tasks and all agents must be alike, one agent spare, and none lost.
-    std::optional<Delays> alone = {};
+    // Only if no task can be preempted.
+    std::optional<Delays> whole = {};
+    // Only with `whole`, and if the master rescinds no offers but those of lost agents, and would
+    // refuse no task. With `limits` all tasks and all agents must be alike, one agent spare, and
+    // none lost.
+    bool alone = false;
     bool loses_agents = false;
   };
 
@@ -79,6 +87,7 @@ class JobRunner final : public LoadFollower {
   void rescinded(std::span<const OfferId> offers, Time now, Calls& calls) override;
   void agent_failed(AgentId agent, Time now, Calls& calls) override;
   void executor_failed(const ExecutorFailure& failure, Time now, Calls& calls) override;
+  void allotted(const Allotted& answer, Time now, Calls& calls) override;
   [[nodiscard]] std::string violated() const override;
 
  private:
@@ -111,8 +120,9 @@ class JobRunner final : public LoadFollower {
   void explain_job(const Job& job, Why why);
   bool start_jobs(bool complete, Calls& calls);
   void launch_jobs(std::span<const JobQueue::Start> starts, bool complete, Calls& calls);
-  void launch_job(const JobQueue::Start& start,
-                  std::map<std::uint32_t, std::vector<Ref<TaskInfo>>>& by_agent);
+  void begin_job(Job& job);
+  void launch_tasks(const JobQueue::Start& start,
+                    std::map<std::uint32_t, std::vector<Ref<TaskInfo>>>& by_agent);
 
   // `share` has its cards, and `nth` counts the tasks on one of its agents.
   [[nodiscard]] Ref<Resources> resources_of(const Job& job, const JobQueue::Share& share,
@@ -121,19 +131,35 @@ class JobRunner final : public LoadFollower {
     return replay_.tasks_of(replay_.job(job.entry.id));
   }
 
-  // job_runner_alone.cpp
-  struct Alone;
+  // job_runner_whole.cpp
+  struct Placed;
+  struct Whole;
   void on_begin() override;
   [[nodiscard]] std::uint32_t copies_of(std::uint32_t task) const override;
-  void own(std::uint32_t agent, const Offer& offer, Calls& calls);
-  void disown(std::uint32_t agent);
+  // Jobs can run on the agent from now on; they cannot.
+  void meet(std::uint32_t agent);
+  void give_up(std::uint32_t agent);
   void lose_silent_tasks(std::uint32_t agent, Calls& calls);
   void await_host();
   void silence(std::uint32_t agent);
-  void run_whole(Job& job, std::span<const JobQueue::Share> shares);
+  [[nodiscard]] Placed place_whole(Job& job, std::span<const JobQueue::Share> shares);
+  void run_whole(Placed placed);
   void kill_whole(const Job& job);
   void end_due_jobs(Calls& calls);
+  // Rules no longer count its tasks.
+  void unbook(const Job& job, const JobPieces::Piece& piece);
   void end_tasks(Job& job, std::uint32_t tasks, TaskState state, Calls& calls);
+
+  // job_runner_allotments.cpp
+  void ask_for_room(std::vector<Placed> jobs, Calls& calls);
+  // The tasks of the piece begin to use their agents, or with a sign of -1 they end.
+  [[nodiscard]] AllotmentPart use(const Job& job, const JobPieces::Piece& piece, std::int64_t sign);
+  std::uint32_t take_refused(Placed& placed, const std::set<std::uint32_t>& agents,
+                             TaskState state);
+
+  // job_runner_alone.cpp
+  void own(std::uint32_t agent, const Offer& offer, Calls& calls);
+  void disown(std::uint32_t agent);
   [[nodiscard]] std::uint64_t look_at_blocks(const JobQueue::Job& job, std::vector<Seen>& seen);
 
   // job_runner_limited.cpp
@@ -145,6 +171,7 @@ class JobRunner final : public LoadFollower {
   // job_runner_offers.cpp
   void on_session() override;
   Outlook act(Calls& calls) override;
+  Outlook collect_offers(Calls& calls);
   Time hold_all(Calls& calls);
   Time take_turns(Calls& calls);
   [[nodiscard]] Time next_turn(Time from) const;
@@ -164,9 +191,9 @@ class JobRunner final : public LoadFollower {
   Terms terms_;
   TraceReplay& replay_;
   std::unique_ptr<JobPolicy> policy_;
-  std::shared_ptr<AgentBlocks> blocks_;  // Null unless it is alone. The next three are empty then.
-  std::shared_ptr<Alone> alone_;
+  std::shared_ptr<AgentBlocks> blocks_;  // Null unless it is alone. The next is empty then.
   std::vector<std::vector<std::uint32_t>> agents_of_class_;
+  std::shared_ptr<Whole> whole_;  // Null without Terms::whole. The next is empty then.
   std::set<std::pair<Time, std::uint32_t>> ends_;  // Of the running jobs.
   JobQueue queue_;
   HeldOffers held_;

@@ -47,12 +47,17 @@ void JobRunner::on_session() {
 }
 
 LoadFollower::Outlook JobRunner::act(Calls& calls) {
-  if (job_request_) return ask_for_jobs(calls);
   if (std::exchange(awaits_host_, false)) {
     return {.waits = !queue_.waiting().empty(), .tried = false, .next = now()};
   }
-  Time next = kTimeMax;
   end_due_jobs(calls);
+  Outlook outlook = job_request_ ? ask_for_jobs(calls) : collect_offers(calls);
+  if (!ends_.empty()) outlook.next = std::min(outlook.next, ends_.begin()->first);
+  return outlook;
+}
+
+LoadFollower::Outlook JobRunner::collect_offers(Calls& calls) {
+  Time next = kTimeMax;
   const bool limited_alone = blocks_ && terms_.turns > 0;
   if (limited_alone) ask_for_limit(calls);
   if (calls.subscribed()) {
@@ -68,7 +73,6 @@ LoadFollower::Outlook JobRunner::act(Calls& calls) {
   } else if (requests_) {
     request(calls);
   }
-  if (!ends_.empty()) next = std::min(next, ends_.begin()->first);
   return {.waits = !queue_.waiting().empty(), .tried = tried_ || !calls.subscribed(), .next = next};
 }
 

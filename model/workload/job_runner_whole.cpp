@@ -1,7 +1,6 @@
-// The part of JobRunner that runs jobs on its offers without a master, see Terms::alone.
+// The part of JobRunner that runs jobs as a whole, on its JobHost: see Terms::whole.
 //
-// It has one alarm for a job that is not killed. Its events are the same whether or not the tasks
-// are joined.
+// Its events are the same whether or not the tasks are joined.
 //
 // The host tells it at once if a computer ends, but it acts only when the master knows, too:
 //
@@ -9,172 +8,168 @@
 //            |----------------------------|--------------------------|
 //     its tasks do not end,         it has no room      its tasks are lost, and their
 //     and new ones do not start                         jobs are stopped
+//
+// A new offer counts only if it is alone. Otherwise the master says that the allotment has ended.
 #include <algorithm>
 #include <utility>
 
 #include "model/workload/agent_blocks.hpp"
 #include "model/workload/job_host.hpp"
 #include "model/workload/job_runner.hpp"
+#include "model/workload/whole_jobs.hpp"
 
 namespace meseta {
 
 namespace {
 
-// Bounds the events of a killed job, if the master offers without a pause.
-constexpr Duration kKillStepMin = milliseconds(1);
+// Between two releases of one job. It bounds the events, if the master offers without a pause.
+constexpr Duration kStepMin = milliseconds(1);
 
 }  // namespace
 
-struct JobRunner::Alone {
-  struct Run {
-    JobPieces pieces;  // Those that are still to end, in `state`.
-    Time starts;
-    Time ends = kTimeMax;  // By themselves.
-    TaskState state = TaskState::Finished;
-    Time alarm = kTimeMax;  // When the room of `next_tasks` would be offered.
-    std::uint32_t next_tasks = UINT32_MAX;
-    Duration step = {};  // If they are killed, `step_tasks` more follow each time after this.
-    std::uint32_t step_tasks = 0;
-  };
-  // Tasks whose computer has ended.
-  struct Silent {
-    std::uint32_t job = 0;
-    std::uint32_t tasks = 0;
-    bool started = true;
-  };
-
-  std::map<std::uint32_t, Run> runs;                    // By job.
-  std::set<std::uint32_t> down;                         // Agents, until their next offer.
-  std::map<std::uint32_t, std::vector<Silent>> silent;  // By agent.
-  std::map<AgentId, std::uint32_t> numbers;
-};
-
 void JobRunner::on_begin() {
-  if (!blocks_) return;
-  alone_ = std::make_shared<Alone>();
-  const std::shared_ptr<JobHost> host = census().job_host();
-  if (!host || host->joins_tasks()) replay_.join_tasks();
+  if (!terms_.whole) return;
+  whole_ = std::make_shared<Whole>();
+  const std::shared_ptr<JobHost> host = census().job_host(options().framework);
+  // Rules count single tasks.
+  if (classes().rules() == nullptr && (!host || host->joins_tasks())) replay_.join_tasks();
 }
 
 std::uint32_t JobRunner::copies_of(std::uint32_t task) const {
-  if (!blocks_) return 1;
+  if (!whole_) return 1;
   const TraceJob& job = replay_.job(replay_.job_of(task));
   return job.tasks / replay_.tasks_of(job);
 }
 
-void JobRunner::own(std::uint32_t agent, const Offer& offer, Calls& calls) {
-  lose_silent_tasks(agent, calls);
-  alone_->down.erase(agent);
-  first_try_ = true;
-  alone_->numbers[offer.agent] = agent;
-  blocks_->add(agent, Room::of(offer.resources), held_.agents()[agent].model);
-  const std::uint32_t of = held_.agent_class(agent);
-  if (of >= agents_of_class_.size()) agents_of_class_.resize(of + std::size_t{1});
-  std::vector<std::uint32_t>& agents = agents_of_class_[of];
-  const auto place = std::lower_bound(agents.begin(), agents.end(), agent);
-  if (place == agents.end() || *place != agent) agents.insert(place, agent);
-  if (const std::shared_ptr<JobHost> host = census().job_host()) host->offered(agent, offer.agent);
-  await_host();
+void JobRunner::meet(std::uint32_t agent) {
+  std::vector<bool>& met = whole_->met;
+  if (agent >= met.size()) met.resize(agent + std::size_t{1});
+  if (met[agent] && !terms_.loses_agents && whole_->down.empty()) return;
+  if (!met[agent]) whole_->numbers[held_.id(agent)] = agent;
+  met[agent] = true;
+  whole_->down.erase(agent);
+  if (const std::shared_ptr<JobHost> host = census().job_host(options().framework)) {
+    host->meet(agent, held_.id(agent));
+  }
 }
 
 // A computer may have ended at this instant, or before its offer came. The host's message about it
 // must come before the next decision, so that waits for an alarm at the same instant.
 void JobRunner::await_host() { awaits_host_ = terms_.loses_agents && blocks_; }
 
-void JobRunner::disown(std::uint32_t agent) {
-  if (const std::shared_ptr<JobHost> host = census().job_host()) host->lose(agent);
+void JobRunner::give_up(std::uint32_t agent) {
+  const std::shared_ptr<JobHost> host = census().job_host(options().framework);
+  if (host) host->lose(agent);
   silence(agent);
-  blocks_->clear(agent);
-  std::erase(agents_of_class_[held_.agent_class(agent)], agent);
 }
 
 void JobRunner::agent_failed(AgentId agent, Time now, Calls& calls) {
-  if (!alone_ || !alone_->numbers.contains(agent)) return;
+  if (!whole_ || !whole_->numbers.contains(agent)) return;
   advance(now);
-  lose_silent_tasks(alone_->numbers.at(agent), calls);
+  if (!blocks_) give_up(whole_->numbers.at(agent));
+  lose_silent_tasks(whole_->numbers.at(agent), calls);
   settle(calls);
 }
 
 void JobRunner::lose_silent_tasks(std::uint32_t agent, Calls& calls) {
-  const auto lost = alone_->silent.extract(agent);
+  const auto lost = whole_->silent.extract(agent);
   if (!lost) return;
-  for (const Alone::Silent& some : lost.mapped()) {
+  for (const Whole::Silent& some : lost.mapped()) {
     Job& job = jobs_[some.job];
-    if (!some.started) count_never_started(job.first, some.tasks);
+    const std::uint32_t tasks = some.piece.tasks();
+    unbook(job, some.piece);
+    if (!some.started) count_never_started(job.first, tasks);
     // The agent owes their room, so no job passes another before the stopped jobs have returned.
-    held_.use(agent, queue_.need(job.entry.need), some.tasks);
-    held_.use(agent, queue_.need(job.entry.need), -std::int64_t{some.tasks});
-    end_tasks(job, some.tasks, TaskState::Lost, calls);
+    if (blocks_) held_.use(agent, queue_.need(job.entry.need), tasks);
+    held_.use(agent, queue_.need(job.entry.need), -std::int64_t{tasks});
+    end_tasks(job, tasks, TaskState::Lost, calls);
   }
 }
 
 void JobRunner::silence(std::uint32_t agent) {
-  if (!alone_->down.insert(agent).second) return;
+  if (!whole_->down.insert(agent).second) return;
   const std::set<std::uint32_t> one{agent};
-  for (auto& [job, run] : alone_->runs) {
+  for (auto& [job, run] : whole_->runs) {
     for (const JobPieces::Piece& piece : run.pieces.take_out(one)) {
-      alone_->silent[agent].push_back({.job = job, .tasks = piece.tasks()});
+      whole_->silent[agent].push_back({.job = job, .piece = piece});
     }
   }
 }
 
 void JobRunner::executor_failed(const ExecutorFailure& failure, Time, Calls&) {
-  if (alone_) silence(alone_->numbers.at(failure.agent));
+  if (!whole_) return;
+  const std::uint32_t agent = whole_->numbers.at(failure.agent);
+  for (Whole::Asked& asked : whole_->asked) asked.failed.insert(agent);
+  silence(agent);
 }
 
-void JobRunner::run_whole(Job& job, std::span<const JobQueue::Share> shares) {
-  const Terms::Delays delays = terms_.alone.value_or(Terms::Delays{});
-  const std::uint32_t id = job.entry.id;
+JobRunner::Placed JobRunner::place_whole(Job& job, std::span<const JobQueue::Share> shares) {
   job.live = job.entry.tasks;
-  std::vector<Ref<TaskInfo>> tasks;
-  tasks.reserve(tasks_of(job));
+  Placed placed{.job = job.entry.id, .pieces = JobPieces(shares), .tasks = {}};
+  placed.tasks.reserve(tasks_of(job));
   const std::uint32_t end = job.first + tasks_of(job);
   std::uint32_t task = job.first;
   for (const JobQueue::Share& share : shares) {
     for (std::uint32_t i = 0; i < share.agents * share.tasks && task < end; ++i, ++task) {
-      tasks.push_back(launch(task, held_.id(share.agent + i / share.tasks),
-                             resources_of(job, share, i % share.tasks)));
+      placed.tasks.push_back(launch(task, held_.id(share.agent + i / share.tasks),
+                                    resources_of(job, share, i % share.tasks)));
       await_no_update(task);
     }
   }
-  Alone::Run& run = alone_->runs[id] = {JobPieces(shares), now() + delays.start};
-  if (const std::shared_ptr<JobHost> host = census().job_host()) {
-    host->run(id, run.pieces, std::move(tasks), delays.start);
+  return placed;
+}
+
+void JobRunner::run_whole(Placed placed) {
+  const Terms::Delays delays = terms_.whole.value_or(Terms::Delays{});
+  const std::uint32_t id = placed.job;
+  const Job& job = jobs_[id];
+  Whole::Run& run = whole_->runs[id] = {std::move(placed.pieces), now() + delays.start};
+  if (const std::shared_ptr<JobHost> host = census().job_host(options().framework)) {
+    host->run(id, run.pieces, std::move(placed.tasks), delays.start);
   }
-  std::uint32_t starting = job.entry.tasks;
-  for (const JobPieces::Piece& piece : run.pieces.take_out(alone_->down)) {
-    alone_->silent[piece.agent].push_back({.job = id, .tasks = piece.tasks(), .started = false});
+  std::uint32_t starting = run.pieces.tasks();
+  Duration known = delays.known + delays.per_task * starting;
+  for (const JobPieces::Piece& piece : run.pieces.all()) {
+    known = known + delays.per_agent * piece.agents;
+  }
+  for (const JobPieces::Piece& piece : run.pieces.take_out(whole_->down)) {
+    whole_->silent[piece.agent].push_back({.job = id, .piece = piece, .started = false});
     starting -= piece.tasks();
   }
-  count_starts(job.first, starting, delays.start + delays.known);
+  count_starts(job.first, starting, delays.start + known);
   const TaskScript its = script(job.first);
   if (its.outcome == TaskScript::Outcome::Hang) return;
   if (its.outcome == TaskScript::Outcome::Fail) run.state = TaskState::Failed;
   run.ends = run.starts + its.runs;
-  run.alarm = run.ends + delays.offered;
+  run.alarm = run.ends + delays.ended;
+  // Tasks end some milliseconds apart, and the master offers the room of the first at once.
+  if (!blocks_) run.next_tasks = 1;
+  run.step = kStepMin;
   ends_.emplace(run.alarm, id);
 }
 
 // Killed tasks end one after the other, and the job returns to the queue after the last. So the
 // first waiting job can take the room that is offered until then, as it does with a master.
 void JobRunner::kill_whole(const Job& job) {
-  const auto found = alone_->runs.find(job.entry.id);
-  if (found == alone_->runs.end()) return;
-  const Terms::Delays delays = terms_.alone.value_or(Terms::Delays{});
-  Alone::Run& run = found->second;
+  const auto found = whole_->runs.find(job.entry.id);
+  if (found == whole_->runs.end()) return;
+  const Terms::Delays delays = terms_.whole.value_or(Terms::Delays{});
+  Whole::Run& run = found->second;
   const std::int64_t gaps = std::int64_t{run.pieces.tasks()} + 1;
+  // An agent reports the end only after the start is acknowledged.
+  const Time earliest = blocks_ ? run.starts : run.starts + delays.known * 2;
   const Time dead =
-      std::max(now() + delays.killed + options().tasks.grace + delays.dying / gaps, run.starts);
+      std::max(now() + delays.killed + options().tasks.grace + delays.dying / gaps, earliest);
   if (run.ends <= dead) return;
   ends_.erase({run.alarm, job.entry.id});
   run.state = TaskState::Killed;
-  run.alarm = dead + delays.known;
+  run.alarm = dead + delays.dead;
   run.next_tasks = 1;
-  run.step = std::max(delays.batch, kKillStepMin);
+  run.step = std::max(delays.batch, kStepMin);
   run.step_tasks = static_cast<std::uint32_t>(
       std::max<std::int64_t>(gaps * std::min(run.step, delays.dying).ns / delays.dying.ns, 1));
   ends_.emplace(run.alarm, job.entry.id);
-  if (const std::shared_ptr<JobHost> host = census().job_host()) {
+  if (const std::shared_ptr<JobHost> host = census().job_host(options().framework)) {
     host->kill(job.entry.id, dead - now());
   }
 }
@@ -182,24 +177,36 @@ void JobRunner::kill_whole(const Job& job) {
 void JobRunner::end_due_jobs(Calls& calls) {
   while (!ends_.empty() && ends_.begin()->first <= now()) {
     const std::uint32_t id = ends_.extract(ends_.begin()).value().second;
-    Alone::Run& run = alone_->runs.at(id);
+    Whole::Run& run = whole_->runs.at(id);
     const TaskState state = run.state;
     std::uint32_t tasks = 0;
+    EndAllotment ended;
     for (const JobPieces::Piece& piece : run.pieces.take_first(run.next_tasks)) {
-      blocks_->release(piece.agent, piece.agents, piece.room);
       tasks += piece.tasks();
+      unbook(jobs_[id], piece);
+      if (blocks_) {
+        blocks_->release(piece.agent, piece.agents, piece.room);
+      } else {
+        ended.parts.push_back(use(jobs_[id], piece, -1));
+      }
     }
+    if (!ended.parts.empty()) calls.end_allotment(std::move(ended));
     if (run.pieces.all().empty()) {
-      alone_->runs.erase(id);
+      whole_->runs.erase(id);
     } else {
       run.next_tasks = run.step_tasks;
       run.alarm = run.alarm + run.step;
       ends_.emplace(run.alarm, id);
     }
     if (tasks == 0) continue;
-    changed_ = limited_.released = true;
+    if (blocks_) changed_ = limited_.released = true;
     end_tasks(jobs_[id], tasks, state, calls);
   }
+}
+
+void JobRunner::unbook(const Job& job, const JobPieces::Piece& piece) {
+  if (classes().rules() == nullptr) return;
+  for (std::uint32_t i = 0; i < piece.tasks(); ++i) forget(job.first + piece.task + i);
 }
 
 void JobRunner::end_tasks(Job& job, std::uint32_t tasks, TaskState state, Calls& calls) {
@@ -208,33 +215,13 @@ void JobRunner::end_tasks(Job& job, std::uint32_t tasks, TaskState state, Calls&
   follow_end(job, job.first, state, calls);
   if (job.live > 0) return;
   // If all its tasks were lost, its alarm is still to come.
-  if (const auto run = alone_->runs.extract(job.entry.id)) {
+  if (const auto run = whole_->runs.extract(job.entry.id)) {
     ends_.erase({run.mapped().alarm, job.entry.id});
   }
-  for (std::uint32_t i = 0; i < tasks_of(job); ++i) forget(job.first + i);
-  retire(job);
-}
-
-// Returns the number of tasks that fit.
-std::uint64_t JobRunner::look_at_blocks(const JobQueue::Job& job, std::vector<Seen>& seen) {
-  const Need& need = queue_.need(job.need);
-  std::uint64_t copies = 0;
-  for (const JobQueue::Agent& block : blocks_->all()) {
-    if (!need.accepts(block.model)) continue;
-    copies += std::uint64_t{block.count} * block.free.copies(need, job.tasks);
-    const Obstacle lack = block.free.lack(need);
-    if (block.count == 1) {
-      if (held_.has(block.first)) seen.push_back({held_.agent_class(block.first), lack});
-      continue;
-    }
-    for (std::uint32_t of = 0; of < agents_of_class_.size(); ++of) {
-      const std::vector<std::uint32_t>& agents = agents_of_class_[of];
-      const auto from = std::lower_bound(agents.begin(), agents.end(), block.first);
-      const auto to = std::lower_bound(from, agents.end(), block.first + block.count);
-      seen.push_back({of, lack, static_cast<std::uint32_t>(to - from)});
-    }
+  if (classes().rules() == nullptr) {
+    for (std::uint32_t i = 0; i < tasks_of(job); ++i) forget(job.first + i);
   }
-  return copies;
+  retire(job);
 }
 
 }  // namespace meseta

@@ -94,7 +94,7 @@ class LoadFollower : public SchedulerPolicy, public Invariants, private Submissi
   void count_never_started(std::uint32_t task, std::uint32_t tasks);
   void count_ends(TaskState state, std::uint32_t tasks);
   void forget(std::uint32_t task);  // It is no longer live. Its end is counted apart.
-  [[nodiscard]] const Census& census() const { return census_; }
+  [[nodiscard]] Census& census() const { return census_; }
   // The load can submit the task again.
   void hand_back(std::uint32_t task, TaskState state) { load_->ended(task, state, now_, *this); }
   void hand_back_preempted(std::uint32_t task);

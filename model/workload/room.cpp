@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <utility>
 
 #include "engine/base/check.hpp"
 
@@ -74,6 +75,25 @@ Obstacle Room::lack(const Need& need) const {
   if (need.mem > 0 && mem / need.mem < tasks) return Obstacle::NoMem;
   if (need.disk > 0 && disk / need.disk < tasks) return Obstacle::NoOther;
   return Obstacle::NoGpuCard;
+}
+
+Resources times(const Resources& one, std::uint32_t tasks) {
+  Resources all;
+  Resources doubled = one;
+  for (; tasks > 0; tasks /= 2) {
+    if (tasks % 2 == 1) all.add(doubled);
+    if (tasks > 1) doubled.add(Resources(doubled));
+  }
+  return all;
+}
+
+Ref<Resources> with_cards(Resources resources, const Cards& cards) {
+  if (!cards.empty()) {
+    Resource gpus = Resource::of(KnownName::Gpus, cards.total());
+    gpus.cards = cards;
+    resources.add(gpus);
+  }
+  return make_ref(std::move(resources));
 }
 
 }  // namespace meseta

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <vector>
 
+#include "engine/base/ref.hpp"
 #include "engine/base/text.hpp"
 #include "engine/resources/resources.hpp"
 #include "model/workload/demand.hpp"
@@ -47,5 +48,9 @@ struct Room {
   // What is missing for one more task than fits.
   [[nodiscard]] Obstacle lack(const Need& need) const;
 };
+
+// The resources of so many tasks that each take `one`.
+[[nodiscard]] Resources times(const Resources& one, std::uint32_t tasks);
+[[nodiscard]] Ref<Resources> with_cards(Resources resources, const Cards& cards);
 
 }  // namespace meseta

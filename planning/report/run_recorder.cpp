@@ -98,6 +98,10 @@ void RunRecorder::left_unplaced(const Census::Wait& wait) {
   wished_.push_back({{.framework = wait.framework, .name = wait.task}, std::nullopt, wait.demand});
 }
 
+void RunRecorder::refused(std::uint32_t framework, const TaskInfo& task, TaskState state) {
+  refused_.push_back({framework, task, state});
+}
+
 void RunRecorder::take_notes(Duration now) {
   for (const auto& [task, wish, demand] : wished_) {
     if (wish == Census::Wish::Submitted) {
@@ -110,6 +114,11 @@ void RunRecorder::take_notes(Duration now) {
   }
   for (const auto& [kind, framework, length] : waited_) {
     recording_.add_wait(kind, framework, length, now);
+  }
+  for (const auto& [framework, task, state] : std::exchange(refused_, {})) {
+    const TaskLedger::Key key{.framework = framework, .name = task.name};
+    ledger_.request(key, task, now);
+    ledger_.abandon(key, record_state(state), now);
   }
   wished_.clear();
   waited_.clear();

@@ -57,6 +57,7 @@ class RunRecorder {
   void wished(std::uint32_t framework, const Text& task, Census::Wish wish);
   void waited(Recording::Wait kind, std::uint32_t framework, Duration length);
   void left_unplaced(const Census::Wait& wait);
+  void refused(std::uint32_t framework, const TaskInfo& task, TaskState state);
 
   // What agents do: see TaskLedger.
   void place(std::uint32_t agent, FrameworkId framework, const TaskInfo& task, Time now);
@@ -79,6 +80,11 @@ class RunRecorder {
     TaskLedger::Key task;
     std::optional<Census::Wish> wish;  // Without: it was not placed, and had this demand.
     std::uint32_t demand = 0;
+  };
+  struct Refused {
+    std::uint32_t framework;
+    TaskInfo task;
+    TaskState state;
   };
   struct Waited {
     Recording::Wait kind;
@@ -111,6 +117,7 @@ class RunRecorder {
   std::unique_ptr<OutputFile> job_tasks_file_;
   std::unique_ptr<OutputFile> trace_file_;
   std::optional<TraceEvents> trace_;
+  std::vector<Refused> refused_;
 };
 
 }  // namespace cli

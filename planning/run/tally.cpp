@@ -143,11 +143,20 @@ void Tally::on_wish(std::uint32_t framework, const Text& task, Wish wish) {
   if (recorder_ != nullptr) recorder_->wished(framework, task, wish);
 }
 
+void Tally::on_refusal(std::uint32_t framework, const TaskInfo& task, TaskState state) {
+  if (recorder_ != nullptr) recorder_->refused(framework, task, state);
+}
+
 void Tally::on_wait(const Wait& wait) {
   if (recorder_ != nullptr && !wait.launched) recorder_->left_unplaced(wait);
   const std::string why = reason(wait);
   const auto name_of = [&wait](std::uint32_t nth) {
-    return wait.tasks == 1 ? wait.task : Text(wait.task.str() + '.' + std::to_string(nth));
+    if (wait.tasks == 1) return wait.task;
+    // The number of a later attempt comes last.
+    std::string name = wait.task.str();
+    const std::size_t mark = name.find_last_not_of("0123456789");
+    const bool again = mark != std::string::npos && mark + 1 < name.size() && name[mark] == '~';
+    return Text(name.insert(again ? mark : name.size(), '.' + std::to_string(nth)));
   };
   Group& group = groups_[why];
   if (group.tasks == 0 || wait.waited > group.max) {

@@ -94,6 +94,7 @@ class Tally final : public Census {
   void on_wish(std::uint32_t framework, const Text& task, Wish wish) override;
   void on_launches(std::uint32_t framework, Duration waited, std::uint32_t tasks) override;
   void on_starts(std::uint32_t framework, Duration latency, std::uint32_t tasks) override;
+  void on_refusal(std::uint32_t framework, const TaskInfo& task, TaskState state) override;
   [[nodiscard]] std::string reason(const Wait& wait) const;
   void fill_waits(Summary& summary, std::span<const std::string> class_names) const;
 

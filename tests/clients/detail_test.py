@@ -262,7 +262,7 @@ class LostAgentsOfWideJobs(JobCase):
         out, history = os.path.join(self.folder, "out"), os.path.join(self.folder, "h.bin")
         plain, reported = self.summary(scenario, *LIGHT, "--history", history), self.summary(scenario, *LIGHT, "--out", out)
         self.assertGreater(plain["tasks"]["lost"], 0)
-        for part in "tasks", "jobs", "utilization", "launch_latency_ms", "digest":
+        for part in "tasks", "jobs", "utilization", "launch_latency_ms", "pending_reasons", "digest":
             self.assertEqual(reported[part], plain[part])
         with open(os.path.join(out, "job_tasks.csv"), encoding="utf-8") as file:
             self.assertEqual(len(list(csv.DictReader(file))), plain["tasks"]["submitted"])
@@ -293,34 +293,131 @@ class WideJobsUnderALimit(JobCase):
         self.assertLess(long, short + 10)
 
 
-class JobsThroughTheMaster(JobCase):
-    def test_a_run_says_why_its_jobs_are_not_placed_as_a_whole(self) -> None:
-        hpc = {"name": "hpc", "trace": {"start": "easy"}}
-        limited = {"frameworks": [{**hpc, "role": "hpc"}], "policy": {"quotas": [{"role": "hpc", "limits": "cpus:8"}]}}
-        two = [{"name": "node", "count": 2, "resources": "cpus:8;mem:8192"}]
-        for more, words in [
-                (limited, "the scenario has a quota limit and several classes of agents"),
-                ({**limited, "cluster": two, "faults": [{"at": "1m", "kind": "lose", "agents": "node"}]},
-                 "the scenario has a quota limit and faults"),
-                ({**limited, "cluster": [{**two[0], "count": 1}]}, "the scenario has a quota limit that leaves no agent spare"),
-                ({**limited, "cluster": two}, None),
-                ({"frameworks": [hpc, {**hpc, "name": "other"}]}, "the scenario has more than one framework"),
-                ({"policy": {"offer_timeout": "1m"}}, "the scenario has policy.offer_timeout"),
-                ({"policy": {"max_offer": "cpus:2;mem:4096"}}, "the scenario has policy.max_offer"),
-                ({"policy": {"quotas": [{"role": "web", "guarantees": "cpus:4"}]}}, "the scenario has a guarantee in policy.quotas"),
-                ({"network": {"clocks": {"drift_ppm_max": 10}}}, "the scenario has drifting clocks"),
-                ({}, None),
-                ({"frameworks": [{**hpc, "trace": {"start": "apart"}}]}, None)]:
+class LostAgentsOfAllottedJobs(LostAgentsOfWideJobs):
+    """With an offer timeout the framework cannot keep its offers."""
+
+    def logged(self, rows: list[tuple[int, int, int, int]], start: str = "easy", **more: object) -> Fields:
+        return super().logged(rows, start, policy={"offer_timeout": "1d"}, **more)
+
+    def test_the_room_of_an_agent_that_returns_at_once_is_not_used_twice(self) -> None:
+        scenario = self.logged([(0, 900, 32, 1), (0, 900, 32, 1)], faults=self.lost("0s", "1ms", "node"))
+        for seed in range(1, 21):
+            with self.subTest(seed):
+                run = self.summary(scenario, *LIGHT, "--seed", str(seed), "--out", os.path.join(self.folder, str(seed)))
+                self.assertEqual((run["tasks"]["finished"], run["violations"]), (64, []))
+
+
+class AllottedJobs(JobCase):
+    """Jobs whose room the master allots."""
+
+    HPC = {"name": "hpc", "role": "hpc", "trace": {"start": "easy"}}
+    OTHER = {"name": "other", "role": "other", "trace": {"start": "fcfs"}}
+    ETL: Fields = {"name": "etl", "batch": {"tasks": 100, "task": {"resources": "cpus:1;mem:64"}, "duration": "1h"}}
+
+    def agrees(self, scenario: Fields) -> Any:
+        """Races of messages decide between frameworks, so it compares several seeds."""
+        full, light = ([self.summary(scenario, "--seed", str(seed), *detail) for seed in range(1, 5)] for detail in ((), LIGHT))
+        for run in light:
+            self.assertGreater(run["messages"]["allot"], 0)
+            self.assertEqual(run["violations"], [])
+            for state in "finished", "failed", "error", "pending":
+                self.assertEqual(run["tasks"][state], full[0]["tasks"][state], state)
+        for group, figure, slack in ("job_waiting_ms", "mean", 20), ("waiting_ms", "mean", 20), ("utilization", "cpus", 0):
+            truth, values = ([run[group][figure] for run in runs] for runs in (full, light))
+            mean = statistics.mean(truth)
+            self.assertAlmostEqual(statistics.mean(values), mean, delta=max(mean / 100, slack, max(truth) - min(truth)), msg=group)
+        return light[0]
+
+    def test_a_job_needs_three_calls_however_wide_it_is(self) -> None:
+        def run(wide: int) -> Any:
+            scenario = self.logged([(1000 * i, 900, wide, 1) for i in range(20)], frameworks=[self.HPC, self.OTHER])
+            scenario["cluster"] = [{"name": "node", "count": 1000, "resources": "cpus:2;mem:4096"}]
+            return self.summary(scenario, *LIGHT)
+        narrow, wide = run(2), run(1000)
+        self.assertEqual([wide["messages"][kind] for kind in ("allot", "end_allotment", "accept", "update")], [40, 80, 0, 0])
+        self.assertLess(wide["events"], narrow["events"] + 20 * 40)
+        self.assertEqual(wide["tasks"]["finished"], 40000)
+
+    def test_jobs_share_the_cluster_as_in_full_detail(self) -> None:
+        limits = [{"role": "hpc", "limits": "cpus:40"}, {"role": "other", "limits": "cpus:30"}]
+        cases: list[Fields] = [{"frameworks": [self.HPC, self.OTHER]}, {"frameworks": [self.HPC, self.ETL]},
+                               {"frameworks": [self.HPC, self.OTHER], "policy": {"quotas": limits}}]
+        for case in cases:
+            with self.subTest(case):
+                self.agrees({**self.drawn(1), **case})
+
+    def test_the_master_decides_what_is_offered(self) -> None:
+        for policy in ({"quotas": [{"role": "web", "guarantees": "cpus:4"}]}, {"max_offer": "cpus:2;mem:4096"},
+                       {"offers_on_release": False}, {"offer_timeout": "10m"}):
+            with self.subTest(policy):
+                self.assertEqual(self.agrees(self.drawn(2, policy=policy, duration="2d"))["messages"]["accept"], 0)
+
+    def test_jobs_obey_rules(self) -> None:
+        apart = {"name": "apart", "labels": {"app": "x"}, "anti_affinity": [{"tasks": ["app == x"], "per": "hostname"}]}
+        scenario = self.logged([(0, 100, 10, 1), (1, 100, 10, 1)], rules=[apart], frameworks=[{**self.HPC, "rules": "apart"}])
+        self.assertEqual(self.agrees(scenario)["tasks"]["running_max"], 10)
+
+    def test_rules_count_no_task_that_has_ended(self) -> None:
+        apart = {"name": "apart", "labels": {"app": "x"}, "anti_affinity": [{"tasks": ["app == x"], "per": "hostname"}]}
+        etl = {"name": "etl", "rules": "apart", "batch": {**self.ETL["batch"], "tasks": 15, "start": "30s"}}
+        self.agrees(self.logged([(0, 100, 16, 1)], rules=[apart], frameworks=[{**self.HPC, "rules": "apart"}, etl], duration="150s",
+                                faults=[{"at": "95s", "kind": "lose", "agents": "node-0000"}]))
+
+    def test_stages_that_start_together_are_placed_as_a_whole(self) -> None:
+        stage = {"name": "map", "tasks": 40, "task": {"resources": "cpus:1"}, "duration": {"exponential": {"mean": "10m"}}}
+        stages = {"name": "flow", "stages_start": "easy", "stages": [stage, {**stage, "name": "reduce", "after": ["map"]}]}
+        self.assertEqual(self.alike(self.logged([], traces=[], frameworks=[stages]))["messages"]["allot"], 2)
+
+    def test_a_drifting_clock_lets_no_jobs_overlap(self) -> None:
+        scenario = self.logged([(i, 9000, 64, 1) for i in range(3)], network={"clocks": {"drift_ppm_max": 5000}})
+        self.assertEqual(self.agrees(scenario)["tasks"]["running_max"], 64)
+
+    def test_jobs_preempt(self) -> None:
+        urgent = {**self.HPC, "priority": 5, "offers": "on_demand", "trace": {"start": "fcfs"}}
+        policy = {"preemption": True, "quotas": [{"role": "hpc", "priority_max": 5}]}
+        run = self.agrees(self.logged([(100, 100, 40, 1)], frameworks=[urgent, self.ETL], policy=policy))
+        self.assertEqual(run["tasks"]["lost"], 40)
+
+    def test_a_report_has_the_tasks_that_the_master_refuses(self) -> None:
+        nobody = {"run_tasks": [{"principals": {"type": "NONE"}, "users": {"type": "ANY"}}]}
+        scenario = self.logged([(0, 100, 10, 1)], policy={"acls": nobody})
+        self.assertEqual(self.agrees(scenario)["tasks"]["error"], 10)
+
+        def rows(name: str, *detail: str) -> list[tuple[str, str]]:
+            self.summary(scenario, "--out", os.path.join(self.folder, name), *detail)
+            with open(os.path.join(self.folder, name, "jobs.csv"), encoding="utf-8") as file:
+                return [(row["profile"], row["final_state"]) for row in csv.DictReader(file)]
+        self.assertEqual(rows("light", *LIGHT), rows("full"))
+
+    def test_a_job_runs_again_if_an_offer_timed_out_on_the_way(self) -> None:
+        scenario = self.logged([(10 * i, 1, 64, 1) for i in range(30)], policy={"offer_timeout": "1s"}, network={"latency": "200ms"},
+                               duration="1h")
+        run = self.summary(scenario, *LIGHT)
+        self.assertGreater(run["tasks"]["lost"], 0)
+        self.assertEqual((run["tasks"]["finished"], run["violations"]), (30 * 64, []))
+
+    def test_the_launch_latency_has_the_work_of_the_master(self) -> None:
+        for policy in {}, {"offer_timeout": "1d"}:
+            with self.subTest(policy):
+                scenario = self.logged([(10, 1000, 16000, 1)], policy=policy)
+                scenario["cluster"] = [{"name": "node", "count": 1000, "resources": "cpus:16;mem:16384"}]
+                self.assertGreater(self.alike(scenario)["launch_latency_ms"]["mean"], 200)
+
+    def test_a_run_says_why_jobs_are_not_placed_as_a_whole(self) -> None:
+        urgent = {**self.ETL, "role": "etl", "offers": "on_demand", "priority": 5}
+        cases: list[tuple[Fields, str]] = [
+            ({"frameworks": [self.HPC, urgent], "policy": {"preemption": True, "quotas": [{"role": "etl", "priority_max": 5}]}},
+             "single tasks can be preempted for framework 'etl'"),
+            ({"frameworks": [self.HPC, {**urgent, "priority": 0}],
+              "policy": {"preemption": True, "quotas": [{"role": "etl", "guarantees": "cpus:4", "lend": True}]}},
+             "single tasks can be preempted for the loan of role 'etl'")]
+        for more, words in cases:
             with self.subTest(words):
-                path = self.write("s.yaml", json.dumps({"name": "s", **self.logged([(0, 10, 8, 1)], "easy", **more)}))
+                path = self.write("s.yaml", json.dumps({"name": "s", **self.logged([(0, 10, 8, 1)]), **more}))
                 self.assertEqual(attempt("run", path).stderr, "")
                 done = attempt("run", path, "--json", *LIGHT)
-                self.assertEqual(done.returncode, 0)
-                if words is None:
-                    self.assertEqual(done.stderr, "")
-                    continue
-                self.assertRegex(done.stderr, f"^meseta: warning: .*parallel jobs are not placed as a whole, because {words};.*\n$")
-                self.assertGreater(json.loads(done.stdout)["messages"]["accept"], 0)
+                self.assertRegex(done.stderr, f"^meseta: warning: .*of framework 'hpc' are not placed as a whole, because {words};.*\n$")
+                self.assertEqual(json.loads(done.stdout)["messages"]["allot"], 0)
 
 
 if __name__ == "__main__":
