@@ -142,9 +142,10 @@ void JobRunner::run_whole(Placed placed) {
   if (its.outcome == TaskScript::Outcome::Fail) run.state = TaskState::Failed;
   run.ends = run.starts + its.runs;
   run.alarm = run.ends + delays.ended;
-  // Tasks end some milliseconds apart, and the master offers the room of the first at once.
+  // Tasks end some milliseconds apart. The master offers the room of the first at once, and the
+  // rest a batch later. The answers to the first offer must not queue behind the rest.
   if (!blocks_) run.next_tasks = 1;
-  run.step = kStepMin;
+  run.step = std::max(delays.batch - delays.known, kStepMin);
   ends_.emplace(run.alarm, id);
 }
 
