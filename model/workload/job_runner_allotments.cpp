@@ -57,7 +57,7 @@ void JobRunner::allotted(const Allotted& answer, Time now, Calls& calls) {
     }
     Job& job = jobs_[placed.job];
     const std::uint32_t tasks = take_refused(placed, agents, state);
-    // A later call may have met the agent's next computer, but this room is on the one that ended.
+    // These agents were lost after the call. Even if they are back, the tasks do not start there.
     for (const JobPieces::Piece& piece : JobPieces(placed.pieces).take_out(asked.failed)) {
       give_up(piece.agent);
     }
