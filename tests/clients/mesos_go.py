@@ -2,6 +2,7 @@
 
 import atexit
 import functools
+import json
 import os
 import re
 import shutil
@@ -18,6 +19,10 @@ GOPATH = "/usr/share/gocode"
 # Without optimisation and debug information its generated code compiles in a fraction of the time.
 QUICKLY = ("-gcflags=github.com/...=-N -l -dwarf=false", "-ldflags=-s -w")
 
+# When a v0 driver stops a transport, as after each authentication, its reader can get an error that it does not expect, and panics.
+# A race in the driver decides that. This file joins its package, and gives the reader the error that it expects. No message changes.
+STOPS_QUIETLY = "package messenger\n\nfunc init() { errTerminal = discardOnStopError }\n"
+
 
 @functools.cache
 def scratch() -> str:
@@ -32,12 +37,24 @@ def go_cache() -> str:
 
 
 @functools.cache
+def go_flags() -> str:
+    """The value of GOFLAGS, for any user."""
+    added, overlay = Path(scratch(), "stops_quietly.go"), Path(scratch(), "overlay.json")
+    added.write_text(STOPS_QUIETLY)
+    overlay.write_text(json.dumps({"Replace": {f"{GOPATH}/src/github.com/mesos/mesos-go/api/v0/messenger/{added.name}": str(added)}}))
+    for path in (added, overlay, overlay.parent):
+        path.chmod(0o755)
+    return f"-overlay={overlay}"
+
+
+@functools.cache
 def go_program(source: str) -> str:
     need_package(shutil.which("go"), "golang-go")
     need_package(os.path.isdir(GOPATH + "/src/github.com/mesos/mesos-go"), "golang-github-mesos-mesos-go-dev")
     program = f"{scratch()}/{Path(source).stem}"
     subprocess.run(["go", "build", *QUICKLY, "-o", program, source], check=True,
-                   env={"GOGC": "400", **os.environ, "GOCACHE": go_cache(), "GOPATH": GOPATH, "GO111MODULE": "off"})
+                   env={"GOGC": "400", **os.environ, "GOCACHE": go_cache(), "GOPATH": GOPATH, "GO111MODULE": "off",
+                        "GOFLAGS": go_flags()})
     return program
 
 

@@ -19,7 +19,7 @@ import jvm
 from cluster import free_port
 from commands import make_packages, run
 from docs_test import NOBODY, check_page
-from mesos_go import QUICKLY, go_cache, go_program
+from mesos_go import QUICKLY, go_cache, go_flags, go_program
 from store_servers import ZooKeeper
 
 BUILD = Path(sys.argv[1]).resolve()
@@ -68,7 +68,7 @@ class Guides(unittest.TestCase):
         self.addCleanup(zookeeper.close)
         own = {"2181": zookeeper.port, "5051": free_port(), "5060": free_port(), "go build": f"go build {shlex.join(QUICKLY)}"}
         self.follow("docs/mesos/v0.md", ["meseta"], 24, lambda text: re.sub("|".join(own), lambda old: str(own[old[0]]), text),
-                    GOCACHE=cache)
+                    GOCACHE=cache, GOFLAGS=go_flags())
 
 
 if __name__ == "__main__":
