@@ -28,18 +28,36 @@ std::uint32_t HeldOffers::add(const Offer& offer) {
     if (classes_.rules() != nullptr) rooms_[agent].site = classes_.rules()->site(offer.agent);
   }
   book.offers.push_back({offer.id, Room::of(offer.resources)});
-  agent_of_[offer.id] = agent;
+  list({offer.id, agent});
   rooms_[agent].free.add(book.offers.back().room);
   rooms_[agent].spare = {};
   review(agent);
   return agent;
 }
 
+void HeldOffers::list(Listed offer) {
+  if (listed_.size() > 2 * count_) {
+    std::erase_if(listed_, [this](const Listed& one) { return !holds(one); });
+  }
+  // The ids of one master grow, so its place is nearly always the end.
+  auto place = listed_.end();
+  while (place != listed_.begin() && offer.id < (place - 1)->id) --place;
+  listed_.insert(place, offer);
+  ++count_;
+}
+
+bool HeldOffers::holds(const Listed& offer) const {
+  const std::vector<Held>& offers = books_[offer.agent].offers;
+  return std::any_of(offers.begin(), offers.end(),
+                     [&](const Held& one) { return one.id == offer.id; });
+}
+
 std::optional<std::uint32_t> HeldOffers::rescind(OfferId offer) {
-  const auto found = agent_of_.find(offer);
-  if (found == agent_of_.end()) return std::nullopt;
-  const std::uint32_t agent = found->second;
-  agent_of_.erase(found);
+  const auto found = std::partition_point(listed_.begin(), listed_.end(),
+                                          [&](const Listed& one) { return one.id < offer; });
+  if (found == listed_.end() || found->id != offer || !holds(*found)) return std::nullopt;
+  const std::uint32_t agent = found->agent;
+  --count_;
   std::vector<Held>& offers = books_[agent].offers;
   const auto held =
       std::find_if(offers.begin(), offers.end(), [&](const Held& one) { return one.id == offer; });
@@ -57,10 +75,8 @@ std::vector<OfferId> HeldOffers::take(std::uint32_t agent) {
 }
 
 void HeldOffers::take(std::uint32_t agent, std::vector<OfferId>& ids) {
-  for (const Held& held : books_[agent].offers) {
-    ids.push_back(held.id);
-    agent_of_.erase(held.id);
-  }
+  for (const Held& held : books_[agent].offers) ids.push_back(held.id);
+  count_ -= books_[agent].offers.size();
   books_[agent].offers.clear();
   JobQueue::Agent& room = rooms_[agent];
   if (room.free.cpus == 0) room.spare.add(room.free);
@@ -70,8 +86,11 @@ void HeldOffers::take(std::uint32_t agent, std::vector<OfferId>& ids) {
 
 std::vector<OfferId> HeldOffers::take_all() {
   std::vector<OfferId> all;
-  all.reserve(agent_of_.size());
-  while (!agent_of_.empty()) take(agent_of_.begin()->second, all);
+  all.reserve(count_);
+  for (const Listed& offer : listed_) {
+    if (holds(offer)) take(offer.agent, all);
+  }
+  listed_.clear();
   return all;
 }
 

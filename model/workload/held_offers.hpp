@@ -7,7 +7,6 @@
 #pragma once
 
 #include <cstdint>
-#include <map>
 #include <optional>
 #include <span>
 #include <vector>
@@ -33,7 +32,7 @@ class HeldOffers {
   // So many tasks begin to use the agent. Negative: they have ended.
   void use(std::uint32_t agent, const Need& need, std::int64_t tasks);
 
-  [[nodiscard]] bool empty() const { return agent_of_.empty(); }
+  [[nodiscard]] bool empty() const { return count_ == 0; }
   [[nodiscard]] bool complete() const { return !books_.empty() && owing_ == 0; }
   // What is owed will not come.
   void write_off();
@@ -53,6 +52,10 @@ class HeldOffers {
     OfferId id;
     Room room;
   };
+  struct Listed {
+    OfferId id;
+    std::uint32_t agent = 0;
+  };
   struct Amounts {
     std::int64_t cpus = 0;
     std::int64_t mem = 0;
@@ -68,12 +71,16 @@ class HeldOffers {
     bool owes = false;
   };
 
+  void list(Listed offer);
+  [[nodiscard]] bool holds(const Listed& offer) const;
   void review(std::uint32_t agent);
 
   AgentClasses& classes_;
   std::vector<JobQueue::Agent> rooms_;
   std::vector<Book> books_;
-  std::map<OfferId, std::uint32_t> agent_of_;
+  // Offers with their agents, sorted. Those that it no longer holds are removed from time to time.
+  std::vector<Listed> listed_;
+  std::size_t count_ = 0;    // Of those that it holds.
   std::uint32_t owing_ = 0;  // Number of agents.
 };
 
