@@ -99,7 +99,11 @@ Duration MasterCosts::updates_of(const std::vector<AllotmentPart>& parts) const 
   return transition_ * tasks_of_parts(parts);
 }
 
-Duration MasterCosts::send(const Body& message) { return spend(message, {}); }
+Duration MasterCosts::send(const Body& message) {
+  if (!message.is<AllotmentPreempted>()) return spend(message, {});
+  const std::int64_t kills = std::ssize(message.as<AllotmentPreempted>().victims);
+  return spend(message, prices_[kind_of<KillTask>].base * kills);
+}
 
 Duration MasterCosts::receive(const Body& message, Time arrived, Time start) {
   load_.wait_max = std::max(load_.wait_max, start - arrived);
@@ -108,8 +112,13 @@ Duration MasterCosts::receive(const Body& message, Time arrived, Time start) {
     const Duration ack = status.uuid.valid() ? Duration{} : prices_[kind_of<Ack>].base;
     return spend(message, follows_transition(status) ? ack + transition_ : ack);
   }
-  if (message.is<EndAllotment>())
-    return spend(message, updates_of(message.as<EndAllotment>().parts));
+  if (message.is<EndAllotment>()) {
+    const EndAllotment& end = message.as<EndAllotment>();
+    if (!end.later) return spend(message, updates_of(end.parts));
+    if (end.state != TaskState::Killed) return spend(message, {});
+    const Duration kill = prices_[kind_of<Kill>].base + prices_[kind_of<KillTask>].base;
+    return spend(message, kill * tasks_of_parts(end.parts));
+  }
   if (message.is<Allot>()) {
     const std::vector<AllotmentPart>& parts = message.as<Allot>().parts;
     const Price& accept = prices_[kind_of<Accept>];

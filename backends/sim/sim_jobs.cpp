@@ -107,13 +107,38 @@ void SimJobs::kill(std::uint32_t job, Duration delay) {
   if (killed.launched) plan(job, killed, killed.ends);
 }
 
-void SimJobs::plan(std::uint32_t id, Job& job, Time at) {
+void SimJobs::preempt(std::uint32_t job, const Victims& victims, Duration delay, TaskState state) {
+  const auto found = jobs_.find(job);
+  if (found == jobs_.end()) return;
+  Job& whole = found->second;
+  if (!std::exchange(whole.launched, true)) {
+    whole.mark = ++marks_;
+    launch(job, whole);
+  }
+  for (Piece piece : whole.pieces.take_tasks(spans_of(victims))) {
+    const std::uint32_t index = std::exchange(piece.task, 0);
+    TaskInfo task = *whole.tasks[options_.joins ? 0 : index];
+    if (options_.joins) task.name = Text(task.name.str() + '.' + std::to_string(index));
+    checkers_.preempted({world_.framework_id(options_.framework), task.name}, victims.at(index),
+                        world_.now());
+    const std::uint64_t id = std::uint64_t{index + 1} << 32U | job;
+    Job& victim = jobs_[id] = {.pieces = JobPieces(std::vector{piece}),
+                               .tasks = {make_ref(std::move(task))},
+                               .started = whole.started,
+                               .ends = after(world_.now(), delay),
+                               .state = state,
+                               .launched = true};
+    plan(id, victim, victim.ends);
+  }
+}
+
+void SimJobs::plan(std::uint64_t id, Job& job, Time at) {
   job.mark = ++marks_;
   launcher_.agenda().add(doer_, at, id, job.mark);
 }
 
 void SimJobs::due(std::uint64_t what, std::uint32_t mark, Time) {
-  const auto found = jobs_.find(static_cast<std::uint32_t>(what));
+  const auto found = jobs_.find(what);
   if (found == jobs_.end() || found->second.mark != mark) return;
   Job& job = found->second;
   if (!std::exchange(job.launched, true)) return launch(found->first, job);
@@ -136,7 +161,7 @@ void SimJobs::for_runs(const Job& job, const Piece& piece, Act act) const {
   }
 }
 
-void SimJobs::launch(std::uint32_t id, Job& job) {
+void SimJobs::launch(std::uint64_t id, Job& job) {
   for (const Piece& piece : job.pieces.all()) begin(job, piece);
   if (job.state == TaskState::Killed) return plan(id, job, job.ends);
   const TaskScript script = decode_task_script(job.tasks[0]->payload).value_or(TaskScript{});

@@ -41,6 +41,7 @@ class SimJobs final : public JobHost, private Agenda::Doer {
   void run(std::uint32_t job, const JobPieces& pieces, std::vector<Ref<TaskInfo>> tasks,
            Duration delay) override;
   void kill(std::uint32_t job, Duration delay) override;
+  void preempt(std::uint32_t job, const Victims& victims, Duration delay, TaskState state) override;
 
   // The computer of this agent's process ends.
   void vanish(NodeId node);
@@ -64,10 +65,10 @@ class SimJobs final : public JobHost, private Agenda::Doer {
   };
 
   void due(std::uint64_t what, std::uint32_t mark, Time now) override;
-  void plan(std::uint32_t id, Job& job, Time at);
+  void plan(std::uint64_t id, Job& job, Time at);
   // Its tasks on these agents do not start.
   void drop(Job& job, const std::set<std::uint32_t>& agents);
-  void launch(std::uint32_t id, Job& job);
+  void launch(std::uint64_t id, Job& job);
   void begin(const Job& job, const Piece& piece);
   // Without `state` the computer has ended, so nothing is reported.
   void end(const Job& job, const Piece& piece, std::optional<TaskState> state);
@@ -91,8 +92,8 @@ class SimJobs final : public JobHost, private Agenda::Doer {
   Agenda::DoerId doer_;
   std::vector<Agent> agents_;  // By number.
   std::map<NodeId, std::uint32_t> numbers_;
-  std::set<std::uint32_t> down_;  // Agents, until they are met again.
-  std::map<std::uint32_t, Job> jobs_;
+  std::set<std::uint32_t> down_;       // Agents, until they are met again.
+  std::map<std::uint64_t, Job> jobs_;  // A victim is one, too, with an id above all of jobs.
   std::uint32_t marks_ = 0;
   RangeCapacity capacity_;
 };

@@ -21,6 +21,9 @@ SCENARIOS = {"c2m": "scenarios/c2m.yaml", "openb": "scenarios/openb.yaml", "arri
 NEED_FULL_DETAIL = {"failover-40k"}
 PLACEMENT = "--set", "detail=placement"
 TWO_FRAMEWORKS = "--set", "frameworks=[{name: a, trace: {}}, {name: b, trace: {}}]"
+URGENT = ("--set", "policy={preemption: true, quotas: [{role: urgent, priority_max: 1}]}", "--set",
+          "frameworks=[{name: a, trace: {}}, {name: urgent, role: urgent, priority: 1, offers: on_demand, "
+          "batch: {tasks: 50, task: {resources: 'cpus:1'}, duration: 1m, arrivals: {within: 50h}}}]")
 ON_DEMAND = re.compile(r"offers: on_demand, |^ *offers: on_demand.*\n", re.MULTILINE)
 
 
@@ -77,6 +80,9 @@ def rows_of(name: str, flags: argparse.Namespace, folder: Path) -> list[Row]:
         rows += [Row(f"2 frameworks, 1,000 jobs on {width:,}, {detail}",
                      [str(flags.meseta.resolve()), "run", str(path), "--json", "--set", f"detail={detail}", *TWO_FRAMEWORKS,
                       *log_of_jobs(folder, 500, width)]) for width, detail in ((1, "placement"), (500, "placement"), (500, "full"))]
+        rows += [Row(f"200 jobs on 1,024 that are preempted, {detail}",
+                     [str(flags.meseta.resolve()), "run", str(path), "--json", "--set", f"detail={detail}", *URGENT,
+                      *log_of_jobs(folder, 200, 1024)]) for detail in ("placement", "full")]
     if flags.before:
         rows.append(Row(f"{name}, all offers, before", [str(flags.before.resolve()), "run", str(plain), *more]))
     return rows

@@ -1,8 +1,9 @@
 // Allot is a call that takes room on many agents, for tasks that no agent hears of.
 //
 //     framework --allot--> master --allotted--> framework  ...  --end_allotment--> master
+//                          master --allotment_preempted--> framework --end_allotment--> master
 //
-// So a simulated job needs three messages, however wide it is. No protocol has them, and only a
+// So a simulated job needs a few messages, however wide it is. No protocol has them, and only a
 // master with MasterOptions::allotments grants any room.
 #pragma once
 
@@ -11,20 +12,29 @@
 #include <vector>
 
 #include "engine/event/info.hpp"
+#include "engine/event/preemption.hpp"
+#include "engine/event/task_info.hpp"
 #include "engine/event/task_state.hpp"
 
 namespace meseta {
 
-// The same room on each of these agents.
+// So many `tasks` of a job on each of these agents. They have the indices from `first` on.
 struct AllotmentPart {
   std::vector<AgentId> agents;
-  Ref<Resources> resources;
-  std::uint32_t tasks = 1;  // That use it on one agent.
+  std::uint32_t tasks = 1;
+  std::uint32_t job = 0;
+  std::uint32_t first = 0;
+  // These two are only for Allot.
+  Ref<TaskInfo> task = {};        // What each task is like.
+  Ref<Resources> resources = {};  // Of the tasks on one agent.
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     v("agents", self.agents);
-    v("resources", self.resources);
     v("tasks", self.tasks);
+    v("job", self.job);
+    v("first", self.first);
+    v("task", self.task);
+    v("resources", self.resources);
   }
 };
 
@@ -64,13 +74,38 @@ struct Allotted {
   }
 };
 
-// Releases room that was allotted to the framework, as if its tasks had ended.
+// Releases the room of allotted tasks, which have ended in `state`.
 struct EndAllotment {
   static constexpr const char* kName = "end_allotment";
   std::vector<AllotmentPart> parts;
+  TaskState state = TaskState::Finished;
+  bool later = false;  // Only another call releases it, but preemption counts on it from now on.
   template <class Self, class V>
   static void visit_fields(Self& self, V&& v) {
     v("parts", self.parts);
+    v("state", self.state);
+    v("later", self.later);
+  }
+};
+
+// The framework must end these tasks after the grace period of their cause.
+struct AllotmentPreempted {
+  static constexpr const char* kName = "allotment_preempted";
+  struct Victim {
+    std::uint32_t job = 0;
+    std::uint32_t task = 0;  // Index in the job.
+    Ref<PreemptionCause> cause;
+    template <class Self, class V>
+    static void visit_fields(Self& self, V&& v) {
+      v("job", self.job);
+      v("task", self.task);
+      v("cause", self.cause);
+    }
+  };
+  std::vector<Victim> victims;
+  template <class Self, class V>
+  static void visit_fields(Self& self, V&& v) {
+    v("victims", self.victims);
   }
 };
 

@@ -46,7 +46,7 @@ using EventTypes =
              ExecutorFailure, SubscribeExecutor, ExecutorSubscribed, ExecutorUpdate,  // executors
              ExecutorAcknowledged, LaunchTasks, ShutdownExecutor, MessageToExecutor,  //
              MessageToFramework, KillFrameworkTask, TaskChecked, AgentRefused, RequestOffers,
-             DeactivateFramework, Allot, Allotted, EndAllotment>;
+             DeactivateFramework, Allot, Allotted, EndAllotment, AllotmentPreempted>;
 
 using Kind = std::uint16_t;
 

@@ -1,26 +1,22 @@
 #include "engine/master/allotments.hpp"
 
 #include <algorithm>
-#include <memory>
+#include <cstdint>
 #include <utility>
 
 #include "engine/master/accept.hpp"
 #include "engine/master/authorization.hpp"
 #include "engine/master/bundle.hpp"
 #include "engine/master/demands.hpp"
+#include "engine/master/lots.hpp"
+#include "engine/master/preemption/occupancy.hpp"
 #include "engine/master/validation.hpp"
 
 namespace meseta::master {
 
 namespace {
 
-using Holding = Allotments::Holding;
-
-Allotments::OnAgent& allotments_on(State& m, Slot agent) {
-  if (!m.allotments) m.allotments = std::make_shared<Allotments>();
-  if (agent >= m.allotments->agents.size()) m.allotments->agents.resize(agent + std::size_t{1});
-  return m.allotments->agents[agent];
-}
+constexpr std::uint32_t kTasksOfLotMax = 1U << 20U;
 
 struct Pool {
   std::vector<Bundle> bundles;  // One for each agent.
@@ -48,46 +44,79 @@ Pool pool_offers(State& m, const Allot& call, Slot framework) {
   return pool;
 }
 
-bool hold_part(State& m, Pool& pool, AgentId id, const AllotmentPart& part) {
-  const Slot agent = m.agents.find(id);
-  if (agent == kNoSlot) return false;
-  Allotments::OnAgent& on = allotments_on(m, agent);
-  if (on.bundle == kNoSlot) return false;
-  Bundle& bundle = pool.bundles[on.bundle];
+// The tasks of a part on one agent, as one task. Null if the part is not valid.
+Ref<TaskInfo> joined_tasks(const AllotmentPart& part) {
+  if (!part.task || part.task->executor || part.task->group || part.tasks > kTasksOfLotMax ||
+      part.first + std::uint64_t{part.tasks} * part.agents.size() > UINT32_MAX ||
+      !validate_taken(part.task->resources) || !validate_taken(part.resources) ||
+      !part.resources->shared().empty()) {
+    return nullptr;
+  }
+  Resources rest = *part.resources;
+  for (std::uint32_t i = 0; i < part.tasks; ++i) {
+    if (!rest.contains(*part.task->resources)) return nullptr;
+    rest.subtract(*part.task->resources);
+  }
+  if (!rest.empty()) return nullptr;
+  TaskInfo joined = *part.task;
+  joined.resources = part.resources;
+  return make_ref(std::move(joined));
+}
+
+bool hold_part(State& m, Pool& pool, const AllotmentPart& part, std::uint32_t nth,
+               const Ref<TaskInfo>& joined, Time now) {
+  const Slot agent = m.agents.find(part.agents[nth]);
+  if (agent == kNoSlot || allotments_on(m, agent).bundle == kNoSlot) return false;
+  Bundle& bundle = pool.bundles[allotments_on(m, agent).bundle];
   if (!bundle.remainder.contains(*part.resources)) return false;
   bundle.remainder.subtract(*part.resources);
   if (!bundle.shapes.empty()) take_copies(bundle, *part.resources, part.tasks);
-  for (Holding& holding : on.holdings) {
-    if (holding.framework != bundle.framework || holding.role != bundle.role) continue;
-    holding.resources.add(*part.resources);
-    return true;
-  }
-  on.holdings.push_back({bundle.framework, bundle.role, *part.resources});
+  add_lot(m,
+          {.record = {.name = joined->name,
+                      .info = joined,
+                      .agent = agent,
+                      .framework = bundle.framework,
+                      .role = bundle.role,
+                      .state = TaskState::Running},
+           .one = part.task,
+           .job = part.job,
+           .first = part.first + nth * part.tasks,
+           .tasks = part.tasks},
+          now);
   return true;
 }
 
-bool can_be_allotted(const AllotmentPart& part) {
-  return part.tasks > 0 && validate_taken(part.resources) && part.resources->shared().empty();
-}
-
-void release_held(State& m, Slot agent, const Holding& holding, const Resources& resources,
-                  Time now) {
-  const FrameworkRecord& owner = m.frameworks[holding.framework];
-  m.allocator->release(owner.id, owner.roles[holding.role], m.agents[agent].id, resources, now);
-}
-
-bool release_part(State& m, Slot framework, AgentId id, const Resources& resources, Time now) {
-  const Slot agent = m.agents.find(id);
+// Returns false if the framework has none of these tasks there.
+bool end_part(State& m, Slot framework, const EndAllotment& call, const AllotmentPart& part,
+              std::size_t nth, Time now) {
+  const Slot agent = m.agents.find(part.agents[nth]);
   if (agent == kNoSlot) return false;
-  std::vector<Holding>& holdings = allotments_on(m, agent).holdings;
-  const auto found = std::find_if(holdings.begin(), holdings.end(), [&](const Holding& holding) {
-    return holding.framework == framework && holding.resources.contains(resources);
-  });
-  if (found == holdings.end()) return false;
-  release_held(m, agent, *found, resources, now);
-  found->resources.subtract(resources);
-  if (found->resources.empty()) holdings.erase(found);
-  return true;
+  const std::uint64_t from = part.first + std::uint64_t{part.tasks} * nth;
+  const std::uint64_t to = from + part.tasks;
+  std::vector<Slot>& lots = allotments_on(m, agent).lots;
+  bool found = false;
+  for (std::size_t i = 0; i < lots.size();) {
+    const Slot slot = lots[i];
+    const Lot& lot = m.allotments->lots[slot];
+    const std::uint32_t end = lot.first + lot.tasks;
+    if (lot.record.framework != framework || lot.job != part.job ||
+        std::max<std::uint64_t>(from, lot.first) >= std::min<std::uint64_t>(to, end)) {
+      ++i;
+      continue;
+    }
+    found = true;
+    if (lot.first < from || to < end) {
+      cut_lot(m, slot, static_cast<std::uint32_t>((lot.first < from ? from : to) - lot.first));
+    } else if (call.later) {
+      if (m.preemption) note_killed(m, slot | kLotBit, Duration{}, now);
+      ++i;
+    } else {
+      lots[i] = lots.back();
+      lots.pop_back();
+      end_lot(m, slot, call.state, now);
+    }
+  }
+  return found;
 }
 
 }  // namespace
@@ -98,10 +127,10 @@ void on(State& m, const Allot& call, Slot framework, const Turn& turn) {
   Allotted answer;
   for (std::uint32_t i = 0; i < call.parts.size(); ++i) {
     const AllotmentPart& part = call.parts[i];
-    const bool valid = allowed && can_be_allotted(part);
-    const TaskState state = valid && !pool.whole ? TaskState::Dropped : TaskState::Error;
+    const Ref<TaskInfo> joined = allowed ? joined_tasks(part) : nullptr;
+    const TaskState state = joined && !pool.whole ? TaskState::Dropped : TaskState::Error;
     for (std::uint32_t agent = 0; agent < part.agents.size(); ++agent) {
-      if (valid && hold_part(m, pool, part.agents[agent], part)) continue;
+      if (joined && hold_part(m, pool, part, agent, joined, turn.now)) continue;
       answer.refusals.push_back({i, agent, state});
     }
   }
@@ -116,10 +145,8 @@ void on(State& m, const Allot& call, Slot framework, const Turn& turn) {
 
 void on(State& m, const EndAllotment& call, Slot framework, const Turn& turn) {
   for (const AllotmentPart& part : call.parts) {
-    const bool valid = can_be_allotted(part);
-    for (const AgentId agent : part.agents) {
-      if (!valid || !release_part(m, framework, agent, *part.resources, turn.now))
-        ++m.stats.ignored;
+    for (std::size_t i = 0; i < part.agents.size(); ++i) {
+      if (!end_part(m, framework, call, part, i, turn.now)) ++m.stats.ignored;
     }
   }
 }
@@ -127,19 +154,18 @@ void on(State& m, const EndAllotment& call, Slot framework, const Turn& turn) {
 std::vector<Slot> end_allotments_on_agent(State& m, Slot agent, Time now) {
   std::vector<Slot> owners;
   if (!m.allotments) return owners;
-  for (const Holding& holding : std::exchange(allotments_on(m, agent).holdings, {})) {
-    release_held(m, agent, holding, holding.resources, now);
-    owners.push_back(holding.framework);
+  for (const Slot lot : std::exchange(allotments_on(m, agent).lots, {})) {
+    const Slot owner = m.allotments->lots[lot].record.framework;
+    if (std::ranges::count(owners, owner) == 0) owners.push_back(owner);
+    end_lot(m, lot, TaskState::Lost, now);
   }
   return owners;
 }
 
 void end_allotments_of_framework(State& m, Slot framework, Time now) {
-  for (Slot agent = 0; m.allotments && agent < m.allotments->agents.size(); ++agent) {
-    std::erase_if(m.allotments->agents[agent].holdings, [&](const Holding& holding) {
-      if (holding.framework == framework) release_held(m, agent, holding, holding.resources, now);
-      return holding.framework == framework;
-    });
+  for (const Slot lot : lots_of(m, framework)) {
+    std::erase(allotments_on(m, m.allotments->lots[lot].record.agent).lots, lot);
+    end_lot(m, lot, TaskState::Killed, now);
   }
 }
 

@@ -154,7 +154,7 @@ struct State {
 
   std::shared_ptr<Preemption>
       preemption;  // Null if it is off. See preemption/preemption_state.hpp.
-  std::shared_ptr<Allotments> allotments;  // Null before the first. See allotments.hpp.
+  std::shared_ptr<Allotments> allotments;  // Null before the first. See lots.hpp.
 };
 
 }  // namespace meseta::master

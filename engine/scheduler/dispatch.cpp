@@ -71,6 +71,8 @@ void Driver::on_message(const Event& event, Time now, Outbox& out) {
       return on_executor_failure(event.as<ExecutorFailure>(), now, out);
     case kind_of<CallsQueued>:
       return on_calls_queued(event.as<CallsQueued>(), now, out);
+    case kind_of<AllotmentPreempted>:
+      return on_allotment_preempted(event.as<AllotmentPreempted>(), now, out);
     case kind_of<Allotted>:
       return on_allotted(event.as<Allotted>(), now, out);
     default:

@@ -108,6 +108,7 @@ class Driver : public Component {
   void on_agent_failure(const AgentFailure& message, Time now, Outbox& out);
   void on_executor_failure(const ExecutorFailure& message, Time now, Outbox& out);
   void on_calls_queued(const CallsQueued& message, Time now, Outbox& out);
+  void on_allotment_preempted(const AllotmentPreempted& message, Time now, Outbox& out);
   void on_allotted(const Allotted& message, Time now, Outbox& out);
   void deliver(const StatusUpdate& status, Time now, Outbox& out);
   void deliver_dropped(Time now, Outbox& out);

@@ -113,6 +113,7 @@ class SchedulerPolicy {
   virtual void prefetch(const Text& /*task*/, int /*step*/) const {}
 
   virtual void allotted(const Allotted& /*answer*/, Time, Calls&) {}
+  virtual void allotment_preempted(const AllotmentPreempted& /*message*/, Time, Calls&) {}
 };
 
 }  // namespace meseta

@@ -44,6 +44,11 @@ void Driver::on_allotted(const Allotted& message, Time now, Outbox& out) {
   policy_.allotted(message, now, calls);
 }
 
+void Driver::on_allotment_preempted(const AllotmentPreempted& message, Time now, Outbox& out) {
+  Calls calls(*this, now, out);
+  policy_.allotment_preempted(message, now, calls);
+}
+
 void Driver::on_update(const UpdateForward& message, Time now, Outbox& out) {
   const StatusUpdate& status = message.status;
   if (reconciliation_.active()) {

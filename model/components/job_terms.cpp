@@ -8,7 +8,6 @@
 #include "engine/allocator/options.hpp"
 #include "engine/event/messages.hpp"
 #include "engine/resources/role.hpp"
-#include "engine/resources/text_cursor.hpp"
 #include "engine/resources/text_form.hpp"
 #include "model/components/scenario_board.hpp"
 #include "model/components/unwrap.hpp"
@@ -102,40 +101,6 @@ bool is_alone(const Scenario& scenario, const FrameworkSpec& framework) {
          fits_limit(scenario, framework);
 }
 
-// The lowest and the highest of its tasks, as the master counts them.
-std::pair<Priority, Priority> priorities_of(const Scenario& scenario,
-                                            const FrameworkSpec& framework) {
-  const RolePriorities role = priorities_of_role(scenario.policy, framework.role);
-  std::pair range{kPriorityMax, kPriorityMin};
-  const auto add = [&](std::optional<Priority> own) {
-    const Priority counted = role.effective(own, framework.priority);
-    range = {std::min(range.first, counted), std::max(range.second, counted)};
-  };
-  if (framework.service) add(framework.service->task.priority);
-  if (framework.batch) add(framework.batch->task.priority);
-  if (!framework.trace) return range;
-  for (const std::uint32_t job : framework.trace->jobs) {
-    add(scenario.traces[framework.trace->trace].jobs[job].priority);
-  }
-  return range;
-}
-
-// Why the master could end single tasks of a job.
-std::optional<std::string> ends_apart(const Scenario& scenario, const FrameworkSpec& framework) {
-  if (!scenario.policy.preemption.enabled) return std::nullopt;
-  for (const QuotaConfig& quota : scenario.policy.quotas) {
-    if (!quota.lend) continue;
-    return "single tasks can be preempted for the loan of role " + meseta::quoted(quota.role.str());
-  }
-  const Priority lowest = priorities_of(scenario, framework).first;
-  for (const FrameworkSpec& other : scenario.frameworks) {
-    if (other.count == 0 || !can_preempt(other) || priorities_of(scenario, other).second <= lowest)
-      continue;
-    return "single tasks can be preempted for framework " + meseta::quoted(other.name);
-  }
-  return std::nullopt;
-}
-
 Duration mean_latency(const Distribution& latency) {
   constexpr Site kMean{"jobs.latency"};
   constexpr std::int64_t kDraws = 256;
@@ -184,18 +149,11 @@ bool starts_jobs_whole(const FrameworkSpec& framework) {
 }
 
 JobWay way_of_jobs(const Scenario& scenario, const FrameworkSpec& framework) {
-  if (scenario.detail != Scenario::Detail::Placement || !starts_jobs_whole(framework) ||
-      ends_apart(scenario, framework)) {
+  if (scenario.detail != Scenario::Detail::Placement || !starts_jobs_whole(framework)) {
     return JobWay::Tasks;
   }
   if (is_alone(scenario, framework)) return JobWay::Blocks;
   return scenario.allotments ? JobWay::Allotments : JobWay::Tasks;
-}
-
-std::optional<std::string> why_tasks_go_singly(const Scenario& scenario,
-                                               const FrameworkSpec& framework) {
-  if (framework.count == 0 || !starts_jobs_whole(framework)) return std::nullopt;
-  return ends_apart(scenario, framework);
 }
 
 JobRunner::Terms job_terms(const Scenario& scenario, const FrameworkSpec& framework) {

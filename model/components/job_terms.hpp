@@ -2,8 +2,6 @@
 #pragma once
 
 #include <cstdint>
-#include <optional>
-#include <string>
 
 #include "model/scenario/scenario.hpp"
 #include "model/workload/job_runner.hpp"
@@ -17,11 +15,6 @@ namespace meseta {
 // job, or from offers that it never answers.
 enum class JobWay : std::uint8_t { Tasks, Allotments, Blocks };
 [[nodiscard]] JobWay way_of_jobs(const Scenario& scenario, const FrameworkSpec& framework);
-
-// Why its parallel jobs need a launch for each task, even with `detail: placement`. No value if it
-// has no such jobs, or there is no reason.
-[[nodiscard]] std::optional<std::string> why_tasks_go_singly(const Scenario& scenario,
-                                                             const FrameworkSpec& framework);
 
 // `framework` is one of the scenario's, and starts jobs whole.
 [[nodiscard]] JobRunner::Terms job_terms(const Scenario& scenario, const FrameworkSpec& framework);

@@ -5,7 +5,6 @@
 
 #include "engine/base/try.hpp"
 #include "engine/resources/text_cursor.hpp"
-#include "model/components/job_terms.hpp"
 #include "model/reader/build_rules.hpp"
 #include "model/reader/build_services.hpp"
 #include "model/reader/builders.hpp"
@@ -46,16 +45,7 @@ void build_detail(const scenario::Scenario& from, const Building& building, Scen
   if (from.detail() != scenario::Scenario::PLACEMENT) return;
   made.detail = Scenario::Detail::Placement;
   if (const auto part = needs_full_detail(made)) {
-    return building.refuse(from, "detail",
-                           "detail is 'placement', but " + *part + "; expected full");
-  }
-  for (const FrameworkSpec& framework : made.frameworks) {
-    const auto why = why_tasks_go_singly(made, framework);
-    if (!why) continue;
-    building.findings.warn(building.places.of(from, "detail"),
-                           "the jobs of framework " + meseta::quoted(framework.name) +
-                               " are not placed as a whole, because " + *why +
-                               "; each of their tasks goes through the master, which is slower");
+    building.refuse(from, "detail", "detail is 'placement', but " + *part + "; expected full");
   }
 }
 

@@ -100,7 +100,7 @@ class Census {
   // The same for the waits of a framework whose tasks can be preempted.
   [[nodiscard]] WaitBook& wait_book(std::uint32_t framework) { return wait_books_[framework]; }
 
-  // Where the tasks of a framework run that no master sees. Null: nowhere, as in a replay.
+  // Where the tasks of a framework run that no agent sees. Null: nowhere, as in a replay.
   void host_jobs(std::uint32_t framework, const std::shared_ptr<JobHost>& host) {
     job_hosts_[framework] = host;
   }

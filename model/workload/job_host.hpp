@@ -1,4 +1,4 @@
-// JobHost is where tasks run that no master sees, see JobRunner::Terms::whole.
+// JobHost is where tasks run that no agent sees, see JobRunner::Terms::whole.
 //
 // It counts what they use, and answers no call. If the computer of a known agent ends, or has
 // ended, it sends the framework an ExecutorFailure at once. That is an event like any other, so a
@@ -6,15 +6,27 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <vector>
 
+#include "engine/event/preemption.hpp"
 #include "engine/event/task_info.hpp"
+#include "engine/event/task_state.hpp"
 #include "model/workload/job_pieces.hpp"
 
 namespace meseta {
 
 class JobHost {
  public:
+  using Victims = std::map<std::uint32_t, Ref<PreemptionCause>>;  // By their index in the job.
+
+  [[nodiscard]] static std::vector<JobPieces::Span> spans_of(const Victims& victims) {
+    std::vector<JobPieces::Span> spans;
+    spans.reserve(victims.size());
+    for (const auto& [task, cause] : victims) spans.push_back({task, 1});
+    return spans;
+  }
+
   JobHost() = default;
   JobHost(const JobHost&) = delete;
   JobHost& operator=(const JobHost&) = delete;
@@ -30,6 +42,9 @@ class JobHost {
                    Duration delay) = 0;
   // They are killed after `delay`. They must not end by themselves until then.
   virtual void kill(std::uint32_t job, Duration delay) = 0;
+  // These tasks are no longer part of the job. They end in `state` after `delay`.
+  virtual void preempt(std::uint32_t job, const Victims& victims, Duration delay,
+                       TaskState state) = 0;
 
  protected:
   ~JobHost() = default;

@@ -84,6 +84,27 @@ std::vector<JobPieces::Piece> JobPieces::take_first(std::uint32_t tasks) {
   return taken;
 }
 
+std::vector<JobPieces::Piece> JobPieces::take_tasks(std::span<const Span> spans) {
+  std::vector<Piece> taken;
+  if (spans.empty()) return taken;
+  const auto append = [](std::vector<Piece>& to, const std::vector<Piece>& more) {
+    to.insert(to.end(), more.begin(), more.end());
+  };
+  auto span = spans.begin();
+  for (const Piece& piece : std::exchange(pieces_, {})) {
+    JobPieces rest(std::vector{piece});
+    std::uint32_t next = piece.task;
+    for (; span != spans.end() && span->task < piece.task + piece.tasks(); ++span) {
+      if (span->task < next) continue;
+      append(pieces_, rest.take_first(span->task - next));
+      append(taken, rest.take_first(span->tasks));
+      next = span->task + span->tasks;
+    }
+    append(pieces_, rest.pieces_);
+  }
+  return taken;
+}
+
 std::uint32_t JobPieces::tasks() const {
   std::uint32_t sum = 0;
   for (const Piece& piece : pieces_) sum += piece.tasks();

@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <set>
 #include <span>
+#include <utility>
 #include <vector>
 
 #include "model/workload/job_queue.hpp"
@@ -25,7 +26,14 @@ class JobPieces {
     [[nodiscard]] std::uint32_t tasks() const { return agents * each; }
   };
 
+  // Tasks on one agent.
+  struct Span {
+    std::uint32_t task = 0;  // Index of the first.
+    std::uint32_t tasks = 1;
+  };
+
   JobPieces() = default;
+  explicit JobPieces(std::vector<Piece> pieces) : pieces_(std::move(pieces)) {}
   explicit JobPieces(std::span<const JobQueue::Share> shares);
 
   // Removes what runs on these agents, and returns it as one piece for each agent.
@@ -33,6 +41,8 @@ class JobPieces {
   // Removes the first tasks, or all if there are fewer. GPU cards go with the last task of an
   // agent.
   [[nodiscard]] std::vector<Piece> take_first(std::uint32_t tasks);
+  // Removes those of these spans that it has, and returns one piece for each. They must ascend.
+  [[nodiscard]] std::vector<Piece> take_tasks(std::span<const Span> spans);
 
   [[nodiscard]] std::uint32_t tasks() const;
   [[nodiscard]] const std::vector<Piece>& all() const { return pieces_; }

@@ -131,11 +131,12 @@ void JobRunner::on_ended(std::uint32_t task, AgentId, TaskState state, Calls& ca
   Job& job = jobs_[replay_.job_of(task)];
   held_.use(agent_of_[task], queue_.need(job.entry.need), -1);
   --job.live;
-  follow_end(job, task, state, calls);
+  follow_end(job, task, {state, preempted(task)}, calls);
   if (job.live == 0) retire(job);
 }
 
-void JobRunner::follow_end(Job& job, std::uint32_t task, TaskState state, Calls& calls) {
+void JobRunner::follow_end(Job& job, std::uint32_t task, End how, Calls& calls) {
+  const TaskState state = how.state;
   const bool fails = script(task).outcome == TaskScript::Outcome::Fail;
   if (job.stage == Stage::Stopping) {
     // The first cause decides what becomes of the job.
@@ -144,10 +145,10 @@ void JobRunner::follow_end(Job& job, std::uint32_t task, TaskState state, Calls&
   } else {
     set_stage(job, Stage::Stopping);
     job.requeue = is_lost(state) || state == TaskState::Killed;
-    job.preempted = preempted(task);
+    job.preempted = how.preempted;
     if (job.preempted) ++job.preemptions;
     queue_.stopping(job.entry.id, now());
-    if (whole_) return kill_whole(job);
+    if (whole_) return kill_whole(job, calls);
     for (std::uint32_t i = 0; i < tasks_of(job); ++i) kill(job.first + i, calls);
   }
 }

@@ -70,7 +70,6 @@ class JobRunner final : public LoadFollower {
       Duration per_task;
       Duration per_agent;
     };
-    // Only if no task can be preempted.
     std::optional<Delays> whole = {};
     // Only with `whole`, and if the master rescinds no offers but those of lost agents, and would
     // refuse no task. With `limits` all tasks and all agents must be alike, one agent spare, and
@@ -88,6 +87,7 @@ class JobRunner final : public LoadFollower {
   void agent_failed(AgentId agent, Time now, Calls& calls) override;
   void executor_failed(const ExecutorFailure& failure, Time now, Calls& calls) override;
   void allotted(const Allotted& answer, Time now, Calls& calls) override;
+  void allotment_preempted(const AllotmentPreempted& message, Time now, Calls& calls) override;
   [[nodiscard]] std::string violated() const override;
 
  private:
@@ -102,12 +102,16 @@ class JobRunner final : public LoadFollower {
     bool preempted = false;
     std::uint32_t preemptions = 0;
   };
+  struct End {
+    TaskState state = TaskState::Finished;
+    bool preempted = false;
+  };
 
   // job_runner.cpp
   void on_submitted(std::uint32_t task, std::uint32_t demand) override;
   void on_withdrawn(std::uint32_t task) override;
   void on_ended(std::uint32_t task, AgentId agent, TaskState state, Calls& calls) override;
-  void follow_end(Job& job, std::uint32_t task, TaskState state, Calls& calls);
+  void follow_end(Job& job, std::uint32_t task, End how, Calls& calls);
   void retire(Job& job);
   void enqueue(Job& job);
   void leave_queue(Job& job, Stage stage);
@@ -144,18 +148,27 @@ class JobRunner final : public LoadFollower {
   void silence(std::uint32_t agent);
   [[nodiscard]] Placed place_whole(Job& job, std::span<const JobQueue::Share> shares);
   void run_whole(Placed placed);
-  void kill_whole(const Job& job);
+  void kill_whole(const Job& job, Calls& calls);
   void end_due_jobs(Calls& calls);
+  [[nodiscard]] Time next_end() const;
   // Rules no longer count its tasks.
   void unbook(const Job& job, const JobPieces::Piece& piece);
-  void end_tasks(Job& job, std::uint32_t tasks, TaskState state, Calls& calls);
+  void end_tasks(Job& job, std::uint32_t tasks, End how, Calls& calls);
 
   // job_runner_allotments.cpp
   void ask_for_room(std::vector<Placed> jobs, Calls& calls);
+  [[nodiscard]] AllotmentPart part_of(const Job& job, const JobPieces::Piece& piece) const;
   // The tasks of the piece begin to use their agents, or with a sign of -1 they end.
-  [[nodiscard]] AllotmentPart use(const Job& job, const JobPieces::Piece& piece, std::int64_t sign);
-  std::uint32_t take_refused(Placed& placed, const std::set<std::uint32_t>& agents,
+  void use(const Job& job, const JobPieces::Piece& piece, std::int64_t sign);
+  void release_allotted(const Job& job, std::span<const JobPieces::Piece> pieces, TaskState state,
+                        Calls& calls);
+  // So that no other task is preempted for their room.
+  void announce_end(const Job& job, const JobPieces& pieces, TaskState state, Calls& calls) const;
+  std::uint32_t take_refused(Placed& placed, std::span<const JobPieces::Span> refused,
                              TaskState state);
+
+  // job_runner_victims.cpp
+  void end_due_victims(Calls& calls);
 
   // job_runner_alone.cpp
   void own(std::uint32_t agent, const Offer& offer, Calls& calls);

@@ -2,8 +2,8 @@
 //
 // It gets, holds and declines offers as in full detail, so the allocator decides between it and the
 // other frameworks. Only the launches and updates of single tasks are left out.
-#include <set>
 #include <utility>
+#include <vector>
 
 #include "engine/base/check.hpp"
 #include "model/workload/job_runner.hpp"
@@ -15,8 +15,19 @@ void JobRunner::ask_for_room(std::vector<Placed> jobs, Calls& calls) {
   if (jobs.empty()) return;
   Allot call{.refuse = Duration{}};
   for (const Placed& placed : jobs) {
+    const Job& job = jobs_[placed.job];
+    const Resources& plain = *placer().resources(job.entry.need);
+    // Its name and its agent must not depend on whether the tasks are joined.
+    TaskInfo task{.name = Text(replay_.job(placed.job).name)};
+    task.priority = job.entry.priority;
+    task.kill_grace = placed.tasks.front()->kill_grace;
+    task.away = placed.tasks.front()->away;
     for (const JobPieces::Piece& piece : placed.pieces.all()) {
-      call.parts.push_back(use(jobs_[placed.job], piece, 1));
+      AllotmentPart& part = call.parts.emplace_back(part_of(job, piece));
+      task.resources = with_cards(plain, piece.room.cards);
+      part.task = make_ref(TaskInfo(task));
+      part.resources = with_cards(times(plain, piece.each), piece.room.cards);
+      use(job, piece, 1);
       for (std::uint32_t agent = piece.agent; agent < piece.agent + piece.agents; ++agent) {
         held_.take(agent, call.offers);
         meet(agent);
@@ -27,16 +38,42 @@ void JobRunner::ask_for_room(std::vector<Placed> jobs, Calls& calls) {
   calls.allot(std::move(call));
 }
 
-AllotmentPart JobRunner::use(const Job& job, const JobPieces::Piece& piece, std::int64_t sign) {
-  AllotmentPart part{.agents = {}, .resources = {}, .tasks = piece.each};
+AllotmentPart JobRunner::part_of(const Job& job, const JobPieces::Piece& piece) const {
+  AllotmentPart part{.agents = {}, .tasks = piece.each, .job = job.entry.id, .first = piece.task};
   part.agents.reserve(piece.agents);
+  for (std::uint32_t i = 0; i < piece.agents; ++i) part.agents.push_back(held_.id(piece.agent + i));
+  return part;
+}
+
+void JobRunner::use(const Job& job, const JobPieces::Piece& piece, std::int64_t sign) {
   for (std::uint32_t agent = piece.agent; agent < piece.agent + piece.agents; ++agent) {
     held_.use(agent, queue_.need(job.entry.need), sign * piece.each);
-    part.agents.push_back(held_.id(agent));
   }
-  part.resources =
-      with_cards(times(*placer().resources(job.entry.need), piece.each), piece.room.cards);
-  return part;
+}
+
+void JobRunner::release_allotted(const Job& job, std::span<const JobPieces::Piece> pieces,
+                                 TaskState state, Calls& calls) {
+  EndAllotment call{.parts = {}, .state = state};
+  for (const JobPieces::Piece& piece : pieces) {
+    unbook(job, piece);
+    use(job, piece, -1);
+    call.parts.push_back(part_of(job, piece));
+  }
+  calls.end_allotment(std::move(call));
+}
+
+void JobRunner::announce_end(const Job& job, const JobPieces& pieces, TaskState state,
+                             Calls& calls) const {
+  if (!options().tasks.preemption) return;
+  EndAllotment call{.parts = {}, .state = state, .later = true};
+  for (const JobPieces::Piece& piece : pieces.all()) call.parts.push_back(part_of(job, piece));
+  for (const auto& [agent, silent] : whole_->silent) {
+    for (const Whole::Silent& some : silent) {
+      if (state == TaskState::Killed && some.job == job.entry.id)
+        call.parts.push_back(part_of(job, some.piece));
+    }
+  }
+  if (!call.parts.empty()) calls.end_allotment(std::move(call));
 }
 
 void JobRunner::allotted(const Allotted& answer, Time now, Calls& calls) {
@@ -49,31 +86,32 @@ void JobRunner::allotted(const Allotted& answer, Time now, Calls& calls) {
   for (Placed& placed : asked.jobs) {
     const std::vector<JobPieces::Piece>& pieces = placed.pieces.all();
     const std::size_t first_part = std::exchange(parts, parts + pieces.size());
-    std::set<std::uint32_t> agents;
+    std::vector<JobPieces::Span> refused;
     TaskState state = TaskState::Error;
     for (; refusal != answer.refusals.end() && refusal->part < parts; ++refusal) {
-      agents.insert(pieces[refusal->part - first_part].agent + refusal->agent);
+      const JobPieces::Piece& piece = pieces[refusal->part - first_part];
+      refused.push_back({piece.task + refusal->agent * piece.each, piece.each});
       state = refusal->state;
     }
     Job& job = jobs_[placed.job];
-    const std::uint32_t tasks = take_refused(placed, agents, state);
+    const std::uint32_t tasks = take_refused(placed, refused, state);
     // These agents were lost after the call. Even if they are back, the tasks do not start there.
     for (const JobPieces::Piece& piece : JobPieces(placed.pieces).take_out(asked.failed)) {
       give_up(piece.agent);
     }
     if (!pieces.empty()) run_whole(std::move(placed));
-    if (tasks > 0) end_tasks(job, tasks, state, calls);
+    if (tasks > 0) end_tasks(job, tasks, {state}, calls);
   }
   settle(calls);
 }
 
 // Returns the number of their tasks.
-std::uint32_t JobRunner::take_refused(Placed& placed, const std::set<std::uint32_t>& agents,
+std::uint32_t JobRunner::take_refused(Placed& placed, std::span<const JobPieces::Span> refused,
                                       TaskState state) {
   const Job& job = jobs_[placed.job];
   std::uint32_t tasks = 0;
-  for (const JobPieces::Piece& piece : placed.pieces.take_out(agents)) {
-    held_.use(piece.agent, queue_.need(job.entry.need), -std::int64_t{piece.each});
+  for (const JobPieces::Piece& piece : placed.pieces.take_tasks(refused)) {
+    use(job, piece, -1);
     unbook(job, piece);
     tasks += piece.each;
     for (std::uint32_t i = 0; census().follows_tasks() && i < piece.each; ++i) {

@@ -50,9 +50,9 @@ LoadFollower::Outlook JobRunner::act(Calls& calls) {
   if (std::exchange(awaits_host_, false)) {
     return {.waits = !queue_.waiting().empty(), .tried = false, .next = now()};
   }
-  end_due_jobs(calls);
+  if (whole_) end_due_jobs(calls);
   Outlook outlook = job_request_ ? ask_for_jobs(calls) : collect_offers(calls);
-  if (!ends_.empty()) outlook.next = std::min(outlook.next, ends_.begin()->first);
+  if (whole_) outlook.next = std::min(outlook.next, next_end());
   return outlook;
 }
 

@@ -25,6 +25,19 @@ namespace {
 // Between two releases of one job. It bounds the events, if the master offers without a pause.
 constexpr Duration kStepMin = milliseconds(1);
 
+// The master knows what each task of an allotment has only if those on one agent are equal.
+std::vector<JobQueue::Share> one_share_for_each_task(std::span<const JobQueue::Share> shares) {
+  std::vector<JobQueue::Share> single;
+  for (const JobQueue::Share& share : shares) {
+    const Room& all = share.room;
+    for (const Cards& cards : share.cards) {
+      const Room own{all.cpus / share.tasks, all.mem / share.tasks, all.disk / share.tasks, cards};
+      single.push_back({.agent = share.agent, .tasks = 1, .room = own, .cards = {cards}});
+    }
+  }
+  return single;
+}
+
 }  // namespace
 
 void JobRunner::on_begin() {
@@ -82,18 +95,20 @@ void JobRunner::lose_silent_tasks(std::uint32_t agent, Calls& calls) {
     // The agent owes their room, so no job passes another before the stopped jobs have returned.
     if (blocks_) held_.use(agent, queue_.need(job.entry.need), tasks);
     held_.use(agent, queue_.need(job.entry.need), -std::int64_t{tasks});
-    end_tasks(job, tasks, TaskState::Lost, calls);
+    end_tasks(job, tasks, {TaskState::Lost}, calls);
   }
 }
 
 void JobRunner::silence(std::uint32_t agent) {
   if (!whole_->down.insert(agent).second) return;
   const std::set<std::uint32_t> one{agent};
-  for (auto& [job, run] : whole_->runs) {
-    for (const JobPieces::Piece& piece : run.pieces.take_out(one)) {
+  const auto take = [&](std::uint32_t job, JobPieces& pieces) {
+    for (const JobPieces::Piece& piece : pieces.take_out(one)) {
       whole_->silent[agent].push_back({.job = job, .piece = piece});
     }
-  }
+  };
+  for (auto& [job, run] : whole_->runs) take(job, run.pieces);
+  for (auto& [due, victims] : whole_->victims) take(victims.job, victims.pieces);
 }
 
 void JobRunner::executor_failed(const ExecutorFailure& failure, Time, Calls&) {
@@ -106,6 +121,9 @@ void JobRunner::executor_failed(const ExecutorFailure& failure, Time, Calls&) {
 JobRunner::Placed JobRunner::place_whole(Job& job, std::span<const JobQueue::Share> shares) {
   job.live = job.entry.tasks;
   Placed placed{.job = job.entry.id, .pieces = JobPieces(shares), .tasks = {}};
+  if (!blocks_ && !shares.front().cards.empty()) {
+    placed.pieces = JobPieces(one_share_for_each_task(shares));
+  }
   placed.tasks.reserve(tasks_of(job));
   const std::uint32_t end = job.first + tasks_of(job);
   std::uint32_t task = job.first;
@@ -151,11 +169,12 @@ void JobRunner::run_whole(Placed placed) {
 
 // Killed tasks end one after the other, and the job returns to the queue after the last. So the
 // first waiting job can take the room that is offered until then, as it does with a master.
-void JobRunner::kill_whole(const Job& job) {
+void JobRunner::kill_whole(const Job& job, Calls& calls) {
   const auto found = whole_->runs.find(job.entry.id);
   if (found == whole_->runs.end()) return;
   const Terms::Delays delays = terms_.whole.value_or(Terms::Delays{});
   Whole::Run& run = found->second;
+  announce_end(job, run.pieces, TaskState::Killed, calls);
   const std::int64_t gaps = std::int64_t{run.pieces.tasks()} + 1;
   // An agent reports the end only after the start is acknowledged.
   const Time earliest = blocks_ ? run.starts : run.starts + delays.known * 2;
@@ -164,6 +183,7 @@ void JobRunner::kill_whole(const Job& job) {
   if (run.ends <= dead) return;
   ends_.erase({run.alarm, job.entry.id});
   run.state = TaskState::Killed;
+  run.ends = dead;
   run.alarm = dead + delays.dead;
   run.next_tasks = 1;
   run.step = std::max(delays.batch, kStepMin);
@@ -175,33 +195,37 @@ void JobRunner::kill_whole(const Job& job) {
   }
 }
 
+Time JobRunner::next_end() const {
+  return std::min(ends_.empty() ? kTimeMax : ends_.begin()->first,
+                  whole_->victims.empty() ? kTimeMax : whole_->victims.begin()->first);
+}
+
 void JobRunner::end_due_jobs(Calls& calls) {
+  end_due_victims(calls);
   while (!ends_.empty() && ends_.begin()->first <= now()) {
     const std::uint32_t id = ends_.extract(ends_.begin()).value().second;
     Whole::Run& run = whole_->runs.at(id);
     const TaskState state = run.state;
-    std::uint32_t tasks = 0;
-    EndAllotment ended;
-    for (const JobPieces::Piece& piece : run.pieces.take_first(run.next_tasks)) {
-      tasks += piece.tasks();
-      unbook(jobs_[id], piece);
-      if (blocks_) {
+    const JobPieces ended(run.pieces.take_first(run.next_tasks));
+    const std::uint32_t tasks = ended.tasks();
+    if (blocks_) {
+      for (const JobPieces::Piece& piece : ended.all()) {
         blocks_->release(piece.agent, piece.agents, piece.room);
-      } else {
-        ended.parts.push_back(use(jobs_[id], piece, -1));
       }
+    } else if (tasks > 0) {
+      release_allotted(jobs_[id], ended.all(), state, calls);
     }
-    if (!ended.parts.empty()) calls.end_allotment(std::move(ended));
     if (run.pieces.all().empty()) {
       whole_->runs.erase(id);
     } else {
+      if (state != TaskState::Killed) announce_end(jobs_[id], run.pieces, state, calls);
       run.next_tasks = run.step_tasks;
       run.alarm = run.alarm + run.step;
       ends_.emplace(run.alarm, id);
     }
     if (tasks == 0) continue;
     if (blocks_) changed_ = limited_.released = true;
-    end_tasks(jobs_[id], tasks, state, calls);
+    end_tasks(jobs_[id], tasks, {state}, calls);
   }
 }
 
@@ -210,10 +234,10 @@ void JobRunner::unbook(const Job& job, const JobPieces::Piece& piece) {
   for (std::uint32_t i = 0; i < piece.tasks(); ++i) forget(job.first + piece.task + i);
 }
 
-void JobRunner::end_tasks(Job& job, std::uint32_t tasks, TaskState state, Calls& calls) {
-  count_ends(state, tasks);
+void JobRunner::end_tasks(Job& job, std::uint32_t tasks, End how, Calls& calls) {
+  count_ends(how.state, tasks);
   job.live -= tasks;
-  follow_end(job, job.first, state, calls);
+  follow_end(job, job.first, how, calls);
   if (job.live > 0) return;
   // If all its tasks were lost, its alarm is still to come.
   if (const auto run = whole_->runs.extract(job.entry.id)) {

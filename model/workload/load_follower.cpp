@@ -120,7 +120,7 @@ void LoadFollower::submit(std::uint32_t task, std::uint32_t demand) {
            .demand = demand,
            .phase = Phase::Waiting};
   census_.submitted(options_.framework, copies_of(task));
-  if (wait_book_ != nullptr) wait_book_->begin_wait(task, now_);
+  if (wait_book_ != nullptr) wait_book_->begin_wait(task, now_, copies_of(task));
   if (census_.follows_tasks()) {
     census_.wished(options_.framework, name(task), Census::Wish::Submitted);
   }

@@ -87,7 +87,7 @@ class LoadFollower : public SchedulerPolicy, public Invariants, private Submissi
   [[nodiscard]] Ref<TaskInfo> launch(std::uint32_t task, AgentId agent, Ref<Resources> resources,
                                      std::optional<Priority> priority = {});
   void kill(std::uint32_t task, Calls& calls);  // If it is live.
-  // For tasks that no master sees, in place of their updates. So many `tasks` were submitted
+  // For tasks that no agent sees, in place of their updates. So many `tasks` were submitted
   // together with `task`. They run after `delay`.
   void await_no_update(std::uint32_t task) { tasks_[task].phase = Phase::Running; }
   void count_starts(std::uint32_t task, std::uint32_t tasks, Duration delay);

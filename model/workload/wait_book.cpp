@@ -4,16 +4,17 @@
 
 namespace meseta {
 
-void WaitBook::begin_wait(std::uint32_t task, Time now) {
+void WaitBook::begin_wait(std::uint32_t task, Time now, std::uint32_t copies) {
   if (task >= tasks_.size()) tasks_.resize(std::size_t{task} + 1);
   tasks_[task].since = now;
+  tasks_[task].copies = copies;
   tasks_[task].waits = true;
 }
 
 void WaitBook::end_wait(std::uint32_t task, Time now) {
   Task& its = tasks_[task];
   const Duration wait = std::max(now - its.since, Duration{});
-  if (its.preempted) pairs_.push_back({its.waited, wait});
+  if (its.preempted) pairs_.push_back({its.waited, wait, its.copies});
   its = {.waited = its.preempted ? its.waited + wait : wait};
 }
 
@@ -21,7 +22,7 @@ std::vector<WaitBook::Pair> WaitBook::pairs(Time end) const {
   std::vector<Pair> all = pairs_;
   for (const Task& task : tasks_) {
     if (!task.waits || !task.preempted) continue;
-    all.push_back({task.waited, std::max(end - task.since, Duration{})});
+    all.push_back({task.waited, std::max(end - task.since, Duration{}), task.copies});
   }
   return all;
 }

@@ -17,9 +17,11 @@ class WaitBook {
   struct Pair {
     Duration earlier;  // The sum of the task's waits before.
     Duration later;
+    std::uint32_t copies = 1;
   };
 
-  void begin_wait(std::uint32_t task, Time now);
+  // The task counts for so many `copies`.
+  void begin_wait(std::uint32_t task, Time now, std::uint32_t copies = 1);
   void end_wait(std::uint32_t task, Time now);
   void preempted(std::uint32_t task) { tasks_[task].preempted = true; }
 
@@ -30,6 +32,7 @@ class WaitBook {
   struct Task {
     Duration waited;
     Time since;
+    std::uint32_t copies = 1;
     bool waits = false;
     bool preempted = false;  // Since its last wait has ended.
   };

@@ -1,4 +1,4 @@
-// JobRunner::Whole is what a runner knows of jobs whose tasks no master sees, see Terms::whole.
+// JobRunner::Whole is what a runner knows of jobs whose tasks no agent sees, see Terms::whole.
 #pragma once
 
 #include <cstdint>
@@ -22,7 +22,7 @@ struct JobRunner::Whole {
   struct Run {
     JobPieces pieces;  // Those that are still to end, in `state`.
     Time starts;
-    Time ends = kTimeMax;  // By themselves.
+    Time ends = kTimeMax;
     TaskState state = TaskState::Finished;
     Time alarm = kTimeMax;  // When it releases the room of `next_tasks`.
     std::uint32_t next_tasks = UINT32_MAX;
@@ -34,6 +34,13 @@ struct JobRunner::Whole {
     std::uint32_t job = 0;
     JobPieces::Piece piece;
     bool started = true;
+  };
+  // Tasks that the master has preempted.
+  struct Victims {
+    std::uint32_t job = 0;
+    End how;
+    JobPieces pieces;         // Until they end.
+    std::uint32_t ended = 0;  // Their number, from then until the framework would know it.
   };
   // An allotment has one part for each piece of its jobs.
   struct Asked {
@@ -47,6 +54,7 @@ struct JobRunner::Whole {
   std::map<AgentId, std::uint32_t> numbers;             // Of the agents that were met.
   std::vector<bool> met;                                // By agent.
   std::deque<Asked> asked;                              // Without an answer, in their order.
+  std::multimap<Time, Victims> victims;                 // By the time of their next step.
 };
 
 }  // namespace meseta

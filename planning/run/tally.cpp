@@ -116,9 +116,11 @@ void Tally::on_starts(std::uint32_t framework, Duration latency, std::uint32_t t
 
 void Tally::join_waits(Time end) {
   for (const auto& [framework, book] : wait_books()) {
-    for (const auto& [earlier, later] : book.pairs(end)) {
-      times_.waiting.join(earlier, later);
-      times_of_[framework].waiting.join(earlier, later);
+    for (const auto& [earlier, later, copies] : book.pairs(end)) {
+      for (std::uint32_t i = 0; i < copies; ++i) {
+        times_.waiting.join(earlier, later);
+        times_of_[framework].waiting.join(earlier, later);
+      }
     }
   }
 }

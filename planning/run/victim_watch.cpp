@@ -19,13 +19,18 @@ void VictimWatch::see(const Event& event, Time now) {
   now_ = now;
   if (!event.body.is<KillTask>()) return;
   const KillTask& kill = event.as<KillTask>();
-  Victim* const victim = kill.preemption ? tasks_.find({kill.framework, kill.task}) : nullptr;
-  if (victim == nullptr || victim->cause) return;
-  victim->cause = kill.preemption;
-  const std::uint32_t* const claimant = census_.find(kill.preemption->framework);
+  const TaskId task{kill.framework, kill.task};
+  if (kill.preemption && tasks_.contains(task)) preempted(task, kill.preemption, now);
+}
+
+void VictimWatch::preempted(const TaskId& task, const Ref<PreemptionCause>& cause, Time now) {
+  Victim& victim = tasks_[task];
+  if (victim.cause) return;
+  victim.cause = cause;
+  const std::uint32_t* const claimant = census_.find(cause->framework);
   if (claimant == nullptr) return;
-  Clearing& clearing = clearings_[{*claimant, kill.preemption->shape}];
-  victim->clearing = &clearing;
+  Clearing& clearing = clearings_[{*claimant, cause->shape}];
+  victim.clearing = &clearing;
   if (clearing.victims++ == 0) clearing.spans.push_back({now, kTimeMax, clearing.until(now)});
 }
 

@@ -32,6 +32,7 @@ class VictimWatch final : public Checker {
   void see(const Event& event, Time now);
 
   void launched(const Run& run, Time now) override;
+  void preempted(const TaskId& task, const Ref<PreemptionCause>& cause, Time now) override;
   void ended(const Run& run, TaskState state, Time now) override;
   void gone(const Run& run, Time now) override;
 

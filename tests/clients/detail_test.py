@@ -403,21 +403,94 @@ class AllottedJobs(JobCase):
                 scenario["cluster"] = [{"name": "node", "count": 1000, "resources": "cpus:16;mem:16384"}]
                 self.assertGreater(self.alike(scenario)["launch_latency_ms"]["mean"], 200)
 
-    def test_a_run_says_why_jobs_are_not_placed_as_a_whole(self) -> None:
-        urgent = {**self.ETL, "role": "etl", "offers": "on_demand", "priority": 5}
-        cases: list[tuple[Fields, str]] = [
-            ({"frameworks": [self.HPC, urgent], "policy": {"preemption": True, "quotas": [{"role": "etl", "priority_max": 5}]}},
-             "single tasks can be preempted for framework 'etl'"),
-            ({"frameworks": [self.HPC, {**urgent, "priority": 0}],
-              "policy": {"preemption": True, "quotas": [{"role": "etl", "guarantees": "cpus:4", "lend": True}]}},
-             "single tasks can be preempted for the loan of role 'etl'")]
-        for more, words in cases:
-            with self.subTest(words):
-                path = self.write("s.yaml", json.dumps({"name": "s", **self.logged([(0, 10, 8, 1)]), **more}))
-                self.assertEqual(attempt("run", path).stderr, "")
-                done = attempt("run", path, "--json", *LIGHT)
-                self.assertRegex(done.stderr, f"^meseta: warning: .*of framework 'hpc' are not placed as a whole, because {words};.*\n$")
-                self.assertEqual(json.loads(done.stdout)["messages"]["allot"], 0)
+
+class PreemptedJobs(JobCase):
+    """Whole jobs whose single tasks are victims."""
+
+    HPC = AllottedJobs.HPC
+    POLICY = {"preemption": True, "quotas": [{"role": "etl", "priority_max": 5}]}
+
+    def urgent(self, tasks: int, start: str = "100s", **more: object) -> Fields:
+        batch = {"tasks": tasks, "task": {"resources": "cpus:1;mem:64"}, "duration": "200s", "start": start}
+        return {"name": "etl", "role": "etl", "offers": "on_demand", "priority": 5, "batch": batch, **more}
+
+    def preempts(self, scenario: Fields) -> Any:
+        full, light = self.summary(scenario), self.summary(scenario, *LIGHT)
+        self.assertGreater(light["messages"]["allot"], 0)
+        for part in "tasks", "jobs", "violations", "preemptions":
+            self.assertEqual(light[part], full[part], part)
+        reasons = [{wait["reason"] for wait in run["pending_reasons"] if wait["framework"] == "etl" and wait["waited_ms"] > 1000}
+                   for run in (full, light)]
+        self.assertEqual(reasons[1], reasons[0])
+        for group, figure, slack in [*FIGURES, ("job_waiting_ms", "mean", 20)]:
+            truth = full[group][figure]
+            self.assertAlmostEqual(light[group][figure], truth, delta=max(truth / 100, slack), msg=f"{group}.{figure}")
+        return light
+
+    def ends(self, run: Any) -> list[int]:
+        return [run["preemptions"], *(run["tasks"][state] for state in ("lost", "killed", "finished"))]
+
+    def test_the_victims_are_lost_and_their_job_runs_again(self) -> None:
+        for grace in "0s", "20s":
+            with self.subTest(grace):
+                scenario = self.logged([(0, 900, 64, 1)], frameworks=[{**self.HPC, "grace": grace}, self.urgent(6)], policy=self.POLICY)
+                self.assertEqual(self.ends(self.preempts(scenario)), [6, 6, 58, 64 + 6])
+
+    def test_a_loan_returns(self) -> None:
+        policy = {"preemption": True, "quotas": [{"role": "etl", "guarantees": "cpus:8", "lend": True}]}
+        run = self.preempts(self.logged([(0, 900, 64, 1)], frameworks=[self.HPC, self.urgent(6, priority=0)], policy=policy))
+        self.assertEqual(self.ends(run), [6, 6, 58, 64 + 6])
+
+    def test_a_job_that_ends_in_its_grace_period_is_no_victim(self) -> None:
+        scenario = self.logged([(0, 110, 64, 1)], frameworks=[{**self.HPC, "grace": "20s"}, self.urgent(6)], policy=self.POLICY)
+        self.assertEqual(self.ends(self.preempts(scenario)), [0, 0, 0, 64 + 6])
+
+    def test_no_other_job_ends_while_a_stopped_one_leaves(self) -> None:
+        frameworks = [{**self.HPC, "grace": "5s"}, self.urgent(1), self.urgent(6, "107s", name="late")]
+        scenario = self.logged([(0, 900, 32, 1), (50, 900, 32, 1)], frameworks=frameworks, policy=self.POLICY)
+        self.assertEqual(self.ends(self.preempts(scenario)), [1, 1, 31, 64 + 7])
+
+    def test_no_other_job_ends_for_the_room_of_one_that_has_just_finished(self) -> None:
+        scenario = self.logged([(0, 100, 32, 1), (50, 900, 32, 1)], frameworks=[self.HPC, self.urgent(6, "100500ms")],
+                               policy={**self.POLICY, "allocation_batch": "1s"})
+        self.assertEqual(self.ends(self.summary(scenario, *LIGHT)), [0, 0, 0, 64 + 6])
+
+    def test_a_victim_is_lost_with_its_agent(self) -> None:
+        faults = [{"at": "110s", "kind": "lose", "agents": agents, "for": "5m"} for agents in ("node", "twin")]
+        scenario = self.logged([(0, 900, 64, 1)], frameworks=[{**self.HPC, "grace": "20s"}, self.urgent(6)], policy=self.POLICY,
+                               faults=faults)
+        run = self.summary(scenario, *LIGHT)
+        self.assertEqual((self.ends(run), run["violations"]), ([0, 64, 0, 64 + 6], []))
+
+    def test_a_victim_frees_its_own_card(self) -> None:
+        self.write("t.csv", "name,cpus,mem,cards,card_milli,framework,tasks,submit,duration\n"
+                            "low,1,64,1,1000,hpc,8,0,900\nhigh,1,64,1,1000,etl,3,100,200\n")
+        low = {**self.HPC, "grace": "20s", "trace": {"start": "easy", "select": {"framework": "hpc"}}}
+        high = {**self.urgent(0), "trace": {"start": "fcfs", "select": {"framework": "etl"}}}
+        del high["batch"]
+        scenario = {"cluster": [{"name": "node", "count": 2, "resources": "cpus:8;mem:8192;gpus:4"}], "policy": self.POLICY,
+                    "traces": [{"format": "tasks", "jobs": "t.csv"}], "frameworks": [low, high]}
+        self.assertEqual(self.ends(self.preempts(scenario)), [3, 3, 5, 8 + 3])
+
+    def test_the_events_of_a_preempted_job_do_not_depend_on_its_width(self) -> None:
+        def run(cpus: int) -> Any:
+            scenario = self.logged([(0, 900, 100 * cpus, 1)], frameworks=[self.HPC, self.urgent(1)], policy=self.POLICY)
+            scenario["cluster"] = [{"name": "node", "count": 100, "resources": f"cpus:{cpus};mem:204800"}]
+            return self.summary(scenario, *LIGHT)
+        narrow, wide = run(1), run(100)
+        self.assertEqual(self.ends(wide), [1, 1, 9999, 10001])
+        self.assertLess(wide["events"], narrow["events"] + 100)
+
+    def test_a_report_and_a_replay_have_the_same_victims(self) -> None:
+        scenario = self.drawn(6, frameworks=[self.HPC, self.urgent(30, "3h")], policy=self.POLICY)
+        out, history = os.path.join(self.folder, "out"), os.path.join(self.folder, "h.bin")
+        plain, reported = self.summary(scenario, *LIGHT, "--history", history), self.summary(scenario, *LIGHT, "--out", out)
+        self.assertGreater(plain["preemptions"], 0)
+        for part in "tasks", "jobs", "preemptions", "waiting_ms", "utilization", "digest":
+            self.assertEqual(reported[part], plain[part])
+        with open(os.path.join(out, "job_tasks.csv"), encoding="utf-8") as file:
+            self.assertEqual(sum("preempted_for=etl" in row["metadata"] for row in csv.DictReader(file)), plain["preemptions"])
+        self.assertIn(plain["digest"], self.output("replay", history))
 
 
 if __name__ == "__main__":

@@ -65,6 +65,8 @@ class Checker : public LaunchWatch {
   void report_to(Violations& violations) { violations_ = &violations; }
 
   virtual void look(const Sight& /*sight*/) {}
+  // A task of a whole job becomes a victim. No KillTask says so.
+  virtual void preempted(const TaskId& /*task*/, const Ref<PreemptionCause>& /*cause*/, Time) {}
   // Called for each event that watched() names, after the component has handled it and before its
   // wants are carried out. `what` has the time of the component's clock, `now` the true time.
   virtual void handled(const Handled& /*what*/, std::span<const Want> /*wants*/, Time /*now*/) {}

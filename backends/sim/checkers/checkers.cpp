@@ -93,6 +93,10 @@ void Checkers::launched(const Run& run, Time now) {
   for (Checker* const checker : checker_list_.all()) checker->launched(run, now);
 }
 
+void Checkers::preempted(const TaskId& task, const Ref<PreemptionCause>& cause, Time now) {
+  for (Checker* const checker : checker_list_.all()) checker->preempted(task, cause, now);
+}
+
 void Checkers::ended(const Run& run, TaskState state, Time now) {
   for (Checker* const checker : checker_list_.all()) checker->ended(run, state, now);
 }

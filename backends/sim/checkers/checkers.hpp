@@ -28,6 +28,7 @@ class Checkers final : public LaunchWatch, private Observer {
              Observer* next);
 
   void launched(const Run& run, Time now) override;
+  void preempted(const TaskId& task, const Ref<PreemptionCause>& cause, Time now);
   void ended(const Run& run, TaskState state, Time now) override;
   void gone(const Run& run, Time now) override;
   void look(const Sight& sight);

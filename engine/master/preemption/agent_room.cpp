@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "engine/demand/copy.hpp"
+#include "engine/master/lots.hpp"
 
 namespace meseta::master {
 
@@ -55,7 +56,7 @@ std::uint32_t AgentRoom::tasks_of(Slot framework, const ExecutorInfo& executor) 
   return static_cast<std::uint32_t>(
       std::ranges::count_if(m_.preemption->occupants.on(agent_), [&](const Occupant& occupant) {
         if (occupant.plain || occupant.standing == Occupant::Standing::Leaving) return false;
-        const TaskRecord& task = m_.tasks[occupant.task];
+        const TaskRecord& task = record_of(m_, occupant.task);
         return task.framework == framework && task.info->executor &&
                task.info->executor->name == executor.name;
       }));
@@ -79,7 +80,7 @@ bool AgentRoom::measure(Slot agent) {
   if (m_.preemption->occupants.leaving_by_agent().contains(agent)) {
     for (const Occupant& occupant : m_.preemption->occupants.on(agent)) {
       if (occupant.standing == Occupant::Standing::Leaving)
-        room_ += *m_.tasks[occupant.task].info->resources;
+        room_ += *record_of(m_, occupant.task).info->resources;
     }
     for_each<&ExecutorRecord::of_agent>(m_.executors, record.executors, [&](Slot slot) {
       const ExecutorRecord& executor = m_.executors[slot];
@@ -167,7 +168,7 @@ void AgentRoom::add_gives(const Occupant& plain, std::vector<std::int64_t>& give
   for (const Need& need : needs_) {
     std::int64_t given = 0;
     if (need.kind == Need::Kind::Ports || need.kind == Need::Kind::NamedPorts) {
-      given = ports_for(need, *m_.tasks[plain.task].info->resources);
+      given = ports_for(need, *record_of(m_, plain.task).info->resources);
     } else if (need.kind == Need::Kind::Scalar || lies_within(plain.role, need.shortage->role)) {
       given = plain.amounts.get(need.name).milli;
     }

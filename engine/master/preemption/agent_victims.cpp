@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "engine/master/lots.hpp"
+
 namespace meseta::master {
 
 AgentVictims::AgentVictims(State& m, const WaitingShape& waiting, Claim& claim,
@@ -18,7 +20,7 @@ std::span<const Occupant* const> AgentVictims::members_of(const Unit& unit) cons
 }
 
 const Resources& AgentVictims::resources_of(const Occupant& occupant) const {
-  return *m_.tasks[occupant.task].info->resources;
+  return *record_of(m_, occupant.task).info->resources;
 }
 
 // A quick test for the tasks up to this priority.
@@ -44,11 +46,11 @@ bool AgentVictims::helps_beyond_sums(const Occupant& plain) const {
 bool AgentVictims::list_members(const Occupant& first) {
   members_.push_back(&first);
   if (first.plain) return true;
-  const TaskRecord& task = m_.tasks[first.task];
+  const TaskRecord& task = record_of(m_, first.task);
   if (!task.info->group) return true;
   for (const Occupant& other : m_.preemption->occupants.on(room_.agent())) {
     if (other.plain || other.standing != Occupant::Standing::Staying || &other == &first) continue;
-    const TaskRecord& record = m_.tasks[other.task];
+    const TaskRecord& record = record_of(m_, other.task);
     if (record.framework != task.framework || !(record.info->group == task.info->group)) continue;
     if (&other < &first) return false;
     members_.push_back(&other);
@@ -91,7 +93,7 @@ void AgentVictims::take_guarantees(const Claim::OnRole& terms, const Quantities&
 
 // A task that does not run yet may be a replacement, so it cannot be counted and must stay.
 void AgentVictims::take_away_limit(const Occupant& member) {
-  const TaskRecord& task = m_.tasks[member.task];
+  const TaskRecord& task = record_of(m_, member.task);
   if (!task.info->away) return;
   const AwayLimit& limit = *task.info->away;
   const std::int64_t most = limit.away_max;
@@ -110,7 +112,7 @@ Int128 AgentVictims::lost_by(const Quantities& amounts, Time launched) const {
 
 // A framework's own executor can stay without tasks, so it gives nothing.
 std::uint32_t AgentVictims::add_executor(const Occupant& member, const Claim::OnRole& terms) {
-  const TaskRecord& task = m_.tasks[member.task];
+  const TaskRecord& task = record_of(m_, member.task);
   const Ref<ExecutorInfo>& executor = task.info->executor;
   if (!executor || executor->custom) return VictimProblem::kNoExecutor;
   const auto known = std::ranges::find_if(executors_, [&](const TaskRecord* other) {
@@ -162,7 +164,7 @@ Ref<Rank> AgentVictims::rank_of(const Unit& unit, Priority priority) {
   Ref<Rank> highest;
   for (const Occupant* const member : members_of(unit)) {
     if (member->priority != priority) continue;
-    const TaskRecord& task = m_.tasks[member->task];
+    const TaskRecord& task = record_of(m_, member->task);
     const Rank rank = rooms_.rank_victim({.name = task.name,
                                           .role = member->role,
                                           .framework = m_.frameworks[task.framework].info->name,

@@ -3,7 +3,9 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/base/int128.hpp"
 #include "engine/event/messages.hpp"
+#include "engine/master/lots.hpp"
 #include "engine/master/preemption/preemption_state.hpp"
 
 namespace meseta::master {
@@ -28,8 +30,8 @@ void count_leaving_executor(State& m, const TaskRecord& record) {
   Occupants& occupants = m.preemption->occupants;
   Slot bearer = kNoSlot;
   for (const Occupant& other : occupants.on(record.agent)) {
-    if (other.plain || m.tasks[other.task].framework != record.framework) continue;
-    const TaskInfo& info = *m.tasks[other.task].info;
+    if (other.plain || record_of(m, other.task).framework != record.framework) continue;
+    const TaskInfo& info = *record_of(m, other.task).info;
     if (!info.executor || info.executor->name != executor->name) continue;
     const bool counted = other.amounts != info.resources->ordinary();
     if (counted || other.standing != Occupant::Standing::Leaving) return;
@@ -45,7 +47,7 @@ void let_leave(State& m, Slot agent, Occupant occupant, Time end) {
   occupant.standing = Occupant::Standing::Leaving;
   occupant.deadline = end + m.options.preemption.hold;
   occupant.present = false;
-  const TaskRecord& record = m.tasks[occupant.task];
+  const TaskRecord& record = record_of(m, occupant.task);
   m.preemption->occupants.add(agent, std::move(occupant));
   count_leaving_executor(m, record);
 }
@@ -62,7 +64,7 @@ std::uint64_t work_lost(Quantity amount, Duration run_time) {
 }  // namespace
 
 void add_occupant(State& m, Slot task, Time launched) {
-  const TaskRecord& record = m.tasks[task];
+  const TaskRecord& record = record_of(m, task);
   const TaskInfo& info = *record.info;
   Occupant occupant{.task = task, .launched = launched, .amounts = info.resources->ordinary()};
   occupant.plain = !info.group && !info.away && (!info.executor || info.executor->custom) &&
@@ -73,7 +75,7 @@ void add_occupant(State& m, Slot task, Time launched) {
 }
 
 void note_running(State& m, Slot task) {
-  const TaskRecord& record = m.tasks[task];
+  const TaskRecord& record = record_of(m, task);
   if (!record.info->away || record.state != TaskState::Running) return;
   Occupant occupant = m.preemption->occupants.take(record.agent, task);
   if (occupant.standing == Occupant::Standing::Staying && !std::exchange(occupant.present, true)) {
@@ -83,7 +85,7 @@ void note_running(State& m, Slot task) {
 }
 
 void note_killed(State& m, Slot task, std::optional<Duration> grace, Time now) {
-  const TaskRecord& record = m.tasks[task];
+  const TaskRecord& record = record_of(m, task);
   Occupants& occupants = m.preemption->occupants;
   if (occupants.of(record.agent, task).standing != Occupant::Standing::Staying) return;
   Occupant occupant = occupants.take(record.agent, task);
@@ -96,7 +98,7 @@ void note_killed(State& m, Slot task, std::optional<Duration> grace, Time now) {
 }
 
 void preempt(State& m, Slot task, PreemptionCause cause, const Turn& turn) {
-  TaskRecord& record = m.tasks[task];
+  const TaskRecord& record = record_of(m, task);
   Occupant occupant = m.preemption->occupants.take(record.agent, task);
   cause.at = turn.now;
   cause.victim_priority = occupant.priority;
@@ -111,14 +113,15 @@ void preempt(State& m, Slot task, PreemptionCause cause, const Turn& turn) {
   if (cause.loan) ++m.stats.tasks_preempted_for_loans;
   m.stats.lost_cpu_ms += work_lost(record.info->resources->cpus(), cause.run_time);
   m.stats.lost_gpu_ms += work_lost(record.info->resources->gpus(), cause.run_time);
-  record.kill_wanted = true;
+  if (is_lot(task)) return note_victim(m, task & ~kLotBit, make_ref(std::move(cause)));
+  m.tasks[task].kill_wanted = true;
   const Ref<PreemptionCause> kept = m.preemption->causes[task] = make_ref(std::move(cause));
   turn.out.send(m.agents[record.agent].session,
                 KillTask{m.frameworks[record.framework].id, record.name, kept->grace, kept});
 }
 
 void remove_occupant(State& m, Slot task) {
-  const TaskRecord& record = m.tasks[task];
+  const TaskRecord& record = record_of(m, task);
   const Occupant occupant = m.preemption->occupants.take(record.agent, task);
   count_leaving_executor(m, record);
   if (!record.info->away) return;
@@ -129,14 +132,26 @@ void remove_occupant(State& m, Slot task) {
     m.preemption->frameworks[record.framework].groups.erase(record.info->away->group);
 }
 
+void divide_occupant(State& m, std::span<const Slot> parts) {
+  const Slot agent = record_of(m, parts.front()).agent;
+  Occupant occupant = m.preemption->occupants.take(agent, parts.front());
+  for (const Slot part : parts) {
+    occupant.task = part;
+    occupant.amounts = record_of(m, part).info->resources->ordinary();
+    m.preemption->occupants.add(agent, occupant);
+  }
+}
+
 void rank_occupants(State& m, Slot framework) {
-  m.tasks.for_each(m.frameworks[framework].tasks, [&](Slot task) {
-    const TaskRecord& record = m.tasks[task];
+  const auto rank = [&](Slot task) {
+    const TaskRecord& record = record_of(m, task);
     if (is_terminal(record.state)) return;
     Occupant occupant = m.preemption->occupants.take(record.agent, task);
     rank_occupant(m, record, occupant);
     m.preemption->occupants.add(record.agent, std::move(occupant));
-  });
+  };
+  m.tasks.for_each(m.frameworks[framework].tasks, rank);
+  for (const Slot lot : lots_of(m, framework)) rank(lot | kLotBit);
 }
 
 Ref<PreemptionCause> preemption_of(const State& m, Slot task) {

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/master/lots.hpp"
+
 namespace meseta::master {
 
 namespace {
@@ -91,6 +93,7 @@ std::optional<RoomPlan> RoomSearch::best_of_listed() {
       prefetch_lines(next.data(), next.size_bytes());
     }
     if (!room_.measure(agent)) continue;
+    single_out(m_, agent);
     const auto parts = static_cast<std::uint32_t>(std::min(listed_.size() - i, kChoicePartsMax));
     const std::uint32_t given = std::max(kChoiceStepsMin, steps_left / parts);
     std::uint32_t steps = given;

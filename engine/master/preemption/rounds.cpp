@@ -4,6 +4,7 @@
 #include <optional>
 #include <utility>
 
+#include "engine/master/lots.hpp"
 #include "engine/master/offers.hpp"
 #include "engine/master/preemption/held_over.hpp"
 #include "engine/master/preemption/room_maker.hpp"
@@ -164,6 +165,7 @@ void make_round(State& m, const Turn& turn) {
   if (after.grants != before.grants || after.holds_dropped != before.holds_dropped) ++p.events;
   p.events_seen = p.events;
   p.wake = std::min(p.wake, serve_waiting(m, turn));
+  tell_of_victims(m, turn);
   for (const auto& [agent, holds] : rooms.holds().by_agent) {
     for (const Hold& hold : holds) p.wake = std::min(p.wake, hold.until);
   }

@@ -18,9 +18,13 @@ struct Allotting {
     m.admit_framework(kFramework);
     for (const Offer& offer : m.offers(kFramework)) offers.push_back(offer.id);
   }
+  // `each` is what one task uses.
   static AllotmentPart part(std::vector<AgentId> agents, std::string_view each,
-                            std::uint32_t tasks = 1) {
-    return {std::move(agents), make_ref(resources(each)), tasks};
+                            std::uint32_t tasks = 1, TaskInfo task = {}) {
+    task.resources = make_ref(resources(each));
+    Resources all;
+    for (std::uint32_t i = 0; i < tasks; ++i) all += *task.resources;
+    return {std::move(agents), tasks, 0, 0, make_ref(std::move(task)), make_ref(std::move(all))};
   }
   // Returns the refusals.
   std::string allot(std::vector<AllotmentPart> parts) {
@@ -50,10 +54,10 @@ struct Allotting {
 
 TEST(MasterAllotments, RoomIsUsedUntilItsEndAndTheRestIsOfferedAgain) {
   Allotting a;
-  EXPECT_EQ(a.allot({a.part({a.first, a.second}, "cpus:3;mem:96")}), "");
+  EXPECT_EQ(a.allot({a.part({a.first, a.second}, "cpus:1;mem:32", 3)}), "");
   EXPECT_TRUE(a.m.said<RunTask>(kAgent).empty());
   EXPECT_EQ(a.offered(), "cpus:1;mem:4000 cpus:1;mem:4000 ");
-  a.m.say(kFramework, EndAllotment{{a.part({a.second}, "cpus:2;mem:64")}});
+  a.m.say(kFramework, EndAllotment{{{.agents = {a.second}, .tasks = 2, .first = 4}}});
   EXPECT_EQ(a.offered(), "cpus:2;mem:64 ");
 }
 
@@ -62,7 +66,7 @@ TEST(MasterAllotments, NoMoreIsReleasedThanTheFrameworkHas) {
   a.allot({a.part({a.first, a.second}, "cpus:4;mem:4096")});
   a.m.admit_framework(kOther);
   a.m.say(kOther, EndAllotment{{a.part({a.first}, "cpus:1")}});
-  a.m.say(kFramework, EndAllotment{{a.part({a.first}, "cpus:5"), {.agents = {a.second}}}});
+  a.m.say(kFramework, EndAllotment{{{.agents = {a.first}, .job = 1}, {.agents = {a.second}}}});
   EXPECT_EQ(a.offered(kOther), "");
   EXPECT_EQ(a.m.stats().ignored, 3);
 }
@@ -73,6 +77,15 @@ TEST(MasterAllotments, APartIsRefusedOnlyWhereItDoesNotFit) {
                      a.part({a.first}, "")}),
             "1.1 error 2.0 error ");
   EXPECT_EQ(a.offered(), "cpus:2;mem:4096 cpus:1;mem:4096 ");
+}
+
+TEST(MasterAllotments, APartMustBeTheSumOfItsTasks) {
+  Allotting a;
+  std::vector<AllotmentPart> parts(3, a.part({a.first}, "cpus:1", 2));
+  parts[0].tasks = 1;
+  parts[1].tasks = 3;
+  parts[2].task = nullptr;
+  EXPECT_EQ(a.allot(parts), "0.0 error 1.0 error 2.0 error ");
 }
 
 TEST(MasterAllotments, APartOnARescindedOfferIsDropped) {
@@ -98,7 +111,7 @@ TEST(MasterAllotments, EachTaskTakesACopyOfTheDemand) {
   a.m.advance(seconds(1));
   const Offer offer = a.m.said<Offers>(kFramework).at(0).offers.at(0);
   a.offers = {offer.id};
-  EXPECT_EQ(a.allot({a.part({offer.agent}, "cpus:2", 2)}), "");
+  EXPECT_EQ(a.allot({a.part({offer.agent}, "cpus:1", 2)}), "");
   EXPECT_EQ(a.offered(), "cpus:1 ");
 }
 
@@ -127,6 +140,63 @@ TEST(MasterAllotments, TheyEndWithTheFramework) {
   a.m.say(kFramework, Teardown{});
   a.m.store();
   EXPECT_EQ(a.offered(kOther), "cpus:4;mem:4096 cpus:4;mem:4096 ");
+}
+
+// A job with four tasks fills each agent. The other framework can have a higher priority.
+struct Threatened : Allotting {
+  static MasterOptions preempting() {
+    MasterOptions options{.allotments = true};
+    options.preemption.enabled = true;
+    options.allocator.quotas = {{.role = Text("dev"), .priority_max = 10}};
+    return options;
+  }
+  explicit Threatened(TaskInfo task = {}) : Allotting(preempting()) {
+    task.kill_grace = seconds(5);
+    allot({part({first, second}, "cpus:1;mem:1024", 4, std::move(task))});
+    m.say(kFramework, Suppress{});
+    m.admit_framework(kOther);
+  }
+  std::vector<AllotmentPreempted::Victim> victims_for(std::string_view needed, Priority priority) {
+    m.say(kOther, RequestOffers{demand_for({copies(1, needed, {.priority = priority})}, "dev")});
+    m.advance(milliseconds(200));
+    const std::vector<AllotmentPreempted> told = m.said<AllotmentPreempted>(kFramework);
+    return told.empty() ? std::vector<AllotmentPreempted::Victim>{} : told.at(0).victims;
+  }
+};
+
+TEST(MasterAllotments, PreemptionEndsOnlyTheTasksWhoseRoomIsNeeded) {
+  Threatened a;
+  const auto victims = a.victims_for("cpus:2", 5);
+  ASSERT_EQ(victims.size(), 2);
+  EXPECT_NE(victims[0].task, victims[1].task);
+  EXPECT_EQ(victims[0].cause->grace, seconds(5));
+  EXPECT_EQ(a.m.stats().tasks_preempted, 2);
+  EXPECT_EQ(a.offered(kOther), "");
+  for (const AllotmentPreempted::Victim& victim : victims) {
+    const AgentId agent = victim.task < 4 ? a.first : a.second;
+    a.m.say(kFramework, EndAllotment{{{.agents = {agent}, .first = victim.task}}, TaskState::Gone});
+  }
+  EXPECT_EQ(a.offered(kOther), "cpus:2 ");
+}
+
+TEST(MasterAllotments, NoTaskEndsForAnEqualPriority) {
+  EXPECT_TRUE(Threatened({.priority = 5}).victims_for("cpus:2", 5).empty());
+}
+
+TEST(MasterAllotments, PreemptionKeepsTheLimitOfTasksThatAreAway) {
+  const TaskInfo limited{.away = make_ref(AwayLimit{Text("all"), 2})};
+  EXPECT_EQ(Threatened(limited).victims_for("cpus:2", 5).size(), 2);
+  EXPECT_TRUE(Threatened(limited).victims_for("cpus:3", 5).empty());
+}
+
+TEST(MasterAllotments, PreemptionWaitsForTheRoomOfKilledTasks) {
+  Threatened a;
+  const std::vector<AllotmentPart> last{{.agents = {a.second}, .tasks = 2, .first = 6}};
+  a.m.say(kFramework, EndAllotment{last, TaskState::Killed, true});
+  EXPECT_TRUE(a.victims_for("cpus:2", 5).empty());
+  EXPECT_EQ(a.offered(kOther), "");
+  a.m.say(kFramework, EndAllotment{last, TaskState::Killed});
+  EXPECT_EQ(a.offered(kOther), "cpus:2 ");
 }
 
 }  // namespace

@@ -67,7 +67,8 @@ TEST(Schema, CostsMayBeGivenForEveryMessageAndNothingElse) {
   for (Kind kind = 0; kind < kKinds; ++kind) {
     const bool message = kind >= kind_of<RegisterAgent> && kind != kind_of<TaskChecked> &&
                          kind != kind_of<DeactivateFramework> && kind != kind_of<Allot> &&
-                         kind != kind_of<Allotted> && kind != kind_of<EndAllotment>;
+                         kind != kind_of<Allotted> && kind != kind_of<EndAllotment> &&
+                         kind != kind_of<AllotmentPreempted>;
     EXPECT_EQ(types.contains(kind_name(kind)), message) << kind_name(kind);
   }
 }

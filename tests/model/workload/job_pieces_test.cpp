@@ -48,6 +48,12 @@ RC_GTEST_PROP(JobPieces, EachTaskIsTakenOnceWithItsAgentAndItsRoom, ()) {
     std::erase_if(left, [&](const auto& task) { return lost.contains(task.second); });
     RC_ASSERT(agents_of(pieces.take_out(lost)) == expected);
 
+    const std::uint32_t one = *rc::gen::inRange(0U, 60U);
+    const std::vector<JobPieces::Span> spans{{one}, {one + *rc::gen::inRange(1U, 9U)}};
+    expected.clear();
+    for (const JobPieces::Span& span : spans) expected.insert(left.extract(span.task));
+    RC_ASSERT(agents_of(pieces.take_tasks(spans)) == expected);
+
     const std::uint32_t first = *rc::gen::inRange(1U, 12U);
     expected.clear();
     while (expected.size() < first && !left.empty()) expected.insert(left.extract(left.begin()));
