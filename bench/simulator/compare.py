@@ -80,7 +80,7 @@ def rows_of(name: str, flags: argparse.Namespace, folder: Path) -> list[Row]:
         rows += [Row(f"2 frameworks, 1,000 jobs on {width:,}, {detail}",
                      [str(flags.meseta.resolve()), "run", str(path), "--json", "--set", f"detail={detail}", *TWO_FRAMEWORKS,
                       *log_of_jobs(folder, 500, width)]) for width, detail in ((1, "placement"), (500, "placement"), (500, "full"))]
-        rows += [Row(f"200 jobs on 1,024 that are preempted, {detail}",
+        rows += [Row(f"200 jobs beside preemption, {detail}",
                      [str(flags.meseta.resolve()), "run", str(path), "--json", "--set", f"detail={detail}", *URGENT,
                       *log_of_jobs(folder, 200, 1024)]) for detail in ("placement", "full")]
     if flags.before:

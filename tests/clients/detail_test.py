@@ -456,11 +456,16 @@ class PreemptedJobs(JobCase):
         self.assertEqual(self.ends(self.summary(scenario, *LIGHT)), [0, 0, 0, 64 + 6])
 
     def test_a_victim_is_lost_with_its_agent(self) -> None:
-        faults = [{"at": "110s", "kind": "lose", "agents": agents, "for": "5m"} for agents in ("node", "twin")]
-        scenario = self.logged([(0, 900, 64, 1)], frameworks=[{**self.HPC, "grace": "20s"}, self.urgent(6)], policy=self.POLICY,
-                               faults=faults)
-        run = self.summary(scenario, *LIGHT)
-        self.assertEqual((self.ends(run), run["violations"]), ([0, 64, 0, 64 + 6], []))
+        """Its job goes on until the master gives the agent up. Only one agent is large enough for the urgent task."""
+        urgent = self.urgent(1)
+        urgent["batch"]["task"] = {"resources": "cpus:8"}
+        scenario = self.logged([(0, 900, 64, 1)], frameworks=[{**self.HPC, "grace": "20s"}, urgent], policy=self.POLICY,
+                               faults=[{"at": "110s", "kind": "lose", "agents": "twin", "for": "5m"}])
+        scenario["cluster"][1].update(count=1, resources="cpus:16;mem:32768")
+        for duration, ends in ("170s", [0, 0, 0, 0]), ("280s", [0, 16, 48, 0]):
+            for detail in (), LIGHT:
+                with self.subTest(duration=duration, detail=detail):
+                    self.assertEqual(self.ends(self.summary({**scenario, "duration": duration}, *detail)), ends)
 
     def test_a_victim_frees_its_own_card(self) -> None:
         self.write("t.csv", "name,cpus,mem,cards,card_milli,framework,tasks,submit,duration\n"

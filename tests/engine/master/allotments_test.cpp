@@ -162,6 +162,12 @@ struct Threatened : Allotting {
     const std::vector<AllotmentPreempted> told = m.said<AllotmentPreempted>(kFramework);
     return told.empty() ? std::vector<AllotmentPreempted::Victim>{} : told.at(0).victims;
   }
+  void end(const std::vector<AllotmentPreempted::Victim>& victims) {
+    for (const AllotmentPreempted::Victim& victim : victims) {
+      const AgentId agent = victim.task < 4 ? first : second;
+      m.say(kFramework, EndAllotment{{{.agents = {agent}, .first = victim.task}}, TaskState::Lost});
+    }
+  }
 };
 
 TEST(MasterAllotments, PreemptionEndsOnlyTheTasksWhoseRoomIsNeeded) {
@@ -172,10 +178,7 @@ TEST(MasterAllotments, PreemptionEndsOnlyTheTasksWhoseRoomIsNeeded) {
   EXPECT_EQ(victims[0].cause->grace, seconds(5));
   EXPECT_EQ(a.m.stats().tasks_preempted, 2);
   EXPECT_EQ(a.offered(kOther), "");
-  for (const AllotmentPreempted::Victim& victim : victims) {
-    const AgentId agent = victim.task < 4 ? a.first : a.second;
-    a.m.say(kFramework, EndAllotment{{{.agents = {agent}, .first = victim.task}}, TaskState::Gone});
-  }
+  a.end(victims);
   EXPECT_EQ(a.offered(kOther), "cpus:2 ");
 }
 
@@ -185,8 +188,11 @@ TEST(MasterAllotments, NoTaskEndsForAnEqualPriority) {
 
 TEST(MasterAllotments, PreemptionKeepsTheLimitOfTasksThatAreAway) {
   const TaskInfo limited{.away = make_ref(AwayLimit{Text("all"), 2})};
-  EXPECT_EQ(Threatened(limited).victims_for("cpus:2", 5).size(), 2);
-  EXPECT_TRUE(Threatened(limited).victims_for("cpus:3", 5).empty());
+  Threatened a(limited);
+  const auto victims = a.victims_for("cpus:2", 5);
+  EXPECT_EQ(victims.size(), 2);
+  a.end(victims);
+  EXPECT_TRUE(a.victims_for("cpus:3", 6).empty());
 }
 
 TEST(MasterAllotments, PreemptionWaitsForTheRoomOfKilledTasks) {
