@@ -94,11 +94,14 @@ class Slips(ServiceCase):
         self.assertEqual(self.meseta("exec", "web.1", "--", "echo", "", "a"), " a\n")
 
     def test_kill_does_not_choose_among_frameworks(self) -> None:
-        other = launched(self, self.cluster, "web.1", "exec sleep 600")
+        other = launched(self, self.cluster, "web.1", "trap 'sleep 1; exit' TERM; sleep 600 & wait")
         self.assertIn("--framework", self.meseta("kill", "web.1", status=2))
         self.assertEqual(self.running(), ["web.1"] * 2)
         self.meseta("kill", "web.1", "--framework", other)
-        self.until(lambda: self.running() == ["web.1"])
+        # Until its end the task can be killed again, so it still counts.
+        self.until(lambda: [task["state"] for task in self.cluster.page("/tasks")["tasks"] if task["framework_id"] == other]
+                   == ["TASK_KILLED"])
+        self.assertEqual(self.running(), ["web.1"])
         self.meseta("kill", "web.1")
         self.until(lambda: self.running() == ["web.2"])
 
