@@ -80,7 +80,7 @@ class HeldOffers {
   std::vector<Book> books_;
   // Offers with their agents, sorted. Those that it no longer holds are removed from time to time.
   std::vector<Listed> listed_;
-  std::size_t count_ = 0;    // Of those that it holds.
+  std::size_t count_ = 0;    // Number of held offers.
   std::uint32_t owing_ = 0;  // Number of agents.
 };
 

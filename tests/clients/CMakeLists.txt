@@ -4,7 +4,7 @@
 # ctest is run with three slots for each core. A test that keeps a core busy takes three, one that mostly waits takes one.
 set(busy agent_access agent_api bounded_memory calibrate database database_image debian_image docker docker_up_postgres image_cases large_tasks master_events mesos_go mesos_go_v0 models
          parallel_jobs plan plan_search port_mapping shared_pages spark store_mesos_go sweep trace web_degraded web_page web_planning web_preemption web_report web_scale
-         docker_up_postgres shop web_services check_rules detail job_chains kubernetes_answers plan_mix web_kubernetes)
+         docker_up_postgres shop web_services check_rules detail wide_jobs job_chains kubernetes_answers plan_mix web_kubernetes)
 # These do so for half of their time, or have short timers that a crowded computer would miss.
 set(half_busy external_correct external_guide serve web_served
               external_check external_java cni docker_downloads docker_faults docker_parameters docker_pull docker_rights downloads exec full_disk podman store_faults traffic
