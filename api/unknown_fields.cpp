@@ -20,8 +20,8 @@ std::string describe(const std::string& key, const JsonValue& value, const Descr
   known.reserve(static_cast<std::size_t>(type.field_count()));
   for (int i = 0; i < type.field_count(); ++i) known.emplace_back(type.field(i)->name());
   const std::string_view near = closest(key, known);
-  return "column " + std::to_string(value.column) + ": unknown field " + meseta::quoted(key) +
-         (near.empty() ? "" : "; did you mean " + meseta::quoted(near) + "?");
+  return "column " + std::to_string(value.column) + ": unknown field " + quote_input(key) +
+         (near.empty() ? "" : "; did you mean " + quote_input(near) + "?");
 }
 
 // The depth is limited by that of the JSON.

@@ -117,7 +117,7 @@ class TreeBuilder final : public YAML::EventHandler {
                                   std::to_string(kYamlNodesMax)};
     }
     if (!tag.empty() && tag != "?" && sink_ == nullptr) {
-      throw Stop{place(mark), "YAML tags such as " + meseta::quoted(tag) +
+      throw Stop{place(mark), "YAML tags such as " + quote_input(tag) +
                                   " are not supported; expected only the value"};
     }
     YamlNode node;
@@ -208,8 +208,7 @@ class TreeBuilder final : public YAML::EventHandler {
                        [&](const YamlEntry& entry) { return entry.key == node.text; });
       // At the top it is two documents without `---`, of which the first would be lost.
       if (sink_ == nullptr || (stack_.size() == 1 && !parent.keys.contains("items"))) {
-        throw Stop{node.place, "key " + meseta::quoted(node.text) +
-                                   " is given twice, first in line " +
+        throw Stop{node.place, "key " + quote_input(node.text) + " is given twice, first in line " +
                                    std::to_string(first->place.line) + "; expected each key once"};
       }
       parent.node.entries.erase(first);
@@ -435,7 +434,7 @@ std::string describe(const YamlNode& node) {
     case YamlNode::Kind::Null:
       return "empty";
     case YamlNode::Kind::Scalar:
-      return meseta::quoted(node.text);
+      return quote_input(node.text);
     case YamlNode::Kind::List:
       return "a list";
     case YamlNode::Kind::Map:

@@ -19,7 +19,7 @@ struct LabelledSetting {
   std::string value;
 
   [[nodiscard]] bool given() const { return !source.empty(); }
-  [[nodiscard]] std::string quoted() const {
+  [[nodiscard]] std::string shown() const {
     if (value.size() <= kQuotedSettingMax) return "'" + value + "'";
     return "a value of " + std::to_string(value.size()) + " bytes";
   }
@@ -35,7 +35,7 @@ Result<LabelledSetting> labelled_setting(std::string_view field, bool has_field,
     const LabelledSetting next{"labels[" + label.key() + "]", label.value()};
     if (!setting.given()) setting = next;
     if (next.value == setting.value) continue;
-    return refuse(next.source + ": " + next.quoted() + " contradicts " + setting.quoted() + " in " +
+    return refuse(next.source + ": " + next.shown() + " contradicts " + setting.shown() + " in " +
                   setting.source + "; expected one value");
   }
   return setting;
@@ -48,7 +48,7 @@ Result<Number> number_in_setting(const LabelledSetting& setting, Number least, N
   const auto [rest, error] = std::from_chars(setting.value.data(), end, number);
   if (error == std::errc() && rest == end && least <= number && number <= most) return number;
   return refuse(setting.source + ": expected a whole number from " + std::to_string(least) +
-                " to " + std::to_string(most) + ", not " + setting.quoted());
+                " to " + std::to_string(most) + ", not " + setting.shown());
 }
 
 template <class Info>

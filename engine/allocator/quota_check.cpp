@@ -22,7 +22,8 @@ constexpr std::string_view kLimits = "limits";
 
 tl::unexpected<Refusal> refuse_quota(const Text& role, std::string_view field,
                                      const std::string& why) {
-  return refuse("quota of role " + quoted(role.view()) + ", " + std::string(field) + ": " + why);
+  return refuse("quota of role " + quote_input(role.view()) + ", " + std::string(field) + ": " +
+                why);
 }
 
 std::string amount_of(const ResourceName& name, Quantity quantity) {
@@ -35,7 +36,7 @@ std::string fault_of(const Quantities::Amount& amount) {
     if (auto name = parse_resource_name(amount.name.view()); !name) return name.error().message;
   }
   if (amount.name.is(KnownName::Ports) || amount.name.is(KnownName::EphemeralPorts)) {
-    return quoted(amount.name.view()) +
+    return quote_input(amount.name.view()) +
            " cannot have a quota; expected a scalar resource such as cpus";
   }
   if (amount.quantity < Quantity{} || amount.quantity > kQuantityMax) {
@@ -58,7 +59,7 @@ Result<void> validate_field(const Text& role, std::string_view field, const Amou
     if (std::any_of(amounts.begin(), amount,
                     [&](const Quantities::Amount& a) { return a.name == amount->name; })) {
       return refuse_quota(role, field,
-                          quoted(amount->name.view()) + " is listed twice; expected it once");
+                          quote_input(amount->name.view()) + " is listed twice; expected it once");
     }
   }
   return {};
@@ -113,7 +114,7 @@ class Sums {
  private:
   template <class Blame>
   Result<void> add(const Text& role, const Quota& quota, Blame&& blame) {
-    const std::string there = " of role " + quoted(role.view());
+    const std::string there = " of role " + quote_input(role.view());
     const Quantities children = below_[role];
     // The role's guarantee, or the sum of its children if it has none.
     Quantities effective = quota.guarantee;
@@ -122,7 +123,7 @@ class Sums {
       const Quantity own = quota.guarantee.get(name);
       if (own == Quantity{}) effective.set(name, sum);
       if (own == Quantity{} || sum <= own || !why.empty()) return;
-      why = "the roles below " + quoted(role.view()) + " have " + amount_of(name, sum) +
+      why = "the roles below " + quote_input(role.view()) + " have " + amount_of(name, sum) +
             " in all, which exceeds the guarantee" + there + " (" + to_string(own) + ")";
     });
     if (!why.empty()) return refuse_quota(blame(role), kGuarantees, why);
@@ -200,7 +201,8 @@ Result<Quota> read_quota(const QuotaConfig& config) {
     return refuse("quota, role: " + valid.error().message);
   }
   if (role == kEverybody)
-    return refuse("quota, role: " + quoted(role) + " cannot have a quota; expected another role");
+    return refuse("quota, role: " + quote_input(role) +
+                  " cannot have a quota; expected another role");
   for (const auto& [field, amounts] :
        {std::pair(kGuarantees, &config.guarantees), std::pair(kLimits, &config.limits)}) {
     if (auto valid = validate_field(config.role, field, *amounts); !valid) {
@@ -209,7 +211,7 @@ Result<Quota> read_quota(const QuotaConfig& config) {
   }
   auto ranked = validate_priority("priority", config.priority);
   if (ranked) ranked = validate_priority("priority_max", config.priority_max);
-  if (!ranked) return refuse("quota of role " + quoted(role) + ", " + ranked.error().message);
+  if (!ranked) return refuse("quota of role " + quote_input(role) + ", " + ranked.error().message);
   if (config.priority && config.priority_max && *config.priority > *config.priority_max) {
     return refuse_quota(config.role, "priority",
                         std::to_string(*config.priority) +
@@ -258,7 +260,8 @@ Result<std::vector<Quota>> checked(const Quotas& quotas, const std::vector<Quota
   }
   std::sort(roles.begin(), roles.end());
   if (const auto twice = std::adjacent_find(roles.begin(), roles.end()); twice != roles.end()) {
-    return refuse("quota, role: " + quoted(twice->view()) + " is listed twice; expected it once");
+    return refuse("quota, role: " + quote_input(twice->view()) +
+                  " is listed twice; expected it once");
   }
   const auto blame = [&](const Text& role) { return to_blame(configs, role); };
   auto valid = sums.add_up(blame);

@@ -58,7 +58,7 @@ bool AclsReader::expect_object(const JsonValue& json, const std::string& field,
     for (const std::string_view name : known) {
       names.append(names.empty() ? "" : " and ").append(name);
     }
-    refuse_at(*json.find(key), field, "unknown field " + quoted(key) + "; expected " + names);
+    refuse_at(*json.find(key), field, "unknown field " + quote_input(key) + "; expected " + names);
   }
   return !problem_;
 }
@@ -86,9 +86,9 @@ void AclsReader::read_list(const JsonValue& json, const std::string& name, Acls&
   if (!replacement_of_acl_list(name).empty()) return;
   const auto action = action_named(name);
   if (!action) {
-    refuse_at(
-        json, "acls",
-        "unknown action " + quoted(name) + "; expected permissive or an action such as run_tasks");
+    refuse_at(json, "acls",
+              "unknown action " + quote_input(name) +
+                  "; expected permissive or an action such as run_tasks");
     return;
   }
   if (!expect(json, Kind::Array, "acls." + name, "an array of ACLs")) return;
@@ -136,7 +136,7 @@ Entity::Type AclsReader::read_type(const JsonValue& json, const std::string& fie
   if (!expect(json, Kind::String, field, "SOME, ANY or NONE")) return Entity::Type::Some;
   const auto* const found = std::find(std::begin(kTypes), std::end(kTypes), json.text);
   if (found == std::end(kTypes)) {
-    refuse_at(json, field, quoted(json.text) + " is not a type; expected SOME, ANY or NONE");
+    refuse_at(json, field, quote_input(json.text) + " is not a type; expected SOME, ANY or NONE");
     return Entity::Type::Some;
   }
   return static_cast<Entity::Type>(found - std::begin(kTypes));

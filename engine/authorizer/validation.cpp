@@ -30,7 +30,8 @@ Result<void> validate_path(std::string_view path) {
   for (const std::string_view endpoint : kEndpoints) {
     names.append(names.empty() ? "" : ", ").append(endpoint);
   }
-  return refuse(quoted(path) + " is not an endpoint that ACLs can name; expected one of " + names);
+  return refuse(quote_input(path) + " is not an endpoint that ACLs can name; expected one of " +
+                names);
 }
 
 Result<void> validate_value(std::string_view value, ObjectKind kind, const AclLimits& limits) {

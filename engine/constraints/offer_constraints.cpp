@@ -57,7 +57,7 @@ std::string to_string(const AttributeConstraint& constraint) {
   const auto kind = constraint.predicate.kind;
   std::string text = name_of(constraint.selector) + " " + std::string(field_name(kind));
   if (kind >= AttributePredicate::Kind::TextEquals) {
-    text += " " + quoted(constraint.predicate.text.view());
+    text += " " + quote_input(constraint.predicate.text.view());
   }
   return text;
 }

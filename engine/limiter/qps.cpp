@@ -27,7 +27,7 @@ Uint128 power_of_ten(std::int64_t exponent) {
 
 Result<Duration> parse_qps(std::string_view text) {
   const auto refuse_it = [&](std::string_view why) {
-    return refuse(quoted(text) + " " + std::string(why));
+    return refuse(quote_input(text) + " " + std::string(why));
   };
   const bool negative = text.starts_with('-');
   auto decimal = read_decimal(negative ? text.substr(1) : text);

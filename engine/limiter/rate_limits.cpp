@@ -53,7 +53,7 @@ Result<void> validate(const RateLimits& limits) {
     }
     const auto [place, fresh] = places.insert(limit.principal, i);
     if (!fresh) {
-      return refuse(field + "principal: " + quoted(limit.principal.view()) +
+      return refuse(field + "principal: " + quote_input(limit.principal.view()) +
                     " already has a limit, limits[" + std::to_string(*place) + "]");
     }
     const auto capacity = validate_limit(field, limit.interval, limit.capacity);

@@ -52,7 +52,8 @@ bool RateLimitsReader::expect_object(const JsonValue& json, const std::string& n
     for (const std::string_view other : known) {
       names += (names.empty() ? "" : ", ") + std::string(other);
     }
-    refuse_at(*json.find(key), name, "unknown field " + quoted(key) + "; expected one of " + names);
+    refuse_at(*json.find(key), name,
+              "unknown field " + quote_input(key) + "; expected one of " + names);
     return false;
   }
   return true;
@@ -82,8 +83,9 @@ std::optional<std::uint32_t> RateLimitsReader::count(const JsonValue& object,
   if (json == nullptr) return std::nullopt;
   const auto read = json->kind == Kind::Number ? read_number(json->text) : std::nullopt;
   if (!read || *read > UINT32_MAX) {
-    refuse_at(*json, prefix + std::string(key),
-              read ? quoted(json->text) + " is too large" : "expected a whole number, 0 or more");
+    refuse_at(
+        *json, prefix + std::string(key),
+        read ? quote_input(json->text) + " is too large" : "expected a whole number, 0 or more");
     return std::nullopt;
   }
   return static_cast<std::uint32_t>(*read);

@@ -53,7 +53,7 @@ Result<void> validate_name(std::string_view what, std::string_view name, std::si
     return byte >= 0x20 && byte != 0x7f && c != '/' && c != '\\';
   });
   if (plain) return {};
-  return refuse(std::string(what) + " " + quoted(name) +
+  return refuse(std::string(what) + " " + quote_input(name) +
                 " must not contain '/', '\\' or control characters");
 }
 

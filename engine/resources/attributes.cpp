@@ -41,7 +41,7 @@ Result<Attribute> read_attribute_value(TextCursor& cursor, Attribute attribute) 
     }
   }
   if (text.empty()) {
-    return TextCursor::refuse_at(column, "attribute " + quoted(attribute.name.view()) +
+    return TextCursor::refuse_at(column, "attribute " + quote_input(attribute.name.view()) +
                                              " has no value; expected one as in rack:abc");
   }
   attribute.kind = AttributeKind::Text;
@@ -56,7 +56,7 @@ Result<Attribute> read_attribute(TextCursor& cursor) {
     return TextCursor::refuse_at(column, "an attribute has no name; expected one as in rack:abc");
   }
   if (!cursor.take(':')) {
-    return cursor.refuse_here("no ':' after " + quoted(name) +
+    return cursor.refuse_here("no ':' after " + quote_input(name) +
                               "; expected an attribute such as rack:abc");
   }
   Attribute attribute;

@@ -26,7 +26,7 @@ Result<void> validate_disk(const Disk& disk) {
                   std::to_string(kLabelsMax));
   }
   if (!disk.root.empty() && disk.source != DiskSource::Path && disk.source != DiskSource::Mount) {
-    return refuse("disk has the root " + quoted(disk.root.view()) +
+    return refuse("disk has the root " + quote_input(disk.root.view()) +
                   " but is not of type PATH or MOUNT; expected one of these types");
   }
   if (!disk.persistent()) {
@@ -35,7 +35,7 @@ Result<void> validate_disk(const Disk& disk) {
   }
   const std::string_view id = disk.persistence_id.view();
   if (!is_file_name(id)) {
-    return refuse("persistence id " + quoted(id) +
+    return refuse("persistence id " + quote_input(id) +
                   " is not a file name; expected one such as data-1");
   }
   if (disk.source == DiskSource::Block || disk.source == DiskSource::Raw) {

@@ -71,7 +71,7 @@ bool ResourceReader::expect_object(const JsonValue& json, std::string_view what,
       names += (names.empty() ? "" : ", ") + std::string(name);
     }
     refuse_at(*json.find(key),
-              "unknown field " + quoted(key) + " in " + std::string(what) +
+              "unknown field " + quote_input(key) + " in " + std::string(what) +
                   (names.empty() ? "; expected no fields" : "; expected one of " + names));
     return false;
   }
@@ -93,7 +93,7 @@ std::uint64_t ResourceReader::number(const JsonValue& json) {
 std::uint64_t ResourceReader::number_field(const JsonValue& object, std::string_view key) {
   const JsonValue* field = object.find(key);
   if (field != nullptr) return number(*field);
-  refuse_at(object, "field " + quoted(key) + " is missing; expected a whole number");
+  refuse_at(object, "field " + quote_input(key) + " is missing; expected a whole number");
   return 0;
 }
 
@@ -146,7 +146,8 @@ void ResourceReader::read_value(const JsonValue& json, Resource& resource) {
   const Text type = text_field(json, "type");
   const auto found = std::find(std::begin(kTypes), std::end(kTypes), type.view());
   if (found == std::end(kTypes)) {
-    refuse_at(json, "unknown type " + quoted(type.view()) + "; expected SCALAR, RANGES or SET");
+    refuse_at(json,
+              "unknown type " + quote_input(type.view()) + "; expected SCALAR, RANGES or SET");
     return;
   }
   const auto kind = static_cast<std::size_t>(found - std::begin(kTypes));
@@ -155,7 +156,8 @@ void ResourceReader::read_value(const JsonValue& json, Resource& resource) {
     const bool wanted = key == kKeys[kind];
     if ((json.find(key) != nullptr) == wanted) continue;
     refuse_at(json, "resource of type " + type.str() + (wanted ? " lacks" : " has") +
-                        " the field " + quoted(key) + "; expected only " + quoted(kKeys[kind]));
+                        " the field " + quote_input(key) + "; expected only " +
+                        quote_input(kKeys[kind]));
     return;
   }
   const JsonValue& value = *json.find(kKeys[kind]);
@@ -273,8 +275,8 @@ Reservation ResourceReader::read_reservation(const JsonValue& json,
   if (name.view() == "DYNAMIC") {
     reservation.type = ReservationType::Dynamic;
   } else if (name.view() != "STATIC") {
-    refuse_at(json,
-              "unknown reservation type " + quoted(name.view()) + "; expected STATIC or DYNAMIC");
+    refuse_at(json, "unknown reservation type " + quote_input(name.view()) +
+                        "; expected STATIC or DYNAMIC");
   }
   return reservation;
 }
@@ -307,7 +309,8 @@ Disk ResourceReader::read_disk(const JsonValue& json) {
     disk.container_path = text_field(*volume, "container_path");
     const Text mode = text_field(*volume, "mode");
     if (mode.view() != "RW") {
-      refuse_at(*volume, "persistent volume has the mode " + quoted(mode.view()) + "; expected RW");
+      refuse_at(*volume,
+                "persistent volume has the mode " + quote_input(mode.view()) + "; expected RW");
     }
   }
   if (const JsonValue* source = json.find("source")) read_source(*source, disk);
@@ -323,8 +326,8 @@ void ResourceReader::read_source(const JsonValue& json, Disk& disk) {
   const Text type = text_field(json, "type");
   const auto found = std::find(std::begin(kTypes), std::end(kTypes), type.view());
   if (found == std::end(kTypes)) {
-    refuse_at(json,
-              "unknown disk type " + quoted(type.view()) + "; expected PATH, MOUNT, BLOCK or RAW");
+    refuse_at(json, "unknown disk type " + quote_input(type.view()) +
+                        "; expected PATH, MOUNT, BLOCK or RAW");
     return;
   }
   disk.source = static_cast<DiskSource>(found - std::begin(kTypes) + 1);
@@ -333,7 +336,7 @@ void ResourceReader::read_source(const JsonValue& json, Disk& disk) {
     const JsonValue* place = json.find(key);
     if (place == nullptr) continue;
     if (disk.source != owner) {
-      refuse_at(*place, "disk of type " + type.str() + " has the field " + quoted(key) +
+      refuse_at(*place, "disk of type " + type.str() + " has the field " + quote_input(key) +
                             "; expected only fields of its type");
       return;
     }

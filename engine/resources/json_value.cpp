@@ -91,7 +91,7 @@ class Reader {
     } else {
       return TextCursor::refuse_at(value.column, word.empty()
                                                      ? "expected a JSON value"
-                                                     : quoted(word) + " is not a JSON value");
+                                                     : quote_input(word) + " is not a JSON value");
     }
     return value;
   }
@@ -124,7 +124,7 @@ class Reader {
       TRY(key);
       if (!keys.insert(*key).second) {
         return TextCursor::refuse_at(
-            column, "field " + meseta::quoted(*key) + " is listed twice; expected it once");
+            column, "field " + quote_input(*key) + " is listed twice; expected it once");
       }
       if (!cursor_.take(':')) return cursor_.refuse_here("expected ':' after a field's name");
       auto field = read(depth + 1);

@@ -171,8 +171,8 @@ Result<Quantities> parse_quantities(std::string_view text) {
     const auto quantity = parse_quantity(cursor.take_until(";"));
     if (!quantity) return at_column(number_column, quantity.error());
     if (quantities.get(*name) > Quantity{}) {
-      return TextCursor::refuse_at(column,
-                                   quoted(name->view()) + " is listed twice; expected it once");
+      return TextCursor::refuse_at(
+          column, quote_input(name->view()) + " is listed twice; expected it once");
     }
     quantities.set(*name, *quantity);
   } while (cursor.take(';'));

@@ -13,13 +13,13 @@ constexpr std::string_view kExpected = "; expected a number such as 4 or 0.125";
 
 Result<Quantity> parse_quantity(std::string_view text) {
   if (text.starts_with('-') || text.starts_with('+')) {
-    return refuse(quoted(text) + " has a sign" + std::string(kExpected));
+    return refuse(quote_input(text) + " has a sign" + std::string(kExpected));
   }
   const auto decimal = read_decimal(text);
-  if (!decimal) return refuse(quoted(text) + " is not a number" + std::string(kExpected));
+  if (!decimal) return refuse(quote_input(text) + " is not a number" + std::string(kExpected));
   if (decimal->digits.empty()) return Quantity{};
 
-  const Refusal too_large{quoted(text) + " is too large; at most " + to_string(kQuantityMax)};
+  const Refusal too_large{quote_input(text) + " is too large; at most " + to_string(kQuantityMax)};
   const std::int64_t whole_digits = decimal->point + 3;  // The digits of the number in thousandths.
   if (whole_digits > 17) return tl::unexpected(too_large);
   std::int64_t milli = 0;
@@ -32,7 +32,7 @@ Result<Quantity> parse_quantity(std::string_view text) {
     if (next < decimal->digits.size() && decimal->digits[next] >= '5') ++milli;
   }
   if (milli == 0) {
-    return refuse(quoted(text) + " is too small; at least 0.001");
+    return refuse(quote_input(text) + " is too small; at least 0.001");
   }
   if (milli > kQuantityMax.milli) return tl::unexpected(too_large);
   return Quantity{milli};

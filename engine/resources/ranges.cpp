@@ -148,8 +148,9 @@ Result<Ranges> read_ranges(TextCursor& cursor) {
     const auto end = read_number(last);
     if (!begin || !end) {
       return TextCursor::refuse_at(
-          column, quoted(two ? std::string(first) + "-" + std::string(last) : std::string(first)) +
-                      " is not a range; expected one such as 31000-32000");
+          column,
+          quote_input(two ? std::string(first) + "-" + std::string(last) : std::string(first)) +
+              " is not a range; expected one such as 31000-32000");
     }
     if (*begin > *end) {
       return TextCursor::refuse_at(column, "range " + std::string(first) + "-" + std::string(last) +

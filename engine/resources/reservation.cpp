@@ -24,12 +24,12 @@ Result<void> validate_reservations(const ReservationStack& stack) {
                     std::to_string(kLabelsMax));
     }
     if (outer != nullptr && inner.type == ReservationType::Static) {
-      return refuse("the reservation for role " + quoted(role) +
+      return refuse("the reservation for role " + quote_input(role) +
                     " is static but refines another; expected type DYNAMIC");
     }
     if (outer != nullptr && !is_ancestor(outer->role.view(), role)) {
-      return refuse("the reservation for role " + quoted(role) + " refines one for " +
-                    quoted(outer->role.view()) + "; expected a role below it");
+      return refuse("the reservation for role " + quote_input(role) + " refines one for " +
+                    quote_input(outer->role.view()) + "; expected a role below it");
     }
     outer = &inner;
   }

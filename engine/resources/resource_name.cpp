@@ -28,7 +28,7 @@ std::string_view ResourceName::view() const { return is_known() ? kNames[known_]
 Result<ResourceName> parse_resource_name(std::string_view name) {
   if (name.empty()) return refuse("resource name is empty; expected one such as cpus");
   if (name.size() > ResourceName::kSizeMax) {
-    return refuse("resource name " + quoted(name) + " is too long; at most " +
+    return refuse("resource name " + quote_input(name) + " is too long; at most " +
                   std::to_string(ResourceName::kSizeMax) + " bytes");
   }
   const auto odd = std::find_if(name.begin(), name.end(), [](char c) {
@@ -36,8 +36,8 @@ Result<ResourceName> parse_resource_name(std::string_view name) {
            std::string_view(":;,(){}[]").find(c) != std::string_view::npos;
   });
   if (odd != name.end()) {
-    return refuse("resource name " + quoted(name) + " contains " + quoted({odd, odd + 1}) +
-                  "; expected no blanks and none of :;,(){}[]");
+    return refuse("resource name " + quote_input(name) + " contains " +
+                  quote_input({odd, odd + 1}) + "; expected no blanks and none of :;,(){}[]");
   }
   return ResourceName(name);
 }

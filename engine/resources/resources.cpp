@@ -286,14 +286,15 @@ Result<void> validate(const Resources& resources) {
     TRY(validate(resource));
     const auto [known, first] = kinds.emplace(resource.name, resource.kind);
     if (!first && known->second != resource.kind) {
-      return refuse(quoted(resource.name.view()) +
+      return refuse(quote_input(resource.name.view()) +
                     " has values of different kinds; expected one kind");
     }
     if (!resource.persistent_volume()) continue;
     const Text& id = resource.disk->persistence_id;
     if (volumes.emplace(resource.role(), id).second) continue;
-    return refuse("two volumes of role " + quoted(resource.role()) + " have the persistence id " +
-                  quoted(id.view()) + "; expected different ids");
+    return refuse("two volumes of role " + quote_input(resource.role()) +
+                  " have the persistence id " + quote_input(id.view()) +
+                  "; expected different ids");
   }
   return resources.cards().validate();
 }

@@ -10,7 +10,7 @@ namespace meseta {
 namespace {
 
 tl::unexpected<Refusal> refuse_role(std::string_view role, const std::string& why) {
-  return refuse("role " + quoted(role) + " " + why);
+  return refuse("role " + quote_input(role) + " " + why);
 }
 
 Result<void> validate_component(std::string_view role, std::string_view component) {
@@ -18,7 +18,7 @@ Result<void> validate_component(std::string_view role, std::string_view componen
     return refuse_role(role, "has an empty component; expected names joined by single '/'");
   }
   if (component == "." || component == ".." || component == kEverybody) {
-    return refuse_role(role, "has a component " + quoted(component) + "; expected a name");
+    return refuse_role(role, "has a component " + quote_input(component) + "; expected a name");
   }
   if (component.starts_with('-')) {
     return refuse_role(role, "has a component that begins with '-'; expected a name");

@@ -17,14 +17,14 @@ const std::vector<Text> kNoItems;
 Result<void> validate_item(std::string_view item) {
   if (item.empty()) return refuse("set has an empty item; expected items as in {a, b}");
   if (item.size() > StringSet::kItemSizeMax) {
-    return refuse("item " + quoted(item) + " is too long; at most " +
+    return refuse("item " + quote_input(item) + " is too long; at most " +
                   std::to_string(StringSet::kItemSizeMax) + " bytes");
   }
   const auto odd = std::find_if(item.begin(), item.end(), [](char c) {
     return is_blank_or_control(c) || std::string_view(",;{}").find(c) != std::string_view::npos;
   });
   if (odd == item.end()) return {};
-  return refuse("item " + quoted(item) + " contains " + quoted({odd, odd + 1}) +
+  return refuse("item " + quote_input(item) + " contains " + quote_input({odd, odd + 1}) +
                 "; expected no blanks and none of ,;{}");
 }
 
@@ -47,7 +47,8 @@ Result<StringSet> StringSet::validated(std::vector<Text> items) {
   std::sort(items.begin(), items.end());
   const auto twice = std::adjacent_find(items.begin(), items.end());
   if (twice != items.end()) {
-    return refuse("item " + quoted(twice->view()) + " is listed twice; expected each item once");
+    return refuse("item " + quote_input(twice->view()) +
+                  " is listed twice; expected each item once");
   }
   StringSet set;
   set.hold(std::move(items));

@@ -6,7 +6,7 @@
 
 namespace meseta {
 
-std::string quoted(std::string_view text) {
+std::string quote_input(std::string_view text) {
   constexpr std::size_t kShown = 40;
   const std::string_view part = whole_characters(text, kShown);
   std::string shown = "'";

@@ -15,7 +15,12 @@
 namespace meseta {
 
 // Input as shown in error messages: in quotes, at most 40 bytes, with `?` for control characters.
-[[nodiscard]] std::string quoted(std::string_view text);
+[[nodiscard]] std::string quote_input(std::string_view text);
+
+// For a std::string, a call by this name finds std::quoted wherever a header declares that.
+[[deprecated("use quote_input")]] [[nodiscard]] inline std::string quoted(std::string_view text) {
+  return quote_input(text);
+}
 
 // The value of a text with decimal digits only. Nullopt for other texts and above 64 bits.
 [[nodiscard]] std::optional<std::uint64_t> read_number(std::string_view digits);

@@ -57,7 +57,8 @@ Result<Resource> read_entry(TextCursor& cursor, std::string_view default_role) {
   const auto role = read_role(cursor, default_role);
   TRY(role);
   if (!cursor.take(':')) {
-    return cursor.refuse_here("no ':' after " + quoted(name_text) + std::string(kExpectedEntry));
+    return cursor.refuse_here("no ':' after " + quote_input(name_text) +
+                              std::string(kExpectedEntry));
   }
   auto resource = read_value(cursor, *name);
   if (!resource) return resource;
@@ -146,8 +147,8 @@ Result<Resources> parse_resources(std::string_view text, std::string_view defaul
     TRY(entry);
     const auto [known, first] = kinds.emplace(entry->name, entry->kind);
     if (!first && known->second != entry->kind) {
-      return TextCursor::refuse_at(
-          column, quoted(entry->name.view()) + " has values of different kinds; expected one kind");
+      return TextCursor::refuse_at(column, quote_input(entry->name.view()) +
+                                               " has values of different kinds; expected one kind");
     }
     entries.push_back(*std::move(entry));
   } while (cursor.take(';'));

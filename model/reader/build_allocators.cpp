@@ -15,7 +15,7 @@ std::string build_allocator(const std::string& name, TextPlace place, FileReader
   if (!is_policy_script(name)) {
     const std::vector<std::string> known = process_modules().policy_names();
     if (std::find(known.begin(), known.end(), name) == known.end()) {
-      findings.refuse(place, "there is no allocator " + meseta::quoted(name) +
+      findings.refuse(place, "there is no allocator " + quote_input(name) +
                                  known_names(name, known, "") +
                                  ", a FILE.lua, or a module that --modules loads");
     }

@@ -30,7 +30,7 @@ AgentClass build_class(const scenario::AgentClass& from, const Building& buildin
   const std::optional<std::int64_t> price = parse_price(from.price());
   if (!price && !from.price().empty()) {
     building.refuse(from, "price",
-                    "price is " + meseta::quoted(from.price()) +
+                    "price is " + quote_input(from.price()) +
                         "; expected a number with /h, /day, /month or /year, as in 0.384/h, and at "
                         "most 10000000/month");
   }
@@ -71,7 +71,7 @@ void check_agent_names(const scenario::Scenario& from, const std::vector<AgentCl
             building.places.of_item(from.cluster(of), "names", item),
             name.empty()
                 ? "the name of an agent is empty; expected a host name"
-                : "two agents have the name " + meseta::quoted(name) + "; expected unique names");
+                : "two agents have the name " + quote_input(name) + "; expected unique names");
       }
       ++item;
     }
@@ -134,7 +134,7 @@ std::vector<AgentClass> build_cluster(const scenario::Scenario& from,
     agents += made.count;
     if (!names.insert(made.name).second) {
       building.refuse(at, "name",
-                      "two classes of agents have the name " + meseta::quoted(made.name) +
+                      "two classes of agents have the name " + quote_input(made.name) +
                           "; expected unique names");
     }
     cluster.push_back(std::move(made));

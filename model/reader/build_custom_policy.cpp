@@ -21,8 +21,8 @@ void check_policy_parameters(const scenario::Framework& from, const Parameters& 
   for (const scenario::Parameter& given : from.parameters()) {
     if (std::find(known.begin(), known.end(), given.name()) == known.end()) {
       building.refuse(given, {},
-                      "policy " + meseta::quoted(from.policy()) + " has no parameter " +
-                          meseta::quoted(given.name()) + known_names(given.name(), known, "none"));
+                      "policy " + quote_input(from.policy()) + " has no parameter " +
+                          quote_input(given.name()) + known_names(given.name(), known, "none"));
     } else if (problem && problem->name == given.name()) {
       building.refuse(given, {}, problem->message);
     }
@@ -32,7 +32,7 @@ void check_policy_parameters(const scenario::Framework& from, const Parameters& 
 
 void check_policy_load(const scenario::Framework& from, const CustomPolicy& policy,
                        const Building& building, FrameworkSpec& made) {
-  const std::string name = "policy " + meseta::quoted(from.policy());
+  const std::string name = "policy " + quote_input(from.policy());
   const bool has_load = made.service || made.batch || made.trace;
   const std::string start = from.has_trace() ? "start" : "stages_start";
   const auto refuse_start = [&](const std::string& why) {
@@ -81,7 +81,7 @@ void build_custom_policy(const scenario::Framework& from, const Building& buildi
   if (std::holds_alternative<std::monostate>(policy)) {
     return building.refuse(
         from, "policy",
-        "this program has no policy " + meseta::quoted(from.policy()) +
+        "this program has no policy " + quote_input(from.policy()) +
             known_names(from.policy(), custom_policies(), "service, batch or trace"));
   }
   check_policy_parameters(from, parameters, building);

@@ -23,13 +23,13 @@ std::string checked_pattern(const scenario::TaskRule& from, const std::string& k
   const auto compiled = Re2Matchers(kTaskPatternLimits).compile(pattern);
   if (pattern.empty() || !compiled) {
     building.refuse(from, key,
-                    key + " is " + meseta::quoted(pattern) +
+                    key + " is " + quote_input(pattern) +
                         (compiled ? "" : " (" + compiled.error().message + ")") +
                         "; expected a regular expression, such as 'web-.*'");
   } else if (pattern.ends_with("-*") || pattern.ends_with("_*") || pattern.ends_with("=*") ||
              pattern.ends_with(" *")) {
     building.findings.warn(building.places.of(from, key),
-                           key + " is the regular expression " + meseta::quoted(pattern) +
+                           key + " is the regular expression " + quote_input(pattern) +
                                ", in which * repeats one character; expected .* for any text");
   }
   return pattern;
@@ -88,7 +88,7 @@ FaultTrigger build_trigger(const scenario::ExternalFault& from, const ExternalKi
   const auto on = find_trigger(name);
   if (!on || (kind != nullptr && !kind->follows(*on))) {
     building.refuse(from, "after",
-                    "after is " + meseta::quoted(from.after()) + "; expected " +
+                    "after is " + quote_input(from.after()) + "; expected " +
                         triggers_in_words(kind) + " for a fault of kind '" + from.kind() + "'" +
                         (parse_duration(from.after()) ? ", or at: " + from.after() : ""));
     return {};
@@ -151,7 +151,7 @@ ExternalFault build_external_fault(const scenario::ExternalFault& from, const Sc
     build_cluster_part(from, within, building, made);
   } else {
     building.refuse(from, "kind",
-                    "there is no fault of kind " + meseta::quoted(from.kind()) +
+                    "there is no fault of kind " + quote_input(from.kind()) +
                         known_names(from.kind(), names_of_all_kinds(), "a kind"));
   }
   made.trigger = build_trigger(from, kind, building);

@@ -84,22 +84,22 @@ void check_target(const scenario::Fault& from, const FaultSpec& fault, const Sce
             " of domain, agents, framework, master");
   } else if (!fault.domain.empty() && !is_domain_of(within.cluster, fault.domain)) {
     building.refuse(from, "domain",
-                    "there are no agents in domain " + meseta::quoted(fault.domain) +
+                    "there are no agents in domain " + quote_input(fault.domain) +
                         known_names(fault.domain, domains_of(within.cluster),
                                     "a class of agents with this domain in cluster"));
   } else if (!fault.agents.empty() && !has_agents(within.cluster, fault.agents)) {
     building.refuse(from, "agents",
-                    "there are no agents " + meseta::quoted(fault.agents) +
+                    "there are no agents " + quote_input(fault.agents) +
                         known_names(fault.agents, names_like(fault.agents, within.cluster),
                                     "a class in cluster"));
   } else if (!fault.framework.empty() && !has_framework(within.frameworks, fault.framework)) {
     building.refuse(from, "framework",
-                    "there is no framework " + meseta::quoted(fault.framework) +
+                    "there is no framework " + quote_input(fault.framework) +
                         known_names(fault.framework, names_of(within.frameworks),
                                     "the name of one in frameworks"));
   } else if (!fault.master.empty() && !has_master(within.policy.masters, fault.master)) {
     building.refuse(from, "master",
-                    "there is no master " + meseta::quoted(fault.master) +
+                    "there is no master " + quote_input(fault.master) +
                         "; expected leader, all, or a number from 0 to " +
                         std::to_string(within.policy.masters - 1));
   }
@@ -157,7 +157,7 @@ void read_size(const scenario::Fault& from, const FaultKind& kind, const Buildin
                     of_kind(kind) + " needs a size; expected size: " + size_in_words(kind));
   } else {
     building.refuse(from, "size",
-                    "size is " + meseta::quoted(from.size()) + "; expected " + size_in_words(kind) +
+                    "size is " + quote_input(from.size()) + "; expected " + size_in_words(kind) +
                         " for " + of_kind(kind));
   }
 }
@@ -190,7 +190,7 @@ FaultSpec build_fault(const scenario::Fault& from, const Scenario& within,
   }
   if (kind == nullptr) {
     building.refuse(from, "kind",
-                    "there is no fault of kind " + meseta::quoted(from.kind()) +
+                    "there is no fault of kind " + quote_input(from.kind()) +
                         known_names(from.kind(), names_of_kinds(), "a kind"));
     return made;
   }

@@ -145,7 +145,7 @@ void build_load(const scenario::Framework& from, const std::vector<LoadedTrace>&
       int{from.has_service()} + int{from.has_batch()} + int{from.has_trace()} + int{staged};
   if (loads > 1) {
     building.refuse(from, {},
-                    "framework " + meseta::quoted(from.name()) + " has " + std::to_string(loads) +
+                    "framework " + quote_input(from.name()) + " has " + std::to_string(loads) +
                         " things to run; expected only one of service, batch, trace, stages");
   } else if (from.has_service()) {
     made.service = build_service(from.service(), building);
@@ -166,7 +166,7 @@ void build_load(const scenario::Framework& from, const std::vector<LoadedTrace>&
   } else if (from.policy().empty()) {
     building.refuse(
         from, {},
-        "framework " + meseta::quoted(from.name()) +
+        "framework " + quote_input(from.name()) +
             " has nothing to run; expected one of service, batch, trace, stages, policy");
   }
   if (!building.findings.any()) build_custom_policy(from, building, made);
@@ -190,7 +190,7 @@ void check_ends(const FrameworkSpec& made, const scenario::Framework& from,
   }
   if (why == nullptr) return;
   building.refuse(from, field,
-                  "framework " + meseta::quoted(made.name) + " " + why +
+                  "framework " + quote_input(made.name) + " " + why +
                       ", so the run never ends; expected a duration in the scenario");
 }
 
@@ -233,7 +233,7 @@ FrameworkSpec build_framework(const scenario::Scenario& all, const scenario::Fra
   if (!roles.empty() && made.role != "*" &&
       std::find(roles.begin(), roles.end(), made.role) == roles.end()) {
     building.refuse(from, "role",
-                    "role " + meseta::quoted(made.role) + " is not in policy.roles" +
+                    "role " + quote_input(made.role) + " is not in policy.roles" +
                         known_names(made.role, {roles.begin(), roles.end()}, "any"));
   }
   build_load(from, traces, building, made);
@@ -269,7 +269,7 @@ std::vector<FrameworkSpec> build_frameworks(const scenario::Scenario& from,
     for (std::uint32_t i = 0; i < made.count && !building.findings.any(); ++i) {
       if (names.insert(framework_name(made, i)).second) continue;
       building.refuse(one, "name",
-                      "two frameworks have the name " + meseta::quoted(framework_name(made, i)) +
+                      "two frameworks have the name " + quote_input(framework_name(made, i)) +
                           "; expected unique names");
     }
     if (building.findings.any()) break;

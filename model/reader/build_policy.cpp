@@ -43,7 +43,7 @@ void check_role(const scenario::Policy& from, const google::protobuf::Message& a
   if (roles.empty() || role == "*") return;
   if (std::find(roles.begin(), roles.end(), role) != roles.end()) return;
   building.refuse(at, "role",
-                  "role " + meseta::quoted(role) + " is not in policy.roles" +
+                  "role " + quote_input(role) + " is not in policy.roles" +
                       known_names(role, {roles.begin(), roles.end()}, "any"));
 }
 
@@ -58,7 +58,7 @@ void build_max_offer(const scenario::Policy& from, PolicySpec& made, const Build
   if (!most) {
     return building.refuse(
         from, "max_offer",
-        "max_offer is " + meseta::quoted(from.max_offer()) + ": " +
+        "max_offer is " + quote_input(from.max_offer()) + ": " +
             with_expected(most.error().message, "resources such as cpus:4;mem:8192"));
   }
   const auto smallest = parse_smallest_offers(from.min_allocatable_resources());
@@ -66,9 +66,9 @@ void build_max_offer(const scenario::Policy& from, PolicySpec& made, const Build
   const auto fits = [&](const Quantities& wanted) { return most->cap(wanted) == wanted; };
   if (std::any_of(smallest->begin(), smallest->end(), fits)) return;
   building.refuse(from, "max_offer",
-                  "max_offer is " + meseta::quoted(from.max_offer()) +
+                  "max_offer is " + quote_input(from.max_offer()) +
                       ", less than the smallest offer; expected at least one of " +
-                      meseta::quoted(from.min_allocatable_resources()) +
+                      quote_input(from.min_allocatable_resources()) +
                       " (min_allocatable_resources)");
 }
 
@@ -84,7 +84,7 @@ std::vector<Quantities::Amount> build_quota_amounts(const scenario::Policy::Quot
     const Result<Quantities> amount = parse_quantities(part);
     if (!amount || part.empty()) {
       building.refuse(from, field,
-                      std::string(field) + " is " + meseta::quoted(std::string(text)) +
+                      std::string(field) + " is " + quote_input(std::string(text)) +
                           "; expected resources such as cpus:10;mem:65536");
       return made;
     }
@@ -239,7 +239,7 @@ PolicySpec build_policy(const scenario::Policy& from, const Building& building) 
                                      [&](const auto& w) { return w.role() == weight.role(); });
     if (twice > 1) {
       building.refuse(weight, "role",
-                      "role " + meseta::quoted(weight.role()) + " has " + std::to_string(twice) +
+                      "role " + quote_input(weight.role()) + " has " + std::to_string(twice) +
                           " weights; expected one");
     }
   }

@@ -25,7 +25,7 @@ std::vector<T> parse_items(const google::protobuf::Message& at, const char* fiel
     } else {
       building.findings.refuse(
           building.places.of_item(at, field, i),
-          std::string(field) + " has " + meseta::quoted(texts[i]) + "; " + item.error().message);
+          std::string(field) + " has " + quote_input(texts[i]) + "; " + item.error().message);
     }
   }
   return items;
@@ -95,7 +95,7 @@ void check_rule_names(const scenario::Scenario& from, const Scenario& made,
                          const std::string& name) {
     if (name.empty() || building.findings.any() || names.contains(name)) return;
     building.refuse(at, field,
-                    "no set of rules has the name " + meseta::quoted(name) +
+                    "no set of rules has the name " + quote_input(name) +
                         known_names(name, {names.begin(), names.end()}, "it in the list 'rules'"));
   };
   for (const scenario::Framework& framework : from.frameworks()) {
@@ -131,9 +131,9 @@ void build_rules(const scenario::Scenario& from, const Building& building, Scena
   made.rules.reserve(static_cast<std::size_t>(from.rules_size()));
   for (const scenario::Rules& one : from.rules()) {
     if (!names.insert(one.name()).second) {
-      building.refuse(one, "name",
-                      "two sets of rules have the name " + meseta::quoted(one.name()) +
-                          "; expected unique names");
+      building.refuse(
+          one, "name",
+          "two sets of rules have the name " + quote_input(one.name()) + "; expected unique names");
     }
     made.rules.push_back(build_rule_set(one, building));
   }

@@ -20,7 +20,7 @@ std::string build_signal(const scenario::Template& from, const Building& buildin
     known += (known.empty() ? "" : ", ") + std::string(one);
   }
   building.refuse(from, "signal",
-                  "signal is " + meseta::quoted(from.signal()) + "; expected one of " + known);
+                  "signal is " + quote_input(from.signal()) + "; expected one of " + known);
   return {};
 }
 
@@ -37,7 +37,7 @@ void check_job_combinations(const scenario::ServiceOrJob& from, const services::
   if (!has_own_program(from)) {
     building.refuse(
         from, {},
-        meseta::quoted(from.name()) +
+        quote_input(from.name()) +
             " has only sidecars, so it would never end; expected image, command, or both");
   }
   for (const scenario::Template& one : from.templates()) {
@@ -59,12 +59,11 @@ void check_waiting(const std::string& name,
     for (const std::string& other : uses ? from.uses() : from.depends_on()) {
       check_waiting(other, unseen, path, building);
       if (!path.contains(other)) continue;
-      building.refuse(
-          from, uses ? "uses" : "depends_on",
-          meseta::quoted(name) +
-              (other == name ? " waits for itself"
-                             : " and " + meseta::quoted(other) + " wait for each other") +
-              "; expected no cycle in uses (templates give addresses without waiting)");
+      building.refuse(from, uses ? "uses" : "depends_on",
+                      quote_input(name) +
+                          (other == name ? " waits for itself"
+                                         : " and " + quote_input(other) + " wait for each other") +
+                          "; expected no cycle in uses (templates give addresses without waiting)");
     }
   }
   path.erase(name);
@@ -93,7 +92,7 @@ services::Data build_data(const scenario::ServiceOrJob& from, const Building& bu
   if (has("//") || has("/./") || has("/../") || has(":") || path == "stdout" || path == "stderr" ||
       (!absolute && path.find('/') != std::string::npos)) {
     building.refuse(from.data(), "path",
-                    "path is " + meseta::quoted(from.data().path()) +
+                    "path is " + quote_input(from.data().path()) +
                         "; expected an absolute path such as /var/lib/db, or the name of a new "
                         "folder in the sandbox");
   }
@@ -107,7 +106,7 @@ std::string role_of_data(const scenario::ServiceOrJob& from, const std::string& 
     building.refuse(from, "role", "role is '*', which cannot have data; expected another role");
   } else if (space.empty()) {
     building.refuse(from, "data",
-                    "data need a role; expected role in " + meseta::quoted(from.name()) +
+                    "data need a role; expected role in " + quote_input(from.name()) +
                         ", or a namespace, whose name is then the role");
   }
   return space;
@@ -120,14 +119,14 @@ void add_templates(const scenario::ServiceOrJob& from, const Building& building,
     taken.insert(file.name);
     if (task.data.empty() || file.name != task.data.folder()) continue;
     building.refuse(from, "files",
-                    "the data are at " + meseta::quoted(file.name) +
+                    "the data are at " + quote_input(file.name) +
                         " in the sandbox; expected another name for the file");
   }
   for (const scenario::Template& one : from.templates()) {
     const std::string name = one.file().substr(one.file().rfind('/') + 1);
     if (!taken.insert(name).second) {
       building.refuse(one, "file",
-                      "the name " + meseta::quoted(name) +
+                      "the name " + quote_input(name) +
                           " is taken in the sandbox; expected a template with another name");
     }
     task.templates.push_back({.file = {.name = name, .source = one.file()},
@@ -158,7 +157,7 @@ void check_uses(const scenario::Scenario& from, const Building& building) {
       if (is_label(used) && !jobs.contains(used)) continue;
       return building.findings.refuse(
           building.places.of_item(*one, "uses", i),
-          meseta::quoted(used) +
+          quote_input(used) +
               (is_label(used)
                    ? " is a job, which has no address; expected it in depends_on"
                    : " cannot be a service; expected lower-case letters, digits and '-'"));
@@ -174,14 +173,13 @@ void warn_of_absent_services(const scenario::Scenario& from, const Building& bui
   const auto check = [&](const auto& names, TextPlace place, const std::string& effect) {
     for (const std::string& name : names) {
       if (present.contains(name)) continue;
-      building.findings.warn(place, "the file has no service " + meseta::quoted(name) + ", so " +
+      building.findings.warn(place, "the file has no service " + quote_input(name) + ", so " +
                                         effect + " in a simulation");
     }
   };
   for (const bool job : {false, true}) {
     for (const scenario::ServiceOrJob& one : job ? from.jobs() : from.services()) {
-      check(one.uses(), building.places.of(one, "uses"),
-            meseta::quoted(one.name()) + " never starts");
+      check(one.uses(), building.places.of(one, "uses"), quote_input(one.name()) + " never starts");
       for (const scenario::Template& file : one.templates()) {
         check(file.services(), building.places.of(file, "services"), "it has no addresses");
       }

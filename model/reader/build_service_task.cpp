@@ -50,7 +50,7 @@ std::string build_amounts(const Program& from, const Building& building) {
   });
   if (plain) return to_string(resources + unnamed_defaults(from));
   building.refuse(from, "resources",
-                  "resources is " + meseta::quoted(from.resources()) +
+                  "resources is " + quote_input(from.resources()) +
                       "; expected amounts such as cpus:0.5;mem:256, with whole gpus; the keys "
                       "ports and role are for the rest");
   return {};
@@ -73,7 +73,7 @@ std::vector<services::NamedText> build_environment(const Program& from, const Bu
     const bool secret = list == &from.secrets();
     const bool reference = list == &from.agent_secrets();
     for (const scenario::Variable& one : *list) {
-      const std::string variable = "the variable " + meseta::quoted(one.name());
+      const std::string variable = "the variable " + quote_input(one.name());
       if (!is_variable_name(one.name())) {
         building.refuse(one, {}, variable + " has an invalid name; expected letters, digits and _");
       } else if (!names.insert(one.name()).second) {
@@ -99,7 +99,7 @@ std::vector<services::NamedText> build_files(const scenario::ServiceOrJob& from,
     made.push_back({.name = path.substr(path.rfind('/') + 1), .source = path});
     if (names.insert(made.back().name).second) continue;
     building.refuse(from, "files",
-                    "two files have the name " + meseta::quoted(made.back().name) +
+                    "two files have the name " + quote_input(made.back().name) +
                         "; expected unique names, as all are put into the sandbox");
   }
   if (!made.empty() && from.command().empty() && from.arguments().empty()) {
@@ -116,7 +116,7 @@ std::vector<services::Port> build_ports(const scenario::ServiceOrJob& from,
   for (const scenario::Port& port : from.ports()) {
     if (!port.name().empty() && !(is_label(port.name()) && names.insert(port.name()).second)) {
       building.refuse(port, "name",
-                      "name is " + meseta::quoted(port.name()) +
+                      "name is " + quote_input(port.name()) +
                           "; expected a unique name of lower-case letters, digits and '-'");
     }
     if (port.host() != 0 && !fixed.insert(port.host()).second) {
@@ -141,7 +141,7 @@ std::vector<services::Volume> build_volumes(const scenario::ServiceOrJob& from,
     if (colon == 0 || colon == std::string::npos || colon != text.rfind(':') ||
         colon + 1 == text.size()) {
       building.findings.refuse(building.places.of_item(from, "volumes", i),
-                               "the volume is " + meseta::quoted(from.volumes(i)) +
+                               "the volume is " + quote_input(from.volumes(i)) +
                                    "; expected HOST:CONTAINER or HOST:CONTAINER:ro");
       break;
     }
@@ -165,7 +165,7 @@ services::Health build_health(const scenario::ServiceOrJob& service, const Build
   if (!from.http().empty()) made.kind = CheckKind::Http;
   if (made.kind == CheckKind::Http && !made.target.starts_with('/')) {
     building.refuse(from, "http",
-                    "http is " + meseta::quoted(made.target) + "; expected a path such as /health");
+                    "http is " + quote_input(made.target) + "; expected a path such as /health");
   }
   if (made.kind == CheckKind::Command) return made;
   const auto& ports = service.ports();
@@ -193,7 +193,7 @@ std::vector<services::Constraint> build_agent_constraints(const scenario::Servic
       made.push_back(*constraint);
     } else {
       building.findings.refuse(building.places.of_item(from, "constraints", i),
-                               "the constraint is " + meseta::quoted(from.constraints(i)) + ": " +
+                               "the constraint is " + quote_input(from.constraints(i)) + ": " +
                                    constraint.error().message);
     }
   }
@@ -219,8 +219,7 @@ TaskSpec::Containerizer build_containerizer(const scenario::ServiceOrJob& from,
 template <class Program>
 void refuse_idle(const Program& from, const Building& building) {
   building.refuse(
-      from, {},
-      meseta::quoted(from.name()) + " has nothing to run; expected image, command, or both");
+      from, {}, quote_input(from.name()) + " has nothing to run; expected image, command, or both");
 }
 
 std::string build_command(const scenario::ServiceOrJob& from, const Building& building) {
@@ -236,7 +235,7 @@ void add_companions(const scenario::ServiceOrJob& from, const Building& building
   std::set<std::string> names;
   for (const bool step : {true, false}) {
     for (const scenario::Companion& one : step ? from.before() : from.sidecars()) {
-      const std::string name = meseta::quoted(one.name());
+      const std::string name = quote_input(one.name());
       if (!is_label(one.name())) {
         building.refuse(one, "name",
                         "name is " + name + "; expected lower-case letters, digits and '-'");
@@ -263,7 +262,7 @@ services::Behavior build_behavior(const scenario::Behavior& from, const scenario
   if (from.outcome() == scenario::Behavior::UNHEALTHY && !of.has_health()) {
     building.refuse(
         from, "outcome",
-        meseta::quoted(of.name()) + " has no health check to fail; expected works or fails");
+        quote_input(of.name()) + " has no health check to fail; expected works or fails");
   }
   using Outcome = services::Behavior::Outcome;
   services::Behavior made{.after = nanoseconds(from.after())};

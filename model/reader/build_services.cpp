@@ -53,9 +53,8 @@ services::Terms build_service_terms(const Definition& from, bool job, const Buil
     const auto rule = zone_rule_of(made.time_zone);
     made.zone_rule = rule.value_or("");
     if (!rule) {
-      building.refuse(
-          from, "time_zone",
-          "time_zone is " + meseta::quoted(made.time_zone) + ": " + rule.error().message);
+      building.refuse(from, "time_zone",
+                      "time_zone is " + quote_input(made.time_zone) + ": " + rule.error().message);
     }
   }
   if (!building.places.given(from, "backoff_max")) {
@@ -77,7 +76,7 @@ services::Terms build_service_terms(const Definition& from, bool job, const Buil
   if (const auto valid = services::Schedule::parse(made.schedule);
       !made.schedule.empty() && !valid) {
     building.refuse(from, "schedule",
-                    "schedule is " + meseta::quoted(made.schedule) + ": " + valid.error().message);
+                    "schedule is " + quote_input(made.schedule) + ": " + valid.error().message);
   }
   return made;
 }
@@ -96,10 +95,10 @@ void check_dependencies(Definitions left, const services::Stack& stack, const Bu
       if (found != left.end() && (job || found->second->schedule().empty())) continue;
       return building.findings.refuse(
           building.places.of_item(*from, "depends_on", i),
-          found == left.end() ? "the file has no service or job " + meseta::quoted(other) +
-                                    known_names(other, defined_names(left), "none")
-                              : meseta::quoted(other) +
-                                    " has a schedule; expected a service, or a job without one");
+          found == left.end()
+              ? "the file has no service or job " + quote_input(other) +
+                    known_names(other, defined_names(left), "none")
+              : quote_input(other) + " has a schedule; expected a service, or a job without one");
     }
   }
   const auto is_free = [&](const auto& entry) {
@@ -124,11 +123,11 @@ services::Stack build_stack(const scenario::Scenario& from, const Building& buil
     for (const Definition& one : job ? from.jobs() : from.services()) {
       if (!is_label(one.name())) {
         building.refuse(one, "name",
-                        "name is " + meseta::quoted(one.name()) +
+                        "name is " + quote_input(one.name()) +
                             "; expected lower-case letters, digits and '-', as it is used in DNS");
       } else if (!definitions.emplace(one.name(), &one).second) {
         building.refuse(one, "name",
-                        "two services or jobs have the name " + meseta::quoted(one.name()) +
+                        "two services or jobs have the name " + quote_input(one.name()) +
                             "; expected unique names");
       }
       instances += job ? 0 : one.instances();
@@ -170,7 +169,7 @@ services::Change build_change(const scenario::Change& from, const Definitions& d
                         .at = nanoseconds(from.at())};
   if (!definitions.contains(from.service())) {
     building.refuse(from, "service",
-                    "the file has no service or job " + meseta::quoted(from.service()) +
+                    "the file has no service or job " + quote_input(from.service()) +
                         known_names(from.service(), defined_names(definitions), "none"));
   }
   if (from.has_instances() != (made.kind == Kind::Scale)) {
@@ -187,7 +186,7 @@ services::Change build_change(const scenario::Change& from, const Definitions& d
   }
   if (building.findings.any()) return made;
   const Definition& service = *definitions.at(from.service());
-  const std::string name = meseta::quoted(from.service());
+  const std::string name = quote_input(from.service());
   if (made.kind == Kind::Promote && service.update().canary() == 0) {
     building.refuse(from, "kind", name + " has no canary to promote; expected update.canary");
   }
@@ -285,7 +284,7 @@ std::optional<FrameworkSpec> build_services(const scenario::Scenario& from,
   for (const FrameworkSpec& other : within.frameworks) {
     if (other.name != made.name) continue;
     building.refuse(from, "frameworks",
-                    "the framework " + meseta::quoted(made.name) +
+                    "the framework " + quote_input(made.name) +
                         " runs the services and jobs; expected another name");
   }
   warn_of_absent_services(from, building);

@@ -28,7 +28,7 @@ TraceJob job_of_stage(const scenario::Stage& from, const Building& building) {
   if (!rest.non_scalars().empty() || rest != rest.to_unreserved()) {
     building.refuse(
         from.task(), "resources",
-        "resources is " + meseta::quoted(shape.resources) +
+        "resources is " + quote_input(shape.resources) +
             "; expected only amounts without a role in a stage, as in 'cpus:2;mem:1024'");
     return job;
   }
@@ -59,7 +59,7 @@ LoadedTrace load_stages(const scenario::Framework& from, const Building& buildin
     if (!numbers.emplace(stage.name(), names.size()).second) {
       building.refuse(
           stage, "name",
-          "two stages have the name " + meseta::quoted(stage.name()) + "; expected unique names");
+          "two stages have the name " + quote_input(stage.name()) + "; expected unique names");
     }
     names.push_back(stage.name());
   }
@@ -68,9 +68,9 @@ LoadedTrace load_stages(const scenario::Framework& from, const Building& buildin
     for (const std::string& other : stage.after()) {
       const auto found = numbers.find(other);
       if (found == numbers.end()) {
-        building.refuse(stage, "after",
-                        "there is no stage " + meseta::quoted(other) +
-                            known_names(other, names, "one in stages"));
+        building.refuse(
+            stage, "after",
+            "there is no stage " + quote_input(other) + known_names(other, names, "one in stages"));
         return made;
       }
       job.after.push_back(found->second);

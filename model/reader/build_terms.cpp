@@ -35,7 +35,7 @@ void build_capabilities(const scenario::Framework& from, const Building& buildin
     }
     building.findings.refuse(
         building.places.of_item(from, "capabilities", i),
-        meseta::quoted(from.capabilities(i)) +
+        quote_input(from.capabilities(i)) +
             (capability == nullptr ? " is not a capability; expected one of"
                                    : " is given twice; expected each only once of") +
             " REVOCABLE_RESOURCES, SHARED_RESOURCES, GPU_RESOURCES, RESERVATION_REFINEMENT, "

@@ -76,7 +76,7 @@ JobIndices selected_jobs(const scenario::TracePart::Select& from, const LoadedTr
     if (!jobs->empty()) continue;
     building.refuse(
         from, label->field,
-        label->field + " " + meseta::quoted(value) + " selects no job" + why_no_job(*label, value));
+        label->field + " " + quote_input(value) + " selects no job" + why_no_job(*label, value));
     return {};
   }
   if (jobs) return *std::move(jobs);
@@ -100,7 +100,7 @@ TraceLoad build_trace_load(const scenario::TracePart& from, const std::vector<Lo
     names.reserve(traces.size());
     for (const LoadedTrace& trace : traces) names.push_back(trace.spec.name);
     const std::string what =
-        !from.trace().empty() ? "there is no trace " + meseta::quoted(from.trace())
+        !from.trace().empty() ? "there is no trace " + quote_input(from.trace())
         : traces.empty()      ? "the scenario has no traces"
                               : "the scenario has several traces, and none is named";
     building.refuse(from, "trace", what + known_names(from.trace(), names, "one in traces"));

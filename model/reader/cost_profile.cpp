@@ -37,7 +37,7 @@ void expect_profile_map(const YamlNode& node, const std::string& name,
   }
   for (const YamlEntry& entry : node.entries) {
     if (std::find(keys.begin(), keys.end(), entry.key) != keys.end()) continue;
-    findings.refuse(entry.place, "unknown key " + meseta::quoted(entry.key) + " in " + name +
+    findings.refuse(entry.place, "unknown key " + quote_input(entry.key) + " in " + name +
                                      known_names(entry.key, keys, "no key"));
   }
 }

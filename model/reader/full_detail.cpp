@@ -57,8 +57,8 @@ std::optional<std::string> needs_full_detail(const Scenario& scenario) {
   for (const FrameworkSpec& framework : scenario.frameworks) {
     if (framework.runs_services()) return "services and jobs need the checks and data of agents";
     if (!makes_own_calls(framework)) continue;
-    return "the policy " + meseta::quoted(framework.policy) + " of framework " +
-           meseta::quoted(framework.name) + " can ask anything of agents";
+    return "the policy " + quote_input(framework.policy) + " of framework " +
+           quote_input(framework.name) + " can ask anything of agents";
   }
   return std::nullopt;
 }

@@ -156,7 +156,7 @@ std::vector<LoadedTrace> load_traces(const scenario::Scenario& from, FileReader&
     if (!names.insert(trace.name()).second) {
       building.refuse(
           trace, "name",
-          "two traces have the name " + meseta::quoted(trace.name()) + "; expected unique names");
+          "two traces have the name " + quote_input(trace.name()) + "; expected unique names");
     }
     if (building.findings.any()) break;
     traces.push_back(load_trace({trace, files, building}));

@@ -87,7 +87,7 @@ class MessageReader {
   void refuse_key(const YamlEntry& entry, const Descriptor& type, const std::string& name) {
     const std::string elsewhere = key_meant(type, entry.key);
     findings_.refuse(entry.place,
-                     "unknown key " + meseta::quoted(entry.key) + " in " + name +
+                     "unknown key " + quote_input(entry.key) + " in " + name +
                          (elsewhere.empty() ? known_names(entry.key, keys_of(type), "no key")
                                             : "; expected it as " + elsewhere));
   }
@@ -166,7 +166,7 @@ class MessageReader {
       Message& item = *message.GetReflection()->AddMessage(&message, &field);
       places_.set(item, entry.place);
       item.GetReflection()->SetString(&item, type.field(0), entry.key);
-      read_scalar(entry.value, item, *type.field(1), meseta::quoted(entry.key), findings_);
+      read_scalar(entry.value, item, *type.field(1), quote_input(entry.key), findings_);
     }
   }
 

@@ -92,10 +92,10 @@ class Override {
       changed += rest_.empty() ? 1 : inner.set(&item, value);
     }
     if (changed > 0 || !creates_maps_) return changed;
-    refuse(matched == 0 ? "no item matches " + meseta::quoted(pattern) +
+    refuse(matched == 0 ? "no item matches " + quote_input(pattern) +
                               known_names(pattern, names(list), indices(list))
-                        : "no item that matches " + meseta::quoted(pattern) +
-                              " has the parts before the last one of " + meseta::quoted(rest_) +
+                        : "no item that matches " + quote_input(pattern) +
+                              " has the parts before the last one of " + quote_input(rest_) +
                               "; expected a path that exists in at least one");
     return 0;
   }
@@ -104,7 +104,7 @@ class Override {
   bool take_separator() {
     if (rest_.empty() || rest_.starts_with('[')) return true;
     if (rest_.size() < 2 || rest_[0] != '.') {
-      refuse("the path ends in " + meseta::quoted(rest_) +
+      refuse("the path ends in " + quote_input(rest_) +
              "; expected a path such as cluster.name.count");
       return false;
     }
@@ -117,7 +117,7 @@ class Override {
     const auto index =
         end == std::string_view::npos ? std::nullopt : read_number(rest_.substr(1, end - 1));
     if (!index || *index >= list.items.size()) {
-      return refuse(meseta::quoted(rest_.substr(0, end == std::string_view::npos ? end : end + 1)) +
+      return refuse(quote_input(rest_.substr(0, end == std::string_view::npos ? end : end + 1)) +
                     " is not an item of the list; expected " + indices(list));
     }
     rest_.remove_prefix(end + 1);
@@ -140,7 +140,7 @@ class Override {
     if (found == nullptr) {
       if (list.items.size() == 1) return &list.items[0];  // The only item needs no name.
       const std::string_view name = front();
-      return refuse("there is no item " + meseta::quoted(name) +
+      return refuse("there is no item " + quote_input(name) +
                     known_names(name, names(list), indices(list)));
     }
     rest_.remove_prefix(taken);
@@ -150,12 +150,11 @@ class Override {
   YamlNode* value_of_key(YamlNode& node) {
     const std::string key(front());
     if (key.empty()) {
-      return refuse("the path has an empty part before " + meseta::quoted(rest_) +
+      return refuse("the path has an empty part before " + quote_input(rest_) +
                     "; expected a path such as cluster.name.count");
     }
     if (node.kind == YamlNode::Kind::Scalar) {
-      return refuse(describe(node) + " has no keys; expected a path without " +
-                    meseta::quoted(rest_));
+      return refuse(describe(node) + " has no keys; expected a path without " + quote_input(rest_));
     }
     rest_.remove_prefix(key.size());
     if (!take_separator()) return nullptr;

@@ -28,7 +28,7 @@ void warn_of_high_priorities(const scenario::Framework& from, const FrameworkSpe
     building.findings.warn(building.places.of(at, field),
                            "priority " + std::to_string(*priority) + " counts as " +
                                std::to_string(highest) + ", the highest of the role " +
-                               meseta::quoted(framework.role) + "; " +
+                               quote_input(framework.role) + "; " +
                                (framework.role == "*" ? "use a role with" : "raise its") +
                                " priority_max in policy.quotas");
   };
@@ -58,7 +58,7 @@ void warn_of_loan(const scenario::Policy::Quota& quota, const Scenario& made,
                   const Building& building) {
   const auto warn = [&](const std::string& what) {
     building.findings.warn(building.places.of(quota, "lend"),
-                           "the role " + meseta::quoted(quota.role()) + what);
+                           "the role " + quote_input(quota.role()) + what);
   };
   bool demanded = false;
   for (const FrameworkSpec& framework : made.frameworks) {
@@ -67,12 +67,12 @@ void warn_of_loan(const scenario::Policy::Quota& quota, const Scenario& made,
     if (asks_for_too_much(framework, made.policy)) {
       return building.refuse(quota, "lend",
                              "under a limit, the parallel jobs of framework " +
-                                 meseta::quoted(framework.name) +
+                                 quote_input(framework.name) +
                                  " would call loans back in vain; expected start: fcfs with "
                                  "offers: on_demand, or no limit");
     }
     if (!may_demand(framework)) {
-      warn(" lends nothing while framework " + meseta::quoted(framework.name) +
+      warn(" lends nothing while framework " + quote_input(framework.name) +
            " takes offers, and no loan returns for it; that needs " +
            (framework.on_demand ? "start: fcfs or apart" : "offers: on_demand"));
     }

@@ -38,7 +38,7 @@ std::string similar(const std::string& name, const std::vector<std::string>& can
 }
 
 std::string question(const std::string& suggestion) {
-  return suggestion.empty() ? "" : "; did you mean " + meseta::quoted(suggestion) + "?";
+  return suggestion.empty() ? "" : "; did you mean " + quote_input(suggestion) + "?";
 }
 
 class ResourceChecker {
@@ -59,7 +59,7 @@ class ResourceChecker {
         const std::string meant = similar(name, standard_names());
         if (needed_.contains(name) || meant.empty() || own.contains(meant)) continue;
         if (!explained_.insert(meant).second) continue;
-        warn(agents, "no task needs the resource " + meseta::quoted(name) + question(meant));
+        warn(agents, "no task needs the resource " + quote_input(name) + question(meant));
       }
     }
   }
@@ -70,7 +70,7 @@ class ResourceChecker {
       for (const auto* const task : tasks_in(framework)) {
         for (const std::string& name : names_in(task->resources())) {
           if (offered_.contains(name) || !explained_.insert(name).second) continue;
-          warn(*task, "no agent has the resource " + meseta::quoted(name) +
+          warn(*task, "no agent has the resource " + quote_input(name) +
                           ", so these tasks cannot run" + question(similar(name, offered)));
         }
       }

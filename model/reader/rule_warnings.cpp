@@ -30,7 +30,7 @@ void check_parallel_jobs(const scenario::Framework& from, const FrameworkSpec& f
     if (job.resources.empty() || unwrap(parse_resources(job.resources)).simple()) continue;
     return building.refuse(
         from, "trace",
-        "job " + meseta::quoted(job.name) + " needs " + meseta::quoted(job.resources) +
+        "job " + quote_input(job.name) + " needs " + quote_input(job.resources) +
             ", but parallel jobs have only cpus, mem, disk and cards; expected start: apart");
   }
   if (!has_rules(made)) return;
@@ -55,7 +55,7 @@ void warn_of_shared_sets(const scenario::Scenario& from, const Scenario& made,
     if (users[kind] < 2) continue;
     building.findings.warn(building.places.of(from.frameworks(i), "service"),
                            "several services have the rules " +
-                               meseta::quoted(made.rules[kind - 1].name) +
+                               quote_input(made.rules[kind - 1].name) +
                                " with every_agent, and an agent takes only one such task; expected "
                                "a set of rules for each");
   }
@@ -75,7 +75,7 @@ void warn_of_unknown_places(const scenario::Scenario& from, const Scenario& made
       if (!added || has->second) continue;
       building.findings.warn(
           building.places.of(rule, "per"),
-          "no agent has the property " + meseta::quoted(rule.per()) +
+          "no agent has the property " + quote_input(rule.per()) +
               "; expected a label, an attribute, hostname, domain, region or zone");
     }
   };

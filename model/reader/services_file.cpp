@@ -54,7 +54,7 @@ bool is_of_simulations(const YamlEntry& entry) {
 
 Result<void> check_namespace(const std::string& name) {
   if (is_name(name) && is_label(name)) return {};
-  return refuse("the namespace is " + meseta::quoted(name) +
+  return refuse("the namespace is " + quote_input(name) +
                 "; expected a name such as shop, of at most 63 lower-case letters, digits and '-'");
 }
 

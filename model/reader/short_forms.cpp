@@ -76,7 +76,7 @@ void expand_resources(YamlNode& node, Findings& findings) {
     if (amount.find_first_of(";[{") != std::string::npos ||
         !parse_resources(in_megabytes(amount))) {
       return findings.refuse(entry.value.place,
-                             meseta::quoted(entry.key) + " is " + describe(entry.value) +
+                             quote_input(entry.key) + " is " + describe(entry.value) +
                                  "; expected an amount, as in {cpus: 0.5, mem: 256MB}");
     }
     node.kind = YamlNode::Kind::Scalar;

@@ -70,8 +70,8 @@ void give_priorities(const TraceSource& source, const PriorityLabel& from, Recor
       const std::optional<Priority> priority = from.read(value);
       if (!priority) {
         return source.building.refuse(source.from, "priorities",
-                                      "job " + meseta::quoted(to.jobs[jobs.front()].name) +
-                                          " has the " + label.field + " " + meseta::quoted(value) +
+                                      "job " + quote_input(to.jobs[jobs.front()].name) +
+                                          " has the " + label.field + " " + quote_input(value) +
                                           "; expected " + from.expected);
       }
       for (const std::uint32_t job : jobs) to.jobs[job].priority = priority;

@@ -43,7 +43,7 @@ void warn_of_unselected(const LoadedTrace& trace, std::size_t index, const Scena
     for (const std::uint32_t other : jobs[job].after) {
       if (!selected[job] || selected[other]) continue;
       if (count++ == 0)
-        example = meseta::quoted(jobs[job].name) + " for " + meseta::quoted(jobs[other].name);
+        example = quote_input(jobs[job].name) + " for " + quote_input(jobs[other].name);
     }
   }
   if (count == 0) return;

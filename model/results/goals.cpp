@@ -129,7 +129,7 @@ std::optional<GoalProblem> problem_with(const Token& framework,
     return std::nullopt;
   }
   return GoalProblem{framework.offset,
-                     "there is no framework " + quoted(framework.text) + "; " +
+                     "there is no framework " + quote_input(framework.text) + "; " +
                          meant(framework.text, frameworks, "expected a framework of the scenario")};
 }
 
@@ -142,7 +142,7 @@ tl::expected<Goal, GoalProblem> parse_scope(Tokens& tokens,
   for (Token keyword = tokens.next(); !keyword.text.empty(); keyword = tokens.next()) {
     const auto* const found = std::find(next, kKeywords.end(), keyword.text);
     if (found == kKeywords.end()) {
-      return problem(keyword, "unexpected " + quoted(keyword.text) +
+      return problem(keyword, "unexpected " + quote_input(keyword.text) +
                                   "; expected 'for FRAMEWORK', then 'from TIME', then 'to TIME'");
     }
     next = found + 1;
@@ -154,8 +154,8 @@ tl::expected<Goal, GoalProblem> parse_scope(Tokens& tokens,
     }
     const auto time = parse_duration(value.text);
     if (!time || (keyword.text == "to" && *time <= goal.from.ns)) {
-      return problem(value, "invalid time " + quoted(value.text) + " after " +
-                                quoted(keyword.text) + "; expected a duration such as 10m" +
+      return problem(value, "invalid time " + quote_input(value.text) + " after " +
+                                quote_input(keyword.text) + "; expected a duration such as 10m" +
                                 (time ? ", later than that after 'from'" : ""));
     }
     (keyword.text == "to" ? goal.to.emplace() : goal.from) = Duration{*time};
@@ -206,24 +206,24 @@ tl::expected<Goal, GoalProblem> parse_goal(std::string_view expr,
     const std::string example = !of_framework && path.text.starts_with(kExternalGroup)
                                     ? "external.tasks.running"
                                     : "tasks.lost";
-    return problem(path, what + quoted(path.text) + "; " +
+    return problem(path, what + quote_input(path.text) + "; " +
                              meant(path.text, paths_of(known), "expected one such as " + example));
   }
   if (goal->partial() && !known_of_parts(path.text)) {
-    return problem(path, quoted(path.text) +
+    return problem(path, quote_input(path.text) +
                              " is known only for the whole run; expected no 'from' and no 'to'");
   }
   const auto found_op = find_op(op.text);
   if (!found_op) {
-    return problem(
-        op, (op.text.empty() ? "there is no operator" : "unknown operator " + quoted(op.text)) +
-                "; expected one of < <= == != >= >");
+    return problem(op, (op.text.empty() ? "there is no operator"
+                                        : "unknown operator " + quote_input(op.text)) +
+                           "; expected one of < <= == != >= >");
   }
   const auto bound = parse_goal_value(value.text, *measure);
   if (!bound) {
-    return problem(
-        value, (value.text.empty() ? "there is no value" : "invalid value " + quoted(value.text)) +
-                   "; expected " + bound.error());
+    return problem(value, (value.text.empty() ? "there is no value"
+                                              : "invalid value " + quote_input(value.text)) +
+                              "; expected " + bound.error());
   }
   goal->expr = std::string(expr);
   goal->path = std::string(path.text);

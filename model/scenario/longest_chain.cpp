@@ -28,7 +28,7 @@ std::string job_cycle_text(const JobGraph& graph, const std::vector<std::size_t>
   std::string text;
   for (std::size_t i = 0; i < std::min(cycle.size(), kCycleNamesMax); ++i) {
     if (i > 0) text += " after ";
-    text += meseta::quoted(graph.nodes[cycle[cycle.size() - 1 - i]].job->name);
+    text += quote_input(graph.nodes[cycle[cycle.size() - 1 - i]].job->name);
   }
   return cycle.size() > kCycleNamesMax ? text + " and so on" : text;
 }
@@ -51,7 +51,7 @@ Result<LongestChain> longest_chain(const JobGraph& graph) {
   for (std::size_t i = walk.finished.size(); i-- > 0;) {
     const auto node = static_cast<std::uint32_t>(walk.finished[i]);
     if (graph.nodes[node].runs > kChainLengthMax - starts[node]) {
-      return refuse(meseta::quoted(graph.nodes[node].job->name) +
+      return refuse(quote_input(graph.nodes[node].job->name) +
                     " would end after more than 100 years; expected a shorter chain");
     }
     const Duration end = starts[node] + graph.nodes[node].runs;

@@ -88,11 +88,11 @@ PinnedJobs pinned_jobs(const Scenario& scenario) {
       if (why == nullptr) continue;
       made.refused.emplace(job.name, job.agent);
       auto& [tasks, example] = refused[why];
-      if (tasks == 0) example = meseta::quoted(job.name) + " on " + meseta::quoted(job.agent);
+      if (tasks == 0) example = quote_input(job.name) + " on " + quote_input(job.agent);
       tasks += job.tasks;
     }
     for (const auto& [why, cases] : refused) {
-      made.warnings.push_back("trace " + meseta::quoted(trace.name) +
+      made.warnings.push_back("trace " + quote_input(trace.name) +
                               ": in a run, tasks wait instead of starting on their agent, as " +
                               why + ": " + std::to_string(cases.first) + ", such as " +
                               cases.second);

@@ -43,7 +43,7 @@ Result<std::int64_t> vm_size(const Csv& csv, const VmSize& size) {
   if (csv.field(size.column) == size.bucket) return size.above * size.unit;
   const auto number = csv.decimal(size.column, 0, 100'000);
   if (!number || *number == TraceNumber{}) {
-    return csv.refuse_field(size.column, "is " + quoted(csv.field(size.column)) +
+    return csv.refuse_field(size.column, "is " + quote_input(csv.field(size.column)) +
                                              "; expected a number above 0 and up to 100000, or " +
                                              std::string(size.bucket));
   }

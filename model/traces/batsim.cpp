@@ -103,7 +103,7 @@ class BatsimReader {
     const auto found = profiles_.find(name);
     if (found == profiles_.end()) {
       json_.refuse_at(
-          user, "there is no profile " + meseta::quoted(name) + "; expected a name in 'profiles'");
+          user, "there is no profile " + quote_input(name) + "; expected a name in 'profiles'");
     } else if (depth > kNestingMax) {
       json_.refuse_at(
           user, "the sequence contains itself or is nested too deeply; expected at most 32 levels");
@@ -145,7 +145,7 @@ class BatsimReader {
   // The time of the host that has the most to do.
   Nanoseconds computation(const std::string& name, const JsonPart& from) {
     if (!host_.megaflops) {
-      json_.refuse_record("profile " + meseta::quoted(name) +
+      json_.refuse_record("profile " + quote_input(name) +
                           " has an amount of computation and no time; expected the speed of a "
                           "host in the trace of the scenario, such as gflops_per_processor: 1");
       return 0;
@@ -165,7 +165,7 @@ class BatsimReader {
       if (amount && !amount->negative()) {
         most = std::max(most, amount->whole);
       } else {
-        json_.refuse_record(std::string(key) + " contains " + meseta::quoted(item.text) +
+        json_.refuse_record(std::string(key) + " contains " + quote_input(item.text) +
                             "; expected numbers from 0 to " + std::to_string(kAmountMax));
       }
     }

@@ -33,8 +33,8 @@ Result<void> link_by_names(std::span<TraceJob> jobs, std::span<const NamedLink> 
   if (missing.empty()) return {};
   warnings.push_back(std::string(file) + ": jobs do not wait for jobs that the trace lacks: " +
                      std::to_string(missing.size()) + ", such as " +
-                     meseta::quoted(jobs[missing[0]->job].name) + " for " +
-                     meseta::quoted(missing[0]->after));
+                     quote_input(jobs[missing[0]->job].name) + " for " +
+                     quote_input(missing[0]->after));
   return {};
 }
 

@@ -56,7 +56,7 @@ class Names {
   void check(CsvFields& fields, std::size_t column, const Csv& csv) {
     const auto [seen, added] = rows_.emplace(csv.field(column), csv.row_number());
     if (added) return;
-    fields.refuse(column, "is " + quoted(seen->first) + ", as in row " +
+    fields.refuse(column, "is " + quote_input(seen->first) + ", as in row " +
                               std::to_string(seen->second) + "; expected unique names");
   }
 
@@ -73,8 +73,8 @@ TraceNode read_node(const Csv& csv, CsvFields& fields) {
   if (node.cards > 0) {
     node.model = fields.name(Model);
   } else if (!csv.blank(Model)) {
-    fields.refuse(Model,
-                  "is " + quoted(csv.field(Model)) + " for a node without GPUs; expected nothing");
+    fields.refuse(Model, "is " + quote_input(csv.field(Model)) +
+                             " for a node without GPUs; expected nothing");
   }
   return node;
 }
@@ -88,7 +88,7 @@ std::vector<std::string> read_models(const Csv& csv, CsvFields& fields) {
     const std::size_t bar = rest.find('|');
     models.emplace_back(rest.substr(0, bar));
     if (models.back().empty()) {
-      fields.refuse(GpuSpec, "is " + quoted(csv.field(GpuSpec)) +
+      fields.refuse(GpuSpec, "is " + quote_input(csv.field(GpuSpec)) +
                                  "; expected models joined by '|', such as T4|P100");
     }
     if (bar == std::string_view::npos) break;
@@ -105,8 +105,8 @@ OpenbPhase read_phase(const Csv& csv, CsvFields& fields) {
   if (same_word(phase, "Succeeded")) return OpenbPhase::Succeeded;
   if (same_word(phase, "Failed")) return OpenbPhase::Failed;
   if (same_word(phase, "Pending")) return OpenbPhase::Pending;
-  fields.refuse(Phase,
-                "is " + quoted(phase) + "; expected one of Running, Succeeded, Failed, Pending");
+  fields.refuse(
+      Phase, "is " + quote_input(phase) + "; expected one of Running, Succeeded, Failed, Pending");
   return OpenbPhase::Running;
 }
 
@@ -156,8 +156,8 @@ OpenbPod read_pod(const Csv& csv, CsvFields& fields, const PodRules& rules) {
       fields.integer(GpuMilli, with_gpu ? 1 : 0, with_gpu ? kCardMilliMax : 0));
   pod.gpu_spec = read_models(csv, fields);
   if (!with_gpu && !pod.gpu_spec.empty()) {
-    fields.refuse(GpuSpec,
-                  "is " + quoted(csv.field(GpuSpec)) + " for a pod without GPUs; expected nothing");
+    fields.refuse(GpuSpec, "is " + quote_input(csv.field(GpuSpec)) +
+                               " for a pod without GPUs; expected nothing");
   }
   if (csv.has(Qos)) pod.qos = fields.name(Qos);
   if (rules.use.end || !csv.blank(Phase)) pod.phase = read_phase(csv, fields);

@@ -139,7 +139,7 @@ Result<std::string> philly_model(const Csv& csv, std::size_t column) {
   if (!model.empty() && model.size() <= 32 && std::all_of(model.begin(), model.end(), plain)) {
     return model;
   }
-  return csv.refuse_field(column, "is " + meseta::quoted(model) + "; expected a size such as 24GB");
+  return csv.refuse_field(column, "is " + quote_input(model) + "; expected a size such as 24GB");
 }
 
 }  // namespace
@@ -177,7 +177,7 @@ Result<std::vector<TraceNode>> read_philly_machine_table(std::string_view bytes,
     TRY(name);
     if (!names.insert(*name).second) {
       return csv->refuse_field(
-          0, "is " + meseta::quoted(*name) + " a second time; expected unique names");
+          0, "is " + quote_input(*name) + " a second time; expected unique names");
     }
     const auto cards = csv->integer(1, 1, kPhillyCardsMax);
     TRY(cards);

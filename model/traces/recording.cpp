@@ -54,7 +54,7 @@ void Recording::order_by_submission() {
 void OddJobs::report(std::string_view file, std::string_view what, Recording& to) const {
   if (count_ == 0) return;
   to.warnings.push_back(std::string(file) + ": " + std::string(what) + ": " +
-                        std::to_string(count_) + ", such as " + meseta::quoted(first_));
+                        std::to_string(count_) + ", such as " + quote_input(first_));
 }
 
 std::string job_name_of(std::string_view text) {

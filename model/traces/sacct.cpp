@@ -78,9 +78,8 @@ Result<void> SacctLog::add(std::string_view bytes, std::string_view file) {
   for (const SacctRow& row : rows_) {
     if (cluster.empty()) cluster = row.cluster;
     if (row.cluster.empty() || row.cluster == cluster) continue;
-    return refuse(std::string(file) + ":1: there are jobs of the clusters " +
-                  meseta::quoted(cluster) + " and " + meseta::quoted(row.cluster) +
-                  "; expected `sacct --clusters` with one");
+    return refuse(std::string(file) + ":1: there are jobs of the clusters " + quote_input(cluster) +
+                  " and " + quote_input(row.cluster) + "; expected `sacct --clusters` with one");
   }
   return {};
 }
@@ -179,7 +178,7 @@ Result<Recording> read_sacct(std::string_view bytes, std::string_view file) {
     const std::string& example = difference.example;
     made.warnings.push_back(std::string(file) + ": " + what + ": " +
                             std::to_string(difference.jobs) + ", such as " +
-                            (example.starts_with(file) ? example : meseta::quoted(example)));
+                            (example.starts_with(file) ? example : quote_input(example)));
   }
   return made;
 }

@@ -57,8 +57,8 @@ class SacctValues {
 
   void fail(Column column, const char* expected) {
     if (error_) return;
-    error_ = refuse(std::string(SacctFields::kNames[column]) + " is " +
-                    meseta::quoted(text(column)) + "; expected " + expected)
+    error_ = refuse(std::string(SacctFields::kNames[column]) + " is " + quote_input(text(column)) +
+                    "; expected " + expected)
                  .value();
   }
 

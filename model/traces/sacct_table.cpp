@@ -169,7 +169,7 @@ class SacctTable {
       const std::string_view text = plain.texts[column];
       if (separator_ != ' ' || !text.ends_with('+')) continue;
       const std::string name(SacctFields::kNames[column]);
-      return rows_.refuse_field(text, name + " is cut off at " + meseta::quoted(text) +
+      return rows_.refuse_field(text, name + " is cut off at " + quote_input(text) +
                                           "; expected `sacct -P`, or a width as in " + name +
                                           "%100");
     }

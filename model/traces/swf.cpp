@@ -183,8 +183,8 @@ class LogReader {
     warn(exit_codes_,
          "status " + exit_codes_.example + " is not one of the format; the job counts as failed");
     warn(sizeless_, "the job has no number of processors; it gets one");
-    warn(links_,
-         "preceding job or think time is " + quoted(links_.example) + "; it counts as unknown");
+    warn(links_, "preceding job or think time is " + quote_input(links_.example) +
+                     "; it counts as unknown");
     warn(sums_, "the last row is a row of sums; it is left out");
     return std::move(log_);
   }
@@ -314,7 +314,7 @@ class LogReader {
       log_.jobs[first.index] = job;
       first.part = false;
     } else {
-      return rows_.refuse_field(texts_[Number], "job number is " + quoted(texts_[Number]) +
+      return rows_.refuse_field(texts_[Number], "job number is " + quote_input(texts_[Number]) +
                                                     ", as in row " + std::to_string(first.row) +
                                                     "; expected unique numbers");
     }

@@ -102,7 +102,7 @@ Result<std::int64_t> Rows::integer(std::string_view field, std::string_view name
       (value->whole == 0 || !has_group(field))) {
     return value->whole;
   }
-  return refuse_field(field, std::string(name) + " is " + quoted(field) +
+  return refuse_field(field, std::string(name) + " is " + quote_input(field) +
                                  "; expected an integer from " + std::to_string(min) + " to " +
                                  std::to_string(max));
 }
@@ -114,7 +114,7 @@ Result<TraceNumber> Rows::decimal(std::string_view field, std::string_view name,
       (value->whole != min || value->billionths >= 0)) {
     return *value;
   }
-  return refuse_field(field, std::string(name) + " is " + quoted(field) +
+  return refuse_field(field, std::string(name) + " is " + quote_input(field) +
                                  "; expected a number from " + std::to_string(min) + " to " +
                                  std::to_string(max));
 }
@@ -147,7 +147,7 @@ bool Csv::skips_total() {
   const bool sums = label->front() <= 'Z' && before.find(*label) == std::string_view::npos &&
                     std::none_of(label + 1, fields_.end(), is_text);
   warn(
-      "the last row, " + quoted(*label) +
+      "the last row, " + quote_input(*label) +
       (sums ? ", is a row of sums; it is left out" : ", counts as data; remove it if it has sums"));
   return sums;
 }
@@ -261,9 +261,9 @@ bool Csv::blank(std::size_t column) const {
 Result<std::string> Csv::name(std::size_t column) const {
   const std::string_view text = field(column);
   if (text.empty() || text.size() > kNameMax || !std::all_of(text.begin(), text.end(), graphic)) {
-    return refuse_field(
-        column,
-        "is " + quoted(text) + "; expected 1 to 255 printable ASCII characters without spaces");
+    return refuse_field(column,
+                        "is " + quote_input(text) +
+                            "; expected 1 to 255 printable ASCII characters without spaces");
   }
   return std::string(text);
 }

@@ -25,7 +25,7 @@ inline constexpr std::int64_t kTraceSecondsMax = 315'360'000;
 
 [[deprecated("use quoted of engine/resources/text_cursor.hpp")]] inline std::string excerpt(
     std::string_view text) {
-  return quoted(text);
+  return quote_input(text);
 }
 [[deprecated(
     "use read_number of engine/resources/text_cursor.hpp")]] inline std::optional<std::int64_t>

@@ -124,7 +124,7 @@ class TaskRow {
         all->gpus() != Quantity{} || all->filter(is_small) != *all) {
       fields_.refuse(
           Further,
-          "is " + meseta::quoted(given) +
+          "is " + quote_input(given) +
               "; expected amounts up to 1000000000 without roles and gpus, as in 'fpga:1'");
     }
     return std::string(given);
@@ -214,8 +214,7 @@ Result<TaskList> read_task_rows(std::string_view bytes, std::string_view file, b
                                : column == TaskRow::Tasks ? "; it counts as 1"
                                                           : "; it counts as 0";
     unknown[column].report(
-        file,
-        std::string(columns[column]) + " is " + meseta::quoted(unknown[column].example) + effect,
+        file, std::string(columns[column]) + " is " + quote_input(unknown[column].example) + effect,
         list.warnings);
   }
   TRY(link_by_names(list.jobs, links, file, list.warnings));

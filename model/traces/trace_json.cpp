@@ -90,7 +90,7 @@ std::optional<std::size_t> value_length(std::string_view text) {
 }
 
 std::string found_text(std::string_view rest) {
-  return rest.empty() ? "nothing" : meseta::quoted(rest.substr(0, rest.find_first_of("\r\n")));
+  return rest.empty() ? "nothing" : quote_input(rest.substr(0, rest.find_first_of("\r\n")));
 }
 
 }  // namespace
@@ -237,7 +237,7 @@ const std::vector<JsonPart>& TraceJson::list(const JsonPart& object, std::string
 void TraceJson::refuse_member(const JsonPart& object, std::string_view key,
                               const std::string& expected) {
   const JsonPart& member = object[key];
-  const std::string is = member.kind == JsonPart::Kind::Scalar  ? meseta::quoted(member.text)
+  const std::string is = member.kind == JsonPart::Kind::Scalar  ? quote_input(member.text)
                          : member.kind == JsonPart::Kind::Array ? "an array"
                          : member.given()                       ? "an object"
                                                                 : "missing";

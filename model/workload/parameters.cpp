@@ -44,8 +44,8 @@ const std::string* Parameters::find(const std::string& name) {
 void Parameters::refuse(const std::string& name, const std::string& expected) {
   const std::string* const value = find(name);
   if (problem_) return;
-  problem_ = {name, "parameter " + meseta::quoted(name) + " is " +
-                        (value == nullptr ? "not given" : meseta::quoted(*value)) + "; expected " +
+  problem_ = {name, "parameter " + quote_input(name) + " is " +
+                        (value == nullptr ? "not given" : quote_input(*value)) + "; expected " +
                         expected};
 }
 

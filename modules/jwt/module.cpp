@@ -68,16 +68,16 @@ Result<void> set(const ModuleParameter& parameter, Settings& settings) {
   } else if (name == "algorithm") {
     settings.algorithm = jwt_str_alg(value.c_str());
     if (settings.algorithm > JWT_ALG_NONE && settings.algorithm < JWT_ALG_TERM) return {};
-    return refuse("algorithm is " + meseta::quoted(value) +
+    return refuse("algorithm is " + quote_input(value) +
                   "; expected HS, RS or ES with 256, 384 or 512, such as RS256");
   } else if (name == "leeway_seconds") {
     const auto number = read_number(value);
     if (!number || *number > kLeewaySecondsMax) {
-      return refuse("leeway_seconds is " + meseta::quoted(value) + "; expected 0 to 3600");
+      return refuse("leeway_seconds is " + quote_input(value) + "; expected 0 to 3600");
     }
     check.leeway_seconds = static_cast<std::int64_t>(*number);
   } else {
-    return refuse("unknown parameter " + meseta::quoted(name) +
+    return refuse("unknown parameter " + quote_input(name) +
                   "; expected key_file, jwks_file, algorithm, issuer, audience, "
                   "principal_claim or leeway_seconds");
   }

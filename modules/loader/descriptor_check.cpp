@@ -55,7 +55,7 @@ std::optional<ProgramVersion> parse_version(std::string_view text) {
 Result<void> check_version(const ModuleHead& head, const KnownKind& kind, std::string_view ours) {
   const std::optional<ProgramVersion> built = parse_version(head.program_version);
   if (!built) {
-    return refuse("its program version is " + meseta::quoted(head.program_version) +
+    return refuse("its program version is " + quote_input(head.program_version) +
                   "; expected one such as " + std::string(ours));
   }
   const std::optional<ProgramVersion> running = parse_version(ours);
@@ -85,7 +85,7 @@ Result<void> check_descriptor(const ModuleHead& head, std::string_view program_v
   }
   if (head.api_version == nullptr) return refuse("its descriptor has no api_version");
   if (std::string_view(head.api_version) != kModuleApiVersion) {
-    return refuse("it has the API version " + meseta::quoted(head.api_version) +
+    return refuse("it has the API version " + quote_input(head.api_version) +
                   ", and this program has " + kModuleApiVersion + "; build it with Meseta " +
                   std::string(program_version));
   }
@@ -100,8 +100,7 @@ Result<void> check_descriptor(const ModuleHead& head, std::string_view program_v
     if (kind.name == head.kind) return check_version(head, kind, program_version);
     (kinds += kinds.empty() ? "" : ", ") += kind.name;
   }
-  return refuse("it has the unknown kind " + meseta::quoted(head.kind) + "; expected one of " +
-                kinds);
+  return refuse("it has the unknown kind " + quote_input(head.kind) + "; expected one of " + kinds);
 }
 
 }  // namespace meseta

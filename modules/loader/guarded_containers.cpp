@@ -17,11 +17,11 @@ Result<void> check_setup(const ContainerSetup& setup) {
     if (mount.target.starts_with('/') && (mount.source.empty() || mount.source.starts_with('/'))) {
       continue;
     }
-    return refuse("mount at " + meseta::quoted(mount.target) + ": expected absolute paths");
+    return refuse("mount at " + quote_input(mount.target) + ": expected absolute paths");
   }
   for (const ContainerSetup::CgroupSetting& setting : setup.cgroups) {
     if (!setting.file.empty() && setting.file.find('/') == std::string::npos) continue;
-    return refuse("cgroup file " + meseta::quoted(setting.file) + ": expected a name without '/'");
+    return refuse("cgroup file " + quote_input(setting.file) + ": expected a name without '/'");
   }
   return check_variables(setup.environment);
 }

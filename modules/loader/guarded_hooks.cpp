@@ -109,7 +109,7 @@ Result<void> check_variables(const NamedValues& variables) {
   for (const auto& [name, value] : variables) {
     if (name.empty() || name.find('=') != std::string::npos ||
         (name + value).find('\0') != std::string::npos) {
-      return refuse("variable " + meseta::quoted(name) +
+      return refuse("variable " + quote_input(name) +
                     ": expected a name without '=', and no zero bytes");
     }
   }

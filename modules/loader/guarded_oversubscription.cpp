@@ -15,7 +15,7 @@ Result<Quantities> checked_estimate(Quantities lent, const Quantities& total) {
     if (name == KnownName::Gpus || total.get(name) == Quantity{}) wrong = name.view();
   });
   if (!wrong.empty()) {
-    return refuse("cannot lend " + meseta::quoted(wrong) +
+    return refuse("cannot lend " + quote_input(wrong) +
                   "; expected scalars that the agent has, other than gpus");
   }
   if (!total.addable(lent)) return refuse("the amounts are too large");
@@ -53,7 +53,7 @@ class GuardedController final : public QosController {
     if (!wanted) return wanted;
     std::erase_if(*wanted, [&](const Eviction& each) {
       if (is_revocable(each.container, load)) return false;
-      module_.failed(module_.name, "evictions(): " + meseta::quoted(each.container) +
+      module_.failed(module_.name, "evictions(): " + quote_input(each.container) +
                                        " is no container with revocable resources");
       return true;
     });

@@ -39,7 +39,7 @@ class ManifestReader {
     expect_object(from, "a module", {"name", "parameters"});
     ModuleRequest made{.name = text(from, "name")};
     if (!is_module_name(made.name)) {
-      fail(from, "a module has the name " + meseta::quoted(made.name) +
+      fail(from, "a module has the name " + quote_input(made.name) +
                      "; expected that of its symbol, of letters, digits and '_'");
     }
     for (const JsonValue& item : list(from, "parameters")) {
@@ -59,8 +59,7 @@ class ManifestReader {
     for (const std::string_view field : fields) (known += known.empty() ? "" : ", ") += field;
     for (std::size_t i = 0; i < value.keys.size(); ++i) {
       if (std::find(fields.begin(), fields.end(), value.keys[i]) != fields.end()) continue;
-      fail(value.items[i],
-           "unknown field " + meseta::quoted(value.keys[i]) + "; expected " + known);
+      fail(value.items[i], "unknown field " + quote_input(value.keys[i]) + "; expected " + known);
     }
   }
 

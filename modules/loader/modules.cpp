@@ -137,7 +137,7 @@ Result<LoadedModule> Modules::find_policy(const std::string& name) {
   if (!modules_.contains(name)) {
     std::string known;
     for (const std::string& other : policy_names()) known += other + ", ";
-    return refuse("unknown allocation policy " + meseta::quoted(name) + "; expected " + known +
+    return refuse("unknown allocation policy " + quote_input(name) + "; expected " + known +
                   "a FILE.lua, or a module that --modules loads");
   }
   return find(name, module_kind_of<AllocationPolicy>);
@@ -150,7 +150,7 @@ Result<LoadedModule> Modules::find(const std::string& name, std::string_view kin
     for (const auto& [other, loaded] : modules_) {
       if (loaded.head->kind == kind) known += other + " or ";
     }
-    return refuse("unknown module " + meseta::quoted(name) + "; expected " + known +
+    return refuse("unknown module " + quote_input(name) + "; expected " + known +
                   "a module of the kind " + std::string(kind) + " that --modules loads");
   }
   if (found->second.head->kind == kind) return found->second;

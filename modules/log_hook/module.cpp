@@ -92,8 +92,7 @@ class LogHook final : public Hook {
 Result<std::unique_ptr<Hook>> create(const ModuleParameters& parameters) {
   std::string path;
   for (const auto& [name, value] : parameters) {
-    if (name != "file")
-      return refuse("unknown parameter " + meseta::quoted(name) + "; expected file");
+    if (name != "file") return refuse("unknown parameter " + quote_input(name) + "; expected file");
     path = value;
   }
   TRY(append(path, ""));

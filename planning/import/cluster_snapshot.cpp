@@ -76,8 +76,7 @@ std::vector<std::string> loss_lines(const ClusterSnapshot& snapshot, bool exampl
     std::string line = text;
     if (!loss.example.empty()) line += ": " + std::to_string(loss.count);
     if (!loss.example.empty() && examples) {
-      line +=
-          (loss.count == 1 ? ", " : ", such as ") + without_controls(meseta::quoted(loss.example));
+      line += (loss.count == 1 ? ", " : ", such as ") + without_controls(quote_input(loss.example));
     }
     lines.push_back(std::move(line));
   }

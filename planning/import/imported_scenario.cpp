@@ -101,7 +101,7 @@ Result<void> set_prices(ClusterSnapshot& snapshot, const PriceTable& prices) {
     return refuse(
         "--prices: no row has the price of an agent; expected instance types, nodes, or classes "
         "such as " +
-        meseta::quoted(classes.front()));
+        quote_input(classes.front()));
   }
   currencies.erase("");
   // Several currencies have this sign.

@@ -12,8 +12,7 @@ std::int64_t json_milli(Json value, const std::string& owner, const std::string&
   if (value.is_number() && milli >= 0 && milli <= static_cast<double>(kSeenMilliMax)) {
     return std::llround(milli);
   }
-  snapshot.fail(meseta::quoted(owner) + ": " + field + " is " +
-                meseta::quoted(simdjson::minify(value)) +
+  snapshot.fail(quote_input(owner) + ": " + field + " is " + quote_input(simdjson::minify(value)) +
                 "; expected a number from 0 to 1000000000");
   return 0;
 }

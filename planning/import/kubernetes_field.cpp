@@ -81,7 +81,7 @@ bool Field::is_true() const {
 
 void Field::refuse(std::string_view expected) const {
   if (!error_->empty()) return;
-  std::string found = present_ ? meseta::quoted(value_text(value_)) : "missing";
+  std::string found = present_ ? quote_input(value_text(value_)) : "missing";
   if (present_ && value_.is_array()) found = list_in(value_, "").empty() ? "empty" : "a list";
   if (present_ && value_.is_object()) found = "a map";
   *error_ = std::string(key_) + " is " + found + "; expected " + std::string(expected);

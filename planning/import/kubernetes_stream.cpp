@@ -90,7 +90,7 @@ Result<void> pass_object(Json json, std::string_view list, const ObjectSink& sin
   if (error.empty()) sink(object, kind);
   if (error.empty()) return {};
   const std::string name = text_in(json, "/metadata/name");
-  if (!name.empty()) return refuse(meseta::quoted(name) + ": " + error);
+  if (!name.empty()) return refuse(quote_input(name) + ": " + error);
   return refuse(kind.empty() ? error : "a " + std::string(kind) + ": " + error);
 }
 
@@ -127,7 +127,7 @@ class JsonObjects {
   Result<void> expect(char mark) {
     if (take(mark)) return {};
     if (text_.view().empty()) return invalid("the text is cut off");
-    return invalid("unexpected " + meseta::quoted(text_.view().substr(0, 20)));
+    return invalid("unexpected " + quote_input(text_.view().substr(0, 20)));
   }
 
   Result<std::string_view> take_value() {

@@ -12,7 +12,7 @@ std::optional<Priority> seen_priority(Json object, const std::string& key, const
   const auto number = integer_in(object, key);
   if (number && kPriorityMin <= *number && *number <= kPriorityMax)
     return static_cast<Priority>(*number);
-  into.fail(meseta::quoted(owner) + ": " + key + " is " + meseta::quoted(value_text(*value)) +
+  into.fail(quote_input(owner) + ": " + key + " is " + quote_input(value_text(*value)) +
             "; expected an integer from " + std::to_string(kPriorityMin) + " to " +
             std::to_string(kPriorityMax));
   return std::nullopt;
@@ -30,7 +30,7 @@ void read_preemption_flags(Json state, ClusterSnapshot& into) {
     } else if (const auto ns = parse_duration(value)) {
       into.preemption_settings[name] = print_duration(*ns);
     } else {
-      into.fail("the flag " + name + " is " + meseta::quoted(value) +
+      into.fail("the flag " + name + " is " + quote_input(value) +
                 "; expected a number or a duration, as a master writes them");
     }
   }

@@ -158,7 +158,7 @@ class MasterStateReader {
   void add_agent(Json agent, Json info) {
     SeenAgent made{.id = mesos_id(info, "id"), .name = text_in(info, "hostname")};
     if (made.id.empty() || !json_at(info, "resources")) {
-      return into_.fail("agent " + meseta::quoted(made.name) +
+      return into_.fail("agent " + quote_input(made.name) +
                         " lacks id or resources; expected both, as a master writes them");
     }
     MesosResources resources = has_list(agent, "total_resources")

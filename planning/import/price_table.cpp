@@ -151,8 +151,7 @@ Result<PriceHeadings> find_price_headings(meseta::Rows& rows, const std::string&
     for (std::size_t i = 1; i < found.prices.size(); ++i) {
       const std::int64_t hours = period_hours(found.prices[i]);
       if (hours != 0 && hours != period_hours(found.prices[0])) continue;
-      return rows.refuse_row(meseta::quoted(found.prices[0]) + " and " +
-                             meseta::quoted(found.prices[i]) +
+      return rows.refuse_row(quote_input(found.prices[0]) + " and " + quote_input(found.prices[i]) +
                              " both have prices; expected one such column");
     }
     return found;
@@ -199,7 +198,7 @@ Result<PriceTable> PriceTable::read(std::string_view text, const std::string& fi
 Result<PriceTable::Price> PriceTable::price_of(const Entry& entry) const {
   const auto expected = [&](const char* what) {
     return refuse(file_ + ":" + std::to_string(entry.row) + ": the price is " +
-                  meseta::quoted(entry.cell) + "; expected " + what);
+                  quote_input(entry.cell) + "; expected " + what);
   };
   std::int64_t hours = period_hours(entry.cell);
   if (hours == 0) hours = period_hours(entry.notes);
@@ -234,7 +233,7 @@ Result<std::optional<PriceTable::Price>> PriceTable::find(
       const auto price = price_of(at->second);
       TRY(price);
       if (found && found->monthly != price->monthly) {
-        return refuse(file_ + ":" + std::to_string(at->second.row) + ": " + meseta::quoted(name) +
+        return refuse(file_ + ":" + std::to_string(at->second.row) + ": " + quote_input(name) +
                       " has another price in row " + std::to_string(first->second.row) +
                       "; expected one price");
       }

@@ -69,8 +69,8 @@ void SlurmCluster::add(const SlurmNodes& nodes) {
   if (nodes.names.empty()) return;
   const auto devices = slurm_resources(nodes.gres);
   if (!devices) {
-    return into_.fail(meseta::quoted(nodes.names.front()) + ": gres is " +
-                      meseta::quoted(nodes.gres) + "; expected a text such as gpu:a100:4");
+    return into_.fail(quote_input(nodes.names.front()) + ": gres is " + quote_input(nodes.gres) +
+                      "; expected a text such as gpu:a100:4");
   }
   const std::string state = slurm_lower(nodes.state);
   const bool full = state.starts_with("alloc");
@@ -137,15 +137,14 @@ void SlurmCluster::add(SlurmJob job) {
   if (runs) {
     placed.hosts = slurm_hosts(kept.hosts).value_or(std::vector<std::string>());
     if (placed.hosts.empty()) {
-      return into_.fail("job " + meseta::quoted(kept.id) + " runs on " +
-                        meseta::quoted(kept.hosts) +
+      return into_.fail("job " + quote_input(kept.id) + " runs on " + quote_input(kept.hosts) +
                         "; expected a list of hosts such as n[01-04,07]");
     }
   } else if (!kept.array.empty()) {
     placed.copies = slurm_array_size(kept.array).value_or(0);
     if (placed.copies == 0) {
-      return into_.fail("job " + meseta::quoted(kept.id) + " has the array " +
-                        meseta::quoted(kept.array) +
+      return into_.fail("job " + quote_input(kept.id) + " has the array " +
+                        quote_input(kept.array) +
                         "; expected a whole list such as 1-9,20, or the output of squeue --array");
     }
   }

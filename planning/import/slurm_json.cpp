@@ -61,7 +61,7 @@ SlurmNodes slurm_row(Json row, ClusterSnapshot& snapshot) {
     const std::int64_t found =
         slurm_number(row, of + "/minimum").value_or(most.value_or(otherwise));
     if (most && *most != found) {
-      snapshot.fail("the nodes in the row of " + meseta::quoted(made.names.front()) +
+      snapshot.fail("the nodes in the row of " + quote_input(made.names.front()) +
                     " differ; expected the output of `scontrol show nodes --json`");
     }
     return found;
@@ -136,8 +136,8 @@ SlurmJob slurm_job(Json job, std::int64_t now, ClusterSnapshot& snapshot) {
   if (tres.empty()) tres = text_in(job, "tres_req_str");
   const auto sum = slurm_resources(tres);
   if (!sum || (tres.empty() && (waits || made.state == "RUNNING"))) {
-    snapshot.fail("job " + meseta::quoted(made.id) + ": tres_alloc_str or tres_req_str is " +
-                  meseta::quoted(tres) + "; expected a text such as cpu=8,mem=16G,node=2");
+    snapshot.fail("job " + quote_input(made.id) + ": tres_alloc_str or tres_req_str is " +
+                  quote_input(tres) + "; expected a text such as cpu=8,mem=16G,node=2");
   }
   made.sum = sum.value_or(SlurmResources());
   const auto complete = [&](const std::string& devices, std::int64_t times) {

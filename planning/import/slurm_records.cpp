@@ -47,8 +47,7 @@ class SlurmRecord {
                          const char* expected = "an integer") const {
     if (text(key).empty()) return std::nullopt;
     std::optional<T> found = read(text(key));
-    if (!found)
-      fail(std::string(key) + " is " + meseta::quoted(text(key)) + "; expected " + expected);
+    if (!found) fail(std::string(key) + " is " + quote_input(text(key)) + "; expected " + expected);
     return found;
   }
   [[nodiscard]] std::vector<std::string> hosts(std::string_view key) const {
@@ -59,7 +58,7 @@ class SlurmRecord {
 
  private:
   void fail(const std::string& message) const {
-    snapshot_.fail("line " + std::to_string(line_) + ": " + meseta::quoted(text(kind_)) + ": " +
+    snapshot_.fail("line " + std::to_string(line_) + ": " + quote_input(text(kind_)) + ": " +
                    message);
   }
 

@@ -72,7 +72,7 @@ class SlurmTable {
     if (!has(any)) return {};
     std::optional<T> found = read(text(any));
     if (found) return *std::move(found);
-    fail(std::string(headings_[column(any)]) + " is " + meseta::quoted(text(any)) + "; expected " +
+    fail(std::string(headings_[column(any)]) + " is " + quote_input(text(any)) + "; expected " +
          (text(any).ends_with('+') ? "one row for each node, as `sinfo -N` writes it" : expected));
     return {};
   }

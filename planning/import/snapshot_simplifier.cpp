@@ -146,7 +146,7 @@ Result<void> take_domains(ClusterSnapshot& snapshot, const std::vector<std::stri
   }
   for (const std::string& name : attributes) {
     if (known.contains(name)) continue;
-    return refuse("--domain-from: no agent has the attribute " + meseta::quoted(name) +
+    return refuse("--domain-from: no agent has the attribute " + quote_input(name) +
                   known_names(name, {known.begin(), known.end()}, "agents with attributes"));
   }
   return {};

@@ -283,7 +283,7 @@ Result<void> ManifestReader::finish() {
       error = simdjson::error_message(failure);
     }
     if (!error.empty())
-      return refuse(workload.source + ": " + workload.kind + " " + meseta::quoted(workload.name) +
+      return refuse(workload.source + ": " + workload.kind + " " + quote_input(workload.name) +
                     ": " + error);
   }
   std::vector<std::string> kinds;

@@ -67,7 +67,7 @@ bool prepare_child(const TrialSetting& setting) {
 }
 
 std::string why_not_started(const std::string& program, int error) {
-  std::string why = "cannot start " + meseta::quoted(program) + ": " + std::strerror(error);
+  std::string why = "cannot start " + quote_input(program) + ": " + std::strerror(error);
   if (error != ENOENT) return why;
   if (access(program.c_str(), F_OK) == 0) {
     return why + (program.find('/') == std::string::npos

@@ -44,13 +44,13 @@ std::string wrong_target(const FaultSpec& fault, const FaultKind& kind, const Sc
     const std::string noun = agents ? "agents" : "simulated frameworks";
     if (!kind.hits(agents ? FaultKind::Agents : FaultKind::Frameworks)) return "cannot hit " + noun;
     if (!victims_of(fault, scenario, topology).indices.empty()) return "";
-    return "finds no " + noun + " for " + meseta::quoted(name);
+    return "finds no " + noun + " for " + quote_input(name);
   }
   if (!kind.hits(FaultKind::Masters)) return "cannot hit masters";
   bool known = name == FaultSpec::kLeader || name == FaultSpec::kAllMasters;
   for (std::uint32_t i = 0; i < scenario.policy.masters; ++i)
     known = known || name == std::to_string(i);
-  return known ? "" : "finds no master " + meseta::quoted(name);
+  return known ? "" : "finds no master " + quote_input(name);
 }
 
 }  // namespace

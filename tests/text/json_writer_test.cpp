@@ -5,7 +5,7 @@
 namespace meseta {
 namespace {
 
-std::string quoted(std::string_view text) {
+std::string as_json(std::string_view text) {
   std::string json;
   JsonWriter(json).text(text);
   return json;
@@ -46,16 +46,16 @@ TEST(JsonWriter, WhatIsInsideAFlatOneIsFlatToo) {
 }
 
 TEST(JsonWriter, EscapesWhatJsonEscapes) {
-  EXPECT_EQ(quoted("a\"b\\c\nd\x01"), R"("a\"b\\c\nd\u0001")");
-  EXPECT_EQ(quoted(std::string_view("\0", 1)), R"("\u0000")");
+  EXPECT_EQ(as_json("a\"b\\c\nd\x01"), R"("a\"b\\c\nd\u0001")");
+  EXPECT_EQ(as_json(std::string_view("\0", 1)), R"("\u0000")");
 }
 
 TEST(JsonWriter, KeepsUtf8AndReplacesWhatIsNot) {
-  EXPECT_EQ(quoted("é€😀"), "\"é€😀\"");
-  EXPECT_EQ(quoted("\xff"), R"("\ufffd")");
-  EXPECT_EQ(quoted("\xc3"), R"("\ufffd")");                      // Cut short.
-  EXPECT_EQ(quoted("\xc0\xaf"), R"("\ufffd\ufffd")");            // Not the shortest form.
-  EXPECT_EQ(quoted("\xed\xa0\x80"), R"("\ufffd\ufffd\ufffd")");  // A surrogate.
+  EXPECT_EQ(as_json("é€😀"), "\"é€😀\"");
+  EXPECT_EQ(as_json("\xff"), R"("\ufffd")");
+  EXPECT_EQ(as_json("\xc3"), R"("\ufffd")");                      // Cut short.
+  EXPECT_EQ(as_json("\xc0\xaf"), R"("\ufffd\ufffd")");            // Not the shortest form.
+  EXPECT_EQ(as_json("\xed\xa0\x80"), R"("\ufffd\ufffd\ufffd")");  // A surrogate.
 }
 
 TEST(JsonWriter, RawJsonIsWrittenAsItIsButAlwaysInUtf8) {

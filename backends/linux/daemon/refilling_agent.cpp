@@ -34,7 +34,7 @@ Result<std::vector<int>> refill_container(const HostLauncher::StartedContainer& 
   for (const api::Refill::File& file : refill.files) {
     const auto signal = signal_named(file.signal);
     if (!signal)
-      return refuse("signal " + meseta::quoted(file.signal) + ": expected a name such as HUP");
+      return refuse("signal " + quote_input(file.signal) + ": expected a name such as HUP");
     signals.emplace(*signal, file.signal);
   }
   std::ofstream(note) << ticket;

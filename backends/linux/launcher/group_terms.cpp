@@ -12,7 +12,7 @@ Result<GroupTerms> GroupTerms::of(const TaskInfo& task, const ContainerConfig& c
   for (const auto& [key, value] : container.labels) {
     const bool orders = key == api::kAfterLabel || key == api::kAfterStartLabel;
     if (!orders && key != api::kSharedSandboxLabel) continue;
-    const std::string label = "label " + key + ": " + meseta::quoted(value) + ": ";
+    const std::string label = "label " + key + ": " + quote_input(value) + ": ";
     if (!orders && value == "false") continue;
     if (!task.group || container.parent.empty())
       return refuse(label + "only for tasks of a group with the default executor");

@@ -43,7 +43,7 @@ bool write_draft(int folder, const std::string& name, const std::string& text) {
 
 Result<void> write_sandbox_file(const std::string& sandbox, const std::string& name,
                                 const std::string& text) {
-  const std::string file = "file " + meseta::quoted(name) + ": ";
+  const std::string file = "file " + quote_input(name) + ": ";
   if (name.find('/') != std::string::npos || name.find('\0') != std::string::npos) {
     return refuse(file + "expected a name without a folder");
   }

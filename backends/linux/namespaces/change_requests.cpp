@@ -182,7 +182,7 @@ void ChangeRequests::hand_over(const Job& job) {
     return finish(job, caller.refusal(name, view->principal).value_or(handover_answer(name)));
   }
   const Slot slot = master_.frameworks().find(api::framework_id(handed.framework_id));
-  const std::string framework = "framework " + meseta::quoted(handed.framework_id);
+  const std::string framework = "framework " + quote_input(handed.framework_id);
   if (slot == kNoSlot || !master_.frameworks()[slot].info) {
     return finish(job, refused(400, "the master knows no " + framework + "; check --master"));
   }

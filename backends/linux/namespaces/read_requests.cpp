@@ -22,7 +22,7 @@ Result<Duration> wait_of_query(const HttpRequest& request) {
   for (std::string name; std::getline(query, name, '&');) {
     name = name.substr(0, name.find('='));
     if (name.empty() || std::count(known.begin(), known.end(), name) > 0) continue;
-    return refuse("unknown parameter " + meseta::quoted(name) + known_names(name, known, ""));
+    return refuse("unknown parameter " + quote_input(name) + known_names(name, known, ""));
   }
   for (const std::string name : {"instances", "login"}) {
     const std::string value = request.parameter(name);
@@ -90,7 +90,7 @@ std::optional<HttpResponse> ReadRequests::answer_to(const Reader& reader) const 
   if (std::binary_search(names.begin(), names.end(), reader.service)) {
     return namespace_answer(*shown);
   }
-  return refused(404, "unknown service " + meseta::quoted(reader.service) +
+  return refused(404, "unknown service " + quote_input(reader.service) +
                           known_names(reader.service, names, "none"));
 }
 

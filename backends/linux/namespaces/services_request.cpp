@@ -93,8 +93,7 @@ class RequestKeys {
     for (const auto member : members) {
       if (std::find(known_.begin(), known_.end(), member.key) != known_.end()) continue;
       const std::string key(member.key.substr(0, kRequestWordMax));
-      return refuse(place_ + "unknown key " + meseta::quoted(key) +
-                    known_names(key, known_, "none"));
+      return refuse(place_ + "unknown key " + quote_input(key) + known_names(key, known_, "none"));
     }
     return result_;
   }

@@ -39,10 +39,9 @@ Result<std::string> SecretReader::resolve(const api::Secret& reference, bool as_
   auto value = resolver_->resolve(
       {.role = role_, .name = reference.name, .key = reference.key, .as_text = as_text});
   if (value) return value;
-  const std::string key =
-      reference.key.empty() ? "" : "key " + meseta::quoted(reference.key) + " of ";
-  return refuse(key + "secret " + meseta::quoted(reference.name) + " of role " +
-                meseta::quoted(role_) + ": " + value.error().message);
+  const std::string key = reference.key.empty() ? "" : "key " + quote_input(reference.key) + " of ";
+  return refuse(key + "secret " + quote_input(reference.name) + " of role " + quote_input(role_) +
+                ": " + value.error().message);
 }
 
 Result<std::string> SecretReader::read(const api::Secret& secret, bool as_text) {
@@ -76,7 +75,7 @@ Result<std::string> SecretReader::text(const api::Secret& secret) {
 Result<void> SecretReader::add_variables(const api::SecretVariables& secrets,
                                          std::vector<std::string>& environment) {
   for (const auto& [name, secret] : secrets) {
-    const std::string field = "variable " + meseta::quoted(name) + ": ";
+    const std::string field = "variable " + quote_input(name) + ": ";
     if (name.empty() || !is_secret_name(name) || name.find('=') != std::string::npos) {
       return refuse(field + "expected a name such as DB_PASSWORD");
     }

@@ -95,7 +95,7 @@ Result<void> collect_sections(const TemplatePart& section, int depth, bool in_se
         part.tag.is_section_begin() && !name.empty() &&
         name.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-") == std::string::npos;
     if (type == Tag::partial || (!is_value && !is_service)) {
-      return refuse("the tag " + meseta::quoted(name) +
+      return refuse("the tag " + quote_input(name) +
                     " has no value there; expected one as in {{#db}}{{address}}:{{port}}{{/db}}");
     }
     if (!is_value) names.insert(name);

@@ -141,7 +141,7 @@ class ComposeProject {
       if (option == "ro" && is_path) {
         read_only = true;
       } else if (option != "rw") {
-        from.note("the option " + meseta::quoted(option) + " is left out");
+        from.note("the option " + quote_input(option) + " is left out");
       }
     }
     if (is_path) return add_mount(parts[0], parts[1] + (read_only ? ":ro" : ""), from, to);
@@ -164,7 +164,7 @@ class ComposeProject {
       const std::string id = one.key().empty() ? parts_between(':', one.text()).front() : one.key();
       one.skip();
       if (!stack_.let_wait(to, id, true, one) || stack_.find(id)->is_job()) continue;
-      one.note(meseta::quoted(id) + " is no host name; its address is " + address_of(id));
+      one.note(quote_input(id) + " is no host name; its address is " + address_of(id));
     }
   }
 
@@ -216,7 +216,7 @@ class ComposeProject {
                         ServiceDraft& to) const {
     const std::string name = from.text(from["source"].text());
     const std::string source = root_[kind][name]["file"].text();
-    if (source.empty()) return from.leave_out(meseta::quoted(name) + " has no file");
+    if (source.empty()) return from.leave_out(quote_input(name) + " has no file");
     const std::string target =
         std::filesystem::path(kind == "secrets" ? "/run/secrets" : "/") / from["target"].text(name);
     std::vector<std::string> variables;
@@ -249,7 +249,7 @@ class ComposeProject {
           if (other.has("ports")) replaced.push_back(prefix + "_PORT");
           setting.from.note("is set by `uses`; the address is " + address_of(id));
         } else {
-          setting.from.note(name + " names " + meseta::quoted(host) + ", which is no host name" +
+          setting.from.note(name + " names " + quote_input(host) + ", which is no host name" +
                             (used ? "; set it in `command` from " + address_of(id) : ""));
         }
       }

@@ -58,7 +58,7 @@ Result<std::string> ComposeVariables::substitute(std::string_view term, int dept
   const std::optional<std::string> value = find(name);
   const std::string_view sign = take_front(term, term.starts_with(':') ? 2 : 1);
   if (name.empty() || (!sign.empty() && sign.find_first_of("-+?") == std::string_view::npos)) {
-    return refuse("invalid variable " + meseta::quoted("${" + whole + "}") +
+    return refuse("invalid variable " + quote_input("${" + whole + "}") +
                   "; expected ${NAME} or ${NAME:-default}");
   }
   const bool is_set = value && !(sign.starts_with(':') && value->empty());

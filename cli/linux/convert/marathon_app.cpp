@@ -108,7 +108,7 @@ void convert_app_health(const ForeignValue& from, const std::vector<std::string>
     keys = {{"tcp", "true"}};
     if (protocol.ends_with("HTTPS")) from["protocol"].note("only the connection is checked");
   } else {
-    return from.leave_out("unknown protocol " + meseta::quoted(protocol));
+    return from.leave_out("unknown protocol " + quote_input(protocol));
   }
   const std::uint64_t index = read_number(from["portIndex"].text("0")).value_or(UINT64_MAX);
   if (protocol != "COMMAND") {

@@ -153,7 +153,7 @@ bool StackDraft::let_wait(ServiceDraft& service, const std::string& id, bool wan
                           const ForeignValue& from) {
   const ServiceDraft* const other = find(id);
   if (other == nullptr) {
-    from.leave_out(meseta::quoted(id) + " is not among the converted services");
+    from.leave_out(quote_input(id) + " is not among the converted services");
     return false;
   }
   std::set<std::string> reached{other->name()};
@@ -165,7 +165,7 @@ bool StackDraft::let_wait(ServiceDraft& service, const std::string& id, bool wan
     }
   }
   if (reached.contains(service.name())) {
-    from.note("cannot wait for " + meseta::quoted(id) + ", as that would be a cycle");
+    from.note("cannot wait for " + quote_input(id) + ", as that would be a cycle");
     return false;
   }
   service.awaited_[other->name()] = wants_address && !other->is_job();

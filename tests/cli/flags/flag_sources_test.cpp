@@ -131,7 +131,7 @@ TEST(FlagSources, WhatProtectsTheClusterIsNotIgnored) {
 
 // Some programs that read a file of variables leave its quotes and CRLF in the values.
 TEST(FlagSources, QuotesAndLineEndsDoNotBelongToAVariable) {
-  const Variable quoted("MESOS_WORK_DIR", "\"/var/lib/mesos\"\r");
+  const Variable quote_input("MESOS_WORK_DIR", "\"/var/lib/mesos\"\r");
   EXPECT_EQ(parse({})->get("work-dir"), "/var/lib/mesos");
   const Variable truth("MESETA_INSECURE", "true\r");
   EXPECT_TRUE(parse({})->has("insecure"));

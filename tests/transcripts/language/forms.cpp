@@ -19,7 +19,7 @@ std::string refuse_form(const std::optional<Duration>& refuse) {
   return refuse ? " refuse=" + print_seconds(refuse->ns) : "";
 }
 
-std::string quoted(const Text& text) { return '"' + text.str() + '"'; }
+std::string in_double_quotes(const Text& text) { return '"' + text.str() + '"'; }
 
 // Prints the text between the braces.
 class Former {
@@ -62,7 +62,7 @@ class Former {
     return m.over ? "over" : without(text, " ");
   }
   std::string operator()(const ShutdownAgent& m) {
-    return quoted(m.reason) + (m.gone ? " gone" : "");
+    return in_double_quotes(m.reason) + (m.gone ? " gone" : "");
   }
   std::string operator()(const RunTask& m) {
     return form(*m.task, m.framework, names_) + (m.new_executor ? " to start" : "") +
@@ -112,16 +112,16 @@ class Former {
     return task_id(m.framework, m.executor, names_);
   }
   std::string operator()(const MessageToExecutor& m) {
-    return task_id(m.framework, m.executor, names_) + " " + quoted(m.data);
+    return task_id(m.framework, m.executor, names_) + " " + in_double_quotes(m.data);
   }
   std::string operator()(const MessageToFramework& m) {
-    return task_id(m.framework, m.executor, names_) + " " + quoted(m.data);
+    return task_id(m.framework, m.executor, names_) + " " + in_double_quotes(m.data);
   }
 
   // Master to framework.
   std::string operator()(const OperationUpdateForward& m) { return form(m.status, names_); }
   std::string operator()(const Subscribed& m) { return names_.of(m.framework); }
-  std::string operator()(const FrameworkError& m) { return quoted(m.message); }
+  std::string operator()(const FrameworkError& m) { return in_double_quotes(m.message); }
   std::string operator()(const Offers& m) {
     std::vector<std::string> offers;
     for (const Offer& offer : m.offers) offers.push_back(form(offer, names_));
@@ -150,8 +150,8 @@ class Former {
   // Master to operator.
   std::string operator()(const OperatorReply& m) {
     return std::to_string(m.call) + (m.error.empty() ? " done"
-                                     : m.denied      ? " denied " + quoted(m.error)
-                                                     : " refused " + quoted(m.error));
+                                     : m.denied      ? " denied " + in_double_quotes(m.error)
+                                                     : " refused " + in_double_quotes(m.error));
   }
 
   // Framework to master.
@@ -350,7 +350,7 @@ std::string form(const StatusUpdate& status, Names& names) {
   if (status.latest_state != status.state) text += " latest=" + form(status.latest_state);
   text += " source=" + form(status.source);
   if (status.reason != StatusReason::None) text += " reason=" + form(status.reason);
-  if (!status.message.empty()) text += " " + quoted(status.message);
+  if (!status.message.empty()) text += " " + in_double_quotes(status.message);
   return status.details ? text + form(*status.details) : text;
 }
 
@@ -361,7 +361,7 @@ std::string form(const OperationStatus& status, Names& names) {
   text += without(to_string(status.state), "OPERATION_");
   if (status.uuid.valid()) text += " " + names.of(status.uuid);
   if (!status.converted.empty()) text += " " + to_string(status.converted);
-  if (!status.message.empty()) text += " " + quoted(status.message);
+  if (!status.message.empty()) text += " " + in_double_quotes(status.message);
   return text;
 }
 
@@ -385,7 +385,7 @@ std::string word(const Text& text) {
   const auto plain = [](char c) { return c > ' ' && c < 0x7f && c != '"' && c != '='; };
   const std::string_view bytes = text.view();
   if (!bytes.empty() && std::all_of(bytes.begin(), bytes.end(), plain)) return text.str();
-  return quoted(text);
+  return in_double_quotes(text);
 }
 
 std::string join(const std::vector<std::string>& words, const char* between) {

@@ -41,7 +41,7 @@ Result<CniConfig> network_named(const std::string& name, const CniConfigs& confi
   }
   const std::string unusable =
       configs.errors.empty() ? "" : "; cannot use " + configs.errors.front();
-  return refuse("unknown network " + meseta::quoted(name) + known + unusable);
+  return refuse("unknown network " + quote_input(name) + known + unusable);
 }
 
 Result<void> check_port_mapping(const api::Container::Docker::Port& port, const Ranges& owned,
@@ -55,7 +55,7 @@ Result<void> check_port_mapping(const api::Container::Docker::Port& port, const 
                   ": expected 1 to 65535");
   }
   if (port.protocol == "tcp" || port.protocol == "udp" || port.protocol == "sctp") return {};
-  return refuse("port_mappings: protocol " + meseta::quoted(port.protocol) +
+  return refuse("port_mappings: protocol " + quote_input(port.protocol) +
                 ": expected tcp, udp or sctp");
 }
 
