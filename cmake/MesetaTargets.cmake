@@ -117,6 +117,12 @@ function(meseta_library name)
   set_property(GLOBAL APPEND PROPERTY meseta_libraries ${name})
 endfunction()
 
+# meseta_borrow(LIST FOLDER names...): adds these sources of a folder to LIST, for a program that links no library with them.
+function(meseta_borrow list folder)
+  list(TRANSFORM ARGN REPLACE "^.+$" "${PROJECT_SOURCE_DIR}/${folder}/\\0.cpp" OUTPUT_VARIABLE sources)
+  set(${list} ${${list}} ${sources} PARENT_SCOPE)
+endfunction()
+
 # meseta_proto(NAME file.proto... [ROOT folder] [DEPS libraries...])
 # Generated code is included by the path of its .proto relative to ROOT, by default the repository's root:
 # "api/meseta/scenario.pb.h". The schemas import each other in the same way.

@@ -1,20 +1,19 @@
 # The target `libmesos` makes the folder lib/ here in the build: libmesos.so, and each library that it needs but those of glibc.
 
-# Sources of other folders, without `.cpp`. They are compiled again, as their libraries are not position-independent.
-set(borrowed client/api_stream
-  coordination/coordinator coordination/master_finder coordination/master_watch coordination/store_url
-  coordination/zookeeper/zookeeper_coordinator coordination/zookeeper/zookeeper_session
-  net/address net/client_connection net/http_client net/http_message net/master_probe net/probe_race net/request_pipeline net/socket
-  net/socket_file net/tls os/owner os/percent os/read_file)
+# Sources of other folders are compiled again, as their libraries are not position-independent.
+set(borrowed)
+meseta_borrow(borrowed backends/linux/client api_stream)
+meseta_borrow(borrowed backends/linux/coordination coordinator master_finder master_watch store_url
+              zookeeper/zookeeper_coordinator zookeeper/zookeeper_session)
+meseta_borrow(borrowed backends/linux/net address client_connection http_client http_message master_probe probe_race request_pipeline
+              socket socket_file tls)
+meseta_borrow(borrowed backends/linux/os owner percent read_file)
 if(MESETA_WITH_ETCD)
-  foreach(part answer connections coordinator gateway watch)
-    list(APPEND borrowed coordination/etcd/etcd_${part})
-  endforeach()
+  meseta_borrow(borrowed backends/linux/coordination/etcd etcd_answer etcd_connections etcd_coordinator etcd_gateway etcd_watch)
 endif()
-list(TRANSFORM borrowed PREPEND backends/linux/)
-list(APPEND borrowed api/json/json_type api/json/reader api/json/usual_json api/master_info api/record_io api/v0/old_parsers
-  engine/base/check engine/base/number_text engine/resources/json_value engine/resources/text_cursor text/base64 text/screen)
-list(TRANSFORM borrowed REPLACE "^.+$" "${PROJECT_SOURCE_DIR}/\\0.cpp")
+meseta_borrow(borrowed api json/json_type json/reader json/usual_json master_info record_io v0/old_parsers)
+meseta_borrow(borrowed engine base/check base/number_text resources/json_value resources/text_cursor)
+meseta_borrow(borrowed text base64 screen)
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.cpp)
 file(GLOB_RECURSE headers CONFIGURE_DEPENDS *.hpp)
 

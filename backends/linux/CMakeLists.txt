@@ -33,8 +33,8 @@ meseta_library(backends_linux DEPS netlink api model_components model_reader mod
                     isolators/* !isolators/cpu_cgroup !isolators/memory_cgroup !isolators/own_file_system
                     launcher/* !launcher/container_launcher !launcher/task_*)
 # The agent and the keepers of Docker make persistent volumes ready as meseta-init does.
-set(volume_sources mount_calls.cpp mount_points.cpp persistent_volumes.cpp volume_owner.cpp)
-list(TRANSFORM volume_sources PREPEND "${CMAKE_CURRENT_SOURCE_DIR}/init/")
+set(volume_sources)
+meseta_borrow(volume_sources backends/linux/init mount_calls mount_points persistent_volumes volume_owner)
 add_library(volume_setup OBJECT ${volume_sources})
 meseta_compile_options(volume_setup)
 meseta_join(volume_setup COLD ALL)

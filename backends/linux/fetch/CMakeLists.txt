@@ -1,7 +1,8 @@
 # A separate program, so that unpacking an untrusted archive has only the rights of its task.
 file(GLOB sources CONFIGURE_DEPENDS *.cpp)
-add_executable(meseta_fetch ${sources} ../container/kept_files.cpp ../container/layer_lock.cpp
-               ../os/disk_room.cpp ../os/folder_tree.cpp ../os/percent.cpp ../os/read_file.cpp)
+meseta_borrow(sources backends/linux/container kept_files layer_lock)
+meseta_borrow(sources backends/linux/os disk_room folder_tree percent read_file)
+add_executable(meseta_fetch ${sources})
 meseta_compile_options(meseta_fetch)
 meseta_join(meseta_fetch COLD ALL)
 meseta_link(meseta_fetch PRIVATE engine_base PkgConfig::libarchive PkgConfig::libcurl

@@ -1,8 +1,9 @@
 # One process of it stays with each task, so it is small and starts fast.
 file(GLOB sources CONFIGURE_DEPENDS *.cpp)
-add_executable(meseta_init ${sources} ../container/kill_cgroup.cpp ../container/plan.cpp
-               ../devices/device_filter.cpp ../devices/device_plan.cpp
-               ../os/folder_tree.cpp ../os/long_output.cpp ../os/percent.cpp ../os/signal_name.cpp)
+meseta_borrow(sources backends/linux/container kill_cgroup plan)
+meseta_borrow(sources backends/linux/devices device_filter device_plan)
+meseta_borrow(sources backends/linux/os folder_tree long_output percent signal_name)
+add_executable(meseta_init ${sources})
 # Sanitizers cannot be linked statically.
 meseta_compile_options(meseta_init)
 meseta_join(meseta_init)

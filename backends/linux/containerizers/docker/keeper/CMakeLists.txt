@@ -1,17 +1,14 @@
 # One process of it stays with each Docker container, so it is small and starts fast.
 file(GLOB sources CONFIGURE_DEPENDS *.cpp)
-set(linux "${PROJECT_SOURCE_DIR}/backends/linux")
-set(engine "${PROJECT_SOURCE_DIR}/engine")
-add_executable(meseta_docker ${sources} ../container_processes.cpp ../engine.cpp ../image.cpp ../json_object.cpp
-               "${linux}/net/http_call.cpp" "${linux}/os/processes.cpp" "${linux}/os/read_file.cpp"
-               "${linux}/container/image_reference.cpp" "${linux}/container/registry_login.cpp"
-               "${linux}/container/kill_cgroup.cpp" "${linux}/container/plan.cpp" "${linux}/devices/device_plan.cpp"
-               "${linux}/init/agent_watch.cpp" "${linux}/init/duty.cpp" "${linux}/init/ending.cpp"
-               "${linux}/init/error_pipe.cpp" "${linux}/init/fetcher.cpp" "${linux}/init/grace.cpp" "${linux}/init/output.cpp"
-               ${volume_sources}
-               "${linux}/init/privileges.cpp" "${linux}/init/program.cpp" "${linux}/os/long_output.cpp"
-               "${linux}/os/folder_tree.cpp" "${linux}/os/percent.cpp" "${linux}/os/signal_name.cpp" "${engine}/resources/json_value.cpp"
-               "${engine}/resources/text_cursor.cpp" "${PROJECT_SOURCE_DIR}/text/base64.cpp")
+meseta_borrow(sources backends/linux/containerizers/docker container_processes engine image json_object)
+meseta_borrow(sources backends/linux/net http_call)
+meseta_borrow(sources backends/linux/os processes read_file long_output folder_tree percent signal_name)
+meseta_borrow(sources backends/linux/container image_reference registry_login kill_cgroup plan)
+meseta_borrow(sources backends/linux/devices device_plan)
+meseta_borrow(sources backends/linux/init agent_watch duty ending error_pipe fetcher grace output privileges program)
+meseta_borrow(sources engine/resources json_value text_cursor)
+meseta_borrow(sources text base64)
+add_executable(meseta_docker ${sources} ${volume_sources})
 # Sanitizers cannot be linked statically.
 meseta_compile_options(meseta_docker)
 meseta_join(meseta_docker COLD ALL)  # It waits for the Docker engine.
